@@ -30,3 +30,4 @@
 #include "app/verifying/lookups.h"
 #include "app/verifying/papers.h"
 #include "app/verifying/statuses.h"
+#include "app/verifying/visas.h"

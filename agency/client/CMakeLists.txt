@@ -1,4 +1,4 @@
-symbolon_room(client COLD "^(checkup|documents/chip|governance|offices|wallet)/" "^audit/(audit_report|audit_text|last_export)"
+symbolon_room(client COLD "^(checkup|documents/chip|governance|offices|seals|wallet)/" "^audit/(audit_report|audit_text|last_export)"
               "^documents/(foreign|holder_key|signer|trust_list|vds_nc)" ^offline/sync ^verify/chip_
               "^(check_address|own_certificate|ownership|profile|training|web_certificate)"
               DEPENDS symbolon_api symbolon_files symbolon_http symbolon_identity symbolon_lookup OpenSSL::Crypto

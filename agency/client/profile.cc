@@ -34,7 +34,7 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   ASSIGN_OR_RETURN(TomlTable top, TomlTable::Parse(*text, file));
   RETURN_IF_ERROR(top.OnlyThese({"agency", "role", "node", "mirror", "genesis", "tls", "batch_key", "vault",
                                  "status_lists", "check_at", "check_at_code", "tag_later", "wallets",
-                                 "single_database"}));
+                                 "single_database", "visas"}));
   const std::filesystem::path folder = std::filesystem::path(file).parent_path();
   const auto path = [&](const TomlTable& table, const char* key) -> absl::StatusOr<std::string> {
     ASSIGN_OR_RETURN(std::string relative, table.String(key));
@@ -95,6 +95,18 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
     if (wallets.Has("request_certificate") || wallets.Has("request_key")) {
       ASSIGN_OR_RETURN(p.wallets.request_certificate_file, path(wallets, "request_certificate"));
       ASSIGN_OR_RETURN(p.wallets.request_key_file, path(wallets, "request_key"));
+    }
+  }
+  if (top.Has("visas")) {
+    ASSIGN_OR_RETURN(const TomlTable states, top.Table("visas"));
+    for (const std::string& state : states.Keys()) {
+      ASSIGN_OR_RETURN(const TomlTable table, states.Table(state));
+      RETURN_IF_ERROR(table.OnlyThese({"url", "token_file"}));
+      VisaService& service = p.visa_services[state];
+      ASSIGN_OR_RETURN(service.url, table.String("url"));
+      while (service.url.ends_with('/')) service.url.pop_back();
+      if (!http::IsProtected(service.url)) return table.Error("url", "must begin with https://");
+      ASSIGN_OR_RETURN(service.token_file, path(table, "token_file"));
     }
   }
   ASSIGN_OR_RETURN(p.tags_later, top.BooleanOr("tag_later", false));

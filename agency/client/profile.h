@@ -3,6 +3,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <map>
 #include <memory>
 #include <string>
 #include <vector>
@@ -20,6 +21,12 @@ struct WalletSettings {
   std::string token_file;
   std::string request_certificate_file;  // with its chain; empty: requests are not signed
   std::string request_key_file;
+};
+
+// A table such as [visas.THA] of a profile names the service that answers for that state's eVisas.
+struct VisaService {
+  std::string url;
+  std::string token_file;
 };
 
 // Paths in a profile are relative to its folder; here they are resolved.
@@ -49,7 +56,8 @@ struct ClientProfile {
   bool tags_later = false;           // batches of several records get their look-up tags afterwards
   bool has_single_database = false;  // The shared vault has no standby on purpose.
   WalletSettings wallets;
-  std::string file;  // from which it was read
+  std::map<std::string, VisaService> visa_services;  // by state
+  std::string file;                                  // from which it was read
 };
 
 bool IsDatabaseUrl(std::string_view place);

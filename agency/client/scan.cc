@@ -7,7 +7,9 @@
 #include <set>
 #include <vector>
 
+#include "base/text_encoding.h"
 #include "base/utf8.h"
+#include "client/seals/binary_seal.h"
 #include "client/zone.h"
 
 namespace symbolon {
@@ -79,6 +81,7 @@ bool IsGarbledZone(TypedKeys keys) {
 }  // namespace
 
 std::string ReadScan(std::string_view typed) {
+  if (seals::HasStartOfBinarySeal(typed)) return ToHex(typed);
   const bool is_plain =
       (typed.starts_with(kScannedCode) || typed.starts_with(kScannedFile)) && !IsScanMargin(typed.back());
   if (is_plain || typed.size() > kLongestScan) return std::string(typed);

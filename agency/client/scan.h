@@ -8,6 +8,7 @@ namespace symbolon {
 
 // Returns the text as it stands on the paper: each line without framing, suffix and AIM prefix (ISO/IEC 15424), and with
 // Caps Lock undone. No character is guessed. A second call changes nothing, and only an empty text gives an empty one.
+// A binary seal has no text, and becomes hexadecimal.
 std::string ReadScan(std::string_view typed);
 
 // Whether an unreadable text has the shape of a code or a zone that went through another keyboard layout.

@@ -24,6 +24,7 @@
 #include "http/server.h"
 #include "identity/canonical/iso3166.h"
 #include "identity/catalogue/catalogue.h"
+#include "identity/visa.h"
 #include "office/certificate/in_words.h"
 #include "office/certificate/provinces.h"
 #include "office/certificate/subdivision.h"
@@ -59,7 +60,7 @@ http::Response Say(int status, const Json& body) {
 
 // {"record_type": "birth", "attributes": {...}, "language": "th"}, as a certificate says it.
 absl::StatusOr<Json> Words(const Json& asked) {
-  const identity::RecordType* const type = identity::FindRecordType(asked.value("record_type", ""));
+  const identity::RecordType* const type = identity::FindIssuedType(asked.value("record_type", ""));
   const std::string language = asked.value("language", "");
   if (type == nullptr || office::FindLanguage(language) == nullptr)
     return absl::InvalidArgumentError("there is no such record type or language");
@@ -135,7 +136,8 @@ absl::StatusOr<Json> IssuedTypes(const ClientProfile& profile, const std::string
   ASSIGN_OR_RETURN(const ledger::Trust trust, NewestKnownTrust(profile, trust_file));
   const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
   Json names = Json::array();
-  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+  for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
+    if (IsEvisa(*type) && identity::StateOfAgency(profile.agency).empty()) continue;
     if (agency != nullptr && agency->MayIssue(type->type)) names.push_back(type->name);
   }
   return names;

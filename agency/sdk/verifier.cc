@@ -9,6 +9,7 @@
 #include "client/files.h"
 #include "client/verify/paper_checker.h"
 #include "client/verify/result_json.h"
+#include "client/visas/visa_query.h"
 #include "client/visible.h"
 
 namespace symbolon {
@@ -79,7 +80,15 @@ struct Verifier::State {
   PaperChecker checker;
   CheckOptions options = {};
 
-  absl::StatusOr<CheckedPaper> Check(std::string_view code) {
+  absl::StatusOr<CheckedPaper> Check(std::string_view code, const Arrival& arrival, const Chip& chip) {
+    options.chip = {chip.dg1, chip.sod, chip.csca, chip.crl};
+    options.seal = {
+        .zones = arrival.passport + (arrival.printed_zone.empty() ? "" : "\n") + arrival.printed_zone,
+        .checks_passport = arrival.check_passport,
+        .csca = chip.csca,
+        .crl = chip.crl};
+    ASSIGN_OR_RETURN(options.seal.day, visas::ReadArrivalDay(arrival.day));
+    ASSIGN_OR_RETURN(options.seal.destination, visas::ReadDestination(arrival.destination));
     if (sodium_init() < 0) return absl::InternalError("libsodium cannot start");
     RETURN_IF_ERROR(checker.RefreshIfDue());
     return checker.Check(code, options);
@@ -114,8 +123,11 @@ void Verifier::AcceptExpired(bool accepts) {
 }
 
 Verdict Verifier::Check(std::string_view code, const Chip& chip) {
-  state_->options.chip = {chip.dg1, chip.sod, chip.csca, chip.crl};
-  Verdict verdict = PublicVerdict(state_->Check(code));
+  return CheckVisa(code, {}, chip);
+}
+
+Verdict Verifier::CheckVisa(std::string_view seal, const Arrival& arrival, const Chip& chip) {
+  Verdict verdict = PublicVerdict(state_->Check(seal, arrival, chip));
   if (state_->checker.sources().profile.empty()) verdict.offline = true;
   return verdict;
 }

@@ -34,7 +34,7 @@ std::string CommentOf(const Part& part) {
 // The attributes that a caller may give, each with the record types that have it.
 Json AttributeSchemas() {
   std::map<std::string, std::set<std::string_view>> types;
-  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+  for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
     for (const identity::Slot& slot : type->slots) {
       if (slot.presence != identity::Presence::kReserved && slot.presence != identity::Presence::kDerived)
         types[std::string(slot.name)].insert(type->name);

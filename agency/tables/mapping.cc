@@ -13,6 +13,7 @@
 #include "tables/text/cell_guess.h"
 #include "tables/text/text_decoder.h"
 #include "tables/text/time_of_day.h"
+#include "tables/text/visa_words.h"
 #include "tables/zone_check.h"
 
 namespace symbolon::office {
@@ -32,14 +33,14 @@ absl::Status ReadType(const TomlTable& file, Mapping& mapping) {
   RETURN_IF_ERROR(file.Integer("version", 1, 1).status());
   ASSIGN_OR_RETURN(const std::string name, file.String("record_type"));
   ASSIGN_OR_RETURN(const int64_t version, file.IntegerOr("record_version", 1, 255, 1));
-  const identity::RecordType* newest = identity::FindRecordType(name);
+  const identity::RecordType* newest = identity::FindIssuedType(name);
   if (newest == nullptr) {
     std::string known;
-    for (const identity::RecordType* t : identity::AllRecordTypes())
+    for (const identity::RecordType* t : identity::AllIssuedTypes())
       known += (known.empty() ? "" : ", ") + std::string(t->name);
     return file.Error("record_type", "is not a record type; the record types are " + known);
   }
-  mapping.type = identity::FindRecordType(newest->type, static_cast<uint8_t>(version));
+  mapping.type = identity::FindStoredType(StoredNumberOf(*newest), static_cast<uint8_t>(version));
   if (mapping.type == nullptr)
     return file.Error("record_version",
                       fmt::format("is not a known version; the newest is {}", newest->version));
@@ -263,6 +264,8 @@ absl::Status CheckComplete(const TomlTable& file, const Mapping& mapping) {
   for (const FieldMapping& field : mapping.fields) record.values[field.slot->number] = "";
   std::string missing;
   for (const identity::Finding& finding : identity::Validate(record).errors) {
+    if (finding.slot->type == identity::ValueType::kLatinName)
+      continue;  // It may follow from the name itself.
     if (finding.reason == identity::RejectCode::kMissingValue ||
         finding.reason == identity::RejectCode::kNoName)
       missing += (missing.empty() ? "" : ", ") + std::string(finding.slot->name);
@@ -330,6 +333,7 @@ absl::Status ReadKnownColumns(const TomlTable& file, Mapping& mapping) {
 identity::Canonical<Bytes> ValueOfSlot(const identity::Slot& slot, ByteView raw,
                                        const identity::ValueOptions& options) {
   identity::Canonical<Bytes> value = identity::CanonicalValue(slot, raw, options);
+  if (!value.ok() && (slot.name == "entries" || slot.name == "stay_days")) return VisaTermIn(slot, raw);
   return value.ok() || slot.type != identity::ValueType::kNumber ? value : identity::RegisterNumber(raw);
 }
 

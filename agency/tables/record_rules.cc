@@ -42,7 +42,7 @@ std::vector<const identity::Slot*> FutureDates(const identity::Record& record, c
   for (const identity::Slot& slot : record.type->slots) {
     const std::optional<Bytes>& date = record.values[slot.number];
     const bool is_event = date && HoldsDate(slot) && slot.presence != identity::Presence::kDerived &&
-                          slot.name != "expiry_date";
+                          slot.name != "expiry_date" && slot.name != "valid_from";
     if (is_event && IsAfterDay(*date, today)) future.push_back(&slot);
   }
   return future;

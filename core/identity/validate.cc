@@ -5,6 +5,7 @@
 
 #include "identity/canonical/mrz.h"
 #include "identity/canonical/value.h"
+#include "identity/visa.h"
 
 namespace symbolon::identity {
 namespace {
@@ -61,7 +62,7 @@ std::optional<RejectCode> WhyPresenceIsAnError(const Record& record, const Slot&
   }
   const bool is_event = slot.type == ValueType::kDate || slot.type == ValueType::kPartialDate;
   if (is_event && IsBeforeBirth(record, value)) return RejectCode::kBeforeBirth;
-  return std::nullopt;
+  return IsEvisa(*record.type) ? FaultOfVisaTerm(record, slot) : std::nullopt;
 }
 
 }  // namespace

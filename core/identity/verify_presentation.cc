@@ -125,6 +125,11 @@ Answer PresentationResult::answer() const {
     case Verdict::kRecordExpired:
     case Verdict::kOfficesDisagree:
     case Verdict::kFormerNetwork:
+    case Verdict::kPassportNeeded:
+    case Verdict::kPassportDiffers:
+    case Verdict::kNotYetValid:
+    case Verdict::kVisaPassportExpired:
+    case Verdict::kOtherDestination:
       return Answer::kStatusUnknown;
     case Verdict::kVotersUnknown:
     case Verdict::kTrustOutdated:
@@ -137,6 +142,7 @@ Answer PresentationResult::answer() const {
     case Verdict::kNeedsNode:
     case Verdict::kSignerDistrusted:
     case Verdict::kChipNotChecked:
+    case Verdict::kSealNotChecked:
       return Answer::kNotChecked;
     case Verdict::kMalformedPresentation:
     case Verdict::kBadZone:

@@ -22,7 +22,7 @@ pkg_check_modules(libpq REQUIRED libpq)
 pkg_check_modules(rsvg REQUIRED IMPORTED_TARGET librsvg-2.0)
 pkg_check_modules(pangocairo REQUIRED IMPORTED_TARGET pangocairo)
 # agency/office/pictures loads these when it needs them, so nothing links them.
-pkg_check_modules(decoders REQUIRED zbar>=0.23.1 libpng16 libturbojpeg>=2.1)
+pkg_check_modules(decoders REQUIRED zbar>=0.23.1 libdmtx libpng16 libturbojpeg>=2.1)
 find_package(ZLIB REQUIRED)
 pkg_check_modules(curl REQUIRED IMPORTED_TARGET libcurl)
 pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)

@@ -134,7 +134,7 @@ absl::Status CheckRetention(office::Vault& vault, const Principal& caller, bool 
                               TimeText(expiring[0].until_ms)),
                   "`symbolon records retention` lists them, and `symbolon records keep` extends them");
   if (!reads_all) return absl::OkStatus();
-  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+  for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
     ASSIGN_OR_RETURN(const uint64_t least, retention.LeastYears(*type));
     ASSIGN_OR_RETURN(const auto too_short, retention.ShorterThan(*type, least, 1));
     if (too_short.empty() || checkup.Has("short_retention")) continue;

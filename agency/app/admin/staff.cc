@@ -50,9 +50,17 @@ absl::StatusOr<AddToken::Reply> AddToken::Run(Context& context) const {
     if (std::ranges::count(TokenRightNames(), right) == 0)
       return absl::InvalidArgumentError("no right has the name " + right);
   }
+  // A carrier must learn nothing else, and must not be able to search for visas.
+  const bool is_for_visas = std::ranges::count(may, "visas") > 0;
+  if (is_for_visas && may.size() > 1)
+    return absl::InvalidArgumentError("a token with the right `visas` can have no other right");
+  if (is_for_visas != (quota > 0))
+    return absl::InvalidArgumentError(
+        "the right `visas` and --quota go together: give the number of passports a day");
   RETURN_IF_ERROR(context.OpenVault({.create = true, .any_network = true}));
   const office::Actor actor{office::Actor::Kind::kService, name, "", context.vault().log().office(), exempt};
-  ASSIGN_OR_RETURN(auto token, office::Staff(context.vault()).AddService(actor, {may.begin(), may.end()}));
+  ASSIGN_OR_RETURN(auto token,
+                   office::Staff(context.vault()).AddService(actor, {may.begin(), may.end()}, quota));
   return Reply{name, std::move(token)};
 }
 

@@ -56,6 +56,7 @@ struct AddToken {
   std::string name{};
   std::vector<std::string> may{};  // the token's rights, from TokenRightNames()
   bool exempt = false;             // the rules for approvals do not apply to the token
+  uint32_t quota = 0;  // With the right "visas", the token may ask about so many passports in a day.
   struct Reply {
     std::string name, token;
     SYMBOLON_FIELDS(name, token);

@@ -50,6 +50,7 @@ const std::vector<RightRule>& RightRules() {
       {Right::kDecideDeaths, "deaths", kIfGranted},
       {Right::kApprove, "approve", kIfGranted, kClerk},
       {Right::kDecideCases, "cases", kIfGranted},
+      {Right::kCheckVisas, "visas", kIfGranted},
       {Right::kManageOffice, "manage_office", kNever},
       {Right::kManageLookUps, "manage_lookups", kNever, kStateStaff},
       {Right::kFollowRegister, "follow_register", kNever, kNobody},

@@ -37,6 +37,7 @@ enum class Right : uint8_t {
   kDecideDeaths,   // read, confirm and release notices of deaths
   kApprove,
   kDecideCases,  // read and answer the cases that wait for a clerk
+  kCheckVisas,   // learn whether a passport has a valid eVisa
 
   kManageOffice,    // the letterhead, and the list of what waits
   kManageLookUps,   // tags and look-up keys, which concern all offices

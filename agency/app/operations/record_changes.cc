@@ -126,7 +126,7 @@ absl::StatusOr<std::vector<office::Version>> SelectExpired(office::Vault& vault,
   const auto number = identity::RegisterNumberInParts(office::WithoutOffice(words));
   const bool has_office = office::WithoutOffice(words) != words;
   std::vector<uint64_t> keys;
-  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+  for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
     if (number.ok() && (!has_office || named.ok()) && (choice.type.empty() || choice.type == type->name))
       keys.push_back(vault.search().NumberKey(*type, *number, has_office ? named->id : vault.log().office()));
   }

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "app/core/context.h"
+#include "app/papers/certificates.h"
 #include "base/error_reason.h"
 #include "base/secret.h"
 #include "client/documents/sd_jwt_vc.h"
@@ -49,16 +50,6 @@ absl::StatusOr<std::string> DocumentText(Context& context, const ExportRecord& r
   if (request.as == "vds-nc") return documents::IssueVdsNc(parts.record, parts.signer, parts.status);
   return documents::IssueSdJwtVc(parts.record, parts.signer,
                                  {parts.now_s, parts.status, request.holder_key, !request.without_iss});
-}
-
-// Verifiers accept only a status list of the last day.
-absl::Status RenewStatusListOf(Context& context, RecordId id) {
-  constexpr uint64_t kRenewedAfterMs = 3'600'000;
-  RETURN_IF_ERROR(context.vault().outbox().MarkListDue(id, NowMs() - kRenewedAfterMs));
-  ASSIGN_OR_RETURN(const bool is_due, office::HasDueLists(context.profile(), context.vault()));
-  if (!is_due) return absl::OkStatus();
-  RETURN_IF_ERROR(context.OpenRegistrar());
-  return office::Executor(context.registrar()).FinishPending().status();
 }
 
 // Thai offices count years from 543 BC. No year is valid in both calendars, so nothing is guessed.
@@ -113,7 +104,7 @@ absl::StatusOr<office::RecordQuery> PrepareQuery(Context& context, const FindRec
                             {},
                             request.similar,
                             request.after};
-  if (!request.type.empty() && identity::FindRecordType(request.type) == nullptr)
+  if (!request.type.empty() && identity::FindIssuedType(request.type) == nullptr)
     return absl::InvalidArgumentError("there is no record type " + request.type +
                                       ": try birth or travel_document");
   if (!request.born.empty()) {
@@ -244,11 +235,7 @@ absl::StatusOr<ExportRecord::Reply> ExportRecord::Run(Context& context) const {
   if (!returns_text)
     RETURN_IF_ERROR(out.ends_with(".svg") ? office::WriteCodePicture(out, text)
                                           : files::WriteFileAtomically(out, text, 0600));
-  if (const absl::Status listed = is_document ? RenewStatusListOf(context, selected) : absl::OkStatus();
-      !listed.ok())
-    context.options().warn(
-        "warning: nobody can check it until its status list is signed (symbolon signer lists): " +
-        std::string(listed.message()));
+  if (is_document) RenewStatusListsOf(context, {selected});
   return returns_text ? Reply{as, "", text} : Reply{as, out};
 }
 
@@ -260,7 +247,7 @@ absl::StatusOr<AddRecord::Reply> AddRecord::Run(Context& context) const {
   const bool has_vault = HasVault(context.profile());
   if (has_vault) RETURN_IF_ERROR(context.OpenVault());
   office::Vault* const vault = has_vault ? &context.vault() : nullptr;
-  const identity::RecordType* const record_type = identity::FindRecordType(type);
+  const identity::RecordType* const record_type = identity::FindIssuedType(type);
   ASSIGN_OR_RETURN(const uint64_t years,
                    keep_years || !record_type
                        ? keep_years.value_or(0)

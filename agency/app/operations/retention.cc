@@ -18,7 +18,7 @@ absl::Status CheckPeriod(uint64_t years) {
 }
 
 absl::StatusOr<const identity::RecordType*> TypeOfPeriod(const std::string& name) {
-  if (const identity::RecordType* const type = identity::FindRecordType(name)) return type;
+  if (const identity::RecordType* const type = identity::FindIssuedType(name)) return type;
   return absl::InvalidArgumentError("--type: name a record type, such as birth");
 }
 
@@ -69,7 +69,7 @@ absl::StatusOr<ShowRetention::Reply> ShowRetention::Run(Context& context) const 
   };
   ASSIGN_OR_RETURN(const auto expiring, retention.Expiring(NowMs(), kMostFound + 1));
   RETURN_IF_ERROR(list(expiring, reply.expiring));
-  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+  for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
     ASSIGN_OR_RETURN(const uint64_t years, retention.Period(*type));
     if (years > 0) reply.periods.push_back({std::string(type->name), years});
     ASSIGN_OR_RETURN(const uint64_t least, retention.LeastYears(*type));

@@ -6,6 +6,7 @@
 #include "app/core/context.h"
 #include "base/error_reason.h"
 #include "ledger/entries/action_words.h"
+#include "office/rules/issuer.h"
 
 namespace symbolon::app {
 namespace {
@@ -26,7 +27,10 @@ absl::Status CheckMayIssue(Context& context, const ledger::Trust& known,
   if (checked.examples.empty() || checked.to_attest == 0) return absl::OkStatus();
   const identity::RecordType& type = *checked.examples[0].record.type;
   const std::string& agency = context.profile().agency;
-  if (known.registry().MayIssue(agency, type.type)) return absl::OkStatus();
+  const identity::Record& example = checked.examples[0].record;
+  if (known.registry().MayIssue(agency, type.type) &&
+      office::CheckIsIssuedBy(known.registry(), agency, example).ok())
+    return absl::OkStatus();
 
   // The members may have allowed it since this computer last asked.
   const auto nodes = context.Nodes();
@@ -37,7 +41,8 @@ absl::Status CheckMayIssue(Context& context, const ledger::Trust& known,
                            WhyNotIssued(known, agency, type.name));
     return absl::OkStatus();
   }
-  if (now->registry().MayIssue(agency, type.type)) return absl::OkStatus();
+  if (now->registry().MayIssue(agency, type.type))
+    return office::CheckIsIssuedBy(now->registry(), agency, example);
   return WithReason(absl::FailedPreconditionError(WhyNotIssued(*now, agency, type.name)),
                     "rejected.record_type_not_allowed");
 }

@@ -5,10 +5,10 @@
 #include <absl/strings/str_split.h>
 #include <fmt/format.h>
 
-#include <filesystem>
-
 #include "base/error_reason.h"
 #include "client/patience.h"
+#include "client/scan.h"
+#include "client/visas/visa_query.h"
 #include "files/atomic_file.h"
 #include "office/vault/staff/staff.h"
 
@@ -74,15 +74,17 @@ absl::StatusOr<CheckOptions> ChipOptionsOf(Context& context, const PaperRequest&
   ChipFiles& chip = options.chip;
   chip = {request.chip, request.sod,          {}, {request.crl.begin(), request.crl.end()}, request.dg2,
           request.dtc,  request.with_portrait};
-  std::error_code error;
-  // A folder that cannot be read must fail the check, not weaken it.
-  if ((!chip.sod.empty() || !chip.whole.empty()) && std::filesystem::exists(post.csca_folder, error) &&
-      !std::filesystem::is_empty(post.csca_folder, error))
+  if ((!chip.sod.empty() || !chip.whole.empty()) && IsUsedFolder(post.csca_folder))
     chip.csca.push_back(post.csca_folder);
   chip.csca.insert(chip.csca.end(), request.csca.begin(), request.csca.end());
   if (!chip.crl.empty() && chip.csca.empty()) return absl::InvalidArgumentError("--crl requires --csca");
-  if (!chip.csca.empty() && !chip.any())
-    return absl::InvalidArgumentError("--csca needs the files of a chip, or a DTC");
+  options.seal = {.zones = ReadScan(request.zones),
+                  .checks_passport = request.check_passport,
+                  .csca = {request.csca.begin(), request.csca.end()},
+                  .crl = chip.crl,
+                  .csca_folder = post.csca_folder};
+  ASSIGN_OR_RETURN(options.seal.day, visas::ReadArrivalDay(request.on));
+  ASSIGN_OR_RETURN(options.seal.destination, visas::ReadDestination(request.visa_for));
   return options;
 }
 

@@ -18,7 +18,7 @@ absl::Status RefreshTrust(Context& context, PaperChecker& checker);
 
 // Joins the request with the post's policy. Passports that are checked with the result are logged as look-ups.
 CheckOptions CheckOptionsOf(Context& context, const CheckRequest& request);
-// Like CheckOptionsOf, but adds the chip's files. Fails with InvalidArgument if they do not go together.
+// Like CheckOptionsOf, but adds what goes with a chip or a seal. Fails with InvalidArgument if they do not go together.
 absl::StatusOr<CheckOptions> ChipOptionsOf(Context& context, const PaperRequest& request);
 
 // Writes the audit event of a look-up, if the profile has a shared vault. If that vault is locked or fails, the caller gets

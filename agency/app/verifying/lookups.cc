@@ -6,12 +6,28 @@
 #include <utility>
 
 #include "app/verifying/checking.h"
+#include "app/verifying/visas.h"
 #include "base/error_reason.h"
 #include "client/described_person.h"
 #include "client/online/lookup.h"
 #include "office/travellers/list_report.h"
+#include "office/travellers/list_visas.h"
 
 namespace symbolon::app {
+namespace {
+
+absl::StatusOr<std::vector<std::optional<visas::VisaAnswer>>> VisasOnList(Context& context,
+                                                                          const CheckTravellers::Reply& of) {
+  if (of.visa_for.empty()) return std::vector<std::optional<visas::VisaAnswer>>();
+  const auto ask =
+      [&](const std::vector<visas::VisaQuery>& queries) -> absl::StatusOr<std::vector<visas::VisaAnswer>> {
+    ASSIGN_OR_RETURN(auto answered, (AskVisas{{queries, of.on, of.visa_for}}.Run(context)));
+    return std::move(answered.visas);
+  };
+  return office::CheckListedVisas(of.list, of.visa_for, of.on, ask);
+}
+
+}  // namespace
 
 absl::StatusOr<LookupWish> LookUpRequest::Wish() const {
   if (issuer.empty() || purpose.empty())
@@ -51,6 +67,10 @@ absl::StatusOr<LookUpPerson::Reply> LookUpPerson::Run(Context& context) const {
 Json CheckTravellers::Reply::json() const {
   Json report = office::ListJson(list, plan ? &*plan : nullptr);
   if (checked) report.update(office::ListReportJson(list, *checked));
+  if (!checked || visa_for.empty()) return report;
+  report.update({{"visa_for", visa_for}, {"on", on}});
+  for (const char* const said : {visas::kValid, visas::kAskTheState, visas::kNotChecked})
+    report["visas"][said] = office::CountVisas(*checked, said);
   return report;
 }
 
@@ -62,7 +82,9 @@ ExitCode CheckTravellers::Reply::exit_code() const {
   });
   const bool are_all_checked =
       std::ranges::count(*checked, office::ListAnswer::kNotChecked, &office::CheckedTraveller::answer) == 0;
-  return are_all_checked && !lacks_people ? kOk : kNotChecked;
+  const size_t open_visas =
+      office::CountVisas(*checked, visas::kAskTheState) + office::CountVisas(*checked, visas::kNotChecked);
+  return are_all_checked && !lacks_people && open_visas == 0 ? kOk : kNotChecked;
 }
 
 absl::StatusOr<office::TravellerList> CheckTravellers::ReadList() const {
@@ -81,6 +103,12 @@ absl::StatusOr<office::TravellerList> CheckTravellers::ReadList() const {
 absl::StatusOr<CheckTravellers::Reply> CheckTravellers::Run(Context& context) const {
   if (count && yes) return absl::InvalidArgumentError("--count excludes --yes");
   Reply reply;
+  if (visa_for.empty() && !on.empty()) return absl::InvalidArgumentError("--on requires --visa-for");
+  if (!visa_for.empty()) {  // Without passports, this only finds out whether anybody can be asked.
+    ASSIGN_OR_RETURN(const auto settled, (AskVisas{{{}, on, visa_for}}.Run(context)));
+    reply.visa_for = settled.visa_for;
+    reply.on = settled.on;
+  }
   ASSIGN_OR_RETURN(reply.list, read ? read() : ReadList());
   if (reply.list.HasOpenQuestions()) return reply;
   ASSIGN_OR_RETURN(const auto checker, LeaseChecker(context, *this));
@@ -91,6 +119,8 @@ absl::StatusOr<CheckTravellers::Reply> CheckTravellers::Run(Context& context) co
   const size_t queries = reply.plan->at_most();
   RETURN_IF_ERROR(
       context.Confirm(yes || queries == 0, fmt::format("This uses up to {} of today's queries.", queries)));
+  // The visas come first, so that a locked vault costs no queries.
+  ASSIGN_OR_RETURN(const auto visa_answers, VisasOnList(context, reply));
   const CheckOptions options = CheckOptionsOf(context, *this);
   const Observer observer{.note = context.options().note,
                           .progress = std::bind_front(context.options().progress, "travellers")};
@@ -98,6 +128,7 @@ absl::StatusOr<CheckTravellers::Reply> CheckTravellers::Run(Context& context) co
       reply.checked,
       office::CheckTravellers(reply.list, {purpose, options.limits, linearizable, options.before_asking},
                               *checker, observer));
+  if (!visa_for.empty()) office::AddVisas(reply.list, visa_answers, *reply.checked);
   return reply;
 }
 

@@ -104,11 +104,13 @@ struct CheckTravellers : CheckRequest {
   bool yes = false;
   // Receives what the check will cost, before that is confirmed. An error ends the call.
   std::function<absl::Status(const office::ListPlan&)> on_plan{};
-  SYMBOLON_MORE_FIELDS(CheckRequest, words, answer, incomplete, count, yes);
+  std::string visa_for{}, on{};  // With a destination, its eVisas are checked too, as in VisasRequest.
+  SYMBOLON_MORE_FIELDS(CheckRequest, words, answer, incomplete, count, yes, visa_for, on);
   struct Reply : OwnJson {
     office::TravellerList list{};
     std::optional<office::ListPlan> plan{};  // none while the list has open questions
     std::optional<std::vector<office::CheckedTraveller>> checked{};
+    std::string visa_for{}, on{};
     Json json() const;
     ExitCode exit_code() const;
   };

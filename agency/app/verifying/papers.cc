@@ -36,6 +36,8 @@ absl::StatusOr<CheckedPaper> CheckText(Context& context, const VerifyPaper& requ
                                        const CheckOptions& options) {
   ASSIGN_OR_RETURN(const auto checker, LeaseChecker(context, request));
   const bool is_passport = text.empty() || passports::LooksLikeZone(text);
+  // Another state's seal needs neither a profile nor a trust bundle.
+  if (seals::IsIcaoSeal(text)) return checker->Check(text, options);
   // A passport has an answer also when no node does.
   if (is_passport && checker->sources().bundle.empty()) return checker->Check(text, options);
   const bool lacks_proof = checker->sources().by_snapshot || documents::IsDocument(text);
@@ -79,6 +81,10 @@ absl::StatusOr<VerifyPaper::Reply> VerifyPaper::Run(Context& context) const {
     return PointToTravellers();
   ASSIGN_OR_RETURN(CheckedPaper paper, shown.ok() ? CheckText(context, sorted, ReadScan(*shown), options)
                                                   : UnreadablePaper(shown.status()));
+  // The caller expects the check of a chip. In a stream, the certificates may be meant for a later seal.
+  if (!csca.empty() && !options.chip.any() && !prefers_speed && !paper.seal &&
+      (paper.zone || paper.result.facts))
+    return absl::InvalidArgumentError("--csca needs the files of a chip, a DTC, or a visa's seal");
   return Reply{{}, std::move(paper)};
 }
 

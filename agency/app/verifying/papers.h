@@ -26,12 +26,15 @@ struct CheckRequest {
   SYMBOLON_FIELDS(purpose, or_offline);
 };
 
-// Adds the files of a passport's chip, which ChipFiles explains.
+// Adds the files of a passport's chip, which ChipFiles explains, and what seals::SealOptions explains.
 struct PaperRequest : CheckRequest {
   FileOrData chip{}, sod{}, dg2{}, dtc{};
   std::vector<File> csca{}, crl{};
   bool with_portrait = false;
-  SYMBOLON_MORE_FIELDS(CheckRequest, offline, linearizable, chip, sod, dg2, dtc, csca, crl);
+  std::string zones{}, on{}, visa_for{};
+  bool check_passport = false;
+  SYMBOLON_MORE_FIELDS(CheckRequest, offline, linearizable, chip, sod, dg2, dtc, csca, crl, zones, on,
+                       visa_for, check_passport);
 };
 
 // Checks one paper. Without `file` and `text`, it checks the chip by itself.

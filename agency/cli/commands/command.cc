@@ -31,6 +31,7 @@ constexpr TopLevelCommand kTopLevelCommands[] = {
     {"verify", "verifiers", AddVerify},
     {"lookup", "verifiers", AddLookup},
     {"travellers", "verifiers", AddTravellers},
+    {"visa", "verifiers", AddVisa},
     {"status", "verifiers", AddStatus},
     {"sync", "verifiers", AddSync},
     {"present", "holders", AddPresent},

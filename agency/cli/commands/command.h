@@ -93,6 +93,7 @@ void AddServe(CLI::App& app, Context& context);
 void AddWalletFront(CLI::App& app, Context& context);
 void AddLookup(CLI::App& app, Context& context);
 void AddTravellers(CLI::App& app, Context& context);
+void AddVisa(CLI::App& app, Context& context);
 void AddStatus(CLI::App& app, Context& context);
 void AddAudit(CLI::App& app, Context& context);
 void AddEvidence(CLI::App& app, Context& context);

@@ -67,6 +67,7 @@ constexpr std::string_view kHelpExamples[] = {
         "lookup --issuer BGD-ORG --type birth --purpose registration family_name=Rahman given_name=Ayesha "
         "birth_date=2023-08-05 sex=F birth_subdivision=BD-13"),
     "travellers crew.csv --report report.csv",
+    "visa VNM X9014002 1992-10-02 --visa-for THA",
     "status get 158",
     "sync --out stick",
     "present kan.json --disclose family_name_latin,birth_year --out kan.presentation",

@@ -20,6 +20,7 @@
 #include "client/governance/renew_key.h"
 #include "client/governance/show.h"
 #include "client/governance/submit.h"
+#include "client/visas/visa_agency.h"
 #include "files/atomic_file.h"
 #include "identity/canonical/lookup_profile.h"
 #include "ledger/entries/action_words.h"
@@ -204,10 +205,13 @@ Json ListLookups(const Console& console, const ledger::LookupRules& rules) {
   };
   for (const ledger::LookupKey& key : rules.keys) kind_of(key)["epochs"].push_back(key.epoch);
   for (const ledger::LookupBudget& row : rules.budgets) {
+    if (row.purpose == visas::kVisasOnlyPurpose) continue;
     kind_of(row)["budgets"].push_back({{"asker", row.asker.empty() ? "all" : row.asker},
                                        {"purpose", row.purpose},
                                        {"per_day", row.per_day}});
   }
+  if (visas::IssuesOnlyVisas(rules))
+    console.Line("    issues only visas, so posts do not ask it about passports");
   Json all = Json::object();
   for (auto& [kind, rows] : kinds) {
     std::vector<std::string> budgets;
@@ -258,6 +262,7 @@ Json ListAgencies(const Console& console, const ledger::Registry& registry) {
                         {"authority", authority},
                         {"batch_keys", batch_keys},
                         {"clients", clients},
+                        {"visas_only", visas::IssuesOnlyVisas(agency.lookup)},
                         {"lookups", lookups}});
   }
   return agencies;
@@ -443,6 +448,9 @@ void AddMember(CLI::App& app, Context& context) {
                    "Start a key rotation: add new keys beside the old ones");
   lookup->add_flag("--end-old", change->end_old,
                    "Retire the old keys; combine with --next-epoch if they were stolen");
+  lookup->add_flag_function(
+      "--visas-only,!--no-visas-only", [change](int64_t said) { change->visas_only = said > 0; },
+      "Declare that the agency has no passports or cards, so that posts do not ask it about them");
   OnRun(lookup, context,
         [=](const Console& console) { return Lookups(console, *profile, *steward, *change); });
 

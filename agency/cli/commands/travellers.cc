@@ -57,6 +57,13 @@ void PrintListPlan(const Console& console, const office::ListPlan& plan, const s
     console.Line("  What your agency has already used today is not known here, and counts too.");
 }
 
+void PrintListedVisa(const Console& console, const office::CheckedTraveller& one) {
+  const std::string line = fmt::format("{:<14}  {}", "", SentenceOf(*one.visa));
+  if (one.visa->answer == visas::kValid) return console.Line("  " + line);
+  one.visa->reason == "revoked" || one.visa->reason == "suspended" ? console.Bad(line)
+                                                                   : console.Doubtful(line);
+}
+
 void PrintListReport(const Console& console, const office::TravellerList& list,
                      const std::vector<office::CheckedTraveller>& checked) {
   const auto name_of = [](office::ListAnswer answer) {
@@ -82,6 +89,7 @@ void PrintListReport(const Console& console, const office::TravellerList& list,
         is_plain ? console.Line("  " + line) : console.Doubtful(line);
       }
     }
+    if (one.visa) PrintListedVisa(console, one);
   }
   std::vector<std::string> counts;
   for (const office::ListAnswer answer : office::kListAnswers)
@@ -127,6 +135,13 @@ absl::StatusOr<ExitCode> CheckListed(const Console& console, TravellersArguments
   };
   ASSIGN_OR_RETURN(const auto reply, Session(console, o.office).Call(o.request));
   if (reply.checked) PrintListReport(console, reply.list, *reply.checked);
+  if (reply.checked && !reply.visa_for.empty()) {
+    const auto count = std::bind_front(office::CountVisas, std::cref(*reply.checked));
+    console.Line(fmt::format(
+        "eVisas for {} on {}: {} valid, {} to ask the state about, {} not checked. This decides no boarding.",
+        reply.visa_for, reply.on, count(visas::kValid), count(visas::kAskTheState),
+        count(visas::kNotChecked)));
+  }
   console.Object(reply.json());
   if (!reply.plan)
     console.Note("nobody was asked: run the command again with one --answer for each question");
@@ -156,6 +171,8 @@ void AddTravellers(CLI::App& app, Context& context) {
       ->capture_default_str();
   command->add_option("--answer", o->request.answer, "QUESTION=ANSWER: settle what the list leaves open")
       ->allow_extra_args(false);
+  command->add_option("--visa-for", o->request.visa_for, "Also check the eVisas for this state, such as THA");
+  command->add_option("--on", o->request.on, "Day of arrival as YYYY-MM-DD (default: today, local time)");
   command->add_flag("--incomplete", o->request.incomplete,
                     "Check a PAXLST although some of its parts are missing");
   command->add_flag("--linearizable", o->request.linearizable,

@@ -16,8 +16,10 @@
 #include "cli/post_policy.h"
 #include "cli/scanner.h"
 #include "cli/verify_passport.h"
+#include "cli/verify_seal.h"
 #include "cli/wallet_counter.h"
 #include "client/check_address.h"
+#include "client/files.h"
 #include "office/pictures/file_codes.h"
 #include "office/travellers/check_list.h"
 
@@ -37,7 +39,28 @@ struct VerifyArguments {
   std::string type;  // of what a wallet is asked for
   std::vector<std::string> asked;
   CounterOptions counter;
+  std::string passport_file, zone_file;
 };
+
+// Returns nothing where the advice for other papers holds.
+std::optional<std::string> NextStepForSeal(const CheckedPaper& paper) {
+  switch (paper.result.reason) {
+    case ledger::Verdict::kPassportNeeded:
+      return "read the passport, and give its zone with --passport";
+    case ledger::Verdict::kPassportDiffers:
+      return "compare the visa with the passport and the person";
+    case ledger::Verdict::kSealNotChecked:
+      return paper.seal && paper.seal->kind != "other"
+                 ? "inspect the document itself, and get the certificates of the state's seal signers"
+                 : "inspect the document itself";
+    case ledger::Verdict::kNotYetValid:
+    case ledger::Verdict::kVisaPassportExpired:
+    case ledger::Verdict::kOtherDestination:
+      return "";
+    default:
+      return paper.seal && !paper.result.facts ? std::optional("") : std::nullopt;
+  }
+}
 
 std::string NextStep(const identity::PresentationResult& result, bool offline) {
   if (result.reason == ledger::Verdict::kRulesUnknown) return "";  // the reason says it
@@ -89,7 +112,9 @@ Json VerdictOnPage(const CheckedPaper& paper, std::optional<size_t> page) {
 ExitCode SayPaper(const Console& console, const VerifyArguments& o, const CheckedPaper& paper,
                   std::optional<size_t> page = {}) {
   const identity::PresentationResult& result = paper.result;
-  if (paper.zone && paper.passport) {
+  if (paper.seal) {
+    PrintSeal(console, result, *paper.seal);
+  } else if (paper.zone && paper.passport) {
     PrintPassport(console, result, *paper.zone, *paper.passport, paper.chip && paper.chip->accepted);
   } else if (!console.json()) {
     Print(console, result, /*is_paper=*/true, /*is_printed=*/!paper.holder_signed);
@@ -114,8 +139,8 @@ ExitCode SayPaper(const Console& console, const VerifyArguments& o, const Checke
   if (paper.is_training) console.Line("  TRAINING NETWORK: none of its papers is real.");
   if (paper.by_snapshot) console.Line("  The status is that of the snapshot.");
   if (console.json()) console.Object(VerdictOnPage(paper, page));
-  if (const std::string next =
-          NextStep(result, o.check.offline || o.office.post.by_snapshot || paper.fell_back);
+  if (const std::string next = NextStepForSeal(paper).value_or(
+          NextStep(result, o.check.offline || o.office.post.by_snapshot || paper.fell_back));
       !next.empty())
     console.Line("  next: " + next);
   return AsRequired(o, ExitCodeOf(result.answer()));
@@ -213,12 +238,23 @@ absl::StatusOr<ExitCode> VerifyScans(const Console& console, const VerifyArgumen
   std::optional<ExitCode> of_address;  // counts only if no paper comes
   Scanner scanner;
   passports::ZoneJoiner joiner;
+  bool awaits_passport = false;
   for (bool more = true; more;) {
     std::optional<std::string> line = scanner.Next();
     more = line.has_value();
     for (const std::string& text : line ? joiner.Add(*std::move(line)) : joiner.Finish()) {
-      scan.text = text;
-      const auto checked = SayReply(console, o, session.Call(scan));
+      // A program expects one verdict for each paper. But a person scans the passport that a visa has asked for.
+      const bool is_for_visa = awaits_passport && passports::LooksLikeZone(text);
+      scan.zones = is_for_visa ? scan.zones + "\n" + text : o.check.zones;
+      if (!is_for_visa) scan.text = text;
+      const auto reply = session.Call(scan);
+      awaits_passport =
+          hidden.is_person() && reply.ok() && reply->paper.result.reason == ledger::Verdict::kPassportNeeded;
+      if (awaits_passport) {
+        console.Note("this is a visa: now scan its passport");
+        continue;
+      }
+      const auto checked = SayReply(console, o, reply);
       if (!checked.ok()) console.Error(checked.status());  // the next one may be luckier
       const ExitCode code = checked.ok() ? *checked : ExitCodeOf(checked.status());
       std::optional<ExitCode>& counted = IsWebAddress(text) ? of_address : worst;
@@ -230,6 +266,7 @@ absl::StatusOr<ExitCode> VerifyScans(const Console& console, const VerifyArgumen
     hidden.Restore();
     std::raise(SIGINT);
   }
+  if (awaits_passport && worst.value_or(kOk) == kOk) worst = AsRequired(o, kStatusUnknown);
   if (!worst) worst = of_address;
   if (worst || hidden.is_person()) return worst.value_or(kOk);
   return SayPaper(console, o,
@@ -252,6 +289,11 @@ absl::StatusOr<ExitCode> VerifyWallet(const Console& console, const VerifyArgume
 absl::StatusOr<ExitCode> Verify(const Console& console, VerifyArguments o) {
   o.check.or_offline = !o.office.post.trust_file.empty();
   if (o.check.offline) o.office.post.trust_file = o.trust;
+  for (const std::string& file : {o.passport_file, o.zone_file}) {
+    if (file.empty()) continue;
+    ASSIGN_OR_RETURN(const std::string zone, ReadShownFile(file));
+    o.check.zones += zone + "\n";
+  }
   Session session(console, o.office);
   if (o.wallet) return VerifyWallet(console, o, session);
   if (o.presentation != "-" && office::IsPictureFile(o.presentation))
@@ -271,13 +313,25 @@ absl::StatusOr<ExitCode> Verify(const Console& console, VerifyArguments o) {
   return AsRequired(o, reply.worst);
 }
 
+void AddSealOptions(CLI::App& verify, VerifyArguments& o) {
+  verify.add_option("--passport", o.passport_file,
+                    "With a visa: file with the machine-readable zone of its passport");
+  verify.add_option("--zone", o.zone_file,
+                    "With another state's seal: file with the zone that is printed beside it");
+  verify.add_option("--on", o.check.on,
+                    "With a seal: day of arrival as YYYY-MM-DD (default: today, local time)");
+  verify.add_option("--visa-for", o.check.visa_for,
+                    "With an eVisa: state that must have issued it, such as THA");
+  verify.add_flag("--check-passport", o.check.check_passport, "With a visa: also ask the passport's state");
+}
+
 }  // namespace
 
 void AddVerify(CLI::App& app, Context& context) {
   auto o = std::make_shared<VerifyArguments>();
   CLI::App* verify = app.add_subcommand(
       "verify",
-      "Verify a printed certificate, a presentation, an SD-JWT credential, a VDS-NC seal or the "
+      "Verify a printed certificate, a presentation, an SD-JWT credential, a seal, a visa or the "
       "machine-readable zone of a passport");
   verify->add_option("PRESENTATION", o->presentation,
                      "Certificates in a PDF, PNG or JPEG file, a file with a code's text, a DTC, the folder "
@@ -323,18 +377,19 @@ void AddVerify(CLI::App& app, Context& context) {
                    "Print the chip's portrait in base64, if its hash matches");
   auto* csca = verify->add_option(
       "--csca", o->check.csca,
-      "CSCA certificates, master lists and CRLs for the chip: a file or directory; repeatable");
+      "CSCA certificates, master lists and CRLs, and signers of seals: a file or directory; repeatable");
   csca->allow_extra_args(false);
   verify
       ->add_option("--crl", o->check.crl,
                    "Revocation lists of document signers: a file or directory; repeatable")
       ->allow_extra_args(false)
       ->needs(csca);
+  AddSealOptions(*verify, *o);
   offline->excludes(profile);
   auto* asks_wallet = verify->add_flag(
       "--wallet", o->wallet, "Show a QR code to a wallet, and verify its answer (docs/guides/wallets.md)");
-  for (const char* const other :
-       {"PRESENTATION", "--lines", "--offline", "--chip", "--sod", "--dg2", "--dtc"})
+  for (const char* const other : {"PRESENTATION", "--lines", "--offline", "--chip", "--sod", "--dg2", "--dtc",
+                                  "--passport", "--zone", "--on", "--visa-for"})
     asks_wallet->excludes(other);
   verify->add_option("--type", o->type, "Record type that the wallet is asked for, such as birth")
       ->needs(asks_wallet);

@@ -117,6 +117,9 @@ identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& t
                                                 : ReadCredential(text, issuers, now_s, binding, facts);
   if (!reference.ok()) {
     if (absl::IsInvalidArgument(reference.status()) && IsForeign(text, trust.registry())) {
+      if (const std::string type = ForeignSealType(text); !type.empty())
+        return {Verdict::kSealNotChecked,
+                "it is a VDS-NC seal of the type " + type + ", from outside this network", std::nullopt};
       return {Verdict::kWrongNetwork,
               "not a document of this network: its issuer is none of the members known here", std::nullopt};
     }

@@ -18,7 +18,8 @@ struct KeyBinding {
   std::string nonce;
 };
 
-// Judges the signature first. Only then `lists` tells the status. A document of others (foreign.h) gets kWrongNetwork.
+// Judges the signature first. Only then `lists` tells the status. A document of others (foreign.h) gets kWrongNetwork,
+// or kSealNotChecked if it is another kind of seal.
 identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
                                            const identity::VerifyOptions& options, bool linearizable = false,
                                            const KeyBinding* binding = nullptr);

@@ -19,6 +19,7 @@ struct Provenance {
   std::string issuer;
   Bytes certificate;
   bool has_symbolon_type = false;
+  std::string seal_type{};
 };
 
 std::string TextIn(const Json& object, std::string_view name) {
@@ -32,7 +33,7 @@ std::optional<Provenance> ProvenanceOfSeal(const Json& seal) {
   const Json* signature = FindObject(seal, "sig");
   if (header == nullptr || signature == nullptr) return std::nullopt;
   return Provenance{"", FromPaddedBase64Url(TextIn(*signature, "cer")).value_or(""),
-                    TextIn(*header, "t").starts_with("symbolon.")};
+                    TextIn(*header, "t").starts_with("symbolon."), TextIn(*header, "t")};
 }
 
 std::optional<Provenance> ProvenanceOfToken(const std::string& header_part, const std::string& payload_part) {
@@ -75,6 +76,18 @@ bool IsForeign(ByteView text, const ledger::Registry& registry) {
   // A member's authority may also certify signers of other documents, such as proofs of vaccination.
   return provenance->has_symbolon_type ? named == NamedInCertificate::kOthers
                                        : named != NamedInCertificate::kAgency;
+}
+
+std::string ForeignSealType(ByteView text) {
+  const std::optional<Provenance> provenance = ProvenanceOf(text);
+  if (!provenance || provenance->has_symbolon_type) return "";
+  // Nobody has verified it, so it must not put a sentence into the verdict.
+  constexpr size_t kLongestType = 20;
+  const std::string& type = provenance->seal_type;
+  return type.size() <= kLongestType &&
+                 type.find_first_not_of("abcdefghijklmnopqrstuvwxyz0123456789._-") == std::string::npos
+             ? type
+             : "unknown";
 }
 
 absl::StatusOr<Bytes> FromPaddedBase64Url(std::string_view text) {

@@ -16,6 +16,9 @@ namespace symbolon::documents {
 // Symbolon does, too, unless it has a certificate from another authority. So no single change makes one of ours foreign.
 bool IsForeign(ByteView text, const ledger::Registry& registry);
 
+// Returns the type of a VDS-NC seal, such as "icao.vacc". It is empty for the types of Symbolon, and for other documents.
+std::string ForeignSealType(ByteView text);
+
 // Decodes base64url with all of its padding or with none: others write seals both ways.
 absl::StatusOr<Bytes> FromPaddedBase64Url(std::string_view text);
 

@@ -53,8 +53,9 @@ absl::StatusOr<Bytes> FromDer(ByteView der) {
 
 Bytes ToDer(ByteView both) {
   const EcdsaSignature signature(ECDSA_SIG_new());
-  Number r(BN_bin2bn(Data(both), kCoordinateBytes, nullptr));
-  Number s(BN_bin2bn(Data(both) + kCoordinateBytes, kCoordinateBytes, nullptr));
+  const int half = static_cast<int>(both.size() / 2);
+  Number r(BN_bin2bn(Data(both), half, nullptr));
+  Number s(BN_bin2bn(Data(both) + half, half, nullptr));
   if (!signature || !r || !s || ECDSA_SIG_set0(signature.get(), r.get(), s.get()) != 1) return "";
   (void)r.release();
   (void)s.release();
@@ -163,12 +164,15 @@ absl::StatusOr<Bytes> P256Key::SignInDer(ByteView message) const {
 }
 
 bool P256Key::Verify(ByteView message, ByteView signature) const {
-  if (signature.size() != 2 * kCoordinateBytes) return false;
+  return VerifyRawEcdsa(key_.get(), EVP_sha256(), message, signature);
+}
+
+bool VerifyRawEcdsa(EVP_PKEY* key, const EVP_MD* hash, ByteView message, ByteView signature) {
+  if (std::ssize(signature) != 2 * ((EVP_PKEY_get_bits(key) + 7) / 8)) return false;
   const Bytes der = ToDer(signature);
   const DigestContext context(EVP_MD_CTX_new());
   const bool good =
-      !der.empty() && context &&
-      EVP_DigestVerifyInit(context.get(), nullptr, EVP_sha256(), nullptr, key_.get()) == 1 &&
+      !der.empty() && context && EVP_DigestVerifyInit(context.get(), nullptr, hash, nullptr, key) == 1 &&
       EVP_DigestVerify(context.get(), Data(der), der.size(), Data(message), message.size()) == 1;
   ERR_clear_error();
   return good;

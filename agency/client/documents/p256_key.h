@@ -48,4 +48,7 @@ class P256Key {
   std::shared_ptr<const files::TokenEcdsaKey> token_;
 };
 
+// Verifies an ECDSA signature on any curve that is written as r and s, each with the length of the key.
+bool VerifyRawEcdsa(EVP_PKEY* key, const EVP_MD* hash, ByteView message, ByteView signature);
+
 }  // namespace symbolon::documents

@@ -13,6 +13,7 @@
 #include "client/documents/holder_key.h"
 #include "client/documents/jwt.h"
 #include "client/documents/sd_jwt.h"
+#include "client/documents/vds_nc.h"
 
 namespace symbolon::documents {
 namespace {
@@ -112,6 +113,7 @@ absl::Status CheckKeyBinding(const SdJwt& parts, const Json& claims, const Expec
 
 absl::StatusOr<std::string> IssueSdJwtVc(const identity::Record& record, const DocumentSigner& signer,
                                          const Issuance& issuance) {
+  RETURN_IF_ERROR(CheckIsNoEvisa(*record.type));
   Hidden hidden;
   RETURN_IF_ERROR(hidden.Add(record));
   Json payload = {// The day is enough, and does not tell which credentials were issued together.

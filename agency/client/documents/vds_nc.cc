@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/documents/claims.h"
@@ -18,6 +19,15 @@ constexpr std::string_view kPrivateType = "symbolon.";
 // The members of `end`, and their attributes. They are empty while the marriage lasts.
 constexpr std::pair<const char*, const char*> kEndOfMarriage[] = {{"d", "dissolution_date"},
                                                                   {"k", "dissolution_kind"}};
+
+// These are the members of an eVisa's block `visa`, and their attributes. It has no `exp`, because the day of arrival counts.
+constexpr std::pair<const char*, const char*> kVisaMembers[] = {
+    {"fn", "family_name_latin"}, {"gn", "given_name_latin"},
+    {"dob", "birth_date"},       {"sex", "sex"},
+    {"nat", "nationality"},      {"no", "visa_number"},
+    {"ps", "passport_state"},    {"pn", "passport_number"},
+    {"from", "valid_from"},      {"to", "expiry_date"},
+    {"ent", "entries"},          {"stay", "stay_days"}};
 
 absl::Status SealRefused(const std::string& why) {
   return absl::InvalidArgumentError("seal: " + why);
@@ -36,7 +46,24 @@ Json PersonOf(const identity::Record& record, const std::string& prefix) {
   return person;
 }
 
+Json VisaBlockOf(const identity::Record& visa) {
+  Json block;
+  for (const auto& [member, name] : kVisaMembers) {
+    if (!visa.Get(name).empty()) block[member] = visa.Get(name);
+  }
+  return block;
+}
+
+void ReadVisaBlock(const Json& message, identity::PresentationFacts& facts) {
+  const Json* const block = FindObject(message, "visa");
+  for (const auto& [member, name] : kVisaMembers) {
+    if (const std::string* const said = block != nullptr ? FindString(*block, member) : nullptr)
+      facts.attributes.push_back({identity::FindSlot(*facts.record_type, name), *said});
+  }
+}
+
 Json MessageOf(const identity::Record& record, const StatusReference& status) {
+  if (IsEvisa(*record.type)) return {{"visa", VisaBlockOf(record)}, {"status", StatusClaim(status)}};
   const bool marriage = identity::FindSlot(*record.type, "party_1_sex") != nullptr;
   Json message = {{"pid", PersonOf(record, marriage ? "party_1_" : "")}, {"status", StatusClaim(status)}};
   if (marriage) {
@@ -96,6 +123,7 @@ const identity::RecordType* TypeIn(const Json& header) {
   const std::string* type = FindString(header, "t");
   const std::optional<int64_t> version = FindInteger(header, "v");
   if (type == nullptr || !version || !type->starts_with(kPrivateType)) return nullptr;
+  if (*type == "symbolon.visa" && *version == 1) return identity::FindIssuedType("visa");
   return FindCredentialType(fmt::format("urn:symbolon:{}:{}", type->substr(kPrivateType.size()), *version));
 }
 
@@ -136,7 +164,15 @@ absl::StatusOr<std::string> IssueVdsNc(const identity::Record& record, const Doc
         {{"alg", "ES256"}, {"cer", ToBase64Url(signer.certificate())}, {"sigvl", ToBase64Url(signature)}}}});
 }
 
+absl::Status CheckIsNoEvisa(const identity::RecordType& type) {
+  if (!IsEvisa(type)) return absl::OkStatus();
+  return WithReason(absl::FailedPreconditionError("an eVisa is handed out only as a seal: print it with "
+                                                  "`symbolon records certificate`, or export it as vds-nc"),
+                    "only_as_seal");
+}
+
 void ReadMessage(const Json& message, identity::PresentationFacts& facts) {
+  if (IsEvisa(*facts.record_type)) return ReadVisaBlock(message, facts);
   ReadPerson(message, "pid", message.contains("pid2") ? "party_1_" : "", facts);
   ReadPerson(message, "pid2", "party_2_", facts);
   const Json* const end = FindObject(message, "end");

@@ -19,6 +19,10 @@ namespace symbolon::documents {
 absl::StatusOr<std::string> IssueVdsNc(const identity::Record& record, const DocumentSigner& signer,
                                        const StatusReference& status);
 
+// Fails with FailedPrecondition (`only_as_seal`) for an eVisa. In any other form, verifiers would accept it without its
+// passport and before its first day.
+absl::Status CheckIsNoEvisa(const identity::RecordType& type);
+
 struct VerifiedSeal {
   std::string agency;
   std::string country;

@@ -12,6 +12,7 @@
 #include "client/governance/decide.h"
 #include "client/ownership.h"
 #include "client/profile.h"
+#include "client/visas/visa_agency.h"
 #include "files/atomic_file.h"
 #include "files/seed_file.h"
 #include "ledger/members/tagging.h"
@@ -167,7 +168,8 @@ void AllowTagging(const std::string& agency, LookupRules& rules) {
 absl::StatusOr<LookupRules> ChangedLookupRules(const ledger::Agency& agency, const LookupChange& change,
                                                const Secret<32>& newest_seed) {
   LookupRules rules = agency.lookup;
-  if (rules.keys.empty() && change.add.empty()) {
+  const bool only_declares = change.visas_only.has_value() && change.budgets.empty();
+  if (rules.keys.empty() && change.add.empty() && !only_declares) {
     ASSIGN_OR_RETURN(std::vector<LookupKind> first, FirstKinds(change));
     std::erase_if(first, [&](const LookupKind& kind) { return !agency.MayIssue(kind.type->type); });
     AddKinds(agency.id, first, newest_seed, rules);
@@ -183,6 +185,12 @@ absl::StatusOr<LookupRules> ChangedLookupRules(const ledger::Agency& agency, con
   ASSIGN_OR_RETURN(const std::vector<LookupKind> added, KindsIn(change.add));
   AddKinds(agency.id, added, newest_seed, rules);
   for (const std::string& budget : change.budgets) RETURN_IF_ERROR(SetBudget(budget, rules));
+  std::erase_if(rules.budgets,
+                [](const LookupBudget& row) { return row.purpose == visas::kVisasOnlyPurpose; });
+  if (change.visas_only.value_or(visas::IssuesOnlyVisas(agency.lookup))) {
+    rules.budgets.push_back({agency.id, identity::FindRecordType("travel_document")->type,
+                             identity::FindLookupProfile("document")->id, visas::kVisasOnlyPurpose, 0});
+  }
   if (HasOffices(agency)) AllowTagging(agency.id, rules);
   SortLookupRules(rules);
   RETURN_IF_ERROR(CheckLookupRules(rules));
@@ -217,6 +225,7 @@ absl::StatusOr<LookupChanged> ChangeLookups(const std::string& profile_file, con
     return absl::NotFoundError(
         fmt::format("{} is no member of the network: symbolon member list has them all", row.asker));
   }
+  changed.new_seed &= !change.visas_only.has_value() || !changed.rules.keys.empty();
   if (changed.new_seed) RETURN_IF_ERROR(files::WriteSeedFile(changed.seed_file, seeds));
   if (changed.rules != agency->lookup) {
     ASSIGN_OR_RETURN(const StewardFile steward, ReadStewardFile(steward_file));

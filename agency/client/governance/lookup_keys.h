@@ -3,6 +3,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -20,6 +21,7 @@ struct LookupChange {
   // "UNHCR-REG:birth:strict:registration:200": asker, record type, profile, purpose, questions in a day. "all" stands for every
   // agency, for every type, and for every profile that is on by default.
   std::vector<std::string> budgets = {};
+  std::optional<bool> visas_only = {};  // makes or ends the declaration of client/visas/visa_agency.h
 };
 
 // What the agency's rules become. Without any keys it gets those that the budgets name, or all that are on by default. New keys come

@@ -29,7 +29,7 @@ absl::Status NotProved(uint64_t number, const std::string& why) {
                   number, why));
 }
 
-PresentationResult Judge(const api::TagMatch& match, ledger::AttestationFacts proved,
+PresentationResult Judge(const api::Verified& answer, ledger::AttestationFacts proved,
                          const ledger::Trust& trust, identity::VerifyOptions options) {
   PresentationFacts facts;
   facts.record_type = identity::FindRecordType(proved.batch.record_type, proved.batch.version);
@@ -46,37 +46,51 @@ PresentationResult Judge(const api::TagMatch& match, ledger::AttestationFacts pr
   PresentationResult result{JudgeStatus(facts, options), "", std::move(facts)};
   if (result.reason != Verdict::kRevoked) return result;
   const auto revocation =
-      ReadRevocation(match.attestation.revocation, trust, result.facts->issuer, match.attestation_number);
+      ReadRevocation(answer.revocation, trust, result.facts->issuer, proved.attestation_number);
   if (!revocation) return result;
   result.facts->revoked_at_ms = revocation->time_ms;
   if (revocation->successor) result.reason = Verdict::kReplaced;
   return result;
 }
 
+absl::StatusOr<ledger::AttestationFacts> ProveAttestation(uint64_t number, const api::Verified& answer,
+                                                          const ledger::Trust& trust,
+                                                          const identity::VerifyOptions& limits) {
+  const auto proof = ledger::DecodeAttestationProof(answer.proof);
+  Digest commitment;
+  if (!proof.ok() || answer.commitment.size() != commitment.size() || proof->attestation_number != number)
+    return NotProved(number, "the proof cannot be read");
+  std::ranges::copy(answer.commitment, commitment.begin());
+  auto proved = ledger::VerifyAttestation(*proof, commitment, trust, {.signatures = limits.signatures});
+  if (!proved.ok()) return NotProved(number, proved.message());
+  return *std::move(proved);
+}
+
 }  // namespace
+
+absl::StatusOr<PresentationResult> ReadAttestation(uint64_t number, const api::Verified& answer,
+                                                   const ledger::Trust& trust,
+                                                   const identity::VerifyOptions& limits) {
+  ASSIGN_OR_RETURN(ledger::AttestationFacts proved, ProveAttestation(number, answer, trust, limits));
+  return Judge(answer, std::move(proved), trust, limits);
+}
 
 absl::StatusOr<std::optional<PresentationResult>> ReadTagMatch(
     const api::TagMatch& match, const ledger::LookupTag& tag, const std::string& issuer, uint16_t record_type,
     const ledger::Trust& trust, const identity::VerifyOptions& limits, const Digest& trait_key) {
   const uint64_t number = match.attestation_number;
-  const auto proof = ledger::DecodeAttestationProof(match.attestation.proof);
   const auto tag_proof = ledger::DecodeTagProof(match.tag_proof);
-  Digest commitment;
-  if (!proof.ok() || !tag_proof.ok() || match.attestation.commitment.size() != commitment.size() ||
-      proof->attestation_number != number) {
-    return NotProved(number, "the proof cannot be read");
-  }
-  std::ranges::copy(match.attestation.commitment, commitment.begin());
-  auto proved = ledger::VerifyAttestation(*proof, commitment, trust, {.signatures = limits.signatures});
-  if (!proved.ok()) return NotProved(number, proved.message());
+  if (!tag_proof.ok()) return NotProved(number, "the proof cannot be read");
+  auto proved = ProveAttestation(number, match.attestation, trust, limits);
+  RETURN_IF_ERROR(proved.status());
   const auto tagged = ledger::VerifyTag(*tag_proof, tag, *proved, trust);
   if (!tagged.ok()) return NotProved(number, tagged.message());
   if (proved->batch.issuer != issuer || proved->batch.record_type != record_type) return std::nullopt;
-  PresentationResult result = Judge(match, *std::move(proved), trust, limits);
+  PresentationResult result = Judge(match.attestation, *std::move(proved), trust, limits);
+  if (!result.facts || result.facts->record_type->name != "travel_document") return result;
   for (const std::string_view trait : identity::kTraits) {
     const Digest wanted = lookup::TraitTag(trait_key, trait);
-    if (result.facts && std::ranges::count(tag_proof->tags, wanted, &ledger::LookupTag::tag) > 0)
-      result.facts->trait = trait;
+    if (std::ranges::count(tag_proof->tags, wanted, &ledger::LookupTag::tag) > 0) result.facts->trait = trait;
   }
   return result;
 }

@@ -72,7 +72,8 @@ SortedPassports SortByState(const std::vector<Passport>& passports, const std::s
       continue;
     }
     std::vector<const ledger::Agency*> offices = OfficesOf(registry, state);
-    if (offices.empty()) {
+    if (std::ranges::none_of(offices,
+                             [&](const ledger::Agency* one) { return MayHaveIssued(*one, passports[i]); })) {
       sorted.settled.emplace_back(i, WithoutOffice(registry, state));
       continue;
     }
@@ -218,8 +219,10 @@ absl::StatusOr<std::vector<Finding>> PassportChecker::Check(const std::vector<Pa
   }
   for (const auto& [state, list] : sorted.by_state) {
     for (const ledger::Agency* office : list.inquiry.offices) {
-      if (options.before_asking)
-        RETURN_IF_ERROR(options.before_asking(*office, options.purpose, list.inquiry.passports.size()));
+      const auto count = std::ranges::count_if(
+          list.inquiry.passports, [&](const Passport& one) { return MayHaveIssued(*office, one); });
+      if (options.before_asking && count > 0)
+        RETURN_IF_ERROR(options.before_asking(*office, options.purpose, count));
     }
   }
   HeadWatch& watch = finder->freshness.watch();

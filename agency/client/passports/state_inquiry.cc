@@ -11,6 +11,7 @@
 
 #include "api/backend.h"
 #include "client/online/tagged_record.h"
+#include "client/visas/visa_agency.h"
 #include "identity/canonical/lookup_profile.h"
 #include "identity/travel_documents.h"
 #include "ledger/members/tagging.h"
@@ -108,7 +109,7 @@ struct Open {
 
 // A visa is found only by its zone, because its number may be that of its holder's passport.
 bool IsVisa(const Passport& passport) {
-  return passport.mrz.starts_with('V');
+  return identity::TravelKindOf(passport.mrz) == identity::kVisaKind;
 }
 
 void Explain(const Obstacle& obstacle, Finding& finding) {
@@ -295,6 +296,7 @@ void AskWithKey(const AskOffice& ask, const ledger::LookupKey& key, const std::v
 
 // Each query costs budget, so none is made that could not change the finding.
 bool IsWorthAsking(const Way& way, const Open& open) {
+  if (!MayHaveIssued(*way.office, *open.passport)) return false;
   if (way.by->name == kByZone) return !open.passport->mrz.empty() && !open.zone.IsValidAt(*way.office);
   return !IsVisa(*open.passport) && open.zone.With(Status::kValid) == nullptr &&
          open.zone.With(Status::kSuspended) == nullptr && !open.number.IsValidAt(*way.office);
@@ -330,7 +332,14 @@ std::vector<const ledger::Agency*> OfficesOf(const ledger::Registry& registry, c
     if (is_of_state && std::ranges::binary_search(agency.record_types, TravelDocuments()))
       offices.push_back(&agency);
   }
+  // A finding without a record names the first one.
+  std::ranges::stable_sort(offices, {},
+                           [](const ledger::Agency* one) { return visas::IssuesOnlyVisas(one->lookup); });
   return offices;
+}
+
+bool MayHaveIssued(const ledger::Agency& office, const Passport& passport) {
+  return IsVisa(passport) || !visas::IssuesOnlyVisas(office.lookup);
 }
 
 std::vector<Queries> StateInquiry::Count() const {

@@ -18,6 +18,9 @@ namespace symbolon::passports {
 // the stewards have agreed to.
 std::vector<const ledger::Agency*> OfficesOf(const ledger::Registry& registry, const std::string& state);
 
+// Returns false if the document is no visa, and the agency has declared that it issues only visas.
+bool MayHaveIssued(const ledger::Agency& office, const Passport& passport);
+
 // The queries that one office would get under one look-up profile. Each profile has its own quota.
 struct Queries {
   std::string office;

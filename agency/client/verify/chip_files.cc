@@ -68,6 +68,11 @@ bool IsDataUrl(const std::string& name) {
   return name.starts_with("data:") && name.find(kBase64Mark) != std::string::npos;
 }
 
+bool IsUsedFolder(const std::string& folder) {
+  std::error_code error;
+  return std::filesystem::exists(folder, error) && !std::filesystem::is_empty(folder, error);
+}
+
 bool HoldsChip(const std::string& path) {
   std::error_code error;
   if (!std::filesystem::is_regular_file(path, error)) return IsChipFolder(path);

@@ -28,6 +28,10 @@ struct ChipFiles {
   bool any() const { return !dg1.empty() || !sod.empty() || !dg2.empty() || !whole.empty(); }
 };
 
+// Tells whether a post's folder of certificates exists and is not empty. One that cannot be read counts, so that it fails the
+// check and does not weaken it.
+bool IsUsedFolder(const std::string& folder);
+
 // Whether the name is a "data:" URL, which must not be quoted in a message.
 bool IsDataUrl(const std::string& name);
 

@@ -9,19 +9,16 @@
 #include "base/text_encoding.h"
 #include "client/documents/chip/check_chip.h"
 #include "client/files.h"
+#include "client/verify/signer_report.h"
 
 namespace symbolon {
 namespace {
 
 using documents::ChipCheck;
 using documents::ChipComparison;
+using symbolon::WordsFor;
 
-struct ChipWords {
-  const char* code;  // for JSON
-  const char* text;
-};
-
-ChipWords WordsFor(ChipComparison comparison) {
+CheckWords WordsFor(ChipComparison comparison) {
   switch (comparison) {
     case ChipComparison::kSame:
       return {"same", "as in the record"};
@@ -37,86 +34,9 @@ ChipWords WordsFor(ChipComparison comparison) {
   return {"not_read", "not compared: not read from the chip"};
 }
 
-ChipWords WordsFor(documents::SignerCheck::State state) {
-  using enum documents::SignerCheck::State;
-  switch (state) {
-    case kNotChecked:
-      return {"not_checked", "not checked without --csca: anybody may have signed"};
-    case kTrusted:
-      return {"trusted", "certified by a state's CSCA"};
-    case kBadSignature:
-      return {"bad_signature", "the signature of the security object does not fit"};
-    case kNoCertificate:
-      return {"no_certificate", "the signer's certificate is neither on the chip nor in --csca"};
-    case kUnsupported:
-      return {"unsupported", "an algorithm, curve or critical extension is not supported"};
-    case kNoCsca:
-      return {"no_csca", "no CSCA in --csca has certified the signer"};
-    case kOtherCountry:
-      return {"other_country", "the signer's CSCA is not that of the issuing state"};
-    case kOtherPurpose:
-      return {"other_purpose", "the signer's certificate is not for signing chips"};
-    case kExpired:
-      return {"expired", "the certificate of the signer or of its CSCA has expired"};
-    case kNotYetValid:
-      return {"not_yet_valid", "the certificate of the signer or of its CSCA is not valid yet"};
-    case kSigningTime:
-      return {"signing_time", "the signing time is outside the validity of the signer's certificate"};
-    case kNotRead:
-      break;
-  }
-  return {"not_read", "not checked without --sod and --csca"};
-}
-
-ChipWords WordsFor(documents::RevocationCheck::State state) {
-  using enum documents::RevocationCheck::State;
-  switch (state) {
-    case kNotRevoked:
-      return {"not_revoked", "not revoked"};
-    case kOutdated:
-      return {"outdated", "not revoked, but a newer revocation list is due"};
-    case kRevoked:
-      return {"revoked", "REVOKED"};
-    case kUnverified:
-      return {"unverified", "a revocation list cannot be verified as that of the signer's CSCA"};
-    case kNotChecked:
-      break;
-  }
-  return {"not_checked", "not checked: no revocation list of the signer's CSCA"};
-}
-
-uint64_t AgeAt(uint64_t now_ms, uint64_t then_ms) {
-  return now_ms - std::min(now_ms, then_ms);
-}
-
 Json ChipJson(const ChipCheck& check, uint64_t now_ms) {
-  const auto add_time = [](Json& to, const char* key, const std::optional<uint64_t>& ms) {
-    if (ms) to[key] = TimeText(*ms);
-  };
-  const auto add_text = [](Json& to, const char* key, const std::string& text) {
-    if (!text.empty()) to[key] = text;
-  };
   Json attributes = Json::object();
   for (const auto& [slot, result] : check.attributes) attributes[std::string(slot)] = WordsFor(result).code;
-
-  Json signer = {{"state", WordsFor(check.signer.state).code}};
-  add_text(signer, "name", check.signer.name);
-  add_text(signer, "issuer", check.signer.issuer);
-  add_text(signer, "country", check.signer.country);
-  add_text(signer, "file", check.signer.csca_file);
-  add_time(signer, "signed_at", check.signer.signed_at_ms);
-  add_time(signer, "valid_until", check.signer.valid_until_ms);
-  if (const auto& list = check.signer.master_list) {
-    signer["master_list"] = {{"signer", list->signer}, {"anchored", list->anchored}};
-    add_time(signer["master_list"], "signed_at", list->signed_at_ms);
-  }
-
-  Json revocation = {{"state", WordsFor(check.revocation.state).code}};
-  add_text(revocation, "file", check.revocation.file);
-  add_time(revocation, "issued_at", check.revocation.issued_at_ms);
-  if (const auto& issued = check.revocation.issued_at_ms)
-    revocation["age_seconds"] = AgeAt(now_ms, *issued) / 1000;
-  add_time(revocation, "revoked_at", check.revocation.revoked_at_ms);
 
   Json json = Json::object();
   if (!check.attributes.empty()) {
@@ -124,7 +44,9 @@ Json ChipJson(const ChipCheck& check, uint64_t now_ms) {
             {"data_group_1", WordsFor(check.data_group_1).code},
             {"portrait", WordsFor(check.portrait).code}};
   }
-  json.update({{"signer", signer}, {"revocation", revocation}, {"zone", WordsFor(check.zone).code}});
+  json.update(SignerJson({check.signer, check.revocation}, now_ms));
+  json["zone"] = WordsFor(check.zone).code;
+  if (!check.keys_not_given.empty()) json["signed_not_given"] = check.keys_not_given;
   Json& groups = json["data_groups"] = Json::object();
   for (const auto& [number, result] : check.data_groups)
     groups[std::to_string(number)] = WordsFor(result).code;
@@ -152,6 +74,10 @@ void AddSignedFiles(const ChipCheck& check, std::vector<std::string>& lines) {
     if (!numbers.empty())
       lines.push_back(ChipLine(label, fmt::format("data group {}", fmt::join(numbers, ", "))));
   }
+  if (!check.keys_not_given.empty())
+    lines.push_back(ChipLine("signed, but not given",
+                             fmt::format("data group {}, with which a reader detects a copied chip",
+                                         fmt::join(check.keys_not_given, ", "))));
   if (!check.attributes.empty()) return;
   lines.push_back(
       ChipLine("zone on the paper", check.zone == ChipComparison::kSame      ? "the same as on the chip"
@@ -203,7 +129,8 @@ std::vector<std::string> ChipLines(const ChipCheck& check, uint64_t now_ms) {
   const documents::RevocationCheck& revocation = check.revocation;
   std::string about = WordsFor(revocation.state).text + when(" on ", revocation.revoked_at_ms);
   if (const auto& issued = revocation.issued_at_ms) {
-    about += fmt::format(" ({}, issued {} ago)", revocation.file, AgeText(AgeAt(now_ms, *issued)));
+    about +=
+        fmt::format(" ({}, issued {} ago)", revocation.file, AgeText(now_ms - std::min(now_ms, *issued)));
   }
   line("revocation of signer", about);
   line("exact copy", "not checked: only the reader's active or chip authentication finds one");

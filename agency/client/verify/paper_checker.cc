@@ -9,6 +9,7 @@
 #include <thread>
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/check_address.h"
 #include "client/connect.h"
@@ -63,6 +64,10 @@ void AddSuccessor(api::Client& client, const ledger::Trust& trust, CheckedPaper&
                           : "that one is " + std::string(ledger::StatusName(newest->status));
 }
 
+bool ShowsEvisa(const CheckedPaper& paper) {
+  return paper.result.facts && IsEvisa(*paper.result.facts->record_type);
+}
+
 // Calls `work` once for each number below `count`. Each thread gets at least `worth_a_thread` of them.
 void OnAllCores(size_t count, size_t worth_a_thread, const std::function<void(size_t)>& work) {
   static const size_t cores = std::thread::hardware_concurrency();
@@ -83,10 +88,11 @@ CheckedPaper UnreadablePaper(const absl::Status& why) {
 
 Json PaperJson(const CheckedPaper& paper) {
   Json json = VerdictJson(paper.result);
-  if (paper.result.facts && !paper.passport && !paper.holder_signed)
+  if (paper.result.facts && !paper.passport && !paper.holder_signed && !paper.seal)
     json.update(UnconfirmedJson(*paper.result.facts));
   if (paper.holder_signed)
     json.update({{"holder_signed", true}, {"proves_holder", false}, {"not_shown", paper.not_shown}});
+  if (paper.seal) json["seal"] = SealJson(*paper.seal);
   if (paper.chip) json["chip"] = paper.chip->json;
   if (paper.passport) json["passport"] = passports::FindingJson(*paper.passport);
   if (paper.zone) json["passport"]["zone"] = passports::ZoneJson(*paper.zone);
@@ -296,9 +302,17 @@ std::vector<absl::StatusOr<CheckedPaper>> PaperChecker::CheckAll(const std::vect
 
 absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const CheckOptions& options,
                                                  Prepared& prepared) {
+  if (seals::IsIcaoSeal(text)) return CheckIcaoSeal(text, options);
   const bool is_zone = passports::LooksLikeZone(text) || (text.empty() && options.chip.any());
   ASSIGN_OR_RETURN(CheckedPaper paper,
                    is_zone ? CheckZone(text, options) : CheckShown(text, options, prepared));
+  if (ShowsEvisa(paper)) return CheckEvisa(std::move(paper), options);
+  // The caller would take this for the verdict on a visa.
+  if (paper.result.answer() >= identity::Answer::kStatusUnknown &&
+      !(options.seal.zones + options.seal.destination + options.seal.day).empty())
+    return WithReason(absl::InvalidArgumentError(
+                          "this is no visa's seal: check it without a passport, a day and a destination"),
+                      "no_visa");
   AddValidity(options, paper, is_zone);
   return paper;
 }
@@ -353,7 +367,9 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckShown(std::string_view text, con
     paper.is_stale_online = facts->age_ms > kOldForNodeMs;
   if (paper.result.reason == ledger::Verdict::kReplaced && asks()) AddSuccessor(*client_, *trust_, paper);
   if (!paper.result.facts) RETURN_IF_ERROR(AskPredecessors(text, options, prepared, paper));
-  ASSIGN_OR_RETURN(paper.chip, CompareChip(options.chip, NowMs(), paper.result));
+  if (!ShowsEvisa(paper)) {  // With a visa, the chip is the passport's.
+    ASSIGN_OR_RETURN(paper.chip, CompareChip(options.chip, NowMs(), paper.result));
+  }
   if (paper.result.facts && paper.result.reason != ledger::Verdict::kRevoked) {
     const ledger::Agency* const issuer = trust_->registry().FindAgency(paper.result.facts->issuer);
     paper.issuer_has_left = issuer != nullptr && issuer->standing == ledger::Standing::kFormer;

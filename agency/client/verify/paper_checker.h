@@ -1,5 +1,5 @@
 #pragma once
-// The single entry point for checking what somebody shows: a presentation, an SD-JWT credential, a VDS-NC seal or a
+// The single entry point for checking what somebody shows: a presentation, an SD-JWT credential, a seal, a visa or a
 // machine-readable zone, with a passport's chip or without.
 
 #include <absl/status/statusor.h>
@@ -25,6 +25,7 @@
 #include "client/online/freshness.h"
 #include "client/passports/passport_checker.h"
 #include "client/revocation.h"
+#include "client/seals/check_seal.h"
 #include "client/validity.h"
 #include "client/verify/chip_report.h"
 #include "client/wallet/request.h"
@@ -54,6 +55,7 @@ struct CheckOptions {
   bool waits_for_nodes = false;     // CheckAll gives a slow node its time, also with a PostLink
   bool accepts_expired = false;     // what is genuine, but expired, counts as verified
   BeforeAsking before_asking = {};  // called before a passport is looked up
+  seals::SealOptions seal = {};
 };
 
 struct CheckedPaper {
@@ -72,6 +74,8 @@ struct CheckedPaper {
   std::optional<NewestVersion> successor = {};  // what has replaced the paper, as a node says
   bool holder_signed = false;  // a wallet has signed for this check, with the key in its credential
   std::vector<std::string> not_shown = {};  // requested attributes that the wallet has not shown
+  std::shared_ptr<const seals::CheckedSeal> seal =
+      {};  // It is set for an eVisa, and for the ICAO seals of other states.
 };
 
 // The verdict on what could not even be read as a text.
@@ -115,6 +119,10 @@ class PaperChecker {
   absl::StatusOr<std::vector<passports::Queries>> CountQueries(const std::vector<passports::Passport>& all,
                                                                const std::string& purpose);
 
+  // Returns the verdict on each of these attestations, as a majority of the voters knows it now. Nothing is answered offline.
+  absl::StatusOr<std::vector<identity::PresentationResult>> CheckAttestations(
+      const std::vector<uint64_t>& numbers, const identity::VerifyOptions& limits);
+
  private:
   // Whether a node is asked, and how many changes of the members are known.
   using Basis = std::pair<bool, size_t>;
@@ -145,6 +153,11 @@ class PaperChecker {
   absl::StatusOr<CheckedPaper> CheckShown(std::string_view text, const CheckOptions& options,
                                           Prepared& prepared);
   absl::StatusOr<CheckedPaper> CheckZone(std::string_view text, const CheckOptions& options);
+  absl::StatusOr<CheckedPaper> CheckIcaoSeal(std::string_view text, const CheckOptions& options);
+  absl::StatusOr<CheckedPaper> CheckEvisa(CheckedPaper paper, const CheckOptions& options);
+  absl::StatusOr<CheckedPaper> JoinWithZones(CheckedPaper paper, seals::CheckedSeal seal,
+                                             CheckOptions options);
+  void LookUpSealedZone(const seals::CheckedSeal& seal, const CheckOptions& options, CheckedPaper& paper);
   absl::Status AskPredecessors(std::string_view text, const CheckOptions& options, const Prepared& prepared,
                                CheckedPaper& paper);
   void AddValidity(const CheckOptions& options, CheckedPaper& paper, bool is_zone = false) const;

@@ -143,7 +143,8 @@ class Filler {
 
   absl::StatusOr<Part> Fill(const SvgNode& node, Font font, bool in_text = false) {
     if (node.name.empty()) return FillPiece(node, in_text);
-    if (IsCodeSquare(node)) return FillCode(node, page_.code, DrawCode);
+    if (IsCodeSquare(node))
+      return FillCode(node, page_.code, IsEvisa(*page_.record.type) ? DrawAnyText : DrawCode);
     if (IsAddressSquare(node))
       return page_.check_at_code ? FillCode(node, page_.check_at, DrawAnyText) : Part();
     if (IsEmblemSquare(node)) return FillEmblemSquare(node);

@@ -6,7 +6,7 @@ namespace symbolon::office {
 namespace {
 
 // In the order of kLanguages: English, Thai, Bengali, Arabic, Vietnamese, Filipino, French, Spanish, Portuguese.
-constexpr std::array<Meaning, 74> kAllLabel = {{
+constexpr std::array<Meaning, 83> kAllLabel = {{
     // Titles, by record type.
     {"birth",
      {{"Certificate of Birth", "สูติบัตร", "জন্ম সনদ", "شهادة ميلاد", "Giấy khai sinh",
@@ -33,6 +33,39 @@ constexpr std::array<Meaning, 74> kAllLabel = {{
        "شهادة وضع الحماية", "Giấy xác nhận tình trạng được bảo hộ", "Katibayan ng Katayuan ng Proteksiyon",
        "Certificat de statut de protection", "Certificado de estatuto de protección",
        "Certificado de status de proteção"}}},
+    // The title and the lines of an eVisa.
+    {"visa",
+     {{"Electronic Visa", "การตรวจลงตราอิเล็กทรอนิกส์", "ইলেকট্রনিক ভিসা", "تأشيرة إلكترونية", "Thị thực điện tử",
+       "Elektronikong Bisa", "Visa électronique", "Visado electrónico", "Visto eletrônico"}}},
+    {"visa_for",
+     {{"Valid for", "ใช้สำหรับประเทศ", "যে দেশের জন্য বৈধ", "صالحة لدخول", "Có giá trị tại", "May bisa para sa",
+       "Valable pour", "Válido para", "Válido para"}}},
+    {"visa_number",
+     {{"Visa number", "เลขที่การตรวจลงตรา", "ভিসা নম্বর", "رقم التأشيرة", "Số thị thực", "Numero ng bisa",
+       "Numéro du visa", "Número de visado", "Número do visto"}}},
+    {"passport_number",
+     {{"Passport number", "เลขที่หนังสือเดินทาง", "পাসপোর্ট নম্বর", "رقم جواز السفر", "Số hộ chiếu",
+       "Numero ng pasaporte", "Numéro du passeport", "Número de pasaporte", "Número do passaporte"}}},
+    {"passport_state",
+     {{"Passport issued by", "ประเทศที่ออกหนังสือเดินทาง", "পাসপোর্ট প্রদানকারী দেশ", "بلد إصدار الجواز",
+       "Nước cấp hộ chiếu", "Bansa ng pasaporte", "Pays du passeport", "País del pasaporte",
+       "País do passaporte"}}},
+    {"valid_from",
+     {{"Valid from", "ใช้ได้ตั้งแต่", "মেয়াদ শুরু", "صالحة من", "Có giá trị từ", "May bisa mula",
+       "Valable à partir du", "Válido desde", "Válido a partir de"}}},
+    {"entries",
+     {{"Entries", "จำนวนครั้งที่เข้า", "প্রবেশের সংখ্যা", "عدد مرات الدخول", "Số lần nhập cảnh",
+       "Bilang ng pagpasok", "Nombre d’entrées", "Número de entradas", "Número de entradas"}}},
+    {"stay_days",
+     {{"Stay in days", "ระยะเวลาพำนัก (วัน)", "অবস্থানের দিন", "مدة الإقامة بالأيام", "Số ngày lưu trú",
+       "Araw ng pananatili", "Séjour en jours", "Estancia en días", "Estadia em dias"}}},
+    {"visa_note",
+     {{"Show this sheet together with the passport that it names.", "โปรดแสดงเอกสารนี้พร้อมหนังสือเดินทางที่ระบุไว้",
+       "উল্লিখিত পাসপোর্টের সঙ্গে এই কাগজটি দেখান।", "قدّم هذه الورقة مع جواز السفر المذكور فيها.",
+       "Xuất trình giấy này cùng hộ chiếu được ghi trên đó.",
+       "Ipakita ito kasama ang pasaporteng nakasaad dito.",
+       "Présentez cette feuille avec le passeport indiqué.", "Presente esta hoja con el pasaporte indicado.",
+       "Apresente esta folha com o passaporte indicado."}}},
     // Headings.
     {"child",
      {{"Child", "เด็ก", "শিশু", "المولود", "Người được khai sinh", "Bata", "Enfant", "Hijo o hija",

@@ -222,7 +222,7 @@ class MasterPageWriter {
       row(4, [&] { Text(kBesideCode, 0, room, EnglishWord(key), Sans(2.1), /*is_latin=*/true); });
     };
     out_ += "<g data-rows=\"\" data-bottom=\"280\">\n";
-    sentence("check", width);
+    sentence(IsEvisa(type_) ? "visa_note" : "check", width);
     // Without an address this group has no value, so its promise disappears too.
     out_ += "<g data-rows=\"\">\n";
     sentence("check_at", narrow);

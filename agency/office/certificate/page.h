@@ -24,7 +24,8 @@ struct CertificatePage {
   const Letterhead* letterhead = nullptr;  // must live as long as the page
   bool is_specimen = false;
   bool is_suspended = false;
-  bool is_deceased = false;  // that is why it is suspended
+  bool is_deceased = false;   // that is why it is suspended
+  std::string visa_for = {};  // the state that has issued an eVisa
 };
 
 // InvalidArgument unless all values have their canonical form: no control characters, no endless texts. Names

@@ -26,7 +26,7 @@ constexpr Fact kFacts[] = {{"issuer", &CertificatePage::issuer},
                            {"check_at", &CertificatePage::check_at},
                            {"status_date", &CertificatePage::status_date, true}};
 
-constexpr std::string_view kCardOrVisa = "card_or_visa";
+constexpr std::string_view kCardOrVisa = "card_or_visa", kVisaFor = "visa_for";
 
 // Values with only a space between them share an isolate, or a Latin given name would come to stand after the family name.
 void AppendIsolated(const std::string& value, std::string& text) {
@@ -118,6 +118,7 @@ std::string ValueOf(std::string_view item, const CertificatePage& page) {
   }
   if (const LetterheadPart* const part = FindLetterheadText(name))
     return page.letterhead == nullptr ? "" : page.letterhead->*part->value;
+  if (name == kVisaFor && !page.visa_for.empty()) return CountryText(page.visa_for, language);
   if (name == kCardOrVisa && !identity::SeriesOf(page.record).empty())
     return TokenText(name, identity::TravelKindOf(page.record), language);
   const identity::Slot* const slot = identity::FindSlot(*page.record.type, name);
@@ -182,7 +183,8 @@ absl::Status CheckPlaceholders(std::string_view text, const identity::RecordType
       text, [](std::string_view) {},
       [&](std::string_view item) {
         const auto [name, language] = ParseName(item);
-        const bool known = name == kCardOrVisa || std::ranges::count(kFacts, name, &Fact::name) != 0 ||
+        const bool known = name == kCardOrVisa || name == kVisaFor ||
+                           std::ranges::count(kFacts, name, &Fact::name) != 0 ||
                            FindLetterheadText(name) != nullptr || FindSlot(type, name) != nullptr;
         const bool language_known = name.size() == item.size() || language != nullptr;
         if (known && language_known) return;

@@ -6,9 +6,11 @@
 
 #include "base/status_macros.h"
 #include "client/check_address.h"
+#include "client/documents/vds_nc.h"
 #include "client/files.h"
 #include "client/statements.h"
 #include "client/training.h"
+#include "identity/visa.h"
 #include "office/certificate/code_text.h"
 #include "office/certificate/fill.h"
 #include "office/certificate/words.h"
@@ -108,11 +110,14 @@ absl::StatusOr<CertificatePrinter> CertificatePrinter::Open(const ClientProfile&
   CertificatePrinter printer(vault, std::move(ids), std::move(options));
   printer.note_ = profile.note;
   printer.has_address_code_ = profile.check_at_code;
-  // Without the network the codes are short ones, which need a network themselves.
-  auto statements =
-      printer.options_.statements ? printer.options_.statements(numbers) : GetStatements(profile, numbers);
-  printer.signed_status_ = statements.status();
-  if (statements.ok()) printer.statements_ = *std::move(statements);
+  RETURN_IF_ERROR(printer.PrepareVisas(profile));
+  if (printer.visas_.size() < numbers.size()) {
+    // Without the network the codes are short ones, which need a network themselves.
+    auto statements =
+        printer.options_.statements ? printer.options_.statements(numbers) : GetStatements(profile, numbers);
+    printer.signed_status_ = statements.status();
+    if (statements.ok()) printer.statements_ = *std::move(statements);
+  }
   if (printer.options_.form != "code") {
     ASSIGN_OR_RETURN(printer.issuer_, IssuerName(profile));
     ASSIGN_OR_RETURN(printer.letterhead_, KeptLetterhead(vault).Get());
@@ -120,6 +125,19 @@ absl::StatusOr<CertificatePrinter> CertificatePrinter::Open(const ClientProfile&
   }
   RETURN_IF_ERROR(HandOut(vault, Act::kPrint, printer.ids_, printer.options_.form));
   return printer;
+}
+
+absl::Status CertificatePrinter::PrepareVisas(const ClientProfile& profile) {
+  for (const RecordId id : ids_) {
+    ASSIGN_OR_RETURN(const HeldRecord held, vault_->records().Record(id));
+    if (IsEvisa(*held.record.type)) visas_.push_back(id);
+  }
+  if (visas_.empty()) return absl::OkStatus();
+  std::ranges::sort(visas_);
+  lists_ = ListsOf(profile);
+  state_ = identity::StateOfAgency(profile.agency);
+  ASSIGN_OR_RETURN(signer_, SignerOfDocuments(profile));
+  return absl::OkStatus();
 }
 
 absl::StatusOr<identity::Credential> CertificatePrinter::CredentialAt(size_t index) {
@@ -142,32 +160,50 @@ absl::Status CertificatePrinter::NoteMissingSquares(const identity::RecordType& 
   return absl::OkStatus();
 }
 
-absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
+absl::Status CertificatePrinter::AddCode(size_t index, CertificatePage& page) {
+  // The public page cannot compare a passport, so a visa does not name it.
+  if (IsVisa(index)) {
+    page.visa_for = state_;
+    ASSIGN_OR_RETURN(page.code, Code(index));
+    return absl::OkStatus();
+  }
   ASSIGN_OR_RETURN(const identity::Credential credential, CredentialAt(index));
-  ASSIGN_OR_RETURN(const HeldRecord held, vault_->records().Record(ids_[index]));
-  ASSIGN_OR_RETURN(const std::string code, CodeText(credential));
-  RETURN_IF_ERROR(NoteMissingSquares(*credential.record.type));
+  ASSIGN_OR_RETURN(page.code, CodeText(credential));
   const ledger::SignedStatement& said = credential.statement;
-  ASSIGN_OR_RETURN(const bool is_suspended,
-                   vault_->records().IsSuspended(AttestationNumber(said.statement.attestation_number)));
+  page.attested_date = PrintedDay(said.statement.attested_at_ms);
+  page.status_date = said.signatures.empty() ? "" : PrintedDay(said.signatures[0].time_ms);
+  page.is_suspended |= said.statement.status == ledger::Status::kSuspended;
+  page.check_at = options_.check_at;
+  page.check_at_code = has_address_code_;
+  return absl::OkStatus();
+}
+
+absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
+  ASSIGN_OR_RETURN(const HeldRecord held, vault_->records().Record(ids_[index]));
+  ASSIGN_OR_RETURN(const Version version, vault_->records().Get(ids_[index]));
+  RETURN_IF_ERROR(NoteMissingSquares(*held.record.type));
+  ASSIGN_OR_RETURN(const bool is_suspended, vault_->records().IsSuspended(version.attestation));
   ASSIGN_OR_RETURN(const bool is_deceased, is_suspended ? IsDeceased(*vault_, ids_[index]) : false);
-  return print({.record = credential.record,
-                .language = options_.language,
-                .issuer = issuer_,
-                .attestation_number = std::to_string(said.statement.attestation_number),
-                .attested_date = PrintedDay(said.statement.attested_at_ms),
-                .code = code,
-                .check_at = options_.check_at,
-                .status_date = said.signatures.empty() ? "" : PrintedDay(said.signatures[0].time_ms),
-                .number = held.AsRegistered(),
-                .check_at_code = has_address_code_,
-                .letterhead = &letterhead_,
-                .is_specimen = is_specimen_,
-                .is_suspended = is_suspended || said.statement.status == ledger::Status::kSuspended,
-                .is_deceased = is_deceased});
+  CertificatePage page{.record = held.record,
+                       .language = options_.language,
+                       .issuer = issuer_,
+                       .attestation_number = std::to_string(version.attestation->value()),
+                       .attested_date = PrintedDay(version.time_ms),
+                       .code = "",
+                       .number = held.AsRegistered(),
+                       .letterhead = &letterhead_,
+                       .is_specimen = is_specimen_,
+                       .is_suspended = is_suspended,
+                       .is_deceased = is_deceased};
+  RETURN_IF_ERROR(AddCode(index, page));
+  return print(page);
 }
 
 absl::StatusOr<std::string> CertificatePrinter::Code(size_t index) {
+  if (IsVisa(index)) {
+    ASSIGN_OR_RETURN(const HeldRecord held, vault_->records().SettledRecord(ids_[index]));
+    return documents::IssueVdsNc(held.record, *signer_, StatusOfRecord(*vault_, ids_[index], lists_));
+  }
   ASSIGN_OR_RETURN(const identity::Credential credential, CredentialAt(index));
   return CodeText(credential);
 }

@@ -3,8 +3,10 @@
 
 #include <absl/status/statusor.h>
 
+#include <algorithm>
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -14,7 +16,9 @@
 #include "office/certificate/letterhead.h"
 #include "office/certificate/render.h"
 #include "office/certificate/templates.h"
+#include "office/executor/publish_lists.h"
 #include "office/vault/vault.h"
+#include "office/wallet/documents.h"
 
 namespace symbolon::office {
 
@@ -47,6 +51,9 @@ class CertificatePrinter {
   // Returns OK if the voters have signed, so that the codes can be checked offline. Otherwise it returns why they have not.
   const absl::Status& signed_status() const { return signed_status_; }
 
+  // Lists the versions that are eVisas. Their code is a seal, which needs a status list in place of the voters' signatures.
+  const std::vector<RecordId>& visas() const { return visas_; }
+
   // Returns the text of the QR code, for `symbolon verify`. It draws nothing.
   absl::StatusOr<std::string> Code(size_t index);
   // Returns one certificate as the bytes of a PNG file.
@@ -59,6 +66,9 @@ class CertificatePrinter {
  private:
   CertificatePrinter(Vault& vault, std::vector<RecordId> ids, PrinterOptions options);
   absl::StatusOr<identity::Credential> CredentialAt(size_t index);
+  absl::Status PrepareVisas(const ClientProfile& profile);
+  bool IsVisa(size_t index) const { return std::ranges::binary_search(visas_, ids_.at(index)); }
+  absl::Status AddCode(size_t index, CertificatePage& page);
   absl::Status NoteMissingSquares(const identity::RecordType& type);
   absl::Status Print(size_t index, const PrintPage& print);
 
@@ -73,6 +83,10 @@ class CertificatePrinter {
   bool has_address_code_ = false;
   std::vector<ledger::SignedStatement> statements_;  // one for each version, or none
   absl::Status signed_status_;
+  std::vector<RecordId> visas_;                      // ascending
+  std::optional<documents::DocumentSigner> signer_;  // It is set if there are visas.
+  OfficeLists lists_;
+  std::string state_;
 };
 
 }  // namespace symbolon::office

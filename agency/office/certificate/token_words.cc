@@ -6,7 +6,7 @@ namespace symbolon::office {
 namespace {
 
 // In the order of kLanguages: English, Thai, Bengali, Arabic, Vietnamese, Filipino, French, Spanish, Portuguese.
-constexpr std::array<Meaning, 62> kAllToken = {{
+constexpr std::array<Meaning, 66> kAllToken = {{
     {"sex:M", {{"Male", "ชาย", "পুরুষ", "ذكر", "Nam", "Lalaki", "Masculin", "Masculino", "Masculino"}}},
     {"sex:F", {{"Female", "หญิง", "মহিলা", "أنثى", "Nữ", "Babae", "Féminin", "Femenino", "Feminino"}}},
     {"sex:X",
@@ -109,6 +109,15 @@ constexpr std::array<Meaning, 62> kAllToken = {{
     {"document_kind:border_pass",
      {{"Border pass", "หนังสือผ่านแดน", "সীমান্ত পাস", "تصريح عبور الحدود", "Giấy thông hành biên giới",
        "Border pass", "Laissez-passer frontalier", "Pase fronterizo", "Passe fronteiriço"}}},
+    {"entries:single",
+     {{"Single", "ครั้งเดียว", "একবার", "مرة واحدة", "Một lần", "Isang beses", "Une", "Una", "Uma"}}},
+    {"entries:double",
+     {{"Double", "สองครั้ง", "দুইবার", "مرتان", "Hai lần", "Dalawang beses", "Deux", "Dos", "Duas"}}},
+    {"entries:triple",
+     {{"Triple", "สามครั้ง", "তিনবার", "ثلاث مرات", "Ba lần", "Tatlong beses", "Trois", "Tres", "Três"}}},
+    {"entries:multiple",
+     {{"Multiple", "หลายครั้ง", "একাধিকবার", "متعددة", "Nhiều lần", "Maraming beses", "Multiples", "Múltiples",
+       "Múltiplas"}}},
     {"card_or_visa:card", {{"Card", "บัตร", "কার্ড", "بطاقة", "Thẻ", "Kard", "Carte", "Tarjeta", "Cartão"}}},
     {"card_or_visa:visa",
      {{"Visa", "การตรวจลงตรา", "ভিসা", "تأشيرة", "Thị thực", "Bisa", "Visa", "Visado", "Visto"}}},

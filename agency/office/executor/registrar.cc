@@ -22,12 +22,14 @@
 #include "files/lock.h"
 #include "files/token.h"
 #include "identity/commit.h"
+#include "identity/visa.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/status_change.h"
 #include "ledger/state/verdict.h"
 #include "office/executor/commitment.h"
 #include "office/executor/lookup_tags.h"
 #include "office/executor/publish_lists.h"
+#include "office/rules/issuer.h"
 #include "office/vault/outbox/tag_limits.h"
 #include "office/vault/outbox/tag_notes.h"
 #include "office/vault/read_ahead.h"
@@ -103,7 +105,9 @@ std::vector<uint32_t> Shuffled(size_t count) {
 
 absl::StatusOr<ReadyRecord> MakeReady(const Vault& vault, std::unique_ptr<HeldRecord> held) {
   randombytes_buf(held->secret.data(), held->secret.size());
-  ASSIGN_OR_RETURN(const Digest commitment, CommitmentOf(held->record, held->secret));
+  // An eVisa's commitment names its issuer's state, so it is made with the batch.
+  ASSIGN_OR_RETURN(const Digest commitment,
+                   IsEvisa(*held->record.type) ? Digest() : CommitmentOf(held->record, held->secret));
   RecordKeys keys = vault.search().KeysOf(*held, held->office);
   return ReadyRecord{std::move(held), commitment, std::move(keys)};
 }
@@ -253,7 +257,13 @@ absl::StatusOr<VaultBatch> Registrar::Make(std::vector<ReadyRecord> records, uin
   for (const uint32_t i : order) {
     if (records[i].held->record.type != type)
       return absl::InvalidArgumentError("a batch has records of one type");
-    commitments.push_back(records[i].commitment);
+    const HeldRecord& held = *records[i].held;
+    if (!held.replaces) RETURN_IF_ERROR(CheckIsIssuedBy(trust_->registry(), profile_.agency, held.record));
+    ASSIGN_OR_RETURN(
+        commitments.emplace_back(),
+        IsEvisa(*type) ? CommitmentOf(AsTravelDocument(held.record, identity::StateOfAgency(profile_.agency)),
+                                      held.secret)
+                       : records[i].commitment);
     early.push_back(std::move(records[i].early));
     batch.keys.push_back(std::move(records[i].keys));
     batch.records.push_back(std::move(*records[i].held));

@@ -165,7 +165,8 @@ absl::Status Executor::Round::Store(const Intent&, ChangePlan& plan) {
       RETURN_IF_ERROR(writer_.ChangeCauses(Act::kSuspend, {{*one.held->replaces, one.held->causes}}));
     one.held->author = entry.author;
     if (!one.held->office) one.held->office = entry.author->actor.office;
-    Batch& batch = batches_[{one.held->record.type->type, keep_until_ms / kKeptAlikeMs, initial_status}];
+    Batch& batch =
+        batches_[{StoredNumberOf(*one.held->record.type), keep_until_ms / kKeptAlikeMs, initial_status}];
     batch.keep_until_ms = std::max(batch.keep_until_ms, keep_until_ms);
     batch.entries.insert(entries_.size() - 1);
     batch.records.reserve(ready.size());

@@ -123,7 +123,7 @@ Bytes EncodeRecordWithSecret(const identity::Record& record, ByteView number,
     while (bytes-- > 0) *at++ = static_cast<char>(integer >> 8 * bytes);
     at += then.copy(at, then.size());
   };
-  put(record.type->type, 2);
+  put(StoredNumberOf(*record.type), 2);
   put(record.type->version, 1, secret.view());
   put(number.size(), 1, number);
   put(present, sizeof present);
@@ -156,7 +156,7 @@ Bytes EncodeHeldRecord(const HeldRecord& held) {
 absl::StatusOr<HeldRecord> DecodeHeldRecord(ByteView bytes) {
   Reader in(bytes, "record of the vault");
   const uint16_t number = in.U16("record type");
-  const identity::RecordType* const type = identity::FindRecordType(number, in.U8("version"));
+  const identity::RecordType* const type = identity::FindStoredType(number, in.U8("version"));
   if (type == nullptr) {
     return absl::FailedPreconditionError(
         "the vault has a record type that this program does not know: use the newest version");

@@ -9,6 +9,7 @@
 #include "base/status_macros.h"
 #include "client/check_address.h"
 #include "files/atomic_file.h"
+#include "office/pictures/data_matrix.h"
 #include "office/pictures/pdf_pages.h"
 #include "office/pictures/qr_codes.h"
 
@@ -37,7 +38,13 @@ std::string WhyNoCertificate(const QrCodes& codes) {
 }
 
 absl::StatusOr<CodesOnPages> ReadCodesOnPage(size_t page, GreyPicture picture) {
-  ASSIGN_OR_RETURN(const QrCodes codes, ReadQrCodes(std::move(picture)));
+  ASSIGN_OR_RETURN(QrCodes codes, ReadQrCodes(picture));
+  // This search is slow, so a page with a certificate is spared it.
+  if (std::ranges::all_of(codes.contents, IsWebAddress)) {
+    ASSIGN_OR_RETURN(std::vector<Bytes> matrices, ReadDataMatrices(std::move(picture)));
+    // The modules of a Data Matrix may look like the corners of a QR code.
+    if (!matrices.empty()) codes = {std::move(matrices)};
+  }
   CodesOnPages found;
   for (const Bytes& code : codes.contents) {
     if (!IsWebAddress(code)) found.push_back({page, code});

@@ -10,6 +10,7 @@
 
 #include "base/status_macros.h"
 #include "client/documents/chip/chip_slots.h"
+#include "client/documents/vds_nc.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/publish/file_source.h"
@@ -217,6 +218,7 @@ absl::StatusOr<Mapping> LoadMapping(const PublishOptions& options) {
   ASSIGN_OR_RETURN(Bytes text, files::ReadWholeFile(options.mapping_file, kMaxMappingBytes));
   ASSIGN_OR_RETURN(Mapping mapping, ParseMapping(text, options.mapping_file));
   if (!options.sheet.empty()) mapping.table.sheet = options.sheet;
+  if (!options.out.empty()) RETURN_IF_ERROR(Annotate(documents::CheckIsNoEvisa(*mapping.type), "--out"));
   if (!options.record_type.empty() && options.record_type != mapping.type->name) {
     return absl::InvalidArgumentError(fmt::format("{} maps to record type {}, not {}", options.mapping_file,
                                                   mapping.type->name, options.record_type));

@@ -42,6 +42,7 @@ ledger::LookupRules LookupRulesOf(const ledger::Trust& trust, const std::string&
 }
 
 std::vector<Unsearchable> FindUnsearchable(const identity::Record& seen, const ledger::LookupRules& rules) {
+  if (IsEvisa(*seen.type)) return {};  // No look-up is meant to find it.
   std::vector<uint16_t> offered;
   for (const ledger::LookupKey& key : rules.keys) {
     if (key.record_type == seen.type->type) offered.push_back(key.profile);

@@ -72,7 +72,7 @@ std::optional<RecordProblem> WhyNotGiven(const identity::RecordType& type, const
 // By the rules for a table's row, so that a record is the same whichever way it comes.
 ImportedRow ReadGiven(const GivenRecord& given, RecordOutcome& outcome) {
   Mapping mapping;
-  mapping.type = identity::FindRecordType(given.type);
+  mapping.type = identity::FindIssuedType(given.type);
   if (mapping.type == nullptr) {
     outcome.refusals.push_back({"", "unknown_record_type", "There is no such record type."});
     return {};
@@ -215,7 +215,7 @@ absl::StatusOr<bool> HasSettings(Vault& vault, RecordId id, const GivenAttribute
 absl::Status KeepGiven(Waiting& waiting, const GivenRecord& given, const std::string& reason,
                        uint64_t keep_years) {
   constexpr size_t kLongestKeptValue = 1000;
-  const identity::RecordType* const type = identity::FindRecordType(given.type);
+  const identity::RecordType* const type = identity::FindIssuedType(given.type);
   if (type == nullptr) return absl::OkStatus();
   GivenAttributes kept = given.attributes;
   std::erase_if(kept, [&](const auto& one) {
@@ -273,7 +273,7 @@ absl::Status KeepForClerk(Vault& vault, const GivenRecord& given, uint64_t keep_
 }
 
 absl::Status ProtectGiven(Vault& vault, GivenRecord given) {
-  const identity::RecordType* const type = identity::FindRecordType(given.type);
+  const identity::RecordType* const type = identity::FindIssuedType(given.type);
   std::erase_if(given.attributes,
                 [&](const auto& one) { return type == nullptr || WhyNotGiven(*type, one.first); });
   RecordOutcome ignored;
@@ -359,7 +359,8 @@ absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& va
       return Match(record, row.key, std::move(one)).known != Known::kNew;
     };
     if (!numbers
-             .emplace(record.type->type, identity::WithoutZerosInFront(row.key) + identity::SeriesOf(record))
+             .emplace(StoredNumberOf(*record.type),
+                      identity::WithoutZerosInFront(row.key) + identity::SeriesOf(record))
              .second ||
         std::ranges::any_of(plan.to_attest, is_same)) {
       outcomes_[i].refusals.push_back(

@@ -270,7 +270,7 @@ absl::Status CheckSurvivor(const StoredVersion& duplicate, const StoredVersion& 
     return NotAllowed("bad_survivor", "the survivor must be another record, and one that is not revoked");
   if (!duplicate.held) return absl::NotFoundError("this record was erased");
   const identity::Record &one = duplicate.held->record, &other = survivor.held->record;
-  if (one.type->type == other.type->type && IsSamePerson(one, other)) return absl::OkStatus();
+  if (one.type == other.type && IsSamePerson(one, other)) return absl::OkStatus();
   return NotAllowed("survivor_is_other_person",
                     "the survivor is about somebody else: check its attestation number");
 }

@@ -6,6 +6,7 @@ namespace symbolon::office {
 namespace {
 
 ByteView DateOfIssue(const identity::Record& document) {
+  if (IsEvisa(*document.type) && document.Get("issue_date").empty()) return document.Get("valid_from");
   return document.Get(document.type->name == "protection_status" ? "granted_date" : "issue_date");
 }
 
@@ -33,7 +34,7 @@ std::vector<Bytes> WatchedPeriods(ByteView date, bool asks) {
 }
 
 bool AreOfSameKind(const identity::Record& a, const identity::Record& b) {
-  if (a.type->type != b.type->type || a.Get("marriage_date") != b.Get("marriage_date")) return false;
+  if (a.type != b.type || a.Get("marriage_date") != b.Get("marriage_date")) return false;
   if (a.type->name != "marriage") return true;
   const std::vector<NamedPerson> one = SubjectsOf(a), other = SubjectsOf(b);
   const auto fit = [&](size_t i, size_t j) { return ComparePeople(one[i], other[j]) != Likeness::kNone; };

@@ -297,8 +297,8 @@ std::vector<NamedPerson> SubjectsOf(const identity::Record& record, ByteView pas
   first.birth_number = record.Get(first.is_newborn ? "registration_number" : "birth_registration_number");
   first.mother = record.Get("mother_given_name_latin");
   first.birth_order = record.Get("birth_order");
-  for (const ByteView number : {passport, record.Get("document_number"), record.Get("travel_document_number"),
-                                record.Get("replaces_document_number")})
+  for (const ByteView number : {passport, record.Get("passport_number"), record.Get("document_number"),
+                                record.Get("travel_document_number"), record.Get("replaces_document_number")})
     AddDistinct(Bytes(number), first.documents);
   return all;
 }

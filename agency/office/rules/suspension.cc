@@ -139,7 +139,8 @@ absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view g
 Causes CausesForSurvivor(const StoredVersion& duplicate, const StoredVersion& survivor) {
   const identity::Record &one = duplicate.held->record, &other = survivor.held->record;
   const size_t key = one.type->key_slot;
-  const bool is_other_paper = one.type->name.ends_with("_document") && one.values[key] != other.values[key];
+  const bool is_other_paper =
+      (one.type->name.ends_with("_document") || IsEvisa(*one.type)) && one.values[key] != other.values[key];
   Causes causes = duplicate.causes;
   std::erase_if(causes, [&](const Cause& cause) {
     return cause.kind == Cause::kDuplicate || cause.kind == Cause::kOpenCrvs ||

@@ -19,6 +19,8 @@ enum class TagScope : uint8_t {
 };
 
 inline bool Allows(TagScope scope, const identity::LookupProfile& profile, const identity::Record& record) {
+  // A match has only a status, so it would make an eVisa green without its passport and its days.
+  if (IsEvisa(*record.type)) return false;
   // Verifiers before 0.5.0 would take a visa for the passport with its number.
   if (profile.name == "document" && identity::TravelKindOf(record) == identity::kVisaKind) return false;
   if (scope == TagScope::kAll || scope == TagScope::kNone) return scope == TagScope::kAll;

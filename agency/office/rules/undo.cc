@@ -66,6 +66,22 @@ bool RestoreValue(const RecordHistory& history, uint8_t slot, const HeldRecord* 
   return HashOfValue(next.record, slot) == change->before;
 }
 
+// An undone return leaves its values in the revoked version. Whoever has brought the record back since has stated them anew.
+void ForgetRestatedValues(uint64_t publication, RecordHistory& history) {
+  bool has_returned_since = false;
+  for (auto event = history.rbegin(); event != history.rend(); ++event) {
+    if (event->kind != RecordEvent::kReturned || event->publication == publication) continue;
+    if (has_returned_since && event->is_undone) event->values.clear();
+    has_returned_since |= !event->is_undone;
+  }
+}
+
+bool HasMadeVersion(uint64_t publication, const RecordHistory& history) {
+  return std::ranges::any_of(history, [&](const RecordEvent& event) {
+    return event.publication == publication && event.kind <= RecordEvent::kCorrected;
+  });
+}
+
 UndoDecision DecideRestoring(const StoredVersion& stored, const RecordHistory& history,
                              const HeldRecord* earlier) {
   const HeldRecord& held = *stored.held;
@@ -161,7 +177,8 @@ UndoDecision DecideUndo(uint64_t publication, const StoredVersion& stored, Recor
       decision.suspends_in_doubt = !HasCause(stored.causes, Cause::kUnknown);
     }
     decision.suspends_in_doubt &= !decision.revokes;
-  } else if (returns || (is_valid && !decision.revokes)) {
+  } else if (returns || (is_valid && !decision.revokes && HasMadeVersion(publication, history))) {
+    ForgetRestatedValues(publication, history);
     decision = DecideRestoring(stored, history, earlier);
   }
   if (decision.lacks_values) return decision;

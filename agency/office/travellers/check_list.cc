@@ -131,7 +131,8 @@ absl::StatusOr<ListPlan> PlanListCheck(const TravellerList& list, const std::str
 }
 
 bool CheckedTraveller::has_problem() const {
-  return answer < ListAnswer::kNotChecked || std::ranges::any_of(documents, [](const CheckedDocument& one) {
+  return answer < ListAnswer::kNotChecked || has_bad_visa ||
+         std::ranges::any_of(documents, [](const CheckedDocument& one) {
            return one.shared || one.finding.expired || one.finding.contrary;
          });
 }
@@ -167,6 +168,18 @@ std::vector<CheckedTraveller> SortFindings(const TravellerList& list,
                       one.documents[0].finding.outcome == passports::Outcome::kNoMember);
   });
   return all;
+}
+
+void AddVisas(const TravellerList& list, const std::vector<std::optional<visas::VisaAnswer>>& answers,
+              std::vector<CheckedTraveller>& checked) {
+  for (CheckedTraveller& one : checked) {
+    one.visa = answers[one.index];
+    const bool names_visa = std::ranges::count(list.travellers[one.index].documents,
+                                               ListedDocument::Kind::kVisa, &ListedDocument::kind) > 0;
+    one.has_bad_visa =
+        one.visa && one.visa->answer == visas::kAskTheState && (names_visa || !one.visa->reason.empty());
+  }
+  std::ranges::stable_sort(checked, {}, [](const CheckedTraveller& one) { return !one.has_problem(); });
 }
 
 absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerList& list,

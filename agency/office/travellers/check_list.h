@@ -10,6 +10,7 @@
 
 #include "client/observer.h"
 #include "client/verify/paper_checker.h"
+#include "client/visas/visa_query.h"
 #include "tables/travellers/read_list.h"
 
 namespace symbolon::office {
@@ -59,6 +60,9 @@ struct CheckedTraveller {
   ListAnswer answer = ListAnswer::kNotChecked;  // the lowest ListAnswer among the documents
   std::vector<CheckedDocument> documents{};     // at least one
 
+  std::optional<visas::VisaAnswer> visa{};  // It is set only if visas were asked for.
+  bool has_bad_visa = false;  // The state objects to the visa, or does not confirm one that the list names.
+
   // An expired or shared passport that the list itself shows also counts as a problem.
   bool has_problem() const;
 };
@@ -69,6 +73,10 @@ absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerLis
                                                               passports::AskOptions options,
                                                               PaperChecker& checker,
                                                               const Observer& observer);
+
+// Adds the results of CheckListedVisas, and sorts the report again.
+void AddVisas(const TravellerList& list, const std::vector<std::optional<visas::VisaAnswer>>& answers,
+              std::vector<CheckedTraveller>& checked);
 
 // These are the offline steps of CheckTravellers: listing the passports, and making the report from one finding for each.
 std::vector<passports::Passport> PassportsToAsk(const TravellerList& list);

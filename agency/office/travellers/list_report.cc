@@ -145,11 +145,18 @@ UncheckedDocuments CountUnchecked(const TravellerList& list, const std::vector<C
     counts.passports += std::ranges::count(listed, ListedDocument::Kind::kPassport, &ListedDocument::kind);
     counts.passports -= one.documents.size() -
                         std::ranges::count(one.documents, ListAnswer::kNotChecked, &CheckedDocument::answer);
-    counts.visas += list.travellers[one.index].visas_of_booking +
-                    std::ranges::count(listed, ListedDocument::Kind::kVisa, &ListedDocument::kind);
+    const size_t visas = list.travellers[one.index].visas_of_booking +
+                         std::ranges::count(listed, ListedDocument::Kind::kVisa, &ListedDocument::kind);
+    // A further visa may be for another state.
+    counts.visas += visas - (visas > 0 && one.visa && one.visa->answer != visas::kNotChecked ? 1 : 0);
     counts.others += std::ranges::count(listed, ListedDocument::Kind::kOther, &ListedDocument::kind);
   }
   return counts;
+}
+
+size_t CountVisas(const std::vector<CheckedTraveller>& checked, std::string_view answer) {
+  return std::ranges::count_if(
+      checked, [&](const CheckedTraveller& one) { return one.visa && one.visa->answer == answer; });
 }
 
 std::string ListAgeSentence(const std::vector<CheckedTraveller>& checked) {
@@ -205,6 +212,9 @@ Json ListReportJson(const TravellerList& list, const std::vector<CheckedTravelle
                       {"source", list.sources[traveller.source]},
                       {"line", traveller.line},
                       {"documents", std::move(documents)}});
+    if (one.visa)
+      people.back()["visa"] = {
+          {"answer", one.visa->answer}, {"reason", one.visa->reason}, {"sentence", SentenceOf(*one.visa)}};
   }
   const UncheckedDocuments unchecked = CountUnchecked(list, checked);
   Json report = {
@@ -226,18 +236,30 @@ std::string ListReportCsv(const TravellerList& list, const std::vector<CheckedTr
   std::vector<std::string> cells = {
       "answer",        "reason",          "explanation", "name",   "birth_date", "nationality", "crew",
       "issuing_state", "passport_number", "expiry_date", "office", "source",     "line"};
+  const bool has_visas =
+      std::ranges::any_of(checked, [](const CheckedTraveller& one) { return one.visa.has_value(); });
+  if (has_visas) cells.insert(cells.end(), {"visa", "visa_explanation"});
   // Without the byte order mark, Excel takes the text for a code page.
   std::string csv = "\xEF\xBB\xBF" + SpreadsheetLine(cells, ',');
   for (const CheckedTraveller& one : checked) {
     const Traveller& traveller = list.travellers[one.index];
     for (const CheckedDocument& document : one.documents) {
-      csv += SpreadsheetLine(
-          {std::string(ListAnswerName(document.answer)), std::string(document.reason),
-           DocumentSentence(document), traveller.name, traveller.birth_date, traveller.nationality,
-           traveller.crew ? "yes" : "no", StateOnList(document.document), document.document.written_number,
-           document.document.written_expiry, document.finding.office, list.sources[traveller.source],
-           std::to_string(traveller.line)},
-          ',');
+      std::vector<std::string> row = {std::string(ListAnswerName(document.answer)),
+                                      std::string(document.reason),
+                                      DocumentSentence(document),
+                                      traveller.name,
+                                      traveller.birth_date,
+                                      traveller.nationality,
+                                      traveller.crew ? "yes" : "no",
+                                      StateOnList(document.document),
+                                      document.document.written_number,
+                                      document.document.written_expiry,
+                                      document.finding.office,
+                                      list.sources[traveller.source],
+                                      std::to_string(traveller.line)};
+      if (one.visa) row.insert(row.end(), {one.visa->answer, std::string(SentenceOf(*one.visa))});
+      row.resize(cells.size());
+      csv += SpreadsheetLine(row, ',');
     }
   }
   for (const ListRemark& remark : list.remarks) {

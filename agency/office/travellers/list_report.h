@@ -41,4 +41,7 @@ Json ListReportJson(const TravellerList& list, const std::vector<CheckedTravelle
 // Returns a row for each passport, or traveller without one, and then one for each remark. No cell is a formula.
 std::string ListReportCsv(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
 
+// Counts the travellers whose eVisa has this answer.
+size_t CountVisas(const std::vector<CheckedTraveller>& checked, std::string_view answer);
+
 }  // namespace symbolon::office

@@ -9,17 +9,22 @@
 
 namespace symbolon::office {
 
-absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vault& vault, RecordId id) {
+absl::StatusOr<documents::DocumentSigner> SignerOfDocuments(const ClientProfile& profile) {
   if (profile.status_lists_url.empty()) {
     return absl::FailedPreconditionError(
         "the profile needs `status_lists`, where others learn whether a document is still valid");
   }
+  return LoadSigner(profile);
+}
+
+absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vault& vault, RecordId id) {
   ASSIGN_OR_RETURN(HeldRecord held, vault.records().Record(id));
+  if (IsEvisa(*held.record.type)) RETURN_IF_ERROR(vault.records().SettledRecord(id).status());
   const auto now_s = static_cast<int64_t>(NowMs() / 1000);
   if (documents::ExpiryOf(held.record).value_or(INT64_MAX) <= now_s)
     return absl::FailedPreconditionError(
         "this document has expired, so nobody would accept it in another form");
-  ASSIGN_OR_RETURN(documents::DocumentSigner signer, LoadSigner(profile));
+  ASSIGN_OR_RETURN(documents::DocumentSigner signer, SignerOfDocuments(profile));
   return DocumentParts{std::move(held.record), std::move(signer), StatusOfRecord(vault, id, ListsOf(profile)),
                        now_s};
 }

@@ -21,6 +21,9 @@ struct DocumentParts {
   int64_t now_s = 0;
 };
 
+// Loads the office's document signer. Fails if the office has none, or no address for its status lists.
+absl::StatusOr<documents::DocumentSigner> SignerOfDocuments(const ClientProfile& profile);
+
 // Gathers what a document needs. Fails with FailedPrecondition if the office has no address for its lists, or
 // the record has expired.
 absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vault& vault, RecordId id);

@@ -12,6 +12,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/documents/sd_jwt_vc.h"
+#include "client/documents/vds_nc.h"
 #include "client/files.h"
 #include "client/offline/sync_lists.h"
 #include "http/form.h"
@@ -27,7 +28,6 @@ namespace {
 
 // It asks the ledger, because others may have revoked the record. A wallet may read the status list at once, so that is renewed.
 absl::Status CheckAndRenewList(RecordId id, Registrar& registrar, Vault& vault) {
-  constexpr uint64_t kHourMs = 3'600'000;
   RETURN_IF_ERROR(BeginChange(registrar, vault, Act::kExport));
   RETURN_IF_ERROR(vault.records().CheckMayShow(id));
   ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault, id));
@@ -39,7 +39,7 @@ absl::Status CheckAndRenewList(RecordId id, Registrar& registrar, Vault& vault) 
   RETURN_IF_ERROR(Staff(vault).CheckLogIn(actor));
   if (documents::RevokedSigners revoked = RevokedSignersOf(registrar.profile()); revoked.IsDue())
     offline::LearnRevokedSigners(registrar.profile(), registrar.trust(), revoked);
-  RETURN_IF_ERROR(vault.outbox().MarkListDue(id, NowMs() - kHourMs));
+  RETURN_IF_ERROR(vault.outbox().MarkListDue(id, NowMs() - kListIsNewMs));
   Executor(registrar).SignDueLists();
   return absl::OkStatus();
 }
@@ -48,6 +48,7 @@ absl::StatusOr<DocumentParts> PartsForWallet(const ClientProfile& profile, Vault
                                              const TakeTurn& take_turn, RecordId id) {
   RETURN_IF_ERROR(take_turn(std::bind_front(CheckAndRenewList, id)));
   ASSIGN_OR_RETURN(DocumentParts parts, PartsOfDocument(profile, vault, id));
+  RETURN_IF_ERROR(documents::CheckIsNoEvisa(*parts.record.type));
   ASSIGN_OR_RETURN(const bool is_due, HasDueLists(profile, vault));
   if (is_due)
     return absl::UnavailableError(

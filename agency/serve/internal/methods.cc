@@ -139,6 +139,7 @@ void Methods::AddAll() {
   Add<app::OfferRecord>("Offer", registrar_, &RegistrarCalls::Offer);
   Add<app::FinishOffer>("FinishOffer", registrar_, &RegistrarCalls::FinishOffer);
   Add<app::DeliverNotice>("DeliverNotice", registrar_, &RegistrarCalls::DeliverNotice);
+  Add<app::AnswerVisas>("CheckVisas", registrar_, &RegistrarCalls::CheckVisas);
   Add<app::FindRecords>("Search");
   Add<app::ShowRecord>("Show");
   Add<app::ExportRecord>("Export");

@@ -9,6 +9,7 @@
 #include "app/notices/partners.h"
 #include "app/operations/record_changes.h"
 #include "app/papers/offer.h"
+#include "app/verifying/visas.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "serve/internal/error_details.h"
@@ -225,6 +226,20 @@ absl::Status RegistrarCalls::DeliverNotice(Call& call, const pb::DeliverNoticeRe
   ASSIGN_OR_RETURN(const auto delivery, call.Run(app::DeliverNotice{request.notice()}));
   reply.set_outcome(delivery.outcome);
   reply.set_answer(delivery.answer);
+  return absl::OkStatus();
+}
+
+absl::Status RegistrarCalls::CheckVisas(Call& call, const pb::CheckVisasRequest& request,
+                                        pb::CheckVisasReply& reply) {
+  if (request.passports().empty()) return absl::InvalidArgumentError("passports is missing");
+  RETURN_IF_ERROR(CheckCount(request.passports().size(), visas::kMostQueriesInCall, "passports"));
+  app::AnswerVisas ask{{.on = request.on(), .visa_for = request.visa_for()}};
+  for (const auto& one : request.passports())
+    ask.passports.push_back({one.state(), one.number(), one.birth_date()});
+  ASSIGN_OR_RETURN(const auto answered, call.Run(ask));
+  reply.set_visa_for(answered.visa_for);
+  reply.set_on(answered.on);
+  for (const visas::VisaAnswer& one : answered.visas) reply.add_visas()->set_answer(one.answer);
   return absl::OkStatus();
 }
 

@@ -18,6 +18,7 @@ class RegistrarCalls {
 
   absl::Status Publish(Call& call, const pb::PublishRequest& request, pb::RecordReply& reply);
   absl::Status PublishMany(Call& call, const pb::PublishManyRequest& request, pb::PublishManyReply& reply);
+  absl::Status CheckVisas(Call& call, const pb::CheckVisasRequest& request, pb::CheckVisasReply& reply);
   absl::Status Find(Call& call, const pb::FindRequest& request, pb::RecordReply& reply);
   absl::Status GetCertificate(Call& call, const pb::GetCertificateRequest& request, pb::RecordReply& reply);
   absl::Status Correct(Call& call, const pb::CorrectRequest& request, pb::RecordReply& reply);

@@ -29,13 +29,24 @@ int CodeCheckers() {
   return 2 * static_cast<int>(std::clamp(std::thread::hardware_concurrency(), 2u, 8u));
 }
 
+const std::string& ShownIn(const pb::VerifyRequest& request) {
+  return request.seal().empty() ? request.code() : request.seal();
+}
+
+bool IsAboutSeal(const pb::VerifyRequest& request) {
+  return !(request.seal() + request.passport() + request.printed_zone() + request.on() + request.visa_for())
+              .empty() ||
+         seals::IsIcaoSeal(ReadScan(request.code()));
+}
+
+// Such papers have options of their own, and may wait for another state.
 bool IsPassport(const pb::VerifyRequest& request) {
-  return request.has_chip() || passports::LooksLikeZone(ReadScan(request.code()));
+  return request.has_chip() || IsAboutSeal(request) || passports::LooksLikeZone(ReadScan(request.code()));
 }
 
 // Only these may use a budget. The verdict on any other paper must never be an old one.
 bool AsksAnOffice(const pb::VerifyRequest& request) {
-  return request.code().empty() || passports::LooksLikeZone(ReadScan(request.code()));
+  return ShownIn(request).empty() || passports::LooksLikeZone(ReadScan(request.code()));
 }
 
 // So that a caller's bytes are never taken for a path.
@@ -134,7 +145,11 @@ absl::StatusOr<typename Operation::Reply> VerifierCalls::Check(Call& call, Turns
 
 app::PaperRequest VerifierCalls::PaperOf(const pb::VerifyRequest& request) const {
   app::PaperRequest paper{CheckOf(request.purpose(), request.linearizable())};
-  if (request.chip().ByteSizeLong() == 0) return paper;
+  if (request.chip().ByteSizeLong() == 0 && !IsAboutSeal(request)) return paper;
+  paper.zones = request.passport() + (request.printed_zone().empty() ? "" : "\n") + request.printed_zone();
+  paper.on = request.on();
+  paper.visa_for = request.visa_for();
+  paper.check_passport = request.check_passport();
   paper.chip = AsDataUrl(request.chip().dg1());
   paper.dg2 = AsDataUrl(request.chip().dg2());
   paper.sod = AsDataUrl(request.chip().sod());
@@ -145,11 +160,13 @@ app::PaperRequest VerifierCalls::PaperOf(const pb::VerifyRequest& request) const
 }
 
 absl::Status VerifierCalls::Verify(Call& call, const pb::VerifyRequest& request, pb::Verdict& reply) {
-  if (request.code().empty() && !request.has_chip())
+  if (!request.code().empty() && !request.seal().empty())
+    return absl::InvalidArgumentError("give code or seal, not both");
+  if (ShownIn(request).empty() && !request.has_chip())
     return absl::InvalidArgumentError("code is missing: give the text that the scanner has read");
   reply.set_id(request.id());
   const auto check = [&]() -> absl::Status {
-    const app::VerifyPaper paper{PaperOf(request), {}, request.code()};
+    const app::VerifyPaper paper{PaperOf(request), {}, ShownIn(request)};
     ASSIGN_OR_RETURN(const auto checked, Check(call, IsPassport(request) ? for_asking_ : for_codes_, paper));
     return Fill(checked.paper, reply);
   };
@@ -194,6 +211,8 @@ absl::Status VerifierCalls::CheckList(Call& call, const pb::CheckListRequest& re
   app::CheckTravellers travellers{CheckOf(request.purpose(), request.linearizable())};
   travellers.read = [&] { return ReadGivenList(request); };
   travellers.count = request.count_only();
+  travellers.visa_for = request.visa_for();
+  travellers.on = request.on();
   travellers.yes = !travellers.count;
   const auto check = [&]() -> absl::Status {
     ASSIGN_OR_RETURN(const auto report, Check(call, for_asking_, travellers));

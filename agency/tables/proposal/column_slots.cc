@@ -6,6 +6,7 @@
 #include "identity/canonical/country.h"
 #include "identity/canonical/subdivision.h"
 #include "identity/canonical/unicode.h"
+#include "tables/text/visa_words.h"
 
 namespace symbolon::office {
 namespace {
@@ -101,6 +102,10 @@ SlotGuess SlotOf(const ColumnFacts& facts, const identity::RecordType& type) {
   for (const identity::Slot& slot : type.slots) {
     if (IsMappable(slot) && LettersOf(slot.name) == meaning.letters) return {&slot, true};
   }
+  if (IsEvisa(type)) {
+    if (const identity::Slot* const term = FindSlot(type, VisaAttributeNamed(meaning.letters)))
+      return {term, true};
+  }
   if (meaning.what.empty() || (!meaning.sure && meaning.parts < 2)) return {};
   const std::string starts[] = {"", "registration_", std::string(type.name) + "_", "birth_", "document_"};
   for (const std::string& start : starts) {
@@ -118,6 +123,13 @@ SlotGuess SlotOf(const ColumnFacts& facts, const identity::RecordType& type) {
 }
 
 const identity::RecordType& BestType(const std::vector<ColumnFacts>& columns) {
+  const auto has = [&](std::string_view attribute) {
+    return std::ranges::any_of(columns, [&](const ColumnFacts& one) {
+      return VisaAttributeNamed(one.meaning.letters) == attribute || one.meaning.what == attribute;
+    });
+  };
+  // A visa with a zone of its own is a sticker, which is published as a travel document.
+  if (has("visa_number") && has("passport_number") && !has("mrz")) return *identity::FindIssuedType("visa");
   const identity::RecordType* best = identity::AllRecordTypes().front();
   int most = -1000;
   for (const identity::RecordType* type : identity::AllRecordTypes()) {

@@ -44,7 +44,8 @@ bool NoRecordCanLack(const identity::Slot& slot, const Proposal& proposal) {
   if (slot.presence == identity::Presence::kRequiredWithHash)
     return std::ranges::any_of(proposal.fields, is_hash);
   if (slot.presence == identity::Presence::kRequiredOneName) return proposal.FieldFor((&slot)[1]) == nullptr;
-  return slot.presence == identity::Presence::kRequired;
+  // A Latin name may follow from the name itself.
+  return slot.presence == identity::Presence::kRequired && slot.type != identity::ValueType::kLatinName;
 }
 
 // Old registers lack the date of birth, and some people have one name. But a person has to say so.
@@ -64,7 +65,7 @@ absl::Status AskForAttribute(const identity::Slot& slot, const std::vector<Colum
   Question question{.kind = Question::Kind::kAttribute, .id = std::string(kAttributeId) + name, .text = name};
   const std::string said = options.answers.contains(question.id) ? options.answers.at(question.id) : "";
   const bool can_be_constant = !slot.enum_values.empty() || slot.type == identity::ValueType::kCountry ||
-                               slot.type == identity::ValueType::kCode;
+                               slot.type == identity::ValueType::kCode || slot.name == "stay_days";
   const std::string constant =
       can_be_constant && said.starts_with(kInAllRows) ? said.substr(kInAllRows.size()) : "";
   if (!constant.empty() && ValueOfSlot(slot, constant).ok()) {

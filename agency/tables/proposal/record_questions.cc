@@ -85,6 +85,7 @@ bool ProvesType(const std::vector<ColumnFacts>& columns, const Proposal& proposa
     return proposal.FieldFor(*identity::FindSlot(type, attribute)) != nullptr;
   };
   if (type.name == "travel_document") return has("mrz");
+  if (IsEvisa(type)) return names("visa_number") && names("valid_from");
   if (type.name == "protection_status") return has("status_kind") && has("individual_number");
   if (type.name == "identity_document") return names("document_number") && names("issue_date");
   if (type.name != "birth") return names(EventOf(type)->name);
@@ -121,8 +122,8 @@ absl::Status AskAboutType(const std::vector<ColumnFacts>& columns, const Proposa
                     .answer = std::string(proposal.type->name),
                     .open = options.record_type.empty(),
                     .is_required = true};
-  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
-    if (type == identity::FindRecordType(type->name)) question.choices.push_back({std::string(type->name)});
+  for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
+    if (type == identity::FindIssuedType(type->name)) question.choices.push_back({std::string(type->name)});
   }
   if (question.open) RETURN_IF_ERROR(question.Take(options.answers));
   proposal.questions.push_back(std::move(question));
@@ -190,7 +191,7 @@ absl::Status ChooseType(const ProposalOptions& options, std::vector<ColumnFacts>
   const std::string& named =
       options.record_type.empty() && said != options.answers.end() ? said->second : options.record_type;
   const std::string event = EventColumn(options.answers);
-  proposal.type = !named.empty()              ? identity::FindRecordType(named)
+  proposal.type = !named.empty()              ? identity::FindIssuedType(named)
                   : options.before != nullptr ? options.before->type
                                               : &BestType(columns);
   if (proposal.type == nullptr) return absl::InvalidArgumentError("there is no such type of record");

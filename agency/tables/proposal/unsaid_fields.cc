@@ -57,7 +57,8 @@ std::optional<ProposedField> CountryOfProvinces(const ProposedField& provinces, 
 }
 
 std::string UsualConstant(const identity::Slot& slot, const std::string& country) {
-  if (slot.type == identity::ValueType::kCountry) return country;
+  // A visa's holder is from abroad.
+  if (slot.type == identity::ValueType::kCountry && slot.name != "passport_state") return country;
   if (slot.name == "document_kind") return "national_id";
   if (slot.name == "party_1_sex") return "M";
   if (slot.name == "party_2_sex") return "F";

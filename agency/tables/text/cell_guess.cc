@@ -8,6 +8,7 @@
 #include "identity/canonical/iso3166.h"
 #include "identity/canonical/value.h"
 #include "identity/display/in_words.h"
+#include "tables/text/visa_words.h"
 #include "tables/text/vocabulary.h"
 
 namespace symbolon::office {
@@ -161,7 +162,8 @@ Translations TranslateCells(const std::vector<std::pair<std::string, size_t>>& v
         (slot.type != identity::ValueType::kSex && IsNone(text)))
       continue;
     std::optional<std::string>& result = all[text];
-    const identity::Canonical<Bytes> value = identity::CanonicalValue(slot, text);
+    const identity::Canonical<Bytes> value =
+        slot.name == "entries" ? VisaTermIn(slot, text) : identity::CanonicalValue(slot, text);
     if (value.ok()) {
       result = *value;
     } else if (slot.type == identity::ValueType::kCountry || slot.type == identity::ValueType::kPastCountry) {

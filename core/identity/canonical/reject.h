@@ -44,6 +44,8 @@ enum class RejectCode : uint8_t {
   kUnexpectedValue,   // a reserved slot has a value
   kNotCanonical,      // the value is not in canonical form
   kBeforeBirth,       // a date is before a date of birth in the same record
+  kBeforeFirstDay,    // A visa ends before it begins.
+  kBadStay,           // A visa's stay is outside 1 to 9999 days.
   kInFuture,          // what is said to have happened is still to come
   kNeedsLatin,        // a warning: the record gets no look-up tags
   kWholeName,         // a warning: several names, but no given name

@@ -5,9 +5,16 @@
 namespace symbolon::identity {
 namespace {
 
-constexpr const RecordType* kAll[] = {&catalogue::kBirth,          &catalogue::kDeath,
-                                      &catalogue::kMarriage,       &catalogue::kIdentityDocument,
-                                      &catalogue::kTravelDocument, &catalogue::kProtectionStatus};
+constexpr const RecordType* kIssued[] = {&catalogue::kBirth,
+                                         &catalogue::kDeath,
+                                         &catalogue::kMarriage,
+                                         &catalogue::kIdentityDocument,
+                                         &catalogue::kTravelDocument,
+                                         &catalogue::kProtectionStatus,
+                                         &catalogue::kVisa};
+constexpr auto kAll = std::span(kIssued).first(std::size(kIssued) - 1);
+// No earlier release knows this number, so none can read an eVisa from a vault.
+constexpr uint16_t kStoredVisa = 0x105;
 
 }  // namespace
 
@@ -28,6 +35,27 @@ const RecordType* FindRecordType(std::string_view name) {
 
 std::span<const RecordType* const> AllRecordTypes() {
   return kAll;
+}
+
+std::span<const RecordType* const> AllIssuedTypes() {
+  return kIssued;
+}
+
+const RecordType* FindIssuedType(std::string_view name) {
+  return name == catalogue::kVisa.name ? &catalogue::kVisa : FindRecordType(name);
+}
+
+bool IsEvisa(const RecordType& type) {
+  return &type == &catalogue::kVisa;
+}
+
+uint16_t StoredNumberOf(const RecordType& type) {
+  return IsEvisa(type) ? kStoredVisa : type.type;
+}
+
+const RecordType* FindStoredType(uint16_t number, uint8_t version) {
+  return number == kStoredVisa && version == catalogue::kVisa.version ? &catalogue::kVisa
+                                                                      : FindRecordType(number, version);
 }
 
 const Slot* FindSlot(const RecordType& type, std::string_view name) {

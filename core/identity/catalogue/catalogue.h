@@ -78,6 +78,15 @@ const RecordType* FindRecordType(uint16_t type, uint8_t version);
 const RecordType* FindRecordType(std::string_view name);
 // In order of type number.
 std::span<const RecordType* const> AllRecordTypes();
+
+// Offices issue the ledger's types, and eVisas. The type "visa" has the number of travel documents (identity/visa.h).
+std::span<const RecordType* const> AllIssuedTypes();
+const RecordType* FindIssuedType(std::string_view name);
+bool IsEvisa(const RecordType& type);
+// A vault stores a type under this number, which tells eVisas from travel documents.
+uint16_t StoredNumberOf(const RecordType& type);
+const RecordType* FindStoredType(uint16_t number, uint8_t version);
+
 // nullptr when the type has no slot of that name.
 const Slot* FindSlot(const RecordType& type, std::string_view name);
 

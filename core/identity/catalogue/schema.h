@@ -81,5 +81,6 @@ extern const RecordType kMarriage;
 extern const RecordType kIdentityDocument;
 extern const RecordType kTravelDocument;
 extern const RecordType kProtectionStatus;
+extern const RecordType kVisa;
 
 }  // namespace symbolon::identity::catalogue

@@ -123,6 +123,20 @@ constexpr CertificateRow kTravelDocumentRows[] = {
 };
 constexpr CertificateSection kTravelSections[] = {{"holder", kPerson}, {"document", kTravelDocumentRows}};
 
+constexpr CertificateRow kVisaRows[] = {
+    {"visa_for", "{visa_for}", "{visa_for.en}"},
+    {"visa_number", "{visa_number}"},
+    {"passport_number", "{passport_number}"},
+    {"passport_state", "{passport_state}", "{passport_state.en}"},
+    {"valid_from", "{valid_from}", "{valid_from.en}"},
+    {"expiry_date", "{expiry_date}", "{expiry_date.en}"},
+    {"entries", "{entries}", "{entries.en}"},
+    {"stay_days", "{stay_days}"},
+    {"issuing_authority", "{issuing_authority}"},
+    {"issue_date", "{issue_date}", "{issue_date.en}"},
+};
+constexpr CertificateSection kVisaSections[] = {{"holder", kPerson}, {"visa", kVisaRows}};
+
 constexpr CertificateRow kStatusRows[] = {
     {"status_kind", "{status_kind}", "{status_kind.en}"},
     {"legal_basis", "{legal_basis}", "{legal_basis.en}"},
@@ -146,6 +160,7 @@ constexpr std::pair<std::string_view, std::span<const CertificateSection>> kSect
     {"identity_document", kIdentitySections},
     {"travel_document", kTravelSections},
     {"protection_status", kProtectionSections},
+    {"visa", kVisaSections},
 };
 
 // The attributes that a text with placeholders names: "{birth_place, birth_country.en}".

@@ -152,6 +152,19 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
      "The issuer has revoked the key that signs such documents: the holder needs a new one."},
     {Verdict::kHolderNotProved, "holder_not_proved", "The holder's key has not signed for this check."},
     {Verdict::kNotAsAsked, "not_as_asked", "The wallet has not shown what was asked for."},
+
+    {Verdict::kSealNotChecked, "seal_not_checked",
+     "This seal cannot be checked here. That does not show a forgery."},
+    {Verdict::kOtherDocument, "other_document", "The seal is genuine, but it belongs to another document."},
+    {Verdict::kPassportNeeded, "passport_needed",
+     "The visa is genuine, but it counts only with its passport."},
+    {Verdict::kPassportDiffers, "passport_differs",
+     "The visa names this passport, but other details differ."},
+    {Verdict::kNotYetValid, "not_yet_valid", "The visa is genuine, but its first day has not come."},
+    {Verdict::kVisaPassportExpired, "visa_passport_expired",
+     "The visa is genuine, but its passport has expired."},
+    {Verdict::kOtherDestination, "other_destination",
+     "The visa is genuine, but another state has issued it."},
 });
 
 const VerdictInfo* Find(Verdict verdict) {

@@ -143,6 +143,15 @@ enum class Verdict : uint16_t {
   // The answer of a wallet.
   kHolderNotProved = 273,
   kNotAsAsked = 274,
+
+  // A visa, or another state's seal.
+  kSealNotChecked = 280,
+  kOtherDocument = 281,
+  kPassportNeeded = 282,
+  kPassportDiffers = 283,
+  kNotYetValid = 284,
+  kVisaPassportExpired = 285,
+  kOtherDestination = 286,
 };
 
 struct VerdictInfo {

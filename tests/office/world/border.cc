@@ -3,15 +3,41 @@
 #include "app/operations/records.h"
 #include "app/verifying/lookups.h"
 #include "app/verifying/papers.h"
+#include "app/verifying/statuses.h"
+#include "app/verifying/visas.h"
+#include "base/error_reason.h"
 #include "identity/present.h"
 #include "tests/office/world/violation.h"
 
 namespace symbolon::world {
 
+Verdict AskAboutVisa(Site& issuer, const Values& visa) {
+  const visas::VisaQuery passport{visa.at("passport_state"), visa.at("passport_number"),
+                                  visa.at("birth_date")};
+  const visas::VisaAnswer said = Must(issuer.Ask(app::AnswerVisas{{{passport}}})).visas[0];
+  if (said.answer == visas::kValid) return Verdict::kGreen;
+  return said.reason.empty() ? Verdict::kAmber : Verdict::kRevoked;
+}
+
+std::optional<int> Border::CollectVisa(Site& site, uint64_t attestation) {
+  app::ExportRecord request{{.attestation = {app::AttestationNumber(attestation)}}};
+  const app::Attributes attributes =
+      Must(site.Ask(app::FindRecords{{.attestation = request.attestation}})).records[0].attributes;
+  Paper paper{attestation, {attributes.begin(), attributes.end()}};
+  paper.number = paper.values.at("visa_number");
+  request.returns_text = true;
+  request.as = "vds-nc";
+  if (site.has_lists) paper.document = *Must(site.Ask(request)).text;
+  const int entry = MarkIn(paper.values).entry;
+  papers_[entry].push_back(std::move(paper));
+  return entry;
+}
+
 std::optional<int> Border::Collect(Site& site, uint64_t attestation, const std::vector<Entry>& entries) {
   app::ExportRecord request{{.attestation = {app::AttestationNumber(attestation)}}};
   request.returns_text = true;
   const auto exported = site.Ask(request);
+  if (ReasonOf(exported.status()) == "only_as_seal") return CollectVisa(site, attestation);
   if (!exported.ok()) return std::nullopt;
   const identity::Credential credential = Must(identity::ReadCredential(*exported->text));
   const app::Attributes attributes = app::AttributesOf(credential.record);
@@ -33,11 +59,13 @@ const Paper* Border::Newest(const Entry& entry) {
   return papers.empty() || papers.back().is_of_predecessor ? nullptr : &papers.back();
 }
 
-Verdict Border::Verify(const std::string& text) {
+Verdict Border::Verify(const std::string& text, const std::string& passport) {
   app::VerifyPaper request;
   request.text = text;
   request.purpose = kPurpose;
-  request.linearizable = text.starts_with("ey");  // a status list is otherwise kept for some minutes
+  request.zones = passport;
+  // A status list is otherwise kept for some minutes.
+  request.linearizable = text.starts_with("ey") || text.starts_with('{');
   request.prefers_speed = true;
   const identity::PresentationResult result = Must(post_.Ask(request)).paper.result;
   last_reason_ = result.reason;
@@ -62,7 +90,30 @@ Verdict Border::LookUp(const Entry& entry, State state, const Values& values) {
                                                                             : Verdict::kAmber;
 }
 
+// Most offices here sign no status lists, so the ledger's status stands in for a code.
+void Border::RecheckVisa(const Entry& entry, Paper& paper) {
+  if (!paper.is_of_predecessor) {
+    const std::string status =
+        Must(post_.Ask(app::GetStatuses{{app::AttestationNumber(paper.attestation)}})).statuses[0].status;
+    paper.verdict = status == "valid"       ? Verdict::kGreen
+                    : status == "suspended" ? Verdict::kSuspended
+                                            : Verdict::kRevoked;
+  }
+  if (paper.document.empty()) return;
+  const auto with_passport = [&](Kind kind) {
+    return Verify(paper.document, Entry{.person = entry.person, .kind = kind}.Row(false).at("mrz"));
+  };
+  // A move replaces every record. As for an SD-JWT, the old seal is amber or red, by whether its signer is still known.
+  const Verdict seen = with_passport(Kind::kPassport);
+  Demand(
+      paper.is_of_predecessor ? seen > std::min(paper.verdict, Verdict::kAmber) : seen == paper.verdict,
+      fmt::format("a seal is {}, unlike its record; {}", ledger::VerdictName(last_reason_), entry.Title()));
+  Demand(with_passport(Kind::kLatePassport) > Verdict::kAmber,
+         "a visa is not red with another passport; " + entry.Title());
+}
+
 void Border::Recheck(const Entry& entry, Paper& paper) {
+  if (entry.kind == Kind::kVisa) return RecheckVisa(entry, paper);
   const Verdict code = Verify(paper.code), document = paper.document.empty() ? code : Verify(paper.document);
   if (!paper.is_of_predecessor) {
     Demand(code == document, "an SD-JWT has another verdict than its code; " + entry.Title());
@@ -75,7 +126,7 @@ void Border::Recheck(const Entry& entry, Paper& paper) {
   }
 }
 
-Sighting Border::Inspect(const Entry& entry, const Site& issuer) {
+Sighting Border::Inspect(const Entry& entry, Site& issuer) {
   Sighting seen{.values = entry.Row(issuer.settings.numbers_have_year), .tags_are_due = issuer.tags_are_due};
   for (Paper& paper : papers_[entry.id]) {
     Recheck(entry, paper);
@@ -84,6 +135,11 @@ Sighting Border::Inspect(const Entry& entry, const Site& issuer) {
     if (paper.is_of_predecessor) continue;
     Demand(seen.code.value_or(Verdict::kRevoked) == Verdict::kRevoked, "attested twice; " + entry.Title());
     seen.code = paper.verdict;
+  }
+  if (entry.kind == Kind::kVisa) {
+    seen.lookup = AskAboutVisa(issuer, seen.values);
+    seen.tags_are_due = seen.code != Verdict::kGreen;  // "Ask the state" is right for all but a valid visa.
+    return seen;
   }
   if (entry.kind != Kind::kStatus) seen.lookup = LookUp(entry, issuer.state, seen.values);
   seen.is_disputed =

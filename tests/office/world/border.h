@@ -11,10 +11,13 @@ struct Paper {
   Values values{};
   std::string number{};  // as it is printed
   std::string code{};
-  std::string document{};             // an SD-JWT, if the office has status lists
+  std::string document{};             // an SD-JWT or a visa's seal, if the office has status lists
   Verdict verdict = Verdict::kGreen;  // the last one on its own network
   bool is_of_predecessor = false;
 };
+
+// Asks the issuer about the passport of this visa, as without its paper. Amber means that it has found nothing.
+Verdict AskAboutVisa(Site& issuer, const Values& visa);
 
 class Border {
  public:
@@ -26,11 +29,13 @@ class Border {
   // Null if the entry has no paper of the present network.
   const Paper* Newest(const Entry& entry);
   // Checks all papers of the entry. Only the newest may be other than red. If it has none, its row is looked up.
-  Sighting Inspect(const Entry& entry, const Site& issuer);
+  Sighting Inspect(const Entry& entry, Site& issuer);
   void NoteEndOfNetwork();
 
  private:
-  Verdict Verify(const std::string& text);
+  std::optional<int> CollectVisa(Site& site, uint64_t attestation);
+  Verdict Verify(const std::string& text, const std::string& passport = "");
+  void RecheckVisa(const Entry& entry, Paper& paper);
   void Recheck(const Entry& entry, Paper& paper);
   Verdict LookUp(const Entry& entry, State state, const Values& values);
 

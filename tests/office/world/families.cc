@@ -31,7 +31,8 @@ constexpr struct {
               {"death abroad", "death"},
               {"birth abroad", "birth"},
               {"status", "protection_status"},
-              {"refugee's document", "travel_document"}};
+              {"refugee's document", "travel_document"},
+              {"visa", "visa"}};
 
 std::string NumberOf(Who person, Kind kind) {
   return std::to_string(501 + 10 * static_cast<int>(kind) + person);
@@ -71,6 +72,16 @@ void AddDocument(const Entry& entry, Values& row) {
   row["mrz"] = ZoneOf(row);
 }
 
+void AddVisa(const Entry& entry, Values& row) {
+  row.insert({{"passport_state", "VNM"},
+              {"passport_number", "C74210" + NumberOf(entry.person, Kind::kPassport)},
+              {"birth_place", "Hue"},
+              {"valid_from", "2023-02-01"},
+              {"expiry_date", "2032-12-01"},
+              {"entries", "multiple"},
+              {"stay_days", std::to_string(30 + entry.edition)}});
+}
+
 void AddEvent(const Entry& entry, bool with_year, Values& row) {
   const bool is_child = entry.person == kChild;
   row["registration_date"] = "2024-03-20";
@@ -100,6 +111,7 @@ std::string Entry::Title() const {
 
 std::string Entry::Key() const {
   if (kind == Kind::kStatus) return "individual_number";
+  if (kind == Kind::kVisa) return "visa_number";
   return IsDocument() ? "document_number" : "registration_number";
 }
 
@@ -125,7 +137,7 @@ Values Entry::Row(bool with_year) const {
   }
   if (IsDocument()) {
     row["issuing_authority"] = mark;
-    AddDocument(*this, row);
+    (kind == Kind::kVisa ? AddVisa : AddDocument)(*this, row);
   } else if (kind == Kind::kStatus) {
     row.insert({{"status_kind", "refugee"},
                 {"granting_country", "THA"},
@@ -148,11 +160,12 @@ std::vector<std::pair<std::string, std::string>> Entry::Corrections() const {
   return {{"birth_place", "Vinh"}, {"birth_place", "Dalat"}};
 }
 
-std::vector<Entry> AllEntries() {
+std::vector<Entry> AllEntries(bool with_visas) {
   std::vector<Entry> all;
   for (int person = 0; person < kPeople; ++person) {
     for (size_t i = 0; i < std::size(kKinds); ++i) {
       const auto kind = static_cast<Kind>(i);
+      if (kind == Kind::kVisa && !with_visas) continue;
       if ((kind == Kind::kMarriage && person != kWife) || (kind == Kind::kBirthAbroad && person != kChild))
         continue;
       all.push_back(

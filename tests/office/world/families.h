@@ -24,6 +24,7 @@ enum class Kind : uint8_t {
   kBirthAbroad,
   kStatus,
   kRefugeeDocument,
+  kVisa,  // an eVisa for the person's first passport
 };
 
 struct Entry {
@@ -48,8 +49,9 @@ struct Entry {
   // The name of the attribute that has its number.
   std::string Key() const;
   bool IsDeath() const { return Type() == "death"; }
-  bool IsDocument() const { return Type() == "travel_document"; }
-  bool ShowsFlight() const { return kind >= Kind::kStatus; }
+  bool IsDocument() const { return Type() == "travel_document" || kind == Kind::kVisa; }
+  std::string TypeOnLedger() const { return IsDocument() ? "travel_document" : Type(); }
+  bool ShowsFlight() const { return kind == Kind::kStatus || kind == Kind::kRefugeeDocument; }
   // Everybody whom it names.
   std::vector<Who> Named() const;
   // All rows of a type have the same columns. `with_year`: the numbers of births begin with their year.
@@ -58,7 +60,7 @@ struct Entry {
   std::vector<std::pair<std::string, std::string>> Corrections() const;
 };
 
-std::vector<Entry> AllEntries();
+std::vector<Entry> AllEntries(bool with_visas);
 
 // Each row names its entry and edition in an attribute that no rule looks at.
 struct Mark {

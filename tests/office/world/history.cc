@@ -49,6 +49,8 @@ void SearchVaults(World& world) {
     };
     Demand(finds(entry->office), "a record is not found by its printed number; " + entry->Title());
     if (!world.judge.Surely(*entry, &Fate::is_restricted)) continue;
+    Demand(entry->kind != Kind::kVisa || AskAboutVisa(site, world.RowOf(*entry)) == Verdict::kAmber,
+           "a restricted visa does not answer like none; " + entry->Title());
     for (const std::string& office : site.settings.offices)
       Demand(office == entry->office || !finds(office),
              "another office sees a restricted record; " + entry->Title());
@@ -63,6 +65,7 @@ void Live(World& world, const Coverage::Pair& aim) {
   if (world.OneIn(3)) StepFor("clerk set-offices")->take(world);
   PublishRegisters(world, world.Where([&](const Entry& entry) {
     const bool is_common = entry.kind == Kind::kBirth || entry.kind == Kind::kPassport ||
+                           entry.kind == Kind::kVisa ||
                            (entry.kind == Kind::kStatus && world.main_state == kHost);
     return is_common && world.OneIn(4) != (entry.person == world.focus);
   }));

@@ -163,6 +163,13 @@ class ProvingNode final : public office::simulation::Node {
     return answer;
   }
 
+  absl::Status VerifyMany(
+      const std::vector<uint64_t>& numbers, api::Freshness freshness,
+      const std::function<void(size_t, absl::StatusOr<api::Verified>)>& on_reply) override {
+    for (size_t i = 0; i < numbers.size(); ++i) on_reply(i, Verify(numbers[i], freshness));
+    return absl::OkStatus();
+  }
+
   absl::StatusOr<std::vector<Bytes>> SignStatements(const std::vector<uint64_t>& numbers) override {
     const std::lock_guard lock(shared_.signing);
     std::vector<Bytes> all;

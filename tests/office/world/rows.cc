@@ -21,6 +21,9 @@ ExpectedRow::ExpectedRow(World& world, Entry& entry, std::string status, Wish wi
       may_wait_(MayWait(world, entry)) {
   world.given.insert(entry.id);
   ++entry.times_given;
+  // A passport that was issued after a death waits. Whoever accepts it says that its holder is somebody else.
+  if (wish.decides_valid && wish.again && entry.kind == Kind::kLatePassport && !world.IsLive(entry))
+    world.disowned.insert(entry.id);
   if (wish.corrects && entry.edition > 0)
     (wish.is_of_opencrvs ? entry.was_corrected_in_opencrvs : entry.was_corrected_in_table) = true;
 
@@ -33,7 +36,7 @@ bool MayWait(World& world, const Entry& entry) {
   const Site& site = world.sites[entry.site];
   const auto is_erased = [](const Fate& fate) { return fate.life == Life::kErased; };
   if (entry.kind == Kind::kLatePassport && world.judge.Possibly(entry, &Fate::IsDeceased)) return true;
-  if (site.lost_types.contains(entry.Type()) || world.judge.Possibly(entry, is_erased)) return true;
+  if (site.lost_types.contains(entry.TypeOnLedger()) || world.judge.Possibly(entry, is_erased)) return true;
   // A protection status is a document, too. If a death's record is gone, nobody knows whether it was granted later.
   const bool is_document = entry.IsDocument() || entry.kind == Kind::kStatus;
   return std::ranges::any_of(OthersOfPerson(world, entry), [&](const Entry* other) {
@@ -48,8 +51,9 @@ bool MayWait(World& world, const Entry& entry) {
   });
 }
 
-bool MustWait(World& world, const Entry& entry) {
+bool MustWait(World& world, const Entry& entry, const Entries& ignored) {
   return std::ranges::any_of(OthersOfPerson(world, entry), [&](const Entry* other) {
+    if (std::ranges::count(ignored, other) > 0) return false;
     return world.judge.Surely(*other, [&](const Fate& fate) {
       if (fate.is_in_doubt || !world.AreLinked(entry, *other)) return false;
       if (entry.kind == Kind::kLatePassport) return fate.IsLive() && fate.IsDeceased();
@@ -121,6 +125,8 @@ void ExpectedRow::Settle(Effect effect, const std::string& refusal) const {
     const auto is_plain = [&](const Fate& fate) {
       if (fate.causes.contains("table") || fate.causes.contains("opencrvs")) return false;
       if (fate.is_in_doubt || status_ != "valid") return false;
+      // Undoing the table that added a record does not undo a later table's correction.
+      if (fate.life == Life::kAbsent && fate.begins_anew && may_conflict) return false;
       if (fate.life == Life::kAbsent) return !may_wait_ && !MayWait(world_, entry_);
       return fate.IsLive() && ((wish_.corrects && !may_conflict) || fate.edition == entry_.edition);
     };

@@ -15,8 +15,8 @@ struct Wish {
 
 // Whether the vault may have a reason to keep this entry back until a clerk has decided.
 bool MayWait(World& world, const Entry& entry);
-// Tells whether it must do so.
-bool MustWait(World& world, const Entry& entry);
+// Tells whether it must do so, for a record that is not among `ignored`.
+bool MustWait(World& world, const Entry& entry, const Entries& ignored = {});
 
 class ExpectedRow {
  public:

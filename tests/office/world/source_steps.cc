@@ -196,9 +196,11 @@ void UndoExport(World& world) {
   }
   std::erase_if(scene.entries,
                 [&](const Entry* entry) { return world.judge.Possibly(*entry, &Fate::IsLive); });
-  Entries had_to_wait = scene.entries, were_free = scene.entries;
+  Entries had_to_wait = scene.entries, were_free = scene.entries, revoked_by_it = scene.entries;
+  std::erase_if(revoked_by_it,
+                [&](const Entry* entry) { return !undone.before.Possibly(*entry, &Fate::IsLive); });
   std::erase_if(were_free, [&](const Entry* entry) { return MayWait(world, *entry); });
-  std::erase_if(had_to_wait, [&](const Entry* entry) { return !MustWait(world, *entry); });
+  std::erase_if(had_to_wait, [&](const Entry* entry) { return !MustWait(world, *entry, revoked_by_it); });
   for (const Entry& row : undone.rows) {
     // A later row may have said the same again.
     const bool is_last = world.entries[row.id].times_given++ == row.times_given;
@@ -375,9 +377,10 @@ std::string Format0Credential(World& world, const Entry& entry) {
 }
 
 void ImportFormat0(World& world) {
-  // Format 0 knew no offices, and no separators such as the numbers of births may have.
-  Entry* const drawn =
-      world.Draw([](const Entry& one) { return one.Type() != "birth" && one.office.empty(); });
+  // Format 0 knew no offices, no visas, and no separators such as the numbers of births may have.
+  Entry* const drawn = world.Draw([](const Entry& one) {
+    return one.Type() != "birth" && one.kind != Kind::kVisa && one.office.empty();
+  });
   if (drawn == nullptr) return;
   Entry& entry = *drawn;
   const Site& site = world.sites[entry.site];

@@ -175,7 +175,7 @@ void Restore(World& world) {
   const Entries own = world.Where([&](const Entry& entry) { return entry.site == scene.site; });
   for (Entry* const entry : own) {
     entry->office = backup.entries[entry->id].office;
-    if (world.judge.Restore(*entry, backup.judge)) site.lost_types.insert(entry->Type());
+    if (world.judge.Restore(*entry, backup.judge)) site.lost_types.insert(entry->TypeOnLedger());
   }
   app::PublishTable request{{.file = WriteTable(world, {own[0]}, {"leave_out"}),
                              .mapping = WriteMapping(world, *own[0], site.settings.numbers_have_year),
@@ -294,6 +294,7 @@ void LetTimePass(World& world, uint64_t hours) {
   world.federation->Wait(hours * 3'600'000);
   world.border.post().Restart();
   for (Site& site : world.sites) {
+    site.Restart();  // Its caches expire by the machine's own clock, which has not jumped.
     if (site.has_lists) Must(site.Ask(app::PublishStatusLists()));
   }
 }

@@ -7,23 +7,32 @@
 
 namespace symbolon::world {
 
+namespace {
+
 using office::simulation::TheMachine;
+
+bool HasVisas(uint64_t seed) {
+  return seed % 7 == 0;
+}
+
+}  // namespace
 
 World::World(uint64_t seed, const std::filesystem::path& place, std::string database_url, Coverage& coverage,
              std::string& trace)
     : folder(place),
       database(std::move(database_url)),
       border(place / "border"),
+      entries(AllEntries(HasVisas(seed))),
       random_(seed),
       coverage_(coverage),
       trace_(trace) {
   TheMachine() = {ledger::fixtures::kStartTime * 1000};
   federation.emplace();
   focus = OneOf(std::array{kWife, kWife, kChild, kHusband});
-  main_state = OneIn(3) ? kHost : kHome;
+  main_state = OneIn(3) || HasVisas(seed) ? kHost : kHome;
   has_power_cuts_ = OneIn(2);
   if (OneIn(5)) keep_years = 1;
-  const bool has_lists = OneIn(16);  // a list takes longer to sign than a step
+  const bool has_lists = OneIn(HasVisas(seed) ? 4 : 16);  // a list takes longer to sign than a step
   for (const State state : {kHome, kHost}) sites.emplace_back(folder / kAgencies[state], state, 1, has_lists);
   if (!database.empty()) sites.emplace_back(folder / "outpost", main_state, ledger::FirstKeyOf(1), false);
   border.post().Join(*federation);

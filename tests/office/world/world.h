@@ -108,7 +108,7 @@ class World {
   std::optional<Federation> federation;
   std::deque<Site> sites;
   Border border;
-  std::vector<Entry> entries = AllEntries();
+  std::vector<Entry> entries;
   Judge judge{entries.size()};
   Who focus = kWife;
   State main_state = kHome;  // Most steps happen there, and its vault may move to PostgreSQL.

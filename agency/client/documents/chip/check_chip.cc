@@ -82,6 +82,10 @@ absl::StatusOr<std::optional<SecurityObject>> CheckSignedFiles(const ChipContent
   };
   if (chip.mrz) check.data_groups[1] = compare(1, DataGroup1(*chip.mrz));
   for (const auto& [number, file] : chip.data_groups) check.data_groups[number] = compare(number, file);
+  for (const int number : {14, 15}) {
+    if (object && object->hashes.contains(number) && !chip.data_groups.contains(number))
+      check.keys_not_given.push_back(number);
+  }
   return object;
 }
 

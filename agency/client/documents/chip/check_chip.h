@@ -29,6 +29,8 @@ struct ChipCheck {
   // These do not depend on a record.
   std::map<int, ChipComparison> data_groups;       // each that was read, against the security object
   ChipComparison zone = ChipComparison::kNotRead;  // the scanned MRZ, compared with the chip
+  // The state has signed these data groups, but the reader has not given them. Only 14 and 15 count, whose keys expose a copy.
+  std::vector<int> keys_not_given;
   // Set only if data group 2 matches the security object and nothing else differs. It is an error if no picture can be
   // shown.
   std::optional<absl::StatusOr<Portrait>> picture;

@@ -163,6 +163,29 @@ std::vector<pki::Certificate> CscaStore::SignersFor(ByteView ef_sod) const {
   return found;
 }
 
+std::vector<pki::Certificate> CscaStore::FindSigners(const std::string& country,
+                                                     const std::string& common_name,
+                                                     const std::string& serial) const {
+  BIGNUM* parsed = nullptr;
+  BN_hex2bn(&parsed, serial.c_str());
+  const Owned<BIGNUM, BN_free> number(parsed);
+  const Owned<ASN1_INTEGER, ASN1_INTEGER_free> wanted(number ? BN_to_ASN1_INTEGER(number.get(), nullptr)
+                                                             : nullptr);
+  if (!wanted) return {};
+  Bytes der(static_cast<size_t>(i2d_ASN1_INTEGER(wanted.get(), nullptr)), '\0');
+  auto* end = reinterpret_cast<unsigned char*>(der.data());
+  i2d_ASN1_INTEGER(wanted.get(), &end);
+
+  std::vector<pki::Certificate> found = SignersFor(der);
+  for (const Entry& entry : entries_) found.push_back(entry.certificate);
+  std::erase_if(found, [&](const pki::Certificate& one) {
+    const X509_NAME* const subject = X509_get_subject_name(one.get());
+    return ASN1_INTEGER_cmp(X509_get0_serialNumber(one.get()), wanted.get()) != 0 ||
+           pki::CountryOf(subject) != country || pki::CommonNameOf(subject) != common_name;
+  });
+  return found;
+}
+
 // One state's faulty master list must not cost all others. Without a revocation list, a revoked signer would be trusted.
 absl::Status CscaStore::AddLdif(ByteView text, const std::string& file) {
   const size_t before = entries_.size() + revocation_lists_.size() + signers_.size();

@@ -43,6 +43,9 @@ class CscaStore {
   std::vector<pki::Certificate> certificates() const;
   // Returns the signer certificates from LDIF files that a security object may refer to. They are not trust anchors.
   std::vector<pki::Certificate> SignersFor(ByteView ef_sod) const;
+  // Returns the certificates of all files that have this subject and this hexadecimal serial number. None is verified.
+  std::vector<pki::Certificate> FindSigners(const std::string& country, const std::string& common_name,
+                                            const std::string& serial) const;
 
  private:
   absl::Status AddPem(ByteView text, const std::string& file);

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "client/documents/chip/tlv.h"
 #include "identity/canonical/iso3166.h"
 
 namespace symbolon::documents {
@@ -54,6 +55,23 @@ bool MaySignChips(X509* signer) {
   return !has_other && (X509_get_key_usage(signer) & (KU_DIGITAL_SIGNATURE | KU_NON_REPUDIATION)) != 0;
 }
 
+// Doc 9303-12, sections 7.1.1.6 and 7.1.3. A single letter in the list of document types covers all codes that begin with it.
+bool MaySignSeal(X509* signer, const std::string& document_code) {
+  if (std::ranges::count(pki::Purposes(signer), "2.23.136.1.1.11.1") == 0) return false;
+  const Owned<ASN1_OBJECT, ASN1_OBJECT_free> document_types(OBJ_txt2obj("2.23.136.1.1.6.2", 1));
+  const int at = X509_get_ext_by_OBJ(signer, document_types.get(), -1);
+  if (at < 0 || document_code.empty()) return true;
+  const ASN1_OCTET_STRING* const data = X509_EXTENSION_get_data(X509_get_ext(signer, at));
+  const ByteView extension(reinterpret_cast<const char*>(ASN1_STRING_get0_data(data)),
+                           ASN1_STRING_length(data));
+  constexpr char kSequence[] = {0x30, 0}, kSet[] = {0x31, 0};
+  ByteView types = TlvValue(TlvValue(extension, kSequence), kSet);
+  while (const std::optional<TlvElement> type = TakeTlv(types)) {
+    if (!type->value.empty() && (document_code + '<').starts_with(type->value)) return true;
+  }
+  return false;
+}
+
 // Doc 9303-3 section 5 has codes that ISO 3166 lacks.
 bool IsOtherCountry(const std::string& csca_country, std::string_view issuing_state) {
   constexpr std::pair<std::string_view, std::string_view> kOtherIssuers[] = {
@@ -64,14 +82,16 @@ bool IsOtherCountry(const std::string& csca_country, std::string_view issuing_st
                             std::pair<std::string_view, std::string_view>(csca_country, issuing_state)) == 0;
 }
 
-SignerState ChipSignerState(X509* csca, const pki::Signature& signature, std::string_view issuing_state,
-                            uint64_t now_ms) {
+SignerState StateOfSigner(X509* csca, const pki::Signature& signature, std::string_view issuing_state,
+                          uint64_t now_ms, const SignerPurpose& purpose) {
   X509* const signer = signature.signer.get();
   if (IsOtherCountry(pki::CountryOf(X509_get_subject_name(csca)), issuing_state)) {
     return SignerState::kOtherCountry;
   }
   if (const SignerState path = PathState(csca, signer, now_ms); path != SignerState::kTrusted) return path;
-  if (!MaySignChips(signer)) return SignerState::kOtherPurpose;
+  const bool may_sign = purpose.signs == SignerPurpose::kSeals ? MaySignSeal(signer, purpose.document_code)
+                                                               : MaySignChips(signer);
+  if (!may_sign) return SignerState::kOtherPurpose;
   const uint64_t signed_at = signature.signed_at_ms.value_or(now_ms);
   const bool in_time = signed_at + kSigningClockSlackMs >= ValidFrom(signer) &&
                        signed_at <= ValidUntil(signer) + kSigningClockSlackMs;
@@ -169,7 +189,8 @@ SignerCheck::MasterList AboutMasterList(const pki::Signature& signature, const C
 }  // namespace
 
 DocumentSignerCheck CheckDocumentSigner(const pki::Signature& signature, const CscaStore* store,
-                                        std::string_view issuing_state, uint64_t now_ms) {
+                                        std::string_view issuing_state, uint64_t now_ms,
+                                        const SignerPurpose& purpose) {
   DocumentSignerCheck out;
   SignerCheck& check = out.signer;
   check.signed_at_ms = signature.signed_at_ms;
@@ -185,7 +206,7 @@ DocumentSignerCheck CheckDocumentSigner(const pki::Signature& signature, const C
   const Cscas cscas = store == nullptr ? Cscas() : CscasOf(signer, *store);
   if (!cscas.empty()) {
     const auto state_with = [&](const CscaStore::Entry* csca) {
-      return ChipSignerState(csca->certificate.get(), signature, issuing_state, now_ms);
+      return StateOfSigner(csca->certificate.get(), signature, issuing_state, now_ms, purpose);
     };
     const CscaStore::Entry& best = *std::ranges::max(cscas, {}, [&](const CscaStore::Entry* csca) {
       return std::tuple(state_with(csca) == SignerState::kTrusted, !csca->master_list,

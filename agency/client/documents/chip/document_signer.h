@@ -1,5 +1,5 @@
 #pragma once
-// Checks that a state has certified the signer of a security object, and has not revoked it. This is the certificate path of
+// Checks that a state has certified the signer of a chip or a seal, and has not revoked it. This is the certificate path of
 // passive authentication (ICAO Doc 9303-11 section 5.1). No outcome proves a forgery: the verifier may just lack a file.
 
 #include "client/documents/chip/csca_store.h"
@@ -16,7 +16,7 @@ struct SignerCheck {
     kUnsupported,    // an algorithm, curve or critical extension is not supported
     kNoCsca,         // no CSCA of the store has signed the signer's certificate
     kOtherCountry,   // the CSCA is not that of the issuing state
-    kOtherPurpose,   // the certificate is not for signing chips
+    kOtherPurpose,   // the certificate is not for this SignerPurpose
     kExpired,        // the signer's or the CSCA's certificate has expired
     kNotYetValid,    // one of these certificates is not valid yet
     kSigningTime,    // the object says that it was signed when the signer's certificate was not valid
@@ -57,8 +57,15 @@ struct DocumentSignerCheck {
   RevocationCheck revocation;
 };
 
+// Says what the signer's certificate must allow.
+struct SignerPurpose {
+  enum : uint8_t { kChips, kSeals } signs = kChips;
+  std::string document_code{};  // that of a sealed zone, such as "VC"
+};
+
 // `store` may be nullptr. `issuing_state` has three letters, or is empty if it is not known.
 DocumentSignerCheck CheckDocumentSigner(const pki::Signature& signature, const CscaStore* store,
-                                        std::string_view issuing_state, uint64_t now_ms);
+                                        std::string_view issuing_state, uint64_t now_ms,
+                                        const SignerPurpose& purpose = {});
 
 }  // namespace symbolon::documents

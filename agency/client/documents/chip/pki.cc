@@ -49,6 +49,11 @@ std::string CountryOf(const X509_NAME* name) {
   return at < 0 ? "" : ValueOf(X509_NAME_get_entry(name, at));
 }
 
+std::string CommonNameOf(const X509_NAME* name) {
+  const int at = X509_NAME_get_index_by_NID(name, NID_commonName, -1);
+  return at < 0 ? "" : ValueOf(X509_NAME_get_entry(name, at));
+}
+
 std::optional<uint64_t> Milliseconds(const ASN1_TIME* time) {
   std::tm parts{};
   if (time == nullptr || ASN1_TIME_to_tm(time, &parts) != 1) return std::nullopt;

@@ -18,6 +18,9 @@ std::string NameKey(const X509_NAME* name);
 std::string NameText(const X509_NAME* name);   // RFC 4514
 std::string CountryOf(const X509_NAME* name);  // "TH"; empty if the name has none
 
+// Returns the common name in capitals, or an empty text.
+std::string CommonNameOf(const X509_NAME* name);
+
 // Returns milliseconds since 1970, or nullopt for nullptr or an invalid time.
 std::optional<uint64_t> Milliseconds(const ASN1_TIME* time);
 

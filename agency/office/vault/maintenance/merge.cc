@@ -244,7 +244,7 @@ class Merger {
                          "'format 0 *' AND value <> 0"));
     RETURN_IF_ERROR(
         Copy(merged, "settings", "bb", "SELECT name, value FROM settings WHERE name GLOB 'suspended *'"));
-    for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+    for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
       ASSIGN_OR_RETURN(const std::vector<Bytes> shapes, source_->shapes().NumberShapes(*type));
       for (const Bytes& shape : shapes) RETURN_IF_ERROR(target_.shapes().NoteShape(type->type, shape));
     }
@@ -355,7 +355,7 @@ class Merger {
 
   absl::StatusOr<MergeResult> Conflicts(const MergedVault& merged, MergeResult result) {
     std::map<const identity::RecordType*, std::vector<Bytes>> shapes;
-    for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+    for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
       ASSIGN_OR_RETURN(shapes[type], target_.shapes().NumberShapes(*type));
     }
     ASSIGN_OR_RETURN(

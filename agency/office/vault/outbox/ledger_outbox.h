@@ -15,6 +15,9 @@ namespace symbolon::office {
 
 class Vault;
 
+// A status list that is older is signed anew when one of its documents is handed out.
+inline constexpr uint64_t kListIsNewMs = 3'600'000;
+
 class LedgerOutbox {
  public:
   LedgerOutbox(Vault& vault, Database& database) : vault_(vault), database_(database) {}

@@ -10,6 +10,7 @@
 
 #include "base/secret.h"
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "office/model/by_hand.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/notices/notice_matches.h"
@@ -224,6 +225,12 @@ absl::Status RecordWriter::InsertRecords(std::span<const HeldRecord> records,
 absl::Status RecordWriter::AddRecords(VaultBatch& batch) {
   RETURN_IF_ERROR(AddOwners(batch));  // this may rebuild the index
   ASSIGN_OR_RETURN(const RecordIndex::Hold hold, index_.HoldStill());
+  if (!batch.records.empty() && IsEvisa(*batch.records[0].record.type)) {
+    RETURN_IF_ERROR(RefuseProgramsWithoutSources(database_));
+    // A post can check the seal only once its status list is signed.
+    for (const RecordId id : {batch.first, batch.first + batch.records.size() - 1})
+      RETURN_IF_ERROR(vault_.outbox().MarkListDue(id, NowMs() - kListIsNewMs));
+  }
   std::vector<uint64_t> persons;
   std::vector<IndexedRecord> indexed;
   indexed.reserve(batch.records.size());

@@ -158,6 +158,11 @@ absl::StatusOr<std::vector<KeptRecord>> Retention::ShorterThan(const identity::R
             "kept.id) "
             "AND standing + 0 <= ? ORDER BY id",
             first, after, least_ms, static_cast<uint64_t>(up_to)));
+    // The header of a batch does not tell eVisas from other travel documents.
+    if (!candidates.empty() && type.type == identity::FindIssuedType("visa")->type) {
+      ASSIGN_OR_RETURN(const HeldRecord held, vault_.records().Record(candidates[0].id));
+      if (held.record.type != &type) continue;
+    }
     for (const KeptRecord& one : candidates) {
       ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(one.id));
       ASSIGN_OR_RETURN(const bool is_short, access == Access::kChange ? IsShorterThan(one.id, years) : false);
@@ -247,7 +252,7 @@ absl::StatusOr<std::vector<RecordId>> Retention::SpareDocuments(const std::vecto
 
 uint64_t EndOfDocumentMs(const identity::Record& record) {
   absl::CivilDay last;
-  if (!record.type->name.ends_with("_document") ||
+  if (!(record.type->name.ends_with("_document") || IsEvisa(*record.type)) ||
       !absl::ParseCivilTime(std::string(record.Get("expiry_date")), &last))
     return 0;
   // Two days later, the last day is over in every time zone.

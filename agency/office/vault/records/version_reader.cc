@@ -8,6 +8,7 @@
 #include "base/error_reason.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
+#include "client/documents/vds_nc.h"
 #include "ledger/entries/batch.h"
 #include "ledger/proofs/receipt.h"
 #include "office/vault/database/queries.h"
@@ -76,7 +77,7 @@ absl::StatusOr<std::vector<std::optional<HeldRecord>>> VersionReader::RecordsOf(
   }
 }
 
-absl::StatusOr<identity::Credential> VersionReader::Credential(RecordId id) {
+absl::StatusOr<HeldRecord> VersionReader::SettledRecord(RecordId id) {
   ASSIGN_OR_RETURN(HeldRecord held, Record(id));
   ASSIGN_OR_RETURN(const BatchRow row, BatchOf(id));
   // Until the ledger has its suspension, the voters would sign that it is valid.
@@ -90,6 +91,13 @@ absl::StatusOr<identity::Credential> VersionReader::Credential(RecordId id) {
     return absl::FailedPreconditionError(
         "this record is still on its way to the ledger: run `symbolon publish` again");
   }
+  return held;
+}
+
+absl::StatusOr<identity::Credential> VersionReader::Credential(RecordId id) {
+  ASSIGN_OR_RETURN(HeldRecord held, SettledRecord(id));
+  RETURN_IF_ERROR(documents::CheckIsNoEvisa(*held.record.type));
+  ASSIGN_OR_RETURN(const BatchRow row, BatchOf(id));
   ASSIGN_OR_RETURN(const Bytes encoded, Receipt(id));
   ASSIGN_OR_RETURN(const ledger::Receipt receipt, ledger::DecodeReceipt(encoded));
   ASSIGN_OR_RETURN(const ledger::EntryHeader entry, ledger::DecodeEntryHeader(receipt.entry_header));

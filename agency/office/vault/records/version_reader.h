@@ -26,8 +26,10 @@ class VersionReader {
   absl::StatusOr<HeldRecord> Record(RecordId id);
   // Decrypts a range of versions in one query. Erased ones are empty, and HeldRecord::written is left out.
   absl::StatusOr<std::vector<std::optional<HeldRecord>>> RecordsOf(RecordId first, uint64_t count);
+  // Works like Record, but fails with FailedPrecondition until the ledger has the version and its first status.
+  absl::StatusOr<HeldRecord> SettledRecord(RecordId id);
   // Returns what the holder gets, with an unsigned statement. Fails with FailedPrecondition until the ledger
-  // has the version.
+  // has the version, and for an eVisa.
   absl::StatusOr<identity::Credential> Credential(RecordId id);
   // Returns the ledger's receipt for the version's batch, which is empty while the batch is pending.
   absl::StatusOr<Bytes> Receipt(RecordId id);

@@ -163,14 +163,21 @@ std::vector<Bytes> PeopleKeysOf(const HeldRecord& held) {
   for (const NamedPerson& person : SubjectsOf(held.record)) {
     for (Bytes& key : NameKeys(person, {PeriodsOf(person.birth_date)[0]})) keys.push_back(std::move(key));
   }
-  for (const std::string_view name :
-       {"birth_registration_number", "replaces_document_number", "travel_document_number"}) {
+  for (const std::string_view name : {"birth_registration_number", "replaces_document_number",
+                                      "travel_document_number", "passport_number"}) {
     if (const ByteView number = held.record.Get(name); !number.empty())
       keys.push_back(kStatedNumber + identity::WithoutZerosInFront(number));
   }
   for (const uint64_t mark : held.former.marks) keys.push_back(FormerIdentityKey(mark));
   if (WasPersonCorrected(held)) keys.push_back(KeyBeforeCorrection(held.record, *held.by_hand));
   return keys;
+}
+
+absl::StatusOr<std::vector<RecordId>> PeopleIndex::StatingAnyOf(const std::vector<Bytes>& numbers) {
+  std::vector<Bytes> keys;
+  keys.reserve(numbers.size());
+  for (const Bytes& number : numbers) keys.push_back(kStatedNumber + identity::WithoutZerosInFront(number));
+  return vault_.storage().index().FindAnyWord(WordHashes(vault_.key(), keys));
 }
 
 void PeopleIndex::Expect(const NamedPerson& person, const identity::Record* source) {

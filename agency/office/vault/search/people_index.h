@@ -62,6 +62,8 @@ class PeopleIndex {
   // that the actor may see.
   absl::StatusOr<std::vector<PersonMatch>> FindLinked(const NamedPerson& person,
                                                       const identity::Record* source = nullptr);
+  // Returns the versions that name one of these numbers as that of another paper, as a visa names its passport.
+  absl::StatusOr<std::vector<RecordId>> StatingAnyOf(const std::vector<Bytes>& numbers);
   // Returns the records that still have a name and birthday which `held` had before a correction.
   absl::StatusOr<std::vector<PersonMatch>> FindByFormerIdentity(const HeldRecord& held);
   // Fills in HeldRecord::former of a new version, while the one that it replaces can still be read.

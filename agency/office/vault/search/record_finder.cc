@@ -62,7 +62,7 @@ class RecordFinder {
   }
 
   void ExpectSources(RecordId below, size_t most) {
-    for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+    for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
       if (number_ && vault_.search().HasLocalNumbers(*type))
         ReadAhead(vault_).Number(vault_.search().NumberKey(*type, *number_, office_));
     }
@@ -78,7 +78,7 @@ class RecordFinder {
     std::vector<std::pair<uint64_t, absl::StatusOr<std::vector<RecordId>>>> all;
     RecordSearch& search = vault_.search();
     Database& database = vault_.storage().database();
-    for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+    for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
       if (number_ && search.HasLocalNumbers(*type))
         all.emplace_back(kNumberedHereRank, search.WithNumberKey(search.NumberKey(*type, *number_, office_)));
     }

@@ -61,7 +61,7 @@ absl::StatusOr<Publication> Publications::Get(uint64_t number) {
   ASSIGN_OR_RETURN(const bool found, get.Step());
   if (!found) return unknown;
   Publication one{number, get.Integer(0), OfficeId(get.Integer(1)),
-                  identity::FindRecordType(static_cast<uint16_t>(get.Integer(2)), 1),
+                  identity::FindStoredType(static_cast<uint16_t>(get.Integer(2)), 1),
                   static_cast<Publication::State>(get.Integer(3))};
   const Actor& actor = vault_.log().actor();
   ASSIGN_OR_RETURN(const bool is_within, Offices(vault_).IsWithin(one.office, actor.office));
@@ -228,8 +228,9 @@ absl::StatusOr<uint64_t> Publications::Begin(const Publication& publication) {
                                              .Vec32(vault_.log().author().source)
                                              .Take());
   RETURN_IF_ERROR(database_.Run("INSERT INTO publications VALUES (?, ?, ?, ?, 0, ?, ?, ?)", number,
-                                publication.time_ms, vault_.log().office(), uint64_t{publication.type->type},
-                                publication.source, uint64_t{publication.was_partial}, sealed));
+                                publication.time_ms, vault_.log().office(),
+                                uint64_t{StoredNumberOf(*publication.type)}, publication.source,
+                                uint64_t{publication.was_partial}, sealed));
   RETURN_IF_ERROR(transaction.Commit());
   return number;
 }

@@ -89,7 +89,7 @@ absl::Status RowSources::KeepLastRows(HeldRecord& next) {
 }
 
 absl::Status RowSources::TakeOver(Vault& source, OfficeId from, OfficeId to) {
-  for (const identity::RecordType* const type : identity::AllRecordTypes()) {
+  for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
     ASSIGN_OR_RETURN(const auto noted,
                      Settings(source.storage().database()).Numbers(PrefixOfSources(*type, from)));
     for (const auto& [name, value] : noted)

@@ -33,6 +33,9 @@ namespace {
 constexpr size_t kMostInSetting = 500;
 constexpr char kSupervises[] = "supervise";  // A row has this in the place of a token's rights.
 
+// A token's quota stands among its rights, so that earlier releases can still read the row.
+constexpr std::string_view kQuotaAmongRights = "quota=";
+
 // The hash is sealed like the records, so it need not cost as much as the key of a backup. Nobody guesses a random one.
 absl::StatusOr<std::string> HashOfPassphrase(std::string_view passphrase, bool is_random = false) {
   std::array<char, crypto_pwhash_STRBYTES> hash{};
@@ -85,8 +88,17 @@ std::optional<StaffMember> MemberInRow(const VaultKey& key, const Statement& row
   one.is_removed = in.U8("is removed") != 0;
   one.subject = in.Vec16("subject");
   one.rights = absl::StrSplit(std::string(in.Vec8("rights")), ' ', absl::SkipEmpty());
+  if (const auto quota = one.rights.lower_bound(std::string(kQuotaAmongRights));
+      quota != one.rights.end() && quota->starts_with(kQuotaAmongRights))
+    one.quota = std::stoul(one.rights.extract(quota).value().substr(kQuotaAmongRights.size()));
   one.actor.is_supervisor = one.actor.kind == Actor::Kind::kClerk && one.rights.erase(kSupervises) > 0;
   return in.ExpectEnd().ok() ? std::optional(std::move(one)) : std::nullopt;
+}
+
+std::string StoredRightsOf(const StaffMember& member) {
+  if (member.actor.is_supervisor) return kSupervises;
+  return absl::StrJoin(member.rights, " ") +
+         (member.quota == 0 ? "" : fmt::format(" {}{}", kQuotaAmongRights, member.quota));
 }
 
 uint64_t SessionRow(const Vault& vault, std::string_view token) {
@@ -204,7 +216,7 @@ absl::Status Staff::Store(const StaffMember& member) {
       .U8(member.actor.is_exempt ? 1 : 0)
       .U8(member.is_removed ? 1 : 0)
       .Vec16(member.subject)
-      .Vec8(member.actor.is_supervisor ? kSupervises : absl::StrJoin(member.rights, " "));
+      .Vec8(StoredRightsOf(member));
   const uint64_t row = RowOf(member.actor.name);
   if (!stays) return database_.Run("DELETE FROM staff WHERE name = ?", row);
   const Bytes sealed = vault_.key().Seal(VaultKey::Sealed::kStaff, row, out.bytes());
@@ -298,13 +310,31 @@ absl::Status Staff::AddMany(const std::vector<Actor>& people,
   return transaction.Commit();
 }
 
-absl::StatusOr<std::string> Staff::AddService(Actor service, std::set<std::string> rights) {
+absl::StatusOr<std::string> Staff::AddService(Actor service, std::set<std::string> rights, uint32_t quota) {
   std::string token = ToHex(Secret<32>::Random().view());
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   RETURN_IF_ERROR(CheckRoom(/*for_service=*/true, 1));
-  RETURN_IF_ERROR(Insert({std::move(service), Bytes(View(Sha256(token))), "", std::move(rights)}));
+  RETURN_IF_ERROR(Insert({.actor = std::move(service),
+                          .hash = Bytes(View(Sha256(token))),
+                          .rights = std::move(rights),
+                          .quota = quota}));
   RETURN_IF_ERROR(transaction.Commit());
   return token;
+}
+
+absl::Status Staff::UseQuota(const Actor& service, uint64_t queries, uint64_t now_ms) {
+  constexpr uint64_t kMsInDay = 86'400'000;
+  ASSIGN_OR_RETURN(const StaffMember member, Get(service.name));
+  // The setting has the day in its upper half, and that day's queries in the lower one.
+  const std::string setting = fmt::format("queries {}", RowOf(service.name));
+  const uint64_t today = now_ms / kMsInDay;
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> stored, Settings(database_).Number(setting));
+  const uint64_t used = stored && *stored >> 32 == today ? *stored & UINT32_MAX : 0;
+  if (used + queries <= member.quota) return Settings(database_).Set(setting, today << 32 | (used + queries));
+  return WithReason(absl::ResourceExhaustedError(fmt::format(
+                        "this token may ask about {} passports a day, and has {} left until midnight UTC",
+                        member.quota, member.quota - std::min<uint64_t>(used, member.quota))),
+                    "quota_used_up");
 }
 
 absl::Status Staff::Remove(const std::string& name) {

@@ -27,6 +27,7 @@ struct StaffMember {
   bool is_removed = false;         // A removed person with a subject is kept, to refuse further log-ins.
   uint32_t tries = 0;              // This counts the attempts since the last successful log-in.
   uint64_t tried_ms = 0;
+  uint32_t quota = 0;  // A service may ask about the visas of so many passports in a day.
 };
 
 // Returns a passphrase of almost 100 random bits, in groups of letters that nobody confuses.
@@ -53,7 +54,10 @@ class Staff {
   absl::Status AddMany(const std::vector<Actor>& people,
                        const std::function<absl::Status(const std::vector<std::string>&)>& keep);
   // Returns the token, of which only a hash is kept.
-  absl::StatusOr<std::string> AddService(Actor service, std::set<std::string> rights);
+  absl::StatusOr<std::string> AddService(Actor service, std::set<std::string> rights, uint32_t quota = 0);
+  // Counts queries against a service's quota for the day in UTC, and needs a transaction. Fails with ResourceExhausted
+  // (`quota_used_up`) unless all of them fit.
+  absl::Status UseQuota(const Actor& service, uint64_t queries, uint64_t now_ms);
   // These three end the person's sessions, requests and approvals. Drafts outlast only a new passphrase. A move stays within
   // the actor's jurisdiction.
   absl::Status Move(const std::string& name, OfficeId to);

@@ -48,6 +48,15 @@ struct Chip {
   std::vector<std::string> crl = {};
 };
 
+// What a visa's seal is checked with, as in the options of `symbolon verify`.
+struct Arrival {
+  std::string passport = {};      // the machine-readable zone of the passport
+  std::string printed_zone = {};  // the zone on a visa sticker or an emergency document
+  std::string day = {};           // YYYY-MM-DD; by default today in the local time zone
+  std::string destination = {};   // the state that must have issued an eVisa
+  bool check_passport = false;    // The passport's state is asked, too.
+};
+
 // Keeps its connection between calls. One thread at a time may use a Verifier; make one for each thread.
 class Verifier {
  public:
@@ -60,6 +69,9 @@ class Verifier {
   // `code` is the text of a QR code or a file, or a machine-readable zone. Waits up to 30 seconds for each node that it
   // asks. A node learns only the attestation number. With an empty `code`, the chip is checked by itself.
   [[nodiscard]] Verdict Check(std::string_view code, const Chip& chip = {});
+
+  // Checks an eVisa's code, or the bytes of another state's seal. That state's certificates come from `chip.csca`.
+  [[nodiscard]] Verdict CheckVisa(std::string_view seal, const Arrival& arrival, const Chip& chip = {});
 
   // Accepts genuine but expired papers, as `symbolon verify --accept-expired` does. Off by default.
   void AcceptExpired(bool accepts);

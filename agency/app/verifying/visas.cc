@@ -1,0 +1,128 @@
+#include "app/verifying/visas.h"
+
+#include <fmt/format.h>
+
+#include "app/verifying/checking.h"
+#include "base/error_reason.h"
+#include "client/files.h"
+#include "client/patience.h"
+#include "identity/visa.h"
+#include "office/travellers/stored_visas.h"
+#include "office/vault/staff/staff.h"
+
+namespace symbolon::app {
+namespace {
+
+// All passports begin as not checked.
+absl::StatusOr<VisasRequest::Reply> BeginVisasReply(Context& context, const VisasRequest& request) {
+  RETURN_IF_ERROR(context.OpenProfile());
+  ASSIGN_OR_RETURN(const std::string state, visas::ReadDestination(request.visa_for));
+  ASSIGN_OR_RETURN(const std::string day, visas::ReadArrivalDay(request.on));
+  return VisasRequest::Reply{state.empty() ? identity::StateOfAgency(context.profile().agency) : state,
+                             day.empty() ? visas::LocalDay(NowMs()) : day,
+                             std::vector<visas::VisaAnswer>(request.passports.size())};
+}
+
+// Another agency of the state would find no visa for anybody.
+bool HoldsVisasOf(const ClientProfile& profile, const std::string& state) {
+  if (identity::StateOfAgency(profile.agency) != state || !HasVault(profile)) return false;
+  const absl::StatusOr<ledger::Trust> trust = LoadTrust(profile);
+  const ledger::Agency* const agency = trust.ok() ? trust->registry().FindAgency(profile.agency) : nullptr;
+  return agency == nullptr ||
+         std::ranges::count(agency->record_types, identity::FindIssuedType("visa")->type) > 0;
+}
+
+absl::Status CountAndLogQueries(Context& context, size_t count) {
+  office::Vault& vault = context.vault();
+  ASSIGN_OR_RETURN(office::Transaction transaction, vault.Begin());
+  if (context.caller().channel() == Channel::kService)
+    RETURN_IF_ERROR(office::Staff(vault).UseQuota(context.caller().actor(), count, NowMs()));
+  RETURN_IF_ERROR(vault.log().Add({.act = office::Act::kLookUp,
+                                   .detail = fmt::format("{} visa {}", context.profile().agency, count),
+                                   .is_explained = false}));
+  return transaction.Commit();
+}
+
+// One valid visa outweighs all others.
+visas::VisaAnswer AnswerWithStatuses(const office::StoredVisas& stored,
+                                     std::span<const identity::PresentationResult> statuses) {
+  visas::VisaAnswer answer = stored.otherwise;
+  for (const identity::PresentationResult& status : statuses) {
+    if (status.reason == ledger::Verdict::kAccepted) return {visas::kValid};
+    if (status.answer() != identity::Answer::kNotVerified) {
+      answer = {visas::kNotChecked};
+    } else if (answer.answer == visas::kAskTheState) {
+      answer.reason = status.reason == ledger::Verdict::kSuspended ? "suspended" : "revoked";
+    }
+  }
+  return answer;
+}
+
+}  // namespace
+
+ExitCode VisasRequest::Reply::exit_code() const {
+  const auto has = [&](const char* answer) {
+    return std::ranges::count(visas, answer, &visas::VisaAnswer::answer) > 0;
+  };
+  return has(visas::kNotChecked) ? kNotChecked : has(visas::kAskTheState) ? kStatusUnknown : kOk;
+}
+
+absl::StatusOr<VisasRequest::Reply> AnswerVisas::Run(Context& context) const {
+  ASSIGN_OR_RETURN(Reply reply, BeginVisasReply(context, *this));
+  if (!HoldsVisasOf(context.profile(), reply.visa_for))
+    return absl::FailedPreconditionError(
+        fmt::format("{} has no eVisas for {}", context.profile().agency, reply.visa_for));
+  if (passports.empty()) return reply;
+  RETURN_IF_ERROR(context.OpenVault());
+  RETURN_IF_ERROR(CountAndLogQueries(context, passports.size()));
+  ASSIGN_OR_RETURN(const auto stored, office::FindStoredVisas(context.vault(), passports, reply.on));
+  context.CloseVault();
+
+  std::vector<uint64_t> numbers;
+  for (const office::StoredVisas& one : stored)
+    std::ranges::copy(Untyped(one.current), std::back_inserter(numbers));
+  ASSIGN_OR_RETURN(const auto checker, LeaseChecker(context, {}));
+  const auto statuses = checker->CheckAttestations(numbers, CheckOptionsOf(context, {}).limits);
+  // Nobody is checked then, or an outage would show who has a visa.
+  if (!statuses.ok()) {
+    context.options().warn("no eVisa was checked, because the ledger gives no fresh status");
+    context.options().note(std::string(statuses.status().message()));
+    return reply;
+  }
+  std::span rest(*statuses);
+  for (size_t i = 0; i < stored.size(); ++i) {
+    reply.visas[i] = AnswerWithStatuses(stored[i], rest.first(stored[i].current.size()));
+    rest = rest.subspan(stored[i].current.size());
+    if (context.caller().channel() == Channel::kService) reply.visas[i].reason.clear();
+  }
+  return reply;
+}
+
+absl::StatusOr<VisasRequest::Reply> AskVisas::Run(Context& context) const {
+  ASSIGN_OR_RETURN(Reply reply, BeginVisasReply(context, *this));
+  const ClientProfile& profile = context.profile();
+  const auto service = profile.visa_services.find(reply.visa_for);
+  if (service == profile.visa_services.end()) {
+    if (HoldsVisasOf(profile, reply.visa_for))
+      return context.application().Call(context.caller(), AnswerVisas{*this}, context.options());
+    return WithReason(absl::FailedPreconditionError(
+                          fmt::format("only their issuer knows the eVisas for {0}: name its service under "
+                                      "[visas.{0}] in your profile (docs/guides/visas.md)",
+                                      reply.visa_for)),
+                      "no_visa_service");
+  }
+  for (size_t done = 0; done < passports.size(); done += visas::kMostQueriesInCall) {
+    const auto some =
+        std::span(passports).subspan(done, std::min(visas::kMostQueriesInCall, passports.size() - done));
+    const auto answers = visas::AskVisaService(service->second, reply.visa_for, some, reply.on);
+    if (!answers.ok()) {
+      context.options().warn(fmt::format("the visa service of {} has failed: {}", reply.visa_for,
+                                         std::string(answers.status().message())));
+      break;
+    }
+    std::ranges::copy(*answers, &reply.visas[done]);
+  }
+  return reply;
+}
+
+}  // namespace symbolon::app

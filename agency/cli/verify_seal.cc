@@ -1,0 +1,95 @@
+#include "cli/verify_seal.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "cli/verify.h"
+#include "client/files.h"
+
+namespace symbolon::cli {
+namespace {
+
+std::string StayInWords(const seals::Stay& stay) {
+  if (stay.kind == "transit") return "transit only, without entry";
+  if (stay.kind == "until_expiry") return "until the last day";
+  if (stay.kind == "decided_at_entry") return "decided at entry";
+  std::vector<std::string> parts;
+  for (const auto& [count, unit] :
+       {std::pair(stay.years, "year"), {stay.months, "month"}, {stay.days, "day"}}) {
+    if (count > 0) parts.push_back(fmt::format("{} {}{}", count, unit, count == 1 ? "" : "s"));
+  }
+  return fmt::to_string(fmt::join(parts, ", "));
+}
+
+std::string PassportCheckInWords(const seals::CheckedSeal& seal) {
+  if (!seal.passport_check) return "not checked: it may be lost or forged. --check-passport asks its state";
+  const identity::PresentationResult& check = *seal.passport_check;
+  if (check.answer() == identity::Answer::kVerified) return "its state has a valid record of it";
+  return fmt::format("{}: {}", check.answer() == identity::Answer::kNotVerified ? "NOT VALID" : "not checked",
+                     ledger::VerdictSentence(check.reason));
+}
+
+void PrintSealLine(const Console& console, std::string_view name, const std::string& text) {
+  if (!text.empty()) console.Line(fmt::format("  {:<24} {}", name, text));
+}
+
+void PrintSealedDocument(const Console& console, const seals::CheckedSeal& seal) {
+  const auto line = std::bind_front(PrintSealLine, std::cref(console));
+  const auto& [zone, terms] = *seal.document;
+  line(terms ? "visa" : "emergency document", fmt::format("{} of {}", zone.number, zone.issuing_state));
+  line("family_name", zone.family_name);
+  line("given_name", zone.given_name);
+  line("birth_date", zone.birth_date);
+  line("sex", zone.sex);
+  line("nationality", zone.nationality);
+  if (terms)
+    line("first day", terms->valid_from.empty() ? "not in the seal: read it on the visa" : terms->valid_from);
+  line("last day", zone.expiry_date);
+  line("day of arrival", seal.day);
+  if (seal.kind != "evisa") line("printed zone", seal.printed ? "compared" : "not compared: --zone takes it");
+  if (!terms) return;
+  line("entries", !terms->entries       ? "not stated"
+                  : terms->entries == 0 ? "multiple"
+                                        : fmt::format("{}, not counted here", *terms->entries));
+  line("stay", StayInWords(terms->stay));
+  line("for the passport",
+       terms->passport_number + (terms->passport_state.empty() ? "" : " of ") + terms->passport_state);
+  if (!seal.passport) return;
+  const passports::Zone& shown = *seal.passport;
+  line("passport shown",
+       fmt::format("{} of {}: {}, {}, {}, {}, {}", shown.number, shown.issuing_state, shown.family_name,
+                   shown.given_name, shown.birth_date, shown.sex, shown.nationality));
+  line("the passport itself", PassportCheckInWords(seal));
+}
+
+}  // namespace
+
+void PrintSeal(const Console& console, const identity::PresentationResult& result,
+               const seals::CheckedSeal& seal) {
+  if (result.answer() == identity::Answer::kVerified) {
+    console.Good(fmt::format("VERIFIED: {} of {}{}", seal.document->visa ? "a visa" : "an emergency document",
+                             seal.document->zone.issuing_state, seal.passport ? ", for this passport" : ""));
+  } else {
+    Print(console, {result.reason, result.part, std::nullopt});
+  }
+  if (!seal.document) return;
+  PrintSealedDocument(console, seal);
+  if (seal.about.contains("signer")) {
+    PrintSealLine(console, "signer",
+                  fmt::format("{}, certified by {}", TextField(seal.about["signer"], "name"),
+                              TextField(seal.about["signer"], "issuer")));
+    const std::string revocation = TextField(seal.about["revocation"], "state");
+    PrintSealLine(
+        console, "revocation of signer",
+        revocation == "not_revoked" ? "not revoked" : "not known: get the state's current revocation list");
+  }
+  const auto& facts = result.facts;
+  if (facts) PrintSealLine(console, "issuer", fmt::format("{} ({})", facts->issuer, facts->issuer_name));
+  PrintSealLine(
+      console, "status",
+      facts && facts->status
+          ? fmt::format("{}, as signed {} ago", ledger::StatusName(*facts->status), AgeText(facts->age_ms))
+          : "not known");
+}
+
+}  // namespace symbolon::cli

@@ -1,0 +1,162 @@
+#include "client/seals/sealed_document.h"
+
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
+#include <absl/strings/str_split.h>
+
+#include <algorithm>
+
+#include "base/status_macros.h"
+#include "identity/canonical/mrz.h"
+#include "identity/travel_documents.h"
+#include "identity/validate.h"
+#include "identity/visa.h"
+
+namespace symbolon::seals {
+namespace {
+
+using passports::Zone;
+
+enum VisaTag : uint8_t { kLongZone = 1, kShortZone = 2, kEntries = 3, kStay = 4, kPassportNumber = 5 };
+constexpr size_t kLongLine = 44, kShortLine = 36;
+constexpr size_t kSealedOfSecondLine = 28;  // A visa's seal lacks the optional data.
+
+Bytes FeatureOf(const SealBody& body, VisaTag tag) {
+  return body.features.contains(tag) ? body.features.at(tag) : "";
+}
+
+Stay StayOf(ByteView feature) {
+  if (feature == ByteView("\0\0\0", 3)) return {"until_expiry"};
+  if (feature == "\xFF\xFF\xFF") return {"decided_at_entry"};
+  if (feature == "\xFE\xFE\xFE") return {"transit"};
+  return {"period", Data(feature)[0], Data(feature)[1], Data(feature)[2]};
+}
+
+absl::StatusOr<VisaTerms> ReadVisaTerms(const SealBody& body) {
+  VisaTerms terms{DecodeC40(FeatureOf(body, kPassportNumber)).value_or("")};
+  std::erase(terms.passport_number, '<');
+  if (terms.passport_number.empty()) return absl::InvalidArgumentError("it names no passport");
+  const Bytes stay = FeatureOf(body, kStay), entries = FeatureOf(body, kEntries);
+  if (stay.size() != 3 || entries.size() > 1)
+    return absl::InvalidArgumentError("its stay or its entries cannot be read");
+  terms.stay = StayOf(stay);
+  if (!entries.empty()) terms.entries = Data(entries)[0];
+  return terms;
+}
+
+std::vector<std::string> WordsOfHolder(const Zone& zone) {
+  return absl::StrSplit(zone.family_name + " " + zone.given_name, ' ', absl::SkipEmpty());
+}
+
+// Doc 9303 ends a cut name with a letter. Some printers simply cut, and may leave a filler there.
+bool MayHaveCutName(const Zone& zone) {
+  return !zone.mrz.empty() && !identity::FieldsOfMrz(zone.mrz).name.ends_with("<<");
+}
+
+// A state may shorten each word, and leave out the later words of both the family name and the given name.
+bool IsShortFor(const std::string& cut, const std::string& whole, bool is_also_cut) {
+  const std::vector<std::string> few = absl::StrSplit(cut, ' ', absl::SkipEmpty()),
+                                 all = absl::StrSplit(whole, ' ', absl::SkipEmpty());
+  const auto fits = [&](const std::string& part, const std::string& word) {
+    return word.starts_with(part) || (is_also_cut && part.starts_with(word));
+  };
+  const auto [in_few, in_all] = std::ranges::mismatch(few, all, fits);
+  return in_few == few.end() || (is_also_cut && in_all == all.end());
+}
+
+bool HoldersNamesAgree(const Zone& a, const Zone& b) {
+  if (absl::StrJoin(WordsOfHolder(a), "") == absl::StrJoin(WordsOfHolder(b), "")) return true;
+  const auto is_cut_from = [](const Zone& cut, const Zone& whole) {
+    return MayHaveCutName(cut) && IsShortFor(cut.family_name, whole.family_name, MayHaveCutName(whole)) &&
+           IsShortFor(cut.given_name, whole.given_name, MayHaveCutName(whole));
+  };
+  return is_cut_from(a, b) || is_cut_from(b, a);
+}
+
+// A zone has no century.
+std::string BirthdayOf(const Zone& zone) {
+  return zone.birth_date.empty() ? "XX-XX-XX" : zone.birth_date.substr(2);
+}
+
+bool HasPassportNumber(const SealedDocument& visa, const Zone& passport) {
+  constexpr size_t kLongestInSeal = 9;
+  const std::string& number = visa.visa->passport_number;
+  return number == passport.number ||
+         (!visa.zone.mrz.empty() && number.size() == kLongestInSeal && passport.number.starts_with(number));
+}
+
+}  // namespace
+
+absl::StatusOr<SealedDocument> ReadSealedDocument(uint16_t profile, const SealBody& body, int this_year) {
+  const bool is_visa = profile == kVisaProfile, is_long = is_visa && body.features.contains(kLongZone);
+  const size_t width = is_long ? kLongLine : kShortLine;
+  std::string lines = DecodeC40(FeatureOf(body, is_long ? kLongZone : kShortZone)).value_or("");
+  if (lines.size() < width + (is_visa ? kSealedOfSecondLine : width) || lines.size() > 2 * width ||
+      lines.starts_with('V') != is_visa || (is_long && body.features.contains(kShortZone)))
+    return absl::InvalidArgumentError("it lacks the machine-readable zone of its profile");
+  lines.resize(2 * width, '<');
+  ASSIGN_OR_RETURN(const Zone zone, passports::ReadZone(lines, this_year));
+  if (!is_visa) return SealedDocument{zone};
+  ASSIGN_OR_RETURN(const VisaTerms terms, ReadVisaTerms(body));
+  return SealedDocument{zone, terms};
+}
+
+absl::StatusOr<SealedDocument> ReadEvisa(const identity::PresentationFacts& facts) {
+  identity::Record record(*facts.record_type);
+  for (const auto& [slot, value] : facts.attributes) record.values[slot->number] = value;
+  for (const identity::Finding& error : identity::Validate(record).errors) {
+    // The seal has only the Latin names.
+    if (error.reason != identity::RejectCode::kNoName)
+      return absl::InvalidArgumentError("the visa has no readable " + std::string(error.slot->name));
+  }
+  const auto get = [&](const char* name) {
+    return absl::StrReplaceAll(std::string(record.Get(name)), {{"<", " "}});
+  };
+  const Zone zone{.mrz = "",
+                  .format = "",
+                  .kind = identity::kVisaKind,
+                  .document_code = "V",
+                  .issuing_state = identity::StateOfAgency(facts.issuer),
+                  .number = get("visa_number"),
+                  .family_name = get("family_name_latin"),
+                  .given_name = get("given_name_latin"),
+                  .nationality = get("nationality"),
+                  .birth_date = get("birth_date"),
+                  .sex = get("sex"),
+                  .expiry_date = get("expiry_date")};
+  if (zone.issuing_state.empty()) return absl::InvalidArgumentError("its issuer is no agency of a state");
+  return SealedDocument{zone, VisaTerms{get("passport_number"),
+                                        get("passport_state"),
+                                        get("valid_from"),
+                                        identity::EntriesOf(record),
+                                        {.days = std::stoi(get("stay_days"))}}};
+}
+
+Differences CompareWithPassport(const SealedDocument& visa, const Zone& passport) {
+  Differences found;
+  if (!HasPassportNumber(visa, passport)) found.decisive.emplace_back("passport_number");
+  // The nationality must not stand in for a missing state: refugees have the passports of other states.
+  if (const std::string& state = visa.visa->passport_state; !state.empty() && state != passport.issuing_state)
+    found.decisive.emplace_back("passport_state");
+
+  const Zone& holder = visa.zone;
+  const auto may_be_same = [](char a, char b) { return a == b || a == 'X' || b == 'X'; };
+  if (BirthdayOf(holder) != BirthdayOf(passport)) {
+    const bool lacks_part = std::ranges::equal(BirthdayOf(holder), BirthdayOf(passport), may_be_same);
+    (lacks_part ? found.doubtful : found.decisive).emplace_back("birth_date");
+  }
+  if (!HoldersNamesAgree(holder, passport)) found.doubtful.emplace_back("name");
+  if (!std::ranges::equal(holder.sex, passport.sex, may_be_same)) found.doubtful.emplace_back("sex");
+  if (!holder.nationality.empty() && holder.nationality != passport.nationality)
+    found.doubtful.emplace_back("nationality");
+  if (passport.kind != identity::kPassportKind) found.doubtful.emplace_back("document_kind");
+  return found;
+}
+
+bool HasPrintedZone(const SealedDocument& document, const Zone& printed) {
+  const std::string& sealed = document.zone.mrz;
+  const size_t length = document.visa ? sealed.find('\n') + 1 + kSealedOfSecondLine : sealed.size();
+  return sealed.substr(0, length) == printed.mrz.substr(0, length);
+}
+
+}  // namespace symbolon::seals

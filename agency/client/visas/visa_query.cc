@@ -1,0 +1,83 @@
+#include "client/visas/visa_query.h"
+
+#include <absl/time/time.h>
+#include <fmt/format.h>
+
+#include <map>
+
+#include "base/status_macros.h"
+#include "client/bearer_tokens.h"
+#include "client/json.h"
+#include "files/atomic_file.h"
+#include "http/client.h"
+#include "identity/canonical/country.h"
+#include "identity/canonical/date.h"
+
+namespace symbolon::visas {
+
+std::string_view SentenceOf(const VisaAnswer& answer) {
+  static const std::map<std::string_view, std::string_view> sentences = {
+      {kValid, "The passport has a valid eVisa on that day. Its entries are not counted here."},
+      {kAskTheState,
+       "No valid eVisa was found, so ask the state. The traveller may need none, or have another kind of "
+       "visa."},
+      {kNotChecked, "The eVisa could not be checked."},
+      {"revoked", "The eVisa was revoked."},
+      {"suspended", "The eVisa is suspended."},
+      {"expired", "The eVisa has expired by that day."},
+      {"not_yet_valid", "The eVisa is not yet valid on that day."},
+      {"passport_expired", "The passport has an eVisa, but has itself expired by that day."},
+      {"bad_input",
+       "The eVisa was not checked: that needs the passport's state, its number and the date of birth."}};
+  return sentences.at(answer.reason.empty() ? answer.answer : answer.reason);
+}
+
+std::string LocalDay(uint64_t time_ms) {
+  return absl::FormatTime("%Y-%m-%d", absl::FromUnixMillis(static_cast<int64_t>(time_ms)),
+                          absl::LocalTimeZone());
+}
+
+absl::StatusOr<std::string> ReadArrivalDay(const std::string& text) {
+  if (text.empty()) return text;
+  if (const auto day = identity::ParseCanonicalDate(text); day && day->full()) return text;
+  return absl::InvalidArgumentError("write the day of arrival as YYYY-MM-DD, such as 2027-03-31");
+}
+
+absl::StatusOr<std::string> ReadDestination(const std::string& text) {
+  if (text.empty()) return text;
+  if (const identity::Canonical<Bytes> state = identity::CanonicalCountry(text); state.ok()) return *state;
+  return absl::InvalidArgumentError("write the destination as the code of a state, such as THA");
+}
+
+absl::StatusOr<std::vector<VisaAnswer>> AskVisaService(const VisaService& service,
+                                                       const std::string& destination,
+                                                       std::span<const VisaQuery> queries,
+                                                       const std::string& day) {
+  if (!files::FileExists(service.token_file))
+    return absl::NotFoundError(service.token_file +
+                               " is missing: it needs the token that the visas' issuer has given you");
+  ASSIGN_OR_RETURN(const std::vector<std::string> tokens, ReadTokens(service.token_file, NoNote));
+  Json request = {{"visa_for", destination}, {"on", day}};
+  for (const VisaQuery& one : queries)
+    request["passports"].push_back(
+        {{"state", one.state}, {"number", one.number}, {"birth_date", one.birth_date}});
+  ASSIGN_OR_RETURN(const http::Answer got, http::Ask({service.url + "/v1/check-visas", "Bearer " + tokens[0],
+                                                      "application/json", request.dump()}));
+
+  constexpr size_t kLongestQuote = 300;
+  Json reply = ParseJson(got.body);
+  if (!reply.is_object()) reply = Json::object();
+  if (got.status != 200)
+    return absl::UnavailableError(
+        fmt::format("it answers {}: {}", got.status, TextField(reply, "message").substr(0, kLongestQuote)));
+  if (!reply["visas"].is_array() || reply["visas"].size() != queries.size())
+    return absl::DataLossError("its reply lacks an answer for each passport");
+  std::vector<VisaAnswer> answers;
+  for (const Json& one : reply["visas"]) {
+    const std::string said = one.is_object() ? TextField(one, "answer") : "";
+    answers.push_back({said == kValid || said == kAskTheState ? said : kNotChecked});
+  }
+  return answers;
+}
+
+}  // namespace symbolon::visas

@@ -1,0 +1,48 @@
+#pragma once
+// Asks whether a passport has an eVisa, without its paper. Only the issuer can answer, from its vault (docs/guides/visas.md).
+
+#include <absl/status/statusor.h>
+
+#include <span>
+#include <string>
+#include <vector>
+
+#include "client/field_list.h"
+#include "client/profile.h"
+
+namespace symbolon::visas {
+
+inline constexpr size_t kMostQueriesInCall = 1000;
+
+// This is personal data.
+struct VisaQuery {
+  std::string state{};       // the passport's issuing state, in two or three letters
+  std::string number{};      // Letter case, spaces and punctuation do not count.
+  std::string birth_date{};  // YYYY-MM-DD, with XX for unknown parts
+  SYMBOLON_FIELDS(state, number, birth_date);
+};
+
+inline constexpr char kValid[] = "valid", kAskTheState[] = "ask_the_state", kNotChecked[] = "not_checked";
+
+struct VisaAnswer {
+  std::string answer = kNotChecked;  // This is one of the three texts above.
+  std::string reason{};              // No caller of the service gets this code.
+  SYMBOLON_FIELDS(answer, reason);
+};
+
+// Returns the answer as a sentence in English.
+std::string_view SentenceOf(const VisaAnswer& answer);
+
+// Returns the date in this machine's time zone, as YYYY-MM-DD.
+std::string LocalDay(uint64_t time_ms);
+// Both return the canonical form of what a caller has typed, or fail with InvalidArgument. An empty text stays empty.
+absl::StatusOr<std::string> ReadArrivalDay(const std::string& text);
+absl::StatusOr<std::string> ReadDestination(const std::string& text);
+
+// Sends at most kMostQueriesInCall queries to the service of `destination`, and returns the answers in the same order.
+absl::StatusOr<std::vector<VisaAnswer>> AskVisaService(const VisaService& service,
+                                                       const std::string& destination,
+                                                       std::span<const VisaQuery> queries,
+                                                       const std::string& day);
+
+}  // namespace symbolon::visas

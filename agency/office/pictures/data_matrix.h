@@ -1,0 +1,16 @@
+#pragma once
+// Reads the Data Matrix codes of visas and emergency travel documents, with the library libdmtx.
+
+#include <absl/status/statusor.h>
+
+#include <vector>
+
+#include "office/pictures/picture.h"
+
+namespace symbolon::office {
+
+// Returns the exact bytes of each different code. The search in a large picture gives up after a few seconds. Fails with
+// FailedPrecondition if libdmtx is not installed. Thread-safe.
+absl::StatusOr<std::vector<Bytes>> ReadDataMatrices(GreyPicture picture);
+
+}  // namespace symbolon::office

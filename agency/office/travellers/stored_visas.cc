@@ -1,0 +1,90 @@
+#include "office/travellers/stored_visas.h"
+
+#include <array>
+#include <map>
+
+#include "base/status_macros.h"
+#include "identity/canonical/country.h"
+#include "identity/canonical/date.h"
+#include "identity/canonical/number.h"
+#include "office/vault/database/read_scope.h"
+#include "office/vault/read_ahead.h"
+#include "office/vault/search/people_index.h"
+
+namespace symbolon::office {
+namespace {
+
+using BoundPassport = std::array<Bytes, 3>;  // the number, the state and the date of birth
+
+std::optional<BoundPassport> PassportIn(const visas::VisaQuery& query) {
+  const auto number = identity::CanonicalNumber(query.number),
+             state = identity::CanonicalCountry(query.state),
+             born = identity::CanonicalDate(query.birth_date);
+  if (!number.ok() || !state.ok() || !born.ok() || born->empty() || born->starts_with('X'))
+    return std::nullopt;
+  return BoundPassport{*number, *state, *born};
+}
+
+// Returns an empty text if nothing in the vault speaks against the visa.
+absl::StatusOr<std::string> ObjectionToVisa(Vault& vault, const Version& version,
+                                            const identity::Record& visa, const std::string& day) {
+  if (version.standing != Standing::kValid) return "revoked";
+  ASSIGN_OR_RETURN(const bool is_suspended, vault.records().IsSuspended(version.attestation));
+  if (is_suspended) return "suspended";
+  if (visa.Get("expiry_date") < day) return "expired";
+  return day < visa.Get("valid_from") ? "not_yet_valid" : "";
+}
+
+// The newest visa comes last, and gives the reason.
+absl::Status AddStoredVisa(Vault& vault, RecordId id, const identity::Record& visa, const std::string& day,
+                           StoredVisas& found) {
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+  ASSIGN_OR_RETURN(const std::string objection, ObjectionToVisa(vault, version, visa, day));
+  if (!objection.empty()) {
+    if (found.otherwise.answer == visas::kAskTheState) found.otherwise.reason = objection;
+  } else if (!version.attestation || version.undecided ||
+             *version.attestation >= AttestationNumber(kOfPredecessor)) {
+    found.otherwise = {visas::kNotChecked};
+  } else {
+    found.current.push_back(*version.attestation);
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+absl::StatusOr<std::vector<StoredVisas>> FindStoredVisas(Vault& vault,
+                                                         std::span<const visas::VisaQuery> queries,
+                                                         const std::string& day) {
+  std::map<BoundPassport, StoredVisas> by_passport;
+  std::vector<const StoredVisas*> of_query;
+  std::vector<Bytes> numbers;
+  for (const visas::VisaQuery& query : queries) {
+    const std::optional<BoundPassport> passport = PassportIn(query);
+    of_query.push_back(passport ? &by_passport[*passport] : nullptr);
+    if (passport) numbers.push_back(passport->front());
+  }
+
+  const ReadScope reads(vault);
+  ASSIGN_OR_RETURN(std::vector<RecordId> ids, PeopleIndex(vault).StatingAnyOf(numbers));
+  std::ranges::sort(ids);
+  ReadAhead(vault).Certificates(ids);
+  for (const RecordId id : ids) {
+    const absl::StatusOr<HeldRecord> held = vault.records().Record(id);
+    if (absl::IsNotFound(held.status())) continue;
+    RETURN_IF_ERROR(held.status());
+    const identity::Record& visa = held->record;
+    const auto asked = by_passport.find({Bytes(visa.Get("passport_number")),
+                                         Bytes(visa.Get("passport_state")), Bytes(visa.Get("birth_date"))});
+    if (asked != by_passport.end() && !IsRestricted(*held))
+      RETURN_IF_ERROR(AddStoredVisa(vault, id, visa, day, asked->second));
+  }
+
+  std::vector<StoredVisas> all;
+  all.reserve(queries.size());
+  for (const StoredVisas* const found : of_query)
+    all.push_back(found != nullptr ? *found : StoredVisas{{}, {visas::kNotChecked, "bad_input"}});
+  return all;
+}
+
+}  // namespace symbolon::office
