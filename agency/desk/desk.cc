@@ -58,6 +58,15 @@ http::Response Say(int status, const Json& body) {
           .body = body.dump(-1, ' ', false, Json::error_handler_t::replace)};
 }
 
+// An office can have issued eVisas only if it signs status lists.
+std::set<std::string> VisaStates(const ClientProfile& profile) {
+  std::set<std::string> states;
+  for (const auto& [state, service] : profile.visa_services) states.insert(state);
+  const std::string own = identity::StateOfAgency(profile.agency);
+  if (!own.empty() && profile.role == "registrar" && !profile.status_lists_url.empty()) states.insert(own);
+  return states;
+}
+
 // {"record_type": "birth", "attributes": {...}, "language": "th"}, as a certificate says it.
 absl::StatusOr<Json> Words(const Json& asked) {
   const identity::RecordType* const type = identity::FindIssuedType(asked.value("record_type", ""));
@@ -387,6 +396,7 @@ class LocalDesk final : public Desk {
                   {"role", profile_.role},
                   {"issues_documents", !profile_.status_lists_url.empty()},
                   {"has_wallet_front", !profile_.wallets.front.empty()},
+                  {"visa_states", VisaStates(profile_)},
                   {"training", IsTrainingNetwork(profile_.genesis_file)},
                   {"has_steward", !steward_file_.empty()},
                   {"may_sign", !steward_file_.empty() && is_private_},

@@ -15,6 +15,7 @@ struct Paper {
   office::GivenAttributes values = Entry().Values();
 
   std::string number() const {
+    if (type == "visa") return values.at("visa_number");
     return values.at(type == "travel_document" ? "document_number" : "registration_number");
   }
   Paper With(office::GivenAttributes changes) const {

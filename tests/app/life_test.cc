@@ -26,6 +26,19 @@ TEST_F(Life, TheRegisterRemovesAFatherWhomItHadTakenOverFromAClerk) {
   EXPECT_EQ(Value(birth_, "father_family_name"), "");
 }
 
+TEST_F(Life, UndoingASuspensionNeedsNoValuesOfAnEarlierUndoneReturn) {
+  const auto undo = [&](const PublishTable::Reply& table) {
+    return Do(UndoPublication{.publication = table.publication.value(), .yes = true}).ok;
+  };
+  const Paper moved = birth_.With({{"birth_place", "Tak"}});
+  EXPECT_TRUE(undo(Export(birth_.With({{"birth_place", "Nan"}}))));
+  EXPECT_TRUE(undo(Export(moved)));
+  Add(moved);
+  EXPECT_TRUE(undo(Export(moved, "suspended")));
+  EXPECT_EQ(Status(birth_), "valid");
+  EXPECT_EQ(Value(birth_, "birth_place"), "Tak");
+}
+
 TEST_F(Life, ARespeltBirthMotherReversesNoAdoption) {
   const Paper born = birth_.With({{"mother_family_name", "First"}, {"mother_given_name", "Ana"}});
   const Paper respelt = born.With({{"mother_given_name", "Anna"}});

@@ -132,6 +132,18 @@ WALK(LookUpTable, kLookUp, Reach::kAll) {
   EXPECT_EQ(step.ExpectLogged("look_up").detail, "THA-DOPA registration 2");
 }
 
+WALK(AnswerVisas, kCheckVisas, Reach::kAll) {
+  if (!step.Call({{{{"VNM", "X9014002", "1992-10-02"}}}})) return;
+  step.Expect({{"visas/0/answer", "ask_the_state"}});
+  EXPECT_EQ(step.ExpectLogged("look_up").detail, "THA-DOPA visa 1");
+}
+
+WALK(AskVisas, kVerify, Reach::kAll) {
+  step.RefusedIf(step.caller.principal.channel() == Channel::kService || step.caller.role == "connector",
+                 "no_right");
+  if (step.Call({{{{"VNM", "X9014002", "1992-10-02"}}}})) step.Expect({{"visas/0/answer", "ask_the_state"}});
+}
+
 WALK(CheckTravellers, kVerify, Reach::kAll) {
   CheckTravellers request;
   request.words = {step.vault.Write(

@@ -138,7 +138,9 @@ class SharedVault : public Scratch {
                           "name,office,role\nclerk-N,N,clerk\nasker,N,clerk\nclerk-S,S,clerk\nchief,*,"
                           "clerk\nauditor,,auditor\nhead-N,N,supervisor\nhead-S,S,supervisor\n"),
                     PathOf("passphrases.csv")});
-    for (const std::string code : {kNorth, kSouth}) Do(AddToken{"token-" + code, TokenRightNames()}, code);
+    // Tests give these tokens other rights in each Principal. Only their quota is read from the vault.
+    for (const std::string code : {kNorth, kSouth})
+      Do(AddToken{.name = "token-" + code, .may = {"visas"}, .quota = 100}, code);
   }
 
   // The vault that most tests share. It also has a document signer, status lists and look-ups.

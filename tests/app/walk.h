@@ -31,6 +31,7 @@ struct Holders {
 };
 inline constexpr Holders kVerify{Right::kVerify, Holders::kStaff, "verify", true};
 inline constexpr Holders kLookUp{Right::kLookUp, Holders::kStaff, "verify", true};
+inline constexpr Holders kCheckVisas{Right::kCheckVisas, Holders::kStaff, "visas"};
 inline constexpr Holders kUseService{Right::kUseService, Holders::kNobody, "*", true};
 inline constexpr Holders kFind{Right::kFind, Holders::kStaff, "find", true};
 inline constexpr Holders kPublish{Right::kPublish, Holders::kStaff, "publish", true};

@@ -58,6 +58,7 @@ class Served {
   }
 
   pid_t pid() const { return pid_; }
+  std::string url() const { return "http://" + http_; }
 
   template <typename Request, typename Reply>
   absl::Status Call(const char* method, const Request& request, Reply& reply) {

@@ -9,7 +9,9 @@
 #include "client/verify/paper_checker.h"
 #include "files/atomic_file.h"
 #include "tests/bench/load.h"
+#include "tests/bench/served.h"
 #include "tests/bench/symbolon_network.h"
+#include "tests/bench/turns.h"
 
 namespace symbolon::bench {
 namespace {
@@ -99,9 +101,9 @@ absl::Status IssuePassports(const std::string& folder, const std::string& state)
   const std::string table = folder + "/passports.csv", mapping = folder + "/passports.toml";
   RETURN_IF_ERROR(files::WriteFileAtomically(table, PassportTable(state)));
   RETURN_IF_ERROR(files::WriteFileAtomically(mapping, kPassportMapping));
-  RETURN_IF_ERROR(
-      AskAtBorder({"member", "lookup-keys", profile, steward, "--budget=all:travel_document:all:border:1000"})
-          .status());
+  RETURN_IF_ERROR(AskAtBorder({"member", "lookup-keys", profile, steward,
+                               "--budget=all:travel_document:all:border:100000"})
+                      .status());
   RETURN_IF_ERROR(AskAtBorder({"publish", table, "--mapping=" + mapping, "--yes", profile}).status());
   return AskAtBorder({"records", "revoke", PassportNumber(0), "--yes", profile}).status();
 }
@@ -117,6 +119,75 @@ absl::StatusOr<double> OneByOne(const std::string& profile, const std::vector<pa
     if (findings[0].outcome == passports::Outcome::kNotAsked) return absl::InternalError(findings[0].detail);
   }
   return SecondsSince(start);
+}
+
+// It has a visa for each foreigner aboard, and others up to `count`.
+std::string VisaTable(const std::vector<passports::Passport>& aboard, size_t count) {
+  std::string table =
+      "visa_number,family_name,given_name,sex,birth_date,passport_state,passport_number,valid_from,expiry_"
+      "date,entries,stay_days\n";
+  for (size_t i = 0; i < count; ++i) {
+    const bool is_aboard = i < aboard.size();
+    table += fmt::format(
+        "EV{},Specimen,Ann,F,{},{},{},2026-01-01,2049-12-31,single,30\n", 1'000'000 + i,
+        is_aboard ? "1980-01-02" : fmt::format("{}-{:02}-{:02}", 1930 + i % 89, 1 + i % 11, 1 + i % 27),
+        is_aboard ? aboard[i].issuing_state : "FRA",
+        is_aboard ? aboard[i].number : PassportNumber(static_cast<int>(i)));
+  }
+  return table;
+}
+
+// Issues the visas, starts the issuer's service, and names it in the post's profile.
+absl::Status ServeVisas(const std::string& folder, const std::string& state, const std::string& rows,
+                        const std::string& post, Served& service) {
+  const std::string office = cli::Profile(folder, OfficeOf(state), "registrar"),
+                    profile = "--profile=" + office;
+  const std::string stem = folder + "/visas-" + state, table = stem + ".csv", mapping = stem + ".toml";
+  RETURN_IF_ERROR(files::WriteFileAtomically(table, rows));
+  RETURN_IF_ERROR(
+      AskAtBorder({"publish", table, "--propose=" + mapping, "--keep-years=20", profile}).status());
+  RETURN_IF_ERROR(AskAtBorder({"publish", table, "--mapping=" + mapping, "--yes", profile}).status());
+  ASSIGN_OR_RETURN(const Json made,
+                   AskAtBorder({"clerk", "token", "post", "--may=visas", "--quota=1000000", profile}));
+  RETURN_IF_ERROR(files::WriteFileAtomically(stem + ".token", made.value("token", ""), 0600));
+  RETURN_IF_ERROR(service.Start(office, "--keep-years=20"));
+  ASSIGN_OR_RETURN(const Bytes settings, files::ReadWholeFile(post, 1 << 16));
+  return files::WriteFileAtomically(post, fmt::format("{}\n[visas.{}]\nurl = '{}'\ntoken_file = '{}.token'\n",
+                                                      settings, state, service.url(), stem));
+}
+
+absl::Status MeasureListWithVisas(const Options& options, const std::string& folder, const std::string& post,
+                                  const std::vector<passports::Passport>& aboard, Report& report) {
+  const std::string few = kStates[1], many = kStates[2];
+  const size_t issued = options.tiny ? aboard.size() : 10'000;
+  Served of_few, of_many;
+  RETURN_IF_ERROR(ServeVisas(folder, few, VisaTable(aboard, issued), post, of_few));
+  RETURN_IF_ERROR(ServeVisas(folder, many, VisaTable(aboard, 10 * issued), post, of_many));
+  const auto check = [&](const std::string& destination) -> absl::StatusOr<Figures> {
+    std::vector<std::string> command = {"travellers", folder + "/list.edi", "--yes", "--profile=" + post};
+    if (!destination.empty()) command.push_back("--visa-for=" + destination);
+    const auto start = std::chrono::steady_clock::now();
+    ASSIGN_OR_RETURN(const Json said, AskAtBorder(command, kNotVerified));
+    const size_t foreigners = aboard.size() - aboard.size() / std::size(kStates);
+    if (said.at("answers").at("not_checked") != 0 ||
+        (!destination.empty() && said.at("visas").at("valid") != foreigners))
+      return absl::InternalError("wrong answers about visas: " + said.value("visas", Json()).dump());
+    return Figures{SecondsSince(start)};
+  };
+  Row row{.what = fmt::format("that list with its visas, among {}", issued),
+          .against = "the list without visas",
+          .unit = "s",
+          .lower_is_better = true,
+          .at_least = 1.5,
+          .aim = 1.5,
+          .note = "the issuer's service answers over HTTP"};
+  Compare(options.turns, {row}, report,
+          [&](Side side, uint64_t) { return check(side == kMeasured ? few : ""); });
+  row.against = std::exchange(row.what, "that list among ten times the visas");
+  row.at_least = row.aim = 1.3;
+  Compare(options.turns, {row}, report,
+          [&](Side side, uint64_t) { return check(side == kMeasured ? many : few); });
+  return absl::OkStatus();
 }
 
 }  // namespace
@@ -155,7 +226,7 @@ absl::Status MeasureTravellers(const Options& options, const std::string& folder
               .at_least = 1,
               .aim = 0.5,
               .note = "five nodes; from the PAXLST file to the report, with connecting"});
-  return absl::OkStatus();
+  return MeasureListWithVisas(options, folder, profile, aboard, report);
 }
 
 }  // namespace symbolon::bench

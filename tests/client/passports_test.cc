@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "client/passports/state_inquiry.h"
+#include "client/visas/visa_agency.h"
 #include "client/zone.h"
 #include "identity/canonical/lookup_profile.h"
 #include "tests/identity/made_zone.h"
@@ -240,6 +241,16 @@ TEST_F(StateInquiryTest, IsRedOnlyIfThereAreMatchesAndNoneIsValid) {
   Publish("N3", "lost", Status::kSuspended);
   EXPECT_EQ(Says("N3", "lost"), "suspended: suspended");
   EXPECT_EQ(Says("N3", ""), "suspended: suspended");
+}
+
+TEST_F(StateInquiryTest, AnAgencyIsSkippedOnlyIfItHasDeclaredThatItIssuesVisasAlone) {
+  ledger::Agency& consulate = Agency("VNM-MOFA");
+  consulate.record_types = {kTravel};
+  consulate.lookup = {};
+  EXPECT_THAT(Says("N1", "P<VNM1"), HasSubstr("office_not_asked"));
+  consulate.lookup.budgets = {{consulate.id, kTravel, kByNumberId, visas::kVisasOnlyPurpose, 0}};
+  EXPECT_EQ(Says("N1", "P<VNM1"), "not_registered: not_registered");
+  EXPECT_THAT(Says("N1", "V<VNM1"), HasSubstr("office_not_asked"));
 }
 
 TEST_F(StateInquiryTest, AVisaIsNotTakenForThePassportWithItsNumber) {

@@ -16,7 +16,7 @@ from stored import Stored
 from tour_records import AUDITOR, REGISTRAR, VERIFIER
 from workplace import PHL, THA, VOTERS, profile, write
 
-from network import BIN, FOUR_NODES, Network, decide, symbolon, wait_until, write_births
+from network import BIN, FOUR_NODES, ONE_NODE, SAMPLES, Network, decide, symbolon, wait_until, write_births
 
 RELEASE = pathlib.Path(os.environ['SYMBOLON_RELEASE'])
 OLD, NEW = pathlib.Path(os.environ['SYMBOLON_RELEASED_BIN']).resolve(), BIN.resolve()
@@ -199,6 +199,22 @@ class MixedVersions(unittest.TestCase):
         self.must(NEW, f'records revoke {record} --yes {REGISTRAR}')
         for paper in ('short', *with_proof):
             same(paper, online, code=1)
+
+    def test_the_old_verifier_is_amber_about_an_evisa(self):
+        net = self.enterContext(Network(ONE_NODE.replace('"birth"', '"travel_document"')))
+        office, post, seal = net.profile(THA, 'registrar'), net.profile(THA, 'verifier'), net.folder / 'seal'
+        office.write_text('status_lists = "https://visas.invalid/statuslists"\n' + office.read_text())
+        net.must('signer', 'new', '--country', 'TH', '--profile', office)
+        net.publish_sample(THA, 'visas_vnm')
+        net.must('records', 'export', 'EV2600001', '--as', 'vds-nc', '--out', seal, '--profile', office)
+        net.must('sync', '--out', net.folder / 'post', '--profile', post)
+        for how in ['--profile', post], ['--offline', '--trust', net.folder / 'post' / 'trust.json']:
+            net.must('verify', seal, '--passport', SAMPLES / 'seals' / 'passport-other.txt', '--on', '2030-01-01', *how)
+            verdict = symbolon('verify', seal, *how, programs=OLD).json
+            self.assertEqual((verdict['answer'], verdict['reason']), ('not_checked', 'unknown_record_type'))
+        # An old office cannot turn the record into a paper of a kind that old verifiers know.
+        old = symbolon('records', 'export', '--attestation', 0, '--out', net.folder / 'old', '--profile', office, programs=OLD)
+        self.assertNotEqual(old.code, 0)
 
 
 if __name__ == '__main__':

@@ -8,6 +8,7 @@
 
 #include "identity/catalogue/schema.h"
 #include "identity/record.h"
+#include "identity/visa.h"
 
 namespace symbolon::identity {
 namespace {
@@ -37,9 +38,10 @@ TEST(Catalogue, ASchemaThatBreaksARuleIsNotWellFormed) {
 }
 
 TEST(Catalogue, IsThePublishedOne) {
-  const nlohmann::json published = PublishedCatalogue()["record_types"];
+  nlohmann::json published = PublishedCatalogue()["record_types"];
   EXPECT_EQ(AllRecordTypes().size(), published.size());
-  for (const RecordType* type : AllRecordTypes()) {
+  published.update(PublishedCatalogue()["office_types"]);
+  for (const RecordType* type : AllIssuedTypes()) {
     SCOPED_TRACE(type->name);
     const nlohmann::json& other = published.at(std::string(type->name));
     EXPECT_EQ(type->version, other["version"].get<int>());

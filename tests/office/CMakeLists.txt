@@ -37,6 +37,8 @@ target_link_options(symbolon-world-sim PRIVATE LINKER:--wrap=dlsym
 symbolon_unoptimised(symbolon-world-sim)
 set(world_on_postgres ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:symbolon-world-sim>)
 symbolon_test(office.simulation_of_world symbolon-world-sim 0 60)
+# In this history, a restriction is lifted before a move to a successor network, and must stay lifted.
+symbolon_test(office.simulation_of_lifted_restriction symbolon-world-sim 3035300111)
 symbolon_test(office.simulation_of_world_on_postgres ${world_on_postgres} 0 6)
 symbolon_exhaustive(office.simulation_on_postgres office.simulation_of_world_on_postgres)
 symbolon_long_test(seeds world symbolon-world-sim --seconds 3600)

@@ -11,6 +11,7 @@ STEPS = {'network_init', 'network_up', 'publish', 'publish_again', 'verify', 'lo
          'certificate', 'tamper_value', 'tamper_salt', 'tamper_receipt', 'tamper_proof', 'revoke', 'revoked_everywhere',
          'leader_killed', 'none_lost_none_twice', 'catch_up', 'snapshot', 'offline_valid', 'offline_revoked',
          'notice', 'before_confirmation', 'deceased', 'deceased_offline',
+         'visa', 'visa_other_passport', 'visa_without_paper', 'visa_revoked',
          'audit', 'flip', 'audit_finds_damage', 'repair', 'end'}
 
 

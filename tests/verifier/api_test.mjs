@@ -86,6 +86,7 @@ test('of 100 million statuses, a check needs only one segment, which it does not
 test('documents of other kinds are not checked, and not called forged', () => {
   const zone = 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<\nL898902C36UTO7408122F1204159ZE184226B<<<<<10\n';
   const texts = [['eyJhbGciOiJFUzI1NiJ9.e30.AA~', /SD-JWT/], ['\ufeff{"data":{"hdr":{}}}', /VDS-NC/], [zone, /zone/]];
+  texts.push(['{"data":{"hdr":{"t":"symbolon.visa"}}}', /eVisa/], ['dc03' + '6a'.repeat(60), /ICAO seal/]);
   for (const [text, part] of texts) {
     const result = verify(text, post);
     assert.deepEqual([result.ok, result.answer, result.reason], [false, 'not_checked', 'not_supported']);

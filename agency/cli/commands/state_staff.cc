@@ -119,7 +119,7 @@ void AddStateStaff(CLI::App& clerk, Context& context) {
       ->allow_extra_args(false)
       ->check(CLI::IsMember(app::TokenRightNames()));
   token.command->add_option("--quota", token.request.quota,
-                            "With the right visas: about how many passports it may ask in a day");
+                            "With the right visas: how many passports it may check in a day");
   token.command->add_flag("--exempt", token.request.exempt, "The rules for approvals do not apply to it");
   token.command->add_option("NAME", token.request.name, "As the log shows it")->required();
   auto& readmit = AddOperation<app::ReadmitClerk>(

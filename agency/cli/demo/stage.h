@@ -60,6 +60,7 @@ absl::Status TellRevocation(Stage& stage);
 absl::Status TellFailover(Stage& stage, uint64_t records);
 absl::Status TellOfflinePost(Stage& stage);
 absl::Status TellDeathAbroad(Stage& stage);
+absl::Status TellVisa(Stage& stage);
 absl::Status TellAudit(Stage& stage);
 absl::Status TellDamage(Stage& stage);
 

@@ -27,6 +27,7 @@ absl::Status TellAll(Stage& stage, uint64_t records) {
   RETURN_IF_ERROR(TellFailover(stage, records));
   RETURN_IF_ERROR(TellOfflinePost(stage));
   RETURN_IF_ERROR(TellDeathAbroad(stage));
+  RETURN_IF_ERROR(TellVisa(stage));
   RETURN_IF_ERROR(TellAudit(stage));
   return TellDamage(stage);
 }

@@ -162,13 +162,16 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::
   absl::StatusOr<Bytes> token =
       Download(uri, renews ? renewal_.within : http::Request().within, &is_outdated);
   absl::StatusOr<StatusList> newest = token.ok() ? read(*token) : token.status();
-  if (renews && renewal_.ask_nodes && (!newest.ok() || newest->issued_s() < known->issued_s())) {
+  // Many posts reach the members' nodes, but not the web.
+  const bool is_withdrawn = ReasonOf(token.status()) == kListWithdrawn;
+  const bool needs_nodes = renews ? !newest.ok() || newest->issued_s() < known->issued_s()
+                                  : !linearizable && !token.ok() && !is_withdrawn;
+  if (needs_nodes && renewal_.ask_nodes) {
     // The agency must not learn which lists of others are here.
     std::vector<Bytes> at_hand = Tokens();
     std::erase_if(at_hand, [&](const Bytes& other) {
       return !AddressOfList(other).starts_with(uri.substr(0, uri.rfind('/') + 1));
     });
-    const bool is_withdrawn = ReasonOf(token.status()) == kListWithdrawn;
     for (Bytes& other : renewal_.ask_nodes(agency, std::move(at_hand))) {
       if (AddressOfList(other) != uri || (is_withdrawn && other == kept.token)) continue;
       absl::StatusOr<StatusList> list = read(other);

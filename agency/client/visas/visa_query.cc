@@ -33,8 +33,11 @@ std::string_view SentenceOf(const VisaAnswer& answer) {
 }
 
 std::string LocalDay(uint64_t time_ms) {
-  return absl::FormatTime("%Y-%m-%d", absl::FromUnixMillis(static_cast<int64_t>(time_ms)),
-                          absl::LocalTimeZone());
+  // Abseil would silently use UTC for a zone in POSIX's notation, such as TZ=ICT-7.
+  const auto seconds = static_cast<time_t>(time_ms / 1000);
+  tm local{};
+  localtime_r(&seconds, &local);
+  return absl::FormatCivilTime(absl::CivilDay(1900 + local.tm_year, 1 + local.tm_mon, local.tm_mday));
 }
 
 absl::StatusOr<std::string> ReadArrivalDay(const std::string& text) {

@@ -14,6 +14,7 @@
 #include "ledger/entries/batch.h"
 #include "ledger/entries/entry_header.h"
 #include "ledger/entries/status_change.h"
+#include "office/admission/logged_acts.h"
 #include "office/executor/registrar.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/records/ended_records.h"
@@ -32,11 +33,16 @@ OfficeLog::As AsLedger(OfficeLog& log) {
   return {log, std::move(ledger)};
 }
 
-absl::Status RestrictAgain(Vault& vault, RecordWriter& writer, RecordId id) {
+// A vault that only moves to a successor network has lost nothing, so a restriction that its own log has lifted stays lifted.
+absl::Status RestrictAgain(Vault& vault, RecordWriter& writer, RecordId id, bool only_moves) {
   ASSIGN_OR_RETURN(id, vault.records().NewestVersionOf(id));
   const absl::StatusOr<HeldRecord> held = vault.records().Record(id);
   if (!held.ok() || held->is_restricted)
     return absl::IsNotFound(held.status()) ? absl::OkStatus() : held.status();
+  ASSIGN_OR_RETURN(const auto liftings, only_moves
+                                            ? LoggedActs(vault, Act::kUnrestrict, &LogLine::act).About(id)
+                                            : LoggedActs::Lines());
+  if (!liftings.empty()) return absl::OkStatus();
   const OfficeLog::As as(vault.log(), {{Actor::Kind::kConnector, "restore"}});
   return writer.Restrict(id, true);
 }
@@ -321,6 +327,7 @@ absl::Status Registrar::CatchUpWith(
   ASSIGN_OR_RETURN(const std::set<std::string> erasures, notes.Erasures());
   if (!note && erasures.empty()) return absl::OkStatus();
   RETURN_IF_ERROR(writer_->EndErasedNumbers(erasures));
+  ASSIGN_OR_RETURN(const bool is_restoring, notes.IsRestoring());
   for (RecordId last = after;;) {
     ASSIGN_OR_RETURN(const std::vector<DueChange> some,
                      vault_.records().Attested(last, ledger::kMaxStatusChanges));
@@ -337,7 +344,7 @@ absl::Status Registrar::CatchUpWith(
       const auto own =
           kept.is_suspended ? api::AttestationStatus::kSuspended : api::AttestationStatus::kValid;
       if (kept.is_unrestricted && erasures.contains(notes.RestrictionMark(some[i].attestation)))
-        RETURN_IF_ERROR(RestrictAgain(vault_, *writer_, some[i].id));
+        RETURN_IF_ERROR(RestrictAgain(vault_, *writer_, some[i].id, /*only_moves=*/note && !is_restoring));
       const bool erases = kept.is_stored && erasures.contains(notes.ErasureMark(some[i].attestation));
       if (erases && kept.is_erased)
         RETURN_IF_ERROR(AddSuccessorOfErased(vault_, erasures, some[i].id, erased));

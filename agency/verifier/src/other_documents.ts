@@ -5,16 +5,22 @@ const ZONE_LENGTHS = [72, 88, 90];
 const SHORTEST_LINE = 28;
 const MISREAD = 2;
 
-function looksLikeZone(text: string): boolean {
+export function looksLikeZone(text: string): boolean {
   if (text.length > MAX_ZONE_TEXT) return false;
   const zone = text.replace(/[^!-\uffff]/g, '');
   const others = zone.replace(/[A-Z0-9<]/gi, '').length;
   return zone.includes('<') ? zone.length >= SHORTEST_LINE && others <= MISREAD : others === 0 && ZONE_LENGTHS.includes(zone.length);
 }
 
+/** Whether the text is a Visible Digital Seal in hex, or an ICAO Datastructure for Barcode. */
+export function isIcaoSeal(text: string): boolean {
+  return /^dc0[23][\da-f]{32}/i.test(text.slice(0, MAX_ZONE_TEXT).replace(/\s/g, '')) || /^[RNI]DB1[A-Z\d]{9,}$/i.test(text);
+}
+
 /** What the text looks like, in English. It has no margin. */
 export function otherDocument(text: string): string | undefined {
-  if (text.startsWith('{') && text.includes('"hdr"')) return 'VDS-NC seal';
+  if (text.startsWith('{') && text.includes('"hdr"')) return text.includes('"symbolon.visa"') ? 'eVisa' : 'VDS-NC seal';
+  if (isIcaoSeal(text)) return 'ICAO seal';
   if (/^(eyJ|eyA|ewo|ew0)/.test(text) || (text.startsWith('{') && text.includes('"protected"'))) return 'SD-JWT credential';
   return looksLikeZone(text) ? 'machine-readable zone' : undefined;
 }

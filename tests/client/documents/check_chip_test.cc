@@ -69,6 +69,12 @@ TEST_F(ChipTest, EveryDisclosedAttributeIsCompared) {
   EXPECT_EQ(check.portrait, ChipComparison::kDiffers);
 }
 
+TEST_F(ChipTest, SignedKeysThatWereNotGivenAreNamed) {
+  EXPECT_THAT(Check(signer_, {}).keys_not_given, testing::ElementsAre(14, 15));
+  const Bytes without = EfSod(Lds("sha256", {{1, hash_}}), signer_);
+  EXPECT_TRUE(Compare({kSpecimenMrz, without}, {{"dg1_hash", hash_}}).value().keys_not_given.empty());
+}
+
 TEST_F(ChipTest, WhatWasNotComparedIsSaid) {
   ChipCheck check = Compare({std::nullopt, sod_}, {{"dg1_hash", hash_}, {"dg15_hash", std::nullopt}}).value();
   EXPECT_EQ(check.verdict, Verdict::kAccepted);

@@ -48,7 +48,7 @@ TEST_F(ForeignTest, ASealOfOthersIsNoForgery) {
     const Json signature = {{"alg", "ES256"},
                             {"cer", ToBase64Url(signer.certificate())},
                             {"sigvl", ToBase64Url(Must(signer.Sign(Must(CanonicalJson(data))))) + "=="}};
-    EXPECT_EQ(ReasonFor(Json({{"data", data}, {"sig", signature}}).dump()), "wrong_network");
+    EXPECT_EQ(ReasonFor(Json({{"data", data}, {"sig", signature}}).dump()), "seal_not_checked");
   }
 }
 

@@ -150,6 +150,8 @@ bool Judge::Restore(const Entry& entry, const Judge& backup) {
       fate.protects = fate.protects && then.protects;
       // A death that was lifted after the backup stands again, until a clerk lifts it once more.
       fate.was_deceased |= then.IsDeceased() || then.was_deceased;
+      // A record that the backup lacks is new to the vault, so a clerk compares it with deaths as at its first publication.
+      fate.begins_anew |= then.life == Life::kAbsent;
       // The ledger tells nothing of a row that was never attested.
       if (fate.life == Life::kBarred) fate.life = then.life;
       if (fate.life == Life::kAbsent) fate.causes = then.causes;

@@ -28,6 +28,8 @@ export interface About {
   role: 'registrar' | 'verifier' | 'auditor' | 'operator';
   issues_documents: boolean;
   has_wallet_front: boolean;
+  /** The states whose eVisas can be checked without their papers. */
+  visa_states: string[];
   training: boolean;
   has_steward: boolean;
   /** A steward's own desk. */

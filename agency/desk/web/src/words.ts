@@ -99,9 +99,12 @@ export function day(text: string): string {
   return new Intl.DateTimeFormat(locale, options).format(Date.UTC(year, (month || 1) - 1, date || 1));
 }
 
+/** "90 days" for 90 and "day". */
+export const lengthOf = (count: number, unit: string) => new Intl.NumberFormat(locale, { style: 'unit', unit, unitDisplay: 'long' }).format(count);
+
 /** "3 minutes", "2 days". */
 export function duration(seconds: number): string {
   const [count, unit] =
     seconds < 120 ? [seconds, 'second'] : seconds < 7200 ? [seconds / 60, 'minute'] : seconds < 172800 ? [seconds / 3600, 'hour'] : [seconds / 86400, 'day'];
-  return new Intl.NumberFormat(locale, { style: 'unit', unit: unit as string, unitDisplay: 'long' }).format(Math.floor(count as number));
+  return lengthOf(Math.floor(count as number), unit as string);
 }

@@ -1,13 +1,15 @@
 import { useRef, useState } from 'preact/hooks';
+import { isIcaoSeal, looksLikeZone } from '../../../../verifier/src/other_documents';
 import { type About, type Command, type Job, type Json, run } from '../desk';
 import { ADDRESS_ONLY, UNREADABLE, unreadable } from '../parts/answer';
 import { Attributes } from '../parts/attributes';
 import { BadFile } from '../parts/bad_file';
 import { Camera } from '../parts/camera';
-import { Chip, type ChipFiles, chipFilesIn, ChipFindings, chipOptions, ChipPortrait, takeFiles } from '../parts/chip';
+import { Chip, type ChipFiles, chipFilesIn, ChipFindings, chipOptions, ChipPortrait, sendCertificates, takeFiles } from '../parts/chip';
 import { codesInFile, isAddress, papersAmong } from '../parts/codes';
 import { PassportResult } from '../parts/passport';
 import { Scanned } from '../parts/scanned';
+import { awaitsZone, type SealOptions, SealResult } from '../parts/seal';
 import { isTravellerList } from '../parts/traveller_list';
 import { Trouble } from '../parts/trouble';
 import { Unconfirmed } from '../parts/unconfirmed';
@@ -21,6 +23,7 @@ export interface Checked {
   /** What was checked, and the chip of a passport that was compared with it. */
   code?: string;
   chip?: ChipFiles;
+  withSeal?: SealOptions;
 }
 
 /** Asks the network, and without one the trust list that the desk has kept. */
@@ -29,24 +32,27 @@ export function verify(file: string | undefined, options: Command['options'], on
 }
 
 /** Without a code, the chip is checked by itself. */
-export async function check(code: string | undefined, chip?: ChipFiles, purpose?: string): Promise<Checked> {
+export async function check(code: string | undefined, chip?: ChipFiles, purpose?: string, withSeal?: SealOptions): Promise<Checked> {
   if (code && isAddress(code)) return { answer: 'unreadable', offline: false, result: ADDRESS_ONLY };
-  const options = { ...(chip ? await chipOptions(chip) : {}), ...(purpose ? { purpose } : {}) };
+  const options: Command['options'] = { ...(chip ? await chipOptions(chip) : {}), ...(purpose ? { purpose } : {}), ...withSeal };
+  if (code && isIcaoSeal(code)) options.csca = await sendCertificates();
   const { objects } = await verify(undefined, code ? { ...options, text: code } : options);
   const result = objects[objects.length - 1];
-  return { answer: result.answer, offline: result.offline === true, result, code, chip };
+  return { answer: result.answer, offline: result.offline === true, result, code, chip, withSeal };
 }
 
 interface ResultProps {
   checked: Checked;
   onNext: () => void;
   onChip: (files: File[]) => void;
-  onAgain: () => void;
+  agency: string;
+  onAgain: (more?: SealOptions) => void;
   onPurpose: (purpose: string) => void;
 }
 
-function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
+function Result({ checked, agency, onNext, onChip, onAgain, onPurpose }: ResultProps) {
   const { answer, offline, result } = checked;
+  if (result.seal) return <SealResult result={result} agency={agency} onAgain={onAgain} onNext={onNext} />;
   const portrait = result.chip && <ChipPortrait of={result.chip} files={checked.chip} />;
   const askForChip = answer !== 'not_verified' && <Chip checked={checked.chip} onFiles={onChip} onAgain={onAgain} />;
   if (result.passport) {
@@ -80,7 +86,7 @@ function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
   );
 }
 
-export function Check(_: { about: About }) {
+export function Check({ about }: { about: About }) {
   const [checked, setChecked] = useState<Checked>();
   const [error, setError] = useState<Error>();
   const [busy, setBusy] = useState(false);
@@ -88,23 +94,42 @@ export function Check(_: { about: About }) {
   const purpose = useRef<string>(); // for passports, once the officer has chosen one
   const newest = useRef(0); // a late answer must not pass for that about the next paper
 
-  const checkCode = async (code: string | undefined, chip?: ChipFiles) => {
+  // The passport of a visa may be scanned before the visa's answer has come, and its first line clears the page.
+  const lastCheck = useRef<Promise<Checked | undefined>>();
+
+  const show = async (checking: Promise<Checked | undefined>, { isSamePerson = false, mayBeSeal = false }) => {
     const turn = ++newest.current;
+    lastCheck.current = mayBeSeal ? checking.catch(() => undefined) : undefined;
+
     setCamera(false);
     setError(undefined);
     setBusy(true);
     try {
-      const found = code || chip ? await check(code, chip, purpose.current) : undefined;
+      const found = await checking;
       if (turn !== newest.current) return;
       setChecked(found ?? { answer: 'unreadable', offline: false, result: UNREADABLE });
     } catch (e) {
       if (turn !== newest.current) return;
-      if (!code || !chip) setChecked(undefined); // it was about the last person
+      if (!isSamePerson) setChecked(undefined);
       setError(e as Error);
     }
     setBusy(false);
   };
-  const checkFor = (chosen: string) => {
+  const checkCode = (code: string | undefined, chip?: ChipFiles, withSeal?: SealOptions) =>
+    show(code || chip ? check(code, chip, purpose.current, withSeal) : Promise.resolve(undefined), {
+      isSamePerson: Boolean(code && chip),
+      mayBeSeal: code !== undefined && (isIcaoSeal(code) || code.includes('"symbolon.visa"')),
+    });
+  const checkScan = (text: string | undefined) => {
+    if (!text || !looksLikeZone(text) || !lastCheck.current) return checkCode(text);
+    const after = (last?: Checked) => {
+      if (!last || !awaitsZone(last.result, text)) return check(text, undefined, purpose.current);
+      const kept = last.result.reason === 'bad_zone' ? '' : (last.withSeal?.zones ?? '');
+      return check(last.code, undefined, purpose.current, { ...last.withSeal, zones: `${kept}\n${text}` });
+    };
+    return show(lastCheck.current.then(after), { mayBeSeal: true });
+  };
+const checkFor = (chosen: string) => {
     purpose.current = chosen;
     void checkCode(checked!.code, checked!.chip);
   };
@@ -122,7 +147,8 @@ export function Check(_: { about: About }) {
     const chip = await chipFilesIn(files);
     if (chip) return checkCode(undefined, chip);
     const found = (await isTravellerList(files[0])) ? { ...UNREADABLE, traveller_list: true } : await codesInFile(files[0]).catch(unreadable);
-    if (Array.isArray(found)) return checkCode(papersAmong(found)[0]);
+    if (Array.isArray(found)) return checkScan(papersAmong(found)[0]);
+    lastCheck.current = undefined;
     setChecked({ answer: 'unreadable', offline: false, result: found });
     setBusy(false);
   };
@@ -140,9 +166,10 @@ export function Check(_: { about: About }) {
       {checked && !busy ? (
         <Result
           checked={checked}
-          onNext={() => setChecked(undefined)}
+          agency={about.agency}
+          onNext={() => setChecked((lastCheck.current = undefined))}
           onChip={(files) => (checked.code ? checkChip(files, checked.code) : checkFiles(files)).catch(fail)}
-          onAgain={() => checkCode(checked.code, checked.chip)}
+          onAgain={(more) => checkCode(checked.code, checked.chip, { ...checked.withSeal, ...more })}
           onPurpose={checkFor}
         />
       ) : (
@@ -157,7 +184,7 @@ export function Check(_: { about: About }) {
             </button>
             <label class="button">
               {t('check.file')}
-              <input type="file" accept="image/*,.pdf,.txt,.json" onChange={(e) => checkFiles(takeFiles(e.currentTarget)).catch(fail)} />
+              <input type="file" accept="image/*,.pdf,.txt,.json,.bin,.hex" onChange={(e) => checkFiles(takeFiles(e.currentTarget)).catch(fail)} />
             </label>
             <label class="button">
               {t('chip.alone')}
@@ -168,7 +195,7 @@ export function Check(_: { about: About }) {
       )}
       {busy && <p role="status">{t('check.busy')}</p>}
       {error && <Trouble error={error} />}
-      <Scanned onCode={checkCode} onLine={() => (newest.current++, setChecked(undefined), setBusy(false))} busy={busy} />
+      <Scanned onCode={checkScan} onLine={() => (newest.current++, setChecked(undefined), setBusy(false))} busy={busy} />
     </div>
   );
 }

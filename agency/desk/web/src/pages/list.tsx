@@ -152,7 +152,7 @@ export function List({ about }: { about: About }) {
     setProgress(undefined);
   };
 
-  if (travellerFiles) return <Travellers files={travellerFiles} agency={about.agency} onNext={() => setTravellerFiles(undefined)} />;
+  if (travellerFiles) return <Travellers files={travellerFiles} about={about} onNext={() => setTravellerFiles(undefined)} />;
   if (lines) return <Results lines={lines} onNext={() => setLines(undefined)} />;
   return (
     <section

@@ -3,7 +3,7 @@ import { type About, DeskError, isAway, type Json, newFile, read, saveAs } from 
 import type { Operations, RecordView } from '../operations';
 import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
-import { labelOf, numberOf, typedIn, whose } from '../parts/catalogue';
+import { CREDENTIAL_TYPES, labelOf, numberOf, typedIn, whose } from '../parts/catalogue';
 import { CorrectForm } from '../parts/correct_form';
 import { Differences } from '../parts/differences';
 import { contentOf, discardDraft, type Draft, kindOf, loadDrafts, saveDraft } from '../parts/drafts';
@@ -158,7 +158,7 @@ function Details({ about, record, onAsk, onSave, onOffer, onExtended, done }: De
   const isPartlyLifted = done === 'reinstate' && record.status === 'suspended';
   const mayPrint = record.may_print ?? record.may_change;
   const isDeath = record.record_type === 'death';
-  const isForHolder = !isDeath && mayPrint;
+  const isForHolder = !isDeath && mayPrint && CREDENTIAL_TYPES.includes(record.record_type);
   return (
     <>
       <section>

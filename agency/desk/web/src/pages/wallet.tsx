@@ -3,7 +3,7 @@ import { useState } from 'preact/hooks';
 import type { Command, Json } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
-import { allSlotsOf, labelOf, RECORD_TYPES } from '../parts/catalogue';
+import { allSlotsOf, CREDENTIAL_TYPES, labelOf } from '../parts/catalogue';
 import { SelectField } from '../parts/select_field';
 import { InEnglish, Trouble } from '../parts/trouble';
 import { Origin, Verdict } from '../parts/verdict';
@@ -83,7 +83,7 @@ export function Wallet() {
           void attempt(async () => setInvitation(await askWallet({ type, ask: asked })));
         }}
       >
-        <SelectField id="type" label={t('wallet.type')} value={type} choices={RECORD_TYPES.map((one) => [one, word('type', one)])} onChoose={(one) => (setType(one), setAsked([]))} />
+        <SelectField id="type" label={t('wallet.type')} value={type} choices={CREDENTIAL_TYPES.map((one) => [one, word('type', one)])} onChoose={(one) => (setType(one), setAsked([]))} />
         <fieldset class="ticks bare">
           <legend>{t('wallet.what')}</legend>
           {names.filter((name) => USUAL.test(name)).map(tick)}

@@ -32,11 +32,24 @@ const SAME: Record<string, string> = {
   rules_unknown: 'program_too_old',
   unknown_record_type: 'program_too_old',
 };
-const reasonOf = ({ reason, part }: Json): string => (part === OTHER_LAYOUT ? 'keyboard_layout' : (SAME[reason] ?? reason));
+// Here the result's `part` says more than its reason.
+const BY_PART: Record<string, string> = {
+  [OTHER_LAYOUT]: 'keyboard_layout',
+  eVisa: 'is_evisa',
+  'ICAO seal': 'is_icao_seal',
+  'the passport': 'passport_of_visa',
+};
+
+function reasonOf({ reason, part, seal }: Json): string {
+  if (seal?.kind === 'other') return reason === 'seal_not_checked' ? 'other_seal' : reason;
+  if (seal?.signer && reason === 'status_unknown') return 'seal_status_unknown';
+  return BY_PART[part] ?? SAME[reason] ?? reason;
+}
 
 /** The answer in a few words. Green also says what the paper shows of its end. */
 export function headline(result: Json): string {
   if (['record_expired', 'passport_expired'].includes(result.reason)) return t('answer.expired');
+  if (result.seal && result.reason !== result.answer && hasWords(`answer.${result.reason}`)) return word('answer', result.reason);
   return word('answer', (result.answer === 'verified' && result.validity) || result.answer);
 }
 
@@ -45,7 +58,7 @@ export function why(result: Json): string {
   if (result.answer === 'verified') return '';
   if (result.traveller_list) return t('travellers.is_list');
   // Only a node can tell whether there is a successor.
-  if (result.reason === 'revoked' && !result.revoked_at) return t('reason.revoked_or_replaced');
+  if (reasonOf(result) === 'revoked' && !result.revoked_at) return t('reason.revoked_or_replaced');
   const key = [result.bad_file ? 'trouble' : 'reason', 'passport.means'].map((prefix) => `${prefix}.${reasonOf(result)}`).find(hasWords);
   // The other reasons are faults of a proof, which only its maker can tell apart.
   return key ? t(key) : language === 'en' && result.sentence ? result.sentence : t('reason.bad_proof');
@@ -62,7 +75,8 @@ export function next(result: Json): string {
 }
 
 /** "Death certificate"; nothing if that is not known. */
-export function documentOf({ record_type: type, attributes }: Json): string {
+export function documentOf({ record_type: type, attributes, seal }: Json): string {
+  if (['visa', 'emergency'].includes(seal?.kind)) return word('seal.kind', seal.kind);
   if (type === 'travel_document' && String(attributes?.document_code).startsWith('V')) return t('passport.kind.visa');
   return type ? word(hasWords(`document.${type}`) ? 'document' : 'type', type) : '';
 }

@@ -9,8 +9,10 @@ export interface Slot {
   values?: string[];
 }
 
-const types = catalogue.record_types as Record<string, { slots: Slot[] }>;
+const types: Record<string, { slots: Slot[] }> = { ...catalogue.record_types, ...catalogue.office_types };
 export const RECORD_TYPES = Object.keys(types);
+/** The types that have credentials. An eVisa has only its seal. */
+export const CREDENTIAL_TYPES = Object.keys(catalogue.record_types);
 
 export const allSlotsOf = (type: string) => (types[type]?.slots ?? []).filter(({ presence }) => presence !== 'reserved');
 
@@ -24,7 +26,7 @@ export function typedIn(type: string, attributes: Record<string, string>): Recor
   return Object.fromEntries(slotsOf(type).flatMap(({ name }) => (name in attributes ? [[name, attributes[name]]] : [])));
 }
 
-const NUMBERS = ['registration_number', 'document_number', 'individual_number'];
+const NUMBERS = ['registration_number', 'document_number', 'individual_number', 'visa_number'];
 /** The attribute with the record's own number. */
 export const numberOf = (type: string) => slotsOf(type).find(({ name }) => NUMBERS.includes(name))!.name;
 

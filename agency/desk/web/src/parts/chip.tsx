@@ -1,6 +1,7 @@
 import { useState } from 'preact/hooks';
 import { type Json, send } from '../desk';
 import { duration, language, number, t, time, word } from '../words';
+import { hexOf } from './codes';
 import { Portrait } from './portrait';
 
 /** What a chip reader has saved, by the options of `verify` that take it. */
@@ -28,7 +29,7 @@ export async function chipFilesIn(files: File[]): Promise<ChipFiles | undefined>
   let found: ChipFiles | undefined;
   for (const file of files) {
     const bytes = new Uint8Array(await file.slice(0, TOO_LONG).arrayBuffer());
-    const beginning = Array.from(bytes.subarray(0, 10), (byte) => byte.toString(16).padStart(2, '0')).join('');
+    const beginning = hexOf(bytes.subarray(0, 10));
     const kind = BEGINNINGS.find(([, pattern]) => pattern.test(beginning))?.[0];
     if (!kind) continue;
     if (found?.[kind] && found[kind].join() !== bytes.join()) throw new Error(t('chip.several'));
@@ -44,13 +45,16 @@ export function takeFiles(input: HTMLInputElement): File[] {
   return files;
 }
 
+/** Sends the states' certificates that the officer has chosen, for the option `csca`. */
+export const sendCertificates = () => Promise.all(certificates.map((file) => send(file, 'bin')));
+
 /** The options of `verify` for this chip. They hold its files themselves, so that the desk writes none of them. */
 export async function chipOptions(chip: ChipFiles) {
   const options: Record<string, string | string[]> = {};
   for (const [name, bytes] of Object.entries(chip)) {
     options[name] = 'data:;base64,' + btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
   }
-  if (chip.sod || chip.dtc) options.csca = await Promise.all(certificates.map((file) => send(file, 'bin')));
+  if (chip.sod || chip.dtc) options.csca = await sendCertificates();
   return options;
 }
 
@@ -66,7 +70,7 @@ const SIGNER: Record<string, string> = {
 const countryName = (code = '') => (/^[A-Z]{2}$/.test(code) ? new Intl.DisplayNames(language, { type: 'region' }).of(code) : code);
 
 /** What was compared and what was not: `chip` of the program's answer. */
-export function ChipFindings({ of: { attributes, data_group_1, portrait, data_groups, zone, signer, revocation } }: { of: Json }) {
+export function ChipFindings({ of: { attributes, data_group_1, portrait, data_groups, signed_not_given, zone, signer, revocation } }: { of: Json }) {
   const thatAre = (state: string, compared: Record<string, string> = {}) => Object.keys(compared).filter((name) => compared[name] === state);
   const named = (state: string) => thatAre(state, attributes).map((name) => word('attribute', name));
   const groups = (state: string) => [thatAre(state, data_groups).map((group) => `DG${group}`).join(', ')];
@@ -78,7 +82,8 @@ export function ChipFindings({ of: { attributes, data_group_1, portrait, data_gr
     [t('chip.groups.differs'), groups('differs')],
     [t('chip.groups.same'), groups('same')],
     [t('chip.groups.not_read'), groups('not_read')],
-    [t('chip.zone'), [!attributes && word('chip.zone', zone)]],
+    [t('chip.groups.not_given'), [signed_not_given?.map((group: number) => `DG${group}`).join(', ')]],
+[t('chip.zone'), [!attributes && word('chip.zone', zone)]],
     [
       t('chip.signer'),
       [word('chip.signer', SIGNER[signer.state] ?? signer.state), countryName(signer.country), list && !list.anchored && t('chip.list_unconfirmed')],
@@ -118,11 +123,24 @@ export function ChipPortrait({ of, files }: { of: Json; files?: ChipFiles }) {
   return file && (of.picture || of.picture_problem) ? <Portrait file={file} picture={of.picture} /> : null;
 }
 
+/** Lets the officer choose the states' certificates, which serve for chips and seals. */
+export function ChooseCertificates({ onChosen }: { onChosen: () => void }) {
+  const keep = async (files: FileList) => {
+    certificates = await Promise.all(Array.from(files, copyOf));
+    onChosen();
+  };
+  return (
+    <label class="button quiet">
+      {t('chip.certificates')}
+      <input type="file" multiple onChange={(e) => keep(e.currentTarget.files!)} />
+    </label>
+  );
+}
+
 /** Asks for the chip of the passport that was just checked. `onAgain`: the same chip must be checked with other certificates. */
 export function Chip({ checked, onFiles, onAgain }: { checked?: ChipFiles; onFiles: (files: File[]) => void; onAgain: () => void }) {
   const [count, setCount] = useState(certificates.length);
-  const keep = async (files: FileList) => {
-    certificates = await Promise.all(Array.from(files, copyOf));
+  const onChosen = () => {
     setCount(certificates.length);
     if (checked?.sod || checked?.dtc) onAgain();
   };
@@ -136,10 +154,7 @@ export function Chip({ checked, onFiles, onAgain }: { checked?: ChipFiles; onFil
           {t('chip.choose')}
           <input type="file" multiple onChange={(e) => onFiles(takeFiles(e.currentTarget))} />
         </label>
-        <label class="button quiet">
-          {t('chip.certificates')}
-          <input type="file" multiple onChange={(e) => keep(e.currentTarget.files!)} />
-        </label>
+        <ChooseCertificates onChosen={onChosen} />
       </div>
     </div>
   );

@@ -1,5 +1,6 @@
 // Finds codes in pictures, PDF files and what a camera sees. Everything stays in this browser.
 import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader';
+import { isIcaoSeal } from '../../../../verifier/src/other_documents';
 import { readScan } from '../../../../verifier/src/scan';
 import { BadFile } from './bad_file';
 import { host, MissingFile } from './host';
@@ -8,6 +9,9 @@ import { joinZones } from './zone_lines';
 const PDF_PIXELS_PER_POINT = 200 / 72;
 const MOST_PIXELS = 16_000_000; // of a canvas on an iPhone
 const MOST_PAGES = 200; // a large family has fewer certificates
+
+const TOO_LONG_SEAL = 4097; // The program refuses so many bytes, so more need not be sent.
+const OWN_CODE = /^(symbolon[:-]|\{)/i;
 
 let reader: Promise<unknown> | undefined;
 
@@ -44,11 +48,21 @@ export function papersAmong(codes: string[]): string[] {
   return papers.length > 0 ? papers : codes.slice(0, 1);
 }
 
+export const hexOf = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
+
+/** ICAO's seal is binary, and the program takes it in hex. Other Data Matrix codes, such as postage, are passed over. */
+async function sealsIn(picture: Blob | ImageData): Promise<string[]> {
+  const found = await readBarcodes(picture, { formats: ['DataMatrix'], tryHarder: true, maxNumberOfSymbols: 4 });
+  const texts = found.filter((code) => code.isValid).flatMap((code) => [hexOf(code.bytes), code.text]);
+  return texts.filter((text) => isIcaoSeal(text) || text.startsWith('{'));
+}
+
 /** The texts of the codes in a picture; none if there are none. An address is among them only if it is the only one. */
 export async function codesIn(picture: Blob | ImageData): Promise<string[]> {
   await loadReader();
   const found = await readBarcodes(picture, { formats: ['QRCode'], tryHarder: true, maxNumberOfSymbols: 32 });
-  return papersAmong(found.filter((code) => code.isValid && code.text.trim()).map((code) => code.text));
+  const codes = found.filter((code) => code.isValid && code.text.trim()).map((code) => code.text);
+  return papersAmong(codes.some((code) => OWN_CODE.test(code)) ? codes : [...(await sealsIn(picture)), ...codes]);
 }
 
 /** The reader knows JPEG and PNG. Phones also have WebP and HEIC, which their browsers know. */
@@ -67,7 +81,7 @@ async function codesInPicture(file: File): Promise<string[]> {
 /** The first bytes decide. The name counts only if they say nothing. */
 async function kindOf(file: File): Promise<'pdf' | 'picture' | 'text'> {
   const start = await file.slice(0, 1024).text();
-  if (/^(symbolon[:-]|\{)/i.test(readScan(start))) return 'text';
+  if (OWN_CODE.test(readScan(start))) return 'text';
   if (/^\s*%PDF-\d/m.test(start)) return 'pdf';
   if (start.includes('\0')) return 'picture';
   return file.type === 'application/pdf' ? 'pdf' : file.type.startsWith('image/') ? 'picture' : 'text';
@@ -116,7 +130,8 @@ async function isCut(file: File): Promise<boolean> {
 async function codesInText(file: File): Promise<string[]> {
   const text = readScan(await file.text());
   if (!text.trim()) throw new BadFile('empty_file');
-  if (!text.trimStart().startsWith('{')) return papersAmong(joinZones(text.split(/[\r\n]/).filter((line) => /[^\s\p{Cc}]/u.test(line)).map(readScan)));
+  if (isIcaoSeal(text) && !text.split('\n').slice(1).some(isIcaoSeal) && /^[\da-f\s]+$/i.test(text)) return [text.replace(/\s/g, '')];
+if (!text.trimStart().startsWith('{')) return papersAmong(joinZones(text.split(/[\r\n]/).filter((line) => /[^\s\p{Cc}]/u.test(line)).map(readScan)));
   // A seal and a holder's file are one text with several lines.
   try {
     JSON.parse(text);
@@ -133,7 +148,9 @@ async function codesInText(file: File): Promise<string[]> {
 export async function codesInFile(file: File, onPage?: (done: number) => void): Promise<string[]> {
   if (file.size === 0) throw new BadFile('empty_file');
   try {
-    const kind = await kindOf(file);
+    const hex = hexOf(new Uint8Array(await file.slice(0, TOO_LONG_SEAL).arrayBuffer()));
+    if (isIcaoSeal(hex)) return [hex];
+const kind = await kindOf(file);
     if (kind === 'pdf') {
       if (await isCut(file)) throw new BadFile('cut_file');
       return await codesInPdf(file, onPage);

@@ -51,7 +51,7 @@ function wordsOf(result: Json, passport: Passport): { heading: string; says: str
   return { heading: t(result.verified && passport.expired ? 'answer.expired' : key), says, step: t(step) };
 }
 
-function Line({ label, children }: { label: string; children: ComponentChildren }) {
+export function Line({ label, children }: { label: string; children: ComponentChildren }) {
   return (
     <div>
       <dt>{label}</dt>
@@ -62,7 +62,7 @@ function Line({ label, children }: { label: string; children: ComponentChildren 
 
 const NO_EXPIRY = '2099-12-31';
 
-function ZoneLines({ zone, source }: { zone: Zone; source: Key }) {
+export function ZoneLines({ zone, source }: { zone: Zone; source: Key }) {
   const nationality = useCountryOf(zone.nationality);
   return (
     <div class="attributes">

@@ -37,6 +37,7 @@ export interface Traveller {
   source: string;
   line: number;
   documents: ListedDocument[];
+  visa?: { answer: 'valid' | 'ask_the_state' | 'not_checked'; reason: string };
 }
 
 export const PARTS = ['number', 'state', 'expiry'] as const;
@@ -76,6 +77,9 @@ export interface ListWish {
   answers: Record<string, string>;
   purpose?: string;
   incomplete?: boolean;
+  /** The state whose eVisas are checked, and the day of arrival. */
+  visaFor?: string;
+  on?: string;
 }
 
 /** The files are sent each time, because the desk forgets them while an officer thinks. */
@@ -83,7 +87,8 @@ async function ask<T>(wish: ListWish, options: Command['options'], onProgress?: 
   const words = await Promise.all(wish.files.map((file) => send(file, 'list')));
   const named = (text: string) => words.reduce((all, word, i) => all.split(word).join(wish.files[i].name), text);
   const answer = Object.entries(wish.answers).flatMap(([id, said]) => (said ? [`${id}=${said}`] : []));
-  const all = { ...options, answer, purpose: wish.purpose ?? [], incomplete: wish.incomplete ?? false, 'or-offline': true };
+  const visas: Command['options'] = wish.visaFor ? { 'visa-for': wish.visaFor, on: wish.on || [] } : {};
+  const all = { ...options, ...visas, answer, purpose: wish.purpose ?? [], incomplete: wish.incomplete ?? false, 'or-offline': true };
   try {
     const { objects } = await run({ command: 'travellers', words, options: all }, onProgress);
     return JSON.parse(JSON.stringify(objects[0]), (_, value) => (typeof value === 'string' ? named(value) : value));

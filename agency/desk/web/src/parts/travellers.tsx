@@ -1,11 +1,12 @@
 // A passenger or crew list, from what was read and what it costs to the report.
 import { useEffect, useState } from 'preact/hooks';
-import { type DeskError, saveAs } from '../desk';
+import { type About, type DeskError, saveAs } from '../desk';
 import { day, hasWords, type Key, number, readableName, t, time } from '../words';
 import { agencyName } from './agencies';
 import { type Choice, countries } from './choices';
 import { Heading } from './heading';
 import { columnName, ListColumns, OtherColumns } from './list_columns';
+import { VisaChoice, visaInWords } from './list_visas';
 import { permissionsOf } from './lookup_rules';
 import { SelectField } from './select_field';
 import { tableFile } from './table_file';
@@ -55,7 +56,7 @@ function reportFile(report: ListReport): Blob {
   const rows = report.people.flatMap((one) =>
     one.documents.map((document) => [
       answerOf(document),
-      [reasonOf(document), document.answer === 'number_matches' ? t('travellers.proves') : ''].join(' ').trim(),
+      [visaInWords(one), reasonOf(document), document.answer === 'number_matches' ? t('travellers.proves') : ''].join(' ').trim(),
       readableName(one.name),
       one.birth_date,
       one.crew ? t('travellers.crew') : '',
@@ -107,6 +108,7 @@ function Group({ title, people, report }: { title: Key; people: Traveller[]; rep
                 <td>
                   <strong>{answerOf(document)}</strong>
                   <span class="hint">{reasonOf(document)}</span>
+                  {j === 0 && one.visa && <span class={one.visa.answer === 'valid' ? 'hint' : 'hint visa'}>{visaInWords(one)}</span>}
                 </td>
                 <td>
                   <bdi>{readableName(one.name)}</bdi>
@@ -129,7 +131,8 @@ function Group({ title, people, report }: { title: Key; people: Traveller[]; rep
 function Report({ report, onNext }: { report: ListReport; onNext: () => void }) {
   const others = (answer: string) => report.people.filter((one) => !one.problem && one.answer === answer);
   const unchecked = report.unchecked.passports + report.unchecked.visas + report.unchecked.others;
-  const counts = { problems: number(report.problems), unchecked: number(report.answers.not_checked), all: number(report.travellers) };
+  const uncheckedVisas = report.people.filter(({ visa }) => visa?.answer === 'not_checked').length;
+const counts = { problems: number(report.problems), unchecked: number(report.answers.not_checked), all: number(report.travellers) };
   return (
     <section>
       <Heading>{t('travellers.summary', counts)}</Heading>
@@ -137,7 +140,8 @@ function Report({ report, onNext }: { report: ListReport; onNext: () => void }) 
       <Summary listed={report} />
       <p>{ANSWERS.map((answer) => `${answerOf({ answer })}: ${number(report.answers[answer])}`).join(' · ')}</p>
       {report.as_of && <p>{t('link.known', { time: time(report.as_of) })} {report.offline && t('check.offline')}</p>}
-      <p>{t('travellers.proves')}</p>
+      {uncheckedVisas > 0 && <p class="trouble later">{`${t('travellers.visa.not_checked')} (${number(uncheckedVisas)})`}</p>}
+<p>{t('travellers.proves')}</p>
       <div class="choices">
         <button type="button" onClick={() => saveAs(reportFile(report), 'report.csv')}>
           {t('list.save')}
@@ -215,13 +219,13 @@ function usePurposes(agency: string): string[] {
 
 const reports = new WeakMap<File[], ListReport>(); // for somebody who comes back from another page
 
-export function Travellers({ files, agency, onNext }: { files: File[]; agency: string; onNext: () => void }) {
+export function Travellers({ files, about, onNext }: { files: File[]; about: About; onNext: () => void }) {
   const [wish, setWish] = useState<ListWish>({ files, answers: {} });
   const [read, setRead] = useState<{ wish: ListWish; listed: Listed }>();
   const [done, setDone] = useState<number>();
   const [report, setReport] = useState(reports.get(files));
   const [error, setError] = useState<DeskError>();
-  const purposes = usePurposes(agency);
+  const purposes = usePurposes(about.agency);
 
   useEffect(() => {
     let isLast = true;
@@ -272,7 +276,8 @@ export function Travellers({ files, agency, onNext }: { files: File[]; agency: s
             onChoose={(purpose) => setWish({ ...wish, purpose })}
           />
         )}
-      </fieldset>
+      {listed?.budget && <VisaChoice states={about.visa_states} wish={wish} onWish={setWish} />}
+</fieldset>
       {listed?.budget && <Budget budget={listed.budget} />}
       {error && <Trouble error={error} withDetail={error.reason !== 'list_incomplete'} />}
       {listed && done !== undefined ? (

@@ -21,7 +21,7 @@ export function Verdict({ result, of, children }: { result: Json; of: unknown; c
   return (
     <div class="verdict">
       <Heading of={of}>{headline(result)}</Heading>
-      {result.record_type && <p class="document">{documentOf(result)}</p>}
+      {documentOf(result) && <p class="document">{documentOf(result)}</p>}
       {result.issuer && <Issuer id={result.issuer} name={result.issuer_name} />}
       {result.answer !== 'verified' && <p>{why(result)}</p>}
       {children}

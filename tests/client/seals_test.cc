@@ -1,0 +1,84 @@
+// Judges the sample seals of other states, which an independent encoder has made.
+
+#include <gtest/gtest.h>
+
+#include "client/scan.h"
+#include "client/seals/check_seal.h"
+#include "files/atomic_file.h"
+#include "tests/identity/made_zone.h"
+
+namespace symbolon::seals {
+namespace {
+
+class OtherStatesSeal : public testing::Test {
+ protected:
+  static std::string PathOf(const std::string& name) { return SYMBOLON_SOURCE_DIR "/samples/seals/" + name; }
+  static Bytes Sample(const std::string& name) { return files::ReadWholeFile(PathOf(name), 9999).value(); }
+
+  std::string_view Judge(const Bytes& bytes) {
+    constexpr uint64_t kJanuary2027 = 1'800'000'000'000;
+    seal_ = {};
+    const auto signing = AuthenticateSeal(ReadScan(bytes), options_, kJanuary2027, seal_).value();
+    if (!seal_.document) return ledger::VerdictName(signing.reason);
+    const ledger::Verdict terms = JudgeTerms(options_, kJanuary2027, seal_).reason;
+    return ledger::VerdictName(terms == ledger::Verdict::kAccepted ? signing.reason : terms);
+  }
+
+  const Bytes visa_ = Sample("visa.bin");
+  SealOptions options_{.zones = Sample("passport.txt"), .csca = {PathOf("trust")}};
+  CheckedSeal seal_;
+};
+
+TEST_F(OtherStatesSeal, IsGenuineOnlyUnderItsOwnStatesSignerForSeals) {
+  EXPECT_EQ(Judge(visa_), "status_unknown");
+  EXPECT_EQ(Judge(Sample("visa-altered.bin")), "bad_signature");
+  EXPECT_EQ(Judge(Sample("visa-revoked-signer.bin")), "signer_revoked");
+  EXPECT_EQ(Judge(Sample("visa-other-purpose.bin")), "seal_not_checked");
+  EXPECT_EQ(Judge(Sample("visa-other-country.bin")), "seal_not_checked");
+  options_.csca = {PathOf("trust/DEVA-1A.pem")};
+  EXPECT_EQ(Judge(visa_), "seal_not_checked") << "no CSCA confirms the signer";
+}
+
+TEST_F(OtherStatesSeal, HasItsTerms) {
+  Judge(visa_);
+  EXPECT_EQ(SealJson(seal_).at("terms").at("entries"), 2);
+  EXPECT_EQ(SealJson(seal_).at("terms").at("stay").at("days"), 90);
+  Judge(Sample("visa-transit.bin"));
+  EXPECT_EQ(SealJson(seal_).at("terms").at("stay").at("kind"), "transit");
+  EXPECT_EQ(Judge(Sample("visa-expired.bin")), "record_expired");
+}
+
+TEST_F(OtherStatesSeal, BelongsToOnePassportAndOneSticker) {
+  const identity::MadeZone renamed{"P<VNM", "X9014002", "330210", "VNM", "PHAM<<LE<MINH<ANH", "921002"};
+  const std::pair<std::string, const char*> cases[] = {
+      {Sample("visa-zone.txt") + Sample("passport.txt"), "status_unknown"},
+      {Sample("visa-zone.txt"), "passport_needed"},
+      {Sample("passport-other.txt"), "other_document"},
+      {Sample("passport.txt") + identity::MadeZone{"VCD<<"}.Text(), "other_document"},
+      {renamed.Text(), "passport_differs"},
+      {renamed.Text().substr(0, 70), "bad_zone"}};
+  for (const auto& [zones, verdict] : cases) {
+    options_.zones = zones;
+    EXPECT_EQ(Judge(visa_), verdict) << zones;
+  }
+}
+
+TEST_F(OtherStatesSeal, OfAnEmergencyDocumentMustEqualItsZone) {
+  EXPECT_EQ(Judge(Sample("emergency.bin")), "other_document");
+  options_.zones = Sample("emergency-zone.txt");
+  EXPECT_EQ(Judge(Sample("emergency.bin")), "status_unknown");
+}
+
+TEST_F(OtherStatesSeal, ThatIsCutOrTooLongIsUnreadableAndNotForged) {
+  for (size_t size = 2; size < visa_.size(); ++size)
+    EXPECT_EQ(Judge(visa_.substr(0, size)), "malformed_presentation") << size;
+  EXPECT_EQ(Judge(visa_ + Bytes(kMaxSealBytes, '\0')), "malformed_presentation");
+}
+
+TEST_F(OtherStatesSeal, OfAnotherProfileIsOnlyNamed) {
+  EXPECT_EQ(Judge(Bytes(visa_).replace(visa_.find("\x5D\x01"), 2, "\xFB\x06")), "seal_not_checked");
+  EXPECT_EQ(SealJson(seal_).at("header").at("profile"), "fb06");
+}
+
+}  // namespace
+}  // namespace symbolon::seals

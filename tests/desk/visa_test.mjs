@@ -1,0 +1,88 @@
+// An eVisa from the clerk's form to the passenger list, and another state's visa from its picture.
+import assert from 'node:assert/strict';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { test } from 'node:test';
+import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+
+const network = startNetwork('VNM-XNC');
+const office = network.profile('VNM-XNC', 'registrar');
+// Nothing serves this address, so posts get the list from the issuer's node.
+writeFileSync(office, `status_lists = "https://visas.invalid/statuslists"\n${readFileSync(office, 'utf8')}`);
+symbolon('signer', 'new', '--country', 'VN', '--profile', office);
+const [atOffice, atPost] = await Promise.all([startDesk(office), startDesk(network.profile('VNM-XNC', 'verifier'))]);
+
+const sample = (...name) => join(samples, 'seals', ...name);
+const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
+const go = (page, name) => page.getByRole('link', { name }).first().click();
+const sees = (page, name) => page.locator('.verdict').getByText(name, { exact: true }).waitFor();
+const choose = (page, file) => page.locator('input[type=file]').first().setInputFiles(file);
+const readPassport = (page, name) => page.keyboard.type(readFileSync(sample(name), 'utf8'));
+
+async function issue(page) {
+  await go(page, 'Register one record');
+  await page.selectOption('#record-type', 'eVisa');
+  const texts = { family_name: 'Specimen', given_name: 'Ben', visa_number: 'EV1001', passport_number: 'X9014002', stay_days: '45' };
+  for (const [id, text] of Object.entries(texts)) await page.fill(`#${id}`, text);
+  for (const [id, label] of Object.entries({ sex: 'Male', passport_state: 'Philippines', entries: 'Two' })) await page.selectOption(`#${id}`, label);
+  for (const [name, year] of Object.entries({ 'Date of birth': '1980', 'Valid from': '2026', 'Valid until': '2040' })) {
+    for (const [part, text] of Object.entries({ Day: '4', Month: '3', Year: year })) await page.getByRole('group', { name }).getByLabel(part).fill(text);
+  }
+  await press(page, 'Go on');
+  await page.getByLabel('Years that your law').fill('10');
+  const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Register and print the certificate')]);
+  return { name: 'visa.pdf', mimeType: 'application/pdf', buffer: readFileSync(await download.path()) };
+}
+
+async function checkList(page) {
+  await go(page, 'Check a list');
+  const rows = 'Family name,Given names,Date of birth,Passport number,Issuing state\nSpecimen,Ben,1980-03-04,X9014002,PHL\n';
+  await choose(page, { name: 'flight.csv', mimeType: 'text/csv', buffer: Buffer.from(rows) });
+  await page.getByLabel('Check eVisas too?').selectOption('VNM');
+  await checkAccess(page);
+  await press(page, 'Check the travellers');
+  const said = await page.locator('.travellers tbody').innerText();
+  await press(page, 'Check others');
+  return said;
+}
+
+test('an eVisa is valid with its passport alone, until it is revoked', async () => {
+  const clerk = await open(atOffice.address);
+  const sheet = await issue(clerk);
+  const officer = await open(atPost.address);
+  for (const [passport, verdict, detail] of [
+    ['passport-other.txt', 'Valid', /The passport itself is not checked[^]*2 \(not counted here\)[^]*45 days/],
+    ['passport.txt', 'Not valid', /belongs to another document[^]*Date of birth/],
+  ]) {
+    await choose(officer, sheet);
+    await sees(officer, 'Genuine: now read the passport');
+    await readPassport(officer, passport);
+    await sees(officer, verdict);
+    assert.match(await officer.locator('.result').innerText(), detail);
+    await checkAccess(officer);
+    await officer.locator('.result button').first().click();
+  }
+  assert.match(await checkList(clerk), /The eVisa is valid/);
+
+  await go(clerk, 'Find a record');
+  await clerk.getByLabel('Name or number').fill('EV1001');
+  for (const button of ['Find', 'Revoke', 'Revoke this certificate']) await press(clerk, button);
+  await clerk.getByText('Revoked ·').waitFor();
+  assert.match(await checkList(clerk), /ask the state. The visa was revoked/);
+  await go(clerk, 'Check a paper');
+  await choose(clerk, sheet);
+  await sees(clerk, 'Not valid');
+});
+
+test('another state’s visa is read from its Data Matrix, and is genuine with an unknown status', async () => {
+  const page = await open((await startDesk(network.profile('VNM-XNC', 'verifier'))).address);
+  await choose(page, sample('visa.png'));
+  await sees(page, 'Cannot be checked here');
+  await choose(page, readdirSync(sample('trust')).map((name) => sample('trust', name)));
+  await sees(page, 'Genuine: now read the passport');
+  await readPassport(page, 'passport.txt');
+  await page.getByText('Whether it has revoked the document since is not known here.').waitFor();
+  await page.locator('.result button').first().click();
+  await choose(page, sample('visa-altered.bin'));
+  await sees(page, 'Not valid');
+});
