@@ -5,6 +5,7 @@
 
 #include "cli/verify.h"
 #include "client/files.h"
+#include "identity/travel_documents.h"
 
 namespace symbolon::cli {
 namespace {
@@ -44,7 +45,8 @@ void PrintSealedDocument(const Console& console, const seals::CheckedSeal& seal)
   line("nationality", zone.nationality);
   if (terms)
     line("first day", terms->valid_from.empty() ? "not in the seal: read it on the visa" : terms->valid_from);
-  line("last day", zone.expiry_date);
+  line("last day",
+       zone.expiry_date == identity::kNoExpiry && seal.kind != "evisa" ? "not stated" : zone.expiry_date);
   line("day of arrival", seal.day);
   if (seal.kind != "evisa") line("printed zone", seal.printed ? "compared" : "not compared: --zone takes it");
   if (!terms) return;

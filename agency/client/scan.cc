@@ -81,7 +81,9 @@ bool IsGarbledZone(TypedKeys keys) {
 }  // namespace
 
 std::string ReadScan(std::string_view typed) {
-  if (seals::HasStartOfBinarySeal(typed)) return ToHex(typed);
+  if (const ByteView bytes = typed.substr(typed.starts_with("]d1") ? 3 : 0);
+      seals::HasStartOfBinarySeal(bytes))
+    return ToHex(bytes);
   const bool is_plain =
       (typed.starts_with(kScannedCode) || typed.starts_with(kScannedFile)) && !IsScanMargin(typed.back());
   if (is_plain || typed.size() > kLongestScan) return std::string(typed);

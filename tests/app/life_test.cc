@@ -427,6 +427,71 @@ TEST_F(Life, FraudFollowsAFormerNumberAndAReinstatementWarnsOfIt) {
   EXPECT_EQ(Do(ReinstateRecord{The(passport)}, "lost").warnings.value().at(0).reason, "objection_overridden");
 }
 
+TEST_F(Life, AnAttestationFromBeforeAnAdoptionLeadsOnlyItsOwnOfficeOn) {
+  const ShowRecord old{{.attestation = {Show(Add(birth_)).attestation_number.value()}}};
+  Do(CorrectRecord{The(birth_), {"family_name=Adoptive"}, {}, true});
+  EXPECT_EQ(ReasonOf(Try(old).status()), "replaced");
+  office_ = kSouth;
+  EXPECT_EQ(ReasonOf(Try(old).status()), "");
+}
+
+TEST_F(Life, AConfirmedDeathOutlastsTheErasureOfItsRecord) {
+  const Paper born = Add(birth_.With({{"personal_number", NewNumber()}})), passport = Add(born.Passport());
+  Do(SuspendRecord{The(passport)}, "lost");
+  const Paper death = Add(born.Death());
+  Confirm(NoticeOf(death), born);
+  Do(EraseRecords{The(death)});
+  Do(ReinstateRecord{The(passport)}, "lost");
+  EXPECT_EQ(Status(passport), "suspended");
+}
+
+TEST_F(Life, FraudThatIsFoundAfterARevocationStillReachesThePassports) {
+  const Paper born = Add(birth_.With({{"personal_number", NewNumber()}}));
+  Add(born.Passport());
+  for (const char* const ground : {"error", "fraud"}) Do(RevokeRecords{The(born)}, ground);
+  OnlyCase("birth_was_fraud");
+  EXPECT_FALSE(Do(Form(born.Passport("2024-09-01"))).ok);
+}
+
+TEST_F(Life, FraudReachesThePassportOfASurvivor) {
+  const Paper survivor = Add(Add(birth_).Again().With({{"personal_number", NewNumber()}}));
+  Add(survivor.Passport());
+  Do(SuspendRecord{The(birth_)}, "fraud");
+  Do(RevokeDuplicates{The(birth_), Show(survivor).attestation_number});
+  OnlyCase("birth_was_fraud");
+}
+
+TEST_F(Life, FraudReachesAPassportThatACorrectionLinks) {
+  const std::string number = NewNumber();
+  Add(Add(birth_).With({{"personal_number", number}, {"family_name", NewName()}}).Passport());
+  Do(SuspendRecord{The(birth_)}, "fraud");
+  Do(CorrectRecord{The(birth_), {"personal_number=" + number}});
+  OnlyCase("birth_was_fraud");
+}
+
+TEST_F(Life, ASurvivorInheritsFromADuplicateThatATableHasRevoked) {
+  const Paper survivor = Add(Add(birth_).Again());
+  Do(SuspendRecord{The(birth_)}, "court_order");
+  Export(birth_, "revoked");
+  Do(RevokeDuplicates{The(birth_), Show(survivor).attestation_number});
+  EXPECT_EQ(Status(survivor), "suspended");
+}
+
+TEST_F(Life, AfterAnUndoAStaleSourceStillLeavesTheOthersCorrection) {
+  const auto table = [&](const char* source, const char* place) {
+    return Table({birth_.With({{"birth_place", place}})}, "valid", "status", source);
+  };
+  for (const char* const source : {"Court", "Town"}) Do(PublishTable{table(source, "Nan")});
+  Do(PublishTable{table("Court", "Tak")});
+  PublishTable wrong{table("Town", "Loei")};
+  wrong.decide = "valid";
+  const uint64_t publication = Do(wrong).publication.value();
+  const TableRequest earlier = table("Court", "Tak");
+  EXPECT_TRUE(Do(UndoPublication{publication, earlier.file, earlier.mapping, false, false, true}).ok);
+  Do(PublishTable{table("Town", "Nan")});
+  EXPECT_EQ(Value(birth_, "birth_place"), "Tak");
+}
+
 TEST_F(Life, AnOldExportReversesNoAdoption) {
   Export(birth_);
   Do(CorrectRecord{The(birth_), {"family_name=Adoptive"}, {}, true});

@@ -110,6 +110,21 @@ TEST_F(Visas, ATableExtendsAVisaButACopyOfARevokedOneWaits) {
   EXPECT_EQ(WithoutPaper(), "revoked");
 }
 
+TEST_F(Visas, ASuspendedOneGetsNoNewSealThatAnOlderListWouldAccept) {
+  Do(SuspendRecord{The(Add(visa_))}, "fraud");
+  Do(CorrectRecord{The(visa_), {"stay_days=60"}});
+  EXPECT_THROW(SealOf(visa_), absl::BadStatusOrAccess);
+  Do(ReinstateRecord{The(visa_)}, "fraud");
+  EXPECT_EQ(Both(SealOf(visa_)), "accepted, valid");
+}
+
+TEST_F(Visas, AnAgencyThatAnswersForPassportsCannotDeclareThatItHasNone) {
+  const std::string said = vault_->Shell(
+      "cd net/THA-DOPA/registrar; ! symbolon member lookup-keys --steward ../steward/steward.toml "
+      "--visas-only 2>&1");
+  EXPECT_NE(said.find("--remove travel_document:document"), std::string::npos) << said;
+}
+
 TEST_F(Visas, ADeathSuspendsIt) {
   const std::string seal = SealOf(Add(visa_));
   Confirm(NoticeOf(Add(birth_.Death())), visa_);

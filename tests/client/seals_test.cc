@@ -46,6 +46,8 @@ TEST_F(OtherStatesSeal, HasItsTerms) {
   Judge(Sample("visa-transit.bin"));
   EXPECT_EQ(SealJson(seal_).at("terms").at("stay").at("kind"), "transit");
   EXPECT_EQ(Judge(Sample("visa-expired.bin")), "record_expired");
+  options_.day = "2020-01-01";
+  EXPECT_EQ(Judge(visa_), "not_yet_valid");
 }
 
 TEST_F(OtherStatesSeal, BelongsToOnePassportAndOneSticker) {
@@ -73,6 +75,11 @@ TEST_F(OtherStatesSeal, ThatIsCutOrTooLongIsUnreadableAndNotForged) {
   for (size_t size = 2; size < visa_.size(); ++size)
     EXPECT_EQ(Judge(visa_.substr(0, size)), "malformed_presentation") << size;
   EXPECT_EQ(Judge(visa_ + Bytes(kMaxSealBytes, '\0')), "malformed_presentation");
+}
+
+TEST_F(OtherStatesSeal, VouchesForNoSecondSealBehindIt) {
+  EXPECT_EQ(Judge("]d1" + visa_ + "\r\n"), "status_unknown");
+  EXPECT_EQ(Judge(visa_ + Sample("visa-altered.bin")), "malformed_presentation");
 }
 
 TEST_F(OtherStatesSeal, OfAnotherProfileIsOnlyNamed) {

@@ -39,6 +39,8 @@ set(world_on_postgres ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:sym
 symbolon_test(office.simulation_of_world symbolon-world-sim 0 60)
 # In this history, a restriction is lifted before a move to a successor network, and must stay lifted.
 symbolon_test(office.simulation_of_lifted_restriction symbolon-world-sim 3035300111)
+# In this one, an erased record returns at another office, and cannot wait for its look-up tags.
+symbolon_test(office.simulation_of_return_without_tags symbolon-world-sim 1121962677)
 symbolon_test(office.simulation_of_world_on_postgres ${world_on_postgres} 0 6)
 symbolon_exhaustive(office.simulation_on_postgres office.simulation_of_world_on_postgres)
 symbolon_long_test(seeds world symbolon-world-sim --seconds 3600)

@@ -7,6 +7,7 @@
 #include <zlib.h>
 
 #include "files/shared_library.h"
+#include "office/pictures/data_matrix.h"
 #include "office/pictures/file_codes.h"
 #include "office/pictures/qr_codes.h"
 #include "tests/office/certificates.h"
@@ -93,6 +94,15 @@ TEST_F(Pictures, EveryCodeComesWithItsExactBytes) {
   const Texts texts = {"FIRST", "Zoé Müller", "https://check.example.org"};
   for (const Bytes& file : {Png(texts), Jpeg(texts), Pdf({texts})})
     EXPECT_EQ(Read(file), (Texts{"1: FIRST", "1: Zoé Müller"}));
+}
+
+TEST_F(Pictures, ASmallSealIsFoundOnALargePage) {
+  const std::string sample = SYMBOLON_SOURCE_DIR "/samples/seals/visa";
+  const GreyPicture seal = DecodePng(FileContents(sample + ".png")).value();
+  GreyPicture page{8 * seal.width, 10 * seal.height, Bytes(80 * seal.pixels.size(), '\xFF')};
+  for (size_t y = 0; y < seal.height; ++y)
+    page.pixels.replace((y + 777) * page.width + 555, seal.width, seal.pixels, y * seal.width, seal.width);
+  EXPECT_EQ(ReadDataMatrices(page).value(), Texts{FileContents(sample + ".bin")});
 }
 
 TEST_F(Pictures, EveryPageWithoutACertificateIsNamed) {

@@ -66,6 +66,7 @@ TEST(Propose, SamplesGiveTheSameRecordsAsWithAMappingFileByHand) {
   EXPECT_THAT(DifferencesIn("births_tha"), IsEmpty());
   EXPECT_THAT(DifferencesIn("births_bgd"), IsEmpty());
   EXPECT_THAT(DifferencesIn("travel_documents_vnm"), IsEmpty());
+  EXPECT_THAT(DifferencesIn("visas_vnm"), IsEmpty());
   // It follows from the province of residence, and the person has left it out.
   EXPECT_THAT(DifferencesIn("identity_documents_phl"), ElementsAre("resident_country"));
   // Nothing in the table says that its Cyrillic name is Ukrainian. And the person has joined names in two scripts.
@@ -311,6 +312,19 @@ TEST(Propose, ProvincesThatAreNotKnownAreLeftToTheClerk) {
       R"({"name":"Province","attribute":"birth_subdivision","sure":false,"samples":["Lima","Cusco","Atlantis"],)"
       R"("format":null,"values":{"Atlantis":null,"Cusco":"PE-CUS","Lima":"PE-LIM"},"is_status":false})");
   std::filesystem::remove(file);
+}
+
+TEST(Propose, APassportsExpiryIsNotTakenForTheVisas) {
+  const auto last_day = [](const std::string& headings) {
+    const Proposal proposal =
+        Propose(TemporaryTable("Visa No,Surname,Passport number,Valid from," + headings +
+                               "\nX1,Dupont,19AB12345,2026-12-25,2034-01-02,2027-03-25\n"));
+    const ProposedField* const field = proposal.FieldFor(*identity::FindSlot(*proposal.type, "expiry_date"));
+    return field == nullptr ? "a question" : field->columns.at(0);
+  };
+  EXPECT_EQ(last_day("Passport expiry date,Valid until"), "Valid until");
+  EXPECT_EQ(last_day("Expiry date,Valid until"), "a question");
+  EXPECT_EQ(last_day("Expiry date,Good through"), "a question");
 }
 
 }  // namespace

@@ -12,6 +12,7 @@
 #include "identity/canonical/register_number.h"
 #include "identity/travel_documents.h"
 #include "office/admission/expired.h"
+#include "office/registry/given_records.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/records/filings.h"
 
@@ -47,7 +48,7 @@ absl::Status NoRecordWith(office::Vault& vault, AttestationNumber attestation, s
   if (!id || !type.empty()) return absl::NotFoundError(text);
   ASSIGN_OR_RETURN(const office::Access access, vault.records().AccessTo(*id));
   if (access == office::Access::kHidden) return absl::NotFoundError(text);
-  ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(*id));
+  ASSIGN_OR_RETURN(const RecordId newest, office::NewestVersionForActor(vault, *id));
   std::vector<Selected> kept;
   RETURN_IF_ERROR(AddFound(vault, newest, type, kept).status());
   ASSIGN_OR_RETURN(const office::Version last, vault.records().Get(newest));

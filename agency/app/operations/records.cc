@@ -130,7 +130,7 @@ absl::StatusOr<office::RecordQuery> PrepareQuery(Context& context, const FindRec
 absl::StatusOr<RecordId> SelectNewest(Context& context, AttestationNumber attestation) {
   RETURN_IF_ERROR(context.OpenVault());
   ASSIGN_OR_RETURN(const office::Version version, office::VersionOf(context.vault(), attestation));
-  ASSIGN_OR_RETURN(const RecordId newest, context.vault().records().NewestVersionOf(version.id));
+  ASSIGN_OR_RETURN(const RecordId newest, office::NewestVersionForActor(context.vault(), version.id));
   return RecordSelector{.id = {newest}}.SelectOne(context);
 }
 

@@ -182,14 +182,21 @@ absl::StatusOr<LookupRules> ChangedLookupRules(const ledger::Agency& agency, con
     std::erase_if(rules.keys, [&](const LookupKey& key) { return kind.Has(key); });
     std::erase_if(rules.budgets, [&](const LookupBudget& budget) { return kind.Has(budget); });
   }
+  const LookupKind by_number{identity::FindRecordType("travel_document"),
+                             identity::FindLookupProfile("document")};
+  if (change.visas_only == true && !agency.lookup.keys.empty() && !visas::IssuesOnlyVisas(agency.lookup) &&
+      std::ranges::any_of(rules.keys, [&](const LookupKey& key) { return by_number.Has(key); }))
+    return absl::FailedPreconditionError(
+        "this agency answers for passport numbers, and its lost passports would be red no more. If it has "
+        "never published a passport or card, add --remove travel_document:document");
   ASSIGN_OR_RETURN(const std::vector<LookupKind> added, KindsIn(change.add));
   AddKinds(agency.id, added, newest_seed, rules);
   for (const std::string& budget : change.budgets) RETURN_IF_ERROR(SetBudget(budget, rules));
   std::erase_if(rules.budgets,
                 [](const LookupBudget& row) { return row.purpose == visas::kVisasOnlyPurpose; });
   if (change.visas_only.value_or(visas::IssuesOnlyVisas(agency.lookup))) {
-    rules.budgets.push_back({agency.id, identity::FindRecordType("travel_document")->type,
-                             identity::FindLookupProfile("document")->id, visas::kVisasOnlyPurpose, 0});
+    rules.budgets.push_back(
+        {agency.id, by_number.type->type, by_number.profile->id, visas::kVisasOnlyPurpose, 0});
   }
   if (HasOffices(agency)) AllowTagging(agency.id, rules);
   SortLookupRules(rules);

@@ -24,7 +24,7 @@ bool IsHexadecimal(const std::string& text) {
   return std::ranges::all_of(text, absl::ascii_isxdigit);
 }
 
-void ReadSignerReference(Reader& in, SealHeader& header) {
+void ReadSignerReference(Reader& in, int base_of_length, SealHeader& header) {
   constexpr size_t kSignerLength = 4;
   const size_t length = kSignerLength + (header.version == 3 ? 5 : 2);
   const std::string start = ReadC40(in, length, "signer");
@@ -35,7 +35,8 @@ void ReadSignerReference(Reader& in, SealHeader& header) {
   header.signer = start.substr(0, kSignerLength);
   header.certificate = start.substr(kSignerLength);
   if (header.version == 4)
-    header.certificate = ReadC40(in, std::stoul(header.certificate, nullptr, 16), "certificate");
+    header.certificate =
+        ReadC40(in, std::strtoul(header.certificate.c_str(), nullptr, base_of_length), "certificate");
   if (!IsHexadecimal(header.certificate)) in.Fail("certificate", "is no serial number");
 }
 
@@ -73,9 +74,26 @@ absl::StatusOr<SealBody> ReadSealBody(Reader& in, int version, ByteView whole) {
   }
   RETURN_IF_ERROR(in.status());
   body.signed_bytes = whole.substr(0, whole.size() - in.remaining() - 1);
-  body.signature = in.Raw(ReadDerLength(in), "signature");
+  // Some encoders write the length 128 in one byte, which DER does not allow.
+  const bool has_plain_length = in.remaining() == 129 && whole[body.signed_bytes.size() + 1] == '\x80';
+  body.signature = in.Raw(has_plain_length ? in.U8("length") : ReadDerLength(in), "signature");
+  const ByteView rest = whole.substr(whole.size() - in.remaining());
+  if (rest.find('\xDC') != ByteView::npos && HasStartOfBinarySeal(rest.substr(rest.find('\xDC'))))
+    in.Fail("signature", "is followed by another seal: give one at a time");
   RETURN_IF_ERROR(in.status());
   return body;
+}
+
+absl::StatusOr<BinarySeal> ReadSealWithBase(ByteView bytes, int base_of_length) {
+  Reader in(bytes.substr(1), "seal");
+  SealHeader header{.version = in.U8("version") + 1};
+  header.state = ReadC40(in, 3, "state");
+  ReadSignerReference(in, base_of_length, header);
+  header.issued = ReadSealDate(in, "date of issue");
+  header.signed_on = ReadSealDate(in, "date of signing");
+  header.profile = in.U16("profile");
+  RETURN_IF_ERROR(in.status());
+  return BinarySeal{header, ReadSealBody(in, header.version, bytes)};
 }
 
 }  // namespace
@@ -104,15 +122,11 @@ absl::StatusOr<BinarySeal> ReadBinarySeal(ByteView bytes) {
   if (bytes.size() > kMaxSealBytes)
     return absl::InvalidArgumentError(fmt::format("a seal may have at most {} bytes", kMaxSealBytes));
   if (!HasStartOfBinarySeal(bytes)) return absl::InvalidArgumentError("this is no seal of version 3 or 4");
-  Reader in(bytes.substr(1), "seal");
-  SealHeader header{.version = in.U8("version") + 1};
-  header.state = ReadC40(in, 3, "state");
-  ReadSignerReference(in, header);
-  header.issued = ReadSealDate(in, "date of issue");
-  header.signed_on = ReadSealDate(in, "date of signing");
-  header.profile = in.U16("profile");
-  RETURN_IF_ERROR(in.status());
-  return BinarySeal{header, ReadSealBody(in, header.version, bytes)};
+  absl::StatusOr<BinarySeal> seal = ReadSealWithBase(bytes, 16);
+  if (seal.ok()) return seal;
+  // Some German authorities write the length of the certificate's reference in decimal.
+  const absl::StatusOr<BinarySeal> in_decimal = ReadSealWithBase(bytes, 10);
+  return in_decimal.ok() ? in_decimal : seal;
 }
 
 }  // namespace symbolon::seals

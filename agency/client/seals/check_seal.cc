@@ -103,6 +103,9 @@ PresentationResult JudgeVisa(const SealOptions& options, const CheckedSeal& seal
     return SealVerdict(Verdict::kOtherDestination, "it is a visa for " + zone.issuing_state);
   if (seal.day < terms->valid_from)
     return SealVerdict(Verdict::kNotYetValid, "its first day is " + terms->valid_from);
+  if (const std::string issued = seal.about.value(Json::json_pointer("/header/issued"), "");
+      seal.day < issued)
+    return SealVerdict(Verdict::kNotYetValid, "it was issued on " + issued);
   if (!seal.passport) return SealVerdict(Verdict::kPassportNeeded);
   if (seal.passport->expiry_date < seal.day)
     return SealVerdict(Verdict::kVisaPassportExpired, "its last day was " + seal.passport->expiry_date);

@@ -22,8 +22,12 @@ SealSigner::Signature CheckSealSignature(X509* certificate, const SealBody& body
     return documents::VerifyRawEcdsa(key, hash, body.signed_bytes, body.signature);
   };
   if (fits(HashForCurve(EVP_PKEY_get_bits(key)))) return SealSigner::Signature::kValid;
-  // Some software uses SHA-256 with every curve. Such a seal breaks the rule, but nobody has altered it.
-  return fits(EVP_sha256()) ? SealSigner::Signature::kNotChecked : SealSigner::Signature::kAltered;
+  // Some software uses another hash, or writes the signature in DER. That breaks the rule, but shows no alteration.
+  const bool is_der = body.signature.size() > 2 * static_cast<size_t>((EVP_PKEY_get_bits(key) + 7) / 8) &&
+                      body.signature.starts_with('\x30');
+  return is_der || fits(EVP_sha256()) || fits(EVP_sha384()) || fits(EVP_sha512())
+             ? SealSigner::Signature::kNotChecked
+             : SealSigner::Signature::kAltered;
 }
 
 // The header has only a day, so noon is at most half a day from the true time.

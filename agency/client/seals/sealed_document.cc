@@ -50,7 +50,8 @@ std::vector<std::string> WordsOfHolder(const Zone& zone) {
 
 // Doc 9303 ends a cut name with a letter. Some printers simply cut, and may leave a filler there.
 bool MayHaveCutName(const Zone& zone) {
-  return !zone.mrz.empty() && !identity::FieldsOfMrz(zone.mrz).name.ends_with("<<");
+  return !zone.mrz.empty() &&
+         !identity::FieldsOfMrz(zone.mrz).name.ends_with(zone.given_name.empty() ? "<<<" : "<<");
 }
 
 // A state may shorten each word, and leave out the later words of both the family name and the given name.

@@ -71,12 +71,13 @@ bool LosesDecision(const HeldRecord& old, const identity::Record& record) {
 }
 
 // The notice of an own death follows its record only at the next comparison.
-absl::StatusOr<bool> DeathStands(Vault& vault, uint64_t id) {
+absl::StatusOr<bool> DeathStands(Vault& vault, uint64_t id, bool also_if_erased = false) {
   ASSIGN_OR_RETURN(const StoredNotice notice, NoticeStore(vault).Get(id));
   if (!notice.record) return notice.Stands();
   ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(*notice.record));
   ASSIGN_OR_RETURN(const StoredVersion death, ReadStored(vault, newest));
-  return death.version.standing == Standing::kValid && !death.suspended;
+  return (death.version.standing == Standing::kValid && !death.suspended) ||
+         (also_if_erased && death.version.erased);
 }
 
 // If the confirmed registration of a death has ended, as a duplicate does, another one of that death takes its place.
@@ -130,7 +131,8 @@ absl::StatusOr<Causes> DeathsAgainst(Vault& vault, const StoredVersion& stored) 
     ASSIGN_OR_RETURN(const std::vector<uint64_t> notices, DeathsShownBy(vault, match, stored));
     for (const uint64_t notice : notices) {
       const Cause death{Cause::kDeath, notice};
-      ASSIGN_OR_RETURN(const bool stands, DeathStands(vault, notice));
+      // Erasing a death's record does not say that the person lives. Undoing its confirmation does.
+      ASSIGN_OR_RETURN(const bool stands, DeathStands(vault, notice, /*also_if_erased=*/true));
       if (stands && !stored.causes.contains(death) && !stored.lifted.contains(death)) deaths.insert(death);
     }
   }

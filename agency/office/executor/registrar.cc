@@ -68,7 +68,8 @@ absl::StatusOr<std::vector<ReadyRecord>> MakeAllReady(const Vault& vault, std::v
 absl::StatusOr<bool> RepeatsANumber(Vault& vault, const VaultBatch& batch) {
   if (vault.network().is_moving()) return false;  // The earlier records are on another network.
   for (size_t i = 0; i < batch.records.size(); ++i) {
-    if (batch.records[i].replaces) return true;
+    // What a clerk had to accept may repeat an erased record, whose number is filed under a former office.
+    if (batch.records[i].replaces || !batch.records[i].overrides.empty()) return true;
     if (batch.keys[i].not_before == kAfterAllRecords) continue;
     ASSIGN_OR_RETURN(const auto earlier, vault.search().WithNumberKey(batch.keys[i].number.value_or(0)));
     if (!earlier.empty()) return true;

@@ -131,6 +131,9 @@ absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
   if (vault_.log().why().ground == "fraud") RETURN_IF_ERROR(OpenCasesForFraud(vault_, traced));
   for (const CauseChange& change : to_suspend) {
     RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kSuspend, {change.id}));
+    // A survivor inherits this cause under another ground.
+    if (HasCause(change.causes, Cause::kFraud) && vault_.log().why().ground != "fraud")
+      RETURN_IF_ERROR(OpenCasesForFraud(vault_, {change.id}));
     if (HasCause(change.causes, Cause::kDeath)) RETURN_IF_ERROR(OpenCasesForDeath(vault_, change.id));
   }
   RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kRevoke, to_revoke));

@@ -164,8 +164,10 @@ void KeepNotesByHand(const HeldRecord& held, const RowMerge& merge, HeldRecord& 
   next.by_hand = merge.notes;
   next.behind = held.behind;
   ValueHashes own = merge.behind;
-  for (const uint8_t slot : merge.conflicts) own.erase(slot);
+  ValueHashes former;
+  for (const uint8_t slot : merge.conflicts) former.insert(own.extract(slot));
   SetBehind(next, merge.source, own);
+  SetBehind(next, BeforeConflict(merge.source), former);
   if (!merge.notes || !merge.notes->before.contains(held.record.type->key_slot)) return;
   next.number = held.number;
   next.written = held.written;

@@ -30,6 +30,10 @@ RowMerge MergeRow(const HeldRecord& held, const std::string& source, identity::R
 inline bool KeepByHand(const HeldRecord& held, identity::Record& row) {
   return MergeRow(held, "", row).keeps_correction;
 }
+// Under this id, HeldRecord::behind has what the source said before a clerk accepted its conflicting row. An undo needs that.
+inline SourceId BeforeConflict(SourceId source) {
+  return ~source;
+}
 // Gives the next version of `held` the notes of a merge, and a number that was corrected by hand.
 void KeepNotesByHand(const HeldRecord& held, const RowMerge& merge, HeldRecord& next);
 SourceId IdOfSource(std::string_view source);

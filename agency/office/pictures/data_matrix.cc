@@ -3,18 +3,28 @@
 #include <dmtx.h>
 
 #include <algorithm>
+#include <ctime>
 #include <memory>
 #include <utility>
 
 #include "base/status_macros.h"
+#include "client/seals/binary_seal.h"
 #include "files/shared_library.h"
+#include "office/pictures/dense_areas.h"
 
 namespace symbolon::office {
 namespace {
 
 // A seal has at least 40 modules on a side, and the library needs two pixels for each.
 constexpr int kSmallestMatrixPixels = 80;
-constexpr int kSearchOfOneSizeMs = 3000;
+// This is processor time, so that a busy machine finds the same codes.
+constexpr int64_t kSearchOfOneSizeMs = 1000, kSearchOfPictureMs = 3000;
+
+int64_t ThreadTimeMs() {
+  timespec used{};
+  clock_gettime(CLOCK_THREAD_CPUTIME_ID, &used);
+  return used.tv_sec * 1000 + used.tv_nsec / 1'000'000;
+}
 
 const files::SharedLibrary& DmtxLibrary() {
   static const files::SharedLibrary library("libdmtx.so.0", "libdmtx0b");
@@ -40,11 +50,12 @@ void ScanWithDmtx(GreyPicture& picture, std::vector<Bytes>& codes) {
   // Otherwise the library would follow the edge of every printed letter.
   SYMBOLON_DMTX(dmtxDecodeSetProp)(decoder.get(), DmtxPropEdgeMin, kSmallestMatrixPixels);
   SYMBOLON_DMTX(dmtxDecodeSetProp)(decoder.get(), DmtxPropScanGap, kSmallestMatrixPixels / 4);
-  DmtxTime end = SYMBOLON_DMTX(dmtxTimeAdd)(SYMBOLON_DMTX(dmtxTimeNow)(), kSearchOfOneSizeMs);
-  while (SYMBOLON_DMTX(dmtxTimeExceeded)(end) == 0) {
+  for (const int64_t last_ms = ThreadTimeMs() + kSearchOfOneSizeMs; ThreadTimeMs() < last_ms;) {
+    DmtxTime end = SYMBOLON_DMTX(dmtxTimeAdd)(SYMBOLON_DMTX(dmtxTimeNow)(), /*msec=*/200);
     const auto region =
         OwnedByDmtx(SYMBOLON_DMTX(dmtxRegionFindNext)(decoder.get(), &end), SYMBOLON_DMTX(dmtxRegionDestroy));
-    if (!region) return;
+    if (!region && SYMBOLON_DMTX(dmtxTimeExceeded)(end) == 0) return;
+    if (!region) continue;
     const auto message =
         OwnedByDmtx(SYMBOLON_DMTX(dmtxDecodeMatrixRegion)(decoder.get(), region.get(), DmtxUndefined),
                     SYMBOLON_DMTX(dmtxMessageDestroy));
@@ -67,20 +78,37 @@ GreyPicture EnlargedWithMargin(const GreyPicture& picture) {
   return large;
 }
 
+// The small sizes come first, because they are cheap and have less grain.
+void ScanInSizesUpTo(uint32_t longest, GreyPicture picture, std::vector<Bytes>& codes) {
+  std::vector<GreyPicture> copies;
+  while (std::min(picture.width, picture.height) >= kSmallestMatrixPixels)
+    copies.insert(copies.begin(), std::exchange(picture, HalfSize(picture)));
+  const size_t before = codes.size();
+  for (GreyPicture& copy : copies) {
+    if (codes.size() == before && std::max(copy.width, copy.height) <= longest) ScanWithDmtx(copy, codes);
+  }
+}
+
 }  // namespace
 
 absl::StatusOr<std::vector<Bytes>> ReadDataMatrices(GreyPicture picture) {
   RETURN_IF_ERROR(DmtxLibrary().status());
-  constexpr uint32_t kLargestCutOut = 500;
-  if (std::max(picture.width, picture.height) <= kLargestCutOut) picture = EnlargedWithMargin(picture);
-  // The small sizes come first, because they are cheap and have less grain.
-  std::vector<GreyPicture> copies;
-  while (std::min(picture.width, picture.height) >= kSmallestMatrixPixels)
-    copies.insert(copies.begin(), std::exchange(picture, HalfSize(picture)));
+  constexpr uint32_t kLargestCutOut = 500, kLongestOverview = 1000;
+  const int64_t last_ms = ThreadTimeMs() + kSearchOfPictureMs;
+  const auto is_small = [](const GreyPicture& one) {
+    return std::max(one.width, one.height) <= kLargestCutOut;
+  };
+  std::vector<GreyPicture> areas = is_small(picture) ? std::vector{picture} : DenseAreasOf(picture);
   std::vector<Bytes> codes;
-  for (GreyPicture& copy : copies) {
-    if (codes.empty()) ScanWithDmtx(copy, codes);
+  for (GreyPicture& area : areas) {
+    if (ThreadTimeMs() < last_ms)
+      ScanInSizesUpTo(UINT32_MAX, is_small(area) ? EnlargedWithMargin(area) : std::move(area), codes);
   }
+  // A code that fills much of the picture may have been cut up.
+  if (codes.empty() && !areas.empty()) ScanInSizesUpTo(kLongestOverview, std::move(picture), codes);
+  // A sheet may have a tracking code beside its seal.
+  if (std::ranges::any_of(codes, seals::HasStartOfBinarySeal))
+    std::erase_if(codes, [](const Bytes& code) { return !seals::HasStartOfBinarySeal(code); });
   return codes;
 }
 

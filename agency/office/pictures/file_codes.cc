@@ -34,7 +34,8 @@ bool HasStartOfTiff(ByteView file) {
 
 std::string WhyNoCertificate(const QrCodes& codes) {
   if (codes.has_unreadable) return "a QR code was found, but cannot be read";
-  return codes.contents.empty() ? "no QR code was found" : "only the QR code of a web address was found";
+  return codes.contents.empty() ? "no QR code or Data Matrix was found"
+                                : "only the QR code of a web address was found";
 }
 
 absl::StatusOr<CodesOnPages> ReadCodesOnPage(size_t page, GreyPicture picture) {

@@ -19,6 +19,7 @@
 #include "office/vault/log/office_log.h"
 #include "office/vault/records/retention.h"
 #include "office/vault/staff/approvals.h"
+#include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
 namespace {
@@ -112,8 +113,7 @@ absl::Status AddInheritance(Vault& vault, const StoredVersion& duplicate, Attest
   ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault.records().ByAttestation(successor));
   if (!id) return absl::OkStatus();
   ASSIGN_OR_RETURN(const StoredVersion survivor, ReadStored(vault, *id));
-  if (duplicate.version.standing != Standing::kValid || !CheckSurvivor(duplicate, survivor).ok())
-    return absl::OkStatus();
+  if (!CheckSurvivor(duplicate, survivor).ok()) return absl::OkStatus();
   RETURN_IF_ERROR(CheckKeepsDissolution(duplicate, survivor));
   const Causes causes = CausesForSurvivor(duplicate, survivor);
   absl::Status allowed = vault.records().CheckMayChange(*id);
@@ -126,6 +126,41 @@ absl::Status AddInheritance(Vault& vault, const StoredVersion& duplicate, Attest
   all.statuses.to_suspend.push_back({*id, causes});
   if (!is_of_others) return allowed;
   return Annotate(allowed, "the survivor must be suspended like its duplicate: ask an office above both");
+}
+
+// The survivor comes first, so that no kill leaves a revoked duplicate whose decisions are lost.
+absl::StatusOr<Applied> ApplyWithInheritance(Registrar& registrar, Vault& vault, IntendedPlan decided,
+                                             const Inheritance& inherited) {
+  for (const CauseChange& change : inherited.statuses.to_suspend) {
+    ++decided.intent.counts[Act::kSuspend];
+    decided.intent.shown.push_back("the survivor will be suspended for: " + CausesText(change.causes));
+  }
+  Applied applied;
+  const auto steps = [&](const ApplyStep& step) -> absl::Status {
+    for (const RecordId id : inherited.to_restrict) RETURN_IF_ERROR(RestrictRecord(vault, id, true));
+    for (const auto& [duplicate, survivor] : inherited.to_keep)
+      RETURN_IF_ERROR(Retention(vault).PassDate(duplicate, survivor));
+    RETURN_IF_ERROR(step(ChangePlan{inherited.statuses}).status());
+    ASSIGN_OR_RETURN(applied, step(std::move(decided.plan)));
+    return absl::OkStatus();
+  };
+  RETURN_IF_ERROR(Executor(registrar).ApplyInSteps(decided.intent, steps));
+  return applied;
+}
+
+// The ledger takes no second revocation, so only the vault learns of the survivor of a record that a table has revoked.
+absl::Status EndRevokedDuplicate(Registrar& registrar, Vault& vault, RecordId id,
+                                 AttestationNumber survivor) {
+  ASSIGN_OR_RETURN(const StoredVersion duplicate, ReadStored(vault, id));
+  Inheritance inherited;
+  RETURN_IF_ERROR(AddInheritance(vault, duplicate, survivor, inherited));
+  ASSIGN_OR_RETURN(
+      Decided decided,
+      RecordMutation({.act = Act::kRevoke, .ids = {duplicate.version.id}}).Prepare(registrar, vault));
+  decided.intent.is_whole = false;  // An approver could not repeat it from the request alone.
+  decided.intent.shown.push_back(fmt::format("survivor: attestation {}", survivor));
+  return ApplyWithInheritance(registrar, vault, {decided.intent, std::move(decided.plan)}, inherited)
+      .status();
 }
 
 void WarnOfLostValues(Registrar& registrar, const HeldRecord& duplicate, const identity::Record& survivor) {
@@ -174,6 +209,11 @@ absl::StatusOr<Decided> RecordMutation::Prepare(Registrar& registrar, Vault& vau
   ASSIGN_OR_RETURN(ChangeState state, ReadChangeState(vault, change_));
   for (const StoredVersion& one : state.named) {
     if (!one.held || change_.act == Act::kReinstate) continue;
+    if (one.version.undecided && change_.act == Act::kRevoke && change_.ground->empty() &&
+        one.held->record.type->name == "birth")
+      registrar.profile().note(
+          "warning: the restore has lost why this birth was revoked. If it was for fraud, revoke it with "
+          "--ground fraud, so that its holder's documents come before a clerk");
     const uint64_t key = vault.search().NumberKey(*one.held->record.type, one.held->number, one.held->office);
     ASSIGN_OR_RETURN(const std::vector<Version> expired, FindExpired(vault, {key}));
     for (const Version& version : expired) registrar.profile().note("warning: " + ExpiredWarning(version));
@@ -201,7 +241,10 @@ absl::Status RecordMutation::Finish(Vault& vault, absl::Status applied) {
   ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(change_.ids[0]));
   ASSIGN_OR_RETURN(const Version successor, vault.records().Get(newest));
   outcome_.successor = successor.attestation;
-  return absl::OkStatus();
+  // The new values may link further documents to a fraudulent birth.
+  return change_.act == Act::kCorrect && HasCause(outcome_.causes, Cause::kFraud)
+             ? OpenCasesForFraud(vault, {newest})
+             : absl::OkStatus();
 }
 
 absl::StatusOr<ChangeOutcome> ChangeRecords(Registrar& registrar, Vault& vault, const RecordChange& change,
@@ -232,25 +275,13 @@ absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
     RETURN_IF_ERROR(vault.records().CheckMayChange(*id));
     ASSIGN_OR_RETURN(own.emplace_back(), change.status == ledger::Status::kValid ? ReadToMakeValid(vault, *id)
                                                                                  : ReadStored(vault, *id));
-    if (change.successor && change.status == ledger::Status::kRevoked)
+    if (change.successor && change.status == ledger::Status::kRevoked &&
+        own.back().version.standing == Standing::kValid)
       RETURN_IF_ERROR(AddInheritance(vault, own.back(), AttestationNumber(*change.successor), inherited));
   }
   ASSIGN_OR_RETURN(IntendedPlan decided, Decide(changes, own, vault.log().why().ground));
-  for (const CauseChange& change : inherited.statuses.to_suspend) {
-    ++decided.intent.counts[Act::kSuspend];
-    decided.intent.shown.push_back("the survivor will be suspended for: " + CausesText(change.causes));
-  }
-  Applied applied;
-  // The survivor comes first, so that no kill leaves a revoked duplicate whose decisions are lost.
-  const auto steps = [&](const ApplyStep& step) -> absl::Status {
-    for (const RecordId id : inherited.to_restrict) RETURN_IF_ERROR(RestrictRecord(vault, id, true));
-    for (const auto& [duplicate, survivor] : inherited.to_keep)
-      RETURN_IF_ERROR(Retention(vault).PassDate(duplicate, survivor));
-    RETURN_IF_ERROR(step(ChangePlan{inherited.statuses}).status());
-    ASSIGN_OR_RETURN(applied, step(std::move(decided.plan)));
-    return absl::OkStatus();
-  };
-  RETURN_IF_ERROR(Executor(registrar).ApplyInSteps(decided.intent, steps));
+  ASSIGN_OR_RETURN(const Applied applied,
+                   ApplyWithInheritance(registrar, vault, std::move(decided), inherited));
   return applied.transaction;
 }
 
@@ -261,6 +292,7 @@ absl::StatusOr<ChangeOutcome> EndDuplicates(Registrar& registrar, Vault& vault,
   ASSIGN_OR_RETURN(const Access access, own ? vault.records().AccessTo(*own) : Access::kRead);
   if (access == Access::kHidden) return NoSuchRecord();
   ChangeOutcome outcome;
+  std::vector<RecordId> revoked_by_table;
   std::vector<ledger::StatusChange> changes;
   for (const RecordId id : ids) {
     RETURN_IF_ERROR(vault.records().CheckMayChange(id));
@@ -281,14 +313,20 @@ absl::StatusOr<ChangeOutcome> EndDuplicates(Registrar& registrar, Vault& vault,
                       survivor));
     }
     ASSIGN_OR_RETURN(outcome.attestations.emplace_back(), RequireAttestation(duplicate.version));
-    changes.push_back({outcome.attestations.back().value(), ledger::Status::kRevoked, survivor.value()});
+    if (own && duplicate.ending == Ending::kByTable) {
+      revoked_by_table.push_back(id);
+    } else {
+      changes.push_back({outcome.attestations.back().value(), ledger::Status::kRevoked, survivor.value()});
+    }
   }
   RETURN_IF_ERROR(ask(outcome, nullptr));
   // By this ground, the duplicate never holds its survivor back.
   Author author = vault.log().author();
   if (author.why.ground.empty()) author.why.ground = "duplicate";
   const OfficeLog::As as(vault.log(), std::move(author));
-  RETURN_IF_ERROR(SetStatus(registrar, vault, changes).status());
+  for (const RecordId one : revoked_by_table)
+    RETURN_IF_ERROR(EndRevokedDuplicate(registrar, vault, one, survivor));
+  if (!changes.empty()) RETURN_IF_ERROR(SetStatus(registrar, vault, changes).status());
   return outcome;
 }
 

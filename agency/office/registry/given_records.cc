@@ -27,6 +27,7 @@
 #include "office/vault/read_ahead.h"
 #include "office/vault/records/retention.h"
 #include "office/vault/search/number_shape.h"
+#include "office/vault/search/people_index.h"
 #include "office/vault/staff/cases.h"
 #include "office/vault/staff/offices.h"
 #include "office/waiting/waiting.h"
@@ -469,6 +470,14 @@ absl::StatusOr<Version> VersionOf(Vault& vault, AttestationNumber attestation) {
   if (access == Access::kHidden)
     return absl::NotFoundError(fmt::format("this office has no record with attestation {}", attestation));
   return vault.records().Get(*id);
+}
+
+absl::StatusOr<RecordId> NewestVersionForActor(Vault& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(id));
+  if (newest == id) return id;
+  const absl::StatusOr<HeldRecord> held = vault.records().Record(newest);
+  if (!absl::IsNotFound(held.status())) RETURN_IF_ERROR(held.status());
+  return held.ok() && !MayFollowFormerIdentity(vault.log().actor(), *held) ? id : newest;
 }
 
 absl::StatusOr<std::optional<Version>> SuccessorOf(Vault& vault, const Version& version) {

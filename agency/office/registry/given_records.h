@@ -86,6 +86,8 @@ absl::Status Replaced(AttestationNumber attestation, AttestationNumber successor
 
 // Returns the version with this attestation, or NotFound if there is none that the actor may see.
 absl::StatusOr<Version> VersionOf(Vault& vault, AttestationNumber attestation);
+// Returns the newest version, or `id` itself if that would lead the actor to the identity after another office's adoption.
+absl::StatusOr<RecordId> NewestVersionForActor(Vault& vault, RecordId id);
 // Returns the version that has replaced this one, if any.
 absl::StatusOr<std::optional<Version>> SuccessorOf(Vault& vault, const Version& version);
 // Returns the status that the office has decided, or Unavailable while the version's end is still in the outbox.

@@ -102,7 +102,9 @@ absl::Status RecordReporter::Read(Job& job) {
     ASSIGN_OR_RETURN(report.receipt, vault_->records().Receipt(version.id));
     if (report.status == ledger::Status::kRevoked) {
       ASSIGN_OR_RETURN(const std::optional<Version> successor, SuccessorOf(*vault_, version));
-      if (successor) report.replaced_by = successor->attestation;
+      ASSIGN_OR_RETURN(const RecordId newest,
+                       successor ? NewestVersionForActor(*vault_, version.id) : version.id);
+      if (newest != version.id) report.replaced_by = successor->attestation;
       continue;
     }
     job.ids.push_back(version.id);

@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/documents/claims.h"
 #include "client/files.h"
@@ -17,9 +18,19 @@ absl::StatusOr<documents::DocumentSigner> SignerOfDocuments(const ClientProfile&
   return LoadSigner(profile);
 }
 
+absl::StatusOr<bool> IsSuspendedVersion(Vault& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+  return vault.records().IsSuspended(version.attestation);
+}
+
 absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vault& vault, RecordId id) {
   ASSIGN_OR_RETURN(HeldRecord held, vault.records().Record(id));
-  if (IsEvisa(*held.record.type)) RETURN_IF_ERROR(vault.records().SettledRecord(id).status());
+  if (IsEvisa(*held.record.type)) {
+    RETURN_IF_ERROR(vault.records().SettledRecord(id).status());
+    ASSIGN_OR_RETURN(const bool is_suspended, IsSuspendedVersion(vault, id));
+    if (is_suspended)
+      return WithReason(absl::FailedPreconditionError(kSuspendedVisaHasNoSeal), "record_not_valid");
+  }
   const auto now_s = static_cast<int64_t>(NowMs() / 1000);
   if (documents::ExpiryOf(held.record).value_or(INT64_MAX) <= now_s)
     return absl::FailedPreconditionError(

@@ -28,4 +28,9 @@ absl::StatusOr<documents::DocumentSigner> SignerOfDocuments(const ClientProfile&
 // the record has expired.
 absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vault& vault, RecordId id);
 
+// A post whose status list is older than a version would accept its seal, although that version was never valid.
+inline constexpr char kSuspendedVisaHasNoSeal[] =
+    "This visa is suspended, and gets no seal until it is reinstated.";
+absl::StatusOr<bool> IsSuspendedVersion(Vault& vault, RecordId id);
+
 }  // namespace symbolon::office

@@ -105,6 +105,7 @@ SlotGuess SlotOf(const ColumnFacts& facts, const identity::RecordType& type) {
   if (IsEvisa(type)) {
     if (const identity::Slot* const term = FindSlot(type, VisaAttributeNamed(meaning.letters)))
       return {term, true};
+    if (MentionsPassport(meaning.letters)) return {};
   }
   if (meaning.what.empty() || (!meaning.sure && meaning.parts < 2)) return {};
   const std::string starts[] = {"", "registration_", std::string(type.name) + "_", "birth_", "document_"};

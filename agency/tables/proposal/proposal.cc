@@ -10,6 +10,7 @@
 #include "tables/proposal/column_slots.h"
 #include "tables/proposal/proposal_steps.h"
 #include "tables/proposal/sex_guess.h"
+#include "tables/text/visa_words.h"
 
 namespace symbolon::office {
 namespace {
@@ -69,8 +70,24 @@ class Proposer {
     }
   }
 
+  // "Expiry date" may be the passport's. So if another column could end the visa, a person must say which one does.
+  void DropDoubtfulLastDay() {
+    const ProposedField* const last_day = result_.FieldFor(*identity::FindSlot(*result_.type, "expiry_date"));
+    if (last_day == nullptr) return;
+    bool has_rival = false;
+    for (const ColumnFacts& facts : columns_) {
+      const ProposedField* const use = result_.FieldOf(facts.column->name);
+      if (use == last_day && facts.is_chosen) return;
+      has_rival |= use == nullptr && facts.column->usable && !facts.date.format.empty() &&
+                   !MentionsPassport(facts.meaning.letters) && !IsNeverLater(facts, "valid_from");
+    }
+    if (has_rival)
+      std::erase_if(result_.fields, [](const ProposedField& one) { return one.slot->name == "expiry_date"; });
+  }
+
   // "Came on" may be the name of the column with the one date that is missing.
   void AddDateByCells() {
+    if (IsEvisa(*result_.type)) return DropDoubtfulLastDay();
     const identity::Slot* missing = nullptr;
     for (const identity::Slot& slot : result_.type->slots) {
       const bool is_birth = result_.type->name == "birth" && slot.name == "birth_date";

@@ -1,5 +1,9 @@
 #include "tables/text/visa_words.h"
 
+#include <absl/strings/match.h>
+
+#include <algorithm>
+#include <array>
 #include <span>
 
 #include "identity/canonical/number.h"
@@ -20,9 +24,10 @@ constexpr VisaWords kVisaHeadings[] = {
      "NUMERODOPASSAPORTE "},
     {"passport_state",
      " PASSPORTCOUNTRY PASSPORTISSUINGCOUNTRY PASSPORTISSUINGSTATE PASSPORTISSUEDBY COUNTRYOFPASSPORT "
-     "PAYSDUPASSEPORT PAISDELPASAPORTE PAISDOPASSAPORTE "},
-    {"valid_from", " FROM VISAVALIDFROM FIRSTDAY STARTDATE VALABLEDU VALIDODESDE VALIDOAPARTIRDE "},
-    {"expiry_date", " UNTIL VISAVALIDUNTIL LASTDAY ENDDATE VISAEXPIRY VISAEXPIRYDATE "},
+     "PAYSDEDELIVRANCEDUPASSEPORT PAYSDUPASSEPORT PAISDELPASAPORTE PAISDOPASSAPORTE "},
+    {"valid_from",
+     " FROM VISASTARTDATE VISAVALIDFROM FIRSTDAY STARTDATE VALABLEDU VALIDODESDE VALIDOAPARTIRDE "},
+    {"expiry_date", " UNTIL VISAENDDATE VISAVALIDUNTIL LASTDAY ENDDATE VISAEXPIRY VISAEXPIRYDATE "},
     {"issue_date", " VISAISSUEDATE "},
     {"entries", " NUMBEROFENTRIES NOOFENTRIES ENTRYTYPE ENTREES NOMBREDENTREES ENTRADAS NUMERODEENTRADAS "},
     {"stay_days",
@@ -49,11 +54,17 @@ std::string_view VisaAttributeNamed(const std::string& letters) {
   return MeaningAmong(kVisaHeadings, letters);
 }
 
+bool MentionsPassport(const std::string& letters) {
+  return std::ranges::any_of(std::array{"PASS", "PASAP", "DOCUMENT"},
+                             [&](const char* word) { return absl::StrContains(letters, word); });
+}
+
 identity::Canonical<Bytes> VisaTermIn(const identity::Slot& slot, ByteView text) {
   if (slot.name == "stay_days") {
     const size_t digits = std::min(text.find_first_not_of("0123456789"), text.size());
     const std::string unit = Folded(text.substr(digits));
-    if (digits > 0 && (unit == "DAYS" || unit == "DAY" || unit == "JOURS" || unit == "DIAS"))
+    if (digits > 0 && (unit == "DAYS" || unit == "DAY" || unit == "JOURS" || unit == "DIAS" ||
+                       text.substr(digits) == ".0" || text.substr(digits) == ".00"))
       return identity::CanonicalInteger(text.substr(0, digits));
     return identity::RejectCode::kBadStay;
   }

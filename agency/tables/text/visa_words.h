@@ -1,5 +1,5 @@
 #pragma once
-// Reads the headings and the cells in which tables give the terms of visas. Both functions are pure.
+// Reads the headings and the cells in which tables give the terms of visas. All functions are pure.
 
 #include <string>
 #include <string_view>
@@ -12,6 +12,9 @@ namespace symbolon::office {
 // Returns the attribute of an eVisa that a heading names, or an empty text. `letters` is the heading in capitals, without
 // accents, spaces and punctuation.
 std::string_view VisaAttributeNamed(const std::string& letters);
+
+// Tells whether such a heading is about the passport, whose dates are not the visa's.
+bool MentionsPassport(const std::string& letters);
 
 // Returns the canonical value for the slot `entries` from texts such as "MULT" or "2", and for `stay_days` from "30 days".
 identity::Canonical<Bytes> VisaTermIn(const identity::Slot& slot, ByteView text);

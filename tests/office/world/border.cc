@@ -27,7 +27,10 @@ std::optional<int> Border::CollectVisa(Site& site, uint64_t attestation) {
   paper.number = paper.values.at("visa_number");
   request.returns_text = true;
   request.as = "vds-nc";
-  if (site.has_lists) paper.document = *Must(site.Ask(request)).text;
+  if (site.has_lists) {
+    const auto seal = site.Ask(request);  // A suspended visa gets none.
+    if (ReasonOf(seal.status()) != "record_not_valid") paper.document = *Must(seal).text;
+  }
   const int entry = MarkIn(paper.values).entry;
   papers_[entry].push_back(std::move(paper));
   return entry;

@@ -65,6 +65,13 @@ absl::Status RowSources::KeepLastRows(HeldRecord& next) {
   if (!old.ok()) return absl::IsNotFound(old.status()) ? absl::OkStatus() : old.status();
   if (next.author->source.empty()) {
     next.behind = old->behind;
+    if (next.author->publication == Author::kUndoing && !old->behind.empty()) {
+      ASSIGN_OR_RETURN(const std::vector<KnownSource> known, Recent(*old->record.type, *old->office));
+      for (const KnownSource& one : known) {
+        if (auto former = next.behind.extract(BeforeConflict(one.id)))
+          next.behind[one.id].merge(former.mapped());
+      }
+    }
     LeaveBehind(*old, 0, {}, next);
     return absl::OkStatus();
   }

@@ -50,8 +50,7 @@ function SealFindings({ of: seal }: { of: Json }) {
           {seal.signer && <Line label={t('chip.revocation')}>{word('chip.revocation', seal.revocation.state)}</Line>}
         </dl>
       </div>
-      {seal.passport && <ZoneLines zone={seal.passport} source="seal.passport_says" />}
-    </>
+      </>
   );
 }
 
@@ -77,8 +76,6 @@ export function SealResult({ result, agency, onAgain, onNext }: Props) {
         {hasPassport && <p>{t(seal.passport_reason === 'accepted' ? 'seal.passport_valid' : 'seal.passport_unchecked')}</p>}
         {result.offline && <p>{t('check.offline')}</p>}
       </Verdict>
-      {seal.genuine && <SealFindings of={seal} />}
-      {result.issuer && <Origin result={result} />}
       <div class="choices">
         <button type="button" onClick={onNext}>
           {t('check.next')}
@@ -90,6 +87,9 @@ export function SealResult({ result, agency, onAgain, onNext }: Props) {
         )}
         {seal.signer && seal.kind !== 'other' && <ChooseCertificates onChosen={() => onAgain()} />}
       </div>
+      {seal.genuine && <SealFindings of={seal} />}
+      {result.issuer && <Origin result={result} />}
+      {seal.passport && seal.differences.length > 0 && <ZoneLines zone={seal.passport} source="seal.passport_says" />}
     </section>
   );
 }
