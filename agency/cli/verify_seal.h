@@ -2,7 +2,7 @@
 // Prints the verdict on a visa or an emergency travel document for a person.
 
 #include "cli/console.h"
-#include "client/seals/check_seal.h"
+#include "client/verify/check_seal.h"
 
 namespace symbolon::cli {
 

@@ -9,7 +9,6 @@
 
 #include "base/text_encoding.h"
 #include "base/utf8.h"
-#include "client/seals/binary_seal.h"
 #include "client/zone.h"
 
 namespace symbolon {
@@ -81,8 +80,7 @@ bool IsGarbledZone(TypedKeys keys) {
 }  // namespace
 
 std::string ReadScan(std::string_view typed) {
-  if (const ByteView bytes = typed.substr(typed.starts_with("]d1") ? 3 : 0);
-      seals::HasStartOfBinarySeal(bytes))
+  if (const ByteView bytes = typed.substr(typed.starts_with("]d1") ? 3 : 0); HasStartOfBinarySeal(bytes))
     return ToHex(bytes);
   const bool is_plain =
       (typed.starts_with(kScannedCode) || typed.starts_with(kScannedFile)) && !IsScanMargin(typed.back());

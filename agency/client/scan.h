@@ -28,4 +28,9 @@ inline bool IsScanControl(char c) {
 // Whether `next` ends this line in a stream of scans: CR, LF, ETX, or a tab behind a scan.
 bool EndsScan(std::string_view line, char next);
 
+// Tells whether the bytes begin as ICAO's binary seal does. No text in UTF-8 begins so.
+inline bool HasStartOfBinarySeal(std::string_view bytes) {
+  return bytes.starts_with("\xDC\x02") || bytes.starts_with("\xDC\x03");
+}
+
 }  // namespace symbolon

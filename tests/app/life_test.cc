@@ -492,6 +492,20 @@ TEST_F(Life, AfterAnUndoAStaleSourceStillLeavesTheOthersCorrection) {
   EXPECT_EQ(Value(birth_, "birth_place"), "Tak");
 }
 
+TEST_F(Life, ASuspensionUnderADuplicatesNumberBringsTheSurvivorBeforeAClerk) {
+  const Paper survivor = Add(Add(birth_).Again());
+  Do(RevokeDuplicates{The(birth_), Show(survivor).attestation_number});
+  Export(birth_, "suspended", "status", "Police");
+  EXPECT_EQ(OnlyCase("repeats_ended").record.value().number, survivor.number());
+}
+
+TEST_F(Life, AnUndoLeavesAnotherSourcesRevocationAlsoFromAnEqualFile) {
+  const uint64_t first = Export(Add(birth_), "revoked", "status", "Town").publication.value();
+  Export(birth_, "revoked", "status", "Court");
+  Do(UndoPublication{.publication = first, .yes = true});
+  EXPECT_EQ(Status(birth_), "revoked");
+}
+
 TEST_F(Life, AnOldExportReversesNoAdoption) {
   Export(birth_);
   Do(CorrectRecord{The(birth_), {"family_name=Adoptive"}, {}, true});

@@ -3,7 +3,7 @@
 #include <gtest/gtest.h>
 
 #include "client/scan.h"
-#include "client/seals/check_seal.h"
+#include "client/verify/check_seal.h"
 #include "files/atomic_file.h"
 #include "tests/identity/made_zone.h"
 

@@ -114,7 +114,7 @@ class WebTest(unittest.TestCase):
             check(altered, 5, 'malformed_presentation')
             altered.write_text(json.dumps({'data': {'hdr': {'is': 'UTO', 't': 'icao.vacc', 'v': 1}, 'msg': {}},
                                            'sig': {'alg': 'ES256', 'cref': 'UT01', 'sigvl': 'AA=='}}))
-            self.assertIn('not a document of this network', check(altered, 1, 'wrong_network')['part'])
+            self.assertIn('from outside this network', check(altered, 3, 'seal_not_checked')['part'])
 
             self.assertEqual(network.records('THA-DOPA', 'revoke', number, '--yes').code, 0)
             network.must('signer', 'lists', '--profile', registrar)

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "app/core/context.h"
-#include "app/papers/certificates.h"
 #include "base/error_reason.h"
 #include "base/secret.h"
 #include "client/documents/sd_jwt_vc.h"
@@ -50,6 +49,15 @@ absl::StatusOr<std::string> DocumentText(Context& context, const ExportRecord& r
   if (request.as == "vds-nc") return documents::IssueVdsNc(parts.record, parts.signer, parts.status);
   return documents::IssueSdJwtVc(parts.record, parts.signer,
                                  {parts.now_s, parts.status, request.holder_key, !request.without_iss});
+}
+
+absl::Status SignStatusListsOf(Context& context, const std::vector<RecordId>& ids) {
+  for (const RecordId id : ids)
+    RETURN_IF_ERROR(context.vault().outbox().MarkListDue(id, NowMs() - office::kListIsNewMs));
+  ASSIGN_OR_RETURN(const bool is_due, office::HasDueLists(context.profile(), context.vault()));
+  if (!is_due) return absl::OkStatus();
+  RETURN_IF_ERROR(context.OpenRegistrar());
+  return office::Executor(context.registrar()).FinishPending().status();
 }
 
 // Thai offices count years from 543 BC. No year is valid in both calendars, so nothing is guessed.
@@ -212,6 +220,13 @@ absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {
   RETURN_IF_ERROR(statuses.status());
   reply.status = StatusName(statuses->front());
   return reply;
+}
+
+void RenewStatusListsOf(Context& context, const std::vector<RecordId>& ids) {
+  if (const absl::Status listed = SignStatusListsOf(context, ids); !listed.ok())
+    context.options().warn(
+        "warning: nobody can check it until its status list is signed (symbolon signer lists): " +
+        std::string(listed.message()));
 }
 
 absl::StatusOr<ExportRecord::Reply> ExportRecord::Run(Context& context) const {

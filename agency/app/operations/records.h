@@ -123,4 +123,8 @@ struct AddRecord {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
+// Signs the status lists of these versions unless they are new, because verifiers accept only a list of the last day. A
+// failure is a warning.
+void RenewStatusListsOf(Context& context, const std::vector<office::RecordId>& ids);
+
 }  // namespace symbolon::app

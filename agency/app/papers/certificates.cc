@@ -11,13 +11,13 @@
 #include <functional>
 
 #include "app/core/context.h"
+#include "app/operations/records.h"
 #include "base/error_reason.h"
 #include "client/files.h"
 #include "client/training.h"
 #include "files/atomic_file.h"
 #include "office/certificate/emblem.h"
 #include "office/certificate/printer.h"
-#include "office/executor/executor.h"
 #include "office/vault/notices/notice_store.h"
 
 namespace symbolon::app {
@@ -115,23 +115,7 @@ absl::StatusOr<office::LetterheadChange> WantedLetterhead(const SetLetterhead& r
   return change;
 }
 
-absl::Status SignStatusListsOf(Context& context, const std::vector<RecordId>& ids) {
-  for (const RecordId id : ids)
-    RETURN_IF_ERROR(context.vault().outbox().MarkListDue(id, NowMs() - office::kListIsNewMs));
-  ASSIGN_OR_RETURN(const bool is_due, office::HasDueLists(context.profile(), context.vault()));
-  if (!is_due) return absl::OkStatus();
-  RETURN_IF_ERROR(context.OpenRegistrar());
-  return office::Executor(context.registrar()).FinishPending().status();
-}
-
 }  // namespace
-
-void RenewStatusListsOf(Context& context, const std::vector<RecordId>& ids) {
-  if (const absl::Status listed = SignStatusListsOf(context, ids); !listed.ok())
-    context.options().warn(
-        "warning: nobody can check it until its status list is signed (symbolon signer lists): " +
-        std::string(listed.message()));
-}
 
 absl::StatusOr<PrintCertificates::Reply> PrintCertificates::Run(Context& context) const {
   context.KeepIfAsked(*this);

@@ -9,10 +9,6 @@
 
 namespace symbolon::app {
 
-// Signs the status lists of these versions unless they are new, because verifiers accept only a list of the last day. A
-// failure is a warning.
-void RenewStatusListsOf(Context& context, const std::vector<office::RecordId>& ids);
-
 // Prints the named records that are not revoked, in the order of the request. NotFound if none is left.
 struct PrintCertificates {
   static constexpr Policy kPolicy{"records certificate", Right::kPrint, Audit::kChange, kIsFrequent};

@@ -7,6 +7,7 @@
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
+#include "client/scan.h"
 #include "identity/canonical/date.h"
 
 namespace symbolon::seals {

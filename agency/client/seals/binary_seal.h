@@ -16,11 +16,6 @@ namespace symbolon::seals {
 // The largest Data Matrix holds 1,556 bytes, and the largest QR code 2,953.
 inline constexpr size_t kMaxSealBytes = 4096;
 
-// Tells whether the bytes begin as such a seal does. No text in UTF-8 begins so.
-inline bool HasStartOfBinarySeal(ByteView bytes) {
-  return bytes.starts_with("\xDC\x02") || bytes.starts_with("\xDC\x03");
-}
-
 struct SealHeader {
   int version = 0;            // 3 or 4
   std::string state{};        // as a machine-readable zone writes it, such as "D<<"

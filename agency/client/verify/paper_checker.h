@@ -25,8 +25,8 @@
 #include "client/online/freshness.h"
 #include "client/passports/passport_checker.h"
 #include "client/revocation.h"
-#include "client/seals/check_seal.h"
 #include "client/validity.h"
+#include "client/verify/check_seal.h"
 #include "client/verify/chip_report.h"
 #include "client/wallet/request.h"
 

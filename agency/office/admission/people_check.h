@@ -6,11 +6,11 @@
 #include <string>
 #include <vector>
 
-#include "office/admission/logged_acts.h"
 #include "office/admission/people_filter.h"
 #include "office/rules/admit.h"
 #include "office/rules/hold.h"
 #include "office/rules/match.h"
+#include "office/vault/log/logged_acts.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/vault.h"
 

@@ -8,7 +8,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/seals/binary_seal.h"
+#include "client/scan.h"
 #include "files/shared_library.h"
 #include "office/pictures/dense_areas.h"
 
@@ -107,8 +107,8 @@ absl::StatusOr<std::vector<Bytes>> ReadDataMatrices(GreyPicture picture) {
   // A code that fills much of the picture may have been cut up.
   if (codes.empty() && !areas.empty()) ScanInSizesUpTo(kLongestOverview, std::move(picture), codes);
   // A sheet may have a tracking code beside its seal.
-  if (std::ranges::any_of(codes, seals::HasStartOfBinarySeal))
-    std::erase_if(codes, [](const Bytes& code) { return !seals::HasStartOfBinarySeal(code); });
+  if (std::ranges::any_of(codes, HasStartOfBinarySeal))
+    std::erase_if(codes, [](const Bytes& code) { return !HasStartOfBinarySeal(code); });
   return codes;
 }
 

@@ -16,6 +16,7 @@
 #include "office/rules/jurisdiction.h"
 #include "office/rules/recovery.h"
 #include "office/rules/suspension.h"
+#include "office/vault/log/logged_acts.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/records/retention.h"
 #include "office/vault/staff/approvals.h"
@@ -163,6 +164,18 @@ absl::Status EndRevokedDuplicate(Registrar& registrar, Vault& vault, RecordId id
       .status();
 }
 
+// Fraud in a birth concerns its holder's documents, so it is a new decision also after a clerk's own revocation.
+absl::Status AllowLateFraud(Registrar& registrar, Vault& vault, StoredVersion& birth) {
+  if (birth.version.undecided && vault.log().why().ground.empty())
+    registrar.profile().note(
+        "warning: the restore has lost why this birth was revoked. If it was for fraud, revoke it with "
+        "--ground fraud, so that its holder's documents come before a clerk");
+  ASSIGN_OR_RETURN(const bool is_new,
+                   birth.ending == Ending::kByClerk ? IsFraudNew(vault, birth.version.id) : false);
+  if (is_new) birth.ending = Ending::kUnknown;
+  return absl::OkStatus();
+}
+
 void WarnOfLostValues(Registrar& registrar, const HeldRecord& duplicate, const identity::Record& survivor) {
   std::vector<std::string_view> names;
   for (const identity::Slot& slot : duplicate.record.type->slots) {
@@ -207,13 +220,10 @@ std::vector<RecordProblem> WarningsOfChange(const ChangeOutcome& outcome) {
 absl::StatusOr<Decided> RecordMutation::Prepare(Registrar& registrar, Vault& vault) {
   if (!change_.ground) change_.ground = vault.log().why().ground;
   ASSIGN_OR_RETURN(ChangeState state, ReadChangeState(vault, change_));
-  for (const StoredVersion& one : state.named) {
+  for (StoredVersion& one : state.named) {
     if (!one.held || change_.act == Act::kReinstate) continue;
-    if (one.version.undecided && change_.act == Act::kRevoke && change_.ground->empty() &&
-        one.held->record.type->name == "birth")
-      registrar.profile().note(
-          "warning: the restore has lost why this birth was revoked. If it was for fraud, revoke it with "
-          "--ground fraud, so that its holder's documents come before a clerk");
+    if (change_.act == Act::kRevoke && one.held->record.type->name == "birth")
+      RETURN_IF_ERROR(AllowLateFraud(registrar, vault, one));
     const uint64_t key = vault.search().NumberKey(*one.held->record.type, one.held->number, one.held->office);
     ASSIGN_OR_RETURN(const std::vector<Version> expired, FindExpired(vault, {key}));
     for (const Version& version : expired) registrar.profile().note("warning: " + ExpiredWarning(version));

@@ -25,12 +25,9 @@ absl::Status NotAllowed(std::string_view reason, const std::string& sentence) {
 }
 
 // An undo or the right table may bring such a record back, so a clerk's decision about it must not be lost.
-// Fraud in a birth concerns its holder's documents, whoever has revoked it before.
 bool CountsThoughRevoked(Act act, std::string_view ground, const StoredVersion& one) {
-  if (ground.empty() || !one.held || one.version.standing != Standing::kEnded || one.version.undecided)
-    return false;
-  if (act == Act::kRevoke && ground == "fraud" && one.held->record.type->name == "birth") return true;
-  return (act == Act::kRevoke || act == Act::kSuspend) && one.ending != Ending::kByClerk;
+  return (act == Act::kRevoke || act == Act::kSuspend) && !ground.empty() && one.held &&
+         one.version.standing == Standing::kEnded && !one.version.undecided && one.ending != Ending::kByClerk;
 }
 
 bool HasEndedAlready(Act act, std::string_view ground, const StoredVersion& one) {

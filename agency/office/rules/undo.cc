@@ -148,7 +148,9 @@ bool IsWorthRepeating(const RecordHistory& history, RecordEvent::Kind kind, uint
         event->kind == RecordEvent::kSuspended || event->kind == RecordEvent::kStillSuspended;
     if (!suspends && event->kind != RecordEvent::kRevoked) break;
     if (suspends && kind == RecordEvent::kRevoked) continue;
-    if (event->publication == 0 || event->source == source) return false;
+    const bool is_same_table =
+        event->source == source && (event->source_name.empty() || event->source_name == source_name);
+    if (event->publication == 0 || is_same_table) return false;
     ++tables;
   }
   return tables > 0 && tables < kMostTables;

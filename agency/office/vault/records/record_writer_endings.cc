@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "office/vault/log/logged_acts.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/records/causes.h"
@@ -28,7 +29,9 @@ absl::Status RecordWriter::SetStanding(const std::vector<RecordId>& ids, Standin
     ASSIGN_OR_RETURN(const bool is_set, UpdateStanding(id, standing));
     ASSIGN_OR_RETURN(const Ending before,
                      !is_set && gives_ground ? Publications(vault_).EndingOf(id) : Ending::kByClerk);
-    if (is_set || before != Ending::kByClerk) decided.push_back(id);
+    // Only the log keeps a ground, and fraud may be found after the revocation.
+    ASSIGN_OR_RETURN(const bool adds_fraud, !is_set && gives_ground ? IsFraudNew(vault_, id) : false);
+    if (is_set || before != Ending::kByClerk || adds_fraud) decided.push_back(id);
   }
   // Also one that a table has revoked already: undoing that table must not bring it back.
   if (standing == Standing::kToRevoke) RETURN_IF_ERROR(Publications(vault_).Note(RecordEvent::kRevoked, ids));

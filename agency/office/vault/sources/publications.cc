@@ -333,7 +333,9 @@ absl::Status Publications::AddEvents(RecordId id, RecordHistory& history) {
     if (!more) return absl::OkStatus();
     history.push_back({id, static_cast<RecordEvent::Kind>(get.Integer(0)), get.Integer(1),
                        get.Integer(2) >= Publication::kUndoing, get.Integer(3)});
-    if (history.back().kind >= RecordEvent::kSuspended && history.back().kind <= RecordEvent::kReinstated) {
+    const RecordEvent::Kind kind = history.back().kind;
+    if ((kind >= RecordEvent::kSuspended && kind <= RecordEvent::kReinstated) ||
+        (kind == RecordEvent::kRevoked && !get.IsNull(5))) {
       ASSIGN_OR_RETURN(const Bytes texts, Unseal(get.Integer(1), get.Blob(5)));
       Publication publication;
       ReadPublicationTexts(texts, publication);

@@ -332,6 +332,20 @@ absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids) {
   return absl::OkStatus();
 }
 
+absl::Status OpenCasesForSurvivors(Vault& vault, RecordId id) {
+  const absl::StatusOr<HeldRecord> ended = vault.records().Record(id);
+  if (!absl::IsNotFound(ended.status())) RETURN_IF_ERROR(ended.status());
+  if (!ended.ok() || IsDocument(*ended->record.type)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const auto matches, PeopleIndex(vault).Find(SubjectsOf(ended->record)[0], &ended->record));
+  for (const PersonMatch& match : matches) {
+    if (match.held.standing == Standing::kValid && SufficesToHold(match.likeness, *ended->record.type) &&
+        AreOfSameKind(ended->record, match.held.record))
+      RETURN_IF_ERROR(
+          Cases(vault).Open({"repeats_ended", match.id, id, "a table calls the revoked one suspended"}));
+  }
+  return absl::OkStatus();
+}
+
 absl::Status NoOpenCase(uint64_t id) {
   return WithReason(absl::NotFoundError(fmt::format(
                         "this office has no open case {}: `symbolon records cases` lists them", id)),

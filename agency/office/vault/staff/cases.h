@@ -52,6 +52,9 @@ class Cases {
 // For each birth among these records, opens a case for every valid document that states its number or personal number.
 absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids);
 
+// Call this when a source suspends a revoked record, which may be a duplicate. It opens a case for each valid record of the same event.
+absl::Status OpenCasesForSurvivors(Vault& vault, RecordId id);
+
 // Returns NotFound with the reason `waits_no_more`.
 absl::Status NoOpenCase(uint64_t id);
 

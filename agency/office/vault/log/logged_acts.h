@@ -23,4 +23,7 @@ class LoggedActs {
   std::optional<Lines> read_;
 };
 
+// Tells whether the present author gives the ground `fraud` for a record whose last revocation had another ground, or none.
+absl::StatusOr<bool> IsFraudNew(Vault& vault, RecordId id);
+
 }  // namespace symbolon::office

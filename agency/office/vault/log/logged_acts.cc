@@ -1,4 +1,4 @@
-#include "office/admission/logged_acts.h"
+#include "office/vault/log/logged_acts.h"
 
 #include "base/status_macros.h"
 #include "office/vault/log/log_export.h"
@@ -16,6 +16,12 @@ absl::StatusOr<LoggedActs::Lines> LoggedActs::About(RecordId id) {
     return std::ranges::any_of(versions, [&](RecordId version) { return line.first.Has(version); });
   });
   return own;
+}
+
+absl::StatusOr<bool> IsFraudNew(Vault& vault, RecordId id) {
+  if (vault.log().why().ground != "fraud") return false;
+  ASSIGN_OR_RETURN(const LoggedActs::Lines revocations, LoggedActs(vault, Act::kRevoke).About(id));
+  return revocations.empty() || revocations[0].second != "fraud";
 }
 
 }  // namespace symbolon::office

@@ -1,4 +1,4 @@
-#include "client/seals/check_seal.h"
+#include "client/verify/check_seal.h"
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/match.h>
@@ -10,6 +10,7 @@
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "client/passports/passport.h"
+#include "client/scan.h"
 #include "client/seals/seal_signer.h"
 #include "client/verify/chip_files.h"
 #include "client/verify/signer_report.h"
