@@ -27,7 +27,7 @@ class Visas : public Life {
   }
 
   std::string SealOf(const Paper& visa) {
-    ExportRecord request{The(visa)};
+    ExportRecord request{{.words = {visa.number()}}};
     request.returns_text = true;
     request.as = "vds-nc";
     return *Do(request).text;
@@ -152,14 +152,14 @@ TEST_F(Visas, ItsEntriesAreShownAndNotCounted) {
 
 TEST_F(Visas, ARestrictedOrErasedOneAnswersLikeNone) {
   const std::string seal = SealOf(Add(visa_));
-  Do(RestrictRecord{The(visa_)});
+  Do(RestrictRecord{{.words = {visa_.number()}}});
   EXPECT_EQ(Both(seal), "accepted, ask_the_state");
   Do(EraseRecords{The(visa_)});
   EXPECT_EQ(Both(seal), "revoked, ask_the_state");
 }
 
 TEST_F(Visas, ItHasNoFormThatIsValidWithoutAPassport) {
-  ExportRecord request{The(Add(visa_))};
+  ExportRecord request{{.words = {Add(visa_).number()}}};
   request.returns_text = true;
   for (const char* const form : {"credential", "sd-jwt"}) {
     request.as = form;

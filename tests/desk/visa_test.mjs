@@ -4,6 +4,7 @@ import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { serve } from './web_server.mjs';
 
 const network = startNetwork('VNM-XNC');
 const office = network.profile('VNM-XNC', 'registrar');
@@ -63,6 +64,11 @@ test('an eVisa is valid with its passport alone, until it is revoked', async () 
     await officer.locator('.result button').first().click();
   }
   assert.match(await checkList(clerk), /The eVisa is valid/);
+
+  symbolon('site', '--out', join(network.folder, 'site'), '--profile', network.profile('VNM-XNC', 'verifier'));
+  const visitor = await open((await serve(join(network.folder, 'site'))).address);
+  await choose(visitor, sheet);
+  await sees(visitor, 'This is the seal of an eVisa. This page cannot check it.');
 
   await go(clerk, 'Find a record');
   await clerk.getByLabel('Name or number').fill('EV1001');

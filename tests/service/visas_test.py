@@ -75,7 +75,8 @@ class Visas(unittest.TestCase):
         self.assertEqual(reason(code=issued['code'], on=DAY), 'passport_needed')
         self.assertEqual(reason(code=issued['code'], **with_passport), 'accepted')
         self.assertEqual(reason(code=issued['code'], visaFor='PHL', **with_passport), 'other_destination')
-        self.assertEqual(reason(seal=base64.b64encode((SEALS / 'visa.bin').read_bytes()).decode(), **with_passport), 'status_unknown')
+        sticker = base64.b64encode((SEALS / 'visa.bin').read_bytes()).decode()
+        self.assertEqual(reason(seal=sticker, **with_passport), 'status_unknown')
         pictured = symbolon('verify', SEALS / 'visa.png', '--csca', SEALS / 'trust', '--passport', SEALS / 'passport-other.txt')
         self.assertEqual((pictured.code, pictured.json['reason']), (1, 'other_document'))
 

@@ -136,7 +136,7 @@ absl::StatusOr<PresentationResult> AuthenticateSeal(std::string_view text, const
   seal.about["header"] = HeaderJson(header);
   if (header.profile == kVisaProfile) seal.kind = "visa";
   if (header.profile == kEmergencyProfile) seal.kind = "emergency";
-  const PresentationResult of_other_kind = SealVerdict(
+  PresentationResult of_other_kind = SealVerdict(
       Verdict::kSealNotChecked, fmt::format("it is a Visible Digital Seal of {} with the profile {:04X}, "
                                             "which is neither ICAO's visa nor its emergency document",
                                             StateOf(header), header.profile));
