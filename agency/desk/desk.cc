@@ -58,7 +58,7 @@ http::Response Say(int status, const Json& body) {
           .body = body.dump(-1, ' ', false, Json::error_handler_t::replace)};
 }
 
-// An office can have issued eVisas only if it signs status lists.
+// The own state is offered only where eVisas can be printed, which needs status lists.
 std::set<std::string> VisaStates(const ClientProfile& profile) {
   std::set<std::string> states;
   for (const auto& [state, service] : profile.visa_services) states.insert(state);

@@ -10,7 +10,7 @@
 namespace symbolon::office {
 
 // Returns the exact bytes of each different code, or only of the seals if there are any.
-//  The search in a large picture gives up after a few seconds. Fails with
+// The search in a large picture gives up after a few seconds. Fails with
 // FailedPrecondition if libdmtx is not installed. Thread-safe.
 absl::StatusOr<std::vector<Bytes>> ReadDataMatrices(GreyPicture picture);
 

@@ -129,7 +129,7 @@ export function Check({ about }: { about: About }) {
     };
     return show(lastCheck.current.then(after), { mayBeSeal: true });
   };
-const checkFor = (chosen: string) => {
+  const checkFor = (chosen: string) => {
     purpose.current = chosen;
     void checkCode(checked!.code, checked!.chip);
   };

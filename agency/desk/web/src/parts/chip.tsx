@@ -83,7 +83,7 @@ export function ChipFindings({ of: { attributes, data_group_1, portrait, data_gr
     [t('chip.groups.same'), groups('same')],
     [t('chip.groups.not_read'), groups('not_read')],
     [t('chip.groups.not_given'), [signed_not_given?.map((group: number) => `DG${group}`).join(', ')]],
-[t('chip.zone'), [!attributes && word('chip.zone', zone)]],
+    [t('chip.zone'), [!attributes && word('chip.zone', zone)]],
     [
       t('chip.signer'),
       [word('chip.signer', SIGNER[signer.state] ?? signer.state), countryName(signer.country), list && !list.anchored && t('chip.list_unconfirmed')],

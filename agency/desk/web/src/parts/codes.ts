@@ -131,7 +131,7 @@ async function codesInText(file: File): Promise<string[]> {
   const text = readScan(await file.text());
   if (!text.trim()) throw new BadFile('empty_file');
   if (isIcaoSeal(text) && !text.split('\n').slice(1).some(isIcaoSeal) && /^[\da-f\s]+$/i.test(text)) return [text.replace(/\s/g, '')];
-if (!text.trimStart().startsWith('{')) return papersAmong(joinZones(text.split(/[\r\n]/).filter((line) => /[^\s\p{Cc}]/u.test(line)).map(readScan)));
+  if (!text.trimStart().startsWith('{')) return papersAmong(joinZones(text.split(/[\r\n]/).filter((line) => /[^\s\p{Cc}]/u.test(line)).map(readScan)));
   // A seal and a holder's file are one text with several lines.
   try {
     JSON.parse(text);
@@ -150,7 +150,7 @@ export async function codesInFile(file: File, onPage?: (done: number) => void): 
   try {
     const hex = hexOf(new Uint8Array(await file.slice(0, TOO_LONG_SEAL).arrayBuffer()));
     if (isIcaoSeal(hex)) return [hex];
-const kind = await kindOf(file);
+    const kind = await kindOf(file);
     if (kind === 'pdf') {
       if (await isCut(file)) throw new BadFile('cut_file');
       return await codesInPdf(file, onPage);

@@ -15,7 +15,7 @@ export interface SealOptions {
 
 /** Whether this result still lacks such a zone. Any other zone begins a new check. */
 export function awaitsZone({ seal, answer }: Json, text: string): boolean {
-  if (!seal?.genuine || answer === 'not_verified' ) return false;
+  if (!seal?.genuine || answer === 'not_verified') return false;
   if (seal.terms && !/^\s*V/i.test(text)) return !seal.passport;
   return seal.kind !== 'evisa' && !seal.printed_zone_compared;
 }
@@ -50,7 +50,7 @@ function SealFindings({ of: seal }: { of: Json }) {
           {seal.signer && <Line label={t('chip.revocation')}>{word('chip.revocation', seal.revocation.state)}</Line>}
         </dl>
       </div>
-      </>
+    </>
   );
 }
 

@@ -132,7 +132,7 @@ function Report({ report, onNext }: { report: ListReport; onNext: () => void }) 
   const others = (answer: string) => report.people.filter((one) => !one.problem && one.answer === answer);
   const unchecked = report.unchecked.passports + report.unchecked.visas + report.unchecked.others;
   const uncheckedVisas = report.people.filter(({ visa }) => visa?.answer === 'not_checked').length;
-const counts = { problems: number(report.problems), unchecked: number(report.answers.not_checked), all: number(report.travellers) };
+  const counts = { problems: number(report.problems), unchecked: number(report.answers.not_checked), all: number(report.travellers) };
   return (
     <section>
       <Heading>{t('travellers.summary', counts)}</Heading>
@@ -141,7 +141,7 @@ const counts = { problems: number(report.problems), unchecked: number(report.ans
       <p>{ANSWERS.map((answer) => `${answerOf({ answer })}: ${number(report.answers[answer])}`).join(' · ')}</p>
       {report.as_of && <p>{t('link.known', { time: time(report.as_of) })} {report.offline && t('check.offline')}</p>}
       {uncheckedVisas > 0 && <p class="trouble later">{`${t('travellers.visa.not_checked')} (${number(uncheckedVisas)})`}</p>}
-<p>{t('travellers.proves')}</p>
+      <p>{t('travellers.proves')}</p>
       <div class="choices">
         <button type="button" onClick={() => saveAs(reportFile(report), 'report.csv')}>
           {t('list.save')}
@@ -276,8 +276,8 @@ export function Travellers({ files, about, onNext }: { files: File[]; about: Abo
             onChoose={(purpose) => setWish({ ...wish, purpose })}
           />
         )}
-      {listed?.budget && <VisaChoice states={about.visa_states} wish={wish} onWish={setWish} />}
-</fieldset>
+        {listed?.budget && <VisaChoice states={about.visa_states} wish={wish} onWish={setWish} />}
+      </fieldset>
       {listed?.budget && <Budget budget={listed.budget} />}
       {error && <Trouble error={error} withDetail={error.reason !== 'list_incomplete'} />}
       {listed && done !== undefined ? (
