@@ -492,11 +492,11 @@ TEST_F(Life, AfterAnUndoAStaleSourceStillLeavesTheOthersCorrection) {
   EXPECT_EQ(Value(birth_, "birth_place"), "Tak");
 }
 
-TEST_F(Life, ASuspensionUnderADuplicatesNumberBringsTheSurvivorBeforeAClerk) {
-  const Paper survivor = Add(Add(birth_).Again());
-  Do(RevokeDuplicates{The(birth_), Show(survivor).attestation_number});
+TEST_F(Life, ASuspensionUnderARevokedNumberBringsThePersonsOtherRecordBeforeAClerk) {
+  const Paper other = Add(Add(birth_).Again());
+  Do(RevokeRecords{The(birth_)}, "duplicate");
   Export(birth_, "suspended", "status", "Police");
-  EXPECT_EQ(OnlyCase("repeats_ended").record.value().number, survivor.number());
+  EXPECT_EQ(OnlyCase("repeats_ended").record.value().number, other.number());
 }
 
 TEST_F(Life, AnUndoLeavesAnotherSourcesRevocationAlsoFromAnEqualFile) {

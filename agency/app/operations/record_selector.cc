@@ -57,7 +57,7 @@ absl::Status NoRecordWith(office::Vault& vault, AttestationNumber attestation, s
         fmt::format("{}: this record was erased when its retention ended. To revoke or suspend it, name it "
                     "alone: --attestation {}",
                     text, AttestationText(last)));
-  if (kept.empty()) return absl::NotFoundError(text + ": this record was erased");
+  if (kept.empty()) return absl::NotFoundError(text + ": this record was erased or replaced");
   const auto& next = kept[0].attestation;
   return WithReason(
       absl::NotFoundError(next ? fmt::format("{}: attestation {} has taken its place", text, *next) : text),

@@ -66,6 +66,12 @@ absl::StatusOr<UndoPublication::Reply> UndoPublication::Run(Context& context) co
           "warning: expired records that may still have the wrong values are suspended: attestations {}. If "
           "a paper is right, lift that with `symbolon records reinstate --attestation`",
           fmt::join(planned.in_doubt, ", ")));
+    if (!planned.without_survivor.empty())
+      context.options().warn(
+          fmt::format("this revokes records that were kept instead of their duplicates, so these people will "
+                      "have no valid record. To bring a duplicate back, run `symbolon records reissue "
+                      "--decide valid --attestation` with its number: {}",
+                      fmt::join(planned.without_survivor, ", ")));
     goes_on = !check && reply.ok && found.state != office::Publication::kUndone;
     return context.Confirm(
         yes || !goes_on,

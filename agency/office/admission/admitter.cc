@@ -11,6 +11,7 @@
 #include "office/vault/records/renewals.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/search/number_shape.h"
+#include "office/vault/sources/publications.h"
 #include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
@@ -76,6 +77,7 @@ absl::StatusOr<RecordFacts> Admitter::Gather(const identity::Record& record, Byt
     ASSIGN_OR_RETURN(facts.has_other_visa, HasOtherValidVisa(vault_, record, number));
     ASSIGN_OR_RETURN(facts.has_number_of_passport, IsCardWithNumberOfPassport(vault_, record, number));
   }
+  ASSIGN_OR_RETURN(facts.revoked, RevocationByOtherSource(found));
   facts.may_be_erased = found.known == Known::kNew && MayBeErasedUnseen(vault_, record, number);
   if (found.returning && !facts.death) {
     ASSIGN_OR_RETURN(StoredVersion returning, ReadToMakeValid(vault_, found.returning->version.id));
@@ -109,6 +111,25 @@ absl::StatusOr<bool> Admitter::WasRestricted(const identity::Record& record, Byt
   }
   return !lost_restrictions_->empty() &&
          lost_restrictions_->contains(RecoveryNotes(vault_).RestrictedNumberMark(record, number));
+}
+
+// An unnamed mapping may be the mended form of the one that has revoked, so only a grave ground stops that.
+absl::StatusOr<std::optional<Evidence>> Admitter::RevocationByOtherSource(const Comparison& found) {
+  if (found.known != Known::kEnded || found.ending != Ending::kByTable || !found.newest) return std::nullopt;
+  const std::string& own = vault_.log().author().source;
+  ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(*found.newest));
+  for (const RecordEvent& event : history) {
+    const std::string& other = event.source_name;
+    if (event.kind != RecordEvent::kRevoked || event.version != found.newest || event.is_undone ||
+        other.empty() || other == own)
+      continue;
+    ASSIGN_OR_RETURN(const LoggedActs::Lines lines, revocations_.About(*found.newest));
+    const bool is_grave = !lines.empty() && lines[0].first.Has(*found.newest) &&
+                          (lines[0].second == "fraud" || lines[0].second == "court_order");
+    if (is_grave || (!own.starts_with(kUnnamedSource) && !other.starts_with(kUnnamedSource)))
+      return people_.EvidenceOf(*found.newest);
+  }
+  return std::nullopt;
 }
 
 // What other sources have decided about a held row counts, whichever of them publishes it.

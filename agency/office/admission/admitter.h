@@ -30,6 +30,7 @@ class Admitter {
                                   const RowPolicy& policy, std::span<const Refusal> warnings = {});
 
  private:
+  absl::StatusOr<std::optional<Evidence>> RevocationByOtherSource(const Comparison& found);
   absl::Status AddHeldRows(const identity::Record& record, ByteView number, RecordFacts& facts);
   absl::StatusOr<bool> WasRestricted(const identity::Record& record, ByteView number,
                                      const Comparison& found);
@@ -37,6 +38,7 @@ class Admitter {
   Vault& vault_;
   const Size size_;
   PeopleCheck people_;
+  LoggedActs revocations_{vault_, Act::kRevoke};
   std::optional<std::set<std::string>> lost_restrictions_;
   std::optional<std::vector<uint64_t>> held_numbers_;
 };

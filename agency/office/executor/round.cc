@@ -125,15 +125,19 @@ void Executor::Round::Add(const Intent& intent, Plan plan, absl::Status permitte
 // Causes are added before others are lifted, so that no kill leaves a record valid in between.
 absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
   auto& [to_suspend, to_reinstate, to_revoke, register_notes] = statuses;
-  std::vector<RecordId> traced = to_revoke;
-  for (const CauseChange& change : to_suspend) traced.push_back(change.id);
+  const bool is_fraud = vault_.log().why().ground == "fraud";
+  std::vector<RecordId> traced = to_revoke, forged;
+  for (const CauseChange& change : to_suspend) {
+    traced.push_back(change.id);
+    // A survivor inherits this cause under another ground.
+    if (is_fraud || HasCause(change.causes, Cause::kFraud)) forged.push_back(change.id);
+  }
   Fallback(vault_).NoteTraces(traced).IgnoreError();
-  if (vault_.log().why().ground == "fraud") RETURN_IF_ERROR(OpenCasesForFraud(vault_, traced));
+  RETURN_IF_ERROR(OpenCasesForFraud(vault_, is_fraud ? traced : forged));
+  RETURN_IF_ERROR(NoteFraud(vault_, Act::kSuspend, forged));
+  if (is_fraud) RETURN_IF_ERROR(NoteFraud(vault_, Act::kRevoke, to_revoke));
   for (const CauseChange& change : to_suspend) {
     RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kSuspend, {change.id}));
-    // A survivor inherits this cause under another ground.
-    if (HasCause(change.causes, Cause::kFraud) && vault_.log().why().ground != "fraud")
-      RETURN_IF_ERROR(OpenCasesForFraud(vault_, {change.id}));
     if (HasCause(change.causes, Cause::kDeath)) RETURN_IF_ERROR(OpenCasesForDeath(vault_, change.id));
   }
   RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kRevoke, to_revoke));

@@ -20,8 +20,9 @@ Changed WhoHasChanged(const HeldRecord& held, const std::string& source, uint8_t
   const Digest& first = held.by_hand->before.at(slot);
   const auto& rows = held.by_hand->last_rows;
   Digest last = first;
-  // A source without a last row may be a known one under a new mapping, so it starts from what the others have come to say.
   const bool is_new = !source.empty() && !rows.contains(source);
+  if (is_new && value == first && !source.starts_with(kUnnamedSource)) return Changed::kByOthers;
+  // A source without a last row may be a known one under a new mapping, so it starts from what the others have come to say.
   for (const auto& [name, row] : rows) {
     const auto behind = held.behind.find(IdOfSource(name));
     if (name != source && behind != held.behind.end() && behind->second.contains(slot)) continue;

@@ -35,6 +35,8 @@ struct Case {
   std::string source{};
   uint64_t keep_years = 0;
   bool is_suspended = false, may_return = false;
+  uint64_t publication =
+      0;  // This run of a table has opened the case. It is 0 if the run has changed nothing.
 
   // The vault fills these in.
   uint64_t id = 0, time_ms = 0;

@@ -69,6 +69,13 @@ inline std::vector<std::string> CauseNames(const Causes& causes) {
 inline constexpr std::string_view kUnnamedSource = "unnamed mapping ";
 inline constexpr size_t kMostReferenceBytes = 200;
 
+// A survivor inherits a table's suspension under a source such as "Police (for duplicate 12)". So the duplicate's row lifts
+// it, and the survivor's own row does not.
+inline constexpr std::string_view kForDuplicate = " (for duplicate ";
+inline bool IsInherited(const Cause& cause) {
+  return cause.kind == Cause::kTable && cause.source.find(kForDuplicate) != std::string::npos;
+}
+
 struct Suspension {
   Causes causes{};
   Causes lifted{};  // These have ended while others remained. They are kept to recognise a repeated act.

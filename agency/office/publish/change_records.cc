@@ -19,6 +19,7 @@
 #include "office/vault/log/logged_acts.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/records/retention.h"
+#include "office/vault/records/survivors.h"
 #include "office/vault/staff/approvals.h"
 #include "office/vault/staff/cases.h"
 
@@ -139,8 +140,10 @@ absl::StatusOr<Applied> ApplyWithInheritance(Registrar& registrar, Vault& vault,
   Applied applied;
   const auto steps = [&](const ApplyStep& step) -> absl::Status {
     for (const RecordId id : inherited.to_restrict) RETURN_IF_ERROR(RestrictRecord(vault, id, true));
-    for (const auto& [duplicate, survivor] : inherited.to_keep)
+    for (const auto& [duplicate, survivor] : inherited.to_keep) {
       RETURN_IF_ERROR(Retention(vault).PassDate(duplicate, survivor));
+      RETURN_IF_ERROR(StoreSurvivorLink(vault, {duplicate, survivor}));
+    }
     RETURN_IF_ERROR(step(ChangePlan{inherited.statuses}).status());
     ASSIGN_OR_RETURN(applied, step(std::move(decided.plan)));
     return absl::OkStatus();
@@ -168,7 +171,7 @@ absl::Status EndRevokedDuplicate(Registrar& registrar, Vault& vault, RecordId id
 absl::Status AllowLateFraud(Registrar& registrar, Vault& vault, StoredVersion& birth) {
   if (birth.version.undecided && vault.log().why().ground.empty())
     registrar.profile().note(
-        "warning: the restore has lost why this birth was revoked. If it was for fraud, revoke it with "
+        "warning: the restore may have lost why this birth was revoked. If it was for fraud, revoke it with "
         "--ground fraud, so that its holder's documents come before a clerk");
   ASSIGN_OR_RETURN(const bool is_new,
                    birth.ending == Ending::kByClerk ? IsFraudNew(vault, birth.version.id) : false);

@@ -42,6 +42,7 @@
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/outbox/tag_notes.h"
+#include "office/vault/records/causes.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/search/number_shape.h"
 #include "office/vault/staff/approvals.h"
@@ -212,7 +213,12 @@ class Publisher {
               ASSIGN_OR_RETURN(summary_.publication, run_.CarryOut(registrar_.Now(), step, steps));
               return absl::OkStatus();
             }));
-    RETURN_IF_ERROR(notes_.Store(run_.name()));
+    RETURN_IF_ERROR(notes_.Store(run_.name(), summary_.publication));
+    if (summary_.still_suspended > 0) {  // The new values may link further documents to a fraudulent birth.
+      ASSIGN_OR_RETURN(std::vector<RecordId> forged, SuspendedBy(vault_, {Cause::kFraud}));
+      std::erase_if(forged, [&](RecordId id) { return id < first_unsurveyed_; });
+      RETURN_IF_ERROR(OpenCasesForFraud(vault_, forged));
+    }
     for (const Case& question : statuses_.source().Questions(run_.name()))
       RETURN_IF_ERROR(Cases(vault_).Open(question));
     statuses_.WarnOfOtherCauses(summary_);

@@ -8,12 +8,14 @@
 #include "base/status_macros.h"
 #include "office/admission/expired.h"
 #include "office/admission/former_numbers.h"
+#include "office/admission/inheritance.h"
 #include "office/admission/known.h"
 #include "office/admission/people_check.h"
 #include "office/rules/admit.h"
 #include "office/rules/suspension.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
 namespace {
@@ -39,13 +41,34 @@ absl::StatusOr<Causes> RowStatuses::OwnCauses(const ImportedRow& row, RecordId i
   ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault_, id));
   ASSIGN_OR_RETURN(Causes own, source_.OwnAmong(suspension.causes));
   if (row.status == RowStatus::kSuspended && !own.empty() && !own.contains(source_.cause()))
-    claimed_.push_back(id);
+    unasked_[Act::kSuspend].push_back(id);
   for (const Cause& cause : suspension.causes) {
     if (row.status != RowStatus::kValid || cause.kind != Cause::kTable || own.contains(cause)) continue;
-    RETURN_IF_ERROR(source_.NoteNotLifted(cause, id));
+    if (!IsInherited(cause)) RETURN_IF_ERROR(source_.NoteNotLifted(cause, id));
     if (not_lifted_.empty() || not_lifted_.back() != row.line) not_lifted_.push_back(row.line);
   }
   return own;
+}
+
+// The record must return with its source's last status. That needs no question, unless a survivor follows it.
+absl::StatusOr<std::optional<Act>> RowStatuses::ActForRevoked(RowStatus status, const StoredVersion& revoked,
+                                                              bool may_lift) {
+  const RecordId id = revoked.version.id;
+  ASSIGN_OR_RETURN(const Causes own, source_.OwnAmong(revoked.causes));
+  if (status != RowStatus::kValid && !own.empty()) not_valid_.insert(id);
+  const bool suspends = status == RowStatus::kSuspended && !own.contains(source_.cause());
+  const bool lifts = status == RowStatus::kValid && !own.empty() && may_lift && !revoked.version.undecided;
+  if (!suspends && !lifts) return std::nullopt;
+  const Act act = suspends ? Act::kSuspend : Act::kReinstate;
+  StatusDecisions unused;
+  ASSIGN_OR_RETURN(const bool reaches_survivor,
+                   PassToSurvivor(vault_, act, {id, suspends ? Causes{source_.cause()} : own}, unused));
+  if (!reaches_survivor) {
+    unasked_[act].push_back(id);
+    return std::nullopt;
+  }
+  returning_.insert(id);
+  return act;
 }
 
 absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, const Comparison& found,
@@ -60,11 +83,9 @@ absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, c
   // After a restore, a clerk may yet take the revocation back. The record must then return suspended.
   const bool may_return = found.newest_is_undecided && decision.action == RowDecision::kLeaveOut &&
                           row.status == RowStatus::kSuspended;
-  // So must any other revoked record. That changes no status today, and needs no question.
   if (!may_return && found.known == Known::kEnded && found.returning && found.returning->version.id == id &&
-      decision.action == RowDecision::kLeaveOut && row.status == RowStatus::kSuspended &&
-      !found.returning->causes.contains(source_.cause()))
-    claimed_.push_back(id);
+      decision.action == RowDecision::kLeaveOut)
+    return ActForRevoked(*row.status, *found.returning, may_lift);
   if (!is_published && !returns_valid && !is_held_back && !may_return) return std::nullopt;
   ASSIGN_OR_RETURN(const Causes own, OwnCauses(row, id));
   if (returns_valid && !own.empty()) returning_.insert(id);
@@ -155,7 +176,8 @@ void RowStatuses::WarnOfOtherCauses(PublishSummary& summary) const {
   if (!not_lifted_.empty())
     summary.warnings.push_back(
         {"", kCaseOtherSource,
-         std::string("These records stay suspended, because another source's table has suspended them.") +
+         std::string("These records stay suspended, because another source's table, or the row of a "
+                     "duplicate, has suspended them.") +
              (source_.Questions("").empty() ? ""
                                             : " If that was this register with another mapping, say so in "
                                               "`symbolon records cases`, and publish again."),
@@ -168,12 +190,32 @@ void RowStatuses::WarnOfOtherCauses(PublishSummary& summary) const {
 }
 
 std::vector<RecordId> RowStatuses::IdsFor(Act act) const {
-  std::vector<RecordId> ids = act == Act::kSuspend ? claimed_ : std::vector<RecordId>();
+  std::vector<RecordId> ids = unasked_.contains(act) ? unasked_.at(act) : std::vector<RecordId>();
   for (const auto* const changes : {&changes_, &with_other_causes_}) {
     if (const auto found = changes->find(act); found != changes->end())
       ids.insert(ids.end(), found->second.ids.begin(), found->second.ids.end());
   }
   return ids;
+}
+
+absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, StatusDecisions& statuses) {
+  if (act == Act::kRevoke) {
+    statuses.to_revoke.push_back(newest);
+    return absl::OkStatus();
+  }
+  if (act == Act::kReinstate) {
+    ASSIGN_OR_RETURN(StoredVersion stored, ReadToMakeValid(vault_, newest));
+    ASSIGN_OR_RETURN(const Causes own, source_.OwnAmong(stored.causes));
+    if (stored.version.standing != Standing::kValid) stored.deaths.clear();  // It meets them when it returns.
+    AdmitLifting(stored, own, statuses);
+    return PassToSurvivor(vault_, act, {newest, own}, statuses).status();
+  }
+  const CauseChange change{newest, {source_.cause()}};
+  statuses.to_suspend.push_back(change);
+  ASSIGN_OR_RETURN(const Version version, vault_.records().Get(newest));
+  if (version.standing == Standing::kValid) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const bool has_passed, PassToSurvivor(vault_, act, change, statuses));
+  return has_passed ? absl::OkStatus() : OpenCasesForSurvivors(vault_, newest);
 }
 
 // Two rows may be one record. Then the one that is not valid counts. And others may have a reason of their own by now.
@@ -185,12 +227,8 @@ absl::Status RowStatuses::CarryOut(Act act, const ApplyStep& step, Meanwhile& me
          std::span(all).subspan(next, std::min<size_t>(all.size() - next, ledger::kMaxStatusChanges))) {
       ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(id));
       const bool has_changed = meanwhile.HasChanged(id) || meanwhile.HasChanged(newest);
-      if (act == Act::kRevoke) statuses.to_revoke.push_back(newest);
-      if (act == Act::kSuspend) statuses.to_suspend.push_back({newest, {source_.cause()}});
-      if (act != Act::kReinstate || has_changed || not_valid_.contains(id)) continue;
-      ASSIGN_OR_RETURN(const StoredVersion stored, ReadToMakeValid(vault_, newest));
-      ASSIGN_OR_RETURN(const Causes own, source_.OwnAmong(stored.causes));
-      AdmitLifting(stored, own, statuses);
+      if (act == Act::kReinstate && (has_changed || not_valid_.contains(id))) continue;
+      RETURN_IF_ERROR(AddToPlan(act, newest, statuses));
     }
     RETURN_IF_ERROR(step(ChangePlan{std::move(statuses)}).status());
     RETURN_IF_ERROR(meanwhile.LetOthersWork());

@@ -47,12 +47,16 @@ class RowStatuses {
   };
   // Returns the causes of the record that this table may lift, and notes what the row means for the others.
   absl::StatusOr<Causes> OwnCauses(const ImportedRow& row, RecordId id);
+  // Works like ActFor, for a row that is left out because its record is revoked.
+  absl::StatusOr<std::optional<Act>> ActForRevoked(RowStatus status, const StoredVersion& revoked,
+                                                   bool may_lift);
+  absl::Status AddToPlan(Act act, RecordId newest, StatusDecisions& statuses);
   std::vector<RecordId> IdsFor(Act act) const;
 
   Vault& vault_;
   TableSource source_{vault_};
-  // These records stay suspended, and only get this table as the cause's source.
-  std::vector<RecordId> claimed_;
+  // These records only gain or lose this table's cause, and keep their status.
+  std::map<Act, std::vector<RecordId>> unasked_;
   // The rows on these lines are valid, but another source has suspended their records.
   std::vector<uint64_t> not_lifted_;
   std::optional<absl::flat_hash_set<RecordId>> by_table_;

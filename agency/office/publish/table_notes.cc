@@ -23,6 +23,15 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
     if (known) withdrawn_.push_back(std::move(over));
   }
   const bool is_held = admission.needs_case();
+  if (!is_held && found.before && (found.before->by_hand || !found.before->behind.empty())) {
+    // The source no longer gives the row that was in conflict.
+    ASSIGN_OR_RETURN(const std::vector<Case> earlier, Cases(vault_).WithNumber(vault_.search().NumberKey(
+                                                          *row.record->type, row.key, found.before->office)));
+    for (const Case& one : earlier) {
+      if (one.reason == kConflict && one.source == found.source && found.merge.conflicts.empty())
+        settled_.push_back(one.id);
+    }
+  }
   const bool ends_others =
       found.of_other_office && (row.status == RowStatus::kRevoked || row.status == RowStatus::kSuspended);
   if ((!is_held && !ends_others) || held_.size() + for_others_.size() == kMostCasesOfTable)
@@ -47,10 +56,12 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
   return absl::OkStatus();
 }
 
-absl::Status TableNotes::Store(const std::string& table) {
+absl::Status TableNotes::Store(const std::string& table, uint64_t publication) {
   for (const LastRowPlan& plan : last_rows_) RETURN_IF_ERROR(Executor::ApplyLocal(vault_, plan));
+  for (const uint64_t id : settled_) RETURN_IF_ERROR(Cases(vault_).Remove(id));
   for (Case& one : held_) {
     one.origin.insert(0, table);
+    one.publication = publication;
     RETURN_IF_ERROR(Cases(vault_).Open(one));
   }
   return absl::OkStatus();

@@ -20,7 +20,7 @@ class TableNotes {
   absl::Status Add(const ImportedRow& row, const Comparison& found, const Admission& admission,
                    const RowPolicy& policy);
   // Call this once the table has taken effect, while holding the signing lock.
-  absl::Status Store(const std::string& table);
+  absl::Status Store(const std::string& table, uint64_t publication);
   // Tells other offices of the rows that end their records. Call it even if the table is refused.
   absl::Status TellOtherOffices();
 
@@ -29,6 +29,7 @@ class TableNotes {
   const uint64_t keep_years_;
   std::vector<Case> held_, for_others_, withdrawn_;
   std::vector<LastRowPlan> last_rows_;
+  std::vector<uint64_t> settled_;  // the ids of conflicts that the source has taken back
 };
 
 }  // namespace symbolon::office

@@ -11,7 +11,6 @@
 #include "office/rules/undo.h"
 #include "office/vault/search/number_shape.h"
 #include "office/vault/sources/publications.h"
-#include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
 
@@ -25,9 +24,6 @@ absl::Status TableRun::Add(const ImportedRow& row, const Comparison& found, cons
   }
   if (row.status == RowStatus::kSuspended) ++suspended_rows_;
   if (row.status == RowStatus::kSuspended && found.newest) suspended_.push_back(*found.newest);
-  if (row.status == RowStatus::kSuspended && found.newest && found.known == Known::kEnded &&
-      found.ending == Ending::kByClerk && !decision.attests())
-    suspended_after_end_.push_back(*found.newest);
   if (row.status != RowStatus::kRevoked) return absl::OkStatus();
   if (found.newest) revoked_.push_back(*found.newest);
   if (options_.again) revoked_numbers_.emplace(WithoutSpelling(row.key), row.key);
@@ -98,7 +94,6 @@ absl::StatusOr<uint64_t> TableRun::CarryOut(uint64_t now_ms, const ApplyStep& st
   }));
   RETURN_IF_ERROR(NoteRepeated(RecordEvent::kRevoked, revoked_));
   RETURN_IF_ERROR(NoteRepeated(RecordEvent::kStillSuspended, suspended_));
-  for (const RecordId id : suspended_after_end_) RETURN_IF_ERROR(OpenCasesForSurvivors(vault_, id));
   if (publication_.number != 0)
     RETURN_IF_ERROR(
         Executor::ApplyLocal(vault_, PublicationPlan{publication_.number, Publication::kPublished}));

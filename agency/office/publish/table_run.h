@@ -46,8 +46,7 @@ class TableRun {
   const PublishOptions& options_;
   Publication publication_;
   std::vector<EndedRow> ended_;
-  std::vector<RecordId> revoked_, suspended_;  // the records whose rows have these statuses
-  std::vector<RecordId> suspended_after_end_;  // A clerk has ended these, and the table calls them suspended.
+  std::vector<RecordId> revoked_, suspended_;    // the records whose rows have these statuses
   std::multimap<Bytes, Bytes> revoked_numbers_;  // the numbers of revoked rows, by WithoutSpelling
   std::vector<uint64_t> brought_back_;
   std::vector<uint64_t> undissolved_;  // the lines that remove a dissolution from a marriage

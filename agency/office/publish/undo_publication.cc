@@ -8,14 +8,17 @@
 #include "base/status_macros.h"
 #include "office/admission/admitter.h"
 #include "office/admission/expired.h"
+#include "office/admission/inheritance.h"
 #include "office/admission/known.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/rules/admit.h"
 #include "office/rules/suspension.h"
 #include "office/vault/records/filings.h"
+#include "office/vault/records/survivors.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/sources/publications.h"
+#include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
 namespace {
@@ -67,6 +70,31 @@ void AddToPreview(const StoredVersion& stored, const UndoDecision& decision, Und
   if (decision.is_held) add(preview.held, "held", std::nullopt);
 }
 
+absl::Status AddSurvivorsToPreview(Vault& vault, const StatusDecisions& statuses, UndoPreview& preview) {
+  const auto add = [&](RecordId id, bool suspends) -> absl::Status {
+    ASSIGN_OR_RETURN(const StoredVersion survivor, ReadToMakeValid(vault, id));
+    AddToPreview(survivor, {.table_cause = suspends}, preview);
+    return absl::OkStatus();
+  };
+  for (const CauseChange& change : statuses.to_suspend) RETURN_IF_ERROR(add(change.id, true));
+  for (const Lifting& change : statuses.to_reinstate) RETURN_IF_ERROR(add(change.id, false));
+  return absl::OkStatus();
+}
+
+absl::Status NoteLostSurvivors(Vault& vault, const IdRanges& revoked, UndoPreview& preview) {
+  if (revoked.count() == 0) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<SurvivorLink> links, AllSurvivorLinks(vault));
+  for (const SurvivorLink link : links) {
+    ASSIGN_OR_RETURN(const RecordId survivor, vault.records().NewestVersionOf(link.survivor));
+    if (!revoked.Has(survivor) || preview.without_survivor.size() == kMaxShown) continue;
+    ASSIGN_OR_RETURN(const bool stands, IsStillDuplicate(vault, link));
+    ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(link.duplicate));
+    ASSIGN_OR_RETURN(const Version duplicate, vault.records().Get(link.duplicate));
+    if (stands && access != Access::kHidden) preview.without_survivor.push_back(AttestationText(duplicate));
+  }
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 struct Undoing::Case {
@@ -115,6 +143,13 @@ absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, Admitte
   return Case{std::move(stored), std::move(decision)};
 }
 
+absl::Status Undoing::PassOn(const Case& one, StatusDecisions& statuses) {
+  if (!one.decision.table_cause) return absl::OkStatus();
+  return PassToSurvivor(vault_, *one.decision.table_cause ? Act::kSuspend : Act::kReinstate,
+                        {one.stored.version.id, {Cause::OfTable(publication_.source_name)}}, statuses)
+      .status();
+}
+
 absl::Status Undoing::ReadEarlier(const PublishOptions& table) {
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMapping(table));
   const auto take = [&](SurveyedRow& row) -> absl::StatusOr<std::string> {
@@ -142,14 +177,19 @@ absl::StatusOr<UndoPreview> Undoing::Preview() {
   if (publication_.state == Publication::kUndone) return preview;
   ASSIGN_OR_RETURN(const std::vector<RecordId> ids, Publications(vault_).VersionsOf(publication_.number));
   preview.intent.shown = {fmt::format("publication {}: {}", publication_.number, publication_.name)};
-  std::vector<RecordId> records;
+  StatusDecisions of_survivors;
+  std::vector<RecordId> records, revoked;
   Admitter admitter(vault_, Admitter::kFewRecords, publication_.number);
   for (const RecordId id : ids) {
     ASSIGN_OR_RETURN(const std::optional<Case> one, Judge(id, admitter));
     if (!one) continue;
     AddToPreview(one->stored, one->decision, preview);
+    if (one->decision.revokes) revoked.push_back(one->stored.version.id);
+    RETURN_IF_ERROR(PassOn(*one, of_survivors));
     if (one->stored.held || IsExpired(one->stored.version)) records.push_back(one->stored.version.id);
   }
+  RETURN_IF_ERROR(AddSurvivorsToPreview(vault_, of_survivors, preview));
+  RETURN_IF_ERROR(NoteLostSurvivors(vault_, IdRanges::Of(std::move(revoked)), preview));
   preview.intent.records = IdRanges::Of(std::move(records));
   ASSIGN_OR_RETURN(const std::vector<RowHold> holds, RecoveryNotes(vault_).Holds());
   if (preview.restored == 0 || std::ranges::count(holds, publication_.type->type, &RowHold::record_type) == 0)
@@ -170,6 +210,7 @@ absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& s
     if (!one) continue;
     auto& [stored, decision] = *one;
     is_complete_ &= !decision.lacks_values;
+    RETURN_IF_ERROR(PassOn(*one, decision.table_cause == true ? plan.statuses : last));
     if (decision.revokes) plan.statuses.to_revoke.push_back(stored.version.id);
     if (decision.table_cause == true)
       plan.statuses.to_suspend.push_back({stored.version.id, {Cause::OfTable(publication_.source_name)}});
@@ -209,6 +250,7 @@ absl::Status Undoing::CarryOut(Registrar& registrar, const UndoPreview& preview,
           step));
       RETURN_IF_ERROR(registrar.LetOthersWork());
     }
+    RETURN_IF_ERROR(Cases(vault_).EndRowsOf(publication_.number));
     if (!is_complete_) return absl::OkStatus();
     if (has_hidden_ || publication_.is_handed_over)
       return Publications(vault_).NoteVisibleUndone(publication_);

@@ -23,6 +23,8 @@ struct UndoPreview : UndoOutcome {
   uint64_t held = 0;                // how many of `unchanged` would return, but must wait for a clerk
   // The first kMaxShown attestations with UndoDecision::suspends_in_doubt.
   std::vector<std::string> in_doubt{};
+  // The attestations of up to kMaxShown revoked duplicates whose survivors will be revoked, too.
+  std::vector<std::string> without_survivor{};
   Intent intent{Act::kUndo};
 };
 
@@ -43,6 +45,8 @@ class Undoing {
  private:
   struct Case;
   absl::StatusOr<std::optional<Case>> Judge(RecordId id, Admitter& admitter);
+  // Adds what the undoing of a duplicate's row means for its survivor.
+  absl::Status PassOn(const Case& one, StatusDecisions& statuses);
   absl::Status UndoSome(std::span<const RecordId> ids, const ApplyStep& step);
 
   Vault& vault_;

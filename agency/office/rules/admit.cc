@@ -134,6 +134,8 @@ constexpr AdmissionCheck kAdmissionChecks[] = {
     {"repeats_ended",
      "This seems to be the person of a record that is revoked or suspended, or of a confirmed death",
      [](const Applicant& row) { return row.facts.ended; }},
+    {"revoked_by_other", "Another source's table has revoked this record",
+     [](const Applicant& row) { return row.facts.revoked; }},
     {"repeats_row", "This seems to be the person of a revoked or suspended row in the same table",
      [](const Applicant& row) { return EvidenceIf(row.facts.repeats_row); }},
     {kUnforeseen,

@@ -60,10 +60,11 @@ struct Evidence {
 
 // What the vault knows of a row, beside the Comparison of its number. Only `to_compare` may depend on a hidden record.
 struct RecordFacts {
-  std::optional<Evidence> death{};  // The document was issued after its holder's confirmed death.
-  std::optional<Evidence> fraud{};  // The document rests on a birth that was ended for fraud.
-  std::optional<Evidence> ended{};  // The row repeats a revoked or suspended record of its person.
-  Evidence like_number{};           // The Comparison has doubts about this record with a similar number.
+  std::optional<Evidence> death{};    // The document was issued after its holder's confirmed death.
+  std::optional<Evidence> fraud{};    // The document rests on a birth that was ended for fraud.
+  std::optional<Evidence> ended{};    // The row repeats a revoked or suspended record of its person.
+  std::optional<Evidence> revoked{};  // The row would bring back what another source's table has revoked.
+  Evidence like_number{};             // The Comparison has doubts about this record with a similar number.
   Causes causes{};           // Deaths or other sources have given these while the record was revoked or held.
   bool repeats_row = false;  // The row repeats a revoked or suspended row of its own table.
   bool was_restricted = false;  // A lost or ended record with its number was restricted.
@@ -74,8 +75,8 @@ struct RecordFacts {
 
   // Tells whether these facts lead to more than warnings.
   bool ShapeVersion() const {
-    return death || fraud || ended || like_number.id != kNoRecord || repeats_row || was_restricted ||
-           !causes.empty() || !to_compare.empty();
+    return death || fraud || ended || revoked || like_number.id != kNoRecord || repeats_row ||
+           was_restricted || !causes.empty() || !to_compare.empty();
   }
 };
 

@@ -135,18 +135,28 @@ absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view g
   return lifted;
 }
 
+Cause AsInherited(Cause cause, AttestationNumber duplicate) {
+  if (cause.kind == Cause::kTable && !cause.source.empty() && !IsInherited(cause))
+    cause.source += fmt::format("{}{})", kForDuplicate, duplicate.value() % kOfPredecessor);
+  return cause;
+}
+
+bool IsOtherPaper(const identity::Record& one, const identity::Record& other) {
+  const size_t key = one.type->key_slot;
+  return (one.type->name.ends_with("_document") || IsEvisa(*one.type)) &&
+         one.values[key] != other.values[key];
+}
+
 // What concerns only the duplicate's registration or paper ends with it. OpenCRVS could never lift its cause from another number.
 Causes CausesForSurvivor(const StoredVersion& duplicate, const StoredVersion& survivor) {
-  const identity::Record &one = duplicate.held->record, &other = survivor.held->record;
-  const size_t key = one.type->key_slot;
-  const bool is_other_paper =
-      (one.type->name.ends_with("_document") || IsEvisa(*one.type)) && one.values[key] != other.values[key];
-  Causes causes = duplicate.causes;
-  std::erase_if(causes, [&](const Cause& cause) {
-    return cause.kind == Cause::kDuplicate || cause.kind == Cause::kOpenCrvs ||
-           survivor.causes.contains(cause) ||
-           (is_other_paper && (cause.kind == Cause::kLost || cause.kind == Cause::kTable));
-  });
+  const bool is_other_paper = IsOtherPaper(duplicate.held->record, survivor.held->record);
+  Causes causes;
+  for (const Cause& own : duplicate.causes) {
+    if (own.kind == Cause::kDuplicate || own.kind == Cause::kOpenCrvs) continue;
+    if (is_other_paper && (own.kind == Cause::kLost || own.kind == Cause::kTable)) continue;
+    Cause cause = AsInherited(own, duplicate.version.attestation.value_or(AttestationNumber()));
+    if (!survivor.causes.contains(cause)) causes.insert(std::move(cause));
+  }
   return causes == Causes{Cause{Cause::kRestore}} ? Causes() : causes;
 }
 

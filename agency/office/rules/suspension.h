@@ -27,6 +27,10 @@ Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusD
 absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view ground,
                                     const std::string& named, const std::string& reference = "");
 
+// Returns the form in which a survivor has a cause of the duplicate with this attestation.
+Cause AsInherited(Cause cause, AttestationNumber duplicate);
+// Tells whether two records are documents with different numbers, of which only one may be lost.
+bool IsOtherPaper(const identity::Record& one, const identity::Record& other);
 // Returns the causes that a record gets when its duplicate is revoked. Neither may be erased.
 Causes CausesForSurvivor(const StoredVersion& duplicate, const StoredVersion& survivor);
 

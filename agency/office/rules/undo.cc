@@ -143,11 +143,10 @@ bool IsWorthRepeating(const RecordHistory& history, RecordEvent::Kind kind, uint
     if (event->is_undone || event->kind == RecordEvent::kCorrected) continue;
     const bool is_of_suspension =
         event->kind >= RecordEvent::kSuspended && event->kind <= RecordEvent::kReinstated;
-    if (is_of_suspension && event->source_name != source_name) continue;
+    if (is_of_suspension && (kind == RecordEvent::kRevoked || event->source_name != source_name)) continue;
     const bool suspends =
         event->kind == RecordEvent::kSuspended || event->kind == RecordEvent::kStillSuspended;
     if (!suspends && event->kind != RecordEvent::kRevoked) break;
-    if (suspends && kind == RecordEvent::kRevoked) continue;
     const bool is_same_table =
         event->source == source && (event->source_name.empty() || event->source_name == source_name);
     if (event->publication == 0 || is_same_table) return false;

@@ -3,10 +3,25 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/publish/change_records.h"
+#include "office/vault/records/causes.h"
 #include "office/vault/staff/cases.h"
 #include "office/waiting/waiting.h"
 
 namespace symbolon::office {
+
+namespace {
+
+// A restricted record holds no other office's document, because that would reveal it. Its own office gets the pair instead.
+absl::StatusOr<std::string> ReasonOfPair(Vault& vault, const PossibleDuplicate& pair) {
+  if (pair.records[0].second.record.type == pair.records[1].second.record.type) return kCaseDuplicate;
+  for (const auto& [version, held] : pair.records) {
+    ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, version.id));
+    if (held.record.type->name == "death" || HasCause(suspension.causes, Cause::kDeath)) return "after_death";
+  }
+  return kCaseFraudulentBirth;
+}
+
+}  // namespace
 
 absl::Status AddDuplicateCases(Vault& vault, uint64_t after, size_t most, std::vector<Case>& cases) {
   ASSIGN_OR_RETURN(Waiting waiting, Waiting::Open(vault, NowMs()));
@@ -15,8 +30,9 @@ absl::Status AddDuplicateCases(Vault& vault, uint64_t after, size_t most, std::v
                                       IsDuplicateCase(after) ? after - kDuplicateCases - 1 : INT64_MAX));
   for (const PossibleDuplicate& pair : pairs) {
     const Version &older = pair.records[0].first, &newer = pair.records[1].first;
+    ASSIGN_OR_RETURN(const std::string reason, ReasonOfPair(vault, pair));
     cases.push_back(
-        {.reason = kCaseDuplicate,
+        {.reason = reason,
          .record = newer.id,
          .against = older.id,
          .evidence = fmt::format("attestations {} and {}", AttestationText(newer), AttestationText(older)),

@@ -204,9 +204,11 @@ void Bequeath(World& world, const Entry& duplicate, const Entry& survivor, Effec
                            world.judge.Surely(duplicate, [&](const Fate& fate) {
                              return fate.causes.contains(cause) && !fate.is_in_doubt;
                            });
-    world.judge.Note(survivor, must_pass ? effect : Effect::kMaybe,
-                     [&](Fate& fate) { fate.causes.insert(cause); });
+    world.judge.Note(survivor, must_pass ? effect : Effect::kMaybe, [&](Fate& fate) {
+      fate.causes.insert(cause == "table" ? "table of duplicate" : cause);
+    });
   }
+  if (effect != Effect::kNo) world.survivors.emplace(duplicate.id, survivor.id);
   if (world.judge.Possibly(duplicate, &Fate::is_restricted))
     world.judge.Note(survivor, std::min(effect, Effect::kMaybe),
                      [](Fate& fate) { fate.is_restricted = fate.may_lack_tags = true; });

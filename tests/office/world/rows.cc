@@ -91,6 +91,9 @@ void ExpectedRow::NoteStatus(Effect effect, bool is_refused) const {
     if (status_ == "revoked" && fate.life == Life::kAbsent) fate.life = Life::kBarred;
     if (fate.IsLive() && status_ == "suspended" && (!is_refused || !fate.causes.empty()))
       fate.causes.insert("table");
+    // A source can withdraw its suspension also while the record is revoked.
+    if (fate.life == Life::kRevoked && wish_.has_statuses && status_ == "valid" && !is_refused)
+      fate.causes.erase("table");
     if (!fate.IsLive() || !wish_.has_statuses) return;
     if (status_ == "revoked") fate.life = Life::kRevoked;
     if (status_ == "suspended") fate.causes.insert("table");
@@ -102,6 +105,7 @@ void ExpectedRow::NoteStatus(Effect effect, bool is_refused) const {
       if (fate.life == Life::kRevoked || (is_refused && !fate.IsLive())) fate.causes.insert("table");
     });
   }
+  if (status_ != "revoked" && wish_.has_statuses) world_.PassToSurvivor(entry_, status_ == "suspended");
   if (status_ != "revoked") return;
   // The agreement to attest such rows is remembered, and after a restore any of them may have been erased.
   const bool is_sure = wish_.attests_revoked && !world_.sites[entry_.site].was_restored;

@@ -205,6 +205,7 @@ void UndoExport(World& world) {
     // A later row may have said the same again.
     const bool is_last = world.entries[row.id].times_given++ == row.times_given;
     world.judge.Undo(row, is_last ? Effect::kYes : Effect::kMaybe, undone.before, undone.after);
+    for (const bool suspends : {false, true}) world.PassToSurvivor(row, suspends);
     for (World::Publication& one : later) {
       for (Judge* const state : {&one.before, &one.after})
         state->UndoInLaterState(row, undone.before, undone.after);

@@ -255,4 +255,17 @@ void World::Succeed(const std::string& agreement) {
   may_be_replaced = given;
 }
 
+void World::PassToSurvivor(const Entry& entry, bool suspends) {
+  for (const auto& [duplicate, survivor] : survivors) {
+    if (duplicate != entry.id) continue;
+    judge.Note(entries[survivor], Effect::kMaybe, [&](Fate& fate) {
+      fate.causes.erase("table of duplicate");
+      if (suspends) fate.causes.insert("table of duplicate");
+    });
+    // The two may have changed places since, and then the cause has come back.
+    if (!suspends)
+      judge.Note(entry, Effect::kMaybe, [](Fate& fate) { fate.causes.erase("table of duplicate"); });
+  }
+}
+
 }  // namespace symbolon::world

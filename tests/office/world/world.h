@@ -79,6 +79,8 @@ class World {
   bool IsLive(const Entry& entry) const;
   // Tells whether the office of `entry` can know that another entry of its person in that vault is that person's.
   bool AreLinked(const Entry& entry, const Entry& other);
+  // A table has suspended this entry, or has withdrawn that. If it is a duplicate, its survivor may follow.
+  void PassToSurvivor(const Entry& entry, bool suspends);
   void Trace(const std::string& line) { trace_ += line + "\n"; }
 
   // Calls an operation, during which the power may fail. If it needs an approval, a second clerk gives it.
@@ -120,6 +122,8 @@ class World {
   std::set<int> may_be_replaced;  // the entries whose good papers may be replaced until the next check
   // A clerk has decided about these pairs: a death and an entry, or a duplicate and its survivor.
   std::set<std::pair<int, int>> compared;
+  std::set<std::pair<int, int>>
+      survivors;                   // Each pair is a duplicate and the entry that a clerk has kept instead.
   std::set<int> kept_in_conflict;  // A clerk has chosen these entries' values over those of a source.
   std::set<int> disowned;          // A clerk may have said that these entries are not the deceased's.
   std::set<int> released;          // the entries of which the home state may be told

@@ -26,6 +26,7 @@
 #include "office/vault/records/record_writer.h"
 #include "office/vault/records/record_writer_filings.h"
 #include "office/vault/records/retention.h"
+#include "office/vault/records/survivors.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/search/number_shape.h"
 #include "office/vault/search/people_index.h"
@@ -193,6 +194,10 @@ class Merger {
     RETURN_IF_ERROR(ProtectedPeople(target_).TakeOver(*source_, merged.offset));
     RETURN_IF_ERROR(RefuseProgramsWithoutSources(into_));
     RETURN_IF_ERROR(TakeOverCauseSources(target_, *source_, merged.offset));
+    ASSIGN_OR_RETURN(const std::vector<SurvivorLink> links, AllSurvivorLinks(*source_));
+    for (const SurvivorLink link : links)
+      RETURN_IF_ERROR(
+          StoreSurvivorLink(target_, {link.duplicate + merged.offset, link.survivor + merged.offset}));
     RETURN_IF_ERROR(Cases(target_).TakeOver(*source_, merged));
     RETURN_IF_ERROR(IndexLog(merged));
     RETURN_IF_ERROR(TakeStaff(merged, result));

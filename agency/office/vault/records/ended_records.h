@@ -14,6 +14,8 @@ namespace symbolon::office {
 // Notes a revocation or suspension in the ErasuresFile, for each of these records that is revoked already. The ledger shows
 // no such decision. Decisions that come from tables are not noted.
 absl::Status NoteLateDecisions(Vault& vault, Act act, const std::vector<RecordId>& ids);
+// Notes in the ErasuresFile that these records are revoked or suspended for fraud. The ledger has no grounds.
+absl::Status NoteFraud(Vault& vault, Act act, const std::vector<RecordId>& ids);
 // Replays the decisions that these lines of the ErasuresFile have about a version of a restored vault.
 absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::set<std::string>& lines,
                                  const DueChange& version, const RecoveryNotes::Kept& kept);

@@ -26,10 +26,30 @@
 #include "office/vault/search/postgres_index.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_sources.h"
+#include "office/vault/staff/cases.h"
 #include "office/vault/vault_format.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
+
+namespace {
+
+absl::Status EndCasesOfReplaced(Vault& vault, const VaultBatch& batch,
+                                std::span<const IndexedRecord> indexed) {
+  std::optional<std::vector<uint64_t>> held_numbers;
+  for (const auto& [id, keys] : indexed) {
+    const HeldRecord& held = batch.records[id - batch.first];
+    if (!held.replaces) continue;
+    if (!held_numbers && indexed.size() > 1) {
+      ASSIGN_OR_RETURN(held_numbers, Cases(vault).HeldNumbers());
+    }
+    if (!held_numbers || std::ranges::binary_search(*held_numbers, *keys.number))
+      RETURN_IF_ERROR(Cases(vault).EndRowsBehind(*keys.number, held.author ? held.author->source : "", held));
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace
 
 RecordWriter::RecordWriter(Vault& vault, const WritePermit& /*permit*/)
     : vault_(vault),
@@ -165,7 +185,9 @@ absl::Status RecordWriter::NoteLastRow(RecordId id, const std::string& source,
   RETURN_IF_ERROR(
       database_.Run("INSERT INTO written_numbers VALUES (?, ?)", id,
                     vault_.key().Seal(VaultKey::Sealed::kWrittenNumber, id.value(), held.AsRegistered())));
-  RETURN_IF_ERROR(database_.Run("DELETE FROM cases WHERE record = ? AND number IS NOT NULL", id));
+  ASSIGN_OR_RETURN(const Bytes filed, Filings(vault_).FiledNumber(id, held.number));
+  RETURN_IF_ERROR(Cases(vault_).EndRowsBehind(
+      vault_.search().NumberKey(*held.record.type, filed, held.office), source, held));
   return transaction.Commit();
 }
 
@@ -272,10 +294,12 @@ absl::Status RecordWriter::AddRecords(VaultBatch& batch) {
       RETURN_IF_ERROR(vault_.storage().NoteDuplicates(*keys.number, *held.office, *twin));
   }
   batch.keys.clear();
+  RETURN_IF_ERROR(EndCasesOfReplaced(vault_, batch, indexed));
   for (const char* const sql :
        {"DELETE FROM refused WHERE number IN (SELECT number FROM records WHERE id >= ? AND EXISTS (SELECT 1 "
         "FROM refused))",
-        "DELETE FROM cases WHERE number IN (SELECT number FROM records WHERE id >= ? AND EXISTS (SELECT 1 "
+        "DELETE FROM cases WHERE number IN (SELECT number FROM records WHERE id >= ? AND replaces + 0 IS "
+        "NULL AND EXISTS (SELECT 1 "
         "FROM cases))",
         "INSERT INTO unprinted SELECT id FROM records WHERE id >= ?"}) {
     RETURN_IF_ERROR(database_.Run(sql, batch.first));

@@ -9,6 +9,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "identity/travel_documents.h"
+#include "office/model/by_hand.h"
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
 #include "office/vault/database/queries.h"
@@ -46,7 +47,9 @@ Bytes EncodeCaseRow(const Case& one) {
 Bytes SealCase(const VaultKey& key, const Case& one) {
   Writer out;
   out.U64(one.time_ms).Vec32(one.reason).Vec32(one.evidence).Vec32(one.origin).Vec32(one.source);
-  Bytes plain = out.Raw(EncodeCaseRow(one)).Take();
+  out.Raw(EncodeCaseRow(one));
+  if (one.row && one.publication != 0) out.U64(one.publication);
+  Bytes plain = out.Take();
   const WipeOnExit wipe(plain);
   return key.Seal(VaultKey::Sealed::kCase, one.id, plain);
 }
@@ -63,6 +66,7 @@ absl::Status DecodeCase(ByteView plain, Case& one) {
   one.keep_years = in.U64("years");
   for (bool* const flag : {&row.is_restricted, &one.is_suspended, &one.may_return})
     *flag = in.U8("flag") != 0;
+  if (in.remaining() > 0) one.publication = in.U64("publication");
   one.row = std::make_shared<const HeldRecord>(std::move(row));
   return in.ExpectEnd();
 }
@@ -131,8 +135,7 @@ absl::Status Cases::Open(const Case& one) {
   ASSIGN_OR_RETURN(const std::vector<Case> earlier, number ? WithNumber(*number) : std::vector<Case>());
   for (const Case& old : earlier) {
     if (old.row && identity::SeriesOf(old.row->record) != identity::SeriesOf(one.row->record)) continue;
-    if (old.source == one.source && old.office == stored.office)
-      RETURN_IF_ERROR(database_.Run("DELETE FROM cases WHERE id = ?", old.id));
+    if (old.source == one.source && old.office == stored.office) RETURN_IF_ERROR(Remove(old.id));
   }
   ASSIGN_OR_RETURN(const uint64_t mark, MarkOf(one));
   RETURN_IF_ERROR(database_.Run("INSERT INTO cases VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", stored.id, mark,
@@ -262,6 +265,33 @@ absl::Status Cases::Withdraw(const Case& one) {
   return database_.Run("DELETE FROM cases WHERE mark = ?", mark);
 }
 
+// The row of a case must not keep the names from before an adoption.
+absl::Status Cases::EndRowsBehind(uint64_t key, const std::string& source, const HeldRecord& now) {
+  ASSIGN_OR_RETURN(const std::vector<Case> all, WithNumber(key));
+  for (const Case& one : all) {
+    if (one.row && one.state == Case::kOpen && one.reason == kConflict && one.record != kNoRecord &&
+        one.source != source && !now.is_unlinked) {
+      identity::Record row = one.row->record;
+      if (!MergeRow(now, one.source, row).conflicts.empty()) continue;
+    }
+    RETURN_IF_ERROR(Remove(one.id));
+  }
+  return absl::OkStatus();
+}
+
+// A later run may have repeated a new row's suspension, which only the case remembers.
+absl::Status Cases::EndRowsOf(uint64_t publication) {
+  ASSIGN_OR_RETURN(const auto ids,
+                   database_.Integers("SELECT id FROM cases WHERE state = 0 AND number IS NOT NULL"));
+  for (const uint64_t id : ids) {
+    const absl::StatusOr<Case> one = Read(id);
+    if (!absl::IsNotFound(one.status())) RETURN_IF_ERROR(one.status());
+    if (one.ok() && one->publication == publication && (!one->is_suspended || one->reason == kConflict))
+      RETURN_IF_ERROR(Remove(id));
+  }
+  return absl::OkStatus();
+}
+
 absl::Status Cases::Erase(const IdRanges& versions) {
   // A held row may be the erased person's, so it goes too, unless it carries a decision.
   for (const auto& [first, last] : versions.ranges()) {
@@ -295,6 +325,7 @@ absl::Status Cases::TakeOver(Vault& source, const MergedVault& merged) {
     for (RecordId* const record : {&one->record, &one->against}) {
       if (*record != kNoRecord) *record += merged.offset;
     }
+    if (one->publication != 0) one->publication += merged.number << kMergedShift;
     RETURN_IF_ERROR(Open(*one));
   }
   return absl::OkStatus();

@@ -34,7 +34,13 @@ class Cases {
   absl::Status Close(Case one, Case::State answer);
   // Forgets the same case and its answer, because its reason has ended. It can then be opened again.
   absl::Status Withdraw(const Case& one);
+  absl::Status Remove(uint64_t id) { return database_.Run("DELETE FROM cases WHERE id = ?", id); }
 
+  // Destroys the rows that are held with this NumberKey, because `source` has now given the record `now`. A row of another
+  // source stays if it still conflicts with `now`.
+  absl::Status EndRowsBehind(uint64_t key, const std::string& source, const HeldRecord& now);
+  // Destroys the open cases of the rows of a publication that is undone.
+  absl::Status EndRowsOf(uint64_t publication);
   // Destroys the cases that name these versions or their numbers.
   absl::Status Erase(const IdRanges& versions);
   // Copies the cases of a vault that is being merged.
@@ -52,7 +58,8 @@ class Cases {
 // For each birth among these records, opens a case for every valid document that states its number or personal number.
 absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids);
 
-// Call this when a source suspends a revoked record, which may be a duplicate. It opens a case for each valid record of the same event.
+// Call this when a source suspends a revoked record, and the suspension has not passed to a survivor. It opens a case for each
+// valid record of the same event.
 absl::Status OpenCasesForSurvivors(Vault& vault, RecordId id);
 
 // Returns NotFound with the reason `waits_no_more`.

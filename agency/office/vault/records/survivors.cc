@@ -1,0 +1,58 @@
+#include "office/vault/records/survivors.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "base/status_macros.h"
+#include "office/vault/sources/publications.h"
+#include "office/vault/vault_storage.h"
+
+namespace symbolon::office {
+namespace {
+
+constexpr char kSurvivorOf[] = "survivor of";
+
+std::string SurvivorSetting(RecordId duplicate) {
+  return fmt::format("{} {}", kSurvivorOf, duplicate);
+}
+
+}  // namespace
+
+absl::Status StoreSurvivorLink(Vault& vault, SurvivorLink link) {
+  return Settings(vault.storage().database()).Set(SurvivorSetting(link.duplicate), link.survivor.value());
+}
+
+absl::StatusOr<std::optional<SurvivorLink>> SurvivorLinkOf(Vault& vault, RecordId id) {
+  ASSIGN_OR_RETURN(std::vector<RecordId> versions, vault.records().AllVersions(id));
+  std::ranges::sort(versions, std::greater());
+  for (const RecordId version : versions) {
+    ASSIGN_OR_RETURN(const auto survivor,
+                     Settings(vault.storage().database()).Number(SurvivorSetting(version)));
+    if (survivor) return SurvivorLink{version, RecordId(*survivor)};
+  }
+  return std::nullopt;
+}
+
+absl::StatusOr<std::vector<SurvivorLink>> AllSurvivorLinks(Vault& vault) {
+  ASSIGN_OR_RETURN(const auto stored, Settings(vault.storage().database()).Numbers(kSurvivorOf));
+  std::vector<SurvivorLink> links;
+  links.reserve(stored.size());
+  for (const auto& [duplicate, survivor] : stored)
+    links.push_back({RecordId(std::stoull(duplicate)), RecordId(survivor)});
+  return links;
+}
+
+// The link is stored before the ledger takes the revocation, which may fail.
+absl::StatusOr<bool> IsStillDuplicate(Vault& vault, SurvivorLink link) {
+  ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault).HistoryOf(link.duplicate));
+  bool is_revoked = false;
+  for (const RecordEvent& event : history) {
+    if (event.kind == RecordEvent::kReturned && event.version > link.duplicate && !event.is_undone)
+      return false;
+    is_revoked |= event.kind == RecordEvent::kRevoked && event.version == link.duplicate;
+  }
+  return is_revoked;
+}
+
+}  // namespace symbolon::office

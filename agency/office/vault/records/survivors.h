@@ -1,0 +1,23 @@
+#pragma once
+// Remembers which record a clerk has kept when revoking a duplicate. Releases before 0.5.0 did not store this.
+
+#include <optional>
+#include <vector>
+
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+// Both ids are those of the versions at the time of the decision.
+struct SurvivorLink {
+  RecordId duplicate{}, survivor{};
+};
+
+absl::Status StoreSurvivorLink(Vault& vault, SurvivorLink link);
+// Returns the newest link in which any version of this record is the duplicate.
+absl::StatusOr<std::optional<SurvivorLink>> SurvivorLinkOf(Vault& vault, RecordId id);
+absl::StatusOr<std::vector<SurvivorLink>> AllSurvivorLinks(Vault& vault);
+// Tells whether the duplicate is revoked, and has not been brought back since the decision.
+absl::StatusOr<bool> IsStillDuplicate(Vault& vault, SurvivorLink link);
+
+}  // namespace symbolon::office

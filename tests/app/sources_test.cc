@@ -1,0 +1,122 @@
+// Two sources, a duplicate and its survivor: each decision stands until whoever has made it takes it back.
+
+#include "tests/app/life.h"
+
+namespace symbolon::app::walk {
+namespace {
+
+class LifeWithSources : public Life {
+ protected:
+  uint64_t From(const char* source, const Paper& paper, const char* status = "valid") {
+    return Export(paper, status, "status", source).publication.value_or(0);
+  }
+  void Undo(uint64_t publication) { Do(UndoPublication{.publication = publication, .yes = true}); }
+  void Keep(const Paper& survivor) { Do(RevokeDuplicates{The(birth_), Show(survivor).attestation_number}); }
+  Paper BornIn(const char* place) const { return birth_.With({{"birth_place", place}}); }
+  void CorrectByHand() {
+    for (const char* const source : {"Town", "Court"}) From(source, BornIn("Nan"));
+    Do(CorrectRecord{The(birth_), {"birth_place=Tak"}});
+  }
+};
+
+TEST_F(LifeWithSources, ASurvivorFollowsTheRowOfItsDuplicate) {
+  const Paper survivor = Add(Add(birth_).Again());
+  Keep(survivor);
+  From("Police", birth_, "suspended");
+  From("Police", survivor);
+  EXPECT_EQ(Status(survivor), "suspended");
+  const uint64_t lifted = From("Police", birth_);
+  EXPECT_EQ(Status(survivor), "valid");
+  Undo(lifted);
+  EXPECT_EQ(Status(survivor), "suspended");
+  Do(ReinstateRecord{The(survivor)});
+  From("Police", birth_, "suspended");
+  EXPECT_EQ(Status(survivor), "valid");
+}
+
+TEST_F(LifeWithSources, AnUndoLiftsAnInheritedSuspensionButNotTheSurvivorsOwn) {
+  const Paper survivor = Add(Add(birth_).Again());
+  const uint64_t wrong = From("Police", birth_, "suspended");
+  Keep(survivor);
+  From("Police", survivor, "suspended");
+  Undo(wrong);
+  EXPECT_EQ(Status(survivor), "suspended");
+  From("Police", survivor);
+  EXPECT_EQ(Status(survivor), "valid");
+}
+
+TEST_F(LifeWithSources, UndoingASurvivorWarnsBeforehand) {
+  const Paper survivor = Add(birth_).Again();
+  const UndoPublication preview{.publication = From("Town", survivor), .check = true};
+  Keep(survivor);
+  std::string warnings;
+  ASSERT_TRUE(vault_->command()
+                  .Call(Principal::SystemUser(Channel::kTerminal).ForOffice(office_), preview,
+                        {.warn = [&](const std::string& text) { warnings += text; }})
+                  .ok());
+  EXPECT_NE(warnings.find("will have no valid record"), std::string::npos);
+}
+
+TEST_F(LifeWithSources, OnlyAClerkBringsBackWhatAnotherSourceHasRevoked) {
+  From("Police", Add(birth_), "revoked");
+  PublishTable again{Table({birth_}, "valid", "status", "Town")};
+  again.again = true;
+  Do(again);
+  EXPECT_EQ(Status(birth_), "revoked");
+  Do(DecideCase{OnlyCase("revoked_by_other").id, "accept"});
+  EXPECT_EQ(Status(birth_), "valid");
+}
+
+TEST_F(LifeWithSources, ASourceWithdrawsItsSuspensionWhileTheRecordIsRevoked) {
+  From("Police", Add(birth_), "suspended");
+  const uint64_t wrong = From("Town", birth_, "revoked");
+  From("Police", birth_);
+  Undo(wrong);
+  EXPECT_EQ(Status(birth_), "valid");
+}
+
+TEST_F(LifeWithSources, AConflictWaitsUntilItsSourceTakesItBack) {
+  CorrectByHand();
+  From("Town", BornIn("Nan"));
+  From("Town", BornIn("Loei"));
+  Do(ReissueRecord{The(birth_)});
+  From("Court", BornIn("Tak"));
+  OnlyCase("conflict");
+  From("Town", BornIn("Nan"));
+  EXPECT_TRUE(Do(ListCases()).cases.empty());
+}
+
+TEST_F(LifeWithSources, AnUndoEndsTheConflictsOfItsTable) {
+  CorrectByHand();
+  const uint64_t wrong = From("Town", BornIn("Loei"), "suspended");
+  OnlyCase("conflict");
+  Undo(wrong);
+  EXPECT_TRUE(Do(ListCases()).cases.empty());
+}
+
+TEST_F(LifeWithSources, AnUnchangedRowIsNoConflictWhenAnotherSourceHasFollowedACorrection) {
+  for (const char* const source : {"Town", "Court"}) From(source, birth_);
+  const Paper renumbered = birth_.Again();
+  Do(CorrectRecord{The(birth_), {"registration_number=" + renumbered.number()}});
+  From("Court", renumbered);
+  EXPECT_EQ(Export(birth_, "valid", "status", "Town").unchanged, 1U);
+}
+
+TEST_F(LifeWithSources, FraudReachesAPassportThatATableLinks) {
+  const Paper numbered = Add(birth_).With({{"personal_number", NewNumber()}});
+  Add(numbered.With({{"family_name", NewName()}}).Passport());
+  Do(SuspendRecord{The(birth_)}, "fraud");
+  From("Town", numbered);
+  OnlyCase("birth_was_fraud");
+}
+
+TEST_F(LifeWithSources, AnotherOfficesPassportOnARestrictedForgeryIsNoDuplicate) {
+  const Paper born = Add(birth_.With({{"personal_number", NewNumber()}}));
+  Do(RestrictRecord{{.words = {born.number()}, .type = "birth"}});
+  Do(RevokeRecords{The(born)}, "fraud");
+  vault_->Do(Form(born.Passport()), kSouth);
+  EXPECT_FALSE(OnlyCase("birth_was_fraud").can_accept);
+}
+
+}  // namespace
+}  // namespace symbolon::app::walk
