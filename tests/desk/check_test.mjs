@@ -23,7 +23,7 @@ test('an officer checks a certificate as PDF, and hears when it was revoked', as
   await checkAccess(page);
   // This browser has no camera. That must not be in the way.
   await page.getByRole('button', { name: 'Use the camera' }).click();
-  await page.getByRole('alert').getByText('This browser may not use a camera').waitFor();
+  await page.getByRole('alert').getByText('No camera was found').waitFor();
   await page.setInputFiles('input[type=file]', pdf);
   assert.equal(await answer(page), 'Valid');
   await page.getByText('Thailand', { exact: true }).first().waitFor();
@@ -110,14 +110,14 @@ test('the chip of a passport is compared with its record', async () => {
 
   const page = await open(officer.address);
   await page.setInputFiles('input[type=file]', file('shown.txt'));
-  await page.getByText('Is the passport here, too?').waitFor();
+  await page.getByText('Do you also have the passport?').waitFor();
   await checkAccess(page);
-  await page.getByLabel('Choose the files of the chip').setInputFiles(pdf);
-  await page.getByRole('alert').getByText('These are not the files of a passport').waitFor();
-  await page.getByLabel('Choose the files of the chip').setInputFiles(chip(lines));
-  await page.getByText('The chip of the passport belongs to this record.').waitFor();
-  const findings = () => page.getByLabel('What was checked on the chip').innerText();
-  assert.match(await findings(), /Personal data on the chip\s+As in the record\s+Portrait\s+Not compared[^]*Signer of the chip\s+Not checked/);
+  await page.getByLabel('Choose the chip files').setInputFiles(pdf);
+  await page.getByRole('alert').getByText('These are not passport chip files').waitFor();
+  await page.getByLabel('Choose the chip files').setInputFiles(chip(lines));
+  await page.getByText('The passport’s chip belongs to this record.').waitFor();
+  const findings = () => page.getByLabel('Chip checks').innerText();
+  assert.match(await findings(), /Personal data on the chip\s+Matches the record\s+Portrait\s+Not compared[^]*Signer of the chip\s+Not checked/);
 
   const openssl = (line) => execFileSync('openssl', line.split(' '), { cwd: network.folder, stdio: 'pipe' });
   for (const name of ['VN', 'TH']) {
@@ -129,22 +129,22 @@ test('the chip of a passport is compared with its record', async () => {
   const sod = { name: 'EF_SOD', mimeType: '', buffer: Buffer.concat([Buffer.from([0x77, 0x82, cms.length >> 8, cms.length & 255]), cms]) };
   await page.getByLabel('Choose the states’ certificates').setInputFiles(file('TH.crt'));
   await page.getByText('in use until this page is closed: 1').waitFor();
-  await page.getByLabel('Choose the files of the chip').setInputFiles([chip(lines), sod]);
-  await page.getByText('This does not show a forgery.').waitFor();
+  await page.getByLabel('Choose the chip files').setInputFiles([chip(lines), sod]);
+  await page.getByText('This is not a sign of forgery.').waitFor();
   assert.equal(await answer(page), 'Cannot be checked here');
   await checkAccess(page);
   // What the agency has put beside the profile counts, too.
   const csca = join(network.profile('VNM-XNC', 'verifier'), '..', 'csca');
   mkdirSync(csca);
   copyFileSync(file('VN.crt'), join(csca, 'VN.crt'));
-  await page.getByLabel('Choose the files of the chip').setInputFiles([chip(lines), sod]);
+  await page.getByLabel('Choose the chip files').setInputFiles([chip(lines), sod]);
   await page.getByText('Certified by a state').waitFor();
   assert.equal(await answer(page), 'Valid, expiry not shown');
   assert.match(await findings(), /Vietnam\s+Is the signer revoked\?\s+Not checked/);
 
   await page.getByRole('button', { name: 'Next person' }).click();
   await page.setInputFiles('input[type=file]', file('shown.txt'));
-  await page.getByLabel('Choose the files of the chip').setInputFiles(chip(lines.replace('NGUYEN', 'NGUYAN')));
+  await page.getByLabel('Choose the chip files').setInputFiles(chip(lines.replace('NGUYEN', 'NGUYAN')));
   await page.getByText('Not valid').waitFor();
 });
 
@@ -244,7 +244,7 @@ longTest('a long sync shows how far it has come', async () => {
   });
   await page.locator('#code').waitFor();
   await page.reload();
-  assert.equal(await page.getByLabel('Getting the list of revocations: part 12 of 40').evaluate(({ position }) => position), 0.3);
+  assert.equal(await page.getByLabel('Downloading the list of revocations: part 12 of 40').evaluate(({ position }) => position), 0.3);
 });
 
 test('pages of others, and other users of the machine, get nothing', async () => {
@@ -269,7 +269,7 @@ test('pages of others, and other users of the machine, get nothing', async () =>
 
 test('without the address there is a sentence that says what to do', async () => {
   const page = await open(new URL(officer.address).origin);
-  await page.getByRole('alert').getByText('the address that the program has printed').waitFor();
+  await page.getByRole('alert').getByText('the full address that the program printed').waitFor();
 });
 
 test('a site that leads its own name to this machine gets pages without a key', async () => {
@@ -277,7 +277,7 @@ test('a site that leads its own name to this machine gets pages without a key', 
   await page.locator('#code').waitFor();
   const { hostname, port } = new URL(officer.address);
   const other = await open(`http://other.example:${port}/`, { args: [`--host-resolver-rules=MAP other.example ${hostname}`] });
-  await other.getByRole('alert').getByText('the address that the program has printed').waitFor();
+  await other.getByRole('alert').getByText('the full address that the program printed').waitFor();
 });
 
 test('another page cannot give the desk a false key', async () => {
@@ -302,7 +302,7 @@ test('who takes the place of a desk that has ended gets nothing, and cannot call
   await new Promise((resolve) => taker.once('listening', resolve));
   await page.fill('#code', 'a paper');
   await page.keyboard.press('Enter');
-  await page.getByRole('alert').getByText('The program behind this page has ended').waitFor();
+  await page.getByRole('alert').getByText('The desk program has stopped').waitFor();
   assert(asked.every((text) => !text.includes('/api/') && !text.includes('Bearer')), String(asked));
   taker.close();
 });
@@ -326,7 +326,7 @@ test('an offline post says since when, knows revocations, and takes newer ones f
   const page = await open((await startDesk(post)).address);
   const check = async (paper) => {
     await page.setInputFiles('.ask input[type=file]', paper);
-    await page.getByText('Checked without the network').waitFor();
+    await page.getByText('Checked offline').waitFor();
     const said = await answer(page);
     await page.getByRole('button', { name: 'Next person' }).click();
     return said;
@@ -337,9 +337,9 @@ test('an offline post says since when, knows revocations, and takes newer ones f
   await page.getByText(/Offline since .*Revocations are known until/).waitFor();
   await checkAccess(page);
   await page.setInputFiles('.link input', stick('old'));
-  await page.getByText('older than what the desk has').waitFor();
+  await page.getByText('older than the desk’s current data').waitFor();
   assert.equal(await check(later), 'Valid');
   await page.setInputFiles('.link input', stick('new'));
-  await page.getByText('older than what the desk has').waitFor({ state: 'detached' });
+  await page.getByText('older than the desk’s current data').waitFor({ state: 'detached' });
   assert.equal(await check(later), 'Not valid');
 });

@@ -34,7 +34,7 @@ test('a revocation waits for a second clerk, and the auditor sees both', async (
   const page = await open((await startDesk(profile)).address);
 
   await logIn(page, 'ana', 'other words');
-  await page.getByText('The name or the passphrase is wrong.').waitFor();
+  await page.getByText('The name or passphrase is incorrect. Check both and try again.').waitFor();
   await logIn(page, 'ana');
   await page.getByRole('link', { name: 'Find a record' }).click();
   await page.getByRole('searchbox').fill(NUMBER);
@@ -51,7 +51,7 @@ test('a revocation waits for a second clerk, and the auditor sees both', async (
   await page.getByText(REASON).waitFor();
   await checkAccess(page);
   await button(page, 'Approve and carry out').click();
-  await page.getByText('is approved and carried out').waitFor();
+  await page.getByText('was approved and carried out').waitFor();
   assert.equal(status(), 'revoked');
 
   await changeTo(page, 'eva');
@@ -63,7 +63,7 @@ test('a revocation waits for a second clerk, and the auditor sees both', async (
   await download.saveAs(copy);
   assert(JSON.parse(symbolon('--json', 'log', 'check', copy)).ok);
   await page.setInputFiles('input[type=file]', copy);
-  await page.getByText('The log continues your earlier copy').waitFor();
+  await page.getByText('The log matches your earlier copy').waitFor();
   await checkAccess(page);
 });
 
@@ -84,18 +84,18 @@ longTest('a new record waits for a second clerk, and a request follows its recor
   await page.getByLabel('Family name', { exact: true }).fill('Peña de la Cruz');
   await page.getByLabel('Sex').selectOption('Female');
   await page.getByLabel('Number in the register').fill('N-1');
-  await button(page, 'Go on').click();
-  await page.getByLabel('Years that your law').fill('100');
+  await button(page, 'Continue').click();
+  await page.getByLabel('Legal retention period').fill('100');
   await button(page, 'Register and print the certificate').click();
   await page.getByText('A second clerk must approve this record').waitFor();
   assert.throws(() => symbolon('records', 'show', 'N-1', '--profile', profile));
 
-  await page.getByRole('link', { name: 'Start', exact: true }).click();
+  await page.getByRole('link', { name: 'Work queue', exact: true }).click();
   await changeTo(page, 'ben');
   await page.getByRole('link', { name: 'Requests for you to decide: 1' }).click();
   await page.getByText('PENA DE LA CRUZ').waitFor();
   await button(page, 'Approve').click();
-  await page.getByRole('link', { name: 'Start', exact: true }).click();
+  await page.getByRole('link', { name: 'Work queue', exact: true }).click();
   await changeTo(page, 'ana');
   await button(page, 'Open the record').click();
   await button(page, 'Register and print the certificate').click();

@@ -52,9 +52,9 @@ test('the start page counts duplicates, and loads their records only when it is 
   const before = loggedViews();
   const page = await logIn();
   const duplicates = page.getByRole('region', { name: 'Possible duplicates' });
-  await button(page, 'Look again').click();
+  await button(page, 'Refresh').click();
   await button(page, 'None of them needs printing').click();
-  await button(page, 'Yes, take it off this list').click();
+  await button(page, 'Yes, remove it from this list').click();
   assert.match(await page.getByRole('region', { name: 'Certificates to print' }).innerText(), /Nothing is waiting/);
   assert.match(await duplicates.innerText(), /1 waiting/);
   assert.doesNotMatch(await duplicates.innerText(), /Jaidee/);
@@ -93,12 +93,12 @@ test('an exception in a page leaves a message, and a menu that works', async () 
   page.removeAllListeners('pageerror').on('pageerror', (error) => reported.push(error.name));
   const breakPage = async () => {
     await answerOnce(page, { objects: [{ ok: true }] });
-    await button(page, 'Look again').click();
+    await button(page, 'Refresh').click();
     assert.match(await page.getByRole('alert').innerText(), /This page cannot be shown/);
   };
   await breakPage();
   await checkLooks(page);
-  await button(page, 'Open the page again').click();
+  await button(page, 'Reopen page').click();
   await button(page, 'Show the records').waitFor();
   await breakPage();
   await goTo(page, 'Find a record');
@@ -114,7 +114,7 @@ test('the warnings of a failed job are text, come once, and stay until they are 
   const texts = ['<b>bad rows</b> were not kept', 'x'.repeat(200)];
   for (const some of [texts, texts.slice(0, 1)]) {
     await answerOnce(page, { objects: [{ error: { code: 'UNAVAILABLE', message: 'no node' } }], warnings: some });
-    await button(page, 'Look again').click();
+    await button(page, 'Refresh').click();
     assert.deepEqual(await warnings.locator('p').allInnerTexts(), texts);
   }
   await goTo(page, 'Find a record');

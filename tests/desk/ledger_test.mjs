@@ -19,7 +19,7 @@ test('an auditor checks everything, finds who did what, and compares with last m
   const page = await open(desk.address);
   await page.getByRole('heading', { name: 'The history is sound' }).waitFor();
   await checkAccess(page);
-  await page.getByLabel('Its attestation number').fill(String(number));
+  await page.getByLabel('Attestation number, as shown').fill(String(number));
   await page.getByRole('button', { name: 'Search' }).click();
   await page.getByText(`suspended by ${THAILAND}`).waitFor();
 
@@ -29,7 +29,7 @@ test('an auditor checks everything, finds who did what, and compares with last m
   await (await saved).saveAs(report);
   symbolon('records', 'revoke', '910-2567-00002', '--yes', '--profile', registrar);
   await page.setInputFiles('input[type=file]', report);
-  await page.getByText('nothing of that time was changed').waitFor();
+  await page.getByText('nothing from that period was changed').waitFor();
   await page.getByText('Entries checked now: 1.').waitFor();
   await page.getByRole('button', { name: 'Check from the beginning' }).click();
   await page.getByText(`Entries checked now: ${JSON.parse(readFileSync(report, 'utf8')).entries + 1}.`).waitFor();
@@ -69,7 +69,7 @@ longTest('an auditor reads each entry as a sentence, page by page, and sees an u
   symbolon('member', 'lookup-keys', '--budget', 'all:birth:strict:visa:150', '--steward', steward, '--profile', registrar);
 
   const page = await open(desk.address);
-  await page.getByRole('heading', { name: 'No unusual day' }).waitFor(); // it is the agency's first
+  await page.getByRole('heading', { name: 'No unusual days' }).waitFor(); // it is the agency's first
   // The network is new, so the page is told of a quiet day before.
   await page.route(/\/api\/(run|job)$/, async (route) => {
     const json = await (await route.fetch()).json();
@@ -81,7 +81,7 @@ longTest('an auditor reads each entry as a sentence, page by page, and sees an u
   });
   await page.reload();
   const entries = page.locator('.entries > li');
-  const decision = entries.filter({ hasText: `The stewards decided: ${THAILAND} changes who may look for people in its records.` });
+  const decision = entries.filter({ hasText: `The stewards decided: ${THAILAND} changes who may search for people in its records.` });
   assert.doesNotMatch(await decision.textContent(), /epoch|150/);
   await decision.locator('summary').click();
   await decision.getByText('Limit: 150 a day').waitFor();

@@ -77,10 +77,10 @@ test('a passenger list costs what was said, and only after a click', async () =>
   await page.getByText('Open “Check a list”, and choose the file there.').waitFor();
   await page.getByRole('link', { name: 'Check a list' }).click();
   await upload(page, 'cut.edi', list.slice(0, -30));
-  await page.getByText('The list is cut off, so nobody was asked.').waitFor();
+  await page.getByText('The list is cut off, so nobody was checked.').waitFor();
   await page.getByRole('button', { name: 'Choose other files' }).click();
   await upload(page, 'flight.txt', list);
-  await page.getByText('Up to 3 of the 4 for a day.').waitFor();
+  await page.getByText('Up to 3 of the 4 allowed per day.').waitFor();
   await checkAccess(page);
   await page.getByRole('button', { name: 'Check the travellers' }).click();
   await page.getByRole('heading', { name: 'Problems: 2 of 6. Not checked: 2' }).waitFor();
@@ -95,10 +95,10 @@ test('a passenger list costs what was said, and only after a click', async () =>
   await page.getByRole('button', { name: 'Check others' }).click();
   await upload(page, 'crew.csv', 'Name,Rank,Nationality,Passport No.\nTran Minh Anh,Master,Viet Nam,X9014002\nNguyen Linh,Cook,VN,X9007001\n');
   assert(await page.getByRole('button', { name: 'Check the travellers' }).isDisabled());
-  await page.getByLabel('Which state has issued the passports in crew.csv?').selectOption('Column “Nationality”');
+  await page.getByLabel('Which state issued the passports in crew.csv?').selectOption('Column “Nationality”');
   await page.getByRole('list', { name: 'Columns that were read' }).getByText(/“Passport No.”.*“Nationality”.*No column/).waitFor();
   await page.getByRole('button', { name: 'Check the travellers' }).click();
-  await page.getByText('The office answers no more questions today. The issuing state is assumed.').waitFor();
+  await page.getByText('Today’s query limit for this office has been reached. The issuing state is assumed.').waitFor();
   assert.deepEqual(await answers(), ['Not valid', 'Not checked']);
 });
 

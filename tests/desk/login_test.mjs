@@ -209,7 +209,7 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
   await press('Find');
   await press('Correct');
   await familyName.fill('Lund');
-  await press('Go on');
+  await press('Continue');
   await loseSession(() => press('Correct this record'));
   await logIn('ana');
   await button(page, 'Continue').first().click(); // the newest draft on the start page
@@ -217,7 +217,7 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
   await go('New record');
   assert.equal(await familyName.inputValue(), 'Jaidee');
 
-  await loseSession(() => press('Go on'));
+  await loseSession(() => press('Continue'));
   await logIn('ben');
   await go('New record');
   assert.equal(await familyName.inputValue(), '');

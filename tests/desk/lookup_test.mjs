@@ -28,7 +28,7 @@ async function type(page, { given, family = '', date: [day, month, year], sex = 
 const MOHAMMED = { given: 'Mohammed Alam', date: ['9', '2', '2018'], province: "Cox's Bazar" };
 const MALI = '957-2566-00004'; // in the register of Thailand
 const search = (page) => page.getByRole('button', { name: 'Search', exact: true }).click();
-const change = (page) => page.getByRole('button', { name: 'Change what I typed' }).click();
+const change = (page) => page.getByRole('button', { name: 'Edit details' }).click();
 /** The part of the page with this office's answer. */
 const answerOf = (page, office, answer) => page.locator('section.result', { hasText: office }).filter({ has: page.getByRole('heading', { name: answer }) });
 
@@ -48,15 +48,15 @@ test('a child without papers is found as the officer hears the name', async () =
   await checkAccess(page);
   await page.getByRole('checkbox', { name: /Thailand/ }).check();
   await search(page);
-  await answerOf(page, 'Bangladesh', 'one valid record').getByText('199 more such questions').waitFor();
-  await answerOf(page, 'Thailand', 'Nobody found').getByText('1 more such question').waitFor();
+  await answerOf(page, 'Bangladesh', 'one valid record').getByText('199 more queries of this type').waitFor();
+  await answerOf(page, 'Thailand', 'Nobody found').getByText('1 more query of this type').waitFor();
   await checkAccess(page);
 
   await change(page);
   await page.getByLabel('Given names').fill('Muhamad Alam');
   await search(page);
   const nobody = answerOf(page, 'Bangladesh', 'Nobody found');
-  await nobody.getByText('up to 6 of the 200 questions').waitFor();
+  await nobody.getByText('up to 6 of your agency’s 200 daily queries').waitFor();
   await answerOf(page, 'Thailand', 'Nobody found').waitFor();
   await nobody.getByRole('button', { name: 'similar spellings' }).click();
   await answerOf(page, 'Bangladesh', 'one valid record').getByText('such as a twin, may match too').waitFor();
@@ -65,18 +65,18 @@ test('a child without papers is found as the officer hears the name', async () =
   await change(page);
   await page.getByLabel('Day').fill('');
   await search(page);
-  await answerOf(page, 'Bangladesh', 'Too little').getByText('the whole date of birth').waitFor();
+  await answerOf(page, 'Bangladesh', 'Not enough information').getByText('the full date of birth').waitFor();
   await change(page);
   await page.getByLabel('Day').fill('9');
   await search(page);
-  await answerOf(page, 'Thailand', 'Not all could be asked today').waitFor();
+  await answerOf(page, 'Thailand', 'Search incomplete: daily limit reached').waitFor();
   await checkAccess(page);
 
   await page.getByRole('button', { name: 'Next person' }).click();
   assert.equal(await page.getByLabel('Given names').inputValue(), '');
   await type(page, { ...MOHAMMED, date: ['31', '2', '2018'] });
   await search(page);
-  await page.getByRole('alert').getByText('no such date').waitFor();
+  await page.getByRole('alert').getByText('date of birth does not exist').waitFor();
 
   await page.reload();
   await type(page, { given: 'Ayesha Siddika', family: 'Rahman Khan', date: ['5', '8', '2023'], sex: 'Female' });
@@ -86,7 +86,7 @@ test('a child without papers is found as the officer hears the name', async () =
   await change(page);
   await page.getByLabel('Given names').fill('Галина');
   await search(page);
-  assert.match(await answerOf(page, 'Bangladesh', 'Nobody found').innerText(), /searched as RAHMAN KHAN, GALINA[^]*Questions used for this search: \d/);
+  assert.match(await answerOf(page, 'Bangladesh', 'Nobody found').innerText(), /searched as RAHMAN KHAN, GALINA[^]*Queries used for this search: \d/);
 });
 
 longTest('a registrar hears which searches a table without provinces makes impossible', async () => {
@@ -106,22 +106,22 @@ test('a steward permits look-ups on a page, and older records are found', async 
   symbolon('records', 'add', record, '--type', 'birth', '--keep-years', '100', '--yes', '--profile', registrar);
   const openPage = async (...more) => {
     const page = await open((await startDesk(registrar, {}, ...more)).address);
-    await page.getByRole('link', { name: 'Permit searches' }).click();
+    await page.getByRole('link', { name: 'Search permissions' }).click();
     return page;
   };
   await (await openPage()).getByText('Only your agency’s steward can change this.').waitFor();
 
   const page = await openPage('--steward', join(network.net, 'PHL-PSA', 'steward', 'steward.toml'));
   const press = (name) => page.getByRole('button', { name }).click();
-  await press('Go on');
-  assert.match(await page.getByRole('alert').innerText(), /Who may ask: This must be filled in[^]*Questions a day: Enter a whole number/);
-  await page.getByLabel('Who may ask').selectOption('BGD-ORG');
-  await page.getByLabel('Questions a day').fill('20');
-  await press('Go on');
+  await press('Continue');
+  assert.match(await page.getByRole('alert').innerText(), /Who may search: This field is required[^]*Queries per day: Enter a whole number/);
+  await page.getByLabel('Who may search').selectOption('BGD-ORG');
+  await page.getByLabel('Queries per day').fill('20');
+  await press('Continue');
   await press('Sign with the steward’s key');
   await page.getByText('The decision is in force.').waitFor();
   await press('Make older records searchable');
-  await page.getByText('Records that were made searchable: 1').waitFor();
+  await page.getByText('Records made searchable: 1').waitFor();
   const words = Object.entries(person).map((pair) => pair.join('='));
   const ask = ['lookup', ...words, '--issuer', 'PHL-PSA', '--type', 'birth', '--by', 'no_place', '--purpose', 'registration'];
   symbolon('member', 'list', '--profile', registrar); // until all nodes have the tags
@@ -144,7 +144,7 @@ longTest('somebody whose birthday nobody knows is found where that is permitted'
   await page.getByRole('link', { name: 'Person without papers' }).click();
   await type(page, { given: 'Mali', date: ['', '', '1987'], sex: 'Female', country: 'Thailand' });
   await search(page);
-  await answerOf(page, 'Thailand', 'one valid record').getByText('4 more such questions').waitFor();
+  await answerOf(page, 'Thailand', 'one valid record').getByText('4 more queries of this type').waitFor();
 
   symbolon('records', 'suspend', MALI, '--yes', '--profile', network.profile('THA-DOPA', 'registrar'));
   await change(page);
@@ -198,7 +198,7 @@ test('a reader types passports, with Enter after each line', async () => {
   await read([first, second.replace('921002', '921003')]);
   assert.match(await verdict('unreadable'), /check digit/);
   await read(['I<UTOD231458907<<<<<<<<<<<<<<<', '7408122F1204159UTO<<<<<<<<<<<6', 'ERIKSSON<<ANNA<MARIA<<<<<<<<<<']);
-  assert.match(await verdict('not_checked'), /The state is no member[^]*Card[^]*Its last day was 15 April 2012/);
+  assert.match(await verdict('not_checked'), /The state is not a member[^]*Card[^]*It was valid until 15 April 2012/);
 
   symbolon('records', 'revoke', 'X9014002', '--yes', '--profile', registrar);
   await read(zone('X9014002'));
@@ -217,12 +217,12 @@ test('the desk that asked most stands out, and nobody can remove that', async ()
 
   const desk = await startDesk(network.profile('BGD-ORG', 'auditor'));
   const page = await open(desk.address);
-  await page.getByRole('link', { name: 'Who has asked' }).click();
-  await page.getByRole('heading', { name: 'The lines of the journal fit together' }).waitFor();
+  await page.getByRole('link', { name: 'Search journal' }).click();
+  await page.getByRole('heading', { name: 'The journal is consistent' }).waitFor();
   const first = page.getByRole('row').nth(1);
   assert.match(await first.textContent(), /Immigration Department.*270.*Visa.*name and date of birth/);
   await page.getByRole('img', { name: 'Immigration Department: Limit: 1,000 a day · Most on one day: 270' }).locator('canvas').waitFor();
-  await page.locator('.unusual').getByText('Immigration Department asked unusually much (Visa): 270 answered, 0 refused.').waitFor();
+  await page.locator('.unusual').getByText('Immigration Department sent an unusual number of queries (Visa): 270 answered, 0 refused.').waitFor();
   await page.getByText('Day by day').first().click();
   await page.getByRole('row', { name: /270 unusual 0$/ }).waitFor();
   await checkAccess(page);

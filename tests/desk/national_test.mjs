@@ -100,8 +100,8 @@ test('one office registers a birth, another prints it, and a third cannot correc
   await page.getByLabel('Family name', { exact: true }).fill('Jaidee');
   await page.getByLabel('Sex').selectOption('Female');
   await page.getByLabel('Number in the register').fill('N-1');
-  await button(page, 'Go on').click();
-  await page.getByLabel('Years that your law').fill('100');
+  await button(page, 'Continue').click();
+  await page.getByLabel('Legal retention period').fill('100');
   await button(page, 'Register and print the certificate').click();
   await page.getByText('The record is registered').waitFor();
 
@@ -127,7 +127,7 @@ test('one office registers a birth, another prints it, and a third cannot correc
   page = await logIn('clerk-23'); // of the office above
   await find(page, 'N-1');
   await button(page, 'Correct').waitFor();
-  await button(page, 'Show who did what').click();
+  await button(page, 'Show history').click();
   await page.getByText('clerk-2499').first().waitFor();
   await page.getByText('clerk-9998').first().waitFor();
 });
@@ -160,9 +160,9 @@ test('a record stays hidden through its approval, and keeps each cause of a susp
   await page.getByLabel('Family name', { exact: true }).fill('Jaidee');
   await page.getByLabel('Sex').selectOption('Male');
   await page.getByLabel('Number in the register').fill('N-2');
-  await press(page, 'Go on');
-  assert.equal(await page.getByLabel('Years that your law').inputValue(), '');
-  await page.getByLabel('Years that your law').fill('70');
+  await press(page, 'Continue');
+  assert.equal(await page.getByLabel('Legal retention period').inputValue(), '');
+  await page.getByLabel('Legal retention period').fill('70');
   await page.getByLabel('Hide from other offices').check();
   await press(page, 'Register and print the certificate');
   await says(page, /A second clerk must approve/);
@@ -171,7 +171,7 @@ test('a record stays hidden through its approval, and keeps each cause of a susp
   await says(colleague, /erases it: 70\s+Hide from other offices/);
   await press(colleague, 'Approve');
   await says(colleague, /approved/);
-  await page.getByRole('link', { name: 'Start' }).click();
+  await page.getByRole('link', { name: 'Work queue' }).click();
   await page.getByRole('button', { name: /^Open/ }).first().click();
   await press(page, 'Register and print the certificate');
   await says(page, /The record is registered/);
@@ -183,15 +183,15 @@ test('a record stays hidden through its approval, and keeps each cause of a susp
   await page.getByLabel('Which cause has ended?').selectOption('Lost or stolen');
   await says(page, /stays suspended for: Court order/);
   await press(page, 'Lift this cause');
-  await page.getByText('Keep it longer').click();
-  await page.getByLabel('Years that your law').fill('110');
+  await page.getByText('Extend retention').click();
+  await page.getByLabel('Legal retention period').fill('110');
   await press(page, 'Extend the period');
-  await says(page, /Suspended for: Court order\n[^]*Other offices do not see[^]*kept longer now: 1/);
+  await says(page, /Suspended for: Court order\n[^]*Other offices cannot see[^]*extended retention: 1/);
   await checkAccess(page);
   await press(page, 'Show to other offices');
   await says(page, /endangers nobody/);
   await press(page, 'Show it to all offices');
-  await says(page, /All offices see this record now/);
+  await says(page, /All offices can now see this record/);
 });
 
 test('a wrong table is undone with the help of the earlier one', async () => {
@@ -201,19 +201,19 @@ test('a wrong table is undone with the help of the earlier one', async () => {
   await page.getByRole('link', { name: 'Publish records' }).click();
   for (const one of [births('Loei', 1), births('Tak', 2)]) {
     await page.setInputFiles('input[type=file]', one);
-    const type = page.getByLabel('Which records does');
+    const type = page.getByLabel('What type of records');
     if (await type.isVisible()) await type.selectOption('Birth');
     await page.getByRole('button', { name: /^Publish/ }).first().click();
   }
   await page.getByText('Undo a publication').click();
-  await button(page, 'See what undoing it changes').first().click();
+  await button(page, 'Preview changes').first().click();
   await says(page, /are revoked: 1\s+U-1[^]*are missing: 1\s+U-0/);
   await checkAccess(page);
   await page.setInputFiles('input[type=file]', births('Loei', 1));
-  await says(page, /New records: 1[^]*Earlier table: .Loei\.csv[^]*Change what the columns hold/);
+  await says(page, /New records: 1[^]*Earlier table: .Loei\.csv[^]*Change how the columns are read/);
   await press(page, 'Yes, undo it');
   await says(page, /The publication is undone/);
-  assert.equal(await page.getByText('Change what the columns hold').count(), 0);
+  assert.equal(await page.getByText('Change how the columns are read').count(), 0);
   assert.deepEqual([office('records', 'show', 'U-0').attributes.birth_place, office('records', 'show', 'U-1').status], ['Loei', 'revoked']);
 });
 

@@ -16,13 +16,13 @@ const heading = (page, name) => page.getByRole('heading').and(page.getByText(nam
 
 test('a node that is away is shown, also when it is the own one, and comes back', async () => {
   const page = await open(desk.address);
-  await heading(page, 'The network works');
+  await heading(page, 'The network is working');
   await checkAccess(page);
   await page.getByText('2 of 5').waitFor();
-  const away = page.getByRole('row', { name: /VNM-XNC.*Does not answer since/ });
+  const away = page.getByRole('row', { name: /VNM-XNC.*Not responding since/ });
   assert.equal(await away.count(), 0);
   await page.getByRole('button', { name: 'Test the connection' }).click();
-  await page.getByText('has answered after').waitFor();
+  await page.getByText('responded in').waitFor();
 
   network.kill('VNM-XNC');
   await away.waitFor();
@@ -34,18 +34,18 @@ test('a node that is away is shown, also when it is the own one, and comes back'
   assert.equal(await page.evaluate(() => document.activeElement.textContent), 'Test the connection');
 
   network.kill('THA-DOPA');
-  await heading(page, "Your agency's node does not answer");
-  await page.getByRole('row', { name: /THA-DOPA.*Does not answer/ }).waitFor();
+  await heading(page, "Your agency's node is not responding");
+  await page.getByRole('row', { name: /THA-DOPA.*Not responding/ }).waitFor();
   symbolon('network', 'up', network.net);
-  await heading(page, 'The network works');
+  await heading(page, 'The network is working');
 });
 
 longTest('a desk that starts after the trouble shows it, and nothing of the time before the nodes ran', async () => {
   const page = await open((await startDesk(operator)).address);
   // The own node has restarted since, so it is the others who remember.
-  for (const node of ['VNM-XNC-1', 'THA-DOPA-1']) await page.getByRole('img', { name: new RegExp(`^${node}: .*Away: \\d+ `) }).waitFor();
+  for (const node of ['VNM-XNC-1', 'THA-DOPA-1']) await page.getByRole('img', { name: new RegExp(`^${node}: .*Unreachable: \\d+ `) }).waitFor();
   await page.getByRole('img', { name: /Leading: / }).first().waitFor();
-  await page.getByLabel('Length of the history').selectOption('24 hours');
+  await page.getByLabel('Time range').selectOption('24 hours');
   assert.match(await page.getByRole('img', { name: /^BGD-ORG-1: / }).getAttribute('aria-label'), /Not known: 23 hours$/);
 });
 
@@ -54,9 +54,9 @@ longTest('another node tells the state while the own one hangs', async () => {
   try {
     const page = await open(desk.address);
     await heading(page, "Your agency's node has not answered yet");
-    await page.getByRole('row', { name: /BGD-ORG-1.*Answering/ }).waitFor();
+    await page.getByRole('row', { name: /BGD-ORG-1.*Responding/ }).waitFor();
     await page.locator('.banner.not_verified').waitFor();
-    await page.getByRole('row', { name: /THA-DOPA-1.*Does not answer/ }).waitFor();
+    await page.getByRole('row', { name: /THA-DOPA-1.*Not responding/ }).waitFor();
   } finally {
     network.kill('THA-DOPA', 'SIGCONT');
   }
@@ -78,18 +78,18 @@ test('a proposal is shown in words, and is handed in when enough stewards have s
   await heading(page, `The node ${name} of ${nameOf('BGD-ORG')} moves to ${moved}.`);
   await page.getByText(`Signed by the stewards of ${nameOf('THA-DOPA')}. 2 more must sign.`).waitFor();
   await page.getByText('symbolon member sign move.proposal').waitFor();
-  assert.equal(await page.getByRole('button', { name: 'Hand it in' }).count(), 0);
+  assert.equal(await page.getByRole('button', { name: 'Submit' }).count(), 0);
   await checkAccess(page);
 
   sign('VNM-XNC');
   const own = await open((await startDesk(network.profile('PHL-PSA', 'operator'), {}, '--steward', join(network.net, 'PHL-PSA', 'steward', 'steward.toml'))).address);
   await own.getByLabel('Open a proposal').setInputFiles(proposal);
   await own.getByLabel('I have compared').check();
-  const [saved] = await Promise.all([own.waitForEvent('download'), own.getByRole('button', { name: 'Sign, and save' }).click()]);
+  const [saved] = await Promise.all([own.waitForEvent('download'), own.getByRole('button', { name: 'Sign and save' }).click()]);
   await saved.saveAs(proposal);
   await drop();
-  await page.getByRole('button', { name: 'Hand it in' }).click();
-  await page.getByText('This is done.').waitFor();
+  await page.getByRole('button', { name: 'Submit' }).click();
+  await page.getByText('Completed.').waitFor();
   const after = JSON.parse(symbolon('--json', 'member', 'list', '--profile', operator));
   assert.equal(after.nodes.find((node) => node.name === name).address, moved);
 });

@@ -19,7 +19,7 @@ test('an old Thai birth certificate is confirmed in the Philippines', async () =
   const page = await deskOf(PHL, 'verifier');
   await page.getByRole('link', { name: 'Paper without a code' }).click();
   await press(page, 'Check these lines');
-  await page.getByRole('alert').getByText('Number in the register: This must be filled in').waitFor();
+  await page.getByRole('alert').getByText('Number in the register: This field is required').waitFor();
   const typed = { 'Number in the register': '910/2567/2', 'Family name': 'ใจดี', 'Given names': 'กานต์', Day: '12', Month: '1', Year: '2567' };
   const check = async (change, heading) => {
     for (const [label, value] of Object.entries({ ...typed, ...change })) await page.getByLabel(label, { exact: true }).fill(value);
@@ -29,11 +29,11 @@ test('an old Thai birth certificate is confirmed in the Philippines', async () =
     await checkAccess(page);
     await checkLayout(page);
     const said = await page.locator('main').innerText();
-    await press(page, 'Change what I typed');
+    await press(page, 'Edit details');
     return said;
   };
   assert.match(await check({}, 'Confirmed'), /These lines match the register[^]*910\/2567\/2[^]*กานต์[^]*without separators and leading zeros/);
-  assert.match(await check({ Year: '2566' }, 'No match'), /may be genuine all the same/);
+  assert.match(await check({ Year: '2566' }, 'No match'), /may still be genuine/);
   assert.doesNotMatch(await check({ 'Number in the register': '910/2567/3' }, 'No match'), /forged/i);
 
   for (const [file, text] of textsIn(join(network.net, THA, 'node'))) assert.doesNotMatch(text, /กานต์|91025672|2024-01-12/, file);
@@ -64,12 +64,12 @@ test('a citizen of Viet Nam dies in Thailand, and his passport is refused in the
   await checkAccess(thai);
   await checkLayout(thai);
   await press(thai, 'Release the notice');
-  await thai.getByRole('heading', { name: 'Released, and not answered yet' }).waitFor();
+  await thai.getByRole('heading', { name: 'Released, awaiting reply' }).waitFor();
   cpSync(join(network.net, THA, 'registrar/notices/outbox', VNM), join(network.net, VNM, 'registrar/notices/inbox'), { recursive: true });
 
   const home = await deskOf(VNM, 'registrar');
   await home.getByRole('link', { name: 'Deaths and notices' }).click();
-  await press(home, 'Send and fetch notices');
+  await press(home, 'Send and receive notices');
   await home.getByText('Van An Nguyen').waitFor();
   await checkLayout(home);
   await press(home, 'Open');

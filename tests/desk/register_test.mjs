@@ -54,9 +54,9 @@ test('an unknown export becomes printed certificates', async () => {
   await choose(page, table([...ROWS, '0004/24;08.02.2024;Peña;Luis;Varón;31.02.2024;Otavalo']));
   await heading(page, '1 row cannot be published').waitFor();
   await heading(page, 'Examples: this is how records will be published').waitFor();
-  await page.getByText('4 rows: 3 can be published, 1 needs a look.').waitFor();
+  await page.getByText('4 rows: 3 can be published, 1 needs review.').waitFor();
   await page.getByText('MuñozMUNOZ').waitFor();
-  assert.match(await shown(page), /Fecha de nacimiento: There is no such day[^]*Line 5, 0004\/24, Luis Peña: 31\.02\.2024[^]*Muñoz[^]*14 January 2024[^]*Female/);
+  assert.match(await shown(page), /Fecha de nacimiento: This date does not exist[^]*Line 5, 0004\/24, Luis Peña: 31\.02\.2024[^]*Muñoz[^]*14 January 2024[^]*Female/);
   await checkAccess(page);
   // What was understood is still there after a look at another page.
   await page.getByRole('link', { name: 'Find a record' }).click();
@@ -66,8 +66,8 @@ test('an unknown export becomes printed certificates', async () => {
   await heading(page, '3 records are attested').waitFor();
   await checkAccess(page);
 
-  const refused = await download(page, () => button(page, 'Save what was left out').click());
-  assert.match(refused.toString(), /^\ufeff"⚠ What is wrong";N.º de acta[^]*There is no such day.*0004\/24/);
+  const refused = await download(page, () => button(page, 'Save omitted rows').click());
+  assert.match(refused.toString(), /^\ufeff"⚠ What is wrong";N.º de acta[^]*This date does not exist.*0004\/24/);
   await button(page, 'Print these 3 certificates').waitFor();
   const pdf = await download(page, () => button(page, 'Save as PDF').click());
   assert.equal(pdf.subarray(0, 5).toString(), '%PDF-');
@@ -104,7 +104,7 @@ test('nothing is published before each question is answered', async () => {
     ['“05/04/2024” means', '4 May 2024 (month first)'],
     ['“M” means', 'Male'],
     ['“V” means', 'Female'],
-    ['“Null” means', 'Just that: publish it as it is'],
+    ['“Null” means', 'A real value: publish it as it is'],
     ['“Martian” means', 'A mistake: leave these rows out'],
   ];
   for (const [i, [question, label]] of answers.entries()) {
@@ -149,14 +149,14 @@ test('records that were corrected in the register are compared first', async () 
   // Whoever drops the old export again is warned, and another button comes first.
   await button(page, 'Choose another file').click();
   await choose(page, table(ROWS));
-  await page.getByText('Is this file older?').waitFor();
+  await page.getByText('If this file is older').waitFor();
   assert.equal(await button(page, 'Correct 1 record').getAttribute('class'), 'quiet');
 });
 
 test('the same number of somebody else is no correction', async () => {
   const page = await start();
   await choose(page, table(['0002/24;03.02.2024;Rojas;Ana;Mujer;14.01.2024;Ibarra', '2/24;03.02.2024;Ayala;Ramona;Mujer;15.01.2024;Ibarra']));
-  await page.getByText('2 rows: 1 can be published, 1 needs a look.').waitFor();
+  await page.getByText('2 rows: 1 can be published, 1 needs review.').waitFor();
   assert.match(await shown(page), /already belongs to another person[^]*Line 2, 0002\/24, Ana Rojas/);
   await button(page, 'Publish the 1 good row').click();
   await heading(page, '1 record is attested').waitFor();
@@ -214,7 +214,7 @@ test('a record is found, corrected, suspended and revoked', async () => {
   await button(page, 'Correct').click();
   await checkAccess(page);
   await page.getByLabel('Given names', { exact: true }).fill('Óscar Luis');
-  await button(page, 'Go on').click();
+  await button(page, 'Continue').click();
   await checkAccess(page);
   await button(page, 'Correct this record').click();
   await heading(page, 'Óscar Luis Ibáñez').waitFor();
@@ -236,7 +236,7 @@ test('a record is found, corrected, suspended and revoked', async () => {
   await button(page, 'Reinstate').click();
   await button(page, 'Reinstate this certificate').click();
   await page.getByText('Valid ·').waitFor();
-  await button(page, 'Show who did what').click();
+  await button(page, 'Show history').click();
   await page.locator('.log').waitFor();
   assert.match(await page.locator('.log').innerText(), /Reinstatement[^]*Suspension[^]*Correction[^]*register: 0002\/24[^]*Publication/i);
 
@@ -275,10 +275,10 @@ test('a clerk says what the statuses mean, and confirms what a later table does'
   await button(page, 'Publish 2 records').click();
   await button(page, 'Choose another file').click();
   await choose(page, withStatus('A'));
-  await page.getByLabel('“A” means').selectOption({ label: 'The record is revoked, for ever' });
+  await page.getByLabel('“A” means').selectOption({ label: 'The record is permanently revoked' });
   await page.getByText('Revocation: Leo Paz').waitFor();
   await checkAccess(page);
-  await button(page, 'Change the statuses, and revoke for ever: 1').click();
+  await button(page, 'Change the statuses, and revoke permanently: 1').click();
   await page.getByText('Records with a new status: 1.').waitFor();
   assert.equal(JSON.parse(symbolon('--json', 'records', 'show', '0802/24', '--profile', profile)).status, 'revoked');
   await button(page, 'Choose another file').click();
@@ -300,7 +300,7 @@ test('a clerk undoes what a thief has revoked', async () => {
   await button(page, 'Show the records').click();
   await page.getByText('It was revoked or erased').waitFor();
   await checkAccess(page);
-  await button(page, 'No: Issue again').click();
+  await button(page, 'No: Reissue').click();
   await button(page, 'Issue a new certificate').click();
   await page.getByText('hidden until you decide').waitFor({ state: 'detached' });
   assert.equal(JSON.parse(symbolon('--json', 'records', 'show', number, ...own)).status, 'valid');
@@ -337,12 +337,12 @@ test('one form and one confirmation register a birth and print its certificate',
     await page.getByLabel('Number in the register').fill(number);
     for (const [part, text] of Object.entries({ Day: day, Month: '2', Year: '2024' }))
       await page.getByRole('group', { name: 'Date of birth' }).getByLabel(part).fill(text);
-    await button(page, 'Go on').click();
+    await button(page, 'Continue').click();
   };
   await page.getByRole('link', { name: 'Register one record' }).click();
   await typeBirth('', '30');
-  assert.match(await page.getByRole('alert').innerText(), /Date of birth: There is no such day[^]*Number in the register: This must be filled in/);
-  await page.getByRole('group', { name: 'Date of birth' }).getByText('There is no such day.').waitFor();
+  assert.match(await page.getByRole('alert').innerText(), /Date of birth: This date does not exist[^]*Number in the register: This field is required/);
+  await page.getByRole('group', { name: 'Date of birth' }).getByText('This date does not exist.').waitFor();
   await wellMade(page);
   const offersStateless = async (label) => /Stateless/.test(await page.getByLabel(label, { exact: true }).textContent());
   assert.deepEqual([await offersStateless('Country of birth'), await offersStateless('Nationality')], [false, true]);
@@ -352,7 +352,7 @@ test('one form and one confirmation register a birth and print its certificate',
   await typeBirth('2024/1', '9');
   await page.getByText('2024/1', { exact: true }).waitFor();
   await page.getByText('9 February 2024').waitFor();
-  await page.getByLabel('Years that your law').fill('100');
+  await page.getByLabel('Legal retention period').fill('100');
   await wellMade(page);
   const pdf = await download(page, () => button(page, 'Register and print the certificate').click());
   assert.equal(pdf.subarray(0, 5).toString(), '%PDF-');
@@ -363,8 +363,8 @@ test('one form and one confirmation register a birth and print its certificate',
 
   await button(page, 'Register another record').click();
   await typeBirth('2024-2', '9');
-  await page.getByText(/The record .2024-1. seems to be about the same person/).waitFor();
-  assert.equal(await page.getByLabel('Years that your law').inputValue(), '100');
+  await page.getByText(/Record .2024-1. seems to be about the same person/).waitFor();
+  assert.equal(await page.getByLabel('Legal retention period').inputValue(), '100');
   await download(page, () => button(page, 'Register and print the certificate').click());
 });
 
@@ -376,10 +376,10 @@ longTest('a new desk shows what the command line has left, and leads to it', asy
   for (let day = 0; day < 2; day++) symbolon('publish', csv, '--mapping', mapping, '--skip-bad', '--yes', '--profile', manila);
   assert(!readFileSync(join(manila, '../records.vault')).includes('Quispe'));
   const page = await open((await startDesk(manila)).address);
-  const goToStart = () => page.getByRole('link', { name: 'Start' }).click();
+  const goToStart = () => page.getByRole('link', { name: 'Work queue' }).click();
   assert.match(await task(page, 'Not published').innerText(), /1 waiting[^]*left\.csv · 2 rows were left out/);
   assert.match(await task(page, 'Certificates to print').innerText(), /3 waiting/);
-  assert.match(await task(page, 'Last backup').innerText(), /None is known/);
+  assert.match(await task(page, 'Last backup').innerText(), /None recorded/);
   await wellMade(page);
 
   await button(page, 'Correct these rows').click();
@@ -391,7 +391,7 @@ longTest('a new desk shows what the command line has left, and leads to it', asy
   await goToStart();
   assert.match(await task(page, 'Not published').innerText(), /1 waiting[^]*left\.csv · 1 row was left out/);
   await button(page, 'Dismiss').click();
-  await button(page, 'Yes, take it off this list').click();
+  await button(page, 'Yes, remove it from this list').click();
   await download(page, () => button(page, 'Print these 4 certificates').click());
   await button(page, 'Show the records').click();
   await task(page, 'Possible duplicates').getByRole('button', { name: /2024-2/ }).click();
@@ -453,11 +453,11 @@ longTest('a vault with a passphrase is opened once', async () => {
   writeFileSync(file, 'correct horse battery\n');
   symbolon('records', 'passphrase', '--new-passphrase-file', file, '--profile', profile);
   await find(page, 'pena');
-  await page.getByLabel('Passphrase of this office').fill('wrong');
+  await page.getByLabel('Office passphrase').fill('wrong');
   await button(page, 'Open').click();
-  await page.getByText('This is not the passphrase.').waitFor();
+  await page.getByText('Incorrect passphrase.').waitFor();
   await checkAccess(page);
-  await page.getByLabel('Passphrase of this office').fill('correct horse battery');
+  await page.getByLabel('Office passphrase').fill('correct horse battery');
   await button(page, 'Open').click();
   await page.getByRole('button', { name: 'Lucía Peña' }).click();
   await heading(page, 'Lucía Peña').waitFor();
@@ -480,11 +480,11 @@ longTest('a column that may have become a status waits on the start page until t
   assert.match(await asked.innerText(), /Tila · later.csv/);
   await checkAccess(page);
   await button(asked, 'This is not a status').click();
-  await button(asked, 'Yes, take it off this list').click();
+  await button(asked, 'Yes, remove it from this list').click();
   await asked.waitFor({ state: 'detached' });
 
   publish('poistettu');
-  await button(page, 'Look again').click();
+  await button(page, 'Refresh').click();
   await asked.getByRole('link', { name: 'Publish a table' }).click();
   await choose(page, file);
   await page.getByLabel(/Does one of these columns/).selectOption('status:Tila');
@@ -535,7 +535,7 @@ test('a clerk names the columns of both names, and two columns with a status', a
   await page.locator('#missing-given_name').selectOption('Nome');
   await page.locator('#missing-family_name').selectOption('Cognome');
   await page.getByLabel('Does one of these columns').selectOption('status:Fase');
-  await page.getByLabel('Does another column').selectOption('status:Tolto');
+  await page.getByLabel('Does any other column').selectOption('status:Tolto');
   for (const [text, status] of Object.entries({ V: 'valid', A: 'leave_out', 0: 'valid', 1: 'leave_out' }))
     await page.getByLabel(`“${text}” means`).selectOption(status);
   await button(page, 'Publish 1 record').click();

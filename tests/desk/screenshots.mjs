@@ -149,12 +149,12 @@ test('a notice of a death abroad', async () => {
   await abroad.page.getByRole('region', { name: 'To release or withhold' }).getByRole('button').click();
   await abroad.page.getByLabel('No person in this record').check();
   await abroad.press('Release the notice');
-  await abroad.page.getByRole('heading', { name: 'Released, and not answered yet' }).waitFor();
+  await abroad.page.getByRole('heading', { name: 'Released, awaiting reply' }).waitFor();
   cpSync(join(network.net, THA, 'registrar/notices/outbox', VNM), join(network.net, VNM, 'registrar/notices/inbox'), { recursive: true });
 
   const { page, go, press, save } = await visit(VNM, 'registrar');
   await go('notices');
-  await press('Send and fetch notices');
+  await press('Send and receive notices');
   await press('Open');
   await page.getByRole('checkbox', { name: /X9021003/ }).check();
   await save('notices', 'h1', 1700);

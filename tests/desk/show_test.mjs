@@ -15,7 +15,7 @@ const desk = await startDesk(network.profile('THA-DOPA', 'verifier'));
 
 async function openPage(file) {
   const page = await open(desk.address);
-  await page.getByRole('link', { name: 'Show a part' }).click();
+  await page.getByRole('link', { name: 'Share details' }).click();
   await checkAccess(page);
   await page.setInputFiles('input[type=file]', file);
   await page.getByRole('heading', { name: 'What may others see?' }).waitFor();
@@ -47,7 +47,7 @@ test('she shows only that she is of age, and then her name alone', async () => {
   await page.getByRole('button', { name: 'Show something else' }).click();
   await page.getByRole('checkbox', { name: /Was 18 or older/ }).uncheck();
   await page.getByRole('checkbox', { name: /Given name/ }).check();
-  await page.getByRole('button', { name: 'Make the code' }).click();
+  await page.getByRole('button', { name: 'Create code' }).click();
   assert.deepEqual(Object.keys(await shownBy(page)), ['given_name', 'given_name_latin']);
 });
 
@@ -70,7 +70,7 @@ test('a revoked certificate says so before anybody relies on the code', async ()
 
 test('what is no certificate is refused with a sentence', async () => {
   const page = await open(desk.address + '');
-  await page.getByRole('link', { name: 'Show a part' }).click();
+  await page.getByRole('link', { name: 'Share details' }).click();
   await page.setInputFiles('input[type=file]', { name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('hello') });
   await page.getByRole('alert').waitFor();
   await checkAccess(page);

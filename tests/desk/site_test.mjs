@@ -50,7 +50,7 @@ async function publishSite(name, ...options) {
 
 async function visit(server) {
   const page = await open(server.address, PHONE);
-  await page.getByText('now works without a network').waitFor();
+  await page.getByText('now also works offline').waitFor();
   return page;
 }
 
@@ -112,13 +112,13 @@ test('the camera tells valid, revoked and altered apart, online and offline, and
 
   await server.stop();
   await page.reload();
-  await page.getByText('Offline, or the server does not answer').waitFor();
+  await page.getByText('Offline, or the server is not responding').waitFor();
   await scanAll();
 
   await server.start();
   server.asked.length = 0;
   await page.reload();
-  await page.getByText('now works without a network').waitFor();
+  await page.getByText('now also works offline').waitFor();
   assert(server.asked.length > 0);
   for (const { name, method, headers } of server.asked) {
     assert(own.includes(name) && method === 'GET' && !/cookie|JAIDEE|SYMBOLON:/i.test(headers), `${name} ${headers}`);
@@ -159,7 +159,7 @@ longTest('pictures, PDF files and credential files are checked, and what cannot 
   assert.match(await check(page, pdf), /^Valid/);
   assert.match(await check(page, credential), /^Valid[^]*Registration office/);
   symbolon('present', credential, '--disclose', 'sex', '--out', file('short.txt'));
-  assert.match(await check(page, file('short.txt')), /^Cannot be checked here[^]*no sign of forgery/);
+  assert.match(await check(page, file('short.txt')), /^Cannot be checked here[^]*not a sign of forgery/);
   assert.match(await check(page, written('words.txt', 'no code')), /^Not readable/);
   for (const [name, bytes, why] of [
     ['cut.pdf', readFileSync(pdf).subarray(0, 2000), 'cannot be opened'],
@@ -244,13 +244,13 @@ test('a newer page replaces the kept one, and an old status is not green', async
   writeFileSync(file('renewed', name), newer);
   writeFileSync(file('renewed', 'index.html'), index.replaceAll(script, name));
   await page.reload();
-  await page.getByText('now works without a network').waitFor();
+  await page.getByText('now also works offline').waitFor();
   await server.stop();
   await page.reload();
   assert(await page.evaluate('globalThis.isNewer'));
-  assert.match(await check(page, file('all.txt')), /^Genuine, but perhaps no longer valid[^]*By this device, it is now/);
+  assert.match(await check(page, file('all.txt')), /^Genuine, but perhaps no longer valid[^]*This device’s clock shows/);
   await page.setInputFiles('input[type=file]', pdf);
-  await page.getByRole('alert').getByText('The first PDF needs a network').waitFor();
+  await page.getByRole('alert').getByText('the first time you open a PDF').waitFor();
 });
 
 test('a holder keeps a certificate only on request, shows a part offline, and removes it', async () => {
@@ -260,7 +260,7 @@ test('a holder keeps a certificate only on request, shows a part offline, and re
   const openMine = async () => {
     await page.getByRole('link', { name: 'Check a paper' }).click();
     await page.setInputFiles('input[type=file]', credential);
-    await page.getByRole('button', { name: 'It is mine' }).click();
+    await page.getByRole('button', { name: 'This is mine' }).click();
     await page.getByRole('heading', { name: 'What may others see?' }).waitFor();
   };
   await openMine();
@@ -272,7 +272,7 @@ test('a holder keeps a certificate only on request, shows a part offline, and re
 
   await server.stop();
   await page.reload();
-  await kept.getByRole('button', { name: 'Show a part' }).click();
+  await kept.getByRole('button', { name: 'Share details' }).click();
   await page.getByRole('button', { name: 'Everything' }).click();
   await page.getByText(server.address).waitFor();
   await page.locator('.attributes').first().waitFor();
@@ -280,9 +280,9 @@ test('a holder keeps a certificate only on request, shows a part offline, and re
   const [sheet, ...more] = execFileSync('pdftotext', [file('part.pdf'), '-'], { encoding: 'utf8' }).trim().split('\f');
   assert(/^Training network.*\s+Birth certificate/.test(sheet) && sheet.includes(server.address) && more.length === 0, sheet);
   await page.reload();
-  await kept.getByRole('button', { name: 'Show a part' }).click();
+  await kept.getByRole('button', { name: 'Share details' }).click();
   await page.getByRole('checkbox', { name: /Date of birth/ }).check();
-  await page.getByRole('button', { name: 'Make the code' }).click();
+  await page.getByRole('button', { name: 'Create code' }).click();
   const [download] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save as a picture' }).click()]);
   await download.saveAs(file('part.png'));
   const part = written('part.txt', codeIn(file('part.png')));
@@ -337,7 +337,7 @@ test('an iPhone is told about the home screen, and an old one that it cannot rea
   await page.getByText('too old to read codes').waitFor();
   await page.reload();
   await page.setInputFiles('input[type=file]', credential);
-  await page.getByRole('button', { name: 'It is mine' }).click();
+  await page.getByRole('button', { name: 'This is mine' }).click();
   await page.getByText('add this page to the Home Screen').waitFor();
   const start = await page.evaluate(async () => {
     const { href } = document.querySelector('link[rel=manifest]');

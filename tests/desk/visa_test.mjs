@@ -29,8 +29,8 @@ async function issue(page) {
   for (const [name, year] of Object.entries({ 'Date of birth': '1980', 'Valid from': '2026', 'Valid until': '2040' })) {
     for (const [part, text] of Object.entries({ Day: '4', Month: '3', Year: year })) await page.getByRole('group', { name }).getByLabel(part).fill(text);
   }
-  await press(page, 'Go on');
-  await page.getByLabel('Years that your law').fill('10');
+  await press(page, 'Continue');
+  await page.getByLabel('Legal retention period').fill('10');
   const [download] = await Promise.all([page.waitForEvent('download'), press(page, 'Register and print the certificate')]);
   return { name: 'visa.pdf', mimeType: 'application/pdf', buffer: readFileSync(await download.path()) };
 }
@@ -52,7 +52,7 @@ test('an eVisa is valid with its passport alone, until it is revoked', async () 
   const sheet = await issue(clerk);
   const officer = await open(atPost.address);
   for (const [passport, verdict, detail] of [
-    ['passport-other.txt', 'Valid', /The passport itself is not checked[^]*2 \(not counted here\)[^]*45 days/],
+    ['passport-other.txt', 'Valid', /The passport itself was not checked[^]*2 \(not counted here\)[^]*45 days/],
     ['passport.txt', 'Not valid', /belongs to another document[^]*Date of birth/],
   ]) {
     await choose(officer, sheet);
@@ -87,7 +87,7 @@ test('another state’s visa is read from its Data Matrix, and is genuine with a
   await choose(page, readdirSync(sample('trust')).map((name) => sample('trust', name)));
   await sees(page, 'Genuine: now read the passport');
   await readPassport(page, 'passport.txt');
-  await page.getByText('Whether it has revoked the document since is not known here.').waitFor();
+  await page.getByText('cannot tell whether the document has since been revoked.').waitFor();
   await page.locator('.result button').first().click();
   await choose(page, sample('visa-altered.bin'));
   await sees(page, 'Not valid');

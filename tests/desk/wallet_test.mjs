@@ -219,7 +219,7 @@ test('both counters in a browser', async () => {
   await wallet.show(await scan(post));
   await post.getByText('JAIDEE').waitFor(); // the page rests between its polls
   const green = await post.locator('section.result.verified').innerText();
-  assert.match(green, /key has signed for this check[^]*JAIDEE[^]*2024/i);
+  assert.match(green, /key signed for this check[^]*JAIDEE[^]*2024/i);
   assert.doesNotMatch(green, /KAN\b/);
   await checkAccess(post);
   await checkLayout(post);
