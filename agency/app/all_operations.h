@@ -26,6 +26,7 @@
 #include "app/registry/registry.h"
 #include "app/tasks/cases.h"
 #include "app/tasks/drafts.h"
+#include "app/tasks/queue.h"
 #include "app/tasks/tasks.h"
 #include "app/verifying/lookups.h"
 #include "app/verifying/papers.h"

@@ -109,6 +109,18 @@ absl::StatusOr<Json> Provinces(const Json& asked) {
   return Json{{"country", *code}, {"provinces", names}};
 }
 
+// Records have three letters for a country, and browsers know its name by two.
+Json CountryCodes() {
+  Json codes = Json::object();
+  for (char first = 'A'; first <= 'Z'; ++first) {
+    for (char second = 'A'; second <= 'Z'; ++second) {
+      const std::string two = {first, second};
+      if (const auto three = identity::Alpha3Of(two)) codes[std::string(*three)] = two;
+    }
+  }
+  return codes;
+}
+
 Json LinkJson(const offline::LinkState& link, uint64_t max_age_seconds) {
   const auto time = [](const std::optional<uint64_t>& ms) {
     return ms ? Json(TimeText(*ms)) : Json(nullptr);
@@ -351,6 +363,7 @@ class LocalDesk final : public Desk {
     if (post.path == "/api/about") return Say(About(TokenOf(post)));
     if (post.path == "/api/agencies") return Say(Agencies(profile_, trust_file_));
     if (post.path == "/api/types") return Say(IssuedTypes(profile_, trust_file_));
+    if (post.path == "/api/countries") return Say(200, CountryCodes());
     if (post.path == "/api/login") return Say(LogIn(post.body));
     if (post.path == "/api/language") return Remember(ParseJson(post.body).value("language", ""));
     if (post.path == "/api/logout") {

@@ -65,6 +65,12 @@ WALK(CheckRecords, kAdminister, Reach::kWholeVault, kOwnVault) {
   if (step.Call({})) step.Expect({{"resumed", false}});
 }
 
+WALK(ShowCase, kDecideCases, Reach::kAll) {
+  const uint64_t id = HoldTwin(step);
+  step.RefusedIf(!step.owns() || step.caller.principal.actor().name == "chief", "waits_no_more");
+  if (step.Call({id})) step.Expect({{"id", id}});
+}
+
 WALK(DecideCase, kDecideCases, Reach::kAll, kUsesUp) {
   const uint64_t id = HoldTwin(step);
   step.RefusedIf(!step.owns() || step.caller.principal.actor().name == "chief", "waits_no_more");

@@ -32,6 +32,12 @@ WALK(ListRequests, kApprove, Reach::kAll) {
   EXPECT_EQ(step.Shows(step.record().given), step.owns());
 }
 
+WALK(ShowRequest, kApprove, Reach::kAll) {
+  const uint64_t request = WaitingRequest(step);
+  step.RefusedIf(!step.owns(), "no_such_request");
+  if (step.Call({request})) step.Expect({{"request", request}});
+}
+
 WALK(ApproveRequest, kApprove, Reach::kAll, kUsesUp) {
   const uint64_t request = WaitingRequest(step);
   step.RefusedIf(!step.owns(), "no_such_request");

@@ -31,7 +31,7 @@ endfunction()
 bench_unit(stages "audit_.*|desk|echo|failover|learner|lines|lookup|mirrors|national|program|proof_size|service|setup|snapshot|sustained|table|travellers|versions"
   ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
 bench_unit(beside_etcd "borders|bulk|etcd_.*|grpc_channel|main|office.*|options|people|ports|process_stats|sites|tls_files")
-bench_unit(aged "aged.*|postgres_server|tagging")
+bench_unit(aged "aged.*|busy_office|postgres_server|tagging")
 bench_unit(loads "bulk_symbolon|growth|load|locks|steady_load|symbolon_network|test_batches|turns|verifiers|writes")
 target_link_libraries(symbolon-bench PRIVATE symbolon_cli symbolon_lookup symbolon_node symbolon_bench_proto GTest::gtest)
 target_compile_definitions(symbolon-bench PRIVATE SYMBOLON_BUILD_TYPE="${CMAKE_BUILD_TYPE}"

@@ -8,11 +8,13 @@
 #include <thread>
 
 #include "app/admin/periodic_tasks.h"
+#include "app/tasks/queue.h"
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 #include "provision/process.h"
 #include "provision/up.h"
 #include "tests/bench/aged_state.h"
+#include "tests/bench/busy_office.h"
 #include "tests/bench/office_table.h"
 #include "tests/bench/postgres_server.h"
 #include "tests/bench/process_stats.h"
@@ -238,6 +240,18 @@ class AgedPair {
     return absl::OkStatus();
   }
 
+  // This comes last, because it leaves a rule of approval.
+  absl::Status Queue() {
+    const uint64_t usual = options_.tiny ? 1 : 25;
+    ASSIGN_OR_RETURN(const app::Principal busy,
+                     MakeOfficeBusy(states_[kMeasured], kLargestOffice, 10 * usual));
+    ASSIGN_OR_RETURN(const app::Principal calm, MakeOfficeBusy(states_[kReference], kLargestOffice, usual));
+    Time("the work queue, with ten times the waiting work", [&](Side side, uint64_t) {
+      return states_[side].application().Call(side == kMeasured ? busy : calm, app::ListQueue()).status();
+    });
+    return absl::OkStatus();
+  }
+
  private:
   // Turn 0 is not counted: it opens connections, and converts what an earlier program has stored.
   void Measure(uint64_t turns, const std::vector<Row>& rows, const Turn& measure) {
@@ -335,6 +349,7 @@ absl::Status MeasureAged(const Options& options, const std::string& folder, Repo
   RunPart(options, "aged.starts", report, [&] { return pair.Starts(); });
   RunPart(options, "aged.audit", report, [&] { return pair.Audit(); });
   RunPart(options, "aged.restart", report, [&] { return pair.Restart(); });
+  RunPart(options, "aged.queue", report, [&] { return pair.Queue(); });
   return absl::OkStatus();
 }
 

@@ -62,7 +62,7 @@ const char kUsage[] =
     "  Groups of rows: writes, bulk, sustained, snapshot, failover, learner, office, lookup, travellers,\n"
     "  service, audit, lines, growth, locks, borders, national, tagging, wallets, people, aged\n"
     "  (all by default), mirrors, desk and versions. --only also takes these parts of a group:\n"
-    "  aged.{make,restart,pages,upkeep,audit,operations,starts}, bulk.{echo,etcd}, "
+    "  aged.{make,restart,pages,upkeep,audit,operations,starts,queue}, bulk.{echo,etcd}, "
     "tagging.{background,tags},\n"
     "  national.{registrations,distant,released,tenfold}, people.{publishing,deaths,holds,check,namesakes},\n"
     "  versions.{ledger,office}.\n";

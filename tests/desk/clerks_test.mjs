@@ -48,6 +48,7 @@ test('a revocation waits for a second clerk, and the auditor sees both', async (
 
   await changeTo(page, 'ben');
   await page.getByRole('link', { name: 'Approvals' }).click();
+  await page.getByRole('button', { name: 'Review:' }).click();
   await page.getByText(REASON).waitFor();
   await checkAccess(page);
   await button(page, 'Approve and carry out').click();
@@ -90,15 +91,14 @@ longTest('a new record waits for a second clerk, and a request follows its recor
   await page.getByText('A second clerk must approve this record').waitFor();
   assert.throws(() => symbolon('records', 'show', 'N-1', '--profile', profile));
 
-  await page.getByRole('link', { name: 'Work queue', exact: true }).click();
+  await page.getByRole('link', { name: 'Work queue' }).click();
   await changeTo(page, 'ben');
-  await page.getByRole('link', { name: 'Requests for you to decide: 1' }).click();
-  await page.getByText('PENA DE LA CRUZ').waitFor();
+  await button(page, 'Review: Peña de la Cruz').click();
   await button(page, 'Approve').click();
-  await page.getByRole('link', { name: 'Work queue', exact: true }).click();
+  await page.getByRole('link', { name: 'Work queue' }).click();
   await changeTo(page, 'ana');
-  await button(page, 'Open the record').click();
-  await button(page, 'Register and print the certificate').click();
+  await button(page, 'Finish: Peña de la Cruz').click();
+  await button(page, 'Finish').click();
   await page.getByText('The record is registered').waitFor();
   const { refused, requests: left } = JSON.parse(symbolon('--json', 'records', 'waiting', '--profile', profile));
   assert.deepEqual([refused, left], [[], []]);

@@ -36,7 +36,7 @@ async function logIn() {
   await page.getByLabel('Your name').fill('ana');
   await page.getByLabel('Your passphrase').fill(PASSPHRASE);
   await button(page, 'Log in').click();
-  await button(page, 'Show the records').waitFor();
+  await button(page, 'Compare: Kan Jaidee').waitFor();
   return page;
 }
 
@@ -48,43 +48,15 @@ async function checkLooks(page) {
 /** The page's next call of an operation gets this job instead of the desk's. */
 const answerOnce = (page, job) => page.route('**/api/call', (route) => route.fulfill({ json: { done: true, ...job } }), { times: 1 });
 
-test('the start page counts duplicates, and loads their records only when it is asked to', async () => {
+test('names in the work queue are one logged view, and the counts in the menu are none', async () => {
   const before = loggedViews();
   const page = await logIn();
-  const duplicates = page.getByRole('region', { name: 'Possible duplicates' });
-  await button(page, 'Refresh').click();
-  await button(page, 'None of them needs printing').click();
-  await button(page, 'Yes, remove it from this list').click();
-  assert.match(await page.getByRole('region', { name: 'Certificates to print' }).innerText(), /Nothing is waiting/);
-  assert.match(await duplicates.innerText(), /1 waiting/);
-  assert.doesNotMatch(await duplicates.innerText(), /Jaidee/);
-  assert.equal(loggedViews(), before);
-
-  await button(page, 'Show the records').click();
-  assert.match(await duplicates.innerText(), /Kan Jaidee/);
   assert.equal(loggedViews(), before + 1);
-  await checkLooks(page);
-  await button(page, 'Hide the records').click();
-  assert.doesNotMatch(await duplicates.innerText(), /Jaidee/);
+  await goTo(page, 'Find a record');
+  assert.throws(() => office('records', 'revoke', 'N-2', '--yes', '--clerk', 'ben', '--clerk-passphrase-file', passphraseFile), { stdout: /approval_needed/ });
+  await page.locator('main').evaluate(() => dispatchEvent(new Event('focus')));
+  assert.match(await page.getByRole('navigation').innerText(), /Work queue 4[^]*Approvals 1/);
   assert.equal(loggedViews(), before + 1);
-});
-
-test('a window that gets the focus loads the approvals again only if they have changed', async () => {
-  const askToRevoke = (number) =>
-    assert.throws(() => office('records', 'revoke', number, '--yes', '--clerk', 'ben', '--clerk-passphrase-file', passphraseFile), { stdout: /approval_needed/ });
-  askToRevoke('N-1');
-  const page = await logIn();
-  const focus = () => page.locator('main').evaluate(() => dispatchEvent(new Event('focus')));
-  const requests = button(page, 'Approve and carry out');
-  await goTo(page, 'Approvals');
-  assert.equal(await requests.count(), 1);
-  const before = loggedViews();
-  await focus();
-  assert.equal(await requests.count(), 1);
-  assert.equal(loggedViews(), before);
-  askToRevoke('N-2');
-  await focus();
-  assert.equal(await requests.count(), 2);
 });
 
 test('an exception in a page leaves a message, and a menu that works', async () => {
@@ -99,7 +71,7 @@ test('an exception in a page leaves a message, and a menu that works', async () 
   await breakPage();
   await checkLooks(page);
   await button(page, 'Reopen page').click();
-  await button(page, 'Show the records').waitFor();
+  await button(page, 'Compare: Kan Jaidee').waitFor();
   await breakPage();
   await goTo(page, 'Find a record');
   assert.equal(await page.getByRole('searchbox').count(), 1);

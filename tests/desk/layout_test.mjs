@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { longTest, open, startDesk } from './desk.mjs';
+import { checkAccess, longTest, open, startDesk } from './desk.mjs';
 import { faultsOf, WIDTHS } from './layout.mjs';
 import { CLERK, LONG_AGENCY, LONG_RECORD, passphraseOf, startUsedNetwork } from './layout_network.mjs';
 import { wordsIn } from './words.mjs';
@@ -158,15 +158,16 @@ const WORK = {
     await look('records');
     await press('records.correct');
     await look('records-correct');
-    await press('records.back');
+    await page.locator('.above a').click();
     await press('records.revoke');
     await field('log.ground').selectOption('court_order');
     await field('log.reason').fill('Judgment 2026/1187 of the Central Juvenile and Family Court');
     await look('records-revoke');
     await press('records.revoke_yes');
-    await see('.trouble.later'); // it waits under "Approvals"
+    await see('.outcome'); // it waits under "Approvals"
   },
-  async approvals({ look, see }) {
+  async approvals({ page, look, see }) {
+    await page.locator('.data button').first().click();
     await see('.request');
     await look('approvals');
   },
@@ -205,7 +206,12 @@ async function tour(visitor, worked) {
     await page.evaluate((hash) => (location.hash = hash), name);
     await page.locator(`nav a[href="#${name}"][aria-current]`).waitFor({ state: 'attached' });
     await look(name in WORK ? `${name}-opened` : name);
-    if (!worked.has(name)) await WORK[name]?.(visitor);
+    if (worked.has(name)) continue;
+    await checkAccess(page);
+    await visitor.press('help');
+    assert((await page.locator('dialog[open] li').count()) > 1, `${name} has no help`);
+    await page.keyboard.press('Escape');
+    await WORK[name]?.(visitor);
     worked.add(name);
   }
 }

@@ -194,7 +194,9 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
   };
   const loseSession = async (goOn) => {
     const token = await page.evaluate(() => sessionStorage.getItem('session'));
-    await page.route(/api\/(run|file)/, (route) => ask('logout', {}, token).then(() => route.continue()), { times: 1 });
+    await page.locator('h1').click(); // This saves the draft.
+    await page.locator('h1').count();
+    await page.route(/api\/call/, (route) => ask('logout', {}, token).then(() => route.continue()), { times: 1 });
     await goOn();
     await button(page, 'Log in with your work account').waitFor();
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage])), /Jaidee|Lund/);
@@ -212,9 +214,10 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
   await press('Continue');
   await loseSession(() => press('Correct this record'));
   await logIn('ana');
-  await button(page, 'Continue').first().click(); // the newest draft on the start page
+  await page.getByRole('button', { name: 'Continue:' }).first().click(); // the newest draft on the start page
   assert.equal(await familyName.inputValue(), 'Lund');
-  await go('New record');
+  await go('Work queue');
+  await press('Continue: Jaidee');
   assert.equal(await familyName.inputValue(), 'Jaidee');
 
   await loseSession(() => press('Continue'));

@@ -78,8 +78,8 @@ async function find(page, words) {
   await page.getByRole('link', { name: 'Find a record' }).click();
   await page.getByRole('searchbox').fill(words);
   const [request] = await Promise.all([page.waitForRequest('**/api/**'), button(page, 'Find').click()]);
-  await page.locator('main').getByText('Office 100').waitFor();
-  if (await page.getByText('Whose record is it?').isVisible()) await page.getByRole('button', { name: 'Jaidee' }).click();
+  await page.locator('main').getByText('Office 100').first().waitFor();
+  if (await page.getByRole('table', { name: 'Search results' }).isVisible()) await page.getByRole('link', { name: 'Jaidee' }).click();
   return request.headers().authorization;
 }
 
@@ -168,12 +168,12 @@ test('a record stays hidden through its approval, and keeps each cause of a susp
   await says(page, /A second clerk must approve/);
   const colleague = await logIn('clerk-100');
   await colleague.getByRole('link', { name: 'Approvals' }).click();
+  await press(colleague, 'Review: Jaidee');
   await says(colleague, /erases it: 70\s+Hide from other offices/);
   await press(colleague, 'Approve');
   await says(colleague, /approved/);
   await page.getByRole('link', { name: 'Work queue' }).click();
-  await page.getByRole('button', { name: /^Open/ }).first().click();
-  await press(page, 'Register and print the certificate');
+  await press(page, 'Finish: Jaidee', 'Finish');
   await says(page, /The record is registered/);
   office('clerk', 'rule', 'publish', '--off');
 
@@ -186,7 +186,7 @@ test('a record stays hidden through its approval, and keeps each cause of a susp
   await page.getByText('Extend retention').click();
   await page.getByLabel('Legal retention period').fill('110');
   await press(page, 'Extend the period');
-  await says(page, /Suspended for: Court order\n[^]*Other offices cannot see[^]*extended retention: 1/);
+  await says(page, /Other offices cannot see[^]*Source or reference\s+Court order\s+—\s+(Linked|Details)[^]*extended retention: 1/);
   await checkAccess(page);
   await press(page, 'Show to other offices');
   await says(page, /endangers nobody/);

@@ -56,15 +56,14 @@ test('a citizen of Viet Nam dies in Thailand, and his passport is refused in the
   office(THA, 'records', 'add', file('death'), '--type', 'death', '--keep-years', '100', '--yes');
 
   const thai = await deskOf(THA, 'registrar');
-  await thai.getByRole('link', { name: 'Open the list' }).click();
-  await thai.getByRole('region', { name: 'No matching record' }).getByText('Van An Nguyen').waitFor();
-  await press(thai.getByRole('region', { name: 'To release or withhold' }), 'Open');
+  await press(thai, 'Review: Van An Nguyen');
   assert(await thai.getByRole('button', { name: 'Release the notice' }).isDisabled());
   await thai.getByLabel('No person in this record').check();
   await checkAccess(thai);
   await checkLayout(thai);
   await press(thai, 'Release the notice');
   await thai.getByRole('heading', { name: 'Released, awaiting reply' }).waitFor();
+  await thai.getByRole('region', { name: 'No matching record' }).getByText('Van An Nguyen').waitFor();
   cpSync(join(network.net, THA, 'registrar/notices/outbox', VNM), join(network.net, VNM, 'registrar/notices/inbox'), { recursive: true });
 
   const home = await deskOf(VNM, 'registrar');

@@ -166,7 +166,7 @@ longTest('a page that is loaded anew shows the publication again', async () => {
   const page = await start();
   const many = Array.from({ length: 8_000 }, (_, i) => `M${i}/24;03.02.2024;Flores;Ana;Mujer;14.01.2024;Ibarra`);
   await choose(page, table(many, 'many.csv'));
-  const started = page.waitForResponse((response) => response.url().endsWith('/api/run') && response.request().postData().includes('many.csv'));
+  const started = page.waitForResponse((response) => response.url().endsWith('/api/call') && response.request().postData().includes('many.csv'));
   await button(page, 'Publish 8,000 records').click();
   await started;
   // However fast the machine is, the page hears of the end only when it has been looked at.
@@ -202,9 +202,9 @@ test('formulas and scripts in a table are text', async () => {
 test('a record is found, corrected, suspended and revoked', async () => {
   const page = await open(desk.address);
   await find(page, 'ibanez');
-  await page.getByRole('button', { name: 'Óscar Ibáñez' }).click();
+  await page.getByRole('link', { name: 'Óscar Ibáñez' }).click();
   await heading(page, 'Óscar Ibáñez').waitFor();
-  await page.getByText('Valid ·').waitFor();
+  await page.locator('.title .tag', { hasText: 'Valid' }).waitFor();
   await checkAccess(page);
   const pdf = await download(page, () => button(page, 'Save as PDF').click());
   assert.equal(pdf.subarray(0, 5).toString(), '%PDF-');
@@ -228,33 +228,36 @@ test('a record is found, corrected, suspended and revoked', async () => {
   assert.match(await shown(page), /Óscar Luis Ibáñez, corrected here on/);
   assert.equal(await page.getByRole('button', { name: /^Correct/ }).count(), 0);
   await find(page, 'ibanez luis');
-  await page.getByRole('button', { name: 'Óscar Luis Ibáñez' }).click();
+  await page.getByRole('link', { name: 'Óscar Luis Ibáñez' }).click();
 
   await button(page, 'Suspend').click();
   await button(page, 'Suspend this certificate').click();
-  await page.getByText('Suspended ·').waitFor();
+  await page.locator('.title .tag', { hasText: 'Suspended' }).waitFor();
   await button(page, 'Reinstate').click();
   await button(page, 'Reinstate this certificate').click();
-  await page.getByText('Valid ·').waitFor();
+  await page.locator('.title .tag', { hasText: 'Valid' }).waitFor();
   await button(page, 'Show history').click();
   await page.locator('.log').waitFor();
   assert.match(await page.locator('.log').innerText(), /Reinstatement[^]*Suspension[^]*Correction[^]*register: 0002\/24[^]*Publication/i);
 
-  await button(page, 'Revoke').click();
+  await button(page, 'Resolve a duplicate').click();
   await checkAccess(page);
+  const keep = async (number) => {
+    await page.getByRole('searchbox').fill(number);
+    for (const name of ['Find', 'Compare', 'Keep this record', 'Revoke the duplicate']) await button(page, name).last().click();
+  };
   const code = join(network.folder, 'duplicate.txt');
   symbolon('records', 'export', '0002/24', '--out', code, '--profile', profile);
   symbolon('present', code, '--disclose', 'sex', '--out', code + '.shown');
   const records = (...args) => JSON.parse(symbolon('--json', 'records', ...args, '--profile', profile));
-  await page.getByLabel('Only for a duplicate').fill(String(records('show', '0003/24').attestation_number));
-  await button(page, 'Revoke this certificate').click();
-  await page.getByText('That attestation is about somebody else').waitFor();
+  await keep('0003/24');
+  await page.getByText('seem to be about different people').waitFor();
+  await button(page, 'Back').click();
   const twin = Object.entries(records('show', '0002/24').attributes).filter(([name]) => /(_name|_date|sex)$/.test(name));
   writeFileSync(code + '.json', JSON.stringify({ ...Object.fromEntries(twin), registration_number: '0902/24' }));
   const survivor = records('add', code + '.json', '--type', 'birth', '--keep-years', '100', '--yes').attestation_number;
-  await page.getByLabel('Only for a duplicate').fill(String(survivor));
-  await button(page, 'Revoke this certificate').click();
-  await page.getByText('Revoked ·').waitFor();
+  await keep('0902/24');
+  await page.getByText('was revoked as a duplicate').waitFor();
   assert.throws(
     () => symbolon('--json', 'verify', code + '.shown', '--linearizable', '--profile', profile),
     ({ stdout }) => JSON.parse(stdout).successor.attestation_number === survivor,
@@ -297,7 +300,6 @@ test('a clerk undoes what a thief has revoked', async () => {
   symbolon('records', 'restore', file('backup'), ...passphrase, ...own);
 
   const page = await open((await startDesk(own[1])).address);
-  await button(page, 'Show the records').click();
   await page.getByText('It was revoked or erased').waitFor();
   await checkAccess(page);
   await button(page, 'No: Reissue').click();
@@ -339,7 +341,7 @@ test('one form and one confirmation register a birth and print its certificate',
       await page.getByRole('group', { name: 'Date of birth' }).getByLabel(part).fill(text);
     await button(page, 'Continue').click();
   };
-  await page.getByRole('link', { name: 'Register one record' }).click();
+  await page.getByRole('button', { name: 'Register one record' }).click();
   await typeBirth('', '30');
   assert.match(await page.getByRole('alert').innerText(), /Date of birth: This date does not exist[^]*Number in the register: This field is required/);
   await page.getByRole('group', { name: 'Date of birth' }).getByText('This date does not exist.').waitFor();
@@ -377,11 +379,12 @@ longTest('a new desk shows what the command line has left, and leads to it', asy
   assert(!readFileSync(join(manila, '../records.vault')).includes('Quispe'));
   const page = await open((await startDesk(manila)).address);
   const goToStart = () => page.getByRole('link', { name: 'Work queue' }).click();
-  assert.match(await task(page, 'Not published').innerText(), /1 waiting[^]*left\.csv · 2 rows were left out/);
-  assert.match(await task(page, 'Certificates to print').innerText(), /3 waiting/);
+  assert.match(await shown(page), /Cases 1\s+Not published 1\s+To print 3/);
   assert.match(await task(page, 'Last backup').innerText(), /None recorded/);
   await wellMade(page);
 
+  await button(page, 'Review: left.csv').click();
+  assert.match(await shown(page), /2 rows were left out/);
   await button(page, 'Correct these rows').click();
   await page.getByLabel('Fecha de nacimiento Line 2').fill('01.02.2024');
   await page.keyboard.press('Enter');
@@ -389,20 +392,17 @@ longTest('a new desk shows what the command line has left, and leads to it', asy
   await heading(page, '1 record is attested').waitFor();
   assert.equal(inManila('show', '0005/24').attributes.birth_date, '2024-02-01');
   await goToStart();
-  assert.match(await task(page, 'Not published').innerText(), /1 waiting[^]*left\.csv · 1 row was left out/);
+  await button(page, 'Review: left.csv').click();
+  assert.match(await shown(page), /1 row was left out/);
   await button(page, 'Dismiss').click();
   await button(page, 'Yes, remove it from this list').click();
+  for (const name of ['Compare: Luz Dela Cruz', 'Not a duplicate', 'Confirm', 'To print 4']) await button(page, name).click();
   await download(page, () => button(page, 'Print these 4 certificates').click());
-  await button(page, 'Show the records').click();
-  await task(page, 'Possible duplicates').getByRole('button', { name: /2024-2/ }).click();
-  await button(page, 'Revoke').click();
-  await button(page, 'Revoke this certificate').click();
-  await page.getByText('Revoked ·').waitFor();
   writeFileSync(words, 'correct horse battery\n');
   inManila('backup', '--out', join(network.folder, 'manila.backup'), '--backup-passphrase-file', words);
   await goToStart();
-  await page.getByText('Less than a day ago').waitFor();
-  assert.equal(await page.getByText('Nothing is waiting').count(), 3);
+  await page.getByText('Nothing is waiting').waitFor();
+  assert.doesNotMatch(await task(page, 'Last backup').innerText(), /Ask your administrator/);
 
   // A refused row goes with the record of its number.
   writeFileSync(csv, [HEADER, wrong[0], ''].join('\n'));
@@ -459,7 +459,7 @@ longTest('a vault with a passphrase is opened once', async () => {
   await checkAccess(page);
   await page.getByLabel('Office passphrase').fill('correct horse battery');
   await button(page, 'Open').click();
-  await page.getByRole('button', { name: 'Lucía Peña' }).click();
+  await page.getByRole('link', { name: 'Lucía Peña' }).click();
   await heading(page, 'Lucía Peña').waitFor();
   await find(page, '0001/24');
   await heading(page, 'Belén Muñoz').waitFor();
@@ -485,7 +485,7 @@ longTest('a column that may have become a status waits on the start page until t
 
   publish('poistettu');
   await button(page, 'Refresh').click();
-  await asked.getByRole('link', { name: 'Publish a table' }).click();
+  await asked.getByRole('button', { name: 'Publish a table' }).click();
   await choose(page, file);
   await page.getByLabel(/Does one of these columns/).selectOption('status:Tila');
   await page.getByLabel(/“poistettu”/).selectOption('revoked');
@@ -519,10 +519,9 @@ longTest('a birth that an outage has left half registered waits on the start pag
 
   const page = await open((await startDesk(dhaka)).address);
   const unsent = task(page, 'Not yet confirmed by the network');
-  await button(unsent, 'Show the records').click();
-  assert.match(await unsent.innerText(), /1 waiting[^]*Mim Akter · Birth · 2/);
+  assert.match(await unsent.innerText(), /Mim Akter\s+Birth 2/);
   await button(page, 'Send again').click();
-  await button(page, 'Print these 2 certificates').waitFor();
+  await button(page, 'To print 2').waitFor();
   assert.equal(await unsent.count(), 0);
   assert.equal(records('show', '2').status, 'valid');
 });

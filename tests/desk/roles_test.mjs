@@ -56,6 +56,17 @@ async function visit(address, language) {
       if (key !== 'login.out') await page.locator('main').count();
     },
     go: (name) => page.locator(`nav a[href="#${name}"]`).press('Enter'),
+    /** Opens the first task with this status. */
+    async task(status) {
+      await page.locator('nav a[href="#start"]').press('Enter');
+      await page.getByRole('button', { name: words['approvals.refresh'] }).press('Enter');
+      await page.locator('tr', { has: page.getByText(words[`queue.status.${status}`], { exact: true }) }).getByRole('button').first().press('Enter');
+    },
+    /** Tells whether the element is visible without scrolling, on a small desktop screen. */
+    async showsAtOnce(element) {
+      await page.setViewportSize({ width: 1280, height: 800 });
+      return element.evaluate((one) => one.getBoundingClientRect().bottom + scrollY <= innerHeight);
+    },
     field: (key) => page.getByLabel(words[key]).first(),
     says: async (key) => assert((await text()).includes(beginning(key)), `${key} is missing in:\n${await text()}`),
     async look(view) {
@@ -84,7 +95,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await page.getByRole('searchbox').fill(words);
     await press('records.find');
   };
-  const results = ({ page }) => page.locator('.list button');
+  const results = ({ page }) => page.locator('.data a');
 
   day('a clerk finds namesakes, loses no typed work, and finishes what a colleague has reviewed', async () => {
     const ana = await logIn('ana');
@@ -100,12 +111,18 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await results(ana).last().press('Enter');
     await says('records.correct');
     assert.match(page.url(), /#records\/\d+$/);
+    assert(await ana.showsAtOnce(page.locator('.toolbar')));
+    await look('record');
     await page.goBack();
-    assert.equal(await results(ana).count(), 20);
+    assert(await results(ana).nth(19).evaluate((one) => one === document.activeElement), 'Back keeps the position');
     await page.getByRole('searchbox').fill('Somchay Saetang');
-    await page.locator('.date .year').fill('1957');
     await press('records.find');
-    assert.match(await results(ana).innerText(), /S-7[^]*Wongsa/);
+    await press('lookup.similar');
+    assert.equal(await results(ana).count(), 50);
+    await page.locator('main summary').press('Enter');
+    await page.locator('.date .year').first().fill('1957');
+    await press('records.find');
+    assert.match(await page.locator('.data tbody tr').innerText(), /S-7[^]*Wongsa/);
 
     // She begins a correction, and a colleague is faster.
     await results(ana).press('Enter');
@@ -118,7 +135,6 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await ben.press('records.go_on');
     await ben.press('records.correct_yes');
     await press('records.go_on');
-    await press('records.correct_yes');
     await says('records.changed_meanwhile');
     assert.equal(await page.locator('#mother_family_name').inputValue(), 'Wongsawat');
     await look('changed-meanwhile');
@@ -135,36 +151,39 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await page.locator('h1').count();
     await page.reload();
     assert.equal(await page.locator('#family_name').inputValue(), 'Jaidee');
+    await press('drafts.save');
+    await press('start.new');
+    assert.equal(await page.locator('#mother_family_name').inputValue(), '', 'the next child gets an empty form');
+    await page.fill('#family_name', 'Next');
+    await press('drafts.save');
     symbolon('network', 'up', network.net);
     await press('login.out');
     await field('login.name').waitFor();
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage, history.state, location.href])), /Jaidee|Saetang|Wongsa/);
     await logIn('ana', ana);
     await go('start');
-    await says('drafts.title');
-    await look('drafts');
-    await press('drafts.continue');
+    await press('drafts.continue', ': Jaidee');
     await press('records.go_on');
     await page.fill('#years', '2');
     await press('new.yes');
     await says('new.asked');
 
-    await ben.go('approvals');
+    await ben.task('to_approve');
     assert.match(await ben.text(), /Rattana/);
     await ben.field('approvals.reason').fill(`Too short ${MARKUP}`);
     await ben.look('review');
     await ben.press('approvals.reject');
-    await go('start');
+    await ana.task('returned');
     assert((await text()).includes(`Too short ${MARKUP}`));
     await look('returned');
     await press('start.edit_again');
     await press('records.go_on');
     await page.fill('#years', '100');
     await press('new.yes');
-    await ben.press('approvals.refresh');
+    await ben.task('to_approve');
     await ben.press('approvals.approve');
-    await go('start');
-    await press('approvals.finish', ':');
+    await ana.task('approved');
+    await press('approvals.finish');
     await says('new.done');
     assert.equal(office('records', 'show', 'N-1').attributes.birth_date, '2024-XX-XX');
 
@@ -184,7 +203,8 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await ana.page.fill('#family_name', 'Adoptive');
     await ana.press('records.go_on');
     await ana.field('records.unlinked').check();
-    await ana.press('records.back');
+    await ana.look('correction');
+    await ana.press('lookup.change');
     await ana.page.reload();
     const submitTicked = async () => {
       await ana.press('records.go_on');
@@ -192,33 +212,31 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
       await ana.press('records.correct_yes');
     };
     await submitTicked();
-    await ben.go('approvals');
+    await ben.task('to_approve');
     await ben.says('records.unlinked');
     await ben.look('adoption');
     await ben.press('approvals.reject');
-    await ana.go('start');
+    await ana.task('returned');
     await ana.press('start.edit_again');
     await submitTicked();
     assert.deepEqual(office('clerk', 'requests').requests.map(({ unlinked }) => unlinked), [true]);
-    await ben.press('approvals.refresh');
+    await ben.task('to_approve');
     await ben.press('approvals.carry_out');
   });
 
   day('a supervisor adds, moves, resets and removes a clerk, and a second person holds half of each passphrase', async () => {
     const sam = await logIn('sam');
-    const { page, go, press, says, text, look, field, words } = sam;
+    const { page, go, press, says, text, look, field } = sam;
     await go('supervision');
     assert.doesNotMatch(await text(), /Chiang Mai/);
-    const dusit = page.getByRole('region', { name: 'Dusit' });
-    const registered = await dusit.locator('h3').nth(1).innerText();
-    assert.match(registered, /: (70|٧٠)$/, 'of 71, one is hidden');
+    assert.equal(await page.locator('.data').first().locator('td').last().innerText(), '70', 'of 71, one is hidden');
     await look('supervision');
+    await page.getByRole('button', { name: 'Dusit' }).press('Enter');
 
     const ben = await logIn('ben');
     const part = ({ page: shown }) => shown.locator('.part').innerText();
     const approve = async (by) => {
-      await by.go('approvals');
-      await by.press('approvals.refresh');
+      await by.task('to_approve');
       await by.press('approvals.carry_out');
     };
     const handOut = async () => {
@@ -226,7 +244,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
       await approve(ben);
       passphrases.set('nok', (await part(sam)) + (await part(ben)));
     };
-    await dusit.getByRole('button', { name: words['staff.add'] }).press('Enter');
+    await press('staff.add');
     await field('staff.name').fill('nok');
     await handOut();
     await look('first-part');
@@ -254,11 +272,61 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await approve(await logIn('chief'));
     assert.match(await (await logIn('nok')).page.locator('header').innerText(), /Bangkok/);
     await press('records.back');
+    await press('records.back');
     await press('staff.remove', ': nok');
     await press('staff.remove_yes');
     await says('staff.removed');
     await press('records.back');
     assert.doesNotMatch(await text(), /nok/);
+  });
+
+  day('a busy queue shows ten tasks, a duplicate takes three clicks, and both clerks see what an override sets aside', async () => {
+    const add = (type, number, year, more = {}) => {
+      const values = { registration_number: number, registration_date: '2024-05-21', family_name: 'Saetang', given_name: 'Somchai', sex: 'M', birth_date: `${year}-03-04`, ...more };
+      writeFileSync(join(network.folder, 'one.json'), JSON.stringify(values));
+      return office('records', 'add', join(network.folder, 'one.json'), '--type', type, '--keep-years=100', '--office=D', '--yes');
+    };
+    office('clerk', 'rule', 'publish', '--off');
+    add('birth', 'T-20', 1970, { birth_place: 'Vajira Hospital' });
+    add('death', 'D-21', 1971, { death_date: '2024-05-19' });
+    for (const number of ['S-22', 'S-23']) office('records', 'revoke', number, '--ground=fraud', '--office=D', '--yes');
+    assert.throws(() => add('birth', 'T-23', 1973), { stdout: /needs_decision/ });
+    office('clerk', 'rule', 'publish');
+
+    const [ana, ben] = [await logIn('ana'), await logIn('ben')];
+    const { page, press, look } = ana;
+    await press('start.new');
+    for (const [id, value] of Object.entries({ family_name: 'Saetang', given_name: 'Somchai', registration_number: 'T-22' })) await page.fill(`#${id}`, value);
+    for (const [at, part] of ['4', '3', '1972'].entries()) await page.locator('.date input').nth(at).fill(part);
+    await page.locator('#sex').selectOption('M');
+    await look('form');
+    await press('records.go_on');
+    await ana.field('held.checked').press('Space');
+    const seesFraud = async (clerk, view) => {
+      await clerk.says('ground.fraud');
+      assert.match(await clerk.page.locator('.comparison thead').innerText(), /S-22/);
+      await clerk.look(view);
+    };
+    await seesFraud(ana, 'held-form');
+    await press('new.yes');
+    await ben.task('to_approve');
+    await seesFraud(ben, 'override');
+
+    await ana.go('start');
+    assert(await ana.showsAtOnce(page.locator('.data tbody tr').nth(9)));
+    await look('queue');
+    for (const status of ['to_compare', 'held', 'duplicate']) {
+      await ana.task(status);
+      await look(status);
+    }
+    await press('duplicate.keep');
+    await look('keep');
+    await press('duplicate.yes');
+    assert.deepEqual(['S-20', 'T-20'].map((number) => office('records', 'show', number).status), ['valid', 'revoked']);
+    office('records', 'suspend', 'S-20', '--ground=court_order', '--reference=Civil 12/2026', '--office=D', '--yes');
+    await find(ana, 'S-20');
+    assert.match(await ana.text(), /Civil 12\/2026[^]*T-20/);
+    await look('suspended');
   });
 
   day('an auditor asks who has looked at a citizen, and prints the report', async () => {
@@ -277,6 +345,11 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     assert.match(heading, /office.*numbers/);
     assert.equal(lines.length, 1);
     assert(lines[0].includes(`'${FORMULA}`) && lines[0].includes('S-7'), lines[0]);
+    await field('log.number').fill('S-69');
+    await press('records.find');
+    await says('log.no_number');
+    assert.equal(await page.locator('.log > li').count(), 0, 'the lines of S-7 can no longer be exported');
+    await field('log.number').fill('S-7');
     await field('log.to').fill('2020-05-31');
     await press('records.find');
     await says('log.none');
@@ -321,6 +394,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     const { go, field, press, look, text, words } = await logIn('chief');
     await go('supervision');
     assert((await text()).includes(MARKUP));
+    assert((await text()).includes(words['recovery.lost_warning'].replace('{count}', '1')));
     await field('recovery.lost_tick').press('Space');
     await look('recovery');
     await press('recovery.lost_yes');

@@ -101,8 +101,17 @@ test('the other pages of a verifier', async () => {
 });
 
 test('the pages of a registrar', async () => {
+  const add = (type, values) => office(THA, 'records', 'add', written('record.json', JSON.stringify({ sex: 'M', registration_date: '2024-08-20', ...values })), '--type', type, '--keep-years', '100', '--yes');
+  const child = { family_name: 'Saetang', given_name: 'Somchai', birth_date: '2024-08-02', mother_family_name: 'Saetang', mother_given_name: 'Malee' };
+  add('birth', { ...child, registration_number: '910-2567-00301', birth_place: 'Vajira Hospital' });
+  add('birth', { ...child, registration_number: '910-2567-00317', birth_place: 'Dusit' });
+  const man = { family_name: 'Wongsa', given_name: 'Prasert', birth_date: '1948-03-11' };
+  add('birth', { ...man, registration_number: '910-2491-00044' });
+  add('death', { ...man, registration_number: '910-2567-00120', death_date: '2024-08-18' });
   const { page, go, press, choose, save } = await visit(THA, 'registrar', { options: steward(THA) });
-  await save('start');
+  await save('start', '.data', 800);
+  await page.getByRole('button', { name: 'Compare: Somchai' }).click();
+  await save('duplicate', '.comparison');
 
   await go('new');
   await page.fill('#family_name', 'Srisuk');
@@ -172,13 +181,19 @@ test('the pages of an auditor', async () => {
 test('the page of a supervisor', async () => {
   office(THA, 'clerk', 'offices', join(samples, 'national/offices.csv'));
   office(THA, 'clerk', 'import', join(samples, 'national/clerks.csv'), '--out', file('passphrases.csv'));
+  for (const code of ['1001', '5001']) {
+    const rows = Array.from({ length: code === '1001' ? 34 : 12 }, (_, i) => `${code}-${i},2024-05-20,Thongdee,F,${1980 + i}-0${code[0]}-04`);
+    const table = written('office.csv', ['registration_number,registration_date,family_name,sex,birth_date', ...rows].join('\n'));
+    office(THA, 'publish', table, '--propose', file(`${code}.toml`), '--type=birth');
+    office(THA, 'publish', table, '--mapping', file(`${code}.toml`), '--office', code, '--yes');
+  }
   office(THA, 'clerk', 'add', 'sam', '--role', 'supervisor', '--new-passphrase-file', written('passphrase', 'only for training'));
   const { page, go, press, save } = await visit(THA, 'registrar');
   await page.getByLabel('Your name').fill('sam');
   await page.getByLabel('Your passphrase').fill('only for training');
   await press('login.title');
   await go('supervision');
-  await save('supervision', '.task');
+  await save('supervision', '.totals');
 });
 
 test('the page of an operator, after a node has failed', async () => {

@@ -73,7 +73,7 @@ test('an eVisa is valid with its passport alone, until it is revoked', async () 
   await go(clerk, 'Find a record');
   await clerk.getByLabel('Name or number').fill('EV1001');
   for (const button of ['Find', 'Revoke', 'Revoke this certificate']) await press(clerk, button);
-  await clerk.getByText('Revoked ·').waitFor();
+  await clerk.locator('.title .tag', { hasText: 'Revoked' }).waitFor();
   assert.match(await checkList(clerk), /ask the state. The visa was revoked/);
   await go(clerk, 'Check a paper');
   await choose(clerk, sheet);

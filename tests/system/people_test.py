@@ -211,6 +211,19 @@ class People(unittest.TestCase):
         self.assertIn('--again --decide valid', undone.err)
         self.assertEqual(self.publish('birth', rows[:1], '--again', '--decide=valid')['attested'], 1)
 
+    def test_a_restore_remembers_a_later_fraud(self):
+        self.agency = 'VNM-XNC'
+        people = {'revoke': ('Abad, Rosa', '5550001'), 'suspend': ('Bello, Nina', '5550002')}
+        births = {act: self.add('birth', name, personal_number=number) for act, (name, number) in people.items()}
+        backup = self.net.folder / 'backup', '--backup-passphrase-file', self.file('words', 'nobody will guess this')
+        self.must('records', 'backup', '--out', *backup)
+        for act, birth in births.items():
+            self.change(act, birth, '--ground=fraud')
+        self.net.profile(self.agency, 'registrar').with_name('records.vault').unlink()
+        self.must('records', 'restore', *backup)
+        for name, number in people.values():
+            self.assertEqual(self.problems(CARD, name, '--check', personal_number=number), WAITS, name)
+
     def test_a_valid_record_in_another_spelling_is_listed_as_a_duplicate(self):
         self.add('birth', 'Pineda, Julia')
         self.assertEqual(self.problems('birth', 'Pineda Sy, Julia'), ['same_person'])

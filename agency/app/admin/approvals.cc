@@ -4,11 +4,13 @@
 
 #include "app/core/context.h"
 #include "app/core/kept_call.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/national/supervision.h"
 #include "office/publish/publisher.h"
 #include "office/publish/table_intent.h"
+#include "office/registry/given_records.h"
 #include "office/vault/staff/approvals.h"
 #include "office/vault/staff/staff.h"
 
@@ -43,7 +45,8 @@ absl::StatusOr<RequestView> ViewRequest(Context& context, const office::Approval
   }
   ASSIGN_OR_RETURN(const auto records, context.View(ListedRecords(intent), IfWithheld::kNumberOnly));
   for (const RecordView& one : records)
-    view.records.push_back({one.id, one.record_type, one.number, one.attributes, one.Title()});
+    view.records.push_back(
+        {one.id, one.record_type, one.number, one.attributes, one.Title(), one.number_as_registered});
   view.more_records = intent.records.count() - records.size();
   for (const auto& [act, count] : intent.counts) {
     if (count > 0) view.counts[std::string(ActName(act))] = count;
@@ -56,7 +59,54 @@ absl::StatusOr<RequestView> ViewRequest(Context& context, const office::Approval
   return view;
 }
 
+// Numbers belong to the author's office, so the approver checks the record as a visitor there.
+absl::StatusOr<FormCheck> CheckRequestedRecord(Context& context, office::OfficeId office,
+                                               const RequestView::NewRecord& added) {
+  office::Author visitor = context.vault().log().author();
+  visitor.actor.is_visiting |= visitor.actor.office != office;
+  visitor.actor.office = office;
+  const absl::StatusOr<office::CheckedRecord> checked = [&] {
+    const office::OfficeLog::As as(context.vault().log(), std::move(visitor));
+    return office::CheckGiven(&context.vault(), {added.record_type, added.attributes});
+  }();
+  RETURN_IF_ERROR(checked.status());
+  return DescribeCheck(context, *checked);
+}
+
+absl::Status AddRequestEvidence(Context& context, const office::ApprovalRequest& asked,
+                                ShowRequest::Reply& reply) {
+  if (reply.new_records.size() == 1) {
+    ASSIGN_OR_RETURN(reply.check, CheckRequestedRecord(context, asked.asker.office, reply.new_records[0]));
+  } else if (asked.intent.act == office::Act::kCorrect && asked.intent.is_whole && !reply.records.empty()) {
+    CheckCorrection correction{{.id = {reply.records[0].id}}, asked.intent.shown};
+    std::erase_if(correction.set,
+                  [](const std::string& line) { return line.starts_with(office::kOverrideLine); });
+    // A request that can no longer be carried out must still be shown, so that it can be returned.
+    if (absl::StatusOr<FormCheck> check = correction.Run(context); check.ok())
+      reply.check.emplace(*std::move(check));
+  }
+  const Json survivor = reply.options.is_object() ? reply.options.value("survivor", Json()) : Json();
+  if (!survivor.is_number()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const auto id,
+                   context.vault().records().ByAttestation(AttestationNumber(survivor.get<uint64_t>())));
+  if (!id) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const auto views, context.View({*id}, IfWithheld::kSkip));
+  if (!views.empty()) reply.survivor.emplace(views[0]);
+  return absl::OkStatus();
+}
+
 }  // namespace
+
+absl::StatusOr<ShowRequest::Reply> ShowRequest::Run(Context& context) const {
+  RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
+  ASSIGN_OR_RETURN(const auto asked, office::Approvals(context.vault(), NowMs()).Find(request));
+  ASSIGN_OR_RETURN(RequestView view, ViewRequest(context, asked));
+  ASSIGN_OR_RETURN(KeptCall call, KeptCall::Load(context.vault(), asked.asker, request));
+  if (call.request.is_object()) call.request.erase("out");
+  Reply reply{std::move(view), {}, {}, call.operation, call.request};
+  RETURN_IF_ERROR(AddRequestEvidence(context, asked, reply));
+  return reply;
+}
 
 absl::StatusOr<ListRequests::Reply> ListRequests::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
@@ -85,6 +135,13 @@ absl::StatusOr<ApproveRequest::Reply> ApproveRequest::Run(Context& context) cons
     ASSIGN_OR_RETURN(const RequestView view, ViewRequest(context, asked));
     show(view);
   }
+  // The reset would end the session before the page could show the second part of the passphrase.
+  if (asked.intent.act == office::Act::kSetPassphrase && context.caller().channel() == Channel::kDesk &&
+      office::ClerkConcerned(asked.intent) == context.caller().actor().name)
+    return WithReason(
+        absl::FailedPreconditionError(
+            "another clerk must approve the reset of your passphrase. You can also change it yourself"),
+        "own_passphrase");
   if (office::IsStaffChange(asked.intent.act)) {
     RETURN_IF_ERROR(context.Confirm(yes, "This log-in will be changed. Has that person asked for it?"));
     ASSIGN_OR_RETURN(const std::string part, office::ApproveStaffChange(context.vault(), number));

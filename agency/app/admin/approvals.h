@@ -17,7 +17,8 @@ struct RequestView {
     std::string record_type, number;
     Attributes attributes;
     std::string title;
-    SYMBOLON_FIELDS(id, record_type, number, attributes);
+    std::string number_as_registered;
+    SYMBOLON_FIELDS(id, record_type, number, attributes, number_as_registered);
   };
   uint64_t request = 0;
   std::string time, clerk, act, ground, reason;
@@ -51,6 +52,23 @@ struct ListRequests {
     std::vector<RequestView> requests;
     Omittable<uint64_t> next{};  // `after` of the next page
     SYMBOLON_FIELDS(requests, next);
+  };
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
+// Gives one request, together with the records that speak against it and the options that its author has chosen.
+struct ShowRequest {
+  static constexpr Policy kPolicy{"clerk request", Right::kApprove, Audit::kView};
+  uint64_t request = 0;
+  SYMBOLON_FIELDS(request);
+  struct Reply : RequestView {
+    std::optional<FormCheck>
+        check{};  // This is what the author's form would show now, for one new or corrected record.
+    std::optional<RecordView> survivor{};  // This record stays if the request revokes a duplicate.
+    std::string operation{};
+    Json
+        options{};  // This is the author's whole call of that operation, without file names. It is null for a table.
+    SYMBOLON_MORE_FIELDS(RequestView, check, survivor, operation, options);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

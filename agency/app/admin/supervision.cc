@@ -9,8 +9,8 @@
 #include "app/tasks/tasks.h"
 #include "base/error_reason.h"
 #include "client/files.h"
+#include "office/executor/executor.h"
 #include "office/national/supervision.h"
-#include "office/vault/log/activity.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/staff/offices.h"
 #include "office/vault/staff/staff.h"
@@ -35,25 +35,28 @@ absl::StatusOr<std::vector<office::OfficeEntry>> OfficesWithin(office::Vault& va
   return all;
 }
 
-// The supervisor visits the office, so that the rules of its start page hide the restricted records.
-absl::Status CountWorkOf(Context& context, uint64_t first_day, ShowOverview::Office& shown) {
-  office::Vault& vault = context.vault();
-  ASSIGN_OR_RETURN(office::Actor visitor, office::Offices(vault).ActFor(vault.log().actor(), shown.code));
-  const office::OfficeLog::As as(vault.log(), {std::move(visitor)});
-  ASSIGN_OR_RETURN(const Tasks tasks, SummarizeTasks().Run(context));
-  const Tasks::Unsent unsent = tasks.unsent.value_or(Tasks::Unsent());
-  const Tasks::Unprinted unprinted = tasks.to_print.value_or(Tasks::Unprinted());
-  shown.backlog = {
-      tasks.refused.size(),
-      tasks.duplicate_count,
-      tasks.notices.to_decide + tasks.notices.to_release,
-      tasks.requests.size(),
-      unsent.count + unsent.changes,
-      unprinted.count,
-      tasks.undecided_count,
-      tasks.more_refused || tasks.more_duplicates || tasks.notices.more || unsent.more || unprinted.more};
-  ASSIGN_OR_RETURN(shown.registrations, office::CountRegistrations(vault, first_day, kOverviewDays));
-  return absl::OkStatus();
+absl::StatusOr<std::map<office::OfficeId, office::Workload>> TotalsOfOffices(
+    office::Vault& vault, const std::vector<office::OfficeEntry>& offices, uint64_t first_day) {
+  std::vector<office::OfficeId> ids;
+  std::map<office::OfficeId, office::OfficeId> parents;
+  for (const office::OfficeEntry& one : offices) parents[ids.emplace_back(one.id)] = one.parent;
+  ASSIGN_OR_RETURN(const auto own, office::CountWorkloads(vault, ids, first_day, kOverviewDays));
+  std::map<office::OfficeId, office::Workload> totals = own;
+  for (const auto& [id, workload] : own) {
+    for (office::OfficeId above = id; above != ids[0];) {
+      above = parents.at(above);
+      totals[above].Add(workload);
+    }
+  }
+  return totals;
+}
+
+absl::StatusOr<uint64_t> CountLostAttestations(Context& context) {
+  RETURN_IF_ERROR(context.OpenRegistrar());
+  ASSIGN_OR_RETURN(const office::Lost lost, office::Executor(context.registrar()).FindLost());
+  uint64_t count = 0;
+  for (const office::LostBatch& batch : lost.batches) count += batch.count;
+  return count;
 }
 
 }  // namespace
@@ -87,17 +90,25 @@ absl::StatusOr<ShowOverview::Reply> ShowOverview::Run(Context& context) const {
   const auto fits = [sought = absl::AsciiStrToLower(search)](const std::string& text) {
     return absl::AsciiStrToLower(text).find(sought) != std::string::npos;
   };
+  RETURN_IF_ERROR(CatchUpNotices(context).status());
+  ASSIGN_OR_RETURN(auto totals, TotalsOfOffices(vault, offices, first_day));
   for (const office::OfficeEntry& one : offices) {
     if (!fits(one.code) && !fits(one.name) && std::ranges::none_of(clerks[one.id], fits, &Clerk::name))
       continue;
-    if (reply.total++ < skip || reply.offices.size() == kOfficesInPage) continue;
-    reply.offices.push_back({{one.code, one.name}, {}, {}, std::move(clerks[one.id])});
-    RETURN_IF_ERROR(CountWorkOf(context, first_day, reply.offices.back()));
+    if (reply.total++ < skip || (!by_backlog && reply.offices.size() == kOfficesInPage)) continue;
+    reply.offices.push_back(
+        {{one.code, one.name}, {totals[one.id]}, totals[one.id].registrations, std::move(clerks[one.id])});
   }
+  if (by_backlog)
+    std::ranges::stable_sort(reply.offices, std::greater(),
+                             [](const Office& one) { return one.backlog.Sum(); });
   reply.lost_attestations = ReasonOf(CheckVaultIsCurrent(context)) == "vault_behind";
   // That protection statuses were lost is itself a fact about restricted records.
   if (vault.log().office() != office::kWholeAgency) return reply;
   ASSIGN_OR_RETURN(reply.notices_stopped, office::NoticeStore(vault).HasLostStatuses());
+  if (!reply.lost_attestations) return reply;
+  if (const absl::StatusOr<uint64_t> count = CountLostAttestations(context); count.ok())
+    reply.lost_count = *count;
   return reply;
 }
 

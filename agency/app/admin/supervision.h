@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "app/core/record_view.h"
+#include "office/waiting/workload.h"
 
 namespace symbolon::app {
 
@@ -23,21 +24,20 @@ struct ListOfficeNames {
 };
 
 // Gives the offices of the jurisdiction, ten at a time: the caller's own first, and the others by their codes.
+// The counts of an office include those of all offices below it.
 struct ShowOverview {
   static constexpr Policy kPolicy{"clerk overview", Right::kSupervise, Audit::kNone};
   std::string search{};  // only the offices that have this in their code or name, or in the name of a clerk
   uint64_t skip = 0;     // the number of offices to skip
-  SYMBOLON_FIELDS(search, skip);
+  bool by_backlog = false;  // gives all offices at once, the largest backlog first
+  SYMBOLON_FIELDS(search, skip, by_backlog);
   struct Clerk {
     std::string name;
     bool supervisor = false, by_provider = false;
     SYMBOLON_FIELDS(name, supervisor, by_provider);
   };
-  // The counts are those of Tasks. `more` says that one of them has reached its limit.
-  struct Backlog {
-    uint64_t refused = 0, duplicates = 0, notices = 0, requests = 0, unsent = 0, to_print = 0, undecided = 0;
-    bool more = false;
-    SYMBOLON_FIELDS(refused, duplicates, notices, requests, unsent, to_print, undecided, more);
+  struct Backlog : office::Workload {
+    SYMBOLON_FIELDS(refused, duplicates, notices, requests, unsent, to_print, undecided, more, cases);
   };
   struct Office : OfficeName {  // The agency itself has an empty code.
     Backlog backlog{};
@@ -51,7 +51,8 @@ struct ShowOverview {
     std::vector<std::string> days;  // the last 30, in UTC
     // After a recovery, these two wait for a supervisor of the whole state.
     bool lost_attestations = false, notices_stopped = false;
-    SYMBOLON_FIELDS(offices, total, days, lost_attestations, notices_stopped);
+    Omittable<uint64_t> lost_count{};  // the attestations that would be revoked, if the ledger can be asked
+    SYMBOLON_FIELDS(offices, total, days, lost_attestations, notices_stopped, lost_count);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

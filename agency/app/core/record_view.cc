@@ -42,6 +42,8 @@ absl::Status DescribeVersion(office::Vault& vault, RecordId id, const office::He
   ASSIGN_OR_RETURN(const uint64_t until_ms, vault.records().KeepUntil(id));
   if (until_ms != office::kKeptForEver) view.keep_until = TimeText(until_ms);
   view.attestation_number = version.attestation;
+  ASSIGN_OR_RETURN(view.suspended, vault.records().IsSuspended(version.attestation));
+  view.suspended &= version.standing == office::Standing::kValid;
   view.restricted = office::IsRestricted(held);
   view.may_change = access == office::Access::kChange;
   return absl::OkStatus();

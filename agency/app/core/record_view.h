@@ -52,8 +52,10 @@ class RecordView {
   std::optional<OfficeName> office;  // the owning office; none: the agency itself
   bool restricted = false;
   bool may_change = false;
+  bool suspended = false;  // This is what the vault knows, without asking the ledger.
   SYMBOLON_FIELDS(record_type, number, number_as_registered, filed_as, id, standing, published,
-                  attestation_number, attributes, follows, office, restricted, may_change, keep_until);
+                  attestation_number, attributes, follows, office, restricted, may_change, keep_until,
+                  suspended);
 
   // Returns a title such as "birth 12/2024: JAIDEE, KAN, 2024-01-12", or only the number if the attributes are withheld.
   std::string Title() const;

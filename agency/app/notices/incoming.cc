@@ -322,19 +322,25 @@ absl::StatusOr<EraseNotice::Reply> EraseNotice::Run(Context& context) const {
   return Reply{notice};
 }
 
-absl::StatusOr<NoticeCounts> CountNotices(Context& context) {
+absl::StatusOr<bool> CatchUpNotices(Context& context) {
   constexpr size_t kMostCollected = 20'000;
   const size_t most_compared =
       context.caller().channel() == Channel::kTerminal ? 1000 : kMostComparedInPassing;
   RETURN_IF_ERROR(context.OpenVault());
+  ASSIGN_OR_RETURN(const bool has_compared, office::Inbox(context.vault(), NowMs()).Compare(most_compared));
+  ASSIGN_OR_RETURN(const bool has_collected,
+                   office::Outbox(context.vault(), NowMs()).Collect(kMostCollected));
+  return has_compared && has_collected;
+}
+
+absl::StatusOr<NoticeCounts> CountNotices(Context& context) {
+  ASSIGN_OR_RETURN(const bool is_current, CatchUpNotices(context));
   office::Outbox outbox(context.vault(), NowMs());
   office::NoticeDecisions decisions(context.vault(), NowMs());
-  ASSIGN_OR_RETURN(const bool has_compared, office::Inbox(context.vault(), NowMs()).Compare(most_compared));
-  ASSIGN_OR_RETURN(const bool has_collected, outbox.Collect(kMostCollected));
   ASSIGN_OR_RETURN(const auto in, decisions.List(/*waiting=*/true, kMostNoticesListed));
   ASSIGN_OR_RETURN(const auto out, outbox.List(office::Dispatch::kWaits, kMostNoticesListed));
   const bool is_full = in.next != 0 || out.next != 0;
-  return NoticeCounts{in.items.size(), out.items.size(), !has_compared || !has_collected || is_full};
+  return NoticeCounts{in.items.size(), out.items.size(), !is_current || is_full};
 }
 
 }  // namespace symbolon::app

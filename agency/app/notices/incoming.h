@@ -151,6 +151,8 @@ struct NoticeCounts {
   bool more = false;
   SYMBOLON_FIELDS(to_decide, to_release, more);
 };
+// Compares a bounded number of new deaths, and collects new records for partners. Returns whether none is left.
+absl::StatusOr<bool> CatchUpNotices(Context& context);
 // Counts what waits for the caller's office, for other operations. It shows no record, and does a bounded amount of work.
 absl::StatusOr<NoticeCounts> CountNotices(Context& context);
 

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "app/core/context.h"
+#include "base/error_reason.h"
 #include "identity/canonical/register_number.h"
 #include "office/admission/expired.h"
 #include "office/executor/publish_lists.h"
@@ -190,7 +191,32 @@ absl::StatusOr<RestrictRecord::Reply> RestrictSelected(Context& context, const R
   return RestrictRecord::Reply{restricted, version.attestation, std::move(found_by)};
 }
 
+std::vector<std::string> WithGregorianYears(std::vector<std::string> settings) {
+  for (std::string& setting : settings) {
+    const std::string name = setting.substr(0, setting.find('=') + 1);
+    if (name.ends_with("_date=")) setting = name + InGregorianYears(setting.substr(name.size()));
+  }
+  return settings;
+}
+
 }  // namespace
+
+absl::StatusOr<FormCheck> CheckCorrection::Run(Context& context) const {
+  ASSIGN_OR_RETURN(const RecordId selected, SelectOne(context));
+  ASSIGN_OR_RETURN(const RecordView view, context.View(selected));
+  const auto found = office::PreviewCorrection(
+      context.vault(), {.act = Act::kCorrect, .ids = {selected}, .settings = WithGregorianYears(set)});
+  const std::string error(found.status().message()), attribute = error.substr(0, error.find(':'));
+  if (absl::IsInvalidArgument(found.status()) && identity::FindSlot(*view.record.type, attribute) != nullptr)
+    return FormCheck{.refusals = {{attribute, ReasonOf(found.status()), error}}};
+  RETURN_IF_ERROR(found.status());
+  office::CheckedRecord checked;
+  checked.record = found->next.record;
+  checked.outcome.warnings = WarningsOfChange(found->outcome);
+  if (found->admission.waits())
+    checked.held = CaseOfRow({found->next.number, found->next.record}, {}, found->admission, {});
+  return DescribeCheck(context, checked);
+}
 
 absl::StatusOr<ChangeReply> CorrectRecord::Run(Context& context) const {
   if (repeatable) return ChangeRepeatably(context, *this, Act::kCorrect, attributes);
@@ -198,31 +224,36 @@ absl::StatusOr<ChangeReply> CorrectRecord::Run(Context& context) const {
   context.KeepIfAsked(*this);
   return ChangeSelected(context, *this,
                         {.act = Act::kCorrect,
-                         .settings = set,
+                         .settings = WithGregorianYears(set),
                          .is_unlinked = unlinked,
                          .is_decided_valid = decide == "valid"});
 }
 
 absl::StatusOr<ChangeReply> ReissueRecord::Run(Context& context) const {
+  context.KeepIfAsked(*this);
   return ChangeSelected(context, *this, {.act = Act::kReissue, .is_decided_valid = decide == "valid"});
 }
 
 absl::StatusOr<ChangeReply> SuspendRecord::Run(Context& context) const {
   if (repeatable) return ChangeRepeatably(context, *this, Act::kSuspend, {}, "", reference);
+  context.KeepIfAsked(*this);
   return ChangeSelected(context, *this, {.act = Act::kSuspend, .reference = reference});
 }
 
 absl::StatusOr<ChangeReply> ReinstateRecord::Run(Context& context) const {
   if (repeatable) return ChangeRepeatably(context, *this, Act::kReinstate, {}, cause, reference);
+  context.KeepIfAsked(*this);
   return ChangeSelected(context, *this, {.act = Act::kReinstate, .cause = cause, .reference = reference});
 }
 
 absl::StatusOr<ChangeReply> RevokeRecords::Run(Context& context) const {
   if (repeatable) return ChangeRepeatably(context, *this, Act::kRevoke);
+  context.KeepIfAsked(*this);
   return ChangeSelected(context, *this, {Act::kRevoke});
 }
 
 absl::StatusOr<ChangeReply> EraseRecords::Run(Context& context) const {
+  context.KeepIfAsked(*this);
   return ChangeSelected(context, *this, {Act::kErase});
 }
 

@@ -44,6 +44,15 @@ struct ChangeRequest : RecordSelector {
   using Reply = ChangeReply;
 };
 
+// Shows what CorrectRecord would store, and changes nothing. A wrong value is no error: the reply has its refusal.
+struct CheckCorrection : RecordSelector {
+  static constexpr Policy kPolicy{"records check-correction", Right::kManageOffice, Audit::kView};
+  std::vector<std::string> set{};
+  SYMBOLON_MORE_FIELDS(RecordSelector, set);
+  using Reply = FormCheck;
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
 // Replaces a record with a corrected version.
 struct CorrectRecord : ChangeRequest {
   static constexpr Policy kPolicy{"records correct", Right::kCorrect, Audit::kChange, kAddsPeople};

@@ -21,6 +21,7 @@
 #include "office/vault/records/causes.h"
 #include "office/vault/records/retention.h"
 #include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/search/people_index.h"
 #include "office/vault/search/record_finder.h"
 #include "office/vault/search/search_index.h"
 #include "office/vault/staff/approvals.h"
@@ -58,12 +59,6 @@ absl::Status SignStatusListsOf(Context& context, const std::vector<RecordId>& id
   if (!is_due) return absl::OkStatus();
   RETURN_IF_ERROR(context.OpenRegistrar());
   return office::Executor(context.registrar()).FinishPending().status();
-}
-
-// Thai offices count years from 543 BC. No year is valid in both calendars, so nothing is guessed.
-std::string InGregorianYears(const std::string& date) {
-  const auto buddhist = identity::CanonicalDate(date, {}, identity::Calendar::kBuddhist);
-  return buddhist.ok() && !identity::CanonicalDate(date).ok() ? *buddhist : date;
 }
 
 absl::StatusOr<office::GivenRecord> ReadGivenFile(const AddRecord& request) {
@@ -142,7 +137,25 @@ absl::StatusOr<RecordId> SelectNewest(Context& context, AttestationNumber attest
   return RecordSelector{.id = {newest}}.SelectOne(context);
 }
 
-AddRecord::Reply ReplyToAdd(const office::CheckedRecord& checked, uint64_t keep_years,
+// After an adoption, the links would tell other offices who the person was.
+absl::StatusOr<std::vector<RecordView>> ViewLinked(Context& context, RecordId id) {
+  constexpr size_t kMostLinked = 20;
+  const office::Actor& actor = context.vault().log().actor();
+  ASSIGN_OR_RETURN(const office::HeldRecord held, context.vault().records().Record(id));
+  if (!MayFollowFormerIdentity(actor, held)) return std::vector<RecordView>();
+  std::set<RecordId> ids;
+  for (const office::NamedPerson& person : office::SubjectsOf(held.record)) {
+    ASSIGN_OR_RETURN(const auto matches, office::PeopleIndex(context.vault()).FindLinked(person));
+    for (const office::PersonMatch& match : matches) {
+      const bool may_show = MaySee(actor, match.held) && MayFollowFormerIdentity(actor, match.held);
+      if (may_show && match.id != id && match.likeness == office::Likeness::kSame && ids.size() < kMostLinked)
+        ids.insert(match.id);
+    }
+  }
+  return context.View({ids.begin(), ids.end()}, IfWithheld::kSkip);
+}
+
+AddRecord::Reply ReplyToAdd(FormCheck check, const office::CheckedRecord& checked, uint64_t keep_years,
                             uint64_t agency_years) {
   office::RecordOutcome outcome = checked.outcome;
   if (keep_years < agency_years)
@@ -151,19 +164,33 @@ AddRecord::Reply ReplyToAdd(const office::CheckedRecord& checked, uint64_t keep_
   if (checked.record && checked.record->type->name == "birth" && checked.record->Get("birth_date").empty())
     outcome.warnings.push_back(
         {"birth_date", "no_birth_date", "This birth has no date, so look-ups and deaths may not find it."});
-  const auto attributes = checked.record ? std::optional(AttributesOf(*checked.record)) : std::nullopt;
-  return {outcome.refusals.empty(),
-          outcome.attestation,
-          outcome.is_new,
-          keep_years,
-          checked.same_person,
-          attributes,
-          outcome.refusals,
-          outcome.warnings,
-          agency_years};
+  check.refusals = outcome.refusals;
+  check.warnings = outcome.warnings;
+  return {std::move(check), outcome.refusals.empty(), outcome.attestation, outcome.is_new,
+          keep_years,       checked.same_person,      agency_years};
 }
 
 }  // namespace
+
+// Thai offices count years from 543 BC. No year is valid in both calendars, so nothing is guessed.
+std::string InGregorianYears(const std::string& date) {
+  const auto buddhist = identity::CanonicalDate(date, {}, identity::Calendar::kBuddhist);
+  return buddhist.ok() && !identity::CanonicalDate(date).ok() ? *buddhist : date;
+}
+
+absl::StatusOr<FormCheck> DescribeCheck(Context& context, const office::CheckedRecord& checked) {
+  FormCheck check{.refusals = checked.outcome.refusals, .warnings = checked.outcome.warnings};
+  if (checked.record) check.attributes.emplace(AttributesOf(*checked.record));
+  if (checked.held) check.objections = checked.held->evidence;
+  RecordId other = checked.same_person ? checked.quoted : office::kNoRecord;
+  if (checked.held) other = checked.held->against;
+  if (other == office::kNoRecord || !context.caller().CheckRight(Right::kRead).ok()) return check;
+  ASSIGN_OR_RETURN(const auto views, context.View({other}, IfWithheld::kSkip));
+  if (views.empty()) return check;
+  ASSIGN_OR_RETURN(const office::HeldRecord held, context.vault().records().Record(other));
+  if (MayFollowFormerIdentity(context.vault().log().actor(), held)) check.against.emplace(views[0]);
+  return check;
+}
 
 absl::StatusOr<FindRecords::Reply> FindRecords::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault());
@@ -171,7 +198,8 @@ absl::StatusOr<FindRecords::Reply> FindRecords::Run(Context& context) const {
   const office::ReadScope reads(context.vault());
   office::RecordPage page;
   if (attestation.empty() && id.empty()) {
-    ASSIGN_OR_RETURN(page, office::FindPage(context.vault(), query, kMostFound));
+    ASSIGN_OR_RETURN(
+        page, (by_birth ? office::FindPageByBirth : office::FindPage)(context.vault(), query, kMostFound));
   } else {
     ASSIGN_OR_RETURN(page.ids, SelectAll(context));
   }
@@ -186,6 +214,7 @@ absl::StatusOr<FindRecords::Reply> FindRecords::Run(Context& context) const {
   if (views.empty() && is_last) RETURN_IF_ERROR(context.View(page.ids.back()).status());
   Reply reply{std::move(views), page.next.has_value()};
   if (page.next) reply.next = *page.next;
+  if (page.total) reply.total = *page.total;
   return reply;
 }
 
@@ -206,6 +235,9 @@ absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {
     if (request.intent.records.Has(selected))
       reply.requests.push_back(
           {request.number, request.asker.name, std::string(ActName(request.intent.act))});
+  }
+  if (linked) {
+    ASSIGN_OR_RETURN(reply.linked, ViewLinked(context, selected));
   }
   if (history) {
     constexpr size_t kLongestHistory = 1000;
@@ -279,7 +311,8 @@ absl::StatusOr<AddRecord::Reply> AddRecord::Run(Context& context) const {
   if (!check && !checked.outcome.refusals.empty() &&
       checked.outcome.refusals[0].reason == office::kNeedsDecision)
     RETURN_IF_ERROR(office::KeepForClerk(context.vault(), given, years, checked.held));
-  if (check || !checked.outcome.refusals.empty()) return ReplyToAdd(checked, years, period);
+  ASSIGN_OR_RETURN(const FormCheck described, DescribeCheck(context, checked));
+  if (check || !checked.outcome.refusals.empty()) return ReplyToAdd(described, checked, years, period);
   if (years == 0)
     return absl::InvalidArgumentError(
         "add --keep-years: for how many years does your law allow you to keep such records? An "
@@ -295,7 +328,7 @@ absl::StatusOr<AddRecord::Reply> AddRecord::Run(Context& context) const {
   office::PublishMutation mutation(records, years);
   RETURN_IF_ERROR(context.Submit(mutation));
   checked.outcome = std::move(mutation.outcomes().front());
-  return ReplyToAdd(checked, years, period);
+  return ReplyToAdd(described, checked, years, period);
 }
 
 }  // namespace symbolon::app

@@ -9,6 +9,10 @@
 #include "app/operations/log_entry.h"
 #include "office/model/given_record.h"
 
+namespace symbolon::office {
+struct CheckedRecord;
+}
+
 namespace symbolon::app {
 
 inline constexpr size_t kMostFound = 50;
@@ -39,12 +43,14 @@ struct FindRecords : RecordSelector {
   std::string parent{}, in_office{};
   bool similar = false;
   uint64_t after = 0;
-  SYMBOLON_MORE_FIELDS(RecordSelector, born, parent, in_office, similar, after);
+  bool by_birth = false;  // Up to 500 results are ordered by date of birth, the youngest first.
+  SYMBOLON_MORE_FIELDS(RecordSelector, born, parent, in_office, similar, after, by_birth);
   struct Reply {
     std::vector<RecordView> records;
     bool more = false;
-    Omittable<uint64_t> next{};  // `after` of the next page
-    SYMBOLON_FIELDS(records, more, next);
+    Omittable<uint64_t> next{};   // `after` of the next page
+    Omittable<uint64_t> total{};  // The number of all results is known only if they are ordered by birth.
+    SYMBOLON_FIELDS(records, more, next, total);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -54,7 +60,8 @@ struct ShowRecord : RecordSelector {
   static constexpr Policy kPolicy{"records show", Right::kRead, Audit::kView};
   bool history = false;  // also what the log says of it
   bool newest = false;   // An attestation stands for the version that has taken its place.
-  SYMBOLON_MORE_FIELDS(RecordSelector, history, newest);
+  bool linked = false;   // The reply also has the other records of the same people.
+  SYMBOLON_MORE_FIELDS(RecordSelector, history, newest, linked);
   struct OpenRequest {
     uint64_t request = 0;
     std::string clerk;
@@ -69,7 +76,8 @@ struct ShowRecord : RecordSelector {
     Omittable<std::vector<LogEntry>> history{};
     bool may_print = false;                         // the caller may print and export the record
     Omittable<std::vector<CauseSource>> sources{};  // only for those who may change it
-    SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history, may_print, sources);
+    Omittable<std::vector<RecordView>> linked{};
+    SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history, may_print, sources, linked);
   };
   // If no node tells the status, this gets the rest of the reply before the call fails.
   std::function<void(const Reply&)> without_status{};
@@ -95,6 +103,19 @@ struct ExportRecord : RecordSelector {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
+// Holds what a clerk sees before confirming a new record or a correction.
+struct FormCheck {
+  std::optional<Attributes> attributes{};  // These are the values as they would be stored.
+  std::vector<office::RecordProblem> refusals{}, warnings{};
+  Omittable<std::string> objections{};  // The record would be held for these, as in office::Case::evidence.
+  Omittable<RecordView> against{};      // This record contradicts it, or seems to be its duplicate.
+  SYMBOLON_FIELDS(attributes, refusals, warnings, objections, against);
+};
+// Shows the other record only to a caller who may read records.
+absl::StatusOr<FormCheck> DescribeCheck(Context& context, const office::CheckedRecord& checked);
+// Converts a date of the Thai calendar, and returns any other text unchanged.
+std::string InGregorianYears(const std::string& date);
+
 // Checks and publishes one new record. A record that breaks a rule is no error: the reply has the refusals.
 struct AddRecord {
   static constexpr Policy kPolicy{"records add", Right::kPublish, Audit::kChange, kAddsPeople | kIsFrequent};
@@ -107,17 +128,14 @@ struct AddRecord {
   bool yes = false;
   std::string attributes{};  // the JSON text itself, instead of `file`
   SYMBOLON_FIELDS(file, type, keep_years, check, restricted, decide, yes, attributes);
-  struct Reply {
+  struct Reply : FormCheck {
     bool ok = false;
     std::optional<AttestationNumber> attestation_number;
     bool is_new = false;
     uint64_t keep_years = 0;
     std::optional<std::string> same_person;  // the number of a record that seems to be this person's
-    std::optional<Attributes> attributes;
-    std::vector<office::RecordProblem> refusals, warnings;
-    uint64_t agency_years = 0;  // the agency's period, if it has set one
-    SYMBOLON_FIELDS(ok, attestation_number, is_new, keep_years, same_person, attributes, refusals, warnings,
-                    agency_years);
+    uint64_t agency_years = 0;               // the agency's period, if it has set one
+    SYMBOLON_MORE_FIELDS(FormCheck, ok, attestation_number, is_new, keep_years, same_person, agency_years);
     ExitCode exit_code() const { return ok ? kOk : kBadInput; }
   };
   absl::StatusOr<Reply> Run(Context& context) const;

@@ -175,6 +175,8 @@ absl::StatusOr<SetLetterhead::Reply> SetLetterhead::Run(Context& context) const 
   if (saves) {
     ASSIGN_OR_RETURN(now, office::KeptLetterhead(context.vault()).Change(change));
   }
+  if (!emblem_out.empty() && !now.emblem.empty())
+    RETURN_IF_ERROR(files::WriteFileAtomically(emblem_out, now.emblem, 0600));
   const bool is_specimen = IsTrainingNetwork(profile.genesis_file);
   return Reply{saves,       is_specimen,       now.state,          now.state_english,
                now.officer, now.officer_title, !now.emblem.empty()};

@@ -40,7 +40,9 @@ struct SetLetterhead {
   File preview{};  // gets a PNG picture of a made-up birth, in this language and from these templates
   std::string language = "en";
   File templates{};
-  SYMBOLON_FIELDS(state, state_english, officer, officer_title, emblem, remove, check, preview, language);
+  File emblem_out{};  // gets the emblem as a PNG picture, if there is one
+  SYMBOLON_FIELDS(state, state_english, officer, officer_title, emblem, remove, check, preview, language,
+                  emblem_out);
   struct Reply {
     bool saved = false;
     bool specimen = false;  // certificates are marked as specimens, in a training network

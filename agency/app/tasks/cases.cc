@@ -15,8 +15,8 @@ namespace {
 
 constexpr size_t kCasesOnPage = 50;
 
-absl::StatusOr<ShownCase> ShowCase(office::Vault& vault, const office::Case& one,
-                                   const std::map<RecordId, RecordView>& views) {
+absl::StatusOr<ShownCase> DescribeCase(office::Vault& vault, const office::Case& one,
+                                       const std::map<RecordId, RecordView>& views) {
   ShownCase shown{one.id,        TimeText(one.time_ms),
                   one.reason,    std::string(office::CaseSentence(one.reason)) + ".",
                   one.evidence,  one.origin,
@@ -38,9 +38,7 @@ absl::StatusOr<ShownCase> ShowCase(office::Vault& vault, const office::Case& one
 absl::StatusOr<ListCases::Reply> ListCases::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault());
   ASSIGN_OR_RETURN(std::vector<office::Case> all,
-                   office::Cases(context.vault()).List(after, kCasesOnPage + 1));
-  if (all.size() <= kCasesOnPage)
-    RETURN_IF_ERROR(office::AddDuplicateCases(context.vault(), after, kCasesOnPage + 1, all));
+                   office::ListAllCases(context.vault(), after, kCasesOnPage + 1));
   Reply reply;
   if (all.size() > kCasesOnPage) {
     all.pop_back();
@@ -51,9 +49,18 @@ absl::StatusOr<ListCases::Reply> ListCases::Run(Context& context) const {
   std::erase(ids, office::kNoRecord);
   ASSIGN_OR_RETURN(const auto views, context.ViewById(ids, IfWithheld::kSkip));
   for (const office::Case& one : all) {
-    ASSIGN_OR_RETURN(reply.cases.emplace_back(), ShowCase(context.vault(), one, views));
+    ASSIGN_OR_RETURN(reply.cases.emplace_back(), DescribeCase(context.vault(), one, views));
   }
   return reply;
+}
+
+absl::StatusOr<ShownCase> ShowCase::Run(Context& context) const {
+  RETURN_IF_ERROR(context.OpenVault());
+  ASSIGN_OR_RETURN(const office::Case one, office::FindCase(context.vault(), id));
+  std::vector ids = {one.record, one.against};
+  std::erase(ids, office::kNoRecord);
+  ASSIGN_OR_RETURN(const auto views, context.ViewById(ids, IfWithheld::kSkip));
+  return DescribeCase(context.vault(), one, views);
 }
 
 absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {

@@ -37,6 +37,15 @@ struct ListCases {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
+// Gives one open case, or NotFound (`waits_no_more`).
+struct ShowCase {
+  static constexpr Policy kPolicy{"records case", Right::kDecideCases, Audit::kView};
+  uint64_t id = 0;
+  SYMBOLON_FIELDS(id);
+  using Reply = ShownCase;
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
 // Answers one case. office::AnswerCase says what follows.
 struct DecideCase {
   static constexpr Policy kPolicy{"records decide", Right::kDecideCases, Audit::kChange, kAddsPeople};

@@ -10,7 +10,7 @@
 namespace symbolon::app {
 
 absl::StatusOr<Done> SaveDraft::Run(Context& context) const {
-  RETURN_IF_ERROR(context.OpenVault());
+  RETURN_IF_ERROR(context.OpenVault({.create = create_vault}));
   office::Vault& vault = context.vault();
   office::Drafts drafts(vault, vault.log().actor());
   if (text.empty()) {
@@ -42,13 +42,12 @@ absl::StatusOr<ListDrafts::Reply> ListDrafts::Run(Context& context) const {
   office::Vault& vault = context.vault();
   ASSIGN_OR_RETURN(const auto all, office::Drafts(vault, vault.log().actor()).List(NowMs()));
   for (const office::Draft& one : all) {
+    ASSIGN_OR_RETURN(const bool is_shown, office::MayShowDraft(vault, one));
+    if (!is_shown) continue;
     Draft shown{one.form, TimeText(one.time_ms), one.text, {}, one.request};
     if (one.record) {
       ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(*one.record));
-      ASSIGN_OR_RETURN(const office::Access access, vault.records().AccessTo(newest));
       ASSIGN_OR_RETURN(const office::Version version, vault.records().Get(newest));
-      // Older releases erase a record without its drafts.
-      if (access == office::Access::kHidden || version.erased) continue;
       shown.attestation = version.attestation;
     }
     reply.drafts.push_back(std::move(shown));

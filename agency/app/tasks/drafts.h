@@ -9,7 +9,7 @@
 
 namespace symbolon::app {
 
-// Keeps what the caller has typed into a form, or discards it. It makes no vault, and fails with NotFound without one.
+// Keeps what the caller has typed into a form, or discards it. It fails with NotFound without a vault.
 struct SaveDraft {
   static constexpr Policy kPolicy{"records save-draft", Right::kManageOffice, Audit::kNone};
   std::string form{};
@@ -17,7 +17,8 @@ struct SaveDraft {
   // An erasure of the record removes the draft. Name it by its attestation, or a new record by its type and number.
   std::optional<AttestationNumber> attestation{};
   std::string type{}, number{};
-  SYMBOLON_FIELDS(form, text, attestation, type, number);
+  bool create_vault = false;  // A new office's vault is made if it is missing.
+  SYMBOLON_FIELDS(form, text, attestation, type, number, create_vault);
   using Reply = Done;
   absl::StatusOr<Reply> Run(Context& context) const;
 };

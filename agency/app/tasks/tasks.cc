@@ -57,21 +57,6 @@ bool CutWaiting(std::vector<Item>& items, size_t most) {
   return has_more;
 }
 
-RefusedInput RefusedInputOf(const office::Unpublished& one) {
-  const std::string item = fmt::format("refused-{}", one.id);
-  return {item,
-          one.id,
-          TimeText(one.time_ms),
-          one.kind,
-          one.by,
-          one.name,
-          one.reason,
-          one.rows,
-          one.not_kept,
-          one.choices.is_restricted,
-          one.choices.keep_years};
-}
-
 absl::Status CountUnsentChanges(office::Vault& vault, Tasks::Unsent& unsent) {
   ASSIGN_OR_RETURN(std::vector<AttestationNumber> changed,
                    vault.outbox().DueSuspensions(kMostCountedChanges + 1));
@@ -91,7 +76,7 @@ absl::Status CountUnsentChanges(office::Vault& vault, Tasks::Unsent& unsent) {
   return absl::OkStatus();
 }
 
-absl::Status ListUnsent(Context& context, bool with_records, Tasks& tasks) {
+absl::Status ListUnsent(Context& context, bool with_records, OfficeAlerts& tasks) {
   office::Vault& vault = context.vault();
   const office::Actor& actor = vault.log().actor();
   Tasks::Unsent unsent;
@@ -147,7 +132,7 @@ absl::Status ListToPrint(office::Waiting& waiting, Tasks& tasks) {
   return absl::OkStatus();
 }
 
-absl::Status CountExpiring(office::Vault& vault, Tasks& tasks) {
+absl::Status CountExpiring(office::Vault& vault, OfficeAlerts& tasks) {
   ASSIGN_OR_RETURN(auto all, office::Retention(vault).Expiring(NowMs(), kMostCountedChanges + 1));
   const bool has_more = CutWaiting(all, kMostCountedChanges);
   if (!all.empty()) tasks.expiring = {all.size(), has_more, TimeText(all[0].until_ms)};
@@ -207,8 +192,7 @@ absl::StatusOr<Tasks> CollectTasks(Context& context, const TaskChanges& changes,
   if (!tasks.has_vault) return tasks;
   ASSIGN_OR_RETURN(office::Waiting waiting, OpenTasksAfter(context, changes));
   office::Vault& vault = context.vault();
-  RETURN_IF_ERROR(ListRecoveryTasks(context, tasks, with_records));
-  RETURN_IF_ERROR(ListUnsent(context, with_records, tasks));
+  RETURN_IF_ERROR(ListAlerts(context, waiting, with_records, tasks));
   ASSIGN_OR_RETURN(std::vector<office::Unpublished> refused, waiting.Refused(kMostListedAsWaiting + 1));
   tasks.more_refused = CutWaiting(refused, kMostListedAsWaiting);
   for (const office::Unpublished& one : refused) tasks.refused.push_back(RefusedInputOf(one));
@@ -219,19 +203,42 @@ absl::StatusOr<Tasks> CollectTasks(Context& context, const TaskChanges& changes,
   RETURN_IF_ERROR(ListToPrint(waiting, tasks));
   ASSIGN_OR_RETURN(tasks.notices, CountNotices(context));
   RETURN_IF_ERROR(ListApprovalTasks(vault, tasks));
-  RETURN_IF_ERROR(CountExpiring(vault, tasks));
-  ASSIGN_OR_RETURN(const office::ColumnQuestions questions, office::MappingStore(vault).Questions());
-  for (const office::ColumnQuestion& one : questions)
-    tasks.columns.push_back({one.Item(), TimeText(one.time_ms), one.table, one.column});
-  ASSIGN_OR_RETURN(const std::optional<uint64_t> backup_ms, waiting.LastBackUpMs());
-  if (backup_ms) tasks.last_backup = TimeText(*backup_ms);
-  tasks.on_server = vault.is_on_server();
-  ASSIGN_OR_RETURN(tasks.lists_due, office::HasDueLists(context.profile(), vault));
-  ASSIGN_OR_RETURN(tasks.backup_failure, vault.backups().BackupFailure());
   return tasks;
 }
 
 }  // namespace
+
+RefusedInput RefusedInputOf(const office::Unpublished& one) {
+  const std::string item = fmt::format("refused-{}", one.id);
+  return {item,
+          one.id,
+          TimeText(one.time_ms),
+          one.kind,
+          one.by,
+          one.name,
+          one.reason,
+          one.rows,
+          one.not_kept,
+          one.choices.is_restricted,
+          one.choices.keep_years};
+}
+
+absl::Status ListAlerts(Context& context, office::Waiting& waiting, bool with_records, OfficeAlerts& alerts) {
+  office::Vault& vault = context.vault();
+  alerts.has_vault = true;
+  alerts.on_server = vault.is_on_server();
+  RETURN_IF_ERROR(ListRecoveryTasks(context, alerts, with_records));
+  RETURN_IF_ERROR(ListUnsent(context, with_records, alerts));
+  RETURN_IF_ERROR(CountExpiring(vault, alerts));
+  ASSIGN_OR_RETURN(const office::ColumnQuestions questions, office::MappingStore(vault).Questions());
+  for (const office::ColumnQuestion& one : questions)
+    alerts.columns.push_back({one.Item(), TimeText(one.time_ms), one.table, one.column});
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> backup_ms, waiting.LastBackUpMs());
+  if (backup_ms) alerts.last_backup = TimeText(*backup_ms);
+  ASSIGN_OR_RETURN(alerts.lists_due, office::HasDueLists(context.profile(), vault));
+  ASSIGN_OR_RETURN(alerts.backup_failure, vault.backups().BackupFailure());
+  return absl::OkStatus();
+}
 
 absl::Status RevokeWhatIsLost(Context& context, bool yes) {
   const auto ask = [&](const office::Lost&, const std::string& question) {

@@ -9,6 +9,11 @@
 #include "app/core/record_view.h"
 #include "app/notices/incoming.h"
 
+namespace symbolon::office {
+class Waiting;
+struct Unpublished;
+}  // namespace symbolon::office
+
 namespace symbolon::app {
 
 // Names a record by its numbers alone, because its holder may have had the rest erased.
@@ -76,8 +81,10 @@ struct RefusedInput {
   SYMBOLON_FIELDS(item, id, time, kind, by, name, reason, rows, not_kept, restricted, keep_years);
 };
 
-// The lists have the newest first. Lists and counts are bounded, and a `more` says that the bound was reached.
-struct Tasks : RecoveryTasks {
+RefusedInput RefusedInputOf(const office::Unpublished& one);
+
+// Describes what needs attention in the office as a whole.
+struct OfficeAlerts : RecoveryTasks {
   // What the ledger has not confirmed: `count` new records, and `changes` to others.
   struct Unsent {
     uint64_t count = 0, changes = 0;
@@ -85,6 +92,34 @@ struct Tasks : RecoveryTasks {
     bool more = false;
     SYMBOLON_FIELDS(count, records, changes, more);
   };
+  // Records that will be destroyed within 90 days.
+  struct Expiring {
+    uint64_t count = 0;
+    bool more = false;
+    std::string first;  // the earliest date
+    SYMBOLON_FIELDS(count, more, first);
+  };
+  // A column with texts that may be a status. Dismissing it declares that they are not.
+  struct Column {
+    std::string item, time, table, column;
+    SYMBOLON_FIELDS(item, time, table, column);
+  };
+
+  bool has_vault = false, on_server = false;
+  std::optional<Unsent> unsent;
+  bool lists_due = false;  // the status lists lack a change
+  std::optional<std::string> last_backup;
+  std::string backup_failure;
+  std::optional<Expiring> expiring;
+  std::vector<Column> columns;
+  SYMBOLON_MORE_FIELDS(RecoveryTasks, has_vault, on_server, unsent, lists_due, last_backup, backup_failure,
+                       expiring, columns);
+};
+// Fills in the alerts, for an operation that has opened the vault.
+absl::Status ListAlerts(Context& context, office::Waiting& waiting, bool with_records, OfficeAlerts& alerts);
+
+// The lists have the newest first. Lists and counts are bounded, and a `more` says that the bound was reached.
+struct Tasks : OfficeAlerts {
   // Two or more valid records that seem to be about one person.
   struct Duplicate {
     std::string item, time;
@@ -112,22 +147,6 @@ struct Tasks : RecoveryTasks {
     SYMBOLON_FIELDS(item, request, time, clerk, why, returned_by, reason);
   };
 
-  // Records that will be destroyed within 90 days.
-  struct Expiring {
-    uint64_t count = 0;
-    bool more = false;
-    std::string first;  // the earliest date
-    SYMBOLON_FIELDS(count, more, first);
-  };
-
-  // A column with texts that may be a status. Dismissing it declares that they are not.
-  struct Column {
-    std::string item, time, table, column;
-    SYMBOLON_FIELDS(item, time, table, column);
-  };
-
-  bool has_vault = false, on_server = false;
-  std::optional<Unsent> unsent;
   std::vector<RefusedInput> refused;
   std::vector<Duplicate> duplicates;
   uint64_t duplicate_count = 0;
@@ -136,18 +155,11 @@ struct Tasks : RecoveryTasks {
   NoticeCounts notices;
   std::vector<Request> requests;
   std::vector<Lapsed> lapsed;
-  bool lists_due = false;  // the status lists lack a change
   Omittable<bool> merged_keys_valid;
-  std::optional<std::string> last_backup;
-  std::string backup_failure;
-  std::optional<Expiring> expiring;
-  std::vector<Column> columns;
   uint64_t case_count = 0;
   bool more_cases = false;
-  SYMBOLON_MORE_FIELDS(RecoveryTasks, has_vault, on_server, unsent, refused, more_refused, duplicates,
-                       duplicate_count, more_duplicates, to_print, notices, requests, lapsed, lists_due,
-                       merged_keys_valid, last_backup, backup_failure, expiring, columns, case_count,
-                       more_cases);
+  SYMBOLON_MORE_FIELDS(OfficeAlerts, refused, more_refused, duplicates, duplicate_count, more_duplicates,
+                       to_print, notices, requests, lapsed, merged_keys_valid, case_count, more_cases);
 };
 
 // Gives the tasks with counts in the place of records. It logs no view, so pages can poll it.

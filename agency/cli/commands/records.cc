@@ -13,7 +13,8 @@ namespace {
 
 void PrintFoundRecords(const Console& console, const app::FindRecords::Reply& reply) {
   for (const app::RecordView& found : reply.records) {
-    console.Line(fmt::format("  {}  ({} {}{})", found.Title(), found.standing, found.published.substr(0, 10),
+    console.Line(fmt::format("  {}  ({} {}{}{})", found.Title(), found.standing,
+                             found.published.substr(0, 10), found.suspended ? ", suspended" : "",
                              found.office ? ", office " + found.office->code : ""));
   }
   if (reply.next)

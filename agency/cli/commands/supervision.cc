@@ -23,9 +23,9 @@ void PrintOverview(const Console& console, const app::ShowOverview::Reply& reply
                              std::reduce(one.registrations.begin(), one.registrations.end())));
     console.Line(
         fmt::format("  waiting{}: {} not published, {} duplicates, {} notices, {} requests, {} unsent, {} to "
-                    "print, {} undecided",
+                    "print, {} undecided, {} cases",
                     waits.more ? ", at least" : "", waits.refused, waits.duplicates, waits.notices,
-                    waits.requests, waits.unsent, waits.to_print, waits.undecided));
+                    waits.requests, waits.unsent, waits.to_print, waits.undecided, waits.cases));
     for (const app::ShowOverview::Clerk& clerk : one.clerks)
       console.Line(fmt::format("  {:<10} {}", clerk.supervisor ? "supervisor" : "clerk", clerk.name));
   }

@@ -50,6 +50,10 @@ bool IsStaffChange(Act act) {
   return act == Act::kAddClerk || act == Act::kMoveClerk || act == Act::kSetPassphrase;
 }
 
+std::string ClerkConcerned(const Intent& intent) {
+  return intent.shown.at(0).substr(kClerkLine.size());
+}
+
 // The request is filed in the office concerned, so the clerks there see it. Its content is "STAMP FIRST_PART".
 absl::StatusOr<AskedStaffChange> AskForStaffChange(Vault& vault, Act act, const std::string& name,
                                                    const std::string& office) {
@@ -88,7 +92,7 @@ absl::StatusOr<std::string> ApproveStaffChange(Vault& vault, uint64_t request) {
   ASSIGN_OR_RETURN(const ApprovalRequest asked, approvals.Find(request));
   RETURN_IF_ERROR(approvals.Approve(request));
   RETURN_IF_ERROR(approvals.Delete(request));
-  const std::string name = asked.intent.shown.at(0).substr(kClerkLine.size());
+  const std::string name = ClerkConcerned(asked.intent);
   const std::vector<std::string> content = absl::StrSplit(asked.intent.content, ' ');
   Staff staff(vault);
   const Act act = asked.intent.act;

@@ -17,6 +17,8 @@ namespace symbolon::office {
 
 // True for kAddClerk, kMoveClerk and kSetPassphrase.
 bool IsStaffChange(Act act);
+// Returns the name of the clerk whom such a request would add, move or reset.
+std::string ClerkConcerned(const Intent& intent);
 
 struct AskedStaffChange {
   uint64_t request = 0;

@@ -26,9 +26,13 @@
 namespace symbolon::office {
 namespace {
 
+bool BringsBack(const RecordChange& change) {
+  return change.act == Act::kReissue && change.is_decided_valid;
+}
+
 absl::StatusOr<ChangeState> ReadChangeState(Vault& vault, const RecordChange& change) {
   ChangeState state;
-  const bool mends = change.act == Act::kReissue && change.is_decided_valid;
+  const bool mends = BringsBack(change);
   for (const RecordId id : change.ids) {
     RETURN_IF_ERROR(vault.records().CheckMayChange(id));
     ASSIGN_OR_RETURN(state.named.emplace_back(), ReadStored(vault, id));
@@ -54,11 +58,10 @@ absl::StatusOr<ChangeState> ReadChangeState(Vault& vault, const RecordChange& ch
 }
 
 // A record that returns is judged as a new one, and a correction only by what is new about it.
-absl::Status AdmitClerksVersion(Vault& vault, const RecordChange& change, Decided& decided) {
-  HeldRecord& next = decided.plan.to_attest[0];
+absl::StatusOr<Admission> JudgeClerksVersion(Vault& vault, const RecordChange& change, Decided& decided) {
+  const HeldRecord& next = decided.plan.to_attest[0];
   Comparison found{Known::kChanged, next.replaces, {}};
-  const bool returns = change.act == Act::kReissue && change.is_decided_valid;
-  if (returns) {
+  if (BringsBack(change)) {
     ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault, *next.replaces));
     found = {
         .newest = {}, .before = {}, .returning = std::make_shared<const StoredVersion>(std::move(stored))};
@@ -66,19 +69,25 @@ absl::Status AdmitClerksVersion(Vault& vault, const RecordChange& change, Decide
   RowPolicy policy{.correct = true, .checks_digits = false};
   if (change.is_decided_valid) policy.decision = ledger::Status::kValid;
   ASSIGN_OR_RETURN(Admission admission, Admitter(vault).Judge(next.record, next.number, found, policy));
+  if (admission.facts.resembles_ended)
+    decided.outcome.warnings.push_back(
+        {next.record.type->slots.data(), identity::RejectCode::kPersonWasRevoked});
+  return admission;
+}
+
+absl::Status AdmitClerksVersion(Vault& vault, const RecordChange& change, Decided& decided) {
+  HeldRecord& next = decided.plan.to_attest[0];
+  ASSIGN_OR_RETURN(Admission admission, JudgeClerksVersion(vault, change, decided));
   if (admission.waits())
     return WithReason(absl::FailedPreconditionError(admission.Explanation()), kNeedsDecision);
   for (const Objection& one : admission.objections)
     decided.outcome.overridden.push_back(Objection{CaseSentence(one.reason), one.evidence}.Text() + ".");
-  if (returns) {
+  if (BringsBack(change)) {
     ASSIGN_OR_RETURN(Evidence own, PeopleCheck(vault).EvidenceOf(*next.replaces));
     admission.objections.push_back({"revoked", std::move(own)});
   }
   admission.facts.causes.clear();  // The plan has them already.
   MarkAdmitted(admission, next);
-  if (admission.facts.resembles_ended)
-    decided.outcome.warnings.push_back(
-        {next.record.type->slots.data(), identity::RejectCode::kPersonWasRevoked});
   if (!admission.objections.empty()) decided.intent.counts[Act::kReinstate] = 1;
   if (!change.was_requested) ShowOverrides(admission, decided.intent);
   return absl::OkStatus();
@@ -196,6 +205,14 @@ void WarnOfLostValues(Registrar& registrar, const HeldRecord& duplicate, const i
 }
 
 }  // namespace
+
+absl::StatusOr<CorrectionPreview> PreviewCorrection(Vault& vault, const RecordChange& change) {
+  ASSIGN_OR_RETURN(ChangeState state, ReadChangeState(vault, change));
+  ASSIGN_OR_RETURN(Decided decided, Decide(change, std::move(state), NowMs()));
+  ASSIGN_OR_RETURN(Admission admission, JudgeClerksVersion(vault, change, decided));
+  return CorrectionPreview{std::move(decided.plan.to_attest[0]), std::move(decided.outcome),
+                           std::move(admission)};
+}
 
 std::vector<RecordProblem> WarningsOfChange(const ChangeOutcome& outcome) {
   std::vector<RecordProblem> warnings;

@@ -13,6 +13,7 @@
 #include "office/executor/executor.h"
 #include "office/model/act.h"
 #include "office/model/given_record.h"
+#include "office/rules/admit.h"
 #include "office/rules/decide.h"
 
 namespace symbolon::office {
@@ -26,6 +27,14 @@ using AskAboutChange =
 // Carries out the change under the approval rules, for all named records or for none. Call BeginChange first.
 absl::StatusOr<ChangeOutcome> ChangeRecords(Registrar& registrar, Vault& vault, const RecordChange& change,
                                             const AskAboutChange& ask = nullptr);
+
+struct CorrectionPreview {
+  HeldRecord next;
+  ChangeOutcome outcome;
+  Admission admission;
+};
+// Decides a correction as ChangeRecords would, and changes nothing. It needs no network.
+absl::StatusOr<CorrectionPreview> PreviewCorrection(Vault& vault, const RecordChange& change);
 
 // Returns the warnings about a change as sentences.
 std::vector<RecordProblem> WarningsOfChange(const ChangeOutcome& outcome);

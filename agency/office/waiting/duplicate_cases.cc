@@ -21,8 +21,6 @@ absl::StatusOr<std::string> ReasonOfPair(Vault& vault, const PossibleDuplicate& 
   return kCaseFraudulentBirth;
 }
 
-}  // namespace
-
 absl::Status AddDuplicateCases(Vault& vault, uint64_t after, size_t most, std::vector<Case>& cases) {
   ASSIGN_OR_RETURN(Waiting waiting, Waiting::Open(vault, NowMs()));
   ASSIGN_OR_RETURN(const auto pairs,
@@ -42,12 +40,25 @@ absl::Status AddDuplicateCases(Vault& vault, uint64_t after, size_t most, std::v
   return absl::OkStatus();
 }
 
+}  // namespace
+
+absl::StatusOr<std::vector<Case>> ListAllCases(Vault& vault, uint64_t after, size_t most) {
+  ASSIGN_OR_RETURN(std::vector<Case> all, Cases(vault).List(after, most));
+  if (all.size() < most) RETURN_IF_ERROR(AddDuplicateCases(vault, after, most, all));
+  return all;
+}
+
+absl::StatusOr<Case> FindCase(Vault& vault, uint64_t id) {
+  if (!IsDuplicateCase(id)) return Cases(vault).Get(id);
+  std::vector<Case> pairs;
+  RETURN_IF_ERROR(AddDuplicateCases(vault, id + 1, 1, pairs));
+  if (pairs.empty() || pairs[0].id != id) return NoOpenCase(id);
+  return pairs[0];
+}
+
 absl::Status AnswerDuplicateCase(Registrar& registrar, Vault& vault, uint64_t id,
                                  std::optional<AttestationNumber> survivor) {
-  std::vector<Case> found;
-  RETURN_IF_ERROR(AddDuplicateCases(vault, id + 1, 1, found));
-  if (found.empty() || found[0].id != id) return NoOpenCase(id);
-  const Case& one = found[0];
+  ASSIGN_OR_RETURN(const Case one, FindCase(vault, id));
   if (survivor) {
     ASSIGN_OR_RETURN(const std::optional<RecordId> kept, vault.records().ByAttestation(*survivor));
     if (kept != one.record && kept != one.against)

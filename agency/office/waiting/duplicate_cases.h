@@ -13,8 +13,10 @@ inline bool IsDuplicateCase(uint64_t id) {
   return id > kDuplicateCases;
 }
 
-// Fills `cases` up to `most` with the pairs that follow the case `after`, the newest first.
-absl::Status AddDuplicateCases(Vault& vault, uint64_t after, size_t most, std::vector<Case>& cases);
+// Lists the open cases that follow the case `after`, the oldest first, and then the pairs, the newest first.
+absl::StatusOr<std::vector<Case>> ListAllCases(Vault& vault, uint64_t after, size_t most);
+// Returns an open case or pair of the actor's office, or NotFound (`waits_no_more`).
+absl::StatusOr<Case> FindCase(Vault& vault, uint64_t id);
 // Keeps the survivor and revokes the other record, under the approval rules. Without a survivor, they are two people.
 absl::Status AnswerDuplicateCase(Registrar& registrar, Vault& vault, uint64_t id,
                                  std::optional<AttestationNumber> survivor);

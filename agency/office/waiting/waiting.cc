@@ -103,7 +103,7 @@ uint64_t Waiting::MarkOf(const std::string& text) const {
 
 // Given `office = ?`, a server may walk through all offices' rows by id. A range and this order leave it only the office's index.
 absl::StatusOr<std::vector<uint64_t>> Waiting::Own(Kind kind, uint64_t most, std::optional<uint64_t> only,
-                                                   uint64_t last_id) {
+                                                   uint64_t last_id, std::string_view condition) {
   const Actor& actor = vault_->log().actor();
   const std::string assigned = fmt::format("FROM assigned WHERE kind = {}", int{kind});
   const std::string is_own =
@@ -111,12 +111,13 @@ absl::StatusOr<std::vector<uint64_t>> Waiting::Own(Kind kind, uint64_t most, std
           ? "0 = ?4"
           : fmt::format("coalesce((SELECT min(office + 0) {} AND item = id), 0) = ?4", assigned);
   const std::string ids = actor.office == kWholeAgency
-                              ? fmt::format("id FROM {} WHERE {} AND id BETWEEN ?1 AND ?2 ORDER BY",
-                                            kind == kRefusal ? "refusals" : "twins", is_own)
+                              ? fmt::format("id FROM {} WHERE {} AND id BETWEEN ?1 AND ?2 AND {} ORDER BY",
+                                            kind == kRefusal ? "refusals" : "twins", is_own,
+                                            fmt::format(fmt::runtime(condition), "id"))
                               : fmt::format(
                                     "item {} AND office BETWEEN ?4 AND ?4 AND item + 0 BETWEEN ?1 AND ?2 "
-                                    "ORDER BY office DESC, kind DESC,",
-                                    assigned);
+                                    "AND {} ORDER BY office DESC, kind DESC,",
+                                    assigned, fmt::format(fmt::runtime(condition), "item"));
   const char* const sql = LastingSql(fmt::format("SELECT {} 1 DESC LIMIT ?3", ids));
   return database_->Integers(sql, only.value_or(0), only.value_or(last_id), most, actor.office);
 }
@@ -277,6 +278,19 @@ absl::StatusOr<Unpublished> Waiting::Head(uint64_t id) {
 
 absl::StatusOr<std::vector<Unpublished>> Waiting::Refused(size_t most) {
   ASSIGN_OR_RETURN(const auto ids, Own(kRefusal, most));
+  return Heads(ids);
+}
+
+absl::StatusOr<std::vector<Unpublished>> Waiting::RefusedWithoutOtherTask(size_t most) {
+  constexpr char kHasOwnRow[] =
+      "EXISTS (SELECT 1 FROM refused WHERE refusal = {} AND "
+      "NOT EXISTS (SELECT 1 FROM cases WHERE cases.number = refused.number) AND "
+      "NOT EXISTS (SELECT 1 FROM drafts WHERE drafts.number = refused.number AND line + 0 > 0))";
+  ASSIGN_OR_RETURN(const auto ids, Own(kRefusal, most, {}, INT64_MAX, kHasOwnRow));
+  return Heads(ids);
+}
+
+absl::StatusOr<std::vector<Unpublished>> Waiting::Heads(const std::vector<uint64_t>& ids) {
   std::vector<Unpublished> all;
   for (const uint64_t id : ids) {
     absl::StatusOr<Unpublished> head = Head(id);

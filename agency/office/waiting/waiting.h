@@ -65,6 +65,8 @@ class Waiting {
 
   // Lists the refusals without `mapping` and `text`. This and the other lists have the newest item first.
   absl::StatusOr<std::vector<Unpublished>> Refused(size_t most);
+  // Works like Refused, but leaves out what also waits as a case or as a request for approval.
+  absl::StatusOr<std::vector<Unpublished>> RefusedWithoutOtherTask(size_t most);
   // Returns one refusal with its content, or NotFound (`waits_no_more`).
   absl::StatusOr<Unpublished> RefusedInFull(uint64_t id);
   absl::StatusOr<std::vector<PossibleDuplicate>> Duplicates(size_t most, uint64_t last_id = INT64_MAX);
@@ -81,9 +83,11 @@ class Waiting {
       : vault_(&vault), database_(std::move(database)), now_ms_(now_ms) {}
 
   enum Kind : uint8_t { kRefusal = 0, kTwins = 1 };  // as in the table `assigned`
-  // Returns the newest items of the actor's office, or `only` if that is one of them.
+  // Returns the newest items of the actor's office, or `only` if that is one of them. `condition` is SQL, with {} for the id.
   absl::StatusOr<std::vector<uint64_t>> Own(Kind kind, uint64_t most, std::optional<uint64_t> only = {},
-                                            uint64_t last_id = INT64_MAX);
+                                            uint64_t last_id = INT64_MAX,
+                                            std::string_view condition = "1 = 1");
+  absl::StatusOr<std::vector<Unpublished>> Heads(const std::vector<uint64_t>& ids);
   // Returns a query for the ids of the office ?1, the newest ?3 of them. `print_tasks` is complete for those below ?2.
   absl::StatusOr<std::string> OwnUnprinted(RecordId& below);
   uint64_t MarkOf(const std::string& text) const;

@@ -1,8 +1,7 @@
 import './desk_host';
 import { render } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
-import { about, type About, agencies, beginAnew, comeFromProvider, DeskError, logOut, remember } from './desk';
-import { Approvals } from './pages/approvals';
+import { about, type About, agencies, beginAnew, comeFromProvider, countryCodes, DeskError, logOut, remember } from './desk';
 import { Check } from './pages/check';
 import { CertificateBanner, Health } from './pages/health';
 import { Journal } from './pages/journal';
@@ -25,14 +24,21 @@ import { Start } from './pages/start';
 import { Supervision } from './pages/supervision';
 import { Wallet } from './pages/wallet';
 import { agencyName, knowAgencies } from './parts/agencies';
+import { knowCountries } from './parts/choices';
 import { sendDrafts } from './parts/drafts';
+import { Emblem } from './parts/emblem';
 import { ErrorBoundary } from './parts/error_boundary';
+import { Help } from './parts/help';
 import { LanguageChoice } from './parts/language_choice';
 import { LinkBanner } from './parts/link';
 import { Menu, MenuButton, titleOf } from './parts/menu';
+import { LastOutcome } from './parts/outcome';
+import { addressParts } from './parts/page_request';
 import { Trouble } from './parts/trouble';
 import { mayDiscard } from './parts/unsaved';
+import { Passphrase } from './parts/vault';
 import { Warnings } from './parts/warnings';
+import { useMenuCounts } from './queue/counts';
 import { t } from './words';
 
 // Those of profiles, and of log-ins. A clerk has the profile's role, too.
@@ -62,7 +68,7 @@ const PAGES: Page[] = [
   { name: 'register', roles: ['registrar'], Content: Register },
   { name: 'records', roles: ['registrar'], Content: Records },
   { name: 'notices', roles: ['registrar'], Content: Notices },
-  { name: 'approvals', roles: ['clerk'], Content: Approvals },
+  { name: 'approvals', roles: ['clerk'], Content: Start },
   { name: 'supervision', roles: ['supervisor'], Content: Supervision },
   { name: 'permissions', roles: ['registrar'], Content: Permissions },
   { name: 'log', roles: ['office_auditor'], Content: Log },
@@ -77,9 +83,6 @@ const PAGES: Page[] = [
   { name: 'health', roles: ['verifier', 'registrar', 'auditor', 'operator'], Content: Health },
 ];
 
-// A page may have more in its address, such as "records/158".
-const pageInAddress = () => location.hash.slice(1).split('/')[0];
-
 async function leaveDesk(): Promise<void> {
   await sendDrafts();
   if (mayDiscard('login.discards')) await logOut();
@@ -88,13 +91,17 @@ async function leaveDesk(): Promise<void> {
 function Desk() {
   const [me, setMe] = useState<About>();
   const [error, setError] = useState<DeskError>();
-  const [shown, setShown] = useState(pageInAddress());
+  // Each visit draws its page afresh, and the page reads the rest of the address then.
+  const [{ shown, visit }, setPlace] = useState({ shown: addressParts()[0], visit: 0 });
   const [menuIsOpen, setMenuIsOpen] = useState(false);
 
   useEffect(() => {
-    const named = agencies().then(knowAgencies, () => {}); // ids will do
+    const named = Promise.allSettled([agencies().then(knowAgencies), countryCodes().then(knowCountries)]); // Without names, codes will do.
     Promise.all([comeFromProvider().catch(setError).then(about), named]).then(([now]) => setMe(now), setError);
-    const follow = () => setShown(pageInAddress());
+    const follow = () => {
+      setPlace((before) => ({ shown: addressParts()[0], visit: before.visit + 1 }));
+      scrollTo(0, 0);
+    };
     addEventListener('hashchange', follow);
     return () => removeEventListener('hashchange', follow);
   }, []);
@@ -109,6 +116,8 @@ function Desk() {
 
   const pages = PAGES.filter((page) => me && rolesOf(me).some((role) => page.roles.includes(role)) && (page.name !== 'wallet' || me.has_wallet_front));
   const page = pages.find(({ name }) => name === shown) ?? pages[0];
+  const hasOffice = pages.some(({ name }) => name === 'start');
+  const counts = useMenuCounts(hasOffice, page?.name, visit);
   useEffect(() => {
     if (page) document.title = `${titleOf(page.name)} · Symbolon`;
   }, [page]);
@@ -119,7 +128,9 @@ function Desk() {
         {t('skip')}
       </a>
       <header class="desk">
-        <strong class="brand">Symbolon</strong>
+        <strong class="brand">
+          <Emblem hasLetterhead={hasOffice} /> Symbolon
+        </strong>
         <span class="agency">{me && <bdi>{agencyName(me.agency)}</bdi>}</span>
         {me?.user && (
           <span class="user">
@@ -133,11 +144,12 @@ function Desk() {
             </button>
           </span>
         )}
+        {me && <Help page={page?.name ?? 'login'} />}
         <LanguageChoice may={() => mayDiscard('language.discards')} before={(code) => remember(code).catch(() => {}) /* the desk may be closed */} />
         {page && <MenuButton open={menuIsOpen} onToggle={() => setMenuIsOpen(!menuIsOpen)} />}
       </header>
       <div class="frame">
-        {page && <Menu names={pages.map(({ name }) => name)} current={page.name} open={menuIsOpen} onChosen={() => setMenuIsOpen(false)} />}
+        {page && <Menu names={pages.map(({ name }) => name)} current={page.name} counts={counts} open={menuIsOpen} onChosen={() => setMenuIsOpen(false)} />}
         <main id="main" tabIndex={-1}>
           {me?.training && <p class="training">{t('training')}</p>}
           {me && <CertificateBanner about={me} />}
@@ -145,8 +157,10 @@ function Desk() {
           {me?.login_needed && <Login hasProvider={me.has_provider} onDone={() => about().then((now) => (setError(undefined), setMe(now)))} />}
           {me && page && ['check', 'list', 'lookup', 'paper', 'wallet'].includes(page.name) && <LinkBanner first={me.link} />}
           <Warnings />
+          {hasOffice && <Passphrase />}
           {me && page && (
-            <ErrorBoundary key={page.name} title={titleOf(page.name)}>
+            <ErrorBoundary key={visit} title={titleOf(page.name)}>
+              <LastOutcome />
               <page.Content about={me} />
             </ErrorBoundary>
           )}

@@ -1,12 +1,34 @@
 // Calls the application's operations, with the types that are generated from their declarations.
-import { ask, finish, type Job } from './desk';
+import { ask, finish, type Job, type Json } from './desk';
 import type { Operations } from './operations';
 
-type RequestOf<Name extends keyof Operations> = Partial<Operations[Name]['request']>;
-type ReplyOf<Name extends keyof Operations> = Operations[Name]['reply'];
+export type RequestOf<Name extends keyof Operations> = Partial<Operations[Name]['request']>;
+export type ReplyOf<Name extends keyof Operations> = Operations[Name]['reply'];
 
-/** Resolves to the reply, or rejects with a DeskError. `passphraseFile` unlocks a protected vault (parts/vault.tsx). */
-export async function call<Name extends keyof Operations>(operation: Name, request: RequestOf<Name>, passphraseFile = ''): Promise<ReplyOf<Name>> {
-  const job = await ask<Job>('call', { operation, request, 'passphrase-file': passphraseFile || undefined });
-  return (await finish(job)).objects.at(-1);
+export interface CallOptions {
+  /** These two go into the office's log. */
+  ground?: string;
+  reason?: string;
+  /** Unlocks a protected vault (parts/vault.tsx). */
+  passphraseFile?: string;
+  /** Lets a page find the job again after a reload. */
+  about?: Json;
+  onProgress?: (job: Job) => void;
+  /** The page has shown the operation's warnings beforehand. */
+  isQuiet?: boolean;
+}
+
+// The desk refuses an empty text, so a field without a value is left out.
+const filled = (fields: object) => Object.fromEntries(Object.entries(fields).filter(([, value]) => value !== ''));
+
+/** Resolves to the finished job, with every object that the operation has emitted, or rejects with a DeskError. */
+export async function callAsJob<Name extends keyof Operations>(operation: Name, request: RequestOf<Name>, options: CallOptions = {}) {
+  const { ground, reason, passphraseFile, about, onProgress, isQuiet } = options;
+  const job = await ask<Job>('call', filled({ operation, request: filled(request), ground, reason: reason?.trim(), about, 'passphrase-file': passphraseFile }));
+  return finish(job, onProgress, isQuiet);
+}
+
+/** Resolves to the reply, or rejects with a DeskError. */
+export async function call<Name extends keyof Operations>(operation: Name, request: RequestOf<Name>, options?: CallOptions): Promise<ReplyOf<Name>> {
+  return (await callAsJob(operation, request, options)).objects.at(-1);
 }

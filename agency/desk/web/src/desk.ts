@@ -151,6 +151,8 @@ export async function ask<T>(path: string, body: Json = {}): Promise<T> {
 export const about = () => ask<About>('about');
 /** Their names by their ids. */
 export const agencies = () => ask<Record<string, string>>('agencies');
+/** The two-letter codes of all countries, by their three-letter codes. */
+export const countryCodes = () => ask<Record<string, string>>('countries');
 /** The types of records that this agency may issue. */
 export const issuedTypes = () => ask<string[]>('types');
 export async function logIn(name: string, passphrase: string): Promise<void> {
@@ -190,8 +192,9 @@ export const labelsIn = (language: string) => ask<Record<string, string>>('label
 export const provincesOf = (country: string, language: string) =>
   ask<{ country: string; provinces: Record<string, string> }>('provinces', { country, language });
 
+/** These commands touch no vault, and are no operations. Operations are called with their types (call.ts). */
 export interface Command {
-  command: string;
+  command: 'audit' | 'present' | 'records mend' | `${'journal' | 'member' | 'node'} ${string}`;
   words?: string[];
   options?: Record<string, string | string[] | boolean>;
   /** For pages that are loaded anew while it runs. */
@@ -203,19 +206,21 @@ let showWarnings: ((texts: string[]) => void) | undefined;
 export const onWarnings = (show: typeof showWarnings) => void (showWarnings = show);
 
 /** Waits for work that was started, also before the page was loaded anew. */
-export async function follow(job: Job, onProgress?: (job: Job) => void): Promise<Job> {
+export async function follow(job: Job, onProgress?: (job: Job) => void, isQuiet = false): Promise<Job> {
   // The list of all jobs does not have what they said.
   while (!job.done || !job.objects) {
     onProgress?.(job);
     job = await ask<Job>('job', { job: job.job, seen: job.progress });
   }
-  if (job.warnings?.length) showWarnings?.(job.warnings);
+  // A clerk can do nothing about a node that was passed over. If all were, the job's error says so.
+  const warnings = job.warnings?.filter((text) => !/ (cannot answer now|has stalled): asking /.test(text));
+  if (warnings?.length && !isQuiet) showWarnings?.(warnings);
   return job;
 }
 
 /** The same. An error that the command prints is thrown. */
-export async function finish(started: Job, onProgress?: (job: Job) => void): Promise<Job & { objects: Json[] }> {
-  const job = await follow(started, onProgress);
+export async function finish(started: Job, onProgress?: (job: Job) => void, isQuiet = false): Promise<Job & { objects: Json[] }> {
+  const job = await follow(started, onProgress, isQuiet);
   const objects = job.objects ?? [];
   const error = objects.find((o) => o.error)?.error;
   if (error) throw new DeskError(error.message, error.code, error.reason);

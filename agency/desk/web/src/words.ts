@@ -63,6 +63,9 @@ export function counted(key: string, count: number, values: Record<string, strin
   return t(hasWords(exact) ? exact : (`${key}.other` as Key), { count: number(count), ...values });
 }
 
+/** Returns what follows "prefix." in all keys. */
+export const namesUnder = (prefix: string) => Object.keys(words).flatMap((key) => (key.startsWith(`${prefix}.`) ? [key.slice(prefix.length + 1)] : []));
+
 export const hasWords = (key: string): key is Key => key in words;
 
 /** The same for a key that the program has sent, such as an attribute. Without words for it, it is shown as it is. */
@@ -83,9 +86,16 @@ export const readableName = (text: string) => text.replace(/<+/g, ' ').trim();
 
 export const number = (value: number) => new Intl.NumberFormat(locale).format(value);
 
+const dateOf = (text: string) => new Date(text.replace(' UTC', 'Z').replace(' ', 'T'));
+export const secondsSince = (text: string) => Math.max(0, (Date.now() - +dateOf(text)) / 1000);
+/** How long ago that was, in minutes at least. */
+export const age = (text: string) => (secondsSince(text) < 120 ? lengthOf(1, 'minute') : duration(secondsSince(text)));
+/** A time for readers in any country. */
+export const zonedTime = (text: string) => new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeStyle: 'long', timeZone: 'UTC' }).format(dateOf(text));
+
 /** "2026-12-23 18:50:40 UTC", as the program writes times, in the reader's own time. */
 export function time(text: string): string {
-  const date = new Date(text.replace(' UTC', 'Z').replace(' ', 'T'));
+  const date = dateOf(text);
   return isNaN(+date) ? text : new Intl.DateTimeFormat(locale, { dateStyle: 'long', timeStyle: 'short' }).format(date);
 }
 

@@ -9,8 +9,6 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "identity/catalogue/catalogue.h"
-#include "ledger/entries/batch.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -76,30 +74,6 @@ absl::StatusOr<std::vector<UnusualDay>> FindUnusualDays(Database& database, cons
   std::ranges::sort(unusual, std::greater(),
                     [](const UnusualDay& one) { return std::pair(one.time_ms, one.count); });
   return unusual;
-}
-
-absl::StatusOr<std::vector<uint64_t>> CountRegistrations(Vault& vault, uint64_t first_day, uint64_t days) {
-  const Actor& actor = vault.log().actor();
-  const char* const sql = LastingSql(fmt::format(
-      "SELECT time, signed, own FROM (SELECT (SELECT max(first) FROM batches WHERE first <= id) AS batch, "
-      "count(*) AS own FROM {} = ?1 AND id >= (SELECT min(first + 0) FROM batches WHERE time >= ?2) AND "
-      "replaces IS NULL AND coalesce(is_restricted, 0) <= ?3 GROUP BY 1) AS found JOIN batches ON first = "
-      "batch "
-      "WHERE time + 0 >= ?2 AND attestation + 0 >= 0",
-      actor.office == kWholeAgency ? "records LEFT JOIN owners USING (id) WHERE coalesce(office, 0)"
-                                   : "owners JOIN records USING (id) WHERE office"));
-  ASSIGN_OR_RETURN(Statement get,
-                   vault.storage().database().UseWith(sql, actor.office, first_day * kActivityDayMs,
-                                                      uint64_t{!actor.is_visiting}));
-  const uint16_t always_restricted = identity::FindRecordType("protection_status")->type;
-  for (std::vector<uint64_t> counts(days);;) {
-    ASSIGN_OR_RETURN(const bool more, get.Step());
-    if (!more) return counts;
-    ASSIGN_OR_RETURN(const ledger::SignedBatch batch, ledger::DecodeSignedBatch(get.Blob(1)));
-    const uint64_t day = get.Integer(0) / kActivityDayMs - first_day;
-    if (day < days && (!actor.is_visiting || batch.header.record_type != always_restricted))
-      counts[day] += get.Integer(2);
-  }
 }
 
 }  // namespace symbolon::office

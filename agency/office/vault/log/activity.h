@@ -19,8 +19,4 @@ absl::Status CountActivity(Database& database, const VaultKey& key, const LogLin
 absl::StatusOr<std::vector<UnusualDay>> FindUnusualDays(Database& database, const VaultKey& key,
                                                         uint64_t now_ms);
 
-// Counts the new records of the actor's office on each of `days` days. `first_day` is in days since 1970, in UTC. Records
-// that the actor may not see are left out.
-absl::StatusOr<std::vector<uint64_t>> CountRegistrations(Vault& vault, uint64_t first_day, uint64_t days);
-
 }  // namespace symbolon::office

@@ -155,4 +155,22 @@ absl::StatusOr<RecordPage> FindPage(Vault& vault, RecordQuery query, size_t most
   return RecordFinder(vault, query, named).Run(most);
 }
 
+absl::StatusOr<RecordPage> FindPageByBirth(Vault& vault, RecordQuery query, size_t most) {
+  constexpr size_t kMostOrdered = 500;
+  const ReadScope reads(vault);
+  const uint64_t first = std::exchange(query.after, 0);
+  ASSIGN_OR_RETURN(const RecordPage all, FindPage(vault, query, kMostOrdered));
+  if (all.next) return FindPage(vault, std::move(query), most);
+  std::vector<std::pair<Bytes, RecordId>> births;
+  for (const RecordId id : all.ids) {
+    ASSIGN_OR_RETURN(const HeldRecord held, vault.records().Record(id));
+    births.emplace_back(FirstBirthDate(held.record), id);
+  }
+  std::ranges::sort(births, std::greater());
+  RecordPage page{.named = all.named, .total = births.size()};
+  for (uint64_t i = first; i < births.size() && i - first < most; ++i) page.ids.push_back(births[i].second);
+  if (first + page.ids.size() < births.size()) page.next = first + page.ids.size();
+  return page;
+}
+
 }  // namespace symbolon::office

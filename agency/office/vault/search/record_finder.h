@@ -23,9 +23,13 @@ struct RecordPage {
   std::vector<RecordId> ids{};
   std::optional<uint64_t> next{};   // the cursor for RecordQuery::after, if more follow
   std::optional<OfficeId> named{};  // the office whose code the words begin with
+  std::optional<uint64_t> total{};  // the number of all results, if they are ordered by birth
 };
 
 // Returns the newest versions first. Those that the office has filed under a number precede the others with that number.
 absl::StatusOr<RecordPage> FindPage(Vault& vault, RecordQuery query, size_t most);
+// Orders the results by date of birth, the youngest first. The dates are encrypted, so with more than 500 results it works
+// like FindPage, and the following pages must come from FindPage.
+absl::StatusOr<RecordPage> FindPageByBirth(Vault& vault, RecordQuery query, size_t most);
 
 }  // namespace symbolon::office

@@ -160,7 +160,7 @@ absl::Status Approvals::SetRule(Act act, std::optional<uint64_t> above) {
   return transaction.Commit();
 }
 
-absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Load() {
+absl::StatusOr<std::vector<ApprovalRequest>> Approvals::LoadFirst(size_t most) {
   RETURN_IF_ERROR(vault_.log().EndOldRequests(now_ms_));
   const Actor actor = vault_.log().actor();
   std::map<OfficeId, bool> is_within;
@@ -168,7 +168,7 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Load() {
   ASSIGN_OR_RETURN(Statement get, database_.Use(sql::kRequests));
   while (true) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
-    if (!more) return all;
+    if (!more || all.size() == most) return all;
     Bytes plain = vault_.key().Unseal(VaultKey::Sealed::kRequest, get.Integer(0), get.Blob(1)).value_or("");
     const WipeOnExit wipe(plain);
     if (plain.empty()) continue;  // what was tampered with permits nothing
@@ -194,7 +194,7 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Load() {
 }
 
 absl::StatusOr<ApprovalRequest> Approvals::Load(uint64_t number) {
-  ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, Load());
+  ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, LoadFirst());
   const auto found = std::ranges::find(all, number, &ApprovalRequest::number);
   if (found != all.end()) return std::move(*found);
   return WithReason(
@@ -328,7 +328,7 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   ASSIGN_OR_RETURN(const ApprovalRules rules, Rules());
   for (const auto& [act, above] : rules) database_.Expect(sql::kTally, TallyName(act), now_ms_);
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
-  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, Load());
+  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, LoadFirst());
   const Bytes asked = EncodeAsked(log.actor(), log.why(), intent);
   ASSIGN_OR_RETURN(const auto upgraded_at, Settings(database_).Number(kFirstUpgrade));
   const Bytes asked_before = EncodeAsked(log.actor(), log.why(), AsReleased(intent));
@@ -363,23 +363,27 @@ absl::Status Approvals::Permit(const Intent& wanted) {
 
 absl::StatusOr<uint64_t> Approvals::Demand(const Intent& intent) {
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
-  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, Load());
+  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, LoadFirst());
   ASSIGN_OR_RETURN(const uint64_t number, Ask(intent, all, "a second clerk must approve this"));
   RETURN_IF_ERROR(transaction.Commit());
   return number;
 }
 
-absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests() {
+absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests(size_t most) {
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
-  ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, Load());
   std::vector<ApprovalRequest> waiting;
-  for (ApprovalRequest& request : all) {
-    ASSIGN_OR_RETURN(const bool is_stale, IsStale(vault_, request));
-    if (is_stale) {
-      RETURN_IF_ERROR(vault_.log().EndRequest(request.number, "record_ended"));
-    } else {
-      waiting.push_back(std::move(request));
+  for (bool is_complete = false; !is_complete;) {
+    ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, LoadFirst(most));
+    waiting.clear();
+    for (ApprovalRequest& request : all) {
+      ASSIGN_OR_RETURN(const bool is_stale, IsStale(vault_, request));
+      if (is_stale) {
+        RETURN_IF_ERROR(vault_.log().EndRequest(request.number, "record_ended"));
+      } else {
+        waiting.push_back(std::move(request));
+      }
     }
+    is_complete = all.size() < most || waiting.size() == most;
   }
   RETURN_IF_ERROR(transaction.Commit());
   return waiting;

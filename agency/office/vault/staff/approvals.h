@@ -36,7 +36,7 @@ class Approvals {
   absl::Status Delete(uint64_t number);
 
   // Lists the requests, the oldest first. This and the following functions see only the actor's jurisdiction.
-  absl::StatusOr<std::vector<ApprovalRequest>> Requests();
+  absl::StatusOr<std::vector<ApprovalRequest>> Requests(size_t most = SIZE_MAX);
   // Lists at most 100 lapsed requests, the newest first. Only an actor with the whole vault gets those of others.
   absl::StatusOr<std::vector<LapsedRequest>> Lapsed();
   // Fails with NotFound if the request no longer waits.
@@ -48,7 +48,7 @@ class Approvals {
 
  private:
   // These run within the caller's transaction.
-  absl::StatusOr<std::vector<ApprovalRequest>> Load();
+  absl::StatusOr<std::vector<ApprovalRequest>> LoadFirst(size_t most = SIZE_MAX);
   absl::StatusOr<ApprovalRequest> Load(uint64_t number);
   absl::Status Store(const ApprovalRequest& request);
   absl::StatusOr<bool> CheckRecords(const Intent& intent);

@@ -75,11 +75,27 @@ absl::StatusOr<std::vector<Draft>> Drafts::List(uint64_t now_ms) {
   return Read(std::move(rows));
 }
 
+absl::StatusOr<std::vector<Draft>> Drafts::Forms(uint64_t now_ms, size_t most) {
+  ASSIGN_OR_RETURN(Statement rows,
+                   database_.UseWith("SELECT * FROM drafts WHERE author = ? AND until > ? AND line + 0 IS "
+                                     "NULL ORDER BY until + 0 DESC LIMIT ?",
+                                     vault_.key().NumberHash(whose_), now_ms, uint64_t{most}));
+  return Read(std::move(rows));
+}
+
 absl::StatusOr<Draft> Drafts::OfRequest(uint64_t request) {
   ASSIGN_OR_RETURN(Statement rows, database_.UseWith("SELECT * FROM drafts WHERE line = ?", request));
   ASSIGN_OR_RETURN(std::vector<Draft> found, Read(std::move(rows)));
   if (found.empty()) return Draft{.form = fmt::format("request {}", request), .request = request};
   return std::move(found[0]);
+}
+
+absl::StatusOr<bool> MayShowDraft(Vault& vault, const Draft& draft) {
+  if (!draft.record) return true;
+  ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(*draft.record));
+  ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(newest));
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(newest));
+  return access != Access::kHidden && !version.erased;
 }
 
 absl::Status DestroyDraftsOf(Database& database, const IdRanges& versions) {

@@ -25,7 +25,7 @@ CREATE INDEX IF NOT EXISTS draft_ends ON drafts (until);
 )";
 
 inline constexpr uint64_t kDraftLastsMs = kRequestLastsMs;  // counted from a draft's last change
-inline constexpr size_t kMostDrafts = 50;                   // per author, not counting drafts of requests
+inline constexpr size_t kMostDrafts = 10'000;               // per author, not counting drafts of requests
 inline constexpr size_t kMaxDraftBytes = 256 << 10, kMaxFormNameBytes = 100;
 
 // An erasure removes the drafts that name the record by any of the last three members.
@@ -49,6 +49,8 @@ class Drafts {
   absl::Status RemoveAll();
   // Returns the drafts that have not expired, the newest first.
   absl::StatusOr<std::vector<Draft>> List(uint64_t now_ms);
+  // Returns the newest of those that belong to no request.
+  absl::StatusOr<std::vector<Draft>> Forms(uint64_t now_ms, size_t most);
   // Returns what is kept for this request for approval. Its text is empty if there is nothing yet.
   absl::StatusOr<Draft> OfRequest(uint64_t request);
 
@@ -60,6 +62,9 @@ class Drafts {
   Database& database_;
   const std::string whose_;
 };
+
+// Returns false if the draft's record is now hidden from the actor, or was erased by a release that left its drafts.
+absl::StatusOr<bool> MayShowDraft(Vault& vault, const Draft& draft);
 
 // Removes everybody's drafts about these versions. Call it in the transaction that erases them.
 absl::Status DestroyDraftsOf(Database& database, const IdRanges& versions);

@@ -1,6 +1,7 @@
 import { useRef, useState } from 'preact/hooks';
 import { isIcaoSeal, looksLikeZone } from '../../../../verifier/src/other_documents';
-import { type About, type Command, type Job, type Json, run } from '../desk';
+import { call, type RequestOf } from '../call';
+import { type About, type Json } from '../desk';
 import { ADDRESS_ONLY, UNREADABLE, unreadable } from '../parts/answer';
 import { Attributes } from '../parts/attributes';
 import { BadFile } from '../parts/bad_file';
@@ -26,18 +27,12 @@ export interface Checked {
   withSeal?: SealOptions;
 }
 
-/** Asks the network, and without one the trust list that the desk has kept. */
-export function verify(file: string | undefined, options: Command['options'], onProgress?: (job: Job) => void) {
-  return run({ command: 'verify', words: file ? [file] : [], options: { ...options, 'or-offline': true } }, onProgress);
-}
-
-/** Without a code, the chip is checked by itself. */
+/** Asks the network, and without one the trust list that the desk has kept. Without a code, the chip is checked by itself. */
 export async function check(code: string | undefined, chip?: ChipFiles, purpose?: string, withSeal?: SealOptions): Promise<Checked> {
   if (code && isAddress(code)) return { answer: 'unreadable', offline: false, result: ADDRESS_ONLY };
-  const options: Command['options'] = { ...(chip ? await chipOptions(chip) : {}), ...(purpose ? { purpose } : {}), ...withSeal };
+  const options: RequestOf<'verify'> = { ...(chip ? await chipOptions(chip) : {}), ...(purpose ? { purpose } : {}), ...withSeal };
   if (code && isIcaoSeal(code)) options.csca = await sendCertificates();
-  const { objects } = await verify(undefined, code ? { ...options, text: code } : options);
-  const result = objects[objects.length - 1];
+  const result: Json = await call('verify', { ...options, text: code, or_offline: true });
   return { answer: result.answer, offline: result.offline === true, result, code, chip, withSeal };
 }
 

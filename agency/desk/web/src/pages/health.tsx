@@ -1,16 +1,14 @@
 // What `symbolon doctor` finds: all that this desk depends on.
 import { useEffect, useState } from 'preact/hooks';
-import { type About, run } from '../desk';
+import type { ReplyOf } from '../call';
+import type { About } from '../desk';
 import { InEnglish, Trouble } from '../parts/trouble';
-import { Passphrase, runWithVault } from '../parts/vault';
+import { callWithVault } from '../parts/vault';
 import { type Key, number, t } from '../words';
 
 const WARNING_DAYS = 60;
 
-interface Checkup {
-  topics: string[];
-  faults: { topic: string; urgent: boolean; what: string; remedy: string }[];
-}
+type Checkup = ReplyOf<'doctor'>;
 
 /** On every page, while the desk's own certificate is about to expire. */
 export function CertificateBanner({ about: { certificate_days: days } }: { about: About }) {
@@ -30,7 +28,7 @@ function Topic({ name, faults }: { name: string; faults: Checkup['faults'] }) {
         {faults.length === 0 && t('health.well')}
         {faults.map(({ urgent, what, remedy }) => (
           <div key={what} class={urgent ? 'trouble' : 'trouble later'}>
-            <strong>{t(urgent ? 'health.urgent' : 'health.later')}</strong> <InEnglish text={`${what} ${remedy}`} folded={false} />
+            <strong>{t(urgent ? 'health.urgent' : 'health.later')}</strong> <InEnglish text={`${what} ${remedy}`} folded />
           </div>
         ))}
       </dd>
@@ -38,19 +36,18 @@ function Topic({ name, faults }: { name: string; faults: Checkup['faults'] }) {
   );
 }
 
-export function Health({ about }: { about: About }) {
+export function Health() {
   const [checkup, setCheckup] = useState<Checkup>();
   const [error, setError] = useState<Error>();
   const look = () => {
     setCheckup(undefined);
     setError(undefined);
-    (about.role === 'registrar' ? runWithVault : run)({ command: 'doctor' }).then(({ objects }) => setCheckup(objects[0]), setError);
+    callWithVault('doctor', {}).then(setCheckup, setError);
   };
   useEffect(look, []);
   return (
     <section aria-busy={!checkup && !error}>
       <h1>{t('menu.health')}</h1>
-      {about.role === 'registrar' && <Passphrase />}
       <p role="status">{!error && t(!checkup ? 'health.busy' : checkup.faults.length === 0 ? 'health.all_well' : 'health.faults')}</p>
       {checkup && (
         <dl>

@@ -1,10 +1,11 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { type Command, DeskError, newFile, read, send } from '../desk';
+import type { RequestOf } from '../call';
+import { DeskError, newFile, read, send } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { contentOf, discardDraft, loadDrafts, saveDraft } from '../parts/drafts';
 import { CertificateLanguage, usualLanguage } from '../parts/print';
 import { Trouble } from '../parts/trouble';
-import { Passphrase, runWithVault } from '../parts/vault';
+import { callWithVault } from '../parts/vault';
 import { number, t } from '../words';
 
 const TEXTS = ['state', 'state_english', 'officer', 'officer_title'] as const;
@@ -21,12 +22,9 @@ const TYPING_PAUSE_MS = 500;
 
 const isTooLong = (text = '') => new TextEncoder().encode(text).length > MOST_TEXT_BYTES;
 
-async function letterhead(draft: Draft, more: Command['options'] = {}): Promise<Saved> {
-  const parts = Object.entries(draft);
-  const set = parts.filter(([, value]) => value).map(([part, value]) => [part.replace('_', '-'), value]);
-  const remove = parts.filter(([, value]) => !value).map(([part]) => part);
-  const { objects } = await runWithVault({ command: 'records letterhead', options: { ...Object.fromEntries(set), remove, ...more } });
-  return objects[objects.length - 1];
+function letterhead(draft: Draft, more: RequestOf<'records letterhead'> = {}): Promise<Saved> {
+  const remove = Object.entries(draft).filter(([, value]) => !value).map(([part]) => part);
+  return callWithVault('records letterhead', { ...draft, remove, ...more });
 }
 
 /** The sheet as it would be printed with the draft. */
@@ -166,7 +164,6 @@ export function Letterhead() {
         {error && <Trouble error={error} />}
       </section>
       {saved && <Preview draft={draft} specimen={saved.specimen} />}
-      <Passphrase />
     </div>
   );
 }

@@ -1,5 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { readScan } from '../../../../verifier/src/scan';
+import { callAsJob } from '../call';
 import { type About, type Json, saveAs, send } from '../desk';
 import { ADDRESS_ONLY, documentOf, headline, UNREADABLE, unreadable, why } from '../parts/answer';
 import { BadFile } from '../parts/bad_file';
@@ -12,7 +13,7 @@ import { Travellers } from '../parts/travellers';
 import { Trouble } from '../parts/trouble';
 import { type Key, number, t } from '../words';
 import { watchUnsaved } from '../parts/unsaved';
-import { check, type Checked, verify } from './check';
+import { check, type Checked } from './check';
 
 interface Line {
   from: string;
@@ -46,7 +47,7 @@ const isOneLine = (code: string) => !/\p{Cc}/u.test(code) && readScan(code) === 
 async function checkTogether(lines: Line[], onProgress: (done: number, of: number) => void): Promise<void> {
   if (lines.length === 0) return;
   const file = await send(lines.map(({ code }) => code).join('\n'), 'txt');
-  const { objects } = await verify(file, { lines: true }, (job) => onProgress(job.progress, lines.length));
+  const { objects } = await callAsJob('verify lines', { file, or_offline: true }, { onProgress: (job) => onProgress(job.progress, lines.length) });
   lines.forEach((line, i) => Object.assign(line, { answer: objects[i].answer, result: objects[i] }));
 }
 

@@ -1,12 +1,12 @@
 import { useEffect, useState } from 'preact/hooks';
 import { call } from '../call';
-import { type About, DeskError, newFile, type OfficeName, read, run, saveAs, send } from '../desk';
+import { type About, DeskError, newFile, type OfficeName, read, saveAs, send } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { Entry, type Line } from '../parts/log_entry';
-import { officeChoices } from '../parts/record_search';
+import { officeChoices } from '../parts/choices';
 import { InEnglish, Trouble } from '../parts/trouble';
 import { UnusualClerks } from '../parts/unusual_clerks';
-import { type Key, t, word } from '../words';
+import { type Key, language, namesUnder, t, word } from '../words';
 
 interface Shown {
   query: Record<string, string>;
@@ -14,7 +14,11 @@ interface Shown {
   more: boolean;
 }
 
-const ACTS = ['publish', 'correct', 'reissue', 'suspend', 'reinstate', 'revoke', 'erase', 'override', 'print', 'export', 'search', 'view', 'look_up', 'restrict', 'unrestrict', 'request', 'approve', 'reject', 'log_in', 'add_clerk', 'move_clerk', 'remove_clerk', 'set_passphrase'];
+function actChoices(): [string, string][] {
+  const acts = namesUnder('act').filter((name) => name !== 'successor'); // That word is a detail of another act.
+  return acts.map((act): [string, string] => [act, word('act', act)]).sort(([, a], [, b]) => a.localeCompare(b, language));
+}
+const filterOf = ({ id, ...others }: Shown['query']) => ({ ...others, id: id ? Number(id) : null });
 
 /** `query` is what the shown lines were filtered by. */
 function Filter({ query, busy, onSearch }: { query: Shown['query']; busy: boolean; onSearch: (query: Shown['query']) => void }) {
@@ -48,7 +52,7 @@ function Filter({ query, busy, onSearch }: { query: Shown['query']; busy: boolea
       {enter('log.to', 'to', 'date')}
       {enter('log.number', 'number')}
       {enter('log.who', 'actor')}
-      {choose('log.what', 'act', [['', '—'], ...ACTS.map((act): [string, string] => [act, word('act', act)])])}
+      {choose('log.what', 'act', [['', '—'], ...actChoices()])}
       {offices.length > 0 && choose('records.office', 'by_office', officeChoices(offices, '—'))}
       {enter('log.id', 'id', 'number')}
       <button disabled={busy}>{t('records.find')}</button>
@@ -69,18 +73,17 @@ export function Log({ about }: { about: About }) {
   const [verdict, setVerdict] = useState<Verdict>();
   const { busy, error, attempt } = useAttempt();
   const load = async (query: Record<string, string>, newer: Line[] = []) => {
-    const before = newer.length > 0 && { before: String(newer[newer.length - 1].line) };
-    const { objects } = await run({ command: 'log show', options: { ...query, ...before } }).catch((e: DeskError) => {
+    if (newer.length === 0) setShown({ query, lines: [], more: false }); // If this search fails, the last one's lines must not be exported.
+    const { lines, more } = await call('log show', { ...filterOf(query), before: newer.at(-1)?.line }).catch((e: DeskError) => {
       throw e.code === 'NOT_FOUND' && query.number ? new DeskError(t('log.no_number')) : e;
     });
-    const [{ lines, more }] = objects;
-    setShown({ query, lines: [...newer, ...lines.reverse()], more });
+    setShown({ query, lines: [...newer, ...(lines as Line[]).reverse()], more });
   };
   useEffect(() => void attempt(() => load({})), []);
   const write = async (ending: string, filter = {}) => {
     setVerdict(undefined);
     const out = newFile(ending);
-    return { out, found: (await run({ command: 'log export', options: { out, ...filter } })).objects[0] as Verdict };
+    return { out, found: await call('log export', { out, ...filterOf(filter) }) };
   };
   const save = (ending: string, filter?: Shown['query']) =>
     attempt(async () => {
@@ -96,7 +99,7 @@ export function Log({ about }: { about: About }) {
       const since = await send(earlier, 'jsonl');
       input.value = '';
       const { out } = await write('jsonl');
-      setVerdict({ ...(await run({ command: 'log check', words: [out], options: { since } })).objects[0], compared: true });
+      setVerdict({ ...(await call('log check', { file: out, since })), compared: true });
     });
   return (
     <div aria-busy={busy}>
@@ -136,7 +139,7 @@ export function Log({ about }: { about: About }) {
             {t('log.save_filtered')}
           </button>
         )}
-        {shown?.lines.length === 0 && <p>{t('log.none')}</p>}
+        {shown?.lines.length === 0 && !busy && !error && <p>{t('log.none')}</p>}
         <ul class="log">
           {shown?.lines.map((line) => (
             <Entry key={line.line} line={line} />

@@ -1,297 +1,179 @@
-// One new record: a form, a confirmation, and the certificate.
-import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
-import { type About, DeskError, isAway, issuedTypes, type Json, newFile, read, send } from '../desk';
-import { useAttempt } from '../parts/attempt';
+// Registers one record. "#new" is always an empty form, and "#new/ID" continues a draft.
+import { useEffect, useRef, useState } from 'preact/hooks';
+import type { ReplyOf, RequestOf } from '../call';
+import { type About, type DeskError, isAway, issuedTypes, newFile, read } from '../desk';
+import { Action } from '../parts/actions';
+import { useLoad } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
-import { Busy } from '../parts/busy';
-import { labelOf, numberOf, typedIn, whose } from '../parts/catalogue';
-import { takePageRequest } from '../parts/page_request';
-import { ChoiceEntry, ErrorSummary, type Mistake, TextEntry, Tick, whyOfField } from '../parts/form';
+import { numberOf, typedIn, whose } from '../parts/catalogue';
+import { twoLetters } from '../parts/choices';
+import { loadDrafts } from '../parts/drafts';
+import { ChoiceEntry, type Mistake, TextEntry, Tick } from '../parts/form';
 import { Heading } from '../parts/heading';
+import { addressParts, finishAt, takePageRequest } from '../parts/page_request';
 import { Print } from '../parts/print';
-import { attributesOf, type Draft, fieldsOf, RecordFields } from '../parts/record_fields';
 import { whyNoPeriod } from '../parts/retention';
 import { Trouble } from '../parts/trouble';
-import { contentOf, discardDraft, kindOf, loadDrafts, saveDraft } from '../parts/drafts';
-import { subjectOfNew } from '../parts/unfinished';
-import { callWithVault, Passphrase, runWithVault } from '../parts/vault';
+import { callWithVault } from '../parts/vault';
+import { addressOfDraft, attributesIn, type Call, callIn, newFormName, useDraft, type Values } from '../record/draft';
+import { attributesOf, subjectOfNew } from '../record/fields';
+import { RecordForm } from '../record/form';
 import { number, t, word } from '../words';
-import { evidenceIn } from '../parts/cases';
 
-interface Problem {
-  attribute: string;
-  reason: string;
-  sentence: string;
-}
-/** As `records add` gives it. */
-interface Added {
-  attestation_number: number | null;
-  keep_years: number;
-  agency_years: number;
-  same_person: string | null;
-  attributes: Draft;
-  refusals: Problem[];
-  warnings: Problem[];
-}
+type Added = ReplyOf<'records add'>;
+/** The record is registered, or else it waits for an approval, for the network, or as a draft. */
+type Ending = { type: string; added: Added } | 'asked' | 'kept' | 'drafted';
 
-/** What a clerk chooses beside the attributes. */
-interface Choices {
-  restricted: boolean;
-  years?: string;
-}
-
-// What an office's next record will have, too.
+// An office's next record has the same type and issuer as its last.
 const STAYS = /^(registration_office|issuing_\w+|granting_\w+)$/;
-interface Form {
-  type: string;
-  draft: Draft;
-  chosen?: Choices;
-}
-// What the form has when somebody comes back from another page, and the name of its draft.
-let last: Form = { type: '', draft: {} };
-const newName = () => `new ${newFile('').slice(0, -1)}`;
-let draftName = newName();
-const isBegun = () => Object.entries(last.draft).some(([name, value]) => value && name !== 'registration_date' && !STAYS.test(name));
+let last: { type?: string; values?: Values } = {};
 
-function today(): string {
+/** Only the event's own country is proposed: somebody who dies here may have been born anywhere. */
+function defaultsFor(type: string, { agency, user }: About): Values {
   const now = new Date();
-  return `${now.getFullYear()}-${now.getMonth() + 1}-${now.getDate()}`;
+  const country = twoLetters(agency.split('-')[0]) ?? '';
+  const today = `${now.getFullYear()}-${now.getMonth() + 1}-${now.getDate()}`;
+  return { registration_date: today, registration_office: user?.office?.name ?? '', [`${type}_country`]: country, issuing_state: country, ...last.values };
 }
 
-async function add(type: string, draft: Draft, options: Record<string, string | boolean>): Promise<Added> {
-  const file = await send(JSON.stringify(attributesOf(type, draft)), 'json');
-  return (await runWithVault({ command: 'records add', words: [file], options: { type, ...options } })).objects[0];
+interface Begun {
+  types: string[];
+  form: string;
+  first: Call<RequestOf<'records add'>>;
+  /** The form was filled from this refused record. */
+  refused?: number;
+}
+async function begin(about: About): Promise<Begun> {
+  const requested = takePageRequest('new');
+  const [, id] = addressParts();
+  const types = await issuedTypes();
+  const fresh = (request: RequestOf<'records add'>) => ({ types, form: newFormName(), first: { operation: 'records add', request } });
+  if (requested) {
+    const { refused, type } = requested;
+    const out = newFile('json');
+    const [{ restricted, keep_years: years }] = (await callWithVault('records refused', { refused, out })).refused;
+    return { ...fresh({ type, attributes: await (await read(out)).text(), restricted, keep_years: years || null }), refused };
+  }
+  // This also asks for the vault's passphrase, without which no draft can be saved.
+  const kept = (await loadDrafts(callWithVault)).find(({ form }) => addressOfDraft(form, null) === `new/${id}`);
+  if (kept) return { types, form: kept.form, first: callIn(kept.text) };
+  const type = last.type ?? types[0];
+  return fresh({ type, attributes: JSON.stringify(defaultsFor(type, about)) });
 }
 
-/** Whether the vault has the record. An outage may also begin before that. */
-async function isUnsent(type: string, { attributes }: Added): Promise<boolean> {
-  const { unsent } = (await runWithVault({ command: 'records waiting' })).objects[0];
-  return !!unsent?.records.some((one: Json) => one.record_type === type && one.attributes[numberOf(type)] === attributes[numberOf(type)]);
+/** An outage may begin before or after the vault has stored the record. */
+async function isInVault(type: string, { attributes }: Added): Promise<boolean> {
+  const { unsent } = await callWithVault('records waiting', {});
+  return !!unsent?.records.some((one) => one.record_type === type && one.attributes[numberOf(type)] === attributes![numberOf(type)]);
 }
 
-const isHeld = ({ refusals }: Added) => refusals.length === 1 && refusals[0].reason === 'needs_decision';
-
-/** As the certificate has it. */
-const printedNumber = (typed: string) => typed.trim().replace(/\s+/g, ' ');
-
-/** In the order of the form. What is wrong with the whole record is about its number. */
-function mistakesOf(type: string, problems: Problem[]): Mistake[] {
-  const names = fieldsOf(type).map(({ name }) => name);
-  const all = problems.map(({ attribute, reason }) => {
-    const id = names.includes(attribute) ? attribute : numberOf(type);
-    return { id, label: labelOf(attribute || id), sentence: whyOfField(reason) };
-  });
-  return all.sort((a, b) => names.indexOf(a.id) - names.indexOf(b.id));
-}
-
-interface ConfirmProps {
-  type: string;
-  typedNumber: string;
-  checked: Added;
-  busy: boolean;
-  mayRestrict: boolean;
-  chosen?: Choices;
-  onChoose: (chosen: Choices) => void;
-  onYes: (years: string, restricted: boolean) => void;
-  onBack: () => void;
-}
-function Confirm({ type, typedNumber, checked, busy, mayRestrict, chosen, onChoose, onYes, onBack }: ConfirmProps) {
-  const { restricted = false, years = String(checked.keep_years || '') } = chosen ?? {};
-  const [isDecided, setDecided] = useState(!isHeld(checked));
-  const [mistakes, setMistakes] = useState<Mistake[]>([]);
-  const record = useMemo(() => ({ ...typedIn(type, checked.attributes), [numberOf(type)]: printedNumber(typedNumber) }), [checked]);
-  const warnings = mistakesOf(type, checked.warnings);
-  const submit = (event: Event) => {
-    event.preventDefault();
-    if (!whyNoPeriod(years)) onYes(years, restricted);
-    else setMistakes([{ id: 'years', label: t('register.years'), sentence: whyNoPeriod(years) }]);
+function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { about: About; begun: Begun; onEnd: (ending: Ending) => void }) {
+  const draft = useDraft('records add', form, first, subjectOfNew);
+  const { type = types[0], restricted = false, keep_years: chosenYears, decide } = draft.request;
+  const values = attributesIn(draft.request);
+  const [typedYears, setTypedYears] = useState(chosenYears ? String(chosenYears) : undefined);
+  useEffect(() => history.replaceState(null, '', `#${addressOfDraft(form, null)}`), []);
+  const fill = (part: Values, more: RequestOf<'records add'> = {}) => draft.change({ attributes: JSON.stringify({ ...values, ...part }), decide: '', ...more });
+  const chooseType = (next: string) => {
+    const country = `${next}_country`;
+    setTypedYears(undefined);
+    fill({ [`${type}_country`]: '', [`${type}_subdivision`]: '', [country]: values[country] || defaultsFor(next, about)[country] }, { type: next, keep_years: null });
   };
-  const askYears = <TextEntry id="years" kind="digits" label={t('register.years')} hint={t('new.years_hint')} error={mistakes[0]?.sentence} value={years} onValue={(typed) => onChoose({ restricted, years: typed })} />;
-  return (
-    <form noValidate onSubmit={submit}>
-      <Heading>{t('new.check')}</Heading>
-      <ErrorSummary mistakes={mistakes} />
+  const add = (more: RequestOf<'records add'>) => callWithVault('records add', { ...draft.request, attributes: JSON.stringify(attributesOf(type, values)), ...more }, draft.why);
+  const yearsFor = (checked: Added) => typedYears ?? String(checked.keep_years || '');
+  const endingAfter = async (error: DeskError, checked: Added): Promise<Ending> => {
+    if (error.reason === 'approval_needed') return 'asked';
+    if (!isAway(error) || ['database_unavailable', 'vault_behind'].includes(error.reason)) throw error;
+    return (await isInVault(type, checked)) ? 'kept' : 'drafted';
+  };
+  const submit = async (checked: Added) => {
+    const years = yearsFor(checked);
+    if (whyNoPeriod(years)) return [{ id: 'years', label: t('register.years'), sentence: whyNoPeriod(years) }];
+    const sent = add({ yes: true, keep_years: Number(years), decide: checked.objections ? decide : '' });
+    const ending = await sent.then((added) => ({ type, added }), (error) => endingAfter(error, checked));
+    if (typeof ending === 'object' && !ending.added.ok) return ending.added;
+    if (typeof ending === 'object' && refused) await callWithVault('records waiting', { dismiss: [`refused-${refused}`], without_records: true });
+    await (ending === 'drafted' ? draft.store() : draft.discard());
+    last = { type, values: Object.fromEntries(Object.entries(values).filter(([name]) => STAYS.test(name))) };
+    onEnd(ending);
+  };
+  const typeYears = (years: string) => {
+    setTypedYears(years);
+    draft.change({ keep_years: whyNoPeriod(years) ? null : Number(years) });
+  };
+  const answers = (checked: Added, attributes: Values, mistakes: Mistake[]) => (
+    <>
       {checked.attestation_number !== null && <p class="notice">{t('new.known')}</p>}
-      {isHeld(checked) && (
-        <div class="notice">
-          <p>{t('why.needs_decision')}</p>
-          <p>{evidenceIn(checked.refusals[0].sentence)}</p>
-          <Tick label={t('held.checked')} checked={isDecided} onTick={setDecided} />
-        </div>
+      {checked.against?.record_type !== type && (
+        <>
+          <p>{word('type', type)}</p>
+          <Attributes type={type} of={typedIn(type, attributes)} />
+        </>
       )}
-      {checked.same_person && (
-        <div class="notice">
-          <h2>{t('register.twice')}</h2>
-          <p>{t('new.twice', { number: `\u2066${checked.same_person}\u2069` })}</p>
-        </div>
+      {checked.agency_years > 0 && typedYears === undefined ? (
+        <p>{t('new.years', { years: number(checked.agency_years) })}</p>
+      ) : (
+        <TextEntry id="years" kind="digits" label={t('register.years')} hint={t('new.years_hint')} error={mistakes[0]?.sentence} value={yearsFor(checked)} onValue={typeYears} />
       )}
-      {warnings.length > 0 && (
-        <div class="notice">
-          <h2>{t('register.warnings')}</h2>
-          {warnings.map(({ label, sentence }) => (
-            <p key={label + sentence}>
-              <strong>{label}</strong>: {sentence}
-            </p>
-          ))}
-        </div>
-      )}
-      <p>{word('type', type)}</p>
-      <Attributes type={type} of={record} />
-      {checked.agency_years > 0 && chosen?.years === undefined ? <p>{t('new.years', { years: number(checked.agency_years) })}</p> : askYears}
-      {(mayRestrict || restricted) && type !== 'protection_status' && <Tick label={t('records.restrict')} checked={restricted} onTick={(ticked) => onChoose({ ...chosen, restricted: ticked })} />}
+      {(about.user?.office || restricted) && type !== 'protection_status' && <Tick label={t('records.restrict')} checked={restricted} onTick={(ticked) => draft.change({ restricted: ticked })} />}
       {restricted && <p class="hint">{t(type === 'birth' && checked.attestation_number === null ? 'records.not_findable' : 'records.restrict_what')}</p>}
-      <div class="choices ends">
-        <button disabled={busy || !isDecided}>{t('new.yes')}</button>
-        <button type="button" class="quiet" disabled={busy} onClick={onBack}>
-          {t('lookup.change')}
-        </button>
-      </div>
-    </form>
+    </>
+  );
+  return (
+    <RecordForm
+      titles={{ fields: t('menu.new'), answers: t('new.check'), submit: t('new.yes') }}
+      lead={<ChoiceEntry id="record-type" label={t('register.type')} value={type} choices={types.map((one) => [one, word('type', one)])} onValue={chooseType} />}
+      type={type}
+      values={values}
+      onType={fill}
+      isDecided={decide === 'valid'}
+      onDecide={(isDecided) => draft.change({ decide: isDecided ? 'valid' : '' })}
+      checksAtOnce={refused !== undefined}
+      check={() => add({ check: true, decide: '' })}
+      answers={answers}
+      submit={submit}
+      onSetAside={draft.setAside}
+      onDiscard={() => draft.discard().then(() => finishAt('new'))}
+    />
   );
 }
 
-function Done({ type, added, onNext }: { type: string; added: Added; onNext: () => void }) {
+function Registered({ type, added }: { type: string; added: Added }) {
   const printer = useRef<HTMLDivElement>(null);
-  useEffect(() => printer.current?.querySelector('button')?.click(), []); // the confirmation has asked for the print, too
+  useEffect(() => printer.current?.querySelector('button')?.click(), []); // The clerk has asked for the print, too.
   const attestation = String(added.attestation_number);
   return (
     <>
       <div class="done">
         <Heading>{t('new.done')}</Heading>
         <p>
-          <bdi>{whose(added.attributes)}</bdi> · {word('type', type)}
+          <bdi>{whose(added.attributes!)}</bdi> · {word('type', type)}
         </p>
       </div>
       <div ref={printer}>
-        <Print label={t('records.print')} attestations={[attestation]} name={`${added.attributes[numberOf(type)]}-${attestation}`} />
+        <Print label={t('records.print')} attestations={[attestation]} name={`${added.attributes![numberOf(type)]}-${attestation}`} />
       </div>
-      <button type="button" class="quiet" onClick={onNext}>
-        {t('new.next')}
-      </button>
     </>
   );
 }
 
 export function New({ about }: { about: About }) {
-  const [types, setTypes] = useState<string[]>();
-  const [{ type, draft, chosen }, setForm] = useState(last);
-  const [mistakes, setMistakes] = useState<Mistake[]>([]);
-  const [checked, setChecked] = useState<Added>();
-  const [added, setAdded] = useState<Added>();
-  const { busy, error, setError, attempt } = useAttempt();
-  const settles = useRef<string>(); // the item of the start page that the form was filled from
-  const fill = (form: Form) => setForm((last = form));
-  const change = (part: Partial<Form>) => {
-    fill({ ...last, ...part });
-    if (isBegun()) saveDraft(draftName, last, subjectOfNew(last.type, last.draft));
-    else void discardDraft(draftName);
-  };
-
-  const refuses = (of: string, { refusals }: Added) => (setMistakes(mistakesOf(of, refusals)), refusals.length > 0);
-  const check = async () => {
-    const found = await add(last.type, last.draft, { check: true });
-    if (isHeld(found)) setMistakes([]);
-    if (isHeld(found) || !refuses(last.type, found)) setChecked(found);
-  };
-  const begin = async () => {
-    const requested = takePageRequest('new');
-    const issues = await issuedTypes();
-    if (requested && 'refused' in requested) {
-      const out = newFile('json');
-      const [{ restricted, keep_years: years }] = (await callWithVault('records refused', { refused: requested.refused, out })).refused;
-      draftName = newName();
-      fill({ type: requested.type, draft: JSON.parse(await (await read(out)).text()), chosen: { restricted, years: years ? String(years) : undefined } });
-      settles.current = `refused-${requested.refused}`;
-    } else if (requested || !last.type) {
-      const kept = (await loadDrafts(callWithVault)).find((one) => (requested ? one.form === requested.form : kindOf(one) === 'new'));
-      draftName = kept?.form ?? newName();
-      settles.current = undefined;
-      fill({ type: issues[0] ?? '', draft: { registration_date: today() }, ...(kept && contentOf<Form>(kept)) });
-    }
-    setTypes(issues);
-    if (settles.current) await check();
-  };
-  useEffect(() => void attempt(begin), []);
-
-  const publish = (years: string, restricted: boolean) =>
-    attempt(async () => {
-      const done = await add(type, draft, { yes: true, 'keep-years': years, restricted, ...(isHeld(checked!) && { decide: 'valid' }) }).catch(async (e: DeskError) => {
-        const failure = isAway(e) && e.reason !== 'database_unavailable' && e.reason !== 'vault_behind' ? new DeskError(e.message, e.code, (await isUnsent(type, checked!)) ? 'unsent' : 'not_sent') : e;
-        if (['approval_needed', 'unsent'].includes(failure.reason)) next(); // the start page keeps the record
-        throw failure;
-      });
-      setChecked(undefined);
-      if (refuses(type, done)) return;
-      if (settles.current) await callWithVault('records waiting', { dismiss: [settles.current], without_records: true });
-      next();
-      setAdded(done);
-    });
-  const next = () => {
-    settles.current = undefined;
-    void discardDraft(draftName);
-    draftName = newName();
-    setChecked(undefined);
-    fill({ type, draft: { ...Object.fromEntries(Object.entries(draft).filter(([name]) => STAYS.test(name))), registration_date: today() } });
-  };
-  const isAsked = (error as DeskError | undefined)?.reason === 'approval_needed';
-  const isKept = (error as DeskError | undefined)?.reason === 'unsent';
-
+  const { value: begun, error } = useLoad(() => begin(about));
+  const [ending, setEnding] = useState<Ending>();
+  if (!begun) return error ? <Trouble error={error} /> : <div aria-busy />;
+  if (begun.types.length === 0) return <Trouble error={new Error(t('field.record_type_not_allowed'))} />;
+  if (!ending) return <NewRecord about={about} begun={begun} onEnd={setEnding} />;
   return (
-    <div aria-busy={busy}>
-      <Passphrase />
-      <section>
-        {isAsked || isKept ? (
-          <>
-            <Heading>{t(isKept ? 'new.kept' : 'new.asked')}</Heading>
-            <p>{t(isKept ? 'new.kept_next' : 'new.asked_next')}</p>
-            <button type="button" class="quiet" onClick={() => setError(undefined)}>
-              {t('new.next')}
-            </button>
-          </>
-        ) : added ? (
-          <Done type={type} added={added} onNext={() => setAdded(undefined)} />
-        ) : checked ? (
-          <Confirm
-            type={type}
-            typedNumber={draft[numberOf(type)]}
-            checked={checked}
-            busy={busy}
-            mayRestrict={!!about.user?.office}
-            chosen={chosen}
-            onChoose={(now) => change({ chosen: now })}
-            onYes={publish}
-            onBack={() => setChecked(undefined)}
-          />
-        ) : (
-          <form noValidate onSubmit={(event) => (event.preventDefault(), void attempt(check))}>
-            <Heading>{t('menu.new')}</Heading>
-            <ErrorSummary mistakes={mistakes} />
-            {types?.length === 0 && <p>{t('field.record_type_not_allowed')}</p>}
-            {types && type && (
-              <>
-                <ChoiceEntry
-                  id="record-type"
-                  label={t('register.type')}
-                  value={type}
-                  choices={types.map((one) => [one, word('type', one)])}
-                  onValue={(one) => (setMistakes([]), change({ type: one, chosen: { restricted: !!chosen?.restricted } }))}
-                />
-                <RecordFields type={type} draft={draft} mistakes={mistakes} onType={(typed) => change({ draft: { ...last.draft, ...typed } })} />
-                <div class="choices ends">
-                  <button disabled={busy}>{t('records.go_on')}</button>
-                  {isBegun() && (
-                    <button type="button" class="quiet" onClick={() => confirm(t('drafts.discard_asks')) && (setMistakes([]), next())}>
-                      {t('drafts.discard')}
-                    </button>
-                  )}
-                </div>
-              </>
-            )}
-          </form>
-        )}
-      </section>
-      <Busy busy={busy} />
-      {error && !isAsked && !isKept && <Trouble error={error} />}
-    </div>
+    <section>
+      {typeof ending === 'object' ? (
+        <Registered {...ending} />
+      ) : (
+        <>
+          <Heading>{t(`new.${ending}`)}</Heading>
+          <p>{t(`new.${ending}_next`)}</p>
+        </>
+      )}
+      <Action label={t('new.next')} onClick={() => finishAt('new')} />
+    </section>
   );
 }

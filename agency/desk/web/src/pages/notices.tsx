@@ -1,38 +1,20 @@
 // Deaths that may end papers of this office, and what waits to be told to partners.
 import { useEffect, useMemo, useState } from 'preact/hooks';
-import type { Command, Json } from '../desk';
+import type { ReplyOf } from '../call';
+import type { IncomingNotice as Notice, OutgoingNotice as Dispatch } from '../operations';
+import { Action, FinalWarning } from '../parts/actions';
 import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
 import { typedIn } from '../parts/catalogue';
 import { TextEntry } from '../parts/form';
 import { Heading } from '../parts/heading';
-import { nameIn, type Notice, NoticeView, partnerName, sourceOf, waitsAt } from '../parts/notice';
+import { nameIn, NoticeView, partnerName, sourceOf, waitsAt } from '../parts/notice';
 import { takePageRequest } from '../parts/page_request';
+import { type Column, Table } from '../parts/table';
 import { InEnglish, Trouble } from '../parts/trouble';
-import { Passphrase, runWithVault } from '../parts/vault';
+import { callWithVault } from '../parts/vault';
+import { renewCounts } from '../queue/counts';
 import { type Key, t, time, word } from '../words';
-
-interface Dispatch {
-  id: number;
-  partner: string;
-  state: 'waits' | 'withheld' | 'on_its_way';
-  since: string;
-  kind: 'new' | 'corrected' | 'withdrawn';
-  number: string | null;
-  may_have_left: boolean;
-  restricted: boolean;
-  refusal: string;
-  problem: string;
-  record_type: string | null;
-  attributes: Record<string, string> | null;
-}
-interface Listed {
-  notices: Notice[];
-  dispatches: Dispatch[];
-  partners: string[];
-  more: boolean;
-  followed: boolean;
-}
 
 const STOPPED: Record<string, Key> = { protected_person: 'trouble.protected_person', vault_restored: 'notices.before_restore' };
 
@@ -42,32 +24,34 @@ function groupOf({ waits, waits_at: offices, matched, partner }: Notice) {
   return matched || partner ? 'decided' : 'unmatched';
 }
 
-const run = async (verb: string, options: Command['options'] = {}): Promise<Json> => (await runWithVault({ command: `notices ${verb}`, options })).objects.pop();
+const purposeOf = ({ kind, partner }: Dispatch) => t(`notices.kind_${kind}` as Key, { partner: partnerName(partner) });
 
 function Release({ of, onDone }: { of: Dispatch; onDone: (said?: string, sends?: boolean) => void }) {
-  const [stated, setStated] = useState({ 'nobody-has-fled': false, requested: false });
+  const [stated, setStated] = useState({ nobody_has_fled: false, requested: false });
   const [passport, setPassport] = useState('');
   const { busy, error, attempt } = useAttempt();
   const { record_type: type, attributes, kind } = of;
   const typed = useMemo(() => type && attributes && typedIn(type, attributes), [of]);
-  const decide = (verb: string, said: Key, more = {}) =>
+  const decide = (verb: 'release' | 'withdraw' | 'withhold', said: Key, more = {}) =>
     attempt(async () => {
-      await run(verb, { id: String(of.id), to: of.partner, ...more });
+      await callWithVault(`notices ${verb}`, { id: [of.id], to: of.partner, ...more });
       onDone(t(said), verb !== 'withhold');
     });
-  const statements = (['nobody-has-fled', 'requested'] as const).slice(0, type === 'death' ? 1 : 2);
+  const statements = (['nobody_has_fled', 'requested'] as const).slice(0, type === 'death' ? 1 : 2);
   const mayRelease = kind !== 'withdrawn' && of.state !== 'on_its_way';
   return (
     <section aria-busy={busy}>
       <Heading of={of} dir="auto">
         {nameIn(attributes)}
       </Heading>
-      <p>{t(`notices.kind_${kind}`, { partner: partnerName(of.partner) })}</p>
+      <p>{purposeOf(of)}</p>
       {of.restricted && <p class="trouble">{t('notices.restricted')}</p>}
       {type && typed && <Attributes type={type} of={typed} />}
       {mayRelease && (
         <>
-          <p class="notice">{t('notices.refugees')}</p>
+          <FinalWarning>
+            <p>{t('notices.refugees')}</p>
+          </FinalWarning>
           <fieldset class="ticks offices">
             <legend>{t('notices.statement')}</legend>
             {statements.map((name) => (
@@ -83,7 +67,7 @@ function Release({ of, onDone }: { of: Dispatch; onDone: (said?: string, sends?:
       {error && <Trouble error={error} />}
       <div class="choices">
         {mayRelease && (
-          <button type="button" disabled={busy || !statements.every((name) => stated[name])} onClick={() => decide('release', 'notices.released', { ...stated, ...(passport.trim() && { passport }) })}>
+          <button type="button" class="danger" disabled={busy || !statements.every((name) => stated[name])} onClick={() => decide('release', 'notices.released', { ...stated, ...(passport.trim() && { passport }) })}>
             {t('notices.release')}
           </button>
         )}
@@ -105,46 +89,44 @@ function Release({ of, onDone }: { of: Dispatch; onDone: (said?: string, sends?:
   );
 }
 
-function Items<Item extends Notice | Dispatch>({ title, all, always, onOpen }: { title: Key; all: Item[]; always?: boolean; onOpen: (one: Item) => void }) {
-  if (all.length === 0 && !always) return null;
+function Remarks({ one }: { one: Notice | Dispatch }) {
+  if ('notice' in one) {
+    return (
+      <>
+        <bdi>{sourceOf(one)}</bdi>
+        {one.state !== 'new' && <span class="hint">{word('notices', `state_${one.state}`)}</span>}
+        {one.waits_at.length > 0 && <span class="hint">{waitsAt(one)}</span>}
+      </>
+    );
+  }
   return (
-    <section class="task" aria-label={t(title)}>
-      <div class="head">
-        <h2>{t(title)}</h2>
-        {all.length === 0 && <span class="tag">{t('start.nothing')}</span>}
-      </div>
-      <ul>
-        {all.map((one: Notice | Dispatch) => (
-          <li key={'notice' in one ? one.notice : one.id + one.partner}>
-            <p>
-              <strong>
-                <bdi>{nameIn(one.attributes)}</bdi>
-              </strong>
-              <span class="hint">
-                {one.record_type && `${word('type', one.record_type)} · `}
-                {'number' in one && one.number && <><bdi class="breakable">{one.number}</bdi> · </>}
-                <bdi>{'notice' in one ? sourceOf(one) : t(`notices.kind_${one.kind}`, { partner: partnerName(one.partner) })}</bdi> · {time('notice' in one ? one.time : one.since)}
-              </span>
-            </p>
-            {'notice' in one && one.state !== 'new' && <p>{t(`notices.state_${one.state}`)}</p>}
-            {'notice' in one && one.waits_at.length > 0 && <p>{waitsAt(one)}</p>}
-            {'restricted' in one && one.restricted && <p class="mistake">{t('notices.restricted')}</p>}
-            {'refusal' in one && one.refusal && <p class="mistake">{t(STOPPED[one.refusal] ?? 'notices.refused')}</p>}
-            {'problem' in one && one.problem && <InEnglish text={one.problem} />}
-            <div class="choices">
-              <button type="button" class="quiet" onClick={() => onOpen(one as Item)}>
-                {t('notices.open')}
-              </button>
-            </div>
-          </li>
-        ))}
-      </ul>
+    <>
+      <bdi class="breakable">{one.number}</bdi> · <bdi>{purposeOf(one)}</bdi>
+      {one.restricted && <p class="mistake">{t('notices.restricted')}</p>}
+      {one.refusal && <p class="mistake">{t(STOPPED[one.refusal] ?? 'notices.refused')}</p>}
+      {one.problem && <InEnglish text={one.problem} folded />}
+    </>
+  );
+}
+
+function Items({ title, all, always, onOpen }: { title: Key; all: (Notice | Dispatch)[]; always?: boolean; onOpen: (one: Notice | Dispatch) => void }) {
+  if (all.length === 0 && !always) return null;
+  const columns: Column<Notice | Dispatch>[] = [
+    { title: t('queue.person'), cell: (one) => <bdi>{nameIn(one.attributes)}</bdi> },
+    { title: t('queue.record'), cell: (one) => [one.record_type && `${word('type', one.record_type)} · `, <Remarks key="" one={one} />], kind: 'bare' },
+    { title: t('queue.since'), cell: (one) => time('notice' in one ? one.time : one.since) },
+    { title: t('queue.next'), cell: (one) => <Action label={t('notices.open')} onClick={() => onOpen(one)} />, kind: 'bare' },
+  ];
+  return (
+    <section aria-label={t(title)}>
+      <h2>{t(title)}</h2>
+      {all.length > 0 ? <Table label={t(title)} columns={columns} rows={all} /> : <p>{t('start.nothing')}</p>}
     </section>
   );
 }
 
 export function Notices() {
-  const [listed, setListed] = useState<Listed>();
+  const [listed, setListed] = useState<ReplyOf<'notices list'>>();
   const [opened, setOpened] = useState<Notice | Dispatch>();
   const [said, setSaid] = useState('');
   const [troubles, setTroubles] = useState<string[]>([]);
@@ -152,15 +134,22 @@ export function Notices() {
   const load = (sends = false) =>
     attempt(async () => {
       try {
-        const done = sends ? await run('exchange', { now: true }) : { in: [], problems: [] };
-        setTroubles([...done.in.filter(({ why }: Json) => why).map(({ file, why }: Json) => `${file}: ${why}`), ...done.problems]);
+        const done = sends ? await callWithVault('notices exchange', { now: true }) : { in: [], problems: [] };
+        setTroubles([...done.in.filter(({ why }) => why).map(({ file, why }) => `${file}: ${why}`), ...done.problems]);
       } finally {
-        setListed(await run('list', { all: true }));
+        setListed(await callWithVault('notices list', { all: true }));
+        renewCounts();
       }
     });
   useEffect(() => {
     const requested = takePageRequest('notices');
-    void (requested ? attempt(async () => setOpened(await run('show', { death: String(requested.death) }))) : load());
+    if (!requested) return void load();
+    void attempt(async () => {
+      if ('death' in requested) return setOpened(await callWithVault('notices show', requested));
+      const all = await callWithVault('notices list', { all: true });
+      setListed(all);
+      setOpened(all.dispatches.find(({ id, partner }) => id === requested.release && partner === requested.partner));
+    });
   }, []);
   const close = (what = '', sends = false) => {
     setSaid(what);
@@ -172,7 +161,6 @@ export function Notices() {
   const dispatches = (state: Dispatch['state']) => listed?.dispatches.filter((one) => one.state === state) ?? [];
   return (
     <div aria-busy={busy}>
-      <Passphrase />
       {opened && ('notice' in opened ? <NoticeView id={opened.notice} onDone={close} /> : <Release of={opened} onDone={close} />)}
       {!opened && (
         <>
@@ -189,7 +177,7 @@ export function Notices() {
           {error && <Trouble error={error} />}
           {troubles.length > 0 && (
             <div class="trouble" role="alert">
-              {t('notices.troubles')} <InEnglish text={troubles.join(' · ')} />
+              {t('notices.troubles')} <InEnglish text={troubles.join(' · ')} folded />
             </div>
           )}
           {listed && (

@@ -7,7 +7,7 @@ import type { Choice } from '../parts/choices';
 import { ChoiceEntry, ErrorSummary, type Mistake, TextEntry } from '../parts/form';
 import { Heading } from '../parts/heading';
 import { Trouble } from '../parts/trouble';
-import { Passphrase, runWithVault } from '../parts/vault';
+import { callWithVault } from '../parts/vault';
 import { purposeName } from '../parts/whom';
 import { number, t, word } from '../words';
 
@@ -114,7 +114,7 @@ function Tagging() {
   const tag = () =>
     attempt(async () => {
       setTagged(undefined);
-      setTagged((await runWithVault({ command: 'records tag' }, setJob)).objects[0].tagged);
+      setTagged((await callWithVault('records tag', {}, { onProgress: setJob })).tagged);
     });
   return (
     <section aria-busy={busy}>
@@ -164,7 +164,6 @@ export function Permissions({ about }: { about: About }) {
   const types: string[] = mineOf(agencies)?.issues ?? [];
   return (
     <div aria-busy={busy}>
-      <Passphrase />
       {asked ? (
         <section>
           <Heading of={asked}>{t('permit.check')}</Heading>

@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { type About, type Command, DeskError, finish, type Job, jobs, type Json, read, saveAs, send } from '../desk';
+import type { RequestOf } from '../call';
+import { type About, DeskError, finish, type Job, jobs, type Json, read, saveAs, send } from '../desk';
 import { Edited, type Edits, type Mending, MendingContext, SaveCorrections, withEdit } from '../parts/cells';
 import { changed, Columns, countOpen, type Said } from '../parts/columns';
 import { takePageRequest } from '../parts/page_request';
@@ -14,7 +15,7 @@ import { Heading } from '../parts/heading';
 import { keptRows, look, NOTHING_SAID, type Source, type Table } from '../parts/table_check';
 import { Trouble } from '../parts/trouble';
 import { contentOf, discardDraft, loadDrafts, saveDraft } from '../parts/drafts';
-import { callWithVault, Passphrase, runWithVault } from '../parts/vault';
+import { callWithVault, jobWithVault } from '../parts/vault';
 import { counted, number, t, whyOf } from '../words';
 
 // What the page shows when somebody comes back from another page.
@@ -74,7 +75,7 @@ interface ReviewProps {
   busy: boolean;
   onSay: (say: (said: Said) => Said) => void;
   onEdit: Mending['onEdit'];
-  onPublish: (options: Record<string, boolean>) => void;
+  onPublish: (options: RequestOf<'publish'>) => void;
   onFile: OnFile;
 }
 function Review({ table, busy, onSay, onEdit, onPublish, onFile }: ReviewProps) {
@@ -83,7 +84,7 @@ function Review({ table, busy, onSay, onEdit, onPublish, onFile }: ReviewProps) 
   const checked = isRenumbered ? undefined : table.checked;
   const [confirmedFor, setConfirmedFor] = useState<Table>(); // another answer may make other rows revoked
   const attestsRevoked = confirmedFor === table;
-  const publish = (options: Record<string, boolean>) => onPublish({ ...options, 'attest-revoked': attestsRevoked });
+  const publish = (options: RequestOf<'publish'>) => onPublish({ ...options, attest_revoked: attestsRevoked });
   const hasDecisions = attestsRevoked || !!checked?.revoked_attested || !!table.decide;
   const open = proposal ? countOpen(proposal, wrong) : 0;
   const mending = table.cells && { cells: table.cells, edits: table.edits, onEdit };
@@ -96,7 +97,7 @@ function Review({ table, busy, onSay, onEdit, onPublish, onFile }: ReviewProps) 
   // Every button that publishes also changes the statuses.
   const andStatuses = statuses > 0 && t('register.comma') + t(revoked > 0 ? 'register.and_revoke' : 'register.and_statuses', { count: number(revoked || statuses) });
   const decision = table.held && <DecideRows held={table.held} decide={table.decide} onDecide={(decide) => onSay((said) => ({ ...said, decide }))} />;
-  const leftOut = { 'skip-bad': true };
+  const leftOut = { skip_bad: true };
   return (
     <MendingContext.Provider value={mending}>
       <section>
@@ -325,13 +326,13 @@ export function Register(_: { about: About }) {
     edits.current = withEdit(edits.current, table!.cells!, line, column, text);
     lookAgain();
   };
-  const publish = (options: Record<string, boolean>) =>
+  const publish = (options: RequestOf<'publish'>) =>
     attempt(async () => {
       const { name, file, mapping, mended, kept, decide } = table!;
-      const command: Command = { command: 'publish', words: [mended?.out ?? file], options: { mapping, name, yes: true, ...(decide && { decide }), ...options } };
+      const request = { file: mended?.out ?? file, mapping, name, yes: true, decide: decide || '', ...options };
       const about = { page: 'register', name, mended };
       setJob({ job: 0, about, done: false, exit: 0, progress: 0, total: 0 });
-      show(await runWithVault({ ...command, about }, setJob));
+      show(await jobWithVault('publish', request, { about, onProgress: setJob }));
       // What is still wrong has become a new item.
       if (kept) await callWithVault('records waiting', { dismiss: [kept.item], without_records: true });
     });
@@ -345,7 +346,6 @@ export function Register(_: { about: About }) {
         if (!busy) void open(event.dataTransfer?.files[0]);
       }}
     >
-      <Passphrase />
       {job ? (
         <Publishing job={job} />
       ) : undoing ? (

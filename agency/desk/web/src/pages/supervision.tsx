@@ -1,133 +1,142 @@
-// A supervisor's offices: what waits in each, how much it registers, and its clerks.
-import { useEffect, useState } from 'preact/hooks';
-import { call } from '../call';
+// A supervisor's totals, the offices by backlog, and the clerks of each.
+import { useState } from 'preact/hooks';
+import { call, type ReplyOf } from '../call';
 import type { About, OfficeName } from '../desk';
-import type { Operations } from '../operations';
-import { useAttempt } from '../parts/attempt';
+import { Action } from '../parts/actions';
+import { useLoad } from '../parts/attempt';
 import { BarChart } from '../parts/bar_chart';
-import { Figures, shortDate } from '../parts/day_figures';
-import { Heading } from '../parts/heading';
 import { type Change, ChangeClerk } from '../parts/change_clerk';
+import { Figures, shortDate } from '../parts/day_figures';
+import { TextEntry } from '../parts/form';
+import { Heading } from '../parts/heading';
 import { Recovery } from '../parts/recovery';
+import { type Column, Pager, Table } from '../parts/table';
 import { Trouble } from '../parts/trouble';
 import { sum } from '../parts/unusual_days';
 import { type Key, number, t, word } from '../words';
 
-type Overview = Operations['clerk overview']['reply'];
-type Office = Overview['offices'][number];
+type Office = ReplyOf<'clerk overview'>['offices'][number];
+type Clerk = Office['clerks'][number];
 
-const OFFICES_IN_PAGE = 10;
-const BACKLOG: Record<Exclude<keyof Office['backlog'], 'more'>, Key> = {
-  undecided: 'act.hold',
-  unsent: 'start.unsent',
-  refused: 'start.refused',
-  duplicates: 'start.duplicates',
-  notices: 'menu.notices',
-  requests: 'menu.approvals',
-  to_print: 'start.to_print',
-};
+const OFFICES_ON_PAGE = 20;
+const KINDS: [Key, (backlog: Office['backlog']) => number][] = [
+  ['queue.kind.approval', ({ requests }) => requests],
+  ['queue.kind.notice', ({ notices }) => notices],
+  ['queue.kind.case', ({ cases, duplicates, undecided }) => cases + duplicates + undecided],
+  ['queue.kind.refused', ({ refused, unsent }) => refused + unsent],
+  ['queue.kind.print', ({ to_print }) => to_print],
+];
 
 const nameOf = ({ code, name }: OfficeName) => (code ? name : t('staff.agency'));
+const backlogOf = ({ backlog }: Office) => number(sum(KINDS.map(([, count]) => count(backlog)))) + (backlog.more ? '+' : '');
 
-function Backlog({ backlog }: Pick<Office, 'backlog'>) {
-  const waiting = Object.entries(BACKLOG).map(([kind, key]) => [key, backlog[kind as keyof typeof BACKLOG]] as const).filter(([, count]) => count > 0);
+function Totals({ office }: { office: Office }) {
+  const totals = [[t('staff.backlog'), backlogOf(office)], ...KINDS.map(([key, count]) => [t(key), number(count(office.backlog))])];
   return (
-    <div>
-      <h3>{t('start.title')}</h3>
-      {waiting.length === 0 && <p>{t('start.nothing')}</p>}
-      <ul class="rows">
-        {waiting.map(([key, count]) => (
-          <li key={key}>
-            {t(key)}: <strong>{number(count)}</strong>
-          </li>
-        ))}
-      </ul>
-      {backlog.more && <p class="hint">{t('staff.more')}</p>}
-    </div>
+    <dl class="totals">
+      {totals.map(([label, count]) => (
+        <div key={label}>
+          <dt>{label}</dt>
+          <dd>{count}</dd>
+        </div>
+      ))}
+    </dl>
   );
 }
 
-function OneOffice({ office, days, me, onChange }: { office: Office; days: string[]; me?: string; onChange: (change: Change) => void }) {
-  const { registrations: values, clerks } = office;
-  const title = t('staff.registrations', { days: number(days.length), count: number(sum(values)) });
-  const button = (change: Change['change'], name: string) => (
-    <button type="button" class="quiet" aria-label={`${t(`staff.${change}`)}: ${name}`} onClick={() => onChange({ change, name, office: office.code })}>
-      {t(`staff.${change}`)}
+function OfficeTable({ offices, onOpen }: { offices: Office[]; onOpen: (code: string) => void }) {
+  const [{ sought, page }, setView] = useState({ sought: '', page: 0 });
+  const fits = (text: string) => text.toLowerCase().includes(sought.trim().toLowerCase());
+  const found = offices.filter(({ code, name, clerks }) => [code, name, ...clerks.map((one) => one.name)].some(fits));
+  const name = (office: Office) => (
+    <button type="button" class="plain" onClick={() => onOpen(office.code)}>
+      <bdi>{office.name}</bdi> <bdi class="aside">{office.code}</bdi>
     </button>
   );
+  const columns: Column<Office>[] = [
+    { title: t('records.office'), cell: name },
+    { title: t('staff.backlog'), cell: (office) => <strong>{backlogOf(office)}</strong>, kind: 'number' },
+    ...KINDS.map(([key, count]): Column<Office> => ({ title: t(key), cell: ({ backlog }) => number(count(backlog)), kind: 'number' })),
+    { title: t('undo.added'), cell: ({ registrations }) => number(sum(registrations)), kind: 'number' },
+  ];
+  const end = (page + 1) * OFFICES_ON_PAGE;
   return (
-    <section class="task" aria-label={`${nameOf(office)} ${office.code}`}>
-      <h2>
-        <bdi>{nameOf(office)}</bdi> {office.code && <bdi class="hint">({office.code})</bdi>}
-      </h2>
-      <div class="charts">
-        <Backlog backlog={office.backlog} />
-        <div>
-          <h3>{title}</h3>
-          <BarChart name={title} bars={{ labels: days.map(shortDate), values, marked: values.map(() => false) }} />
-          <Figures dates={days} columns={[{ name: t('ledger.attested'), values }]} />
-        </div>
-      </div>
-      <h3>{t('staff.clerks')}</h3>
-      <ul>
-        {clerks.map(({ name, supervisor, by_provider }) => (
-          <li key={name} class="clerk">
-            <span class="breakable">
-              <bdi>{name}</bdi> {supervisor && `(${word('actor', 'supervisor')})`}
-            </span>
-            <div class="choices">
-              {!by_provider && button('move', name)}
-              {!by_provider && name !== me && button('reset', name)}
-              {name !== me && button('remove', name)}
-            </div>
-          </li>
-        ))}
-      </ul>
-      <button type="button" onClick={() => onChange({ change: 'add', name: '', office: office.code })}>
-        {t('staff.add')}
-      </button>
+    <section>
+      <h2>{t('staff.by_backlog')}</h2>
+      <TextEntry id="sought" label={t('staff.search')} value={sought} onValue={(typed) => setView({ sought: typed, page: 0 })} />
+      {found.length > 0 && <Table label={t('staff.by_backlog')} columns={columns} rows={found.slice(end - OFFICES_ON_PAGE, end)} />}
+      <p class="hint ends" role="status">
+        {t('staff.shown', { count: number(found.length), total: number(offices.length) })}
+      </p>
+      <Pager page={page} hasMore={found.length > end} onPage={(next) => setView({ sought, page: next })} />
     </section>
   );
 }
 
-export function Supervision({ about }: { about: About }) {
-  const [shown, setShown] = useState<Overview & { search: string; skip: number }>();
-  const [change, setChange] = useState<Change>();
-  const { busy, error, attempt } = useAttempt();
-  const load = (search = shown?.search ?? '', skip = shown?.skip ?? 0) =>
-    attempt(async () => setShown({ ...(await call('clerk overview', { skip, ...(search && { search }) })), search, skip }));
-  useEffect(() => void load(), []);
-  if (change) return <ChangeClerk asked={change} own={about.user?.office} onBack={() => (setChange(undefined), void load())} />;
-  const turn = (label: Key, skip: number) => (
-    <button type="button" class="quiet" onClick={() => load(undefined, skip)}>
-      {t(label)}
+function Registrations({ values, days }: { values: number[]; days: string[] }) {
+  const title = t('staff.registrations', { days: number(days.length), count: number(sum(values)) });
+  return (
+    <section>
+      <h2>{title}</h2>
+      <BarChart name={title} bars={{ labels: days.map(shortDate), values, marked: values.map(() => false) }} />
+      <Figures dates={days} columns={[{ name: t('ledger.attested'), values }]} />
+    </section>
+  );
+}
+
+function Clerks({ office, me, onChange }: { office: Office; me?: string; onChange: (change: Change) => void }) {
+  const button = (change: Change['change'], name: string) => (
+    <button type="button" class={change === 'remove' ? 'quiet final' : 'quiet'} aria-label={`${t(`staff.${change}`)}: ${name}`} onClick={() => onChange({ change, name, office: office.code })}>
+      {t(`staff.${change}`)}
     </button>
   );
+  const actions = ({ name, by_provider }: Clerk) => (
+    <div class="choices">
+      {!by_provider && button('move', name)}
+      {!by_provider && name !== me && button('reset', name)}
+      {name !== me && button('remove', name)}
+    </div>
+  );
+  const columns: Column<Clerk>[] = [
+    { title: t('staff.name'), cell: ({ name, supervisor }) => <bdi class="breakable">{supervisor ? `${name} (${word('actor', 'supervisor')})` : name}</bdi> },
+    { title: t('queue.next'), cell: actions, kind: 'bare' },
+  ];
+  return (
+    <section>
+      <h2>{t('staff.clerks')}</h2>
+      {office.clerks.length > 0 && <Table label={t('staff.clerks')} columns={columns} rows={office.clerks} />}
+      <div class="choices ends">
+        <Action label={t('staff.add')} look="primary" onClick={() => onChange({ change: 'add', name: '', office: office.code })} />
+      </div>
+    </section>
+  );
+}
+
+export function Supervision({ about: { user } }: { about: About }) {
+  const { value: overview, busy, error, reload } = useLoad(() => call('clerk overview', { by_backlog: true }));
+  const [code, setCode] = useState<string>();
+  const [change, setChange] = useState<Change>();
+  if (change) return <ChangeClerk asked={change} own={user?.office} onBack={() => (setChange(undefined), void reload())} />;
+  if (!overview) return error ? <Trouble error={error} /> : <div aria-busy />;
+  const [own, ...below] = overview.offices;
+  const office = below.find((one) => one.code === code) ?? own;
   return (
     <div aria-busy={busy}>
       <section>
-        <Heading of={shown?.skip}>{t('menu.supervision')}</Heading>
-        <p>{t('staff.how')}</p>
-        <form onSubmit={(event) => (event.preventDefault(), load(String(new FormData(event.currentTarget).get('sought')).trim(), 0))}>
-          <label for="sought">{t('staff.search')}</label>
-          <div class="row">
-            <input id="sought" name="sought" type="search" autocomplete="off" dir="auto" defaultValue={shown?.search} />
-            <button disabled={busy}>{t('records.find')}</button>
-          </div>
-        </form>
-        <p class="ends" role="status">
-          {shown && t('staff.shown', { count: number(shown.offices.length), total: number(shown.total) })}
-        </p>
-      </section>
-      {error && <Trouble error={error} />}
-      {shown && <Recovery overview={shown} isStateWide={!about.user?.office} onDecided={() => load()} />}
-      {shown?.offices.map((office) => <OneOffice key={office.code} office={office} days={shown.days} me={about.user?.name} onChange={setChange} />)}
-      {shown && (
-        <div class="choices">
-          {shown.skip > 0 && turn('search.previous', Math.max(0, shown.skip - OFFICES_IN_PAGE))}
-          {shown.skip + shown.offices.length < shown.total && turn('search.next', shown.skip + shown.offices.length)}
+        <div class="title spread">
+          <Heading of={code} dir="auto">
+            {nameOf(office)}
+          </Heading>
+          {office === own ? <Action label={t('approvals.refresh')} onClick={reload} /> : <Action label={t('records.back')} onClick={() => setCode(undefined)} />}
         </div>
-      )}
+        {error && <Trouble error={error} />}
+        <Totals office={office} />
+        <p class="hint">{t('staff.how')}</p>
+      </section>
+      {office === own && <Recovery overview={overview} isStateWide={!user?.office} onDecided={reload} />}
+      {office === own && below.length > 0 && <OfficeTable offices={below} onOpen={setCode} />}
+      <Registrations key={office.code} values={office.registrations} days={overview.days} />
+      <Clerks office={office} me={user?.name} onChange={setChange} />
     </div>
   );
 }

@@ -1,6 +1,7 @@
 // Asks a wallet for some attributes, and shows the verdict on its answer.
 import { useState } from 'preact/hooks';
-import type { Command, Json } from '../desk';
+import { call, type RequestOf } from '../call';
+import type { Json } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
 import { allSlotsOf, CREDENTIAL_TYPES, labelOf } from '../parts/catalogue';
@@ -9,15 +10,11 @@ import { InEnglish, Trouble } from '../parts/trouble';
 import { Origin, Verdict } from '../parts/verdict';
 import { type Invitation, WalletCode } from '../parts/wallet_code';
 import { t, word } from '../words';
-import { verify } from './check';
 
 const MOST_ASKED = 12;
 const USUAL = /^(party_\d_)?((family|given)_name_latin|birth_date|nationality)$|^(over_18_at_issue|(death|marriage)_date)$/;
 
-async function askWallet(options: Command['options']): Promise<Json> {
-  const { objects } = await verify(undefined, { ...options, wallet: true });
-  return objects[objects.length - 1];
-}
+const askWallet = (request: RequestOf<'verify wallet'>): Promise<Json> => call('verify wallet', { ...request, or_offline: true });
 
 function Result({ result, onNext }: { result: Json; onNext: () => void }) {
   return (

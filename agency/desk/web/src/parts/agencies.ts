@@ -1,4 +1,7 @@
 // The agencies' names. The desk knows them from its own files, so also without a network and before a log-in.
+import { language } from '../words';
+import { twoLetters } from './choices';
+
 let names = new Map<string, string>();
 
 /** Takes the names by their ids. */
@@ -6,3 +9,9 @@ export const knowAgencies = (known: Record<string, string>) => void (names = new
 
 /** "Immigration Department" for "VNM-XNC"; the id if the name is not known. */
 export const agencyName = (id: string): string => names.get(id) ?? id;
+
+/** "Immigration Department (Vietnam)", because several states may use one name. */
+export function agencyWithState(id: string): string {
+  const country = twoLetters(id.split('-')[0]);
+  return country ? `${agencyName(id)} (${new Intl.DisplayNames(language, { type: 'region' }).of(country)})` : agencyName(id);
+}

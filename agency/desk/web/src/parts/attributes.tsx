@@ -22,7 +22,7 @@ export function useWords(type: string, of: Record<string, Json>): WordedSection[
     };
     host.inWords(type, of).then(show, () => {}); // the desk has ended: whatever is done next says so
     return () => void (over = true);
-  }, [type, of]);
+  }, [type, JSON.stringify(of)]);
   return sections;
 }
 

@@ -1,7 +1,7 @@
 // The audit of the ledger as a report for the printer.
 import type { Json } from '../desk';
-import { type Key, number, t, time } from '../words';
-import { agencyName } from './agencies';
+import { type Key, number, t, zonedTime } from '../words';
+import { agencyWithState } from './agencies';
 import { Heading } from './heading';
 import { MonthsOfAgencies, UnusualInLedger } from './ledger_charts';
 import { agencyInSentence } from './ledger_words';
@@ -30,7 +30,7 @@ function Findings({ audit, since }: { audit: Json; since: boolean }) {
     <section>
       <h2>{t('report.findings')}</h2>
       <ul class="rows">
-        {audit.ok && <li>{t('ledger.signed', { time: time(audit.head_time) })}</li>}
+        {audit.ok && <li>{t('ledger.signed', { time: zonedTime(audit.head_time) })}</li>}
         {audit.ok && since && <li>{t('ledger.since_agrees')}</li>}
         {audit.missing && <li>{t('ledger.missing', { count: number(audit.missing.entries) })}</li>}
         {audit.finding && (
@@ -56,7 +56,7 @@ function Findings({ audit, since }: { audit: Json; since: boolean }) {
 
 /** `since`: the audit was compared with an earlier report. */
 export function AuditReport({ audit, since, agency, onBack }: { audit: Json; since: boolean; agency: string; onBack: () => void }) {
-  const signers = audit.signed_by.map((one: Json) => `\u2068${agencyName(one.agency)}\u2069`).join(t('register.comma'));
+  const signers = audit.signed_by.map((one: Json) => `\u2068${agencyWithState(one.agency)}\u2069`).join(t('register.comma'));
   return (
     <div class="report">
       <section>
@@ -76,15 +76,15 @@ export function AuditReport({ audit, since, agency, onBack }: { audit: Json; sin
         <p>{t('report.checks')}</p>
         <Facts
           rows={[
-            ['report.auditor', `\u2068${agencyName(agency)}\u2069`],
+            ['report.auditor', `\u2068${agencyWithState(agency)}\u2069`],
             ['report.entries', number(audit.entries)],
             ['ledger.attested', number(audit.attestations)],
-            ['report.first', audit.entries > 0 ? time(audit.first_time) : undefined],
-            ['report.last', audit.entries > 0 ? time(audit.last_time) : undefined],
+            ['report.first', audit.entries > 0 ? zonedTime(audit.first_time) : undefined],
+            ['report.last', audit.entries > 0 ? zonedTime(audit.last_time) : undefined],
             ['report.signers', signers],
           ]}
         />
-        {audit.last_full_replay && <p>{t('ledger.replayed_all', { time: time(audit.last_full_replay) })}</p>}
+        {audit.last_full_replay && <p>{t('ledger.replayed_all', { time: zonedTime(audit.last_full_replay) })}</p>}
       </section>
       <Findings audit={audit} since={since} />
       <UnusualInLedger audit={audit} showsAll />

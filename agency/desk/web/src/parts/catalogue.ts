@@ -30,6 +30,13 @@ const NUMBERS = ['registration_number', 'document_number', 'individual_number', 
 /** The attribute with the record's own number. */
 export const numberOf = (type: string) => slotsOf(type).find(({ name }) => NUMBERS.includes(name))!.name;
 
+/** Returns a record's values, with its number as the office writes it. */
+export function asRegistered(record: { record_type: string; attributes: Record<string, string>; number_as_registered: string }): Record<string, string> {
+  return { ...record.attributes, [numberOf(record.record_type)]: record.number_as_registered };
+}
+
+export const OTHER_SCRIPT = /(?!\p{sc=Latin})\p{L}/u;
+
 export const labelOf = (attribute: string) => word('attribute', attribute);
 
 /** One of the values that the slot can have. "single" says one thing of a birth, and another of a person. */

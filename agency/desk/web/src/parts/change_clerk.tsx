@@ -8,7 +8,7 @@ import { useAttempt } from './attempt';
 import { ChoiceEntry, TextEntry } from './form';
 import { Heading } from './heading';
 import { PassphrasePart } from './passphrase_part';
-import { officeChoices } from './record_search';
+import { officeChoices } from './choices';
 import { Trouble } from './trouble';
 
 export interface Change {

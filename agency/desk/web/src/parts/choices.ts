@@ -1,4 +1,5 @@
 // What can be chosen for a value that is a code.
+import type { OfficeName } from '../operations';
 import { language, word } from '../words';
 
 export type Choice = [code: string, name: string];
@@ -22,3 +23,11 @@ export function countries(): Choice[] {
 
 /** Stateless and refugee are no places. */
 export const countriesFor = (attribute: string) => countries().filter(([code]) => attribute.endsWith('nationality') || !WITHOUT_COUNTRY.includes(code));
+
+let byThreeLetters = new Map<string, string>();
+export const knowCountries = (codes: Record<string, string>) => void (byThreeLetters = new Map(Object.entries(codes)));
+/** Returns "TH" for "THA", and nothing for a code that is no country's. */
+export const twoLetters = (code: string) => byThreeLetters.get(code);
+
+/** `none` names the choice without a code. */
+export const officeChoices = (offices: OfficeName[], none: string): Choice[] => [['', none], ...offices.map(({ code, name }): Choice => [code, `${name} (${code})`])];

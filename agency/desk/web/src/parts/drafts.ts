@@ -3,12 +3,12 @@ import { call } from '../call';
 import type { DeskError } from '../desk';
 import type { Operations } from '../operations';
 import { watchUnsaved } from './unsaved';
-import { callIfUnlocked } from './vault';
+import { callIfUnlocked, callWithVault } from './vault';
 
 export type Draft = Operations['records drafts']['reply']['drafts'][number];
 type Saving = Partial<Operations['records save-draft']['request']>;
 /** The record whose erasure removes the draft. */
-type Subject = Pick<Saving, 'attestation' | 'type' | 'number'>;
+export type Subject = Pick<Saving, 'attestation' | 'type' | 'number'>;
 
 const SAVE_EVERY_MS = 1000;
 const RETRY_MS = 5000;
@@ -43,6 +43,13 @@ export function saveDraft(form: string, value: unknown, subject: Subject = {}): 
   timer ??= setTimeout(sendDrafts, SAVE_EVERY_MS);
 }
 
+/** Keeps `value` at once, and rejects if the vault has not taken it. */
+export async function storeDraft(form: string, value: unknown, subject: Subject): Promise<void> {
+  await sendDrafts();
+  await callWithVault('records save-draft', { form, text: JSON.stringify(value), ...subject, create_vault: true });
+  unsent.delete(form);
+}
+
 export function discardDraft(form: string): Promise<void> {
   unsent.set(form, { form });
   return sendDrafts();
@@ -58,7 +65,7 @@ export async function loadDrafts(ask: typeof call = callIfUnlocked): Promise<Dra
 export const kindOf = ({ form }: Draft) => form.split(' ')[0];
 
 /** The command line can store any text, which then fills nothing in. */
-export function contentOf<T>({ text }: Draft): Partial<T> {
+export function contentOf<T>({ text }: Pick<Draft, 'text'>): Partial<T> {
   try {
     return { ...JSON.parse(text) };
   } catch {

@@ -4,7 +4,7 @@ import { counted, day, number, t, whyOf, word } from '../words';
 import { Attributes } from './attributes';
 import { labelOf, numberOf, slotsOf, typedIn, whose } from './catalogue';
 import { CellFields } from './cells';
-import { Differences } from './differences';
+import { Changes } from './comparison';
 import { ChoiceEntry } from './form';
 
 const MOST_BAD_ROWS = 10;
@@ -226,7 +226,7 @@ export function Corrections({ checked }: { checked: Checked }) {
       {checked.corrections.map(({ line, before, after }) => (
         <div key={line}>
           <h3 dir="auto">{whose(before)}</h3>
-          <Differences type={type} before={before} after={after} />
+          <Changes type={type} before={before} after={after} />
         </div>
       ))}
       {checked.corrected > checked.corrections.length && (

@@ -1,7 +1,7 @@
 // What each agency has attested and revoked over time.
 import { useState } from 'preact/hooks';
 import { number, t } from '../words';
-import { agencyName } from './agencies';
+import { agencyWithState } from './agencies';
 import { BarChart } from './bar_chart';
 import { Figures, shortDate, UnusualDays } from './day_figures';
 import { agencyInSentence } from './ledger_words';
@@ -25,7 +25,7 @@ const MONTHS = 'months';
 
 const countsOf = (rows: Counts[], agency: string, kind: Kind): ByDay =>
   Object.fromEntries(rows.filter((row) => row.agency === agency).map((row) => [row.day ?? row.month ?? '', row[kind]]));
-const agenciesIn = (rows: Counts[]) => [...new Set(rows.map(({ agency }) => agency))].sort((a, b) => agencyName(a).localeCompare(agencyName(b)));
+const agenciesIn = (rows: Counts[]) => [...new Set(rows.map(({ agency }) => agency))].sort((a, b) => agencyWithState(a).localeCompare(agencyWithState(b)));
 
 function lastDays({ head_time }: Chronicle, count: number): string[] {
   const today = head_time.slice(0, 10);
@@ -65,14 +65,14 @@ function OfAgency({ audit, agency, rows, dates, marks }: { audit: Chronicle; age
   const labels = dates.map(shortDate);
   return (
     <div class="charted">
-      <h3 dir="auto">{agencyName(agency)}</h3>
+      <h3 dir="auto">{agencyWithState(agency)}</h3>
       <div class="charts">
         {columns.map(({ name, values, marked }) => (
           <figure key={name}>
             <figcaption>
               {name} <strong>{number(sum(values))}</strong>
             </figcaption>
-            <BarChart name={`${agencyName(agency)}: ${name}, ${number(sum(values))}`} bars={{ labels, values, marked }} />
+            <BarChart name={`${agencyWithState(agency)}: ${name}, ${number(sum(values))}`} bars={{ labels, values, marked }} />
           </figure>
         ))}
       </div>

@@ -1,6 +1,6 @@
 // Entries of the ledger and decisions of the stewards, each as one sentence.
 import { counted, type Key, locale, number, t, word } from '../words';
-import { agencyName } from './agencies';
+import { agencyWithState } from './agencies';
 
 export interface Action {
   kind: string;
@@ -31,7 +31,7 @@ export interface Entry {
 
 /** A name or an address keeps its own direction in a sentence from right to left. */
 export const isolated = (text: string) => (document.documentElement.dir === 'rtl' ? `\u2068${text}\u2069` : text);
-export const agencyInSentence = (id: string) => isolated(agencyName(id));
+export const agencyInSentence = (id: string) => isolated(agencyWithState(id));
 export const listOf = (items: string[]) => new Intl.ListFormat(locale).format(items);
 
 /** "birth:strict" */

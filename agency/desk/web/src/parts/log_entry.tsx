@@ -2,7 +2,7 @@
 import { hasWords, number, t, time, word } from '../words';
 import { labelOf } from './catalogue';
 import { causeNames, SayWhy } from './why';
-import { objectionsIn } from './cases';
+import { objectionsIn } from './objections';
 
 /** As `log show` gives it. A damaged one has only its number. */
 export interface Line {

@@ -19,11 +19,13 @@ export function MenuButton({ open, onToggle }: { open: boolean; onToggle: () => 
 interface Props {
   names: string[];
   current: string;
+  /** How much waits on each page. */
+  counts: Record<string, string>;
   open: boolean;
   onChosen: () => void;
 }
 
-export function Menu({ names, current, open, onChosen }: Props) {
+export function Menu({ names, current, counts, open, onChosen }: Props) {
   const groups = GROUPS.filter((group) => names.some((name) => groupOf(name) === group));
   return (
     <nav id="menu" class={open ? 'menu open' : 'menu'} aria-label={t('menu')}>
@@ -34,7 +36,7 @@ export function Menu({ names, current, open, onChosen }: Props) {
             .filter((name) => groupOf(name) === group)
             .map((name) => (
               <a key={name} href={'#' + name} aria-current={name === current ? 'page' : undefined} onClick={onChosen}>
-                {titleOf(name)}
+                {titleOf(name)} {counts[name] && <bdi class="count">{counts[name]}</bdi>}
               </a>
             ))}
         </div>

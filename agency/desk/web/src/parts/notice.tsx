@@ -1,95 +1,38 @@
 // A death or a partner's notice, beside the records that may be the same person's.
 import { useEffect, useState } from 'preact/hooks';
-import { type Command, newFile, type OfficeName, read, saveAs } from '../desk';
+import type { ReplyOf } from '../call';
+import { newFile, read, saveAs } from '../desk';
+import type { DeathCandidate, IncomingNotice as Notice } from '../operations';
 import { type Key, t, time, word } from '../words';
 import { agencyName } from './agencies';
 import { useAttempt } from './attempt';
 import { Attributes } from './attributes';
-import { labelOf, slotsOf, whose } from './catalogue';
-import { valueOf } from './differences';
+import { whose } from './catalogue';
+import { Comparison } from './comparison';
 import { TextEntry } from './form';
 import { Heading } from './heading';
 import { Trouble } from './trouble';
-import { runWithVault } from './vault';
+import { callWithVault } from './vault';
 import { causeNames } from './why';
 
 type Values = Record<string, string>;
-
-/** As `notices list` gives it. */
-export interface Notice {
-  notice: number;
-  time: string;
-  record_type: string;
-  partner: string | null;
-  state: 'new' | 'corrected' | 'suspended' | 'revoked' | 'withdrawn' | 'replaced';
-  waits: boolean;
-  waits_at: OfficeName[];
-  matched: boolean;
-  attributes: Values | null;
-  passport: string;
-}
-interface Compared {
-  attestation_number: number;
-  record_type: string;
-  number: string;
-  attributes: Values;
-  match: boolean;
-  similar: boolean;
-  expired: boolean;
-  by_name_only: boolean;
-  sex_differs: boolean;
-  suspended: boolean;
-  marked: boolean;
-}
 
 export const partnerName = (partner: string) => `${agencyName(partner.split('.')[0])} (\u2066${partner}\u2069)`;
 export const sourceOf = ({ partner }: Notice) => (partner ? t('notices.from', { partner: partnerName(partner) }) : t('notices.here'));
 export const waitsAt = ({ waits_at: offices }: Notice) => t('notices.waits_at', { offices: offices.map(({ name }) => `\u2068${name}\u2069`).join(t('register.comma')) });
 export const nameIn = (attributes: Values | null) => (attributes ? whose(attributes) : t('notices.erased'));
 
-const withoutAccents = (text: string) => text.normalize('NFD').replace(/[\u0300-\u036f]/g, '').toUpperCase();
-
 /** Why only the clerk's own judgement can link this record to the death. */
-const doubtsOf = (one: Compared) => ([!one.match && (one.expired ? 'expired' : one.similar ? 'similar' : 'no_match'), one.by_name_only && 'by_name_only', one.sex_differs && 'sex_differs'].filter(Boolean) as string[]).map((doubt) => t(`notices.${doubt}` as Key)).join(' ');
-
-function SideBySide({ death, record }: { death: Values; record: Compared }) {
-  const { record_type: type, attributes } = record;
-  const names = slotsOf(type).map(({ name }) => name).filter((name) => name === 'birth_date' || name === 'sex' || (name in death && name in attributes && !name.startsWith('registration_')));
-  return (
-    <div class="scroll" tabIndex={0} role="region" aria-label={`${word('type', type)} ${record.number}`}>
-      <table>
-        <thead>
-          <tr>
-            <th scope="col">{t('differences.what')}</th>
-            <th scope="col">{t('notices.in_death')}</th>
-            <th scope="col">{t('notices.in_record')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {names.map((name) => (
-            <tr key={name}>
-              <td>{labelOf(name)}</td>
-              <td dir="auto">{valueOf('death', name, death[name])}</td>
-              <td dir="auto">
-                {valueOf(type, name, attributes[name])} {withoutAccents(death[name] ?? '') !== withoutAccents(attributes[name] ?? '') && <strong class="mistake">{t('notices.differs')}</strong>}
-              </td>
-            </tr>
-          ))}
-        </tbody>
-      </table>
-    </div>
-  );
-}
+const doubtsOf = (one: DeathCandidate) => ([!one.match && (one.expired ? 'expired' : one.similar ? 'similar' : 'no_match'), one.by_name_only && 'by_name_only', one.sex_differs && 'sex_differs'].filter(Boolean) as string[]).map((doubt) => t(`notices.${doubt}` as Key)).join(' ');
 
 /** `onDone` gets a sentence that says what has happened, or nothing. */
 export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string) => void }) {
-  const [shown, setShown] = useState<Notice & { records: Compared[]; followed: boolean; more: boolean }>();
+  const [shown, setShown] = useState<ReplyOf<'notices show'>>();
   const [ticked, setTicked] = useState<number[]>([]);
   const [search, setSearch] = useState('');
   const [asked, setAsked] = useState<'confirm' | 'undo'>();
   const { busy, error, attempt } = useAttempt();
-  const run = async (verb: string, options: Command['options'] = {}) => (await runWithVault({ command: `notices ${verb}`, words: [String(id)], options })).objects.pop();
-  const load = () => attempt(async () => setShown(await run('show', search.trim() ? { search: search.trim() } : {})));
+  const load = () => attempt(async () => setShown(await callWithVault('notices show', { notice: id, search: search.trim() })));
   useEffect(() => void load(), []);
   if (!shown) return error ? <Trouble error={error} /> : null;
 
@@ -98,15 +41,19 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
   const chosen = records.filter((one) => ticked.includes(one.attestation_number));
   const decide = () =>
     attempt(async () => {
-      const options = { attestation: chosen.map((one) => String(one.attestation_number)), 'by-hand': state === 'replaced' || chosen.some(doubtsOf) };
-      const done = await run(asked!, { yes: true, ...(asked === 'confirm' && options) });
-      const said = t(asked === 'confirm' ? 'notices.confirmed' : done.still_suspended.length > 0 ? 'notices.undone_in_part' : 'notices.undone');
+      if (asked === 'confirm') {
+        const attestation = chosen.map((one) => one.attestation_number);
+        await callWithVault('notices confirm', { notice: id, attestation, by_hand: state === 'replaced' || chosen.some(doubtsOf), yes: true });
+        return onDone(t('notices.confirmed'));
+      }
+      const done = await callWithVault('notices undo', { notice: id, yes: true });
+      const said = t(done.still_suspended.length > 0 ? 'notices.undone_in_part' : 'notices.undone');
       onDone(done.causes ? `${said} ${t('cause.all', { causes: causeNames(done.causes) })}` : said);
     });
   const save = () =>
     attempt(async () => {
       const out = newFile('txt');
-      await run('show', { out });
+      await callWithVault('notices show', { notice: id, out });
       saveAs(await read(out), `notice-${id}.presentation`);
     });
   const button = (label: Key, onClick: () => void, look = 'quiet', disabled = false) => (
@@ -129,7 +76,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
         <p>{t(`notices.${asked}_means`)}</p>
         {error && <Trouble error={error} />}
         <div class="choices">
-          {button(`notices.${asked}_yes`, decide, 'danger')}
+          {button(`notices.${asked}_yes`, decide, '')}
           {button('records.back', () => setAsked(undefined))}
         </div>
       </section>
@@ -144,7 +91,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
         <p>
           {word('type', type)} · <bdi>{sourceOf(shown)}</bdi> · {time(shown.time)}
         </p>
-        {state !== 'new' && <p class="notice">{t(`notices.state_${state}`)}</p>}
+        {state !== 'new' && <p class="notice">{word('notices', `state_${state}`)}</p>}
         {shown.waits_at.length > 0 && <p>{waitsAt(shown)}</p>}
         {!shown.followed && <p class="notice">{t('notices.not_followed')}</p>}
         {attributes && <Attributes type={type} of={attributes} />}
@@ -174,7 +121,9 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
                 {one.suspended && ` · ${t(one.marked ? 'notices.marked' : 'records.status_suspended')}`}
               </label>
               {(one.match || one.similar || one.expired) && !one.marked && doubtsOf(one) && <p class="mistake">{doubtsOf(one)}</p>}
-              {attributes && !one.expired && <SideBySide death={attributes} record={one} />}
+              {attributes && !one.expired && (
+                <Comparison sides={[{ title: t('notices.in_death'), type, attributes }, { title: t('notices.in_record'), type: one.record_type, attributes: one.attributes }]} />
+              )}
             </div>
           ))}
           {shown.more && <p class="notice">{t('notices.narrow')}</p>}
@@ -190,7 +139,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
       <div class="choices">
         {isValid && records.some((one) => !one.marked) && button('notices.confirm', () => setAsked('confirm'), '', chosen.length === 0)}
         {records.some((one) => one.marked) && button('notices.undo', () => setAsked('undo'))}
-        {shown.waits && button('notices.dismiss', () => attempt(() => run('dismiss').then(() => onDone(t('notices.dismissed')))))}
+        {shown.waits && button('notices.dismiss', () => attempt(() => callWithVault('notices dismiss', { notice: id }).then(() => onDone(t('notices.dismissed')))))}
         {shown.partner && attributes && button('notices.save', save)}
         {button('records.back', () => onDone())}
       </div>

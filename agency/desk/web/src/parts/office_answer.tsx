@@ -1,5 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { DeskError, isAway, type Json, run } from '../desk';
+import { call } from '../call';
+import { DeskError, isAway, type Json } from '../desk';
 import { counted, type Key, number, t, time, word } from '../words';
 import { why } from './answer';
 import { lacks, missing, type Permission, type Said, waysToAsk } from './lookup_rules';
@@ -46,8 +47,8 @@ function read({ found, in_doubt: inDoubt, validity, issuers: [issuer] }: Json, b
 export async function ask(said: Record<string, string>, { issuer, type, purpose }: Permission, by: string[]): Promise<Answer> {
   const words = Object.entries(said).map(([name, value]) => `${name}=${value}`);
   try {
-    const { objects } = await run({ command: 'lookup', words, options: { issuer, type, purpose, by } });
-    return { ...read(objects[0], by), spelling: objects[0].issuers[0] };
+    const reply: Json = await call('lookup', { words, issuer: [issuer], type, purpose, by });
+    return { ...read(reply, by), spelling: reply.issuers[0] };
   } catch (error) {
     const { code, message } = error as DeskError;
     if (code === 'INVALID_ARGUMENT') throw error;

@@ -1,20 +1,44 @@
-// What one page asks another to open. It is in no address, and so in no history.
+// Moves between pages. What one page asks another to show is in no address, and so in no history.
+import type { TaskRow } from '../operations';
+
+/** Tells the clerk what the last step has achieved. */
+export interface Outcome {
+  said: string;
+  warnings?: string[];
+  /** The attestation of a certificate that can be printed now. */
+  toPrint?: number | null;
+}
+
 interface PageRequests {
   register: { refused: number; name: string };
-  new: { refused: number; type: string } | { form: string };
-  notices: { death: number };
+  new: { refused: number; type: string };
+  notices: { death: number } | { release: number; partner: string };
+  task: TaskRow;
+  outcome: Outcome;
 }
 
 const open: Partial<PageRequests> = {};
 
-/** Goes to the page, which then takes the request. */
-export function sendTo<Page extends keyof PageRequests>(page: Page, requested: PageRequests[Page]): void {
-  open[page] = requested;
-  location.hash = page;
+/** Returns the parts of an address such as "#records/158/correct". */
+export const addressParts = () => location.hash.slice(1).split('/');
+
+/** Shows the page afresh, also if it has this address already. */
+export function goTo(address: string, how: 'pushState' | 'replaceState' = 'pushState'): void {
+  history[how](null, '', `#${address}`);
+  dispatchEvent(new HashChangeEvent('hashchange'));
 }
 
-/** A record's address has only its attestation number, which says nothing about the person. */
-export const openRecord = (attestation: number) => void (location.hash = `records/${attestation}`);
+/** Goes to the page, which then takes the request. */
+export function sendTo<Page extends keyof PageRequests>(page: Page, requested: PageRequests[Page], address: string = page): void {
+  open[page] = requested;
+  goTo(address);
+}
+
+/** Leaves a finished step, so that Back does not return to it. */
+export function finishAt(address: string, outcome?: Outcome): void {
+  open.outcome = outcome;
+  goTo(address, 'replaceState');
+}
 
 export function takePageRequest<Page extends keyof PageRequests>(page: Page): PageRequests[Page] | undefined {
   const requested = open[page] as PageRequests[Page] | undefined;

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import { type Job, newFile, read, saveAs } from '../desk';
 import { counted, language, number, t } from '../words';
 import { Trouble } from './trouble';
-import { runWithVault } from './vault';
+import { callWithVault } from './vault';
 
 // Those that certificates can have, each in its own name.
 const LANGUAGES = { en: 'English', ar: 'العربية', bn: 'বাংলা', es: 'Español', fil: 'Filipino', fr: 'Français', pt: 'Português', th: 'ไทย', vi: 'Tiếng Việt' };
@@ -66,12 +66,11 @@ export function Print({ label, attestations, published, name }: Props) {
     setJob(undefined);
     try {
       const out = newFile('pdf');
-      const options = { out, language: chosen, ...(attestations && { attestation: attestations }), ...(published && { published }) };
-      const { objects } = await runWithVault({ command: 'records certificate', options }, setJob);
+      const { pages } = await callWithVault('records certificate', { out, language: chosen, attestation: attestations, published }, { onProgress: setJob });
       const pdf = await read(out, 'application/pdf');
       const printed = print && (await openPrintWindow(frame.current!, pdf));
       if (!printed) saveAs(pdf, `${name}.pdf`);
-      setSaid(counted(printed ? 'print.printing' : 'print.done', objects[objects.length - 1].pages));
+      setSaid(counted(printed ? 'print.printing' : 'print.done', pages));
     } catch (e) {
       setError(e as Error);
     }

@@ -1,22 +1,23 @@
 // What a supervisor decides after a vault was restored (docs/guides/recovery.md).
-import { useEffect, useState } from 'preact/hooks';
-import { call } from '../call';
-import type { Tasks } from '../operations';
-import { t, time } from '../words';
-import { useAttempt } from './attempt';
+import { useState } from 'preact/hooks';
+import { call, type ReplyOf } from '../call';
+import { number, t, time } from '../words';
+import { FinalWarning } from './actions';
+import { useAttempt, useLoad } from './attempt';
 import { Tick } from './form';
 import { Trouble } from './trouble';
 import { Undecided } from './undecided';
 
 interface StepProps {
   says: string;
+  warning?: string;
   statement: string;
   action: string;
   mayDecide: boolean;
   onYes: () => Promise<unknown>;
 }
 /** Each step is final, so the supervisor first ticks what it presumes. */
-function Step({ says, statement, action, mayDecide, onYes }: StepProps) {
+function Step({ says, warning, statement, action, mayDecide, onYes }: StepProps) {
   const [isStated, setStated] = useState(false);
   const { busy, error, attempt } = useAttempt();
   return (
@@ -25,6 +26,7 @@ function Step({ says, statement, action, mayDecide, onYes }: StepProps) {
       {error && <Trouble error={error} />}
       {mayDecide ? (
         <>
+          <FinalWarning>{warning && <p>{warning}</p>}</FinalWarning>
           <Tick label={statement} checked={isStated} onTick={setStated} />
           <button type="button" class="danger" disabled={busy || !isStated} onClick={() => attempt(async () => void (await onYes()))}>
             {action}
@@ -38,40 +40,38 @@ function Step({ says, statement, action, mayDecide, onYes }: StepProps) {
 }
 
 interface Props {
-  overview: { lost_attestations: boolean; notices_stopped: boolean };
+  overview: ReplyOf<'clerk overview'>;
   isStateWide: boolean;
   onDecided: () => void;
 }
-export function Recovery({ overview, isStateWide, onDecided }: Props) {
-  const [tasks, setTasks] = useState<Tasks>();
-  const { error, attempt } = useAttempt();
-  // Each view of a record is logged, so they are loaded only after the supervisor has asked for them.
-  const [showsRecords, setShowsRecords] = useState(false);
-  useEffect(() => void attempt(async () => setTasks(await (showsRecords ? call('records waiting', {}) : call('tasks summary', {})))), [overview, showsRecords]);
+export function Recovery({ overview, isStateWide, onDecided: renewOverview }: Props) {
+  const { value: tasks, error, reload } = useLoad(async () => {
+    const summary = await call('tasks summary', {});
+    return summary.undecided_count > 0 ? call('records waiting', {}) : summary; // Only the second is a logged view.
+  });
+  const onDecided = () => reload().then(renewOverview);
+  const { lost_count: lost } = overview;
   if (!tasks) return error ? <Trouble error={error} /> : null;
   const step = (kind: 'lost' | 'held' | 'notices', decide: () => Promise<unknown>, key = '', values = {}) => (
-    <Step key={kind + key} says={t(`recovery.${kind}`, values)} statement={t(`recovery.${kind}_tick`)} action={t(`recovery.${kind}_yes`)} mayDecide={isStateWide} onYes={() => decide().then(onDecided)} />
+    <Step key={kind + key} says={t(`recovery.${kind}`, values)} warning={kind === 'lost' ? t('recovery.lost_warning', { count: number(lost ?? 0) }) : undefined} statement={t(`recovery.${kind}_tick`)} action={t(`recovery.${kind}_yes`)} mayDecide={isStateWide} onYes={() => decide().then(onDecided)} />
   );
+  const lacksCount = overview.lost_attestations && isStateWide && lost === undefined;
   const settle = { yes: true, without_records: true };
   const steps = [
-    ...(overview.lost_attestations ? [step('lost', () => call('records waiting', { revoke_lost: true, ...settle }))] : []),
+    ...(overview.lost_attestations && !lacksCount ? [step('lost', () => call('records waiting', { revoke_lost: true, ...settle }, { isQuiet: true }))] : []),
     ...tasks.held.map((one) => step('held', () => call('records waiting', { dismiss: [one.item], ...settle }), one.item, { time: time(one.time) })),
     ...(overview.notices_stopped ? [step('notices', () => call('notices resume', { yes: true }))] : []),
   ];
-  const toggle = (
-    <button type="button" class="quiet" aria-expanded={showsRecords} onClick={() => setShowsRecords(!showsRecords)}>
-      {t(showsRecords ? 'start.hide_records' : 'start.show_records')}
-    </button>
-  );
   return (
     <>
+      {lacksCount && <Trouble error={new Error(`${t('recovery.lost')} ${t('failure.UNAVAILABLE')}`)} />}
       {steps.length > 0 && (
         <section class="task" aria-label={t('recovery.title')}>
           <h2>{t('recovery.title')}</h2>
           <ul>{steps}</ul>
         </section>
       )}
-      {tasks.undecided_count > 0 && <Undecided records={tasks.undecided} toggle={toggle} onDecided={onDecided} />}
+      {tasks.undecided_count > 0 && <Undecided records={tasks.undecided} onDecided={onDecided} />}
     </>
   );
 }

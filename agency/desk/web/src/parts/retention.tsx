@@ -5,7 +5,7 @@ import { day, number, t, word } from '../words';
 import { useAttempt } from './attempt';
 import { whose } from './catalogue';
 import { TextEntry, Tick } from './form';
-import { openRecord } from './page_request';
+import { goTo } from './page_request';
 import { Trouble } from './trouble';
 import { callWithVault } from './vault';
 
@@ -63,7 +63,7 @@ export function ExpiringRecords() {
             <p>
               <bdi>{whose(one.attributes)}</bdi> · {word('type', one.record_type)} <span class="hint">{keptUntil(one)}</span>
             </p>
-            <button type="button" onClick={() => openRecord(one.attestation_number!)}>
+            <button type="button" onClick={() => goTo(`records/${one.attestation_number}`)}>
               {t('start.open_record', { number: `\u2066${one.number_as_registered}\u2069` })}
             </button>
           </li>

@@ -10,7 +10,7 @@ import { Origin, Verdict } from './verdict';
 /** What `verify` compares a seal with. */
 export interface SealOptions {
   zones?: string;
-  'check-passport'?: boolean;
+  check_passport?: boolean;
 }
 
 /** Whether this result still lacks such a zone. Any other zone begins a new check. */
@@ -81,7 +81,7 @@ export function SealResult({ result, agency, onAgain, onNext }: Props) {
           {t('check.next')}
         </button>
         {hasPassport && seal.passport_reason === 'unchecked' && (
-          <button type="button" class="quiet" onClick={() => onAgain({ 'check-passport': true })}>
+          <button type="button" class="quiet" onClick={() => onAgain({ check_passport: true })}>
             {t('seal.check_passport')}
           </button>
         )}

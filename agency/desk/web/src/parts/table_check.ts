@@ -4,7 +4,7 @@ import type { Cells, Edits, MendedFiles } from './cells';
 import { changed, type Proposal, type Said } from './columns';
 import { type Checked, type Held, heldIn } from './findings';
 import type { Question } from './questions';
-import { runWithVault } from './vault';
+import { callWithVault } from './vault';
 
 export interface Source {
   name: string; // as the person calls it
@@ -32,14 +32,14 @@ export const NOTHING_SAID: Said = { column: {}, value: {}, answer: {}, wrong: {}
 /** The rows that the start page lists under this number. */
 export async function keptRows(refused: number, name: string): Promise<Source> {
   const [file, mapping] = [newFile('csv'), newFile('toml')];
-  await runWithVault({ command: 'records waiting', options: { refused: String(refused), out: file, 'mapping-out': mapping } });
+  await callWithVault('records refused', { refused, out: file, mapping_out: mapping });
   return { name, file, kept: { item: `refused-${refused}`, mapping } };
 }
 
 async function propose(file: string, mapping: string, { column, value, answer, type, 'keep-years': years }: Said): Promise<Proposal> {
   const pairs = (all: Record<string, string>) => Object.entries(all).flatMap(([what, is]) => is.split('\n').map((one) => `${what}=${one}`));
-  const options = { propose: mapping, ...(type && { type }), ...(years && { 'keep-years': years }), column: pairs(column), value: pairs(value), answer: pairs(answer) };
-  const proposal: Proposal = (await runWithVault({ command: 'publish', words: [file], options })).objects[0];
+  const request = { file, propose: mapping, type, keep_years: years ? Number(years) : null, column: pairs(column), value: pairs(value), answer: pairs(answer) };
+  const proposal = (await callWithVault('publish propose', request)) as Proposal;
   // The page asks for attributes and codes beside their columns, where it can offer names for the codes.
   const mayLack = proposal.questions.filter(({ id, choices }) => id.startsWith('attribute:') && choices.some((one) => one.answer === 'none'));
   return { ...proposal, mayLack: mayLack.map(({ text }) => text), questions: proposal.questions.filter(({ id }) => !/^(attribute|value):/.test(id)) };
@@ -75,12 +75,11 @@ export async function look({ name, file, kept }: Source, said: Said, edits: Edit
     table.cells = await mend(table, edits, table.mended);
     if (table.proposal) table.proposal = await stillAsked(table.proposal, table.mended.out, said);
   }
-  const check = async (more = {}): Promise<Checked> =>
-    (await runWithVault({ command: 'publish', words: [table.mended?.out ?? file], options: { mapping, check: true, correct: true, ...more } })).objects[0];
+  const check = async (decide = '') => (await callWithVault('publish check', { file: table.mended?.out ?? file, mapping, correct: true, decide })) as Checked;
   let checked = await check();
   table.held = heldIn(checked);
   table.decide = table.held && said.decide;
-  if (table.decide) checked = await check({ decide: table.decide });
+  if (table.decide) checked = await check(table.decide);
   const lines = [...checked.refusals, ...checked.odd].map(({ line }) => String(line));
   if (lines.length > 0) {
     const wanted = Object.fromEntries([...lines, ...Object.keys(edits)].map((line) => [line, {}]));

@@ -1,5 +1,6 @@
 // Passenger and crew lists: what `symbolon travellers` says about one (docs/reference/traveller-lists.md), and how a page asks it.
-import { type Command, DeskError, isAway, type Job, run, send } from '../desk';
+import { call, type RequestOf } from '../call';
+import { DeskError, isAway, type Job, send } from '../desk';
 
 export const ANSWERS = ['not_valid', 'not_found', 'expired', 'not_checked', 'number_matches'] as const;
 export type ListAnswer = (typeof ANSWERS)[number];
@@ -83,15 +84,15 @@ export interface ListWish {
 }
 
 /** The files are sent each time, because the desk forgets them while an officer thinks. */
-async function ask<T>(wish: ListWish, options: Command['options'], onProgress?: (job: Job) => void): Promise<T> {
+async function ask<T>(wish: ListWish, options: RequestOf<'travellers'>, onProgress?: (job: Job) => void): Promise<T> {
   const words = await Promise.all(wish.files.map((file) => send(file, 'list')));
   const named = (text: string) => words.reduce((all, word, i) => all.split(word).join(wish.files[i].name), text);
   const answer = Object.entries(wish.answers).flatMap(([id, said]) => (said ? [`${id}=${said}`] : []));
-  const visas: Command['options'] = wish.visaFor ? { 'visa-for': wish.visaFor, on: wish.on || [] } : {};
-  const all = { ...options, ...visas, answer, purpose: wish.purpose ?? [], incomplete: wish.incomplete ?? false, 'or-offline': true };
+  const visas = wish.visaFor ? { visa_for: wish.visaFor, on: wish.on } : {};
+  const request = { ...options, ...visas, words, answer, purpose: wish.purpose, incomplete: wish.incomplete, or_offline: true };
   try {
-    const { objects } = await run({ command: 'travellers', words, options: all }, onProgress);
-    return JSON.parse(JSON.stringify(objects[0]), (_, value) => (typeof value === 'string' ? named(value) : value));
+    const reply = await call('travellers', request, { onProgress });
+    return JSON.parse(JSON.stringify(reply), (_, value) => (typeof value === 'string' ? named(value) : value));
   } catch (error) {
     throw error instanceof DeskError ? new DeskError(named(error.message), error.code, error.reason) : error;
   }

@@ -1,3 +1,4 @@
+import { useEffect, useRef } from 'preact/hooks';
 import type { DeskError } from '../desk';
 import { hasWords, type Key, language, t } from '../words';
 
@@ -41,9 +42,11 @@ export function explain(error: Error): { sentence: string; detail?: string } {
 /** What went wrong, in a sentence. `withDetail`: the program's own sentence says more than its reason, such as the line of a file. */
 export function Trouble({ error, withDetail }: { error: Error; withDetail?: boolean }) {
   const { sentence, detail = withDetail && (error as DeskError).reason ? error.message : undefined } = explain(error);
+  const box = useRef<HTMLDivElement>(null);
+  useEffect(() => box.current?.scrollIntoView({ block: 'nearest' }), [sentence]); // The pressed button may be far from here.
   return (
-    <div class={(error as DeskError).reason === 'approval_needed' ? 'trouble later' : 'trouble'} role="alert">
-      {sentence} {detail && <InEnglish text={detail} />}
+    <div ref={box} class={(error as DeskError).reason === 'approval_needed' ? 'trouble later' : 'trouble'} role="alert">
+      {sentence} {detail && <InEnglish text={detail} folded={!withDetail || language !== 'en'} />}
     </div>
   );
 }

@@ -1,5 +1,4 @@
 // Records that were changed without this vault, until a clerk confirms or undoes that. They are named by their numbers alone.
-import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
 import type { UndecidedRecord } from '../operations';
 import { type Key, t, word } from '../words';
@@ -62,15 +61,13 @@ function Item({ record, onDecided }: { record: UndecidedRecord; onDecided: () =>
   );
 }
 
-/** `toggle` is the button that loads the records. */
-export function Undecided({ records, toggle, onDecided }: { records: UndecidedRecord[]; toggle: ComponentChildren; onDecided: () => void }) {
+export function Undecided({ records, onDecided }: { records: UndecidedRecord[]; onDecided: () => void }) {
   return (
     <section class="task" aria-label={t('act.hold')}>
       <h2>{t('act.hold')}</h2>
       <p class="trouble" role="status">
         {t('undecided.why')}
       </p>
-      <p>{toggle}</p>
       <ul>
         {records.slice(0, MOST_SHOWN).map((record) => (
           <Item key={record.attestation_number} record={record} onDecided={onDecided} />

@@ -1,20 +1,11 @@
 // Who was unusually busy in the last days, in a vault that many offices share.
-import { useEffect, useState } from 'preact/hooks';
-import { run } from '../desk';
+import { call } from '../call';
 import { day, number, t, word } from '../words';
-import { useAttempt } from './attempt';
+import { useLoad } from './attempt';
 import { Trouble } from './trouble';
 
-/** As `log unusual` gives it. */
-interface Unusual {
-  counted: boolean;
-  unusual: { day: string; actor: string; actor_office: string; act: string; count: number; usual: number; is_first: boolean }[];
-}
-
 export function UnusualClerks({ onOpen }: { onOpen: (query: Record<string, string>) => void }) {
-  const [found, setFound] = useState<Unusual>();
-  const { error, attempt } = useAttempt();
-  useEffect(() => void attempt(async () => setFound((await run({ command: 'log unusual' })).objects[0])), []);
+  const { value: found, error } = useLoad(() => call('log unusual', {}));
   if (error) return <Trouble error={error} />;
   if (!found?.counted) return null;
   return (

@@ -1,6 +1,6 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
-import { call } from '../call';
-import { type Command, DeskError, type Job, run, send } from '../desk';
+import { call, callAsJob } from '../call';
+import { DeskError, send } from '../desk';
 import { t } from '../words';
 
 type Ask = (wrong: boolean) => Promise<string>;
@@ -8,14 +8,11 @@ let ask: Ask | undefined;
 let file = ''; // with the passphrase; the desk has it until it ends
 
 /** Calls an operation that needs the office's records, and does not ask for their passphrase. */
-export const callIfUnlocked: typeof call = (operation, request) => call(operation, request, file);
+export const callIfUnlocked: typeof call = (operation, request, options) => call(operation, request, { ...options, passphraseFile: file });
 
 /** Calls an operation that needs the office's records. If they have a passphrase, the page asks for it once. */
-export const callWithVault: typeof call = (operation, request) => unlocking(() => call(operation, request, file));
-
-/** The same for a command. */
-export const runWithVault = (command: Command, onProgress?: (job: Job) => void) =>
-  unlocking(() => run({ ...command, options: { ...command.options, ...(file && { 'passphrase-file': file }) } }, onProgress));
+export const callWithVault: typeof call = (operation, request, options) => unlocking(() => callIfUnlocked(operation, request, options));
+export const jobWithVault: typeof callAsJob = (operation, request, options) => unlocking(() => callAsJob(operation, request, { ...options, passphraseFile: file }));
 
 async function unlocking<T>(work: () => Promise<T>): Promise<T> {
   for (;;) {
@@ -32,7 +29,7 @@ async function unlocking<T>(work: () => Promise<T>): Promise<T> {
   }
 }
 
-/** Asks when it is needed. Each page that uses runWithVault() has one. */
+/** Asks for the vault's passphrase when a call needs it. */
 export function Passphrase() {
   const dialog = useRef<HTMLDialogElement>(null);
   const field = useRef<HTMLInputElement>(null);

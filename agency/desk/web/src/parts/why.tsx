@@ -13,12 +13,11 @@ export const MOST_CHARACTERS = 600; // 2,000 bytes in every script
 /** Why a record is suspended: for a clerk's ground, or for another cause. */
 export function causeName(text: string): string {
   const [cause, reference] = text.split('\n');
-  return word(GROUNDS.includes(cause) ? 'ground' : 'cause', cause) + (reference ? ` (\u2068${reference.replace('unnamed mapping ', '#')}\u2069)` : '');
+  return word(GROUNDS.includes(cause) ? 'ground' : 'cause', cause) + (reference ? ` (\u2068${sourceName(reference)}\u2069)` : '');
 }
 export const causeNames = (causes: string[]) => causes.map(causeName).join(' · ');
 
-/** As options of a command. */
-export const optionsOf = ({ ground, reason }: Why) => ({ ...(ground && { ground }), ...(reason?.trim() && { reason: reason.trim() }) });
+export const sourceName = (source: string) => source.replace('unnamed mapping ', '#').replace(/\(for duplicate \d+\)$/, `(${t('cause.of_duplicate')})`);
 
 export function AskWhy({ why, onChange }: { why: Why; onChange: (why: Why) => void }) {
   return (

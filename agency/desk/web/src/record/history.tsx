@@ -1,18 +1,18 @@
 // What the office's log says of one record. A long log takes a while, so it is read only on request.
 import { useState } from 'preact/hooks';
 import { t } from '../words';
-import { useAttempt } from './attempt';
-import { Entry, type Line } from './log_entry';
-import { Trouble } from './trouble';
-import { runWithVault } from './vault';
+import { useAttempt } from '../parts/attempt';
+import { Entry, type Line } from '../parts/log_entry';
+import { Trouble } from '../parts/trouble';
+import { callWithVault } from '../parts/vault';
 
 export function History({ attestation }: { attestation: number }) {
   const [lines, setLines] = useState<Line[]>();
   const { busy, error, attempt } = useAttempt();
   const load = () =>
     attempt(async () => {
-      const { objects } = await runWithVault({ command: 'records show', options: { attestation: String(attestation), history: true } });
-      setLines(objects[objects.length - 1].history.reverse());
+      const { history } = await callWithVault('records show', { attestation: [attestation], history: true });
+      setLines((history as Line[]).reverse());
     });
   return (
     <section aria-busy={busy}>

@@ -1,20 +1,19 @@
-// The fields of a new record of any type, from the catalogue.
+// The fields of a record of any type, from the catalogue.
 import { useEffect, useState } from 'preact/hooks';
+import type { RequestOf } from '../call';
 import { provincesOf } from '../desk';
-import { language, t } from '../words';
-import { labelOf, labelOfValue, type Slot, slotsOf } from './catalogue';
-import { type Choice, countriesFor } from './choices';
-import { ChoiceEntry, DateEntry, type EntryProps, type Mistake, TextEntry } from './form';
-
-/** What was typed, by attribute. */
-export type Draft = Record<string, string>;
+import type { RecordView } from '../operations';
+import { asRegistered, labelOf, labelOfValue, numberOf, OTHER_SCRIPT, type Slot, slotsOf } from '../parts/catalogue';
+import { type Choice, countriesFor, twoLetters } from '../parts/choices';
+import { ChoiceEntry, DateEntry, type EntryProps, type Mistake, TextEntry } from '../parts/form';
+import { language, readableName, t } from '../words';
+import { attributesIn, type Values } from './draft';
 
 const NONE: Choice = ['', '—'];
 const PLACES = [NONE, ...countriesFor('country')];
 const NATIONALITIES = [NONE, ...countriesFor('nationality')];
 // Optional attributes that most records have. The others are folded away.
 const USUAL = /^(party_\d_|mother_|father_)?(family|given)_name$|(birth|expiry|issue)_date$|^(birth|death|marriage)_(country|subdivision|place)$|^(nationality|registration_office)$/;
-const OTHER_SCRIPT = /(?!\p{sc=Latin})\p{L}/u;
 
 /** Those that a person can type. A chip's hashes come only from a table. */
 export const fieldsOf = (type: string) => slotsOf(type).filter((slot) => slot.type !== 'bytes' && slot.name !== 'hash_algorithm');
@@ -23,10 +22,25 @@ export const fieldsOf = (type: string) => slotsOf(type).filter((slot) => slot.ty
 export const asDate = (text: string) => text.split('-').map((part, i) => (i === 0 ? part : part ? part.padStart(2, '0') : 'XX')).join('-');
 
 /** As the program takes them: without what is empty. */
-export function attributesOf(type: string, draft: Draft): Draft {
+export function attributesOf(type: string, draft: Values): Values {
   const filled = fieldsOf(type).filter(({ name }) => draft[name]?.trim());
   return Object.fromEntries(filled.map(({ name, type: of }) => [name, of.endsWith('date') ? asDate(draft[name]) : draft[name].trim()]));
 }
+
+/** Returns a record's values as a clerk would type them, and so without the Latin names that follow by themselves. */
+export function asTyped(record: RecordView): Values {
+  const values = asRegistered(record);
+  const typed = ({ name, type }: Slot, value = values[name]) => {
+    if (type === 'country') return twoLetters(value) ?? value;
+    if (type === 'latin_name') return readableName(value);
+    return type.endsWith('date') ? value.replace(/-XX/g, '-') : value;
+  };
+  const slots = fieldsOf(record.record_type).filter(({ name }) => values[name] && !record.follows.includes(name));
+  return Object.fromEntries(slots.map((slot) => [slot.name, typed(slot)]));
+}
+
+/** Erasing a record with this number also removes the draft. */
+export const subjectOfNew = (request: RequestOf<'records add'>) => ({ type: request.type, number: attributesIn(request)[numberOf(request.type!)]?.trim() });
 
 /** By its name, once the country is chosen. */
 function Province({ country, ...props }: EntryProps & { country: string }) {
@@ -34,7 +48,7 @@ function Province({ country, ...props }: EntryProps & { country: string }) {
   useEffect(() => {
     let over = false;
     setNames([]);
-    const show = ({ provinces }: { provinces: Draft }) => over || setNames(Object.entries(provinces).sort(([, a], [, b]) => a.localeCompare(b, language)));
+    const show = ({ provinces }: { provinces: Values }) => over || setNames(Object.entries(provinces).sort(([, a], [, b]) => a.localeCompare(b, language)));
     if (country.length === 2) provincesOf(country, language).then(show, () => {}); // then no province can be chosen
     return () => void (over = true);
   }, [country]);
@@ -43,9 +57,9 @@ function Province({ country, ...props }: EntryProps & { country: string }) {
 
 interface Props {
   type: string;
-  draft: Draft;
+  draft: Values;
   mistakes: Mistake[];
-  onType: (change: Draft) => void;
+  onType: (change: Values) => void;
 }
 
 function SlotEntry({ slot, type, draft, mistakes, onType }: Props & { slot: Slot }) {
@@ -56,7 +70,7 @@ function SlotEntry({ slot, type, draft, mistakes, onType }: Props & { slot: Slot
   const country = name.replace(/subdivision$/, 'country');
   if (slot.values) return <ChoiceEntry {...props} choices={[NONE, ...slot.values.map((one): Choice => [one, labelOfValue(slot, one)])]} />;
   if (slot.type === 'country')
-    return <ChoiceEntry {...props} choices={name.endsWith('nationality') ? NATIONALITIES : PLACES} onValue={(value) => onType({ [name.replace(/country$/, 'subdivision')]: '', [name]: value })} />;
+    return <ChoiceEntry {...props} choices={name.endsWith('nationality') ? NATIONALITIES : PLACES} value={twoLetters(props.value) ?? props.value} onValue={(value) => onType({ [name.replace(/country$/, 'subdivision')]: '', [name]: value })} />;
   if (country !== name && fieldsOf(type).some((other) => other.name === country))
     return <Province {...props} country={draft[country]?.length === 2 ? draft[country] : props.value.slice(0, 2)} />;
   if (slot.type.endsWith('date')) return <DateEntry {...props} hint={slot.type === 'date' ? undefined : t(slot.presence === 'required' ? 'new.unknown_part' : 'lookup.unknown')} />;
@@ -82,14 +96,14 @@ export function RecordFields(props: Props) {
           mine.length > 0 && (
             <div key={group}>
               <h2>{t(`new.${group}`)}</h2>
-              {mine.map(show)}
+              <div class="fields">{mine.map(show)}</div>
             </div>
           )
         );
       })}
       <details ref={(box) => void (hasOthers && box?.setAttribute('open', ''))}>
         <summary>{t('new.more')}</summary>
-        {others.map(show)}
+        <div class="fields">{others.map(show)}</div>
       </details>
     </>
   );

@@ -1,0 +1,68 @@
+#pragma once
+// The work queue: everything that waits for the caller, as one list. Its cost depends on the page, and not on how much waits.
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "app/tasks/tasks.h"
+
+namespace symbolon::app {
+
+inline constexpr size_t kTasksOnPage = 20;
+
+// The kinds are "approval", "notice", "case", "draft", "refused" and "print", in the order of the queue.
+struct TaskCount {
+  std::string kind;
+  uint64_t count = 0;  // Counting stops at kTasksOnPage, and then sets `more`.
+  bool more = false;
+  SYMBOLON_FIELDS(kind, count, more);
+};
+
+struct TaskRow {
+  std::string kind;
+  // An approval is "to_approve", "asked", "approved", "returned" or "lapsed". A notice is "to_compare" or "to_release".
+  // A case is "held", "duplicate" or "to_review". The other kinds have their own name here.
+  std::string status;
+  uint64_t id = 0;  // This is the number of the request, notice, case or refusal.
+  std::string time;
+  std::string topic{};  // This is a request's act, a case's reason, a draft's form, or a notice's partner.
+  std::string title{};  // A task that is not about one person names its file or its clerk.
+  std::string record_type{}, number{};
+  Attributes names{};
+  std::optional<AttestationNumber> attestation_number{};
+  Omittable<std::string> draft{};  // This is the text of the caller's draft, or of their KeptCall.
+  Omittable<RefusedInput> refused{};
+  RecordId record{};
+  SYMBOLON_FIELDS(kind, status, id, time, topic, title, record_type, number, names, attestation_number, draft,
+                  refused);
+};
+
+// Counts the tasks of each kind. It shows no names and logs nothing, so pages can poll it.
+struct CountQueue {
+  static constexpr Policy kPolicy{"tasks counts", Right::kManageOffice, Audit::kNone};
+  SYMBOLON_FIELDS();
+  struct Reply {
+    std::vector<TaskCount> counts;
+    SYMBOLON_FIELDS(counts);
+  };
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
+// Gives one page of tasks with the names of their people, and logs that as one view.
+struct ListQueue {
+  static constexpr Policy kPolicy{"tasks queue", Right::kManageOffice, Audit::kView};
+  std::string kind{};  // If this is empty, the page has all kinds.
+  uint64_t page = 0;   // The first page is 0.
+  SYMBOLON_FIELDS(kind, page);
+  struct Reply {
+    std::vector<TaskRow> rows;
+    bool more = false;
+    std::vector<TaskCount> counts;
+    OfficeAlerts alerts;
+    SYMBOLON_FIELDS(rows, more, counts, alerts);
+  };
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
+}  // namespace symbolon::app

@@ -1,0 +1,26 @@
+// Says in the page's language why a record waits for a clerk.
+import { t, word } from '../words';
+import { causeNames } from './why';
+
+const SAID_AS: Record<string, string> = {
+  repeats_row: 'repeats_ended',
+  revoked: 'repeats_ended',
+  birth_was_fraud: 'rests_on_fraud',
+  other_names: 'uncertain_number',
+  revived: 'uncertain_number',
+  recovery: 'uncertain_number',
+  lifted: 'uncertain_number',
+};
+const OF_TABLES = ['other_twin', 'dissolution_removed', 'other_source', 'not_foreseen', 'new_reading'];
+
+export const sentenceOf = (reason: string) => word(OF_TABLES.includes(reason) ? 'why' : 'case', SAID_AS[reason] ?? reason);
+
+/** Translates a text such as "repeats_ended (attestation 12: fraud); repeats_row". A page that shows the record needs no number. */
+export function objectionsIn(text: string, withNumbers = true): string {
+  const translate = (objection: string) => {
+    const [, number, grounds] = /\(attestation (\d+)(?:: ([\w, ]+))?\)/.exec(objection) ?? [];
+    const evidence = [withNumbers && number && `${t('attestation')}: ${number}`, grounds && `${t('log.ground')}: ${causeNames(grounds.split(', '))}`].filter(Boolean);
+    return sentenceOf(objection.split(' ')[0]) + (evidence.length > 0 ? ` (${evidence.join(' · ')})` : '');
+  };
+  return text.split('; ').map(translate).join(' ');
+}

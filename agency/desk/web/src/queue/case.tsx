@@ -1,0 +1,75 @@
+// One case: why it waits, the two records side by side, and the clerk's answer.
+import type { RequestOf } from '../call';
+import type { DeskError } from '../desk';
+import type { ShownCase } from '../operations';
+import { Action, FinalAction } from '../parts/actions';
+import { useLoad } from '../parts/attempt';
+import { Attributes } from '../parts/attributes';
+import { numberOf, typedIn, whose } from '../parts/catalogue';
+import { Comparison, type Side, sideOf } from '../parts/comparison';
+import { Heading } from '../parts/heading';
+import { objectionsIn, sentenceOf } from '../parts/objections';
+import { goTo, type Outcome } from '../parts/page_request';
+import { Trouble } from '../parts/trouble';
+import { callWithVault } from '../parts/vault';
+import { KeepOne, numbersOf } from '../record/duplicate';
+import { type Key, t, time } from '../words';
+
+const DISMISSALS: Record<string, Key> = { duplicate: 'start.two_people', other_source: 'case.other_register', conflict: 'case.keep_values' };
+
+/** Compares the case's row, or else its record, with each of the other records. */
+function Evidence({ of: { row, record, against } }: { of: ShownCase }) {
+  const held: Side[] = row ? [{ title: t('differences.after'), type: row.record_type, attributes: { ...row.attributes, [numberOf(row.record_type)]: row.number } }] : [];
+  const [subject, ...others] = [...held, ...[record, against].flatMap((one) => (one ? [sideOf(one)] : []))];
+  if (!subject) return null;
+  return (
+    <>
+      {others.map((other, at) => (
+        <Comparison key={at} sides={[other, subject]} />
+      ))}
+      {others.every(({ type }) => type !== subject.type) && <Attributes type={subject.type} of={typedIn(subject.type, subject.attributes)} />}
+    </>
+  );
+}
+
+export function CaseTask({ id, onDone }: { id: number; onDone: (outcome: Outcome) => void }) {
+  const { value: one, busy, error, attempt } = useLoad(() => callWithVault('records case', { id }));
+  if (!one) return error ? <Trouble error={error} /> : <div aria-busy />;
+  const { row, record, against, reason } = one;
+  const asked = (failure: DeskError) => {
+    if (failure.reason !== 'approval_needed') throw failure;
+    return { said: t('trouble.approval_needed') };
+  };
+  const decide = (answer: RequestOf<'records decide'>, said: string) =>
+    attempt(() => callWithVault('records decide', { id, ...answer }).then((reply) => ({ said, toPrint: row && reply.attestation_number }), asked).then(onDone));
+  const subject = row ?? record;
+  const isPair = reason === 'duplicate' && record && against;
+  return (
+    <section aria-busy={busy}>
+      <Heading dir="auto">{subject ? whose(subject.attributes) : t('case.title')}</Heading>
+      <p class="hint breakable">
+        {time(one.time)}
+        {one.origin && ` · \u2068${one.origin}\u2069`}
+      </p>
+      {error && <Trouble error={error} />}
+      <p class="notice">{row ? objectionsIn(one.evidence, !against) : sentenceOf(reason)}</p>
+      {isPair ? (
+        <KeepOne pair={[against, record]} busy={busy} onKeep={(kept, revoked) => decide({ answer: 'accept', survivor: kept.attestation_number }, t('duplicate.done', numbersOf(kept, revoked)))} />
+      ) : (
+        <Evidence of={one} />
+      )}
+      <div class="choices ends">
+        {one.can_accept && reason !== 'duplicate' && (
+          <FinalAction label={t(row ? 'case.publish' : 'case.same_source')} disabled={busy} onClick={() => decide({ answer: 'accept' }, t(row ? 'new.done' : 'case.closed'))}>
+            <p>{t(row ? 'case.publish_what' : 'case.same_source_what')}</p>
+            {row && record && <p>{t('records.correct_what')}</p>}
+          </FinalAction>
+        )}
+        {!one.can_accept && record && <Action label={t('start.open')} look="primary" onClick={() => goTo(`records/${record.attestation_number}`)} />}
+        <FinalAction label={t(DISMISSALS[reason] ?? 'case.dismiss')} disabled={busy} onClick={() => decide({ answer: 'dismiss' }, t('case.closed'))}>
+          <p>{t('queue.dismiss_what')}</p>
+        </FinalAction>
+      </div>
+    </section>
+  );
+}

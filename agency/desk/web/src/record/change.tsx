@@ -1,0 +1,162 @@
+// Changes one record, after saying whose it is and what will happen.
+import type { ReplyOf } from '../call';
+import { type About, DeskError } from '../desk';
+import type { ChangeReply } from '../operations';
+import { Action, FinalWarning } from '../parts/actions';
+import { useAttempt } from '../parts/attempt';
+import { Busy } from '../parts/busy';
+import { asRegistered, labelOf, whose } from '../parts/catalogue';
+import { Changes } from '../parts/comparison';
+import type { Draft } from '../parts/drafts';
+import { ChoiceEntry, TextEntry, Tick, whyOfField } from '../parts/form';
+import { addressParts, finishAt, type Outcome } from '../parts/page_request';
+import { Trouble } from '../parts/trouble';
+import { callWithVault } from '../parts/vault';
+import { AskWhy, causeName, causeNames } from '../parts/why';
+import { t, word } from '../words';
+import { callIn, settingsOf, useDraft, type Values, valuesIn } from './draft';
+import { asTyped, attributesOf } from './fields';
+import { RecordForm } from './form';
+import { causesOf, RecordHeading, type ShownRecord } from './record';
+
+export const STATUS_CHANGES = ['reissue', 'suspend', 'reinstate', 'revoke', 'erase', 'restrict', 'unrestrict'] as const;
+type Change = (typeof STATUS_CHANGES)[number];
+export const isFinal = (act: string) => ['correct', 'reissue', 'revoke', 'erase'].includes(act);
+
+type Changed = ChangeReply | ReplyOf<'records restrict'>;
+
+export function outcomeOf(change: Change | 'correct', reply: Changed): Outcome {
+  const said = t(`records.${change}_done`);
+  if ('restricted' in reply) {
+    const ways = reply.found_by.map((by) => word('by', by)).join(' · ');
+    return { said, warnings: reply.restricted ? [ways ? t('records.findable', { ways }) : t('records.not_findable')] : [] };
+  }
+  const warnings = reply.warnings?.map(({ attribute, reason }) => (attribute && `${labelOf(attribute)}: `) + whyOfField(reason));
+  if (reply.status !== 'suspended' || change === 'suspend') return { said, warnings };
+  return { said: t(change === 'reinstate' ? 'cause.others_remain' : 'records.stays_suspended'), warnings };
+}
+
+/** Ends the draft, and shows the record as it is now. A request for approval keeps all that was typed. */
+async function conclude(change: Change | 'correct', attestation: number, sent: Promise<Changed>, discard: () => Promise<void>): Promise<void> {
+  const reply = await sent.catch((error: DeskError) => {
+    if (error.reason !== 'approval_needed') throw error;
+  });
+  await discard();
+  if (addressParts()[2] !== change) return; // The clerk has gone on to other work.
+  if (!reply) finishAt(`records/${attestation}`, { said: t('trouble.approval_needed') });
+  else finishAt(change === 'erase' ? 'records' : `records/${reply.attestation_number}`, outcomeOf(change, reply));
+}
+
+interface Props {
+  about: About;
+  record: ShownRecord;
+  kept?: Draft;
+  /** Somebody else has replaced the version that the clerk sees. */
+  onReplaced: () => Promise<void>;
+}
+
+const ifReplaced = (onReplaced: Props['onReplaced']) => async (error: DeskError) => {
+  if (error.reason === 'replaced') await onReplaced();
+  throw error;
+};
+
+export function Correction({ about, record, kept, onReplaced }: Props) {
+  const [type, attestation] = [record.record_type, record.attestation_number!];
+  const draft = useDraft('records correct', kept?.form ?? `correct ${attestation}`, callIn(kept?.text), () => ({ attestation }));
+  const { unlinked = false, decide } = draft.request;
+  const before = asTyped(record);
+  const typed = valuesIn(draft.request.set);
+  const values = { ...before, ...typed };
+  const [was, now] = [attributesOf(type, before), attributesOf(type, values)];
+  const set = Object.keys(typed).filter((name) => now[name] !== was[name]).map((name) => `${name}=${now[name] ?? ''}`);
+  const check = async () => {
+    if (set.length === 0) throw new DeskError(t('records.same'));
+    return callWithVault('records check-correction', { attestation: [attestation], set }).catch(ifReplaced(onReplaced));
+  };
+  const send = (isHeld: boolean) => callWithVault('records correct', { ...draft.request, attestation: [attestation], set, decide: isHeld ? decide : '', yes: true }, draft.why);
+  const whoseIs = (
+    <p>
+      <strong dir="auto">{whose(record.attributes)}</strong> · {word('type', type)} · <bdi class="breakable">{record.number_as_registered}</bdi>
+    </p>
+  );
+  const answers = (_: unknown, attributes: Values) => (
+    <>
+      {whoseIs}
+      <Changes type={type} before={asRegistered(record)} after={attributes} />
+      <Tick label={t('records.unlinked')} checked={unlinked} onTick={(ticked) => draft.change({ unlinked: ticked })} />
+      {about.user && <AskWhy why={draft.why} onChange={(why) => draft.change({}, why)} />}
+      <FinalWarning>
+        <p>{t('records.correct_what')}</p>
+        {record.suspended && <p>{t('records.stays_suspended')}</p>}
+      </FinalWarning>
+    </>
+  );
+  return (
+    <RecordForm
+      titles={{ fields: t('records.correct_title'), answers: t('records.correct_check'), submit: t('records.correct_yes') }}
+      lead={whoseIs}
+      type={type}
+      values={values}
+      onType={(part) => draft.change({ set: settingsOf({ ...typed, ...part }).filter((one) => !settingsOf(before).includes(one)), decide: '' })}
+      isDecided={decide === 'valid'}
+      onDecide={(isDecided) => draft.change({ decide: isDecided ? 'valid' : '' })}
+      check={check}
+      answers={answers}
+      submit={({ objections }) => conclude('correct', attestation, send(!!objections), draft.discard).catch(ifReplaced(onReplaced))}
+      isFinal
+      onSetAside={draft.setAside}
+      onDiscard={() => draft.discard().then(() => finishAt(`records/${attestation}`))}
+    />
+  );
+}
+
+/** A reinstatement lifts one cause of several. */
+function ChooseCause({ causes, cause, onCause }: { causes: string[]; cause: string; onCause: (cause: string) => void }) {
+  const remaining = causes.filter((other) => other !== cause);
+  return (
+    <>
+      <ChoiceEntry id="cause" label={t('cause.which')} value={cause} choices={['', ...causes].map((name) => [name, causeName(name) || '—'])} onValue={onCause} />
+      <p role="status">{cause && t('cause.remains', { causes: causeNames(remaining) })}</p>
+    </>
+  );
+}
+
+function splitCause(text: string) {
+  const [cause, reference = ''] = text.split('\n');
+  return { cause, reference };
+}
+
+export function StatusChange({ about, record, kept, change, onReplaced }: Props & { change: Change }) {
+  const attestation = record.attestation_number!;
+  const draft = useDraft(`records ${change}`, kept?.form ?? `${change} ${attestation}`, callIn(kept?.text), () => ({ attestation }));
+  const { busy, error, attempt } = useAttempt();
+  const { cause, reference } = { cause: '', reference: '', ...draft.request };
+  const causes = causesOf(record);
+  const choosesCause = change === 'reinstate' && causes.length > 1;
+  const lifted = choosesCause ? (causes.find((one) => one === `${cause}\n${reference}`.trim()) ?? '') : (causes[0] ?? '');
+  const send = () => {
+    const own = { reinstate: splitCause(lifted), suspend: { reference: reference.trim() } }[change as string];
+    const request = { ...draft.request, ...own, attestation: [attestation], ...(!change.endsWith('restrict') && { yes: true }) };
+    return conclude(change, attestation, callWithVault(`records ${change}`, request, draft.why), draft.discard).catch(ifReplaced(onReplaced));
+  };
+  const what = <p>{t(`records.${change}_what`)}</p>;
+  return (
+    <section aria-busy={busy}>
+      <RecordHeading record={record} />
+      {error && <Trouble error={error} />}
+      {isFinal(change) ? <FinalWarning>{what}</FinalWarning> : !choosesCause && what}
+      {choosesCause && <ChooseCause causes={causes} cause={lifted} onCause={(chosen) => draft.change(splitCause(chosen))} />}
+      {change === 'reinstate' && causes.length === 1 && <p>{t('cause.lifts', { causes: causeName(lifted) })}</p>}
+      {change === 'reissue' && record.suspended && <p>{t('records.stays_suspended')}</p>}
+      {change === 'reissue' && record.record_type.endsWith('_document') && <p class="notice">{t('why.document_stays_valid')}</p>}
+      {(about.user || change === 'suspend' || change === 'revoke') && <AskWhy why={draft.why} onChange={(why) => draft.change({}, why)} />}
+      {change === 'suspend' && <TextEntry id="reference" label={t('cause.reference')} value={reference} onValue={(typed) => draft.change({ reference: typed })} />}
+      {change === 'suspend' && causes.includes(`${draft.why.ground || 'no_ground'}\n${reference.trim()}`.trim()) && <p class="notice">{t('cause.stands')}</p>}
+      <div class="choices ends">
+        <Action label={t(choosesCause ? 'cause.lift' : `records.${change}_yes`)} look={isFinal(change) ? 'danger' : 'primary'} disabled={busy || (choosesCause && !lifted)} onClick={() => attempt(send)} />
+        <Action label={t('records.back')} onClick={() => finishAt(`records/${attestation}`)} />
+      </div>
+      <Busy busy={busy} />
+    </section>
+  );
+}

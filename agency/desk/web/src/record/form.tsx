@@ -1,0 +1,128 @@
+// The form for a new record and for a correction: its fields, and then the answers to check.
+import type { ComponentChildren } from 'preact';
+import { useEffect, useState } from 'preact/hooks';
+import type { FormCheck, RecordProblem } from '../operations';
+import { Action, FinalAction } from '../parts/actions';
+import { useAttempt } from '../parts/attempt';
+import { Busy } from '../parts/busy';
+import { labelOf, numberOf } from '../parts/catalogue';
+import { Comparison, sideOf } from '../parts/comparison';
+import { ErrorSummary, type Mistake, Tick, whyOfField } from '../parts/form';
+import { Heading } from '../parts/heading';
+import { objectionsIn } from '../parts/objections';
+import { Trouble } from '../parts/trouble';
+import { t } from '../words';
+import type { Values } from './draft';
+import { fieldsOf, RecordFields } from './fields';
+
+/** Returns them in the order of the form. What is wrong with the whole record is about its number. */
+function mistakesOf(type: string, problems: RecordProblem[]): Mistake[] {
+  const names = fieldsOf(type).map(({ name }) => name);
+  const all = problems.map(({ attribute, reason }) => {
+    const id = names.includes(attribute) ? attribute : numberOf(type);
+    return { id, label: labelOf(attribute || id), sentence: whyOfField(reason) };
+  });
+  return all.sort((a, b) => names.indexOf(a.id) - names.indexOf(b.id));
+}
+
+/** Shows what speaks against a record. Its author and its approver see the same. */
+export function Doubts({ type, check: { objections, against, warnings }, attributes }: { type: string; check: FormCheck; attributes: Values }) {
+  const others = mistakesOf(type, warnings.filter(({ reason }) => !objections || reason !== 'person_was_revoked'));
+  return (
+    <>
+      {(objections || against) && (
+        <div class="notice">
+          <h2>{t(objections ? 'held.title' : 'register.twice')}</h2>
+          <p>{objections ? objectionsIn(objections, !against) : t('new.twice', { number: `\u2066${against!.number_as_registered}\u2069` })}</p>
+        </div>
+      )}
+      {against && <Comparison sides={[sideOf(against), { title: t('differences.after'), type, attributes }]} />}
+      {others.length > 0 && (
+        <div class="notice">
+          <h2>{t('register.warnings')}</h2>
+          {others.map(({ label, sentence }) => (
+            <p key={label + sentence}>
+              <strong>{label}</strong>: {sentence}
+            </p>
+          ))}
+        </div>
+      )}
+    </>
+  );
+}
+
+interface Props<Check> {
+  titles: { fields: string; answers: string; submit: string };
+  /** This stands above the fields. */
+  lead: ComponentChildren;
+  type: string;
+  values: Values;
+  onType: (part: Values) => void;
+  /** The clerk has confirmed the record against the objections. */
+  isDecided: boolean;
+  onDecide: (isDecided: boolean) => void;
+  checksAtOnce?: boolean;
+  check: () => Promise<Check>;
+  /** Shows the checked values, and the options that belong to this operation. */
+  answers: (checked: Check, attributes: Values, mistakes: Mistake[]) => ComponentChildren;
+  /** Resolves to what is wrong with the options, or to a new check if the record was refused after all. */
+  submit: (checked: Check) => Promise<Mistake[] | Check | void>;
+  isFinal?: boolean;
+  onSetAside: () => Promise<void>;
+  onDiscard: () => void;
+}
+export function RecordForm<Check extends FormCheck>(props: Props<Check>) {
+  const { titles, type, values, isDecided } = props;
+  const [checked, setChecked] = useState<{ check: Check; attributes: Values }>();
+  const [mistakes, setMistakes] = useState<Mistake[]>([]);
+  const { busy, error, setError, attempt } = useAttempt();
+  const show = (check: Check) => {
+    const refusals = check.refusals.filter(({ reason }) => !check.objections || reason !== 'needs_decision');
+    setMistakes(mistakesOf(type, refusals));
+    const number = values[numberOf(type)]?.trim().replace(/\s+/g, ' '); // The certificate has it as it was typed.
+    setChecked(refusals.length > 0 ? undefined : { check, attributes: { ...check.attributes, [numberOf(type)]: number } });
+  };
+  const proceed = async () => {
+    const result = await (checked ? props.submit(checked.check) : props.check());
+    if (Array.isArray(result)) setMistakes(result);
+    else if (result) show(result);
+  };
+  useEffect(() => void (props.checksAtOnce && attempt(proceed)), []);
+  const edit = () => {
+    setChecked(undefined);
+    setMistakes([]);
+    setError(undefined);
+  };
+  return (
+    <section aria-busy={busy}>
+      <form noValidate onSubmit={(event) => (event.preventDefault(), void attempt(proceed))}>
+        <Heading of={!checked}>{checked ? titles.answers : titles.fields}</Heading>
+        {error && <Trouble error={error} />}
+        <ErrorSummary mistakes={mistakes} />
+        {checked ? (
+          <>
+            <Doubts type={type} {...checked} />
+            {props.answers(checked.check, checked.attributes, mistakes)}
+            {checked.check.objections && <Tick label={t('held.checked')} checked={isDecided} onTick={props.onDecide} />}
+          </>
+        ) : (
+          <>
+            {props.lead}
+            <RecordFields type={type} draft={values} mistakes={mistakes} onType={props.onType} />
+          </>
+        )}
+        <div class="choices ends">
+          <button class={checked && props.isFinal ? 'danger' : undefined} disabled={busy || (!!checked?.check.objections && !isDecided)}>
+            {checked ? titles.submit : t('records.go_on')}
+          </button>
+          {checked && <Action label={t('lookup.change')} disabled={busy} onClick={edit} />}
+          <Action label={t('drafts.save')} onClick={() => props.onSetAside().catch(setError)} />
+          <FinalAction label={t('drafts.discard')} disabled={busy} onClick={props.onDiscard}>
+            <p>{t('drafts.discard_asks')}</p>
+          </FinalAction>
+        </div>
+        <Busy busy={busy} />
+      </form>
+    </section>
+  );
+}

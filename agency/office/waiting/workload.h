@@ -1,0 +1,29 @@
+#pragma once
+// Counts the work of many offices at once, for their supervisor. It leaves out whatever is hidden from the actor.
+
+#include <map>
+#include <vector>
+
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+struct Workload {
+  uint64_t refused = 0, duplicates = 0, notices = 0, requests = 0, unsent = 0, to_print = 0, undecided = 0,
+           cases = 0;
+  bool more = false;                      // One office has over 1,000 tasks of a kind, where counting stops.
+  std::vector<uint64_t> registrations{};  // These are the new records on each day.
+
+  void Add(const Workload& other);
+  uint64_t Sum() const {
+    return refused + duplicates + notices + requests + unsent + to_print + undecided + cases;
+  }
+};
+
+// Returns the work of each of these offices, without that of the offices below it. `first_day` counts from 1970, in UTC.
+// An office in which nothing waits costs no query.
+absl::StatusOr<std::map<OfficeId, Workload>> CountWorkloads(Vault& vault,
+                                                            const std::vector<OfficeId>& offices,
+                                                            uint64_t first_day, uint64_t days);
+
+}  // namespace symbolon::office
