@@ -365,7 +365,7 @@ test('one form and one confirmation register a birth and print its certificate',
 
   await button(page, 'Register another record').click();
   await typeBirth('2024-2', '9');
-  await page.getByText(/Record .2024-1. seems to be about the same person/).waitFor();
+  await page.getByText(/Record .2024\/1. seems to be about the same person/).waitFor();
   assert.equal(await page.getByLabel('Legal retention period').inputValue(), '100');
   await download(page, () => button(page, 'Register and print the certificate').click());
 });

@@ -21,7 +21,7 @@ const choose = (page, file) => page.locator('input[type=file]').first().setInput
 const readPassport = (page, name) => page.keyboard.type(readFileSync(sample(name), 'utf8'));
 
 async function issue(page) {
-  await go(page, 'Register one record');
+  await go(page, 'New record');
   await page.selectOption('#record-type', 'eVisa');
   const texts = { family_name: 'Specimen', given_name: 'Ben', visa_number: 'EV1001', passport_number: 'X9014002', stay_days: '45' };
   for (const [id, text] of Object.entries(texts)) await page.fill(`#${id}`, text);

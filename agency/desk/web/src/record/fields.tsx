@@ -96,14 +96,14 @@ export function RecordFields(props: Props) {
           mine.length > 0 && (
             <div key={group}>
               <h2>{t(`new.${group}`)}</h2>
-              <div class="fields">{mine.map(show)}</div>
+              <div class="field-grid">{mine.map(show)}</div>
             </div>
           )
         );
       })}
       <details ref={(box) => void (hasOthers && box?.setAttribute('open', ''))}>
         <summary>{t('new.more')}</summary>
-        <div class="fields">{others.map(show)}</div>
+        <div class="field-grid">{others.map(show)}</div>
       </details>
     </>
   );

@@ -49,7 +49,7 @@ function MoreFields({ query, change }: { query: Query; change: (part: Partial<Qu
   const [offices, setOffices] = useState<OfficeName[]>([]);
   useEffect(() => void callIfUnlocked('records offices', {}).then((reply) => setOffices(reply.offices), () => {}), []); // then there is no choice
   return (
-    <div class="fields">
+    <div class="field-grid">
       <DateEntry id="born" label={t('search.born')} hint={t('search.born_hint')} value={query.born} onValue={(born) => change({ born })} />
       <TextEntry id="parent" label={t('search.parent')} value={query.parent} onValue={(parent) => change({ parent })} />
       <ChoiceEntry id="sought-type" label={t('register.type')} value={query.type} choices={[['', '—'], ...RECORD_TYPES.map((one): [string, string] => [one, word('type', one)])]} onValue={(type) => change({ type })} />
