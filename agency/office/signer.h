@@ -1,5 +1,6 @@
 #pragma once
-// An office's document signer, whose files are beside the registrar's profile.
+// Loads an office's document signer: the key that signs SD-JWT credentials, seals, status lists and notices. Its files
+// are in the folder of the registrar's profile.
 
 #include "client/documents/revoked_signers.h"
 #include "client/documents/signer.h"

@@ -1,5 +1,5 @@
 #pragma once
-// The offices that share a vault, and the limits of their staff.
+// Types for the offices that share a vault, and limits on offices, clerks and log-in attempts.
 
 #include <cstdint>
 #include <optional>
@@ -20,11 +20,12 @@ struct OfficeEntry {
   std::string name{};
 };
 
+// One row of an imported table of offices.
 struct OfficeRow {
   uint64_t line = 0;  // Errors name this line of the table.
   std::string code{};
   std::string name{};
-  // An empty code means the agency itself. Without a code, the parent stays as it is.
+  // The parent office's code. An empty string means the agency itself, and nullopt leaves the parent unchanged.
   std::optional<std::string> parent{};
 };
 

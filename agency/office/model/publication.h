@@ -1,5 +1,6 @@
 #pragma once
-// A publication is one run of a table. The vault notes what each has done to which records, so that it can be undone.
+// A publication is one run of publishing a table. The vault records how each publication has changed which records, so
+// that the publication can be undone.
 
 #include <cstdint>
 #include <map>
@@ -13,11 +14,11 @@
 
 namespace symbolon::office {
 
-// Says why a record is revoked. The later a value, the more it takes to bring the record back.
+// Says why a record is revoked. The values are ordered from the easiest to the hardest to reverse.
 enum class Ending : uint8_t {
-  kUndone,  // only publications that were undone had added it
+  kUndone,  // All publications that had added the record were undone.
   kByTable,
-  kUnknown,  // an earlier release has revoked it, or somebody without this vault
+  kUnknown,  // An earlier release, or somebody without this vault, has revoked the record.
   kByClerk,  // A clerk, service or connector has revoked it, or it was erased.
 };
 
@@ -25,20 +26,23 @@ enum class Ending : uint8_t {
 struct ChangedValue {
   Digest before{}, after{};
   Digest in_register{};  // the register's value; differs from `before` after a correction by hand
-  Bytes typed{};         // the value of that correction, which no table has
+  Bytes typed{};         // the value that a clerk typed in that correction; no table has it
 };
 
 struct RecordEvent {
-  // Vaults store these numbers. The first three make a version.
+  // Vaults store these numbers. The first three kinds create a new version of the record. kReturned means that a
+  // revoked record was published again.
   enum Kind : uint8_t { kAdded, kReturned, kCorrected, kSuspended, kStillSuspended, kReinstated, kRevoked };
   RecordId version{};
   Kind kind = kAdded;
-  // This is 0 if no table caused the event. Without a table, only returns and revocations are recorded.
+  // The publication's number, or 0 if no table caused the event. Without a table, only kReturned and kRevoked events
+  // are recorded.
   uint64_t publication = 0;
   bool is_undone = false;
-  uint64_t source = 0;                       // Publication::source
-  std::map<uint8_t, ChangedValue> values{};  // by slot
-  std::string source_name{};  // Only events about a suspension have their Publication::source_name.
+  uint64_t source = 0;                       // the hash that identifies the table (Publication::source)
+  std::map<uint8_t, ChangedValue> values{};  // keyed by the attribute's slot number
+  // The name of the table's data source. It is set only for events about a suspension.
+  std::string source_name{};
 };
 // The events of all versions of one record, the oldest first.
 using RecordHistory = std::vector<RecordEvent>;
@@ -51,10 +55,13 @@ struct Publication {
   const identity::RecordType* type = nullptr;
   State state = kInterrupted;
   uint64_t source = 0;  // A hash that is equal for runs of one table, and too short to reveal its content.
-  bool was_partial = false;  // PublishOptions::again has left out some of the ended records.
-  std::string by{}, name{};
-  std::string source_name{};  // This is Cause::source for its suspensions.
-  // Another office has published it. The actor's office has restricted records of it now, and undoes only its own.
+  // The run has republished only some of the table's revoked or erased records (PublishOptions::again).
+  bool was_partial = false;
+  std::string by{}, name{};  // who has published the table, and the table's name
+  // The name of the table's data source, which is stored with each suspension that this publication causes.
+  std::string source_name{};
+  // True if another office has published the table, but some of its restricted records now belong to the acting user's
+  // office. An undo then affects only the records of the user's office.
   bool is_handed_over = false;
 };
 

@@ -20,7 +20,7 @@ struct BackupSchedule {
   uint32_t keep = 7;
 };
 
-// This warning goes before every advice to revoke what the vault lacks.
+// This warning precedes any advice to revoke attestations that the vault lacks.
 inline constexpr std::string_view kSecondOffice =
     "Does a second office use the same key? Ask whether it published at that time. If so, these are its "
     "records: "
@@ -29,7 +29,8 @@ inline constexpr std::string_view kSecondOffice =
     "and would end all certificates of that office. Give each office its own key: symbolon network "
     "add-office.";
 
-// A lost batch with suspended or revoked attestations. Rows are held back, because nobody knows which ones those were.
+// Describes a batch that is missing from the vault and has suspended or revoked attestations. Table rows are held back
+// from publishing, because nobody knows which records those attestations belonged to.
 struct RowHold {
   uint64_t entry_index = 0;
   uint16_t record_type = 0;
@@ -40,7 +41,7 @@ struct RowHold {
 // What a change that this vault has not made did to a record. Vaults store these numbers.
 enum class ChangeByOthers : uint8_t { kReinstated = 0, kRevoked = 1, kReplaced = 2, kDuplicate = 3 };
 
-// Attestations that the vault does not have. Nobody here can show these records.
+// A batch that is on the ledger but missing from the vault, so the office cannot show its records.
 struct LostBatch {
   uint64_t entry_index = 0;
   AttestationNumber first_attestation{};
@@ -51,7 +52,7 @@ struct LostBatch {
   uint64_t not_valid = 0;  // This many of its attestations were suspended or revoked at some time.
 };
 
-// A record in the vault that has another status on the ledger than the office has decided.
+// A record in the vault whose status on the ledger differs from the status that the office has decided.
 struct LostChange {
   RecordId id{};
   AttestationNumber attestation{};
@@ -61,13 +62,14 @@ struct LostChange {
   uint64_t entry_index = 0;
 };
 
-// What the office's keys have signed, and its vault does not know: it is an old copy, or somebody else has a key.
+// The ledger transactions that the office's keys have signed, but that its vault lacks. Either the vault is an old
+// copy, or somebody else has one of the keys.
 struct Lost {
   std::vector<LostBatch> batches;
   std::vector<LostChange> changes;
   uint64_t transactions = 0;       // The vault lacks this many transactions.
   uint64_t checked = 0;            // The ledger was compared up to this entry.
-  std::vector<LostChange> latest;  // These are all changes in those transactions, in order.
+  std::vector<LostChange> latest;  // all status changes in the missing transactions, in order
   bool empty() const { return batches.empty() && changes.empty(); }
 };
 

@@ -1,4 +1,5 @@
-// The terms of retention. A period counts from the first publication of a record, and the record is destroyed at its end.
+// Constants and types for retention periods. A period starts when a record is first published, and the record is
+// destroyed when the period ends.
 #pragma once
 
 #include <cstdint>
@@ -13,6 +14,7 @@ inline constexpr uint64_t kMostKeepYears = 200;
 inline constexpr uint64_t kKeptForEver = INT64_MAX;
 inline constexpr uint64_t kRetentionWarningDays = 90;
 
+// A record and the end of its retention period.
 struct KeptRecord {
   RecordId id{};  // This is the newest version.
   uint64_t until_ms = 0;

@@ -1,5 +1,6 @@
 #pragma once
-// A mapping with which an office has published a table.
+// A mapping says how a table's columns become record attributes. The vault stores the mappings with which an office has
+// published tables.
 
 #include <string>
 #include <vector>
@@ -7,10 +8,10 @@
 namespace symbolon::office {
 
 struct StoredMapping {
-  // It is derived from the table's columns, and from whether all questions were answered.
+  // The name is derived from the table's columns, and from whether the user has answered all questions about them.
   std::string name{};
   std::string text{};
-  std::string why_unassigned{};
+  std::string why_unassigned{};  // Explains why the mapping belongs to no office, if that is so.
   bool operator==(const StoredMapping& other) const { return name == other.name && text == other.text; }
 };
 using StoredMappings = std::vector<StoredMapping>;  // the newest first

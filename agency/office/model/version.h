@@ -17,20 +17,20 @@
 
 namespace symbolon::office {
 
-// A vault that has moved to a successor network adds this to the numbers of its former attestations and entries, once for
-// each move.
+// Each time a vault moves to a successor network, this offset is added to the attestation numbers and entry indexes
+// that it has from earlier networks.
 inline constexpr uint64_t kOfPredecessor = 1'000'000'000'000'000;
 
 // Holds the state of a version, without personal data.
 struct Version {
   RecordId id{};
-  Standing standing = Standing::kValid;
+  Standing standing = Standing::kValid;  // whether the version is valid, revoked, or about to be revoked
   bool erased = false;
   std::optional<RecordId> replaces;              // This is the record's previous version.
-  std::optional<AttestationNumber> attestation;  // There is none until the ledger has confirmed the batch.
-  uint64_t time_ms = 0;                          // It was published at this time.
-  // While a change that this vault has not made waits for a decision, this is the ledger's status of the
-  // record's last version.
+  std::optional<AttestationNumber> attestation;  // unset until the ledger has confirmed the batch
+  uint64_t time_ms = 0;                          // when the version was published
+  // The ledger's status of the record's last version. It is set only while a clerk has yet to decide about a status
+  // change that was made without this vault.
   std::optional<ledger::Status> undecided{};
 };
 
@@ -48,9 +48,10 @@ inline std::string AttestationText(const Version& version) {
 // Holds the keyed hashes by which a version is found.
 struct RecordKeys {
   std::optional<uint64_t> number;
-  std::optional<uint64_t> person;  // This is the hash of identity::PersonMark.
-  std::vector<uint64_t> words;     // These are the hashes of SearchWords and PeopleKeysOf.
-  RecordId not_before{};           // No version with a smaller id has this number or this person.
+  // The hash of the attributes that identify the person (identity::PersonMark).
+  std::optional<uint64_t> person;
+  std::vector<uint64_t> words;  // the hashes of the search terms (SearchWords and PeopleKeysOf)
+  RecordId not_before{};        // No version with a smaller id has this number or this person.
 };
 
 // Holds a batch with its records, in the order of their positions.
@@ -61,9 +62,11 @@ struct VaultBatch {
   uint64_t time_ms = 0;
   uint64_t keep_until_ms = 0;  // The records are erased at this time.
   std::vector<HeldRecord> records;
-  std::optional<Cause> to_suspend{};  // All records get this cause of a suspension.
-  std::vector<RecordKeys> keys{};  // RecordWriter::Add consumes these, or computes them if they are missing.
-  std::optional<uint64_t> tagged_with{};  // The body has all tags of the keys with this MarkOfKeys.
+  std::optional<Cause> to_suspend{};  // If set, all records are suspended for this cause.
+  // The records' index keys. RecordWriter::Add consumes them, or computes them if they are missing.
+  std::vector<RecordKeys> keys{};
+  // If set, `body` has all look-up tags for the set of look-up keys with this fingerprint (MarkOfKeys).
+  std::optional<uint64_t> tagged_with{};
 };
 
 // Describes a batch that the ledger has. Its ids and its attestation numbers are both consecutive.
@@ -73,15 +76,15 @@ struct AttestedBatch {
   AttestationNumber first_attestation{};
 };
 
-// Pairs a version with its attestation. In the outbox, it is a revocation, replacement or erasure that the
-// ledger does not have yet.
+// Pairs a version with its attestation. In the queue of unsent changes, it stands for a revocation, replacement or
+// erasure that the ledger does not have yet.
 struct DueChange {
   RecordId id{};
   AttestationNumber attestation{};
-  std::optional<AttestationNumber> successor;  // This attestation replaces it.
+  std::optional<AttestationNumber> successor;  // the attestation that replaces `attestation`
 };
 
-// What the register itself says of a registration, as far as the office has heard.
+// The last known status of a registration in the source register (OpenCRVS).
 enum class InRegister : uint8_t {
   kValid = 0,
   kRevoked = 1,  // The record is suspended until the register reinstates it.

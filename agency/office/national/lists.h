@@ -11,8 +11,8 @@
 
 namespace symbolon::office {
 
-// Reads the columns code, name and optionally parent. `said` has the user's answers about the table, as QUESTION=ANSWER. An
-// InvalidArgument error names the line.
+// Reads the columns code, name and optionally parent. `said` has the user's answers about the table, as
+// QUESTION=ANSWER. An InvalidArgument error names the line.
 absl::StatusOr<std::vector<OfficeRow>> ReadOfficeTable(const std::string& file,
                                                        const std::vector<std::string>& said,
                                                        TableAccount& account);
@@ -20,14 +20,16 @@ absl::StatusOr<std::vector<OfficeRow>> ReadOfficeTable(const std::string& file,
 struct ImportedStaff {
   size_t added = 0;
   uint64_t left_out = 0;  // rows whose status says that the person has left
-  // These people can still log in, although the table says that they have left, or omits them from their office and role.
+  // These people can still log in, although the table says that they have left, or omits them from their office and
+  // role.
   std::vector<std::string> leavers{};
-  TableAccount account{};
-  std::vector<std::string> moved{};
+  TableAccount account{};            // the table's unused columns, and warnings
+  std::vector<std::string> moved{};  // the clerks who were moved to another office
 };
 
-// Reads the columns name, office (a code, or * for all) and optionally role. Each person whom the vault lacks is added with
-// a random passphrase, which is written into the new table `out`. A clerk with another office is moved. Nobody is removed.
+// Reads the columns name, office (a code, or * for all) and optionally role. Each person whom the vault lacks is added
+// with a random passphrase, which is written into the new table `out`. An existing clerk who is listed under a
+// different office is moved there. Nobody is removed.
 absl::StatusOr<ImportedStaff> ImportStaff(Vault& vault, const std::string& file,
                                           const std::vector<std::string>& said, const std::string& out);
 

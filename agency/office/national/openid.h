@@ -21,10 +21,10 @@
 
 namespace symbolon::office {
 
-// What the browser keeps while it is at the provider, and the code that it comes back with.
+// The values that the browser stores during a log-in at the identity provider, and the code that the provider returns.
 struct OpenIdAnswer {
   std::string redirect_uri{};
-  std::string verifier{};  // The state and the nonce are derived from it.
+  std::string verifier{};  // the PKCE code verifier, from which the state and the nonce are derived
   std::string code{};
   std::string state{};
 };
@@ -34,8 +34,8 @@ struct OpenIdTokens {
   std::string access{};
   std::string refresh{};
   std::string id{};
-  // These are true if UserInfo lacked the claim at log-in, so that it is read from the ID token. A claim that UserInfo loses
-  // later counts as withdrawn, whatever the ID token says.
+  // Each flag is true if the UserInfo response lacked that claim at log-in, so that the claim is read from the ID
+  // token. A claim that disappears from UserInfo later counts as withdrawn, whatever the ID token says.
   bool id_has_role = false;
   bool id_has_office = false;
 };
@@ -65,15 +65,16 @@ class OpenIdProvider {
   const std::string& issuer() const { return issuer_; }
   // Sessions stay valid for this long while the provider is unreachable.
   uint64_t grace_ms() const { return grace_ms_; }
-  // Returns why the last request to one of the provider's endpoints has found it unusable, or OK.
+  // Returns an error if the last request to one of the provider's endpoints found the endpoint unusable, and otherwise
+  // OK.
   absl::Status Outage();
-  // Logs the cause of a failure, without names. The same line comes at most once a minute.
+  // Logs the cause of a failure, without personal names. Identical lines are logged at most once a minute.
   void Report(const char* what, const absl::Status& failure, uint64_t now_ms);
 
   // Returns the address to which the browser is sent.
   absl::StatusOr<std::string> Begin(const OpenIdAnswer& answer);
-  // Exchanges the browser's code for tokens, and returns who has logged in. They must have given their credentials since
-  // `begun_ms`.
+  // Exchanges the browser's code for tokens, and returns who has logged in. They must have given their credentials
+  // since `begun_ms`.
   absl::StatusOr<OpenIdPerson> Redeem(const OpenIdAnswer& answer, uint64_t begun_ms, uint64_t now_ms,
                                       OpenIdTokens& tokens);
   // Returns the address at which the browser ends the provider's session. It is empty if none is known.
@@ -91,7 +92,7 @@ class OpenIdProvider {
   OpenIdProvider() = default;
   absl::StatusOr<documents::Json> Ask(const http::Request& request);
   absl::StatusOr<Endpoints> Discover();
-  // Returns the claims of the ID token, if one comes.
+  // Requests tokens. Returns the claims of the ID token, if the response has an ID token.
   absl::StatusOr<documents::Json> AskForTokens(const std::string& form, uint64_t now_ms,
                                                OpenIdTokens& tokens);
   absl::StatusOr<documents::Json> AskForUserInfo(const OpenIdTokens& tokens);

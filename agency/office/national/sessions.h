@@ -1,6 +1,6 @@
 #pragma once
-// Who is logged in. The vault keeps the sessions and is asked each time. So all its desks share them, and a clerk who is
-// removed is shut out at once.
+// Manages log-in sessions. They are stored in the vault and read for each request, so all desks (web servers) of a
+// vault share them, and a removed clerk loses access at once.
 
 #include <absl/status/statusor.h>
 
@@ -23,7 +23,7 @@ class VaultKey;
 
 inline constexpr uint64_t kSessionIdleMs = uint64_t{30} * 60 * 1000;
 inline constexpr uint64_t kSessionLastsMs = uint64_t{12} * 60 * 60 * 1000;
-// After this time, the provider is asked again whether it still vouches for a person.
+// After this time, the OpenID provider is asked again whether a logged-in person still has access.
 inline constexpr uint64_t kProviderCountsMs = 30'000;
 
 // Thread-safe.
@@ -32,31 +32,33 @@ class Sessions {
   using OpenVault = std::function<absl::StatusOr<std::shared_ptr<Vault>>()>;
   using KnownKey = std::function<std::shared_ptr<const VaultKey>()>;  // gives null until the vault was opened
 
-  // `place` is the vault's file or database. `provider` may be null, or must outlive this.
+  // `place` is the vault's file or database. `provider` may be null; otherwise it must outlive this object.
   Sessions(std::string place, OpenVault open_vault, KnownKey key, OpenIdProvider* provider = nullptr)
       : place_(std::move(place)),
         open_vault_(std::move(open_vault)),
         key_(std::move(key)),
         provider_(provider) {}
 
-  // Tells whether log-ins are required: there is a provider, or the vault has or had clerks. It stays true, because removing
-  // the last clerk must not open the desk to all.
+  // Tells whether log-ins are required: there is a provider, or the vault has or had clerks. It stays true, because
+  // removing the last clerk must not open the desk to all.
   bool AreNeeded();
   // Tells whether AreNeeded has found no clerks. It is false while the database has never answered.
   bool is_open_to_all() const { return has_looked_ && !are_needed_; }
 
-  // Returns the session's token. Fails like Staff::LogIn, or with ResourceExhausted (`desk_busy`) during many other log-ins.
+  // Returns the new session's token. Fails if Staff::LogIn refuses the name and passphrase, or with ResourceExhausted
+  // (`desk_busy`) if too many log-ins are in progress.
   absl::StatusOr<std::string> LogIn(const std::string& name, std::string_view passphrase, uint64_t now_ms);
   // Returns the provider's address to which the browser is sent, and fills `answer.verifier`.
   absl::StatusOr<std::string> BeginAtProvider(OpenIdAnswer& answer, uint64_t now_ms);
   // Logs in with the answer that the provider has given to the browser.
   absl::StatusOr<std::string> LogIn(const OpenIdAnswer& answer, uint64_t now_ms);
-  // Returns the address at which the browser ends the provider's session too, or an empty one.
+  // Ends the session. Returns the URL at which the browser also logs out of the provider, or an empty string.
   absl::StatusOr<std::string> LogOut(std::string_view token);
   // Tells whether a desk of this vault has made the token. It reads nothing, so the session may have ended.
   bool IsGenuine(std::string_view token);
   // Returns the session's user, or nothing if no log-ins are needed. Fails with LogInNeeded if the session has ended.
-  // `is_at_work` resets the idle timeout. It takes one round trip if `expected` is that user. `its_office` may be null.
+  // `is_at_work` resets the idle timeout. `expected` is a prefetch hint: if it is the session's user, the call takes
+  // one database round trip. Unless `its_office` is null, it receives the user's office.
   absl::StatusOr<std::optional<Actor>> UserOf(std::string_view token, uint64_t now_ms, bool is_at_work,
                                               const Actor& expected = {}, OfficeEntry* its_office = nullptr);
 
@@ -65,9 +67,10 @@ class Sessions {
     Actor actor;
     uint64_t begun_ms = 0;
     uint64_t used_ms = 0;
-    uint64_t vouched_ms = 0;
-    OpenIdTokens tokens{};       // empty: the person has a passphrase
-    uint64_t grace_ends_ms = 0;  // 0: the provider answered when it was last asked
+    uint64_t vouched_ms = 0;  // when the provider last confirmed the person
+    OpenIdTokens tokens{};    // empty if the person has logged in with a passphrase
+    // When the session ends if the provider stays unreachable. It is 0 if the provider answered the last request.
+    uint64_t grace_ends_ms = 0;
   };
 
   static absl::StatusOr<std::string> Begin(Vault& vault, const Actor& user, uint64_t now_ms,

@@ -1,6 +1,7 @@
 #pragma once
-// What a supervisor does to the clerks of their jurisdiction. Removing one needs nobody else. Adding, moving and resetting
-// wait for a second clerk, who belongs to the office concerned or to one above it.
+// Lets a supervisor manage the clerks of their office and the offices below it. Removing a clerk needs no approval.
+// Adding a clerk, moving a clerk and resetting a passphrase need the approval of a second clerk, who belongs to the
+// office concerned or to an office above it.
 //
 // A new passphrase has two parts. The supervisor learns the first and the approver the second, so neither can
 // use the log-in.
@@ -17,21 +18,21 @@ namespace symbolon::office {
 
 // True for kAddClerk, kMoveClerk and kSetPassphrase.
 bool IsStaffChange(Act act);
-// Returns the name of the clerk whom such a request would add, move or reset.
+// Returns the name of the clerk whom a requested staff change is about.
 std::string ClerkConcerned(const Intent& intent);
 
 struct AskedStaffChange {
   uint64_t request = 0;
-  std::string first_part{};  // empty for a move
+  std::string first_part{};  // the first part of the new passphrase; empty if a clerk is moved
 };
 
-// Stores the request of the vault's actor, who must be a supervisor. `office` is the code of the clerk's new office; without
-// one, that is the supervisor's own. A reset takes none.
+// Stores a request for a staff change. The acting user must be a supervisor. `office` is the code of the clerk's new
+// office, and defaults to the supervisor's office. Leave it empty for a passphrase reset.
 absl::StatusOr<AskedStaffChange> AskForStaffChange(Vault& vault, Act act, const std::string& name,
                                                    const std::string& office);
 
-// Approves such a request as the vault's actor, and carries it out. Returns the second part of the
-// passphrase, if there is one.
+// Approves a requested staff change as the acting user, and carries it out. Returns the second part of the new
+// passphrase, if the change sets a passphrase.
 absl::StatusOr<std::string> ApproveStaffChange(Vault& vault, uint64_t request);
 
 // Removes a clerk of the jurisdiction, other than the supervisor. For anybody else, it fails with `no_such_clerk`.

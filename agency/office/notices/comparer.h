@@ -1,6 +1,7 @@
 #pragma once
-// Compares deaths with the other records, in both directions, and gives a task to each office that has a new match. It
-// changes no record, and searches outside transactions, so it keeps no writer waiting.
+// Matches new deaths against stored records, and new records against known deaths. Each office that owns a newly
+// matched record gets a task. The comparison changes no record, and searches outside transactions, so it blocks no
+// writer.
 
 #include <absl/status/statusor.h>
 
@@ -14,9 +15,11 @@
 
 namespace symbolon::office {
 
-// Returns the notice's record, as far as it is disclosed, or nothing if it was destroyed.
+// Returns the disclosed attributes of the death, birth or marriage that a notice reports, or nothing if they were
+// destroyed.
 absl::StatusOr<std::optional<identity::Record>> EventOf(Vault& vault, const StoredNotice& notice);
-// Returns the office that owns the record now, even if it has expired, or the whole agency if it was erased.
+// Returns the office that now owns the record, even if the record has expired. Returns kWholeAgency for an erased
+// record.
 absl::StatusOr<OfficeId> OfficeToAskAbout(Vault& vault, RecordId id);
 
 // Not thread-safe.
@@ -24,22 +27,24 @@ class DeathComparer {
  public:
   explicit DeathComparer(Vault& vault) : vault_(vault), store_(vault), matches_(vault) {}
 
-  // Queues a comparison of the deaths that up to `most` new or corrected records may concern. Returns false
-  // if more are left.
+  // Reads up to `most` new or corrected records, and queues a comparison for each death that may match them. Returns
+  // false if more records are left.
   absl::StatusOr<bool> ReadNewRecords(uint64_t most);
   // Runs up to `most` of the queued comparisons, from the notice `first` on. Returns false if more are left.
   absl::StatusOr<bool> CompareDue(uint64_t most, uint64_t first = 0);
   // Returns the attested, unrevoked births and documents, of all offices, that may belong to the record's subject.
   absl::StatusOr<std::vector<PersonMatch>> MatchesOf(const identity::Record& record, ByteView passport = {});
-  // Returns the expired records whose numbers a death states. Their names are gone, so each has only its
-  // type, number and owner.
+  // Returns the records past their retention period whose numbers appear in `death`. Their names were destroyed, so
+  // each result has only a type, a number and an owner.
   absl::StatusOr<std::vector<PersonMatch>> ExpiredMatchesOf(const StoredNotice& notice,
                                                             const identity::Record& death);
 
  private:
   absl::Status FindNoticesFor(const HeldRecord& held, std::set<uint64_t>& notices);
   absl::StatusOr<std::vector<PersonMatch>> Candidates(const StoredNotice& notice);
+  // Tells whether a clerk must read the notice even if it matches no record.
   absl::StatusOr<bool> NeedsReader(const StoredNotice& notice);
+  // Tells whether the record is suspended and comes from a backup, which may lack its link to a confirmed death.
   absl::StatusOr<bool> MayHaveLostMark(RecordId id);
   absl::Status IndexIfOfPartner(const StoredNotice& notice);
   absl::Status AskOffices(const DueComparison& due, const std::vector<PersonMatch>& candidates);

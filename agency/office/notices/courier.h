@@ -1,5 +1,6 @@
 #pragma once
-// The courier signs, encrypts, carries and checks notices, as files or from service to service. No node sees one.
+// The courier signs, encrypts, delivers and verifies notices, which report a death, birth or marriage to a partner
+// office. Notices travel as files or directly between the offices' services, and never through a ledger node.
 
 #include <absl/status/statusor.h>
 
@@ -23,17 +24,21 @@ class Courier {
   // Fails with FailedPrecondition if the office has no document signer. `vault` must outlive the courier.
   static absl::StatusOr<Courier> Open(const ClientProfile& profile, Vault& vault);
 
-  // Returns this office's address, which is valid for two years. Card signs it for partners, and ReadCard checks theirs.
+  // Returns this office's address, which is valid for two years.
   NoticeAddress address() const;
+  // Returns this office's card: its address as a signed token, to be given to partners.
   absl::StatusOr<std::string> Card() const;
+  // Verifies a partner's card, and returns the address in it.
   absl::StatusOr<NoticeAddress> ReadCard(std::string_view text);
 
-  // Stores the notice durably, and then returns the answer. InvalidArgument or PermissionDenied, with a reason, mean that no
-  // partner has made this envelope. After any other error it may be given again.
+  // Stores the encrypted notice `envelope` durably, and then returns the answer for its sender. InvalidArgument or
+  // PermissionDenied, with a reason, means that no partner has made the envelope. After any other error, the call may
+  // be retried.
   absl::StatusOr<Delivery> Receive(std::string_view envelope);
 
-  // Receives the files in and below FOLDER/inbox, and sends what is due: to a partner's service, or into
-  // FOLDER/outbox/PARTNER. With `at_once` it sends everything now, and also reads the statuses of partners' records again.
+  // Receives the files in and below FOLDER/inbox. Then sends the notices whose time for sending has come, to the
+  // partner's service or into FOLDER/outbox/PARTNER. With `at_once`, it sends all pending notices now, and also
+  // refreshes the statuses of partners' records.
   absl::StatusOr<Exchanged> Exchange(const std::string& folder, bool at_once);
 
  private:
@@ -55,13 +60,14 @@ class Courier {
   ledger::Trust trust_;
   std::unique_ptr<api::Client> client_;
   documents::RevokedSigners revoked_;
-  std::vector<NoticeKey> keys_;  // the current one first
+  std::vector<NoticeKey> keys_;  // The current key comes first.
 };
 
-// Removes the files of notices that may no longer be sent: from the usual folder, and from the one that was used last.
+// Removes the files of notices that may no longer be sent, from NoticesFolder and from the most recently used folder.
 absl::Status RemoveStoppedNotices(const ClientProfile& profile, Vault& vault);
 
-// Removes only the files of released notices that now name a protected person. The next exchange returns those to a clerk.
+// Removes only the files of notices that a clerk has released for sending, but that now name a protected person, such
+// as a refugee. The next Exchange returns these notices to a clerk for review.
 absl::Status RecallProtectedNotices(const ClientProfile& profile, Vault& vault);
 
 // Returns the path of the folder "notices" beside the profile.

@@ -1,6 +1,6 @@
 #pragma once
-// Shows a clerk deaths and partners' notices, and carries out the clerk's decisions. Each office decides
-// about its own records.
+// Shows a clerk the notices of this vault's deaths and of events that partner offices have reported, and carries out
+// the clerk's decisions. Each office decides about its own records.
 
 #include <absl/status/statusor.h>
 
@@ -16,18 +16,21 @@
 
 namespace symbolon::office {
 
+// A notice as it is shown to the actor (the acting user).
 struct ShownNotice {
   StoredNotice notice;
-  bool waits = false;  // the actor's office has still to decide about it
+  bool waits = false;  // the actor's office has yet to decide about the notice
   std::optional<identity::Record> event{};
   std::vector<ComparedRecord> records{};  // the related records that the actor may change
   bool finds_more = false;                // the search has more results than `records`
-  bool is_matched = false;                // it matches a record that the actor may see
-  std::set<OfficeId> waits_at{};          // the other offices that have still to decide about such a record
-  bool has_hidden_match = false;          // it matches a hidden record of the office that the actor acts for
+  bool is_matched = false;                // the notice matches a record that the actor may see
+  // The other offices that have yet to decide about a matching record that the actor may see.
+  std::set<OfficeId> waits_at{};
+  bool has_hidden_match = false;  // the notice matches a hidden record of the office that the actor acts for
 };
 
-// A notice that does not concern the actor's office is NotFound (`no_such_notice`), like a missing one. Not thread-safe.
+// A notice that does not concern the actor's office gives NotFound (`no_such_notice`), as if it did not exist. The
+// class is not thread-safe.
 class NoticeDecisions {
  public:
   NoticeDecisions(Vault& vault, uint64_t now_ms) : vault_(vault), store_(vault), inbox_(vault, now_ms) {}
@@ -37,8 +40,9 @@ class NoticeDecisions {
   // Returns a notice with the records that match it, were suspended for it, or are found by the words in `search`.
   absl::StatusOr<ShownNotice> Show(uint64_t id, const std::string& search = "");
 
-  // Suspends these versions with the ground `death`, and closes the office's task. The approval rules apply, and
-  // office/rules/death.h names the refusals.
+  // Confirms the death in notice `id`: suspends these record versions with the ground `death`, and closes the office's
+  // task. A second clerk may have to approve. Fails if the death is not valid or, without `by_hand`, if a record
+  // matches weakly or not at all. office/rules/death.h lists the error reasons.
   absl::Status Confirm(Registrar& registrar, uint64_t id, const std::vector<RecordId>& versions,
                        bool by_hand);
   // Takes a confirmation back for these versions, or for all if none is named.
@@ -52,6 +56,7 @@ class NoticeDecisions {
   std::optional<OfficeId> OwnOffice() const;
   absl::StatusOr<ShownNotice> Read(uint64_t id);
   absl::Status AddMatches(ShownNotice& shown);
+  // Fails unless the reported death is still valid. `by_hand` also allows a death that the partner has attested anew.
   absl::Status CheckStands(Registrar& registrar, const ShownNotice& shown, bool by_hand);
   absl::Status ReadTasks(ShownNotice& shown);
   absl::StatusOr<ComparedRecord*> AddRecord(ShownNotice& shown, RecordId id);

@@ -1,6 +1,6 @@
 #pragma once
-// The inbox keeps this vault's deaths and partners' notices, and follows what becomes of them
-// (docs/guides/notices.md). It changes no record.
+// The inbox stores a notice for each death in this vault and for each event that a partner office reports. It tracks
+// later corrections and status changes of these events (docs/guides/notices.md), and changes no record.
 
 #include <absl/status/statusor.h>
 
@@ -21,27 +21,28 @@ class Inbox {
  public:
   Inbox(Vault& vault, uint64_t now_ms) : vault_(vault), store_(vault), now_ms_(now_ms) {}
 
-  // Compares up to `most` new deaths and as many other new records, and follows changed deaths. Returns false
-  // if more are left.
+  // Looks for matches between deaths and other records, for up to `most` new deaths and `most` other new records. Also
+  // updates the notices of changed deaths. Returns false if work is left.
   absl::StatusOr<bool> Compare(uint64_t most = UINT64_MAX);
-  // Updates the notice of one death from its record, and runs its comparison if that is due.
+  // Updates the notice of one death from its record, and runs the notice's comparison if it is queued.
   absl::Status Refresh(uint64_t id);
   // Makes the next comparison cover all deaths.
   absl::Status CompareAgain();
   // Returns the number of the notice that a death in this vault has.
   absl::StatusOr<uint64_t> NoticeOf(RecordId death);
-  // Asks the ledger for the statuses of partners' records: for each once a day, or for `all` now.
+  // Asks the ledger for the statuses of partners' records. Each record is checked once a day, or now if `all` is set.
   absl::Status Follow(api::Client& client, const ledger::Trust& trust, bool all = false);
   // Asks the ledger now for the statuses of these notices' records.
   absl::Status FollowNow(api::Client& client, const ledger::Trust& trust, const std::vector<uint64_t>& ids);
 
-  // Says whether this message, or a later one of its thread, was stored before.
+  // Tells whether this message, or a later message about the same record, is stored already.
   absl::StatusOr<bool> Has(const Partner& partner, const NoticeMessage& message);
   // Stores a message that the caller has checked against the ledger. `type` is null for a withdrawal.
   absl::Status Take(const Partner& partner, const NoticeMessage& message, const identity::RecordType* type,
                     const Digest& network, AttestationNumber attestation);
 
  private:
+  // Updates the notice of a death in this vault from the newest version of the death's record.
   absl::Status FollowOwn(StoredNotice& notice);
   absl::Status AskThoseWhoConfirmed(uint64_t id);
   absl::Status SetStatus(const StoredNotice& seen, const std::string& status, bool is_of_predecessor);

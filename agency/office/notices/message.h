@@ -1,6 +1,7 @@
 #pragma once
-// Encodes and parses notices, and the cards by which partners know each other (formats.md section 17). The input may come
-// from strangers. These functions do no I/O, and check no signature.
+// Encodes and parses notices (reports of a death, birth or marriage to a partner office) and cards (the signed
+// addresses that partners exchange). See formats.md section 17. The input may be untrusted. These functions do no I/O,
+// and check no signature.
 
 #include <absl/status/statusor.h>
 
@@ -21,12 +22,12 @@ inline constexpr char kNoticeNew[] = "new", kNoticeCorrected[] = "corrected",
                       kNoticeWithdrawn[] = "withdrawn", kNoticeAnswer[] = "answer";
 inline constexpr char kNoticeReceived[] = "received";
 
-// An office that takes notices.
+// The address of an office that receives notices.
 struct NoticeAddress {
   std::string agency{};
   uint32_t office = 0;  // the office's number on the ledger
   Digest key{};         // X25519
-  int64_t until_s = 0;
+  int64_t until_s = 0;  // when the address expires
 
   // Returns the agency, such as "VNM-XNC", or "VNM-XNC.2" for its office 2.
   std::string Name() const;
@@ -38,10 +39,10 @@ struct NoticeMessage {
   std::string kind{};
   uint64_t thread = 0;         // a random-looking number shared by all messages about one record
   uint64_t sequence = 0;       // a later message has a higher number
-  std::string presentation{};  // personal data
-  std::string passport{};      // personal data; a hint that is not attested
+  std::string presentation{};  // the record's disclosed attributes with their proofs; personal data
+  std::string passport{};      // a passport number as an unattested hint; personal data
   std::string answer{};        // kNoticeReceived, or the reason of a refusal
-  std::string from{}, to{};    // fingerprints
+  std::string from{}, to{};    // the fingerprints of the sender's and the recipient's keys
 };
 
 // These convert to and from a token's payload. Reading fails with InvalidArgument (`bad_notice` or `other_network`).

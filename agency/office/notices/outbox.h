@@ -1,5 +1,6 @@
 #pragma once
-// The outbox keeps the notices for partners. None is sent until a clerk releases it, and none about a possible refugee.
+// The outbox stores the notices that report deaths, births and marriages to partner offices. A notice is sent only
+// after a clerk has released it, and never if it may be about a refugee.
 
 #include <absl/status/statusor.h>
 
@@ -21,19 +22,22 @@ inline constexpr char kStatusesLost[] = "statuses_lost";
 // The clerk's statements on releasing a notice. They are logged.
 struct Release {
   bool nobody_has_fled = false;  // no named person, parents and spouses included, has sought protection
-  bool is_requested = false;     // the person or a parent has asked; births and marriages need this
-  std::string passport{};        // the deceased's passport number, as a hint
+  // The person or a parent has asked for the notice; required for births and marriages.
+  bool is_requested = false;
+  std::string passport{};  // the deceased's passport number, as a hint
 };
 
+// An outgoing notice as it is shown to a clerk.
 struct ShownDispatch {
   Dispatch dispatch;
   std::string kind;  // the kind of the message that waits, or was released last
 };
 
 enum class Withdrawal : uint8_t {
-  kDue,
-  kDueAfterRestore,  // the vault cannot know whether the partner has a notice
-  kNotNeeded,        // the notice was not sent, and is withheld
+  kDue,  // A withdrawal will be sent.
+  // A withdrawal will be sent, because the restored vault cannot know whether the partner has the notice.
+  kDueAfterRestore,
+  kNotNeeded,  // The notice was never sent, and is now withheld.
 };
 
 // In all methods, `id` may name any version of the record. Not thread-safe.
@@ -41,29 +45,33 @@ class Outbox {
  public:
   Outbox(Vault& vault, uint64_t now_ms) : vault_(vault), store_(vault), now_ms_(now_ms) {}
 
-  // Queues for a clerk's release the new records that an agreement covers, and the corrections and withdrawals of released
-  // ones. Returns false if it has stopped after `most` records of one type.
+  // Queues notices for a clerk to release: for new records that an agreement with a partner covers, and for corrections
+  // and withdrawals of released notices. Returns false if it has stopped after `most` records of one type.
   absl::StatusOr<bool> Collect(uint64_t most = UINT64_MAX);
   // Lists the notices of the actor's office that have this state, oldest first.
   absl::StatusOr<NoticePage<ShownDispatch>> List(Dispatch::State state, size_t most, uint64_t after = 0);
 
-  // Fails with kStatusesLost if the office has attested protection statuses that the vault lacks. Then nothing but
-  // withdrawals may be sent.
+  // Fails with kStatusesLost if the office has attested protection statuses (records of refugees and the like) that the
+  // vault lacks. Then only withdrawals may be sent.
   absl::Status CheckHasAllStatuses(Registrar& registrar);
-  // Logs the office's statement that it has entered all lost protection statuses again. Returns false if none were lost.
+  // Logs the office's statement that it has entered all lost protection statuses again. Returns false if none were
+  // lost.
   absl::StatusOr<bool> Resume(Registrar& registrar);
 
   // Releases a notice, which the approval rules count as an export. Nobody can override the refusal kProtectedPerson.
   absl::Status ReleaseTo(Registrar& registrar, const Partner& partner, RecordId id, const Release& release);
   // Tells a partner to disregard what it was sent.
   absl::StatusOr<Withdrawal> Withdraw(const Partner& partner, RecordId id);
-  // Keeps the record from this partner. That holds for later versions, too, until a clerk releases one.
+  // Withholds the record from this partner. Later versions are withheld too, until a clerk releases a version.
   absl::Status Withhold(const Partner& partner, RecordId id);
 
-  // Lists the released notices without an answer. One whose person has got a protection status since goes back to a clerk.
+  // Lists the released notices that have no answer yet. A notice goes back to a clerk if its person has received a
+  // protection status since the release.
   absl::StatusOr<std::vector<Dispatch>> OnTheirWay();
-  // Notes that the notice may be sent, and returns its message. Returns nothing if it was stopped or replaced meanwhile.
+  // Records that the partner may have the notice from now on, and returns the message to send. Returns nothing if the
+  // notice was stopped or replaced meanwhile.
   absl::StatusOr<std::optional<NoticeMessage>> BeginSending(const Dispatch& dispatch);
+  // Records the problem of a delivery attempt, and schedules the next attempt for the time `again_ms`.
   absl::Status NoteAttempt(const Dispatch& dispatch, uint64_t again_ms, const std::string& problem);
   // Stores a partner's answer. Returns false if no notice waits for it.
   absl::StatusOr<bool> TakeAnswer(const Partner& partner, const NoticeMessage& answer);

@@ -13,7 +13,7 @@ inline constexpr size_t kMostPassedOver = 1000;
 template <typename Item>
 struct NoticePage {
   std::vector<Item> items;
-  uint64_t next = 0;  // the `after` of the next page; 0 at the end of the list
+  uint64_t next = 0;  // Pass this as `after` to get the next page. It is 0 at the end of the list.
 };
 
 }  // namespace symbolon::office

@@ -1,5 +1,5 @@
 #pragma once
-// Partners are the offices with which this one has agreed to exchange notices.
+// Manages partners: the offices with which this office has agreed to exchange notices of deaths, births and marriages.
 
 #include <absl/status/statusor.h>
 
@@ -18,7 +18,8 @@ inline constexpr char kAllCountries[] = "all";
 
 struct Partner : PartnerTerms {
   NoticeAddress address{};
-  RecordId since{};     // records with smaller ids are released only on a clerk's own initiative
+  // Records with smaller ids are not queued automatically, but a clerk may still send them.
+  RecordId since{};
   std::string token{};  // the access token for the partner's service
   // The fingerprint of the partner's previous key, which notices in transit still name as their sender.
   std::string former_fingerprint{};

@@ -1,5 +1,6 @@
 #pragma once
-// Decides whether a record must be kept from partners because it may name a refugee, and ends a protection on request.
+// Decides whether a record must be withheld from partner offices because it may name a refugee or another protected
+// person. Also removes a person's protection on request.
 
 #include <absl/status/statusor.h>
 
@@ -11,13 +12,15 @@
 
 namespace symbolon::office {
 
-// Looks at everybody whom the record names, at their other names and numbers in this vault, and at the relatives whom its
-// subjects' other records name. The answer is the same for every actor.
+// Tells whether the record may name a protected person. It checks everybody whom the record names, their other names
+// and numbers in this vault, and the relatives named in other records of the record's subjects. The answer does not
+// depend on the user's access rights.
 absl::StatusOr<bool> NamesProtectedPerson(Vault& vault, const identity::Record& record,
                                           ByteView passport = {});
 
-// Erases the one protected identity without a record that has all of these words, once `ask` agrees. Returns the number of
-// its spellings. Fails with `no_such_identity` or `several_identities`. The approval rule for erasures applies.
+// Searches the protected people who have no record in the vault for all of `words`, and erases the single match if
+// `ask` returns OK. Returns how many spellings of the identity were erased. Fails with `no_such_identity` or
+// `several_identities`. Like other erasures, it may need a second clerk's approval.
 absl::StatusOr<uint64_t> EraseProtectedIdentity(Vault& vault, const std::vector<std::string>& words,
                                                 const std::function<absl::Status()>& ask);
 

@@ -1,5 +1,5 @@
 #pragma once
-// Reads each version of one record type once, whichever program has published it.
+// A resumable scan that visits each stored version of one record type once, whichever program has published it.
 
 #include <absl/status/statusor.h>
 
@@ -17,8 +17,9 @@ struct WalkedRecord {
   HeldRecord held;
 };
 
-// Passes `take` the valid versions from the id `from` on that the scan named `walk` has not seen, `at_once` at a time. After
-// a crash it may repeat some. Returns false if it has stopped after `most`.
+// Calls `take` with the valid versions that the scan named `walk` has not visited yet, starting at the id `from`, in
+// groups of `at_once`. After a crash, some versions may be visited again. Returns false if it has stopped after `most`
+// versions.
 absl::StatusOr<bool> WalkThroughNew(
     Vault& vault, const std::string& walk, const identity::RecordType& type, RecordId from, size_t at_once,
     uint64_t most, const std::function<absl::Status(const std::vector<WalkedRecord>&)>& take);

@@ -9,9 +9,9 @@
 
 namespace symbolon::office {
 
-// Returns the exact bytes of each different code, or only of the seals if there are any.
-// The search in a large picture gives up after a few seconds. Fails with
-// FailedPrecondition if libdmtx is not installed. Thread-safe.
+// Returns the exact bytes of each distinct code. If some codes are digital seals, it returns only the seals. The search
+// in a large picture gives up after a few seconds. Fails with FailedPrecondition if libdmtx is not installed.
+// Thread-safe.
 absl::StatusOr<std::vector<Bytes>> ReadDataMatrices(GreyPicture picture);
 
 }  // namespace symbolon::office

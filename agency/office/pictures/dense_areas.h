@@ -1,5 +1,5 @@
 #pragma once
-// Finds the places on a page where a two-dimensional code may be, so that a slow reader need not search the text.
+// Finds the areas of a page that may hold a two-dimensional barcode, so that a slow decoder can skip the page's text.
 
 #include <vector>
 
@@ -7,8 +7,8 @@
 
 namespace symbolon::office {
 
-// Returns cut-outs, with a margin, of at most 16 areas in which dark and light are evenly mixed. It misses a code that is
-// smaller than a 25th of the picture's length, and may cut up one that is larger than a fifth.
+// Returns crops, with a margin, of at most 16 areas in which dark and light are evenly mixed. It misses codes smaller
+// than 1/25 of the picture's length, and may split codes larger than 1/5 of that length.
 std::vector<GreyPicture> DenseAreasOf(const GreyPicture& picture);
 
 }  // namespace symbolon::office

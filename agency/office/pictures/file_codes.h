@@ -24,9 +24,9 @@ struct CodeOnPage {
 // A TIFF file counts too, because scanners make them, and ReadCodesInFile refuses it with advice.
 bool IsPictureFile(const std::string& file);
 
-// Returns the codes in the order of the pages, with at least one entry for every page. Web addresses are left out, because a
-// certificate may show the address of a check page. The observer is told how many pages are done.
-// Fails with InvalidArgument if the file is damaged or exceeds a limit, and with FailedPrecondition if a decoder is missing.
+// Returns the codes in the order of the pages, with at least one entry for every page. Web addresses are left out,
+// because a certificate may show the address of a check page. The observer is told how many pages are done. Fails with
+// InvalidArgument if the file is damaged or exceeds a limit, and with FailedPrecondition if a decoder is missing.
 absl::StatusOr<std::vector<CodeOnPage>> ReadCodesInFile(const std::string& file,
                                                         const Observer& observer = {});
 

@@ -1,5 +1,6 @@
 #pragma once
-// Detects QR codes without decoding them, which ZBar cannot do.
+// Detects that a picture has a QR code, even an unreadable code. The ZBar library reports only codes that it can
+// decode.
 
 #include "office/pictures/picture.h"
 

@@ -1,6 +1,6 @@
 #pragma once
-// The pages of a PDF file as pictures. Poppler's programs draw them, with limits of time and memory, so a hostile file
-// cannot crash the caller. Nothing is written to disk. All functions are thread-safe.
+// Renders the pages of a PDF file as pictures. Poppler's programs do this with limits on time and memory, so a hostile
+// file cannot crash the caller. Nothing is written to disk. All functions are thread-safe.
 //
 // Errors are InvalidArgument if the file is at fault, and FailedPrecondition if Poppler is not installed.
 

@@ -10,8 +10,8 @@
 namespace symbolon::office {
 
 struct QrCodes {
-  std::vector<Bytes> contents;  // These are the exact bytes. Equal codes come once.
-  bool has_unreadable = false;  // The picture shows the corners of a further code.
+  std::vector<Bytes> contents;  // the exact bytes of each distinct code
+  bool has_unreadable = false;  // The picture also shows the corners of a code that could not be decoded.
 };
 
 // Fails with FailedPrecondition if ZBar is not installed. Thread-safe.

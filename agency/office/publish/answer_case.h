@@ -1,5 +1,5 @@
 #pragma once
-// Carries out a clerk's answer to one case.
+// Carries out a clerk's answer to a case: a question about a row or record that the clerk accepts or dismisses.
 
 #include "office/executor/registrar.h"
 #include "office/model/case.h"
@@ -11,9 +11,10 @@ inline bool CanAccept(const Case& one) {
   return one.row || one.reason == kCaseOtherSource || one.reason == kCaseDuplicate;
 }
 
-// Accepting publishes a held row, under the approval rules, or declares two sources the same. Dismissing a conflict keeps
-// the record until the source changes again. Returns the new attestation, if any. Fails with `case_changed` if the row now
-// has an objection that the case did not show. Call BeginPublishing first.
+// Accepting a case publishes the row that was held back, which may need a second clerk's approval, or declares two data
+// sources to be the same. Dismissing a conflict leaves the record unchanged until the source's row changes again.
+// Returns the new attestation, if any. Fails with `case_changed` if there is now a reason against publishing the row
+// that the case did not show. Call BeginPublishing first.
 absl::StatusOr<std::optional<AttestationNumber>> AnswerCase(Registrar& registrar, Vault& vault, uint64_t id,
                                                             Case::State answer);
 

@@ -1,5 +1,6 @@
 #pragma once
-// Changes single records for a person. Each function reads the vault, asks the rules, and gives the plan to the executor.
+// Changes individual records at a user's request. Each function reads the vault, gets a plan from office/rules/, and
+// passes the plan to the executor.
 
 #include <absl/status/statusor.h>
 
@@ -18,9 +19,9 @@
 
 namespace symbolon::office {
 
-// Asks a person to confirm a change that only the approval rules can still stop. `next` is the new version,
-// or null. `outcome` has no successor yet. If the callback releases the batch key (Registrar::WithoutKey),
-// the change is decided anew.
+// Asks the user to confirm a change that has passed all checks except a second clerk's approval. `next` is the new
+// version, or null. `outcome.successor` is not set yet. If the callback releases the signing lock
+// (Registrar::WithoutKey), the change is planned again.
 using AskAboutChange =
     std::function<absl::Status(const ChangeOutcome& outcome, const identity::Record* next)>;
 
@@ -39,7 +40,7 @@ absl::StatusOr<CorrectionPreview> PreviewCorrection(Vault& vault, const RecordCh
 // Returns the warnings about a change as sentences.
 std::vector<RecordProblem> WarningsOfChange(const ChangeOutcome& outcome);
 
-// ChangeRecords as a mutation, for a WriteQueue. It asks no question.
+// Wraps ChangeRecords as a Mutation for a WriteQueue. It asks for no confirmation.
 class RecordMutation : public Mutation {
  public:
   explicit RecordMutation(RecordChange change) : change_(std::move(change)) {}
@@ -60,25 +61,27 @@ class RecordMutation : public Mutation {
 absl::StatusOr<ChangeOutcome> ApproveChange(Registrar& registrar, Vault& vault, uint64_t request,
                                             const AskAboutChange& ask = nullptr);
 
-// Revokes the versions with these ids, and names the attestation `survivor` as their successor. If that is another office's,
-// only the ledger judges it. A survivor in this vault takes over their restriction and the causes of their suspensions.
+// Revokes the duplicates `ids`, and names `survivor`, the attestation of the record that stays, as their successor. If
+// the survivor belongs to another office, only the ledger validates it. A survivor in this vault inherits the
+// duplicates' restriction and the causes of their suspensions.
 absl::StatusOr<ChangeOutcome> EndDuplicates(Registrar& registrar, Vault& vault,
                                             const std::vector<RecordId>& ids, AttestationNumber survivor,
                                             const AskAboutChange& ask);
 
-// Sends one transaction, whether or not the vault has the records. The ledger takes all changes or none. After a crash, the
-// same call updates the vault from the ledger, even if the ledger refuses the repeated transaction.
+// Sends one transaction, whether or not the vault has the records. The ledger takes all changes or none. After a crash,
+// the same call updates the vault from the ledger, even if the ledger refuses the repeated transaction.
 absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
                                          const std::vector<ledger::StatusChange>& changes);
 
 // Hides a record from all other offices, or shows it again. It needs neither the network nor the batch key.
 absl::Status RestrictRecord(Vault& vault, RecordId id, bool is_restricted);
 
-// Lets the rows that wait because of a lost batch be published. The approval rules for reinstating apply.
+// Allows publishing the rows that are held back because a batch is missing from the vault. It needs the same approval
+// as a reinstatement.
 absl::Status ReleaseHeldRows(Registrar& registrar, const RowHold& hold);
 
-// Notes that OpenCRVS has revoked a registration: from now on it gets no paper credential, and tables do not publish it.
-// This needs no network, and changes no status.
+// Records that OpenCRVS has revoked a registration. From now on, the registration gets no paper credential, and tables
+// do not publish it. The call needs no network, and changes no status.
 absl::Status NoteRevocation(Vault& vault, const identity::RecordType& type, ByteView number);
 
 }  // namespace symbolon::office

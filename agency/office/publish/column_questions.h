@@ -1,12 +1,13 @@
 #pragma once
-// A table can raise the question whether one of its columns holds a status. These functions keep that question open until
-// the office answers it.
+// If a table's column may hold a status such as "revoked", the office is asked about it. These functions store each
+// question until the office answers it. A Survey is the result of the first pass over a table.
 
 #include "office/publish/survey.h"
 
 namespace symbolon::office {
 
-// Loads the mapping, and adds what the actor's office has answered or left open since. `vault` may be null.
+// Loads the mapping, and adds the answers and open questions that the user's office has stored since the mapping was
+// written. `vault` may be null.
 absl::StatusOr<Mapping> LoadMappingWithAnswers(const PublishOptions& options, Vault* vault);
 
 // Adds the office's later answers and open questions to a mapping that is loaded already.
@@ -15,9 +16,9 @@ bool HasOpenQuestion(const Mapping& mapping);
 // Tells whether a table is the first since release 0.3.0 stored a mapping under this name. Call AddLaterAnswers first.
 absl::StatusOr<bool> IsFirstSinceUpgrade(Vault& vault, const Mapping& mapping, const std::string& name);
 
-// Moves the questions that a mapping of release 0.3.0 has already answered to Survey::answered. Such a
-// mapping names the status columns, but not what the others held, so its first table since the upgrade is
-// taken to show that. `vault` may be null.
+// Moves the questions that a mapping of release 0.3.0 has already answered to Survey::answered. That release stored
+// which columns hold a status, but not the values of the other columns. So the first table after the upgrade is assumed
+// to have the values that the user saw then. `vault` may be null.
 absl::Status ApplyEarlierAnswer(Vault* vault, const Mapping& mapping, Survey& survey);
 
 // Warns if the office's last table of this register had a status column that this one lacks.

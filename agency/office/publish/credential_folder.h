@@ -12,11 +12,11 @@
 
 namespace symbolon::office {
 
-// Makes the folder if there is none. Refuses a folder of format 0 with FailedPrecondition.
+// Creates the folder if it is missing. Fails with FailedPrecondition if it has format 0 (from builds before 0.1.0).
 absl::Status PrepareCredentialFolder(const std::string& folder);
 
-// Writes the missing files for these versions, with freshly signed statements. An existing file is replaced only if its
-// version has ended. Otherwise the new file is named TYPE-NUMBER-ATTESTATION.json.
+// Writes the missing files for these record versions, with freshly signed status statements. An existing file is
+// replaced only if its version is revoked or erased. Otherwise the new file is named TYPE-NUMBER-ATTESTATION.json.
 absl::Status WriteCredentialFolder(const ClientProfile& profile, Vault& vault,
                                    const std::vector<RecordId>& ids, const std::string& folder);
 

@@ -1,4 +1,5 @@
-// Collects the revoked and suspended rows of a table. They hold back new rows of the same person, as stored records would.
+// Collects the revoked and suspended rows of a table. A new row about the same person must then wait for a clerk, just
+// as if it repeated a revoked or suspended record in the vault.
 #pragma once
 
 #include <absl/container/flat_hash_map.h>
@@ -14,14 +15,16 @@ namespace symbolon::office {
 class EndedRows {
  public:
   struct Row {
-    Bytes encoded;  // It has the number, and then the values with their slots.
+    Bytes encoded;  // the register number, followed by each attribute's slot number and value
     uint64_t line = 0;
     bool is_revoked = false;
   };
 
-  // Converts only those rows, and keeps them in memory. It reads nothing from a pipe, or if the mapping has no statuses.
+  // Loads the file's revoked and suspended rows into memory. It reads nothing if the file is a pipe, or if the mapping
+  // has no status columns.
   static absl::StatusOr<EndedRows> Read(const std::string& file, const Mapping& mapping);
-  // Tells whether `row` repeats a collected row under another number, or may do so under a similar one. `vault` may be null.
+  // Tells whether `row` must wait for a clerk: it repeats a collected row under another number, or it may repeat a
+  // collected row that has a similar number. `vault` may be null.
   absl::StatusOr<bool> Hold(const ImportedRow& row, Vault* vault) const;
 
  private:
@@ -29,7 +32,7 @@ class EndedRows {
 
   std::vector<Row> rows_;
   absl::flat_hash_map<Bytes, std::vector<uint32_t>> by_number_;
-  // A key that is only a period of birth has an empty list.
+  // Indexes into `rows_`, by the hash of a search key. A key that consists only of a period of birth has an empty list.
   absl::flat_hash_map<size_t, std::vector<uint32_t>> by_key_;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// Reads what an office has of format 0: a credential file for each record, and the statuses that the old ledger gave them
-// (docs/upgrading.md#format-0). Files are only read.
+// Reads an office's files of format 0, the format of builds before 0.1.0: a credential file for each record, and the
+// records' statuses on the old ledger (docs/upgrading.md#format-0). No file is changed.
 
 #include <absl/status/statusor.h>
 
@@ -22,8 +22,9 @@ struct Format0File {
 
 absl::StatusOr<identity::Format0Credential> ReadFormat0File(const std::string& path);
 
-// Checks every file, and returns one for each record. If a record was published again, its unrevoked file is chosen.
-// `paths` are credential files and folders of them. `status_files` hold what that version's `--json status get` printed.
+// Checks every file, and returns one file per record. If a record was published again, its unrevoked file is chosen.
+// `paths` are credential files and folders of them. `status_files` hold the output of the old build's `--json status
+// get`.
 //
 // An error names the first file that is damaged, is of another agency or network, or has no status.
 absl::StatusOr<std::vector<Format0File>> SurveyFormat0(const std::vector<std::string>& paths,

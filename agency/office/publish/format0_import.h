@@ -1,6 +1,7 @@
 #pragma once
-// Takes the records of format 0 into the vault, and attests them anew. It may be killed and run again: no record is attested
-// twice, and whichever program next works with the vault suspends what has to be.
+// Imports records of format 0 (from builds before 0.1.0) into the vault, and attests them anew. The import may be
+// killed and run again: no record is attested twice, and the next program that works with the vault completes pending
+// suspensions.
 
 #include <absl/status/statusor.h>
 
@@ -12,8 +13,9 @@
 
 namespace symbolon::office {
 
-// Imports the files. Records are kept for `keep_years`, or for ever with 0. `on_progress` gets the number of finished files.
-// `attest_revoked` is the lasting confirmation that revoked records are attested, so that look-ups find them as revoked.
+// Imports the files. Records are retained for `keep_years`, or for ever if that is 0. `on_progress` gets the number of
+// finished files. `attest_revoked` confirms, also for later runs, that revoked records are to be attested, so that
+// look-ups find them as revoked.
 absl::StatusOr<Format0Imported> ImportFormat0(Registrar& registrar, Vault& vault,
                                               std::vector<Format0File> all, uint64_t keep_years,
                                               bool attest_revoked,

@@ -10,7 +10,8 @@ namespace symbolon::office {
 
 RowPolicy PolicyOf(const PublishOptions& options, const ImportedRow& row);
 
-// Decides about the row, and adds its findings to `summary`. If `vault` is null, so are `statuses` and `admitter`.
+// Decides whether the row is attested, waits for a clerk or is refused, and adds the findings to `summary`. If `vault`
+// is null, `statuses` and `admitter` are null too.
 absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter* admitter,
                                    const EndedRows& ended, const PublishOptions& options, SurveyedRow& row,
                                    const Comparison& found, PublishSummary& summary);

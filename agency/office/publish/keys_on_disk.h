@@ -1,5 +1,6 @@
 #pragma once
-// Keeps the fingerprints of a large table's rows in a temporary file. Each takes 16 bytes of disk and 2 bytes of memory.
+// Keeps the fingerprints of a large table's rows in a temporary file. Each takes 16 bytes of disk and 2 bytes of
+// memory.
 
 #include <memory>
 #include <optional>
@@ -9,7 +10,8 @@
 
 namespace symbolon::office {
 
-// It stores 92 bits of each fingerprint, and makes the file when that is first needed.
+// Stores 92 bits of each fingerprint, and creates the file on first use. `room` is the number of fingerprints that stay
+// in memory before they are moved to the file.
 class KeysOnDisk : public KeyOverflow {
  public:
   explicit KeysOnDisk(size_t room = kUsualRoom) : room_(room) {}
@@ -22,7 +24,7 @@ class KeysOnDisk : public KeyOverflow {
   }
 
  private:
-  static constexpr size_t kUsualRoom = 229'000;  // just fits a table of 2^18 slots
+  static constexpr size_t kUsualRoom = 229'000;  // just fits a hash table of 2^18 slots
 
   const size_t room_;
   std::unique_ptr<Database> database_;

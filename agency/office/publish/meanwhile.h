@@ -1,6 +1,6 @@
 #pragma once
-// A table can take hours, and others get the batch key between its batches. What they decide must not be undone by rows that
-// are older.
+// Tracks concurrent changes while a table is published. Publishing can take hours, and other programs may change
+// records between its batches. The table's rows are older than these changes, and must not overwrite them.
 
 #include <absl/status/status.h>
 
@@ -20,16 +20,16 @@ class Meanwhile {
   Meanwhile(Registrar& registrar, Vault& vault, bool watches)
       : registrar_(registrar), vault_(vault), watches_(watches) {}
 
-  // Releases the batch key while `work` runs, and notes what others have changed in that time.
+  // Releases the signing lock while `work` runs, and records which versions other programs have changed in that time.
   absl::Status LetOthersWork(const std::function<absl::Status()>& work = absl::OkStatus);
-  // Says whether others have made or changed this version.
+  // Tells whether another program has created or changed this version.
   bool HasChanged(RecordId id) const;
 
  private:
   Registrar& registrar_;
   Vault& vault_;
   const bool watches_;
-  std::map<RecordId, RecordId> changed_;  // first and last ids; they do not overlap
+  std::map<RecordId, RecordId> changed_;  // disjoint ranges of ids, as a map from the first id to the last
 };
 
 }  // namespace symbolon::office

@@ -1,5 +1,6 @@
 #pragma once
-// Finds out whether look-ups still take a vault's cards or visas for passports, as they do with tags from before 0.5.0.
+// Detects whether look-ups still mistake a vault's identity cards or visas for passports. This happens with look-up
+// tags that were published before release 0.5.0.
 
 #include <absl/status/statusor.h>
 
@@ -8,8 +9,8 @@
 
 namespace symbolon::office {
 
-// Asks a node about the oldest card or visa, which `records tag` reaches last. The first call may read all records to find
-// that one, and later calls go on where it has stopped.
+// Asks a node about the oldest card or visa, because the command `records tag` updates that record last. The first call
+// may scan all records to find it. Later calls resume the scan where it stopped.
 absl::StatusOr<bool> HasCardsThatAnswerAsPassports(Vault& vault, const ClientProfile& profile,
                                                    const ledger::Trust& trust);
 

@@ -1,4 +1,5 @@
-// Compares the retention period of a table with the agency's, and with the dates of stored records.
+// Warns if a table's retention period is missing, is shorter than the agency's period, or is longer than the period of
+// records that are stored already.
 #pragma once
 
 #include "office/model/table_outcome.h"
@@ -10,7 +11,8 @@ namespace symbolon::office {
 // Adds the warnings to `outcome`. `vault` is null if the office has none yet.
 absl::Status WarnOfRetention(Vault* vault, const Mapping& mapping, TableOutcome& outcome);
 
-// Removes the warning `retention_not_extended` if the publication has extended all such records.
+// Removes the warning `retention_not_extended` if, after publishing, no valid record of the mapping's type has a
+// shorter retention period than the mapping sets.
 absl::Status ReviewRetentionWarning(Vault& vault, const Mapping& mapping, TableOutcome& outcome);
 
 }  // namespace symbolon::office

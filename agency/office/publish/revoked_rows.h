@@ -1,6 +1,7 @@
 #pragma once
-// Attests the rows of a table that arrive revoked, so that look-ups find their papers as revoked. That is permanent, so it
-// needs a confirmation, once for each mapping. They come after all other rows, and so hinder none.
+// Attests table rows that are already revoked when they are first imported, so that look-ups report their documents as
+// revoked. That is permanent, so the user must confirm it once for each mapping. These rows are published last, so they
+// cannot block other rows.
 
 #include <set>
 #include <vector>
@@ -25,7 +26,7 @@ class RevokedRows {
   // Asks for the confirmation. If the person declines, the rest of the table is still published.
   void Ask();
   void AddTo(Intent& intent) const;
-  // Adds to `summary` how many revoked rows are attested, or what is missing for that.
+  // Adds to `summary` how many revoked rows are attested, or what is still needed to attest them.
   void Report(PublishSummary& summary) const;
 
   // Stores the confirmation, reads the rows again, and hands them to `attest` in batches. Without a

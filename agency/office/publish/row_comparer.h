@@ -1,6 +1,6 @@
 #pragma once
-// Compares a table's rows with the vault, like CompareWithVault. It is quick for new rows, and for unchanged ones in about
-// the order in which they were published.
+// Compares a table's rows with the vault's records. It is a variant of CompareWithVault that is fast for new rows, and
+// for unchanged rows that come roughly in the order in which they were published.
 
 #include <absl/container/flat_hash_map.h>
 #include <absl/status/statusor.h>
@@ -22,10 +22,11 @@ class RowComparer {
  public:
   explicit RowComparer(Vault& vault) : vault_(vault) {}
 
-  // Returns the hashes that Compare needs: only that of the number, as long as the rows are unchanged. Thread-safe.
+  // Returns the hashes that Compare needs. While the table's rows turn out unchanged, it hashes only the register
+  // number. Thread-safe.
   RecordKeys KeysOf(const identity::Record& record, ByteView number) const;
-  // Compares one row. If `stored` has the row's AsStored encoding, an unchanged row gets no Comparison::before, and may be
-  // compared with a slightly older state of the vault.
+  // Compares one row. If `stored` has the row's AsStored encoding, an unchanged row gets no Comparison::before, and may
+  // be compared with a slightly older state of the vault.
   absl::StatusOr<Comparison> Compare(identity::Record& record, ByteView number, const RecordKeys& keys,
                                      ByteView stored = {}, std::optional<RowStatus> status = {});
   // Expect announces the next rows, so that a database server is asked about all of them at once.
@@ -35,11 +36,12 @@ class RowComparer {
     const RecordKeys* keys = nullptr;
   };
   absl::Status Expect(const std::vector<Expected>& rows);
-  // Releases the snapshot of the vault. Call it before the vault is changed, before waiting, and every few hundred rows.
+  // Releases the snapshot of the vault. Call it before the vault is changed, before waiting, and every few hundred
+  // rows.
   void Pause();
 
  private:
-  // The valid versions among neighbouring ids, which were read in one go.
+  // A cache of the valid versions in a range of ids, which were read together.
   struct Window {
     struct Place {
       RecordId id{};
@@ -56,11 +58,11 @@ class RowComparer {
 
   Vault& vault_;
   std::optional<RecordSearch::Reading> reading_;
-  std::vector<Bytes> shapes_;           // the shapes of the register numbers in `reading_`
+  std::vector<Bytes> shapes_;           // the formats of the register numbers in `reading_`
   std::deque<Window> windows_;          // the newest first
   RecordId missed_ = kAfterAllRecords;  // the window that the last cache miss would have needed
-  uint64_t credit_ = 0;
-  uint64_t in_windows_ = 0, not_in_windows_ = 0;  // rows since the last pause
+  uint64_t credit_ = 0;  // Limits read-ahead: compared rows earn credit, and reading a window spends it.
+  uint64_t in_windows_ = 0, not_in_windows_ = 0;  // cache hits and misses since the last Pause
   std::atomic<bool> expects_unchanged_ = false;
 };
 

@@ -17,7 +17,7 @@
 
 namespace symbolon::office {
 
-// `Row` extends RowInWork. Its objects are reused.
+// `Row` must derive from RowInWork. Row objects are reused for later rows.
 template <typename Row>
 struct RowPipeline {
   // Tells whether to convert the row at this position.
@@ -36,7 +36,8 @@ struct RowPipeline {
         const std::shared_ptr<Chunk> chunk = spare ? std::move(spare) : std::make_shared<Chunk>();
         ASSIGN_OR_RETURN(more, Fill(records, *chunk));
         work.Add([this, &records, chunk] {
-          // All rows pass the calling thread, so it must never wait for a core. On Linux, this lowers only the worker.
+          // The calling thread handles every row, so it must never wait for a core. On Linux, nice() lowers the
+          // priority of this worker thread only.
           [[maybe_unused]] static thread_local const int niceness = nice(kNicerWorkers);
           for (Row& row : std::span(chunk->rows).first(chunk->count)) {
             records.Convert(row);
@@ -53,7 +54,7 @@ struct RowPipeline {
   }
 
  private:
-  // These chunks hold two batches, so that the cores prepare one while the other is being sent.
+  // This many chunks hold two ledger batches, so that one batch is prepared while the other is being sent.
   static constexpr unsigned kChunksUnderWay = 32;
   static constexpr int kNicerWorkers = 10;
   static constexpr size_t kRowsInChunk = 256, kBytesInChunk = 1 << 19;

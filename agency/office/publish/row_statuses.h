@@ -20,13 +20,15 @@ class RowStatuses {
  public:
   explicit RowStatuses(Vault& vault) : vault_(vault) {}
 
-  // Returns what the row does to its record, or nothing if its status stays. If other causes keep the record
-  // suspended, CarryOut adds or lifts the table's cause without asking. If `may_lift` is false, lifting that
-  // cause is returned as an act.
+  // Returns how the row changes its record's status, or nothing if the status stays. A record can be suspended for
+  // several causes, and this table is one possible cause. If other causes keep the record suspended, CarryOut adds or
+  // removes the table's cause without a confirmation. If `may_lift` is false, that removal is returned as
+  // Act::kReinstate instead.
   absl::StatusOr<std::optional<Act>> ActFor(const ImportedRow& row, const Comparison& found,
                                             const RowDecision& decision, bool may_lift);
-  // Warns of expired records that a revoked or suspended row may refer to, but does not change. Returns true if the row must
-  // be held, for example because it would lift the suspension of an expired record.
+  // Warns of records past their retention period that a revoked or suspended row may refer to, but does not change.
+  // Returns true if the row must wait for a clerk, for example because it would lift the suspension of an expired
+  // record.
   absl::StatusOr<bool> WarnOfExpired(const ImportedRow& row, const Comparison& found,
                                      PublishSummary& summary);
   void Add(Act act, const ImportedRow& row, const Comparison& found, PublishSummary& summary);
@@ -34,8 +36,8 @@ class RowStatuses {
   // Returns the question that a person has to confirm, or an empty text if no status changes.
   std::string Question() const;
   void AddTo(Intent& intent) const;
-  // Revoke and suspend before the table's rows are attested, and reinstate afterwards: no old version may be
-  // valid in between.
+  // Applies the collected changes of the kind `act`. Call it to revoke and suspend before the table's rows are
+  // attested, and to reinstate afterwards, so that no outdated version is valid in between.
   absl::Status CarryOut(Act act, const ApplyStep& step, Meanwhile& meanwhile);
   void WarnOfOtherCauses(PublishSummary& summary) const;
   const TableSource& source() const { return source_; }
@@ -45,7 +47,8 @@ class RowStatuses {
     std::vector<RecordId> ids;
     std::vector<uint64_t> lines;
   };
-  // Returns the causes of the record that this table may lift, and notes what the row means for the others.
+  // Returns the record's causes of suspension that this table may lift. For a valid row, it also remembers the causes
+  // that other sources' tables have set.
   absl::StatusOr<Causes> OwnCauses(const ImportedRow& row, RecordId id);
   // Works like ActFor, for a row that is left out because its record is revoked.
   absl::StatusOr<std::optional<Act>> ActForRevoked(RowStatus status, const StoredVersion& revoked,
@@ -59,12 +62,13 @@ class RowStatuses {
   std::map<Act, std::vector<RecordId>> unasked_;
   // The rows on these lines are valid, but another source has suspended their records.
   std::vector<uint64_t> not_lifted_;
+  // The records that any table has suspended; loaded on first use.
   std::optional<absl::flat_hash_set<RecordId>> by_table_;
   absl::flat_hash_set<RecordId> not_valid_;
   std::map<Act, Changes> changes_;
   std::map<Act, Changes> with_other_causes_;  // changes to records that stay suspended for other causes
   Causes remaining_;                          // the other causes of the records whose rows are valid
-  std::set<RecordId> returning_;
+  std::set<RecordId> returning_;              // revoked or erased records that the table publishes again
   std::vector<std::string> shown_;
 };
 

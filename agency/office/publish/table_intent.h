@@ -12,7 +12,8 @@
 
 namespace symbolon::office {
 
-// The intent is bound to the values of all rows, however the mapping has made them, and shows the first rows.
+// Builds the Intent, the description of a change that an approval is bound to. The intent includes a hash of all rows'
+// values after the mapping was applied, and lists the first rows for the approver.
 class TableIntent {
  public:
   // `number` is the register number as it was written.
@@ -22,6 +23,7 @@ class TableIntent {
   Intent Finish(const Digest& file, uint64_t exported, uint64_t keep_years) const;
 
  private:
+  // Adds the record's values to the running hash `values_`.
   void Cover(const identity::Record& record);
 
   uint64_t fresh_ = 0;
@@ -34,7 +36,7 @@ class TableIntent {
 // Returns "; given_name: Gena → Gina" for each value that differs.
 std::string ChangedValuesText(const identity::Record& before, const identity::Record& after);
 
-// Returns the new records that an intent shows, with all values that will be stored and do not follow from others.
+// Returns the new records that an intent lists, with all values that will be stored except derived values.
 std::vector<GivenRecord> NewRecordsIn(const Intent& intent);
 
 }  // namespace symbolon::office

@@ -1,6 +1,6 @@
 #pragma once
-// Collects what a table stores besides records and statuses: cases for clerks, and the last values that its
-// source has given.
+// Collects what publishing a table stores besides records and statuses: cases (questions for a clerk to decide), and
+// the latest values that the table's data source has supplied.
 
 #include <string>
 #include <vector>
@@ -21,7 +21,8 @@ class TableNotes {
                    const RowPolicy& policy);
   // Call this once the table has taken effect, while holding the signing lock.
   absl::Status Store(const std::string& table, uint64_t publication);
-  // Tells other offices of the rows that end their records. Call it even if the table is refused.
+  // Opens a case at each other office whose record the table lists as revoked or suspended. Call it even if the table
+  // is refused.
   absl::Status TellOtherOffices();
 
  private:
@@ -29,7 +30,7 @@ class TableNotes {
   const uint64_t keep_years_;
   std::vector<Case> held_, for_others_, withdrawn_;
   std::vector<LastRowPlan> last_rows_;
-  std::vector<uint64_t> settled_;  // the ids of conflicts that the source has taken back
+  std::vector<uint64_t> settled_;  // the ids of conflict cases whose rows no longer conflict
 };
 
 }  // namespace symbolon::office

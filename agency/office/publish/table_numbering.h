@@ -1,5 +1,5 @@
-// Makes the checks of register numbers that need a whole table: whether it has a new numbering scheme, and whether a row
-// with an erased record's number is likely to be the erased person's.
+// Makes the checks of register numbers that need a whole table: whether it has a new numbering scheme, and whether a
+// row with an erased record's number is likely to be the erased person's.
 #pragma once
 
 #include <map>
@@ -24,11 +24,11 @@ struct MovedRow {
   bool is_valid = false;
 };
 
-// True if the row's own number has found the record of the row's person.
+// True if the stored record with the row's number is about the same person as the row.
 bool HasFoundItsRecord(const Comparison& found);
 
-// Returns the records that may be this row under another number, and that the actor may change, the best match first. It
-// looks at the records of the row's person, and at `hinted`, which the caller has found by a part of the row.
+// Returns the records that may be this row under another number, and that the actor may change, the best match first.
+// It looks at the records of the row's person, and at `hinted`, which the caller has found by a part of the row.
 absl::StatusOr<std::vector<MovedRow>> FindMoved(Vault& vault, const ImportedRow& row, const Comparison& found,
                                                 std::vector<RecordId> hinted,
                                                 uint64_t* records_read = nullptr);
@@ -52,9 +52,11 @@ class TableNumbering {
   TableNumbering(Vault& vault, const PublishOptions& options, const Mapping& mapping)
       : vault_(vault), options_(options), mapping_(mapping) {}
 
-  // Call this for each good row. One with an erased number becomes kUndecided, unless the table also has published records.
+  // Call this for each good row. If the row has an erased record's number, `found.known` becomes kUndecided, unless the
+  // table also contains records that are published already.
   absl::Status Review(const ImportedRow& row, Comparison& found);
-  // Refuses the whole table if it has a new numbering, and reports the erased numbers that it has left out.
+  // Refuses the whole table if it has a new numbering scheme. Reports the rows that were skipped because they have the
+  // numbers of erased records.
   void Finish(Survey& survey, PublishSummary& summary);
 
  private:
@@ -68,7 +70,10 @@ class TableNumbering {
   std::map<RecordId, MovedRow> moved_;
   std::map<uint64_t, Bytes> erased_;  // numbers by their lines
   std::optional<bool> has_published_records_;
-  uint64_t strangers_ = 0;  // rows with Comparison::is_stranger since the last one that had moved
+  // Counts the rows whose number and person are both unknown. It restarts when one of these rows turns out to be
+  // renumbered.
+  uint64_t strangers_ = 0;
+  // The other rows whose numbers matched no record of their person, and the records read in searching for them.
   uint64_t others_ = 0, read_for_others_ = 0;
 };
 

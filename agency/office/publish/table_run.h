@@ -1,5 +1,6 @@
 #pragma once
-// Records one run of a table as a publication, and chooses the ended records that PublishOptions::again brings back.
+// Records one run of publishing a table, so that the run can be undone. Also chooses the revoked or erased records that
+// the option PublishOptions::again publishes again.
 
 #include <absl/status/statusor.h>
 
@@ -18,13 +19,15 @@ class TableRun {
 
   // Call this for each good row, during the first pass over the table.
   absl::Status Add(const ImportedRow& row, const Comparison& found, const Admission& decision);
-  // Chooses the rows to bring back: only those with the lowest Ending in the table. The others get a warning in `survey`.
+  // Chooses the rows to publish again: only the rows whose kind of revocation is the easiest to reverse in this table
+  // (the lowest Ending). The other rows of revoked or erased records get a warning in `survey`.
   absl::Status EndSurvey(const Mapping& mapping, Survey& survey);
-  // Returns the lines of the rows that are brought back, in ascending order.
+  // Returns the lines of the rows that are published again, in ascending order.
   const std::vector<uint64_t>& brought_back() const { return brought_back_; }
-  // Returns how many of those rows supersede an expired record.
+  // Returns how many of the republished rows replace a record whose retention period is over.
   uint64_t superseded() const { return superseded_; }
   const std::string& name() const { return publication_.name; }
+  // Returns the text with which the user is asked to confirm the republishing.
   std::string Question() const;
 
   // Runs `steps` as one publication, and returns its number. That is 0 if there was nothing to do.
@@ -46,8 +49,9 @@ class TableRun {
   const PublishOptions& options_;
   Publication publication_;
   std::vector<EndedRow> ended_;
-  std::vector<RecordId> revoked_, suspended_;    // the records whose rows have these statuses
-  std::multimap<Bytes, Bytes> revoked_numbers_;  // the numbers of revoked rows, by WithoutSpelling
+  std::vector<RecordId> revoked_, suspended_;  // the records whose rows have these statuses
+  // The numbers of revoked rows, keyed by their normalized form (WithoutSpelling).
+  std::multimap<Bytes, Bytes> revoked_numbers_;
   std::vector<uint64_t> brought_back_;
   std::vector<uint64_t> undissolved_;  // the lines that remove a dissolution from a marriage
   uint64_t superseded_ = 0;

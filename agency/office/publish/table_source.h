@@ -1,5 +1,6 @@
 #pragma once
-// Tells the sources of tables apart, so that each lifts only its own suspensions.
+// Identifies the source of a table, which is the system that exports it. A table may lift only the suspensions that a
+// table from the same source has caused.
 
 #include <map>
 #include <string>
@@ -17,17 +18,18 @@ Digest MeaningOf(const Mapping& mapping);
 // Returns the source that the mapping names, or else a name derived from what the mapping reads.
 std::string SourceOf(Mapping mapping);
 
-// Compares the source of the vault's present author with others. It is not thread-safe.
+// Compares the source of the table that is being published with the sources of earlier suspensions. Not thread-safe.
 class TableSource {
  public:
   explicit TableSource(Vault& vault) : vault_(vault) {}
 
   Cause cause() const { return Cause::OfTable(vault_.log().author().source); }
-  // Returns those of a record's causes that a valid row lifts.
+  // Returns the causes of suspension among `causes` that a valid row from this source lifts.
   absl::StatusOr<Causes> OwnAmong(const Causes& causes);
   // Notes that a valid row has not lifted this cause, which belongs to another source.
   absl::Status NoteNotLifted(const Cause& other, RecordId id);
-  // Returns one case for each source given to NoteNotLifted that may be this one under another mapping.
+  // Returns questions for a clerk: one for each source passed to NoteNotLifted that may really be the current source
+  // under another mapping.
   std::vector<Case> Questions(const std::string& table) const;
 
  private:
@@ -35,10 +37,11 @@ class TableSource {
 
   Vault& vault_;
   std::map<std::string, std::optional<Case::State>> answers_;
-  std::map<std::string, std::string> tables_;  // a table's name for each source that gets a case
+  // The name of a table from each source that the clerk is asked about.
+  std::map<std::string, std::string> tables_;
 };
 
-// Tells RowSources that this source is about to give rows.
+// Records in the vault (RowSources) that this source is about to supply rows, and which attributes the rows have.
 absl::Status NoteSourceOfRows(Vault& vault, const std::string& source, const Mapping& mapping);
 
 }  // namespace symbolon::office

@@ -1,6 +1,6 @@
 #pragma once
-// Finds the look-ups that a table makes impossible, because none of its rows has an attribute that they need. A record
-// cannot gain it later, except by a correction.
+// Finds the kinds of look-up that cannot find a table's records, because all rows lack an attribute that the look-up
+// searches by. Only a correction can add the attribute to a record later.
 
 #include <string>
 #include <vector>
@@ -11,13 +11,15 @@
 
 namespace symbolon::office {
 
-// Copies the row's attributes that `seen` still lacks into it. `seen` begins as an empty record of the same type.
+// Copies into `seen` each attribute of the row that `seen` still lacks. Start with an empty record of the same type.
 void NoteAttributes(const identity::Record& row, identity::Record& seen);
 
 // Returns the agency's rules for look-ups, which are empty if it is no member.
 ledger::LookupRules LookupRulesOf(const ledger::Trust& trust, const std::string& agency);
 
-// Checks the look-up profiles for which the agency has keys, or the default ones if it has no key for this type yet.
+// Returns the look-up profiles (sets of attributes to search by) that need an attribute which `seen` lacks. It checks
+// the profiles for which the agency has keys, or the default profiles if the agency has no key for this record type
+// yet.
 std::vector<Unsearchable> FindUnsearchable(const identity::Record& seen, const ledger::LookupRules& rules);
 
 }  // namespace symbolon::office

@@ -1,6 +1,6 @@
 #pragma once
-// Publishes and changes the records that a registry's own software names. Each call can be repeated after any failure: what
-// was done already is not done again.
+// Publishes and changes records at the request of a registry's own software. Each call is idempotent, so it can be
+// repeated after any failure.
 
 #include <absl/status/statusor.h>
 
@@ -17,21 +17,22 @@
 
 namespace symbolon::office {
 
-// What PublishMutation would make of a record.
+// The result of a dry run of PublishMutation for one record.
 struct CheckedRecord {
   RecordOutcome outcome = {};
-  std::optional<identity::Record> record = {};  // none if its values are refused
+  std::optional<identity::Record> record = {};  // unset if the given values are refused
   std::optional<Bytes> same_person = {};        // the number of a valid record that seems to be this person's
   // The stored record that has supplied `same_person`, or corrected values in `record`.
   RecordId quoted = kNoRecord;
-  std::optional<Case> held = {};  // the case, if the record must wait for a clerk
+  std::optional<Case> held = {};  // the question for a clerk, if the record must wait for a decision
 };
 // Checks a record as PublishMutation would, and changes nothing. `vault` is null if the office has none yet.
 absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given);
 // Adds the refugees whom a record names to ProtectedPeople, although the record is not published.
 absl::Status ProtectGiven(Vault& vault, GivenRecord given);
 
-// Returns Retention::DefaultYears, or else the period that releases before 0.4.0 have noted beside the profile.
+// Returns the default retention period for this record type, in years. It comes from the vault, or else from the file
+// that releases before 0.4.0 stored beside the profile.
 absl::StatusOr<uint64_t> DefaultYears(Vault* vault, const std::string& profile_file,
                                       const identity::RecordType& type);
 
@@ -39,9 +40,10 @@ absl::StatusOr<uint64_t> DefaultYears(Vault* vault, const std::string& profile_f
 absl::Status KeepForClerk(Vault& vault, const GivenRecord& given, uint64_t keep_years,
                           std::optional<Case> held = {});
 
-// Publishes up to 4,096 records, and keeps their outcomes in order. A record is refused if it differs from the one with its
-// number, or if that has ended. The office's rules of approval hold. What is refused to a connector, or needs an approval,
-// is kept for the people of the office (office/waiting). `records` must outlive it.
+// Publishes up to 4,096 records, and stores their outcomes in the same order. A record is refused if the stored record
+// with its number differs from it, or is revoked or erased. The office's approval rules apply. Records that need an
+// approval, and a connector's refused records, are queued for the office's clerks (office/waiting). `records` must
+// outlive this object.
 class PublishMutation final : public Mutation {
  public:
   PublishMutation(const std::vector<GivenRecord>& records, uint64_t keep_years)
@@ -62,8 +64,8 @@ class PublishMutation final : public Mutation {
   std::vector<Case> held_;
 };
 
-// Corrects, suspends, reinstates or revokes the record with this attestation. Fails with NotFound if the vault lacks it, and
-// with the reason `replaced` if another version has taken its place.
+// Corrects, suspends, reinstates or revokes the record with this attestation. Fails with NotFound if the vault lacks
+// it, and with the reason `replaced` if another version has taken its place.
 class GivenChange final : public RecordMutation {
  public:
   GivenChange(Act act, AttestationNumber attestation, GivenAttributes corrected, std::string cause = "",
@@ -86,11 +88,13 @@ absl::Status Replaced(AttestationNumber attestation, AttestationNumber successor
 
 // Returns the version with this attestation, or NotFound if there is none that the actor may see.
 absl::StatusOr<Version> VersionOf(Vault& vault, AttestationNumber attestation);
-// Returns the newest version, or `id` itself if that would lead the actor to the identity after another office's adoption.
+// Returns the record's newest version. Returns `id` instead if the newest version would reveal to the user a person's
+// new identity after an adoption that another office has registered.
 absl::StatusOr<RecordId> NewestVersionForActor(Vault& vault, RecordId id);
 // Returns the version that has replaced this one, if any.
 absl::StatusOr<std::optional<Version>> SuccessorOf(Vault& vault, const Version& version);
-// Returns the status that the office has decided, or Unavailable while the version's end is still in the outbox.
+// Returns the status that the office has decided. Fails with Unavailable while the version's revocation, replacement or
+// erasure has yet to reach the ledger.
 absl::StatusOr<ledger::Status> StatusInVault(Vault& vault, const Version& version);
 
 }  // namespace symbolon::office

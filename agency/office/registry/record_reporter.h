@@ -1,6 +1,6 @@
 #pragma once
-// Reports what the vault says about attestations, and prints their certificates. Calls that arrive together share one
-// connection to the vault, one question to the voters, and one commit of the log.
+// Reports what the vault says about attestations, and prints their certificates. Concurrent calls share one connection
+// to the vault, one status request to the ledger's voting nodes, and one commit of the office log.
 
 #include <absl/status/statusor.h>
 
@@ -20,7 +20,7 @@
 
 namespace symbolon::office {
 
-// Thread-safe. Each call fails if the actor's log-in or token has ended.
+// Thread-safe. Each call fails if the acting user's log-in or token is no longer valid.
 class RecordReporter {
  public:
   RecordReporter(std::string profile_file, WriteQueue::OpenVault open_vault, Note note);
@@ -29,7 +29,7 @@ class RecordReporter {
   absl::StatusOr<std::vector<RecordReport>> Report(const Actor& actor,
                                                    const std::vector<AttestationNumber>& attestations,
                                                    std::optional<PrinterOptions> printer);
-  // Returns `actor` as acting for the office with this code (Offices::ActFor).
+  // Returns a copy of `actor` that acts on behalf of the office with this code.
   absl::StatusOr<Actor> ActFor(const Actor& actor, const std::string& office_code);
   // Later calls use a newly opened vault.
   void Reopen() { is_stale_ = true; }

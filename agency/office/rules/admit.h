@@ -18,17 +18,21 @@ namespace symbolon::office {
 
 // Says what a caller may do with its records. Tables, forms, the service and connectors differ only in this policy.
 struct RowPolicy {
-  bool correct = false;                      // a changed record replaces the published one
-  bool again = false;                        // a revoked or erased record is attested anew
-  std::optional<ledger::Status> decision{};  // a person's decision about rows that wait for one
-  std::optional<RowStatus> status{};         // the value of the row's status column, if any
-  bool checks_digits = true;                 // look for numbers that a spreadsheet has rounded
-  // The row may be held. This is false if OpenCRVS has revoked it, because it must then become invalid in any case.
+  bool correct = false;  // a changed record replaces the published one
+  bool again = false;    // a revoked or erased record is attested anew
+  // The status that the user has chosen for rows that need a decision.
+  std::optional<ledger::Status> decision{};
+  std::optional<RowStatus> status{};  // the value of the row's status column, if any
+  bool checks_digits = true;          // look for numbers that a spreadsheet has rounded
+  // Whether the row may be held for a clerk. It is false if OpenCRVS has revoked the registration, because the record
+  // must then become invalid in any case.
   bool may_wait = true;
   RowReading reading{};  // how a table's row was read
 };
 
-// The following are the reasons for refusing a row. The first means that it differs from its published record.
+// The following constants are the reasons for refusing a row.
+
+// The row differs from its published record.
 inline constexpr char kChangedSincePublished[] = "changed_since_published";
 // The row has changed, and so have the leading zeros of its number.
 inline constexpr char kOtherZeros[] = "other_zeros";
@@ -40,14 +44,14 @@ inline constexpr char kNeedsDecision[] = "needs_decision";
 // The row's status would change a published record, and nobody is there to confirm that.
 inline constexpr char kStatusChanged[] = "status_changed";
 
-// Others have changed the row's record while the table was being published.
+// Another program has changed the row's record while the table was being published.
 inline constexpr char kChangedMeanwhile[] = "changed_meanwhile";
 
 struct RowDecision {
   enum Action : uint8_t { kRefuse, kKeep, kLeaveOut, kEnd, kAttest, kAttestSuspended };
   Action action = kRefuse;
   std::string_view reason{};          // why the row is refused
-  std::optional<RecordId> version{};  // the version that the row replaces or ends
+  std::optional<RecordId> version{};  // the version that the row replaces or revokes
 
   bool attests() const { return action >= kAttest; }
 };
@@ -58,20 +62,24 @@ struct Evidence {
   std::string text{};
 };
 
-// What the vault knows of a row, beside the Comparison of its number. Only `to_compare` may depend on a hidden record.
+// What the vault knows about a row, apart from the comparison with the record that has its number. Only `to_compare`
+// may depend on records that are hidden from the user.
 struct RecordFacts {
-  std::optional<Evidence> death{};    // The document was issued after its holder's confirmed death.
-  std::optional<Evidence> fraud{};    // The document rests on a birth that was ended for fraud.
-  std::optional<Evidence> ended{};    // The row repeats a revoked or suspended record of its person.
-  std::optional<Evidence> revoked{};  // The row would bring back what another source's table has revoked.
-  Evidence like_number{};             // The Comparison has doubts about this record with a similar number.
-  Causes causes{};           // Deaths or other sources have given these while the record was revoked or held.
+  std::optional<Evidence> death{};  // The document was issued after its holder's confirmed death.
+  std::optional<Evidence> fraud{};  // The document is based on a birth record that was invalidated for fraud.
+  std::optional<Evidence> ended{};  // The row repeats a revoked or suspended record of its person.
+  // The row would republish a record that another source's table has revoked.
+  std::optional<Evidence> revoked{};
+  Evidence like_number{};  // A record with a similar number, which may be the row's record.
+  // The causes of suspension that deaths or other data sources have added while the record was revoked or held.
+  Causes causes{};
   bool repeats_row = false;  // The row repeats a revoked or suspended row of its own table.
-  bool was_restricted = false;  // A lost or ended record with its number was restricted.
+  // A record with the row's number was hidden from other offices, and is now revoked, erased or missing from the vault.
+  bool was_restricted = false;
   bool resembles_ended = false, may_be_erased = false, replaces_valid_document = false,
        has_other_visa = false, has_number_of_passport = false;
-  std::optional<RecordId> duplicate{};  // This valid record is of the same event.
-  std::vector<RecordId> to_compare{};   // These go into HeldRecord::to_compare.
+  std::optional<RecordId> duplicate{};  // A valid record of the same event.
+  std::vector<RecordId> to_compare{};   // Possible duplicates, which are stored with the new version.
 
   // Tells whether these facts lead to more than warnings.
   bool ShapeVersion() const {
@@ -91,21 +99,23 @@ struct Objection {
 };
 
 struct Admission : RowDecision {
-  std::vector<Objection> objections{};  // Unless the row needs a case, a clerk has overridden these.
+  std::vector<Objection> objections{};  // If needs_case() is false, a clerk has overridden these objections.
   std::vector<RecordProblem> warnings{};
   RecordFacts facts{};
 
   bool waits() const { return reason == kNeedsDecision || reason == kOtherTwin; }
-  // A published row with a new reading gets a case too, but its record stays, and it does not count as refused.
+  // Tells whether to open a case (a question for a clerk). An unchanged row that is now parsed differently than when it
+  // was published also gets a case, but its record stays, and the row does not count as refused.
   bool needs_case() const { return !objections.empty() && (waits() || action == kKeep); }
   std::string ObjectionsText() const;
   // Tells a clerk in sentences why the row waits, and what to do.
   std::string Explanation() const;
 };
 
-// Tells whether the row could get a new version. Admit needs the facts of no other row.
+// Tells whether the row could create a new version. Only then does Admit need the row's RecordFacts.
 bool NeedsFacts(const Comparison& found, const RowPolicy& policy);
-// Decides what happens to one row. `warnings` come from reading it, and `found` from comparing its number with the vault.
+// Decides what happens to one row. `warnings` come from reading it, and `found` from comparing its number with the
+// vault.
 Admission Admit(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
                 RecordFacts facts, const RowPolicy& policy);
 // Copies the admission's findings into a new version, and sets HeldRecord::admitted, which the executor requires.
@@ -113,25 +123,28 @@ void MarkAdmitted(const Admission& admission, HeldRecord& next);
 // Works like MarkAdmitted for a row, and adds all that its new version inherits. Returns true if `next` must
 // be hashed again.
 bool CompleteVersion(const Comparison& found, const Admission& admission, HeldRecord& next);
-// Admits a version that continues `old` with values which it has had before. This admits nothing if `old` is revoked.
+// Admits `next`, a successor of `old` with values that the record has had before. If `old` is revoked, `next` is not
+// admitted.
 void AdmitRenewal(const StoredVersion& old, HeldRecord& next);
-// Adds the lifting of these causes to `statuses`, and returns the causes that remain. If none would, the record is suspended
-// for its StoredVersion::deaths, if any. The lifting is admitted only if `one` comes from ReadToMakeValid.
+// Plans in `statuses` to remove the causes of suspension `lifted` from the version `one`, and returns the remaining
+// causes. If no cause would remain but the person has a confirmed death, the record is suspended for that death. The
+// removal is admitted only if `one` was read with ReadToMakeValid, which looks for deaths.
 Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses);
-// Shows the approver which objections the asker overrides.
+// Adds to `intent` the objections that the requesting clerk overrides, so that the approver sees them.
 void ShowOverrides(const Admission& admission, Intent& intent);
-// Describes a waiting row for a clerk. `row` has the merged values.
+// Returns the case for a row that waits for a clerk. `row` has the values after merging with the stored record.
 Case CaseOfRow(HeldRecord row, const Comparison& found, const Admission& admission, const RowPolicy& policy);
 // Explains the reason of an objection or a case in a sentence.
 std::string_view CaseSentence(std::string_view reason);
 
-// Tells whether the ended record with the row's number and birthday has other names. It may be a stranger's.
+// Tells whether the revoked record with the row's number and date of birth has different names, and so may be about
+// another person.
 inline bool HasOtherNames(const Comparison& found) {
   return found.may_be_another && !found.is_erased;
 }
 
-// Returns what a row's status does to its valid or suspended record, if anything. `decision` is Admit's result for the row.
-// `by_table` tells whether the row's source is among the causes of the record's suspension.
+// Returns what a row's status does to its valid or suspended record, if anything. `decision` is Admit's result for the
+// row. `by_table` tells whether the row's source is among the causes of the record's suspension.
 std::optional<Act> ActOfRow(RowStatus status, const RowDecision& decision, bool by_table);
 
 // Explains a RowDecision's reason to the person who has the table. Returns an empty text for any other reason.

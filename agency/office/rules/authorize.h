@@ -1,6 +1,6 @@
 #pragma once
-// These pure rules say who may act in an office, and when a second clerk must approve. Approvals
-// (office/vault/staff/approvals.h) stores their input.
+// These pure rules say who may act in an office, and when a second clerk must approve. The class Approvals
+// (office/vault/staff/approvals.h) stores the state that they need.
 
 #include <absl/status/statusor.h>
 
@@ -32,8 +32,8 @@ absl::Status CheckMayChange(const Actor& actor);
 // Returns Unauthenticated with the reason `login_needed`.
 absl::Status LogInNeeded(const std::string& why);
 
-// Says whether the intent needs an approval. Connectors and exempt services never do. Only clerks and services can ask for
-// one; anybody else gets LogInNeeded instead.
+// Decides whether the intended change needs a second clerk's approval. Connectors and exempt services never need
+// approval. Only clerks and services can request approval; anybody else who needs it gets the error LogInNeeded.
 absl::StatusOr<Authorization> Authorize(const Intent& intent, const Actor& actor, const ApprovalState& state);
 
 }  // namespace symbolon::office

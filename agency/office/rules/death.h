@@ -12,18 +12,19 @@ namespace symbolon::office {
 // A record of the vault, and how it relates to a death.
 struct ComparedRecord {
   StoredVersion stored;
-  bool is_match = false;         // false if a clerk has searched for it, or if it matches no more
-  bool is_marked = false;        // it was suspended for this death
-  bool is_by_name_only = false;  // it matches, but by nothing except the names
-  bool sex_differs = false;      // it matches, but has another sex
-  bool is_similar = false;       // it does not match, but resembles the death or a record that was confirmed
+  bool is_match = false;         // false if a clerk found the record by searching, or if it no longer matches
+  bool is_marked = false;        // the record was suspended for this death
+  bool is_by_name_only = false;  // the record matches, but only by its names
+  bool sex_differs = false;      // the record matches, but states a different sex
+  // The record does not match, but resembles the death or a record for which the death was confirmed.
+  bool is_similar = false;
   // What is left of the record, if it has expired and the death states its number.
   std::optional<HeldRecord> expired{};
-  bool is_same = false;  // it matches with Likeness::kSame
+  bool is_same = false;  // the date of birth matches, and so do the names or a number (Likeness::kSame)
 };
 
-// Refuses a notice that is no death. Fails with `death_not_valid` unless the death is valid here and on the ledger, and its
-// content (`has_event`) was not destroyed.
+// Refuses a notice that does not report a death. Fails with `death_not_valid` unless the death is valid in the vault
+// and on the ledger, and its content still exists (`has_event`).
 absl::Status CheckDeathIsValid(const StoredNotice& notice, bool has_event, bool is_valid_on_ledger);
 
 // Plans to suspend all of `records` for the death, or none. Without `by_hand` it refuses a record that does not match
@@ -42,8 +43,9 @@ struct UnmarkDecision {
   Undone undone{};
 };
 
-// Plans to lift this death's suspension from the `named` records, or from all of `marked` if none is named. Only a record
-// without another cause is reinstated. Fails with `not_marked` for one that this death has not suspended.
+// Plans to lift this death's suspension from the `named` records. If `named` is empty, it uses all of `marked`, the
+// records that are suspended for this death. A record is reinstated only if it has no other cause of suspension. Fails
+// with `not_marked` if this death has not suspended a named record.
 absl::StatusOr<UnmarkDecision> DecideUndo(uint64_t notice, const std::vector<StoredVersion>& marked,
                                           const std::vector<RecordId>& named);
 

@@ -11,19 +11,20 @@ namespace symbolon::office {
 // Says how well a row fits a stored record, apart from its number and from corrections by hand.
 enum class Resemblance : uint8_t {
   kNone,
-  kSimilar,     // They share a name and a date, as twins do, or a record and its correction.
+  kSimilar,     // Row and record share a name and a date, as with twins or after a correction.
   kSamePerson,  // All names and dates of birth are the same.
   kIdentical,
 };
 Resemblance ResemblanceOf(const HeldRecord& held, identity::Record row);
 
-// False for a record that only an undone publication had added, and about which nobody has decided anything.
+// Returns false if the record was added only by a table import that was later undone, and nobody has made a decision
+// about the record.
 bool HasHistory(const StoredVersion& stored);
 
 // True if one number has all parts of the other, or is the other with a year joined to it.
 bool AreNumbersRelated(ByteView a, ByteView b);
 
-// Makes a copy of a stored record look as if it had been published under the row's number, so that the
+// Changes `held`, a copy of a stored record, to look as if it had been published under the row's number, so that the
 // numbers compare equal.
 void AssumeNumber(const identity::Record& row, ByteView number, HeldRecord& held);
 

@@ -7,12 +7,13 @@
 
 namespace symbolon::office {
 
-// Returns the holder of a protection status or of a refugee's travel document, and everybody whose nationality is no
-// state's. The record may be incomplete. For a record without such a sign, this is fast enough for every row of a table.
+// Returns the people whom the record shows to be refugees or stateless: the holder of a protection status or of a
+// refugee's travel document, and everybody whose nationality code is not that of a state. The record may be incomplete.
+// If it names none of these people, the call is fast enough to run for every row of a table.
 std::vector<NamedPerson> WhoHasFled(const identity::Record& record);
 
-// Returns the people whom a record in ProtectedPeople protects: those of WhoHasFled, and then its subjects, because it links
-// them to a protected person.
+// Returns the people who are protected because `kept` is in the vault's list ProtectedPeople. The result of WhoHasFled
+// comes first. The record's subjects follow, because the record links them to a protected person.
 std::vector<NamedPerson> ProtectedBy(const identity::Record& kept);
 
 // Tells whether two versions name their people with the same names, birth, sex and numbers.

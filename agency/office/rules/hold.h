@@ -9,17 +9,20 @@
 
 namespace symbolon::office {
 
-// Tells whether the type is a document. A person has one birth and one death, but gets one document after another.
+// Tells whether the type is a document, such as a passport. Unlike a birth or a death, a person can have several.
 bool IsDocument(const identity::RecordType& type);
+// Tells whether two people are alike enough that a record of this type must wait for a clerk.
 bool SufficesToHold(Likeness likeness, const identity::RecordType& type);
+// Returns the subject's date of birth. For a marriage, it returns that of the first party.
 ByteView FirstBirthDate(const identity::Record& record);
-// Returns index keys for a partial date of birth: to search with if `asks` is true, and otherwise to store. A search shares
-// a key with each stored date that it fits.
+// Returns index keys for a date of birth, which may be partial. If `asks` is true, they are the keys to search for, and
+// otherwise the keys to store. A searched date shares a key with every compatible stored date.
 std::vector<Bytes> WatchedPeriods(ByteView date, bool asks);
 // Tells whether two records of one person are of one type and, if they are marriages, of the same couple and day.
 bool AreOfSameKind(const identity::Record& a, const identity::Record& b);
 
-// Tells whether a document repeats `ended`, which was revoked or suspended on these grounds, instead of replacing it.
+// Tells whether `document` is a repetition of the document `ended`, rather than its replacement. `ended` was revoked or
+// suspended on these `grounds`.
 bool RepeatsDocument(const identity::Record& document, const identity::Record& ended,
                      const std::set<std::string>& grounds);
 // Tells whether the document was issued after `date`. It also returns true if either date is unknown.

@@ -1,5 +1,6 @@
 #pragma once
-// The ledger gives one right for all travel documents. This rule says which kinds an agency issues with it.
+// The ledger has a single permission for issuing all kinds of travel document. This rule restricts which kinds an
+// agency may issue.
 
 #include <absl/status/status.h>
 
@@ -10,8 +11,9 @@
 
 namespace symbolon::office {
 
-// Fails with FailedPrecondition for an eVisa of an agency that is no state's, and for a passport or a card of an agency
-// that has declared to issue only visas. Posts would never learn that such a passport was revoked.
+// Fails with FailedPrecondition for an eVisa if the agency's id does not begin with a state's code. Also fails for a
+// passport or an identity card if the agency has declared that it issues only visas, because border posts would never
+// learn of that document's revocation.
 absl::Status CheckIsIssuedBy(const ledger::Registry& registry, const std::string& agency,
                              const identity::Record& record);
 

@@ -14,7 +14,8 @@ namespace symbolon::office {
 enum class Access : uint8_t { kHidden, kRead, kChange };
 
 struct OfficePolicy {
-  uint64_t local_types = 0;     // TypeBit of each type whose numbers repeat between offices
+  // A TypeBit mask of the record types whose numbers are unique only within an office.
+  uint64_t local_types = 0;
   bool prints_anywhere = true;  // if false, an office prints only records of its jurisdiction
 };
 inline uint64_t TypeBit(const identity::RecordType& type) {
@@ -23,9 +24,11 @@ inline uint64_t TypeBit(const identity::RecordType& type) {
 
 inline constexpr char kReasonOtherOffice[] = "other_office";
 
-// True for an actor with neither a log-in nor an office. Such an actor holds the vault's key, so nothing can be hidden.
+// True for an actor (the acting user) with neither a log-in nor an office. That user holds the vault's key, so no
+// record can be hidden from them.
 bool HasWholeVault(const Actor& actor);
-// True for every protection status, and for a record that a clerk has restricted.
+// Tells whether the record is hidden from other offices. That applies to every protection status (a record of a refugee
+// or the like), and to records that a clerk has restricted.
 bool IsRestricted(const HeldRecord& held);
 // False if the record is restricted and belongs to another office, even to one below the actor's.
 bool MaySee(const Actor& actor, const HeldRecord& held);

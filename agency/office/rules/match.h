@@ -1,5 +1,6 @@
 #pragma once
-// These pure rules find the stored record that an incoming one corresponds to, however its number is written.
+// These pure rules find the stored record that corresponds to an incoming record (a "row"), however its register number
+// is written.
 
 #include <optional>
 #include <vector>
@@ -14,33 +15,38 @@ enum class Known : uint8_t {
   kNew,
   kUnchanged,
   kChanged,
-  kEnded,
-  kOtherPerson,  // the number belongs to the valid record of somebody else, so this is no correction of it
-  kRevokedInRegister,  // OpenCRVS has revoked it, so no row may give it a new version
+  kEnded,              // the stored record is revoked or erased
+  kOtherPerson,        // the number belongs to another person's valid record, so the row is not a correction
+  kRevokedInRegister,  // OpenCRVS has revoked the registration, so no row may create a new version
   kOtherOffice,        // the number is that of a record which the actor may not change
-  kUndecided,          // it may be one that was revoked, suspended or corrected: only a person can tell
+  kUndecided,          // the row may repeat a revoked, suspended or corrected record; a clerk must decide
 };
 
 struct Comparison {
   Known known = Known::kNew;
   std::optional<RecordId> newest;    // the vault's newest version
   std::optional<HeldRecord> before;  // the content of that version, if it is valid
-  bool kept_by_hand = false;         // the register still has values that were corrected here
+  bool kept_by_hand = false;         // the row still has old values that a clerk has corrected in the vault
   bool is_stranger = false;          // the vault has neither this number nor this person
   bool newest_is_undecided = false;  // `newest` waits for a decision; a new version replaces it
-  Ending ending = Ending::kUnknown;  // why the record has ended, if `known` is kEnded
-  // The revoked version whose record a new version would continue.
+  Ending ending = Ending::kUnknown;  // why the record was revoked, if `known` is kEnded
+  // The revoked version that a new version would succeed, if the row is published again.
   std::shared_ptr<const StoredVersion> returning{};
-  bool is_other_twin = false;  // kChanged: the record would come to name the person of another record
-  bool is_erased = false;      // `newest` was erased, so nobody knows whose it was
-  // The row has an erased record's number or other names, and no clerk has confirmed that it is the same person.
+  // With kChanged, this says that the change would make the record describe a person who has another record.
+  bool is_other_twin = false;
+  bool is_erased = false;  // `newest` was erased, so its person is unknown
+  // The record with the row's number was erased or has different names, and no clerk has confirmed that both are about
+  // the same person.
   bool may_be_another = false;
   std::optional<RecordId> with_shorter_number{};  // a similar record, whose number lacks parts of the row's
-  bool may_be_erased = false;                 // kUndecided: the doubt comes from an erased or ended number
-  std::optional<RecordId> of_other_office{};  // kOtherOffice: that office's valid record of this person
-  RowMerge merge{};                           // set together with `before` or `returning`
+  // With kUndecided, this says that the doubt comes from the number of an erased or revoked record.
+  bool may_be_erased = false;
+  // With kOtherOffice, this is the other office's valid record of the row's person.
+  std::optional<RecordId> of_other_office{};
+  // The result of merging the row with the stored record. It is set together with `before` or `returning`.
+  RowMerge merge{};
   std::shared_ptr<const identity::Record> unmerged{};  // the row as it was given, if the merge has changed it
-  std::string source{};                                // The row comes from this source.
+  std::string source{};                                // the data source that has supplied the row
 };
 
 inline Comparison DoubtOfErased() {
@@ -50,30 +56,32 @@ inline Comparison OfOtherOffice(std::optional<RecordId> id) {
   return {.known = Known::kOtherOffice, .newest = {}, .before = {}, .of_other_office = id};
 }
 
-// The newest version of a record that has or had a number with the same letters and digits.
+// The newest version of a record whose current or former number has the same letters and digits as the row's number.
 struct Candidate {
-  StoredVersion stored;  // the id 0 stands for an ended number without a record
+  StoredVersion stored;  // the id is 0 for a number that counts as revoked, but has no record
   bool is_close = true;  // the numbers differ at most in zeros, and in separators that one of them lacks
 };
 
-// Tells whether the two are different documents even if they have one number, as a visa and a passport are.
+// Tells whether the two records are different documents even if their numbers are equal, such as a visa and a passport.
 bool IsOfOtherSeries(const HeldRecord& held, const identity::Record& record);
 // True if the records share a name or the date of birth. Either may be corrected, but not both.
 bool MayBeSamePerson(const identity::Record& a, const identity::Record& b);
 // Stricter than MayBeSamePerson: a name must be alike, because many children share a birthday.
 bool IsSamePerson(const identity::Record& a, const identity::Record& b);
 
-// Compares `record`, whose number with its parts is `number`, with the candidates. Values that were corrected by hand since
-// the register was written are copied into `record`.
+// Compares `record` with the candidates. `number` is its register number, including separators. Values that a clerk has
+// corrected since the register was written are copied into `record`.
 Comparison Match(identity::Record& record, ByteView number, std::vector<Candidate> candidates,
                  const std::string& source = "");
 
 // Completes `found` for a row that is known to be of the valid record `held`, and merges the two into `record`.
 void MergeWithRecord(HeldRecord held, const std::string& source, identity::Record& record, Comparison& found);
-// Returns the plan that remembers the row as its source's last one, unless the vault knows that or does not need it.
+// Returns a plan to store the row's values as the latest from its data source. Returns nothing if the vault has these
+// values already, or does not need them.
 std::optional<LastRowPlan> PlanLastRow(const Comparison& found);
 
-// Makes `next` the version after `found.returning`, if there is one. Returns true if it takes over a correction by hand.
+// Makes `next` the successor of `found.returning`, if that is set. Returns true if `next` inherits a clerk's
+// correction.
 bool ContinueRecord(const Comparison& found, HeldRecord& next);
 
 }  // namespace symbolon::office

@@ -24,24 +24,26 @@ namespace symbolon::office {
 // Everything that the vault knows of one version of a record. It is the input of most rules.
 struct StoredVersion {
   Version version{};
-  std::optional<HeldRecord> held{};  // empty if the version was erased
+  std::optional<HeldRecord> held{};  // the record's content; unset if the version was erased
   bool suspended = false;
   InRegister in_register = InRegister::kValid;
-  Ending ending = Ending::kUnknown;  // why it has ended, if it is revoked or erased
-  Causes causes{}, lifted{};         // as in Suspension
+  Ending ending = Ending::kUnknown;  // why the version was revoked or erased, if it was
+  Causes causes{}, lifted{};         // the current causes of suspension, and the causes that were lifted
   uint64_t keep_until_ms = 0;
-  // The confirmed deaths of its person that are not among its causes yet. Only ReadToMakeValid fills them in.
+  // The person's confirmed deaths that are not in `causes` yet. Only ReadToMakeValid fills this in, and sets
+  // `knows_deaths`.
   Causes deaths{};
   bool knows_deaths = false;
 };
 
-// All look-up tags of a record, computed before its batch. They count only if the agency still has the same keys then.
+// All look-up tags of a record, computed in advance. They are used only if the agency's look-up keys are unchanged when
+// the batch is built.
 struct EarlyTags {
-  uint64_t keys = 0;  // as MarkOfKeys returns them
+  uint64_t keys = 0;  // the fingerprint of the look-up keys (MarkOfKeys)
   std::vector<ledger::LookupTag> tags{};
 };
 
-// A record with a new secret, and with the hashes that take most of the time of publishing it.
+// A record that is ready to publish: it has a new secret, and its expensive hashes are computed.
 struct ReadyRecord {
   std::unique_ptr<HeldRecord> held;
   Digest commitment{};
@@ -55,14 +57,14 @@ struct RegisterNote {
   Bytes number;
 };
 
-// The status that these numbers had in credentials of format 0.
+// The status that these register numbers had in credentials of format 0 (from builds before 0.1.0).
 struct Format0Note {
   const identity::RecordType* type = nullptr;
   std::vector<Bytes> numbers;
   ledger::Status status = ledger::Status::kValid;
 };
 
-// The causes that an act lifts. AdmitLifting makes these.
+// The causes of suspension to remove from a version. AdmitLifting creates this struct.
 struct Lifting : CauseChange {
   Admitted admitted{};
 };
@@ -78,7 +80,8 @@ struct StatusDecisions {
 // The status with which new versions begin. A plan has at most ledger::kMaxStatusChanges suspended ones.
 enum class InitialStatus : uint8_t { kValid, kSuspended, kSuspendedByTable, kSuspendedByOpenCrvs };
 
-// The ordinary plan. It is stored in the vault before the ledger hears of it. Any combination of its parts is allowed.
+// The plan for most changes. It is stored in the vault before it is sent to the ledger. Its parts may be combined
+// freely.
 struct ChangePlan {
   StatusDecisions statuses{};
   std::vector<RecordId> to_erase{};
@@ -92,7 +95,7 @@ struct ChangePlan {
   InitialStatus initial_status = InitialStatus::kValid;
 };
 
-// The ledger takes all of `changes` or none. Afterwards the vault stores those of `statuses` that the ledger has.
+// The ledger accepts all of `changes` or none. The vault then stores each entry of `statuses` that the ledger confirms.
 struct TransactionPlan {
   std::vector<ledger::StatusChange> changes{};
   StatusDecisions statuses{};
@@ -103,7 +106,7 @@ struct RevokeLostPlan {
   Lost lost;
 };
 
-// Lets the rows that wait because of a lost batch (RowHold) be published.
+// Allows publishing the rows that are held back because a batch is missing from the vault (RowHold).
 struct ReleaseHoldPlan {
   uint64_t entry_index = 0;
 };
@@ -129,7 +132,7 @@ struct RestrictionPlan {
   bool is_restricted = true;
 };
 
-// Notes how far a publication, or its undoing, has come.
+// Records the progress of publishing a table, or of undoing that publication.
 struct PublicationPlan {
   uint64_t number = 0;
   Publication::State state = Publication::kPublished;
@@ -147,12 +150,14 @@ struct RegisterRevocationPlan {
   Bytes number;
 };
 
-// Remembers what a source has last said of the attributes that a clerk or another source has changed.
+// Stores a data source's latest values for the attributes that a clerk or another source has changed.
 struct LastRowPlan {
   RecordId id{};
   std::string source;
-  std::optional<ValueHashes> row{};  // If set, it goes into ByHand::last_rows.
-  ValueHashes behind{};              // It goes into HeldRecord::behind.
+  // If set, the source's values for the attributes that a clerk has corrected (ByHand::last_rows).
+  std::optional<ValueHashes> row{};
+  // The outdated values that this source still has, although another source has changed them (HeldRecord::behind).
+  ValueHashes behind{};
 };
 
 // The number under which a record is to be filed.
@@ -163,17 +168,18 @@ struct Filing {
 
 struct RenumberPlan {
   std::vector<Filing> filings{};
-  std::vector<uint64_t> doubtful_keys{};  // numbers of rows that must wait for a decision
+  std::vector<uint64_t> doubtful_keys{};  // the hashed numbers of rows that must wait for a clerk's decision
 };
 
+// Moves records from one office to another.
 struct HandOverPlan {
   OfficeId from{}, to{};
-  bool is_whole = false;  // This is a step in handing over all that `from` has, so its tasks go, too.
+  bool is_whole = false;  // All records of `from` are being handed over, so its tasks move, too.
   bool closes = false;
   std::vector<Filing> filings{};  // Each names the newest version of a record.
 };
 
-// A change that the ledger never hears of. It needs neither the network nor the batch key.
+// A change that affects only the vault, and not the ledger. It needs neither the network nor the batch key.
 using LocalPlan = std::variant<RenumberPlan, HandOverPlan, RestrictionPlan, RetentionPlan, PublicationPlan,
                                RegisterRevocationPlan, LastRowPlan>;
 

@@ -1,12 +1,13 @@
 #pragma once
 // These pure rules decide what the present state of an event in OpenCRVS means for its record.
 //
-//   in OpenCRVS    here
-//   registered     published
-//   corrected      replaced, if the correction makes the difference. New settings replace nothing, unless they
-//                  change an attribute that was corrected once. A suspended record keeps its causes.
-//   revoked        suspended; if it is not published yet, that takes the office's confirmation
-//   reinstated     valid again, unless the office has suspended it itself
+//   in OpenCRVS    the record in the vault
+//   registered     is published.
+//   corrected      is replaced, if the correction is why it differs. A change of the connector's settings replaces
+//                  it only if that affects an attribute that was ever corrected. A suspended record stays
+//                  suspended for the same causes.
+//   revoked        is suspended. If it is not published yet, the office must confirm that first.
+//   reinstated     becomes valid again, unless the office itself has suspended it.
 
 #include <cstdint>
 #include <optional>
@@ -21,31 +22,34 @@ namespace symbolon::office {
 
 struct RegisteredEvent {
   enum class State : uint8_t {
-    kNotRegistered,  // also when it is of a type that is not published
+    kNotRegistered,  // also used for types of event that are not published
     kRegistered,
     kRevoked,  // until it is reinstated
-    // It is archived, or marked as a duplicate. OpenCRVS refuses both once an event is registered, but imports any history.
+    // The event is archived, or marked as a duplicate. OpenCRVS refuses both for a registered event, but an imported
+    // history may contain them.
     kEnded,
   };
   State state = State::kNotRegistered;
   // The attributes whose fields were different at some time since the registration.
   std::vector<const identity::Slot*> corrected;
-  // An action was requested, and nobody has accepted or rejected it yet. So the event may soon say more.
+  // An action was requested in OpenCRVS, and nobody has accepted or rejected it yet. So the event may soon change.
   bool undecided = false;
-  bool revocation_undecided = false;    // that action would suspend or reinstate
-  std::set<std::string> other_actions;  // custom actions since the registration that do neither
+  bool revocation_undecided = false;  // the pending action would suspend or reinstate the record
+  // Custom actions since the registration that neither suspend nor reinstate.
+  std::set<std::string> other_actions;
   // Unless the state is kNotRegistered, `type` and `row` hold the record, or say why there is none.
   const identity::RecordType* type = nullptr;
   ImportedRow row;
-  std::optional<bool> is_sealed;          // none if it was never sealed
+  // Whether OpenCRVS has sealed the event as confidential. It is unset if the event was never sealed.
+  std::optional<bool> is_sealed;
   std::set<std::string> unknown_actions;  // unrecognised built-in action types since the registration
 };
 
 struct RegistrationState {
   Comparison found{};
-  std::optional<StoredVersion> stored{};  // the newest version of its record
-  InRegister noted = InRegister::kValid;
-  // Attributes that the office did not take from OpenCRVS yet when it published that version.
+  std::optional<StoredVersion> stored{};  // the newest version of the event's record
+  InRegister noted = InRegister::kValid;  // the status in OpenCRVS that the vault has last recorded
+  // The attributes that the office was not yet importing from OpenCRVS when it published `stored`.
   std::vector<const identity::Slot*> unread{};
   // The office that owns `stored`, if the connector can change the record only in that office's name.
   std::optional<OfficeId> acts_for{};
@@ -71,7 +75,7 @@ struct RegistrationDecision {
   bool reinstates = false;  // the record is reinstated before `action`
 };
 
-// Decides what one event does. Without `publish_new`, it only follows records that the vault has.
+// Decides how one event changes its record. Without `publish_new`, only records that the vault has already are updated.
 RegistrationDecision Decide(const RegisteredEvent& event, const RegistrationState& state, bool publish_new,
                             uint64_t now_ms);
 

@@ -1,5 +1,6 @@
 #pragma once
-// These pure rules decide which causes of a suspension an act adds or lifts.
+// A record can be suspended for several causes at once, and is valid again when the last cause is lifted. These pure
+// rules decide which causes an action adds or lifts.
 
 #include <absl/status/statusor.h>
 
@@ -20,18 +21,20 @@ absl::Status CheckMaySuspend(const StoredVersion& one);
 Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusDecisions& statuses,
                       const std::string& reference = "");
 
-// Returns the causes that a clerk's reinstatement lifts: those `named` (in the form of CausesText), or else
-// the ground's, or else the record's only one. Among causes of one kind, it takes the one whose source is
-// `reference`, or else the one without a source, or else the only one. A repeated act lifts nothing. Fails
-// with `several_causes` if the clerk must choose.
+// Returns the causes that a clerk's reinstatement lifts. These are the causes in `named` (formatted as by CausesText),
+// or else the cause that matches `ground`, or else the record's only cause. Among causes of the same kind, it picks the
+// cause whose source is `reference`, or else the cause without a source, or else the only cause. Repeating a
+// reinstatement lifts nothing. Fails with `several_causes` if the clerk must choose.
 absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view ground,
                                     const std::string& named, const std::string& reference = "");
 
-// Returns the form in which a survivor has a cause of the duplicate with this attestation.
+// Converts a revoked duplicate's cause for the survivor, the record that is kept. A cause from a table is labelled with
+// the duplicate's attestation number.
 Cause AsInherited(Cause cause, AttestationNumber duplicate);
-// Tells whether two records are documents with different numbers, of which only one may be lost.
+// Tells whether two records are documents with different numbers, so that the holder can lose one and still have the
+// other.
 bool IsOtherPaper(const identity::Record& one, const identity::Record& other);
-// Returns the causes that a record gets when its duplicate is revoked. Neither may be erased.
+// Returns the causes that `survivor` inherits when `duplicate` is revoked. Neither version may be an erased version.
 Causes CausesForSurvivor(const StoredVersion& duplicate, const StoredVersion& survivor);
 
 }  // namespace symbolon::office

@@ -1,5 +1,6 @@
 #pragma once
-// These pure rules say by which look-ups a version may be found. A tag is on the ledger for ever.
+// These pure rules say which look-up tags a record version gets. A tag is a keyed pseudonym by which other agencies
+// find the record, and it stays on the ledger for ever.
 
 #include <cstdint>
 
@@ -12,16 +13,18 @@ namespace symbolon::office {
 // The vault stores these numbers.
 enum class TagScope : uint8_t {
   kAll = 0,
-  kPaperNumber = 1,  // Only somebody who knows the paper's number finds it.
+  kPaperNumber = 1,  // The record can be found only by the number of its certificate or document.
   kNone = 2,
-  kNumberWhileRestricted = 3,  // It would have kNone, but a look-up of its paper finds another record.
-  kNumberUntilReinstated = 4,  // It has arrived revoked from OpenCRVS, which may reinstate it.
+  // Like kPaperNumber. It replaces kNone where a look-up of the number would otherwise find only another record.
+  kNumberWhileRestricted = 3,
+  // Like kPaperNumber, for a record that was imported as revoked from OpenCRVS, which may reinstate it.
+  kNumberUntilReinstated = 4,
 };
 
 inline bool Allows(TagScope scope, const identity::LookupProfile& profile, const identity::Record& record) {
-  // A match has only a status, so it would make an eVisa green without its passport and its days.
+  // A look-up returns only a status, so an eVisa would appear valid without a check of its passport and its dates.
   if (IsEvisa(*record.type)) return false;
-  // Verifiers before 0.5.0 would take a visa for the passport with its number.
+  // Verifiers before 0.5.0 would mistake a visa for the passport that has the same number.
   if (profile.name == "document" && identity::TravelKindOf(record) == identity::kVisaKind) return false;
   if (scope == TagScope::kAll || scope == TagScope::kNone) return scope == TagScope::kAll;
   return profile.is_certificate() || profile.name == "document" || profile.name == "zone";
@@ -37,8 +40,9 @@ inline bool IsTaggedAfterStatus(const HeldRecord& next) {
   return IsBornRevoked(next) || next.is_revoked_in_register;
 }
 
-// `before` is the scope of the version that `next` replaces. A record that was restricted after its publication keeps
-// getting tags: otherwise its good paper would match only a replaced version.
+// Returns the scope of `next`. `before` is the scope of the version that `next` replaces. A record that was restricted
+// (hidden from other offices) after its publication keeps getting tags. Otherwise a look-up of its valid document would
+// find only a replaced version.
 inline TagScope ScopeOfNewVersion(const HeldRecord& next, TagScope before, bool changes_network) {
   if (before >= TagScope::kNone || (changes_network && IsBornRevoked(next))) return before;
   if (!next.replaces && next.is_restricted && next.record.type->name == "birth") return TagScope::kNone;

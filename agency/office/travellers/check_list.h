@@ -18,19 +18,20 @@ namespace symbolon::office {
 // Reads the files as ReadTravellerList does, with today's date. Of a file that is too large, only the start is read.
 absl::StatusOr<TravellerList> ReadTravellerFiles(const std::vector<std::string>& paths, ListOptions options);
 
-// Tells whether the file looks like a traveller list. Returns false if it is unreadable, or readable only once like a pipe.
+// Tells whether the file looks like a traveller list. Returns false if it is unreadable, or readable only once like a
+// pipe.
 bool IsTravellerFile(const std::string& path);
 
-// What a check would cost.
+// How many look-up queries checking a list would take.
 struct ListPlan {
   size_t passports = 0;                     // distinct passports that have a number and a state
-  std::vector<passports::Queries> queries;  // none for a state without an office
+  std::vector<passports::Queries> queries;  // States without an office to ask have no entry.
 
   size_t at_most() const;  // Returns an upper bound on the total number of queries.
 };
 
-// Returns what a check would cost, without asking any office. Fails with FailedPrecondition while the list
-// has open questions.
+// Counts the queries that a check would take, without asking any office. Fails with FailedPrecondition while the user
+// has yet to answer questions about how to read the list.
 absl::StatusOr<ListPlan> PlanListCheck(const TravellerList& list, const std::string& purpose,
                                        PaperChecker& checker);
 
@@ -38,7 +39,7 @@ absl::StatusOr<ListPlan> PlanListCheck(const TravellerList& list, const std::str
 enum class ListAnswer : uint8_t {
   kNotValid,       // revoked or suspended
   kNotFound,       // the office has answered, and has no record with this number
-  kExpired,        // the number matches, but the date on the list is over
+  kExpired,        // the number matches, but the expiry date on the list has passed
   kNotChecked,     // nothing is known
   kNumberMatches,  // a valid record has this number. That confirms neither the name nor who holds the passport.
 };
@@ -51,8 +52,8 @@ struct CheckedDocument {
   ListedDocument document{};
   ListAnswer answer = ListAnswer::kNotChecked;
   std::string_view reason{};     // a code from docs/reference/traveller-lists.md
-  passports::Finding finding{};  // empty if the list does not say enough to ask
-  bool shared = false;           // the list has it under another name, too
+  passports::Finding finding{};  // empty if the list has too little data for a look-up
+  bool shared = false;           // the list also has this passport under another name
 };
 
 struct CheckedTraveller {
@@ -61,14 +62,16 @@ struct CheckedTraveller {
   std::vector<CheckedDocument> documents{};     // at least one
 
   std::optional<visas::VisaAnswer> visa{};  // It is set only if visas were asked for.
-  bool has_bad_visa = false;  // The state objects to the visa, or does not confirm one that the list names.
+  // The destination state objects to the visa, or does not confirm a visa that the list names.
+  bool has_bad_visa = false;
 
   // An expired or shared passport that the list itself shows also counts as a problem.
   bool has_problem() const;
 };
 
-// Checks all passports, which counts against the look-up quotas. Problems come first, and otherwise the list's order stays.
-// Progress counts travellers, and comes from any thread. Fails with FailedPrecondition while the list has open questions.
+// Checks all passports, which counts against the look-up quotas. Travellers with problems come first; otherwise the
+// list's order is preserved. `observer` gets the progress in travellers, on any thread. Fails with FailedPrecondition
+// while the list has open questions.
 absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerList& list,
                                                               passports::AskOptions options,
                                                               PaperChecker& checker,
@@ -78,7 +81,8 @@ absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerLis
 void AddVisas(const TravellerList& list, const std::vector<std::optional<visas::VisaAnswer>>& answers,
               std::vector<CheckedTraveller>& checked);
 
-// These are the offline steps of CheckTravellers: listing the passports, and making the report from one finding for each.
+// The two offline steps of CheckTravellers. PassportsToAsk lists the passports to look up, and SortFindings builds the
+// report from one finding per passport.
 std::vector<passports::Passport> PassportsToAsk(const TravellerList& list);
 std::vector<CheckedTraveller> SortFindings(const TravellerList& list,
                                            std::vector<passports::Finding> findings);

@@ -34,11 +34,13 @@ UncheckedDocuments CountUnchecked(const TravellerList& list, const std::vector<C
 // Says how old the statuses of the report are. The text is empty if no record was found.
 std::string ListAgeSentence(const std::vector<CheckedTraveller>& checked);
 
-// Describes what was read, and what a check would cost. `plan` is null while questions are open.
+// Describes what was read, and how many queries a check would take. `plan` is null while the user has yet to answer
+// questions about how to read the list.
 Json ListJson(const TravellerList& list, const ListPlan* plan);
 // Returns the members "answers", "problems", "unchecked", "match_proves" and "people", and the age of the statuses.
 Json ListReportJson(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
-// Returns a row for each passport, or traveller without one, and then one for each remark. No cell is a formula.
+// Returns a row for each passport and for each traveller without a passport, and then a row for each remark. A
+// spreadsheet will not interpret any cell as a formula.
 std::string ListReportCsv(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
 
 // Counts the travellers whose eVisa has this answer.

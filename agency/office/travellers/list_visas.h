@@ -14,8 +14,8 @@ namespace symbolon::office {
 using AskAboutVisas =
     std::function<absl::StatusOr<std::vector<visas::VisaAnswer>>(const std::vector<visas::VisaQuery>&)>;
 
-// Returns the best answer among each traveller's passports, in the order of the list. A traveller who has only passports of
-// the destination gets none.
+// Returns the best answer among each traveller's passports, in the order of the list. The answer is nullopt for a
+// traveller whose passports are all from the destination state.
 absl::StatusOr<std::vector<std::optional<visas::VisaAnswer>>> CheckListedVisas(const TravellerList& list,
                                                                                const std::string& destination,
                                                                                const std::string& day,

@@ -10,12 +10,13 @@
 namespace symbolon::office {
 
 struct StoredVisas {
-  // The vault holds these valid on the day. Each counts only if the ledger says so, too.
+  // The visas that are valid on the given day according to the vault. Each counts only if it is also valid on the
+  // ledger.
   std::vector<AttestationNumber> current{};
-  visas::VisaAnswer otherwise{visas::kAskTheState};  // This is the answer without those.
+  visas::VisaAnswer otherwise{visas::kAskTheState};  // the answer if no visa in `current` counts
 };
 
-// Returns one result for each query. A restricted visa counts as none, whoever asks.
+// Returns one result for each query. A restricted visa (hidden from other offices) is treated as missing, whoever asks.
 absl::StatusOr<std::vector<StoredVisas>> FindStoredVisas(Vault& vault,
                                                          std::span<const visas::VisaQuery> queries,
                                                          const std::string& day);

@@ -1,6 +1,6 @@
 #pragma once
-// The SQL interface that sqlite.h and postgres.h implement. Statements are written once, in the SQL that both know. Tables
-// and triggers are written for SQLite.
+// The SQL interface that sqlite.h and postgres.h implement. Statements are written once, in the SQL that both know.
+// Tables and triggers are written for SQLite.
 
 #include <absl/functional/function_ref.h>
 #include <absl/status/status.h>
@@ -20,11 +20,11 @@
 
 namespace symbolon::office {
 
-// One use of a statement. Parameters and columns count from 0. Binding copies nothing: what is bound must live until the
-// statement has run. Not thread-safe.
+// One use of a statement. Parameters and columns count from 0. Binding copies nothing: what is bound must live until
+// the statement has run. Not thread-safe.
 class Statement {
  public:
-  // Each database implements this. The connection owns it.
+  // A prepared statement, which each database backend implements. The connection owns the object.
   class Prepared {
    public:
     virtual ~Prepared() = default;
@@ -103,15 +103,15 @@ struct Rows {
 // Returns a copy of a composed statement at an address that never changes, as Database::Use needs. It is thread-safe.
 const char* LastingSql(std::string sql);
 
-// These name settings. kKeyMark has the VaultKey::Mark with which a connection may write. kRekeying exists
-// while the vault is being re-keyed.
+// Names in the table `settings`. kKeyMark holds the fingerprint (VaultKey::Mark) of the key that a connection needs in
+// order to write. kRekeying exists while the vault is being re-keyed.
 inline constexpr char kKeyMark[] = "key mark", kRekeying[] = "rekeying";
 // Returns Unavailable with the reason `rekeying`.
 absl::Status KeyIsReplaced();
 
-// One connection, which is not thread-safe. Several processes may have one each, and writers wait for each other. A commit
-// is durable when it returns. On a server, a write that returns no rows is deferred until the next read or the commit, which
-// then reports its error. After an error on a server, the whole transaction fails.
+// One connection, which is not thread-safe. Several processes may have one each, and writers wait for each other. A
+// commit is durable when it returns. On a server, a write that returns no rows is deferred until the next read or the
+// commit, which then reports its error. After an error on a server, the whole transaction fails.
 class Database {
  public:
   class Transaction;
@@ -127,7 +127,7 @@ class Database {
   // Opens another connection to the same database.
   virtual absl::StatusOr<std::unique_ptr<Database>> Connect() const = 0;
 
-  // Prepares the statement at its first use. One use must end before the next one of the same text begins.
+  // Returns the statement, and prepares it on first use. Destroy the result before using the same SQL text again.
   virtual absl::StatusOr<Statement> Use(const char* sql) = 0;
   // Works like Use, and binds the parameters. Bytes are not copied, so they must outlive the statement.
   absl::StatusOr<Statement> UseWith(const char* sql, const auto&... parameters) {
@@ -163,21 +163,23 @@ class Database {
   // Inserts many rows, within the caller's transaction.
   virtual absl::Status Insert(const char* table, const Rows& rows) = 0;
 
-  // Returns when all that this connection has read would survive a failover, and it still holds its signing lock (TakeTurn).
+  // Waits until all data that this connection has read would survive a failover, and checks that the connection has not
+  // lost its signing lock (TakeTurn).
   virtual absl::Status AwaitStandby() { return absl::OkStatus(); }
-  // Takes a server's signing lock (the "turn"), which connections get in the order of asking. Returns false if another has
-  // it and `waits` is not set. If the connection breaks, the lock is lost, and all calls fail until EndTurn.
+  // Takes the server's signing lock (the "turn"), which is granted in the order of the requests. Returns false if
+  // another connection holds the lock and `waits` is false. If the connection breaks, the lock is lost, and all calls
+  // fail until EndTurn.
   virtual absl::StatusOr<bool> TakeTurn(bool /*waits*/) { return true; }
   virtual void EndTurn() {}
-  // Turns timeouts on or off. Without them, statements and the wait for other writers may last as long as the server answers
-  // probes. Commits always have a timeout.
+  // Turns timeouts on or off. Without them, statements and the wait for other writers may last as long as the server
+  // answers probes. Commits always have a timeout.
   virtual void SetDeadlines(bool /*has_deadlines*/) {}
 
   // Returns the vault's format (vault_format.h), which is 0 in an empty database.
   absl::StatusOr<uint64_t> Format();
   absl::Status SetFormat(uint64_t format);
 
-  // From now on, CheckKey and all writes fail with KeyIsReplaced unless the vault has this kKeyMark.
+  // From now on, CheckKey and all writes fail with KeyIsReplaced unless the vault's key has the fingerprint `mark`.
   void BindKey(uint64_t mark) { key_mark_ = mark; }
   bool FitsKey(uint64_t mark) const { return key_mark_.value_or(mark) == mark; }
   absl::Status CheckKey();
@@ -185,15 +187,15 @@ class Database {
   // Overwrites the copies of deleted rows in the database's own log. Call it outside a transaction.
   virtual absl::Status PurgeDeleted() = 0;
 
-  // Prefetches a query that will follow within the present ReadScope or transaction: a server gets it with the next round
-  // trip. Prefetching too few or too many queries costs time, but changes no result.
+  // Prefetches a query that will follow within the present ReadScope or transaction: a server gets it with the next
+  // round trip. Prefetching too few or too many queries costs time, but changes no result.
   void Expect(const char* sql, const auto&... parameters) {
     if (!is_server()) return;
     Rows values;
     (values.Add(parameters), ...);
     ExpectQuery(sql, std::move(values.values));
   }
-  // ReadScope calls and describes these two.
+  // Begin and end a scope in which query results are cached. The class ReadScope calls both.
   virtual void BeginScope() {}
   virtual void EndScope() {}
   bool is_writing() const { return writing_ > 0; }
@@ -245,7 +247,7 @@ class Database::Transaction {
  public:
   // Begins to write. If transactions are nested, only the outermost commit reaches the disk.
   static absl::StatusOr<Transaction> Begin(Database& database);
-  // Sees one state of the database, and keeps no writer waiting. Within another transaction it does nothing.
+  // Begins to read a consistent snapshot, without blocking writers. Within another transaction it does nothing.
   static absl::StatusOr<Transaction> BeginReading(Database& database);
   Transaction(Transaction&& other) noexcept
       : database_(std::exchange(other.database_, nullptr)), depth_(other.depth_) {}
@@ -256,7 +258,7 @@ class Database::Transaction {
  private:
   Transaction(Database* database, int depth) : database_(database), depth_(depth) {}
   Database* database_;
-  int depth_;  // The depth is 0 if it only reads.
+  int depth_;  // the nesting depth, or 0 for a read-only transaction
 };
 using Transaction = Database::Transaction;
 

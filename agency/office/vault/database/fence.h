@@ -1,6 +1,7 @@
 #pragma once
-// Adds triggers that block the writes of releases before 0.4.0 that have the vault open already. Those check neither its
-// format nor its key again, but they lack what the triggers require. Add the triggers within a transaction.
+// Adds triggers that block writes by programs older than release 0.4.0 that have the vault open already. These programs
+// do not check the vault's format or key again, but they lack the SQL function or session setting that the triggers
+// require. Add the triggers within a transaction.
 
 #include <string>
 #include <vector>
@@ -9,11 +10,13 @@
 
 namespace symbolon::office {
 
-// Blocks every new act of those releases. On SQLite, no trigger can stop them from sending tags, or what is stored already.
+// Blocks the old programs from starting any new change. On SQLite, no trigger can stop them from sending look-up tags,
+// or changes that are stored already, to the ledger.
 absl::Status FenceActs(Database& database);
 absl::StatusOr<bool> AreActsFenced(Database& database);
 
-// Stops every change of these tables. On SQLite, this also stops a newer program that has a replaced key.
+// Blocks the old programs from changing these tables. On SQLite, it also blocks a newer program with an outdated vault
+// key.
 absl::Status FenceTables(Database& database, const std::vector<std::string>& tables);
 
 }  // namespace symbolon::office

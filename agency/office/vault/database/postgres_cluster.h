@@ -1,6 +1,7 @@
 #pragma once
-// Finds the primary among the hosts of a database's address, and pools connections to it. Each promotion begins a higher
-// timeline, so a writable server with a lower one than this process has seen is a former primary, and is never used.
+// Finds the primary among the hosts in a database's URL, and pools connections (links) to it. Each promotion of a
+// standby increases PostgreSQL's timeline id. So a writable server with a lower timeline than this process has seen is
+// a former primary, and is never used.
 
 #include <absl/status/statusor.h>
 
@@ -17,7 +18,7 @@ namespace symbolon::office {
 
 // The keys of the advisory locks for writing and for signing. Each database has its own locks.
 inline constexpr int64_t kWriteLock = 0x73796d62'00000001, kTurnLock = 0x73796d62'00000002;
-// The SQL that follows FROM to list the sessions that hold one of them.
+// The SQL that follows FROM to list the sessions that hold either advisory lock.
 inline constexpr char kLockHolders[] =
     "pg_locks JOIN pg_stat_activity USING (pid) WHERE locktype = 'advisory' AND classid = x'73796d62'::int "
     "AND granted AND datname = current_database()";
@@ -30,6 +31,7 @@ class PostgresCluster final : private PostgresLink::Watcher {
     std::string name{}, server_id{}, system_id{};
     std::string timeline{};  // in eight hexadecimal digits
   };
+  // The result of probing all hosts.
   struct Survey {
     absl::StatusOr<Primary> primary{};
     absl::Status conflict{};  // `two_primaries` or `transaction_pooler`
@@ -40,7 +42,8 @@ class PostgresCluster final : private PostgresLink::Watcher {
 
   // Returns an idle link to the primary, or connects.
   absl::StatusOr<std::unique_ptr<PostgresLink>> Link();
-  // Keeps a link for reuse, or closes it if 16 are idle already. It must hold no transaction and no lock.
+  // Returns a link to the pool, or closes it if 16 links are idle already. The link must hold no transaction and no
+  // lock.
   void Keep(std::unique_ptr<PostgresLink> link);
   // Probes all hosts at once, unless the last result is younger than `max_age`. If the primary has changed,
   // older links break.
@@ -59,10 +62,10 @@ class PostgresCluster final : private PostgresLink::Watcher {
 
   const std::string url_;
   const std::vector<PostgresHost> hosts_;
-  std::mutex looking_;  // It guards the next two, and is taken before `mutex_`.
+  std::mutex looking_;  // guards the next two members; lock it before `mutex_`
   std::chrono::steady_clock::time_point current_until_;
   std::map<std::string, std::string> newest_timelines_;  // by system id
-  std::mutex mutex_;                                     // It guards the rest.
+  std::mutex mutex_;                                     // guards the members below
   Survey last_;
   int silent_surveys_ = 0;  // the number of consecutive surveys that have timed out
   std::vector<std::unique_ptr<PostgresLink>> idle_;

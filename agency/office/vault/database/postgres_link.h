@@ -21,7 +21,7 @@ namespace symbolon::office {
 
 void* FindInLibpq(const char* name);
 
-// SYMBOLON_PQ(clear) stands for PQclear. Use it only after a link was made.
+// SYMBOLON_PQ(clear) stands for PQclear. Use it only after a PostgresLink was created.
 #define SYMBOLON_PQ(name)                                                                   \
   (*[] {                                                                                    \
     static const auto found =                                                               \
@@ -29,8 +29,8 @@ void* FindInLibpq(const char* name);
     return found;                                                                           \
   }())
 
-// The server ends a session that holds a transaction or the signing lock and is silent for kLease. A live one
-// sends heartbeats.
+// The server ends a session that holds a transaction or the signing lock and is silent for kLease. A running client
+// prevents this by sending heartbeats.
 inline constexpr std::chrono::seconds kLease{10};
 inline constexpr std::chrono::seconds kProbeWithin{4}, kCommitWithin{20}, kAnswerWithin{90};
 inline constexpr char kTransactionPooler[] = "transaction_pooler";
@@ -49,7 +49,7 @@ class PostgresLink {
     virtual ~Watcher() = default;
     // Runs on the link's own thread while an answer is overdue.
     virtual void OnSilence() = 0;
-    // An error breaks the link. This must not wait.
+    // Checks that the server is still usable. Returning an error closes the connection. The method must not block.
     virtual absl::Status CheckServer(const std::string& server_id, bool is_silent) = 0;
   };
 
@@ -78,6 +78,7 @@ class PostgresLink {
   const std::string& host_name() const { return host_name_; }
   const std::string& server_id() const { return server_id_; }  // It changes when the server restarts.
   const std::string& session() const { return session_; }      // the id of the server's process
+  // Tells whether the connection goes through a connection pooler.
   bool is_pooled() const { return is_pooled_; }
   // While the link holds the signing lock (the "turn"), heartbeats are sent between transactions, too.
   bool has_turn() const { return has_turn_; }
@@ -104,12 +105,12 @@ class PostgresLink {
   PostgresLink(std::string url, PostgresHost host) : url_(std::move(url)), host_(std::move(host)) {}
   absl::Status Open();
   void KeepAlive();
-  // Each call begins with this, and keeps the lock.
+  // Locks `mutex_`. Each call to the server begins with BeginCall, and holds the returned lock until it ends.
   absl::StatusOr<std::unique_lock<std::mutex>> BeginCall();
   absl::Status CheckServer(bool is_silent);
   absl::Status Transfer(Clock::time_point begun, std::chrono::seconds within);
   bool Enqueue(const std::string& name, const Request& request);
-  // `sent` is what libpq's function has returned.
+  // Waits for a result. `sent` is the return value of the libpq function that has sent the request.
   absl::StatusOr<Result> Await(int sent, std::chrono::seconds within);
   absl::Status ErrorOf(const PGresult* result);
   absl::Status Break(const std::string& why);
@@ -120,7 +121,7 @@ class PostgresLink {
   bool is_pooled_ = false;
   std::chrono::seconds answer_within_ = kAnswerWithin;
   Watcher* watcher_ = nullptr;
-  std::mutex mutex_;  // Whoever talks to the server holds it: the caller, or `keeper_`.
+  std::mutex mutex_;  // held by the thread that talks to the server: the caller or `keeper_`
   std::atomic<PGconn*> connection_ = nullptr;
   std::atomic<Clock::time_point> last_call_{};
   std::atomic<bool> has_turn_ = false;
@@ -128,7 +129,7 @@ class PostgresLink {
   uint64_t names_ = 0;
   std::atomic<bool> was_warned_ = false;
   absl::Notification ends_;
-  std::thread keeper_;
+  std::thread keeper_;  // sends the heartbeats
 };
 
 // These errors are Unavailable, with the reasons `database_unavailable` and `transaction_pooler`.

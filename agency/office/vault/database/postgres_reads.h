@@ -11,7 +11,7 @@
 
 namespace symbolon::office {
 
-// The texts of all statements must outlive it. Not thread-safe.
+// The SQL texts of all requests must outlive this object. Not thread-safe.
 class PostgresReads {
  public:
   using Request = PostgresLink::Request;
@@ -25,14 +25,17 @@ class PostgresReads {
   void DropAnswers();
   bool is_full() const;
 
+  // Queues a read for prefetching.
   void Want(const Request& read);
-  // Returns the wanted reads that have no answer yet.
+  // Takes the queued reads that have no cached result yet.
   std::set<Request> TakeWanted();
   void DropWanted() { wanted_.clear(); }
 
  private:
+  // The analysis of one SQL text, and its cached results by their parameters.
   struct Known {
     std::set<std::string_view> words, written_tables;
+    // The query reads settings only by exact name, so writing another setting leaves its results valid.
     bool names_its_settings = false;
     std::map<std::vector<Rows::Value>, PostgresLink::Result> answers;
   };

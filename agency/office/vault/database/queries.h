@@ -1,5 +1,6 @@
 #pragma once
-// The queries that one function runs, and that another prefetches with Database::Expect.
+// SQL queries that are needed in two places: one function runs them, and another prefetches them with Database::Expect.
+// Columns named `sealed` hold encrypted data.
 
 namespace symbolon::office::sql {
 
@@ -7,7 +8,8 @@ inline constexpr char kVersion[] =
     "SELECT standing, sealed IS NULL, replaces, status, time, attestation + id - first FROM records LEFT "
     "JOIN undecided USING (id) LEFT JOIN batches ON first = (SELECT first FROM batches WHERE first <= ?1 "
     "ORDER BY first DESC LIMIT 1) WHERE id = ?1";
-// The last column tells of an adoption, which release 0.4.0 has noted only in `unlinked`.
+// The last column is nonzero if the record's history has an adoption, which release 0.4.0 recorded only in the table
+// `unlinked`.
 inline constexpr char kRecord[] =
     "SELECT sealed, replaces, standing, written, (SELECT CASE WHEN id < first + count THEN signs END FROM "
     "separators WHERE first <= id ORDER BY first DESC LIMIT 1), office, is_restricted, CASE WHEN replaces IS "
@@ -25,6 +27,7 @@ inline constexpr char kByAttestation[] =
     "+ count";
 inline constexpr char kNextVersion[] = "SELECT id FROM records WHERE replaces = ?1 AND id + 0 > ?1";
 inline constexpr char kNextId[] = "SELECT first + count FROM batches ORDER BY first DESC LIMIT 1";
+// The first record id whose batch the ledger has not confirmed, or else the next free id.
 inline constexpr char kFirstUnsettled[] =
     "SELECT coalesce((SELECT min(first + 0) FROM batches WHERE receipt IS NULL), first + count) FROM batches "
     "ORDER BY first DESC LIMIT 1";
@@ -41,6 +44,7 @@ inline constexpr char kWithNumbers[] =
 inline constexpr char kWithPersons[] = "SELECT person, record FROM record_keys WHERE person = ANY (?)";
 inline constexpr char kWithAnyWord[] = "SELECT record FROM record_keys WHERE words && ?";
 inline constexpr char kPendingBatches[] = "SELECT first FROM batches WHERE receipt IS NULL ORDER BY first";
+// The revocations, replacements and erasures that have yet to be sent to the ledger.
 inline constexpr char kDueEndings[] =
     "SELECT old.id, old.standing, new.id, unlinked.id FROM records AS old LEFT JOIN unlinked ON unlinked.id "
     "= old.id LEFT JOIN records AS new ON new.replaces = old.id WHERE old.standing IN (1, 2, 3) ORDER BY "
@@ -50,12 +54,14 @@ inline constexpr char kDueSuspensions[] =
 inline constexpr char kDueLists[] = "SELECT list FROM status_lists WHERE time = 0";
 inline constexpr char kMergedVaults[] = "SELECT * FROM merged WHERE number > ? ORDER BY number";
 inline constexpr char kFirstBatch[] = "SELECT signed, receipt IS NULL FROM batches ORDER BY first LIMIT 1";
+// The batches that are missing from the vault and hold back the publishing of rows (RowHold).
 inline constexpr char kHolds[] = "SELECT * FROM holds WHERE not_valid > 0 ORDER BY entry";
 inline constexpr char kHasEnded[] = "SELECT 1 FROM ended_numbers WHERE number = ?";
 inline constexpr char kHasLostBatch[] = "SELECT 1 FROM batches WHERE length(receipt) = 0 LIMIT 1";
 inline constexpr char kRequests[] = "SELECT line, sealed, until FROM requests ORDER BY line";
 inline constexpr char kTally[] =
     "SELECT CAST(coalesce(sum(count), 0) AS BIGINT) FROM tally WHERE act = ? AND until > ?";
+// The known formats of a record type's register numbers.
 inline constexpr char kShapes[] = "SELECT shape FROM number_shapes WHERE type = ?";
 inline constexpr char kLogHead[] =
     "SELECT (SELECT value FROM settings WHERE name = 'log head'), coalesce(max(line), 0) FROM log WHERE line "
@@ -64,6 +70,7 @@ inline constexpr char kLogLines[] =
     "SELECT log.sealed, reasons.sealed, line, office FROM log LEFT JOIN reasons USING (line) LEFT JOIN "
     "line_offices USING (line) WHERE line BETWEEN ? AND ? ORDER BY line";
 inline constexpr char kOldRequests[] = "SELECT line FROM requests WHERE until <= ?";
+// Whether the search index still has to be cleared of erased records.
 inline constexpr char kHasUnswept[] = "SELECT 1 FROM unswept LIMIT 1";
 inline constexpr char kOffice[] = "SELECT * FROM offices WHERE id = ?";
 inline constexpr char kOfficeByCode[] = "SELECT * FROM offices WHERE code = ?";

@@ -9,12 +9,13 @@ namespace symbolon::office {
 
 class Vault;
 
-// While it lives, the connection answers a repeated read from memory, as it does within any transaction. Queries that
-// were named with Database::Expect share the next round trip.
+// While a ReadScope exists, the connection answers repeated reads from a cache, as it does within any transaction.
+// Queries that were announced with Database::Expect are sent together in the next round trip.
 //
-// Results always reflect the connection's own writes. They may lack what others have committed since the outermost scope
-// began, so never wait for others within one. Beginning a transaction or taking the signing lock clears the cache. While
-// that lock is held, nobody else adds a version, and Transaction::BeginReading does nothing within a scope.
+// Results always reflect the connection's own writes. They may lack what other connections have committed since the
+// outermost scope began, so never wait for another connection's change within a scope. Beginning a transaction or
+// taking the signing lock clears the cache. While that lock is held, no other connection adds a record version, and
+// Transaction::BeginReading does nothing within a scope.
 class ReadScope {
  public:
   explicit ReadScope(Database& database) : database_(database) { database_.BeginScope(); }
