@@ -1,5 +1,6 @@
 #pragma once
-// The folder of a named client on its own machine, and the request that it hands to its agency (docs/operating/clients.md).
+// Creates a new client's folder and certificate signing request on the client's machine, and reads such requests at
+// the agency that admits the client (docs/operating/clients.md).
 
 #include <absl/status/statusor.h>
 
@@ -11,18 +12,21 @@
 
 namespace symbolon::cli {
 
+// The agency, role and name that a new client applies for.
 struct ClientWish {
   std::string agency;
   ledger::Role role = ledger::Role::kVerifier;
   std::string name;
 };
 
-// Makes `folder` with tls.key, NAME.csr, client.toml and copies of the genesis and of the trust bundle beside it. It lacks
-// only tls.crt. Returns the request's file. AlreadyExists: keys are never overwritten.
+// Creates `folder` with tls.key, NAME.csr, client.toml, a copy of `genesis` (the network's founding file), and a copy
+// of the trust.json next to `genesis`. Only tls.crt is still missing. Returns the path of NAME.csr. Fails with
+// AlreadyExists rather than overwrite a key.
 absl::StatusOr<Path> MakeClientRequest(const Path& folder, const Path& genesis, const ClientWish& wish);
 
-// Reads files, or folders with *.csr, *.crt and *.pem. InvalidArgument: a request says that it is for another network,
-// agency or role. `wish.name`, if set, is for a single file.
+// Reads the requests or certificates of new clients from files, or from folders with *.csr, *.crt and *.pem. Fails
+// with InvalidArgument if a request is for another network, agency or role. `wish.name` may be set only for a single
+// file.
 absl::StatusOr<std::vector<NewClient>> ReadNewClients(const std::vector<std::string>& paths,
                                                       const Path& genesis, const ClientWish& wish);
 

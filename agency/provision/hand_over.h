@@ -1,5 +1,6 @@
 #pragma once
-// Passes to a replacement node the old node's settings, look-up seed and status lists. The old journal is archived.
+// Copies an old node's settings, status lists and seed (the secret from which look-up keys derive) to its
+// replacement. Also archives the old node's journal, which logs who made look-ups.
 
 #include <absl/status/statusor.h>
 
@@ -12,24 +13,24 @@
 
 namespace symbolon::cli {
 
-// The files of a node. Either folder is empty if it is not on this machine.
+// The locations of a node's files. A path is empty if that folder is not on this machine.
 struct NodePlace {
   std::string name;
-  Path folder;  // has its node.toml
+  Path folder;  // the folder with node.toml
   Path data;
 };
 // Finds the data folder by the node.toml in `folder`.
 NodePlace PlaceOfNode(std::string name, const Path& folder);
 bool HasWebPort(const NodePlace& node);
 
-// Gives the new node's configuration all settings of the old one except its identity, and copies the files that they name.
-// It may be repeated. With `leaves_web_port` the web port stays with the old node.
+// Gives the new node's configuration all settings of the old one except its identity, and copies the files that they
+// name. It may be repeated. With `leaves_web_port` the web port stays with the old node.
 absl::Status CarrySettings(const NodePlace& old, const NodePlace& next, bool leaves_web_port);
 // The first of these files that exists becomes the new node's seed. Returns false if none does.
 absl::StatusOr<bool> CarrySeed(const std::vector<Path>& seeds, const NodePlace& next);
 
-// Copies the status lists from the old node's data folder, or else from the node itself. A newer list of the new node stays.
-// Returns how many it has taken.
+// Copies the status lists from the old node's data folder, or else from the node itself. Skips a list if the new node
+// has a newer copy. Returns the number of lists copied.
 absl::StatusOr<size_t> CarryStatusLists(const NodePlace& old, const NodePlace& next,
                                         const ClientProfile& own_operator);
 
@@ -37,7 +38,8 @@ absl::StatusOr<size_t> CarryStatusLists(const NodePlace& old, const NodePlace& n
 absl::Status CarryRevokedSigners(const NodePlace& next, const ClientProfile& own_operator,
                                  const ledger::Trust& trust);
 
-// Exports the old node's journal to `out`, from its data folder or else from the node. Fails with NotFound if it had none.
+// Exports the old node's journal to `out`, from its data folder or else from the node. Fails with NotFound if the
+// node had no journal.
 absl::Status ArchiveJournal(const NodePlace& old, const ledger::Genesis& genesis, const Path& auditor_profile,
                             const Path& out);
 

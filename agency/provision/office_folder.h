@@ -1,8 +1,8 @@
 #pragma once
-// The folder of an office, such as DIR/THA-DOPA/office-Chiang-Mai:
+// Creates the folder of an office, such as DIR/THA-DOPA/office-Chiang-Mai, in two steps:
 //
-//   batch.key  tls.key  tls.csr  office-Chiang-Mai.request    first
-//   tls.crt  client.toml                                      once the ledger has its key
+// MakeKeys writes batch.key (which signs the office's records), tls.key, tls.csr and office-Chiang-Mai.request.
+// Finish adds tls.crt and the profile client.toml, once the batch key is registered on the ledger.
 
 #include <absl/status/statusor.h>
 
@@ -16,8 +16,8 @@ namespace symbolon::cli {
 
 class OfficeFolder {
  public:
-  // `prefix`: how the folder's name begins. Needs only the genesis in `network`, and writes nothing. AlreadyExists when the
-  // folder has a profile, or is another office's.
+  // Locates the office's folder, whose name begins with `prefix`, and writes nothing. `network` needs to contain only
+  // the genesis file. Fails with AlreadyExists if the folder has a profile, or belongs to another office.
   static absl::StatusOr<OfficeFolder> At(const Path& network, const std::string& agency,
                                          const std::string& name, const std::string& prefix);
   static std::string FolderName(const std::string& name, const std::string& prefix);
@@ -30,9 +30,11 @@ class OfficeFolder {
 
   // Makes the keys and the request, unless they exist. `token` is the PKCS #11 token for the batch key, or empty.
   absl::Status MakeKeys(const std::string& token);
-  // Asks the network with this certificate for the id of the office's key. FailedPrecondition while it has none.
+  // Connects with this TLS certificate, and asks the network for the id of the office's batch key. Fails with
+  // FailedPrecondition until the key is registered.
   absl::StatusOr<uint32_t> AskKeyId(const std::string& certificate_file) const;
-  // Takes the certificate, and writes the profile. `vault`: empty for a new one in the folder.
+  // Installs the certificate, and writes the profile. If `vault` is empty, the profile names a new vault in the
+  // folder.
   absl::Status Finish(const std::string& certificate_file, uint32_t key_id, const std::string& vault) const;
 
  private:

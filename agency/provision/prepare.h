@@ -1,6 +1,6 @@
 #pragma once
-// One state's keys, made on its own machine, and the public file with which it founds or joins a network
-// (docs/operating/founding.md).
+// Generates a state's keys on its own machine, and the public file with which the state founds or joins a network
+// (docs/operating/founding.md). DIR below stands for the folder `network`.
 
 #include <absl/status/statusor.h>
 
@@ -14,12 +14,13 @@
 
 namespace symbolon::cli {
 
-// Makes DIR/<agency> with all keys, but without what needs the genesis. The plan's address has its port.
+// Creates DIR/<agency> with all keys, but without the files that depend on the genesis (the network's founding file).
+// The address in `plan` must include a port.
 absl::StatusOr<Founder> MakeFounderFolder(const Path& network, const AgencyPlan& plan, uint64_t now_ms,
                                           int days);
 
-// Calls MakeFounderFolder for the one state of DIR, and writes DIR/<agency>.founder. Fails with AlreadyExists when DIR has
-// this agency, or was prepared for another. A failure leaves nothing in DIR.
+// Calls MakeFounderFolder and writes the public file DIR/<agency>.founder. DIR serves only one state. Fails with
+// AlreadyExists when DIR has this agency, or was prepared for another agency. A failure leaves nothing in DIR.
 absl::StatusOr<Founder> PrepareState(const Path& network, AgencyPlan plan, uint64_t now_ms, int days);
 
 // Returns the founder that PrepareState has made in DIR, or NotFound.

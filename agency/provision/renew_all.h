@@ -1,6 +1,6 @@
 #pragma once
-// Renews all certificates of an agency that are due: those in its folder, and those that its nodes, mirrors and clients have
-// asked for (api/renewals.h). Only keys that are admitted get one.
+// Renews an agency's TLS certificates that expire soon. It covers the certificates in the agency's folder, and the
+// renewal requests of its nodes, mirrors and clients (api/renewals.h). Only admitted keys get a certificate.
 
 #include <absl/status/statusor.h>
 
@@ -19,14 +19,15 @@ struct RenewedCertificate {
 
 struct RenewalRound {
   std::vector<RenewedCertificate> renewed;
-  // Signing requests for an external CA; each answer goes beside its file, as .crt.
+  // The files with signing requests for an external CA. Each issued certificate must be saved beside its request, as
+  // .crt.
   std::vector<std::string> requests;
   std::vector<std::string> problems;  // what was not renewed, and why
 };
 
-// `authority` is the folder with ca.crt, and with ca.key unless the CA is external; empty means the agency's. Nothing
-// changes unless a node confirms this machine's clock. If run as root, it drops privileges permanently to the user who owns
-// the agency's folder.
+// `authority` is the folder with ca.crt, and with ca.key unless the CA is external. If it is empty, the agency's CA
+// folder is used. Nothing changes unless a node confirms this machine's clock. If run as root, it drops privileges
+// permanently to the user who owns the agency's folder.
 absl::StatusOr<RenewalRound> RenewAll(const Path& network, const std::string& agency, const Path& authority,
                                       const Note& note);
 

@@ -1,5 +1,6 @@
 #pragma once
-// Replaces a node, as far as that can be done now. DIR/AGENCY/replacement.json says where a later call resumes.
+// Replaces a node with a new node. If a step must wait for somebody, the progress is saved in
+// DIR/AGENCY/replacement.json, and a later call resumes from there.
 
 #include <absl/status/statusor.h>
 
@@ -15,10 +16,14 @@ namespace symbolon::cli {
 struct Replacing {
   Path network;
   NewNode wanted;
-  std::string old_node = {};             // its name or number; empty: the agency's voter, or its only node
-  Path old_folder = {}, old_data = {};   // if they are not where the network's folder and node.toml say
-  Path seed = {};                        // the look-up seed, if it is not in its usual place
-  std::vector<std::string> copies = {};  // copies of the proposal that other stewards have signed
+  // The old node's name or number. The default is the agency's voting node, or its only node.
+  std::string old_node = {};
+  // The old node's configuration and data folders. Set them only if they are not where `network` and node.toml say.
+  Path old_folder = {}, old_data = {};
+  // The file with the secret from which look-up keys derive. Set it only if the file is not in its usual place.
+  Path seed = {};
+  // Copies of the proposal signed by other stewards (the people who sign decisions for an agency).
+  std::vector<std::string> copies = {};
   int timeout_s = 120;
 };
 
@@ -31,7 +36,7 @@ struct ReplacementObserver {
   std::function<void(const Json&)> proposal;  // what the stewards must sign, from DescribeAdmission
 };
 
-// Returns a summary for scripts. Its field `done` is false while it waits for somebody.
+// Returns a summary for scripts. Its field `done` is false while the replacement waits for somebody.
 absl::StatusOr<Json> ReplaceNode(const ReplacementObserver& observer, const Replacing& options);
 
 }  // namespace symbolon::cli

@@ -1,6 +1,7 @@
 #pragma once
-// The TLS key of a new node or client. Its certificate is issued here if the authority's key is at hand. Else a signing
-// request goes to the agency's own PKI: the registry knows keys and not certificates, so nothing has to wait for the answer.
+// Creates the TLS key of a new node or client. If the CA's private key is available, the certificate is issued at
+// once. Otherwise a signing request is written for the agency's PKI. Admission need not wait for the certificate,
+// because the ledger's member registry lists keys, not certificates.
 
 #include <absl/status/statusor.h>
 
@@ -11,7 +12,8 @@
 
 namespace symbolon::cli {
 
-// Reads the CA in DIR/<agency>/authority. It has no key if `network prepare` made the folder, and ca.key is not there.
+// Reads the CA in `network`/<agency>/authority. The result has no private key if `network prepare` made the folder
+// and ca.key is absent.
 absl::StatusOr<api::GeneratedAuthority> AuthorityOfAgency(const Path& network, const std::string& agency);
 
 // Writes tls.key, and either tls.crt or tls.csr. Returns the digest of the key.

@@ -9,7 +9,8 @@
 
 namespace symbolon::cli {
 
-// Unless Keep() is called, the destructor removes what was made. It never removes what was there before.
+// Unless Keep() is called, the destructor removes the files and folders announced through WillMake and WillFill. It
+// never removes what was there before.
 class Undo {
  public:
   Undo() = default;

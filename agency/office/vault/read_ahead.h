@@ -15,7 +15,7 @@ class ReadAhead {
 
   // Prefetches what Vault::Reload reads.
   void VaultState();
-  // Prefetches what a program reads after taking the signing lock.
+  // Prefetches what a program reads after taking the lock that lets it sign and change records.
   void Turn();
   // Prefetches the changes that the ledger and the status lists still lack.
   void Outbox();
@@ -25,7 +25,8 @@ class ReadAhead {
   void LogHead();
   // Prefetches what storing this batch reads.
   void Batch(const VaultBatch& batch);
-  // Prefetches the index entries of a register number's key, and of a record's person.
+  // These prefetch the index entries for a number key (the keyed hash of a register number), and for a record's
+  // person.
   void Number(uint64_t key);
   void Person(const identity::Record& record);
   // Prefetches the content of a version, and whether it has a successor.
@@ -40,9 +41,9 @@ class ReadAhead {
   // Prefetches an office, by its id or its code.
   void OfficeWith(OfficeId id);
   void OfficeWith(const std::string& code);
-  // Prefetches whether a record with this number key has ended.
+  // Prefetches whether a record with this number key was revoked or erased.
   void EndedNumber(uint64_t key);
-  // Prefetches the holds and cases that may stop a row with this number key.
+  // Prefetches what may block publishing a row with this number key: holds after a data loss, and cases for a clerk.
   void Obstacles(uint64_t key);
   // Prefetches the state, the owner and the receipt of a version.
   void Report(RecordId id);

@@ -10,15 +10,16 @@
 namespace symbolon::office {
 
 inline constexpr uint64_t kVaultFormat = 1;
-// A vault gets this format with its first clerk or reason. Releases without a log refuse it, because they would skip
-// approvals, and erase records without their reasons.
+// A vault gets this format when it first stores a clerk or a free-text reason. Releases without an audit log refuse
+// it, because they would skip approvals, and would leave the reasons behind when erasing records.
 inline constexpr uint64_t kFormatWithClerks = 2;
 // A vault gets this format when it becomes large (record_index.h).
 inline constexpr uint64_t kFormatWithRuns = 3;
-// A vault gets this format on PostgreSQL, and with offices, named tokens, log-ins by a provider, or over 500 clerks. It then
-// logs searches and views, too. Releases that know no jurisdictions refuse it.
+// A vault gets this format on PostgreSQL, and with offices, named tokens, log-ins by a provider, or over 500 clerks.
+// It then logs searches and views, too. Releases without per-office access control refuse it.
 inline constexpr uint64_t kSharedFormat = 4;
-// No program opens these formats: a database that a migration has not filled yet, and the file that it has left.
+// No program opens these formats. They mark the target database of an unfinished migration, and the source file of a
+// finished migration.
 inline constexpr uint64_t kFormatUnfinished = 1000, kFormatMoved = 1001;
 
 // Creates the tables of the first release in a new vault. This and AddTables need a transaction.
@@ -31,13 +32,15 @@ absl::StatusOr<bool> HasAllTables(Database& database);
 
 // Sets the vault's format, unless it has a higher one.
 absl::Status RaiseFormat(Database& database, uint64_t format);
-// Keeps releases before 0.4.0 from opening the vault, and running ones from acting. Call it in the transaction that stores
-// something which they would misread.
+// Keeps releases before 0.4.0 from opening the vault, or from acting on it if they have it open. Call it in the
+// transaction that stores something which they would misread.
 absl::Status RefuseOlderPrograms(Database& database);
-// Works like RefuseOlderPrograms, and also keeps out release 0.4.0, which knows no sources, former identities or cases.
+// Works like RefuseOlderPrograms, and also keeps out release 0.4.0, which does not support data sources, former
+// identities or clerks' cases.
 absl::Status RefuseProgramsWithoutSources(Database& database);
-// Adds what release 0.4.0 did not make, but can work with: the triggers of fence.h, and an index. A vault on a server always
-// gets the triggers, because programs there do not notice what an older release writes meanwhile. This needs a transaction.
+// Adds an index, and the triggers that block writes by releases before 0.4.0 (fence.h). Release 0.4.0 did not create
+// these, but works with them. A vault on a database server always gets the triggers, because programs there do not
+// notice what an older release writes meanwhile. This needs a transaction.
 absl::Status MakeAdditions(Database& database);
 absl::StatusOr<bool> LacksAdditions(Database& database);
 
@@ -45,8 +48,9 @@ inline constexpr char kForgetDecidedNotices[] =
     "UPDATE notices SET content = NULL WHERE keep_until <= ? AND content IS NOT NULL "
     "AND id NOT IN (SELECT notice FROM notice_tasks)";
 
-// Refused rows and lapsed requests stay for 30 days, and possible duplicates and the counts of clerks' acts for 90. A
-// partner's notice says how long it stays once it is decided. The parameter is the time.
+// The statements that delete expired items. Their parameter is the current time. Refused rows and lapsed approval
+// requests are kept for 30 days. Possible duplicates and the counts of clerks' actions are kept for 90 days. A
+// partner's notice has its own expiry time, which applies once clerks have decided about it.
 inline constexpr const char* kForgetOldWaiting[] = {
     "DELETE FROM refused WHERE refusal IN (SELECT id FROM refusals WHERE time <= ? - 2592000000)",
     "DELETE FROM lapsed WHERE time <= ? - 2592000000",
@@ -55,7 +59,8 @@ inline constexpr const char* kForgetOldWaiting[] = {
     kForgetDecidedNotices,
     "DELETE FROM cases WHERE until <= ?",
     "DELETE FROM drafts WHERE until <= ?"};
-// The earliest time at which one of those statements finds work, a request lapses, or a record may expire.
+// A query for the earliest time at which kForgetOldWaiting has something to delete, or a request or a record may
+// expire.
 inline constexpr char kNextExpiry[] =
     "SELECT min(due) FROM (SELECT min(time) + 2592000000 AS due FROM refusals "
     "WHERE (SELECT min(place) FROM refused WHERE refusal = id) IS NOT NULL "

@@ -37,7 +37,8 @@ class VaultStorage {
   // Adds a pair of possible duplicates to the task lists of their offices.
   absl::Status NoteDuplicates(uint64_t number_key, OfficeId office, const HeldRecord& twin);
 
-  // While this is set, RecoveryNotes::HasEnded knows no other numbers.
+  // If this pointer is set, RecoveryNotes::HasEnded reports a register number as revoked or erased only if its hash
+  // is in the set.
   const std::set<uint64_t>*& ended_numbers_filter() { return ended_numbers_filter_; }
 
  private:

@@ -1,6 +1,6 @@
 #pragma once
-// Presents the possible duplicates of an office's task list as cases. Earlier releases read that list, so it
-// keeps its own table.
+// Presents pairs of possibly duplicate records as cases (questions for a clerk to decide). The pairs stay in a
+// separate table, because earlier releases read them there.
 
 #include "office/executor/registrar.h"
 #include "office/model/case.h"
@@ -17,7 +17,8 @@ inline bool IsDuplicateCase(uint64_t id) {
 absl::StatusOr<std::vector<Case>> ListAllCases(Vault& vault, uint64_t after, size_t most);
 // Returns an open case or pair of the actor's office, or NotFound (`waits_no_more`).
 absl::StatusOr<Case> FindCase(Vault& vault, uint64_t id);
-// Keeps the survivor and revokes the other record, under the approval rules. Without a survivor, they are two people.
+// Keeps the record `survivor` and revokes the other record of the pair, subject to the approval rules. An empty
+// `survivor` answers that the records are about different people.
 absl::Status AnswerDuplicateCase(Registrar& registrar, Vault& vault, uint64_t id,
                                  std::optional<AttestationNumber> survivor);
 

@@ -16,23 +16,23 @@
 namespace symbolon::office {
 
 inline constexpr uint64_t kMostRefusedRowsKept = 10'000;  // for each table
-// This limit counts tables and single records. A shared vault keeps 100 times as many.
+// The most refusals that are stored. Each table or single record counts once. A shared vault keeps 100 times as many.
 inline constexpr uint64_t kMostRefusalsKept = 1000;
 
-// What was chosen for a single record beside its attributes.
+// The options that were entered with a single record, apart from its attributes.
 struct RecordChoices {
   bool is_restricted = false;
   uint64_t keep_years = 0;
 };
 
-// Something that was not published.
+// A refusal: rows, a file or a record that could not be published.
 struct Unpublished {
   static constexpr char kRows[] = "rows", kFile[] = "file", kRecord[] = "record";
 
   uint64_t id = 0;
   uint64_t time_ms = 0;
   std::string kind{};     // some rows of a table, a whole file, or a single record
-  std::string by{};       // who has tried it, as the log names them
+  std::string by{};       // who tried to publish it, as named in the audit log
   std::string name{};     // the file's name, or the record's type
   std::string reason{};   // a code; empty for rows
   uint64_t rows = 0;      // how many rows still wait
@@ -42,7 +42,8 @@ struct Unpublished {
   RecordChoices choices{};
 };
 
-// Two valid records that seem to be about one person. A restricted one may also be revoked or suspended.
+// Two valid records that seem to be about one person. A restricted record (hidden from other offices) may also be
+// revoked or suspended.
 struct PossibleDuplicate {
   uint64_t id = 0;
   uint64_t time_ms = 0;
@@ -58,14 +59,16 @@ class Waiting {
   // Keeps the rows that Publish has refused, each until a record with its number is published or erased.
   absl::Status NoteTable(const std::string& name, const std::string& mapping_file,
                          const PublishSummary& summary);
-  // Keeps a single refused record until one with its number is published or erased. `number` is empty if it has none.
+  // Keeps a single refused record until a record with its number is published or erased. `number` is empty if the
+  // record has no number.
   absl::Status NoteRecord(const identity::RecordType& type, ByteView number,
                           const std::map<std::string, std::string>& attributes, const std::string& reason,
                           RecordChoices choices = {});
 
   // Lists the refusals without `mapping` and `text`. This and the other lists have the newest item first.
   absl::StatusOr<std::vector<Unpublished>> Refused(size_t most);
-  // Works like Refused, but leaves out what also waits as a case or as a request for approval.
+  // Works like Refused, but leaves out the refusals that are also listed as a case for a clerk or as a request for
+  // approval.
   absl::StatusOr<std::vector<Unpublished>> RefusedWithoutOtherTask(size_t most);
   // Returns one refusal with its content, or NotFound (`waits_no_more`).
   absl::StatusOr<Unpublished> RefusedInFull(uint64_t id);
@@ -74,8 +77,8 @@ class Waiting {
   absl::StatusOr<std::vector<Version>> ToPrint(size_t most);
   absl::StatusOr<std::optional<uint64_t>> LastBackUpMs();
 
-  // Removes an item: "refused-ID", "duplicate-ID", "request-NUMBER", "column-ID", or "print-ID" for all
-  // versions up to this one.
+  // Removes an item: "refused-ID", "duplicate-ID", "request-NUMBER", "column-ID", or "print-ID" for all versions up
+  // to that ID.
   absl::Status Dismiss(const std::string& item);
 
  private:
@@ -83,12 +86,14 @@ class Waiting {
       : vault_(&vault), database_(std::move(database)), now_ms_(now_ms) {}
 
   enum Kind : uint8_t { kRefusal = 0, kTwins = 1 };  // as in the table `assigned`
-  // Returns the newest items of the actor's office, or `only` if that is one of them. `condition` is SQL, with {} for the id.
+  // Returns the newest items of the actor's office, or `only` if that is one of them. `condition` is SQL, with {} for
+  // the id.
   absl::StatusOr<std::vector<uint64_t>> Own(Kind kind, uint64_t most, std::optional<uint64_t> only = {},
                                             uint64_t last_id = INT64_MAX,
                                             std::string_view condition = "1 = 1");
   absl::StatusOr<std::vector<Unpublished>> Heads(const std::vector<uint64_t>& ids);
-  // Returns a query for the ids of the office ?1, the newest ?3 of them. `print_tasks` is complete for those below ?2.
+  // Returns SQL that selects the newest ?3 unprinted versions of the office ?1. Sets `below`, to be bound as ?2, to
+  // the id below which the table `print_tasks` is complete.
   absl::StatusOr<std::string> OwnUnprinted(RecordId& below);
   uint64_t MarkOf(const std::string& text) const;
   absl::StatusOr<Unpublished> Head(uint64_t id);

@@ -8,11 +8,13 @@
 
 namespace symbolon::office {
 
+// The numbers of open tasks, by kind.
 struct Workload {
   uint64_t refused = 0, duplicates = 0, notices = 0, requests = 0, unsent = 0, to_print = 0, undecided = 0,
            cases = 0;
-  bool more = false;                      // One office has over 1,000 tasks of a kind, where counting stops.
-  std::vector<uint64_t> registrations{};  // These are the new records on each day.
+  // True if counting stopped early, because an office has over 1,000 tasks of one kind.
+  bool more = false;
+  std::vector<uint64_t> registrations{};  // the number of new records on each day
 
   void Add(const Workload& other);
   uint64_t Sum() const {
@@ -20,8 +22,8 @@ struct Workload {
   }
 };
 
-// Returns the work of each of these offices, without that of the offices below it. `first_day` counts from 1970, in UTC.
-// An office in which nothing waits costs no query.
+// Returns the work of each of these offices, without that of the offices below it. `first_day` counts from 1970, in
+// UTC. No query is made for an office without open tasks.
 absl::StatusOr<std::map<OfficeId, Workload>> CountWorkloads(Vault& vault,
                                                             const std::vector<OfficeId>& offices,
                                                             uint64_t first_day, uint64_t days);

@@ -1,5 +1,6 @@
 #pragma once
-// Prepares a record for export as a signed document, and renews the status lists that verifiers need to check one.
+// Prepares a record for export as a signed document, and renews the status lists that verifiers need to check such
+// documents.
 
 #include <absl/status/statusor.h>
 
@@ -28,7 +29,8 @@ absl::StatusOr<documents::DocumentSigner> SignerOfDocuments(const ClientProfile&
 // the record has expired.
 absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vault& vault, RecordId id);
 
-// A post whose status list is older than a version would accept its seal, although that version was never valid.
+// The error message for a suspended visa, which gets no seal (signed QR code). A border post whose status list
+// predates this version of the visa would accept the seal, although the version was never valid.
 inline constexpr char kSuspendedVisaHasNoSeal[] =
     "This visa is suspended, and gets no seal until it is reinstated.";
 absl::StatusOr<bool> IsSuspendedVersion(Vault& vault, RecordId id);

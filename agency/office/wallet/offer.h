@@ -1,7 +1,7 @@
 #pragma once
-// Offers a record to a wallet by OpenID4VCI 1.0 (docs/specification/wallets.md#issuing). The front (the
-// agency's public server) learns only the record's type, and cannot ask for a record: the office's ticket
-// names it. An abandoned offer issues nothing.
+// Offers a record to a wallet by OpenID4VCI 1.0 (docs/specification/wallets.md#issuing). The front (the agency's
+// public server) learns only the record's type, and cannot choose which record is issued, because the ticket that the
+// office creates for the offer determines the record. An abandoned offer issues nothing.
 
 #include <absl/status/statusor.h>
 
@@ -14,7 +14,8 @@
 
 namespace symbolon::office {
 
-// Runs the work for the vault's author, by WriteQueue::WithTurn or with a registrar of its own.
+// A callback that runs the given work in the name of the vault's current user, while nobody else can change records.
+// It uses WriteQueue::WithTurn or its own Registrar.
 using TakeTurn = std::function<absl::Status(const TurnWork&)>;
 
 // Makes an offer, which the approval rules count as an export. Fails with `record_not_valid` for a revoked or
@@ -22,11 +23,12 @@ using TakeTurn = std::function<absl::Status(const TurnWork&)>;
 absl::StatusOr<wallet::Invitation> OfferToWallet(const ClientProfile& profile, Vault& vault,
                                                  const TakeTurn& take_turn, RecordId id);
 
-// Returns the public key of the wallet that has taken the offer, or an empty text if none has yet. Fails like
-// wallet::CallFront.
+// Returns the public key of the wallet that has taken the offer, or an empty text if none has yet. Errors from
+// calling the front (wallet::CallFront) are passed on.
 absl::StatusOr<std::string> KeyOfWallet(const ClientProfile& profile, const std::string& ticket);
 
-// Checks the record again, and sends its credential to that wallet. The vault must act for whoever has made the offer.
+// Checks the record again, and sends its credential to the wallet with `holder_key`. The vault's current user must be
+// the user who made the offer.
 absl::Status IssueToWallet(const ClientProfile& profile, Vault& vault, const TakeTurn& take_turn,
                            const std::string& ticket, const std::string& holder_key);
 

@@ -29,11 +29,12 @@ class Call {
   absl::Status Authorize(app::Right right) { return application_.Authorize(principal(), right); }
   // Later operations act for the office with this code, unless it is empty.
   absl::Status ActFor(const std::string& office_code);
-  // Later operations log this ground and reason.
+  // Sets the ground (a category such as fraud) and the free-text reason that later operations write to the audit log.
   void Explain(office::Why why) { options_.why = std::move(why); }
 
-  // Calls `work`, which fills `reply`, unless the request has an idempotency key and `method` has answered it before. The
-  // errors are those of StoredReplies::Once. Each named token has keys of its own, unless the method `shares_keys`.
+  // Calls `work`, which fills `reply`. If `method` has already answered a request with the same idempotency key, the
+  // stored reply is used instead. Errors of StoredReplies::Once are passed on. Idempotency keys are separate for each
+  // named API token, unless `shares_keys` is true.
   absl::Status Once(std::string_view method, const Message& request, Message& reply,
                     absl::FunctionRef<absl::Status()> work, bool shares_keys = false);
   // Moves the warnings so far into the reply's field `call_warnings`, if it has one.

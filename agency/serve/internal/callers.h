@@ -1,5 +1,5 @@
 #pragma once
-// Who may call the service, and how often.
+// Authenticates the callers of the service, and limits their call rate.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/statusor.h>
@@ -33,8 +33,9 @@ struct Tls {
 struct Caller {
   Digest id{};
   std::shared_ptr<const app::ServiceToken> token{};
-  absl::Status
-      vault_unread{};  // If it is an error, the office and the rights are unknown, and the caller may only verify.
+  // The error, if the vault could not be read. The caller's office and rights are then unknown, and it may only
+  // verify.
+  absl::Status vault_unread{};
 };
 
 // Thread-safe.
@@ -45,13 +46,14 @@ class Callers {
   Callers(const Callers&) = delete;
   Callers& operator=(const Callers&) = delete;
 
-  // Admits the vault's named tokens, too, and reads them every few seconds. While that fails, the last ones count. Callers
-  // without a name act for the office with this code. Call it before the first caller comes. If the database is down at the
-  // start, the tokens that could verify in the last run still can.
+  // Also accepts the named tokens stored in the vault, and reloads them every few seconds. If reloading fails, the
+  // tokens last read stay valid. Callers without a named token act for the office `office_code`. Call this before
+  // serving requests. If the database is down at startup, the tokens that were allowed to verify in the previous run
+  // may still verify.
   absl::Status FollowVault(app::Application& application, const std::string& office_code);
 
-  // Counts a call, and names its caller. `certificate` is one that TLS has verified, or empty. Fails with Unauthenticated or
-  // ResourceExhausted.
+  // Authenticates a caller, and counts the call against its rate limit. `certificate` is a client certificate that
+  // TLS has verified, or empty. Fails with Unauthenticated or ResourceExhausted.
   absl::StatusOr<Caller> Admit(std::string_view authorization, ByteView certificate);
   // Like Admit, but does not count the call against the rate limit.
   absl::StatusOr<Caller> Identify(std::string_view authorization, ByteView certificate);
@@ -60,9 +62,10 @@ class Callers {
   absl::Status ReadVault(app::Application& application, const std::string& office_code);
   void SetNamed(const std::vector<app::ServiceToken>& all);
 
-  std::set<Digest> tokens_;  // hashed, so that the time of a search tells nothing about them
+  std::set<Digest> tokens_;  // hashed, so that lookup timing reveals nothing about the tokens
   const uint32_t calls_per_second_;
   absl::Mutex mutex_;
+  // The rate limiter's state. Each call advances its caller's time, which may be at most one second in the future.
   std::map<Digest, std::chrono::steady_clock::time_point> paid_until_ ABSL_GUARDED_BY(mutex_);
   std::map<Bytes, std::shared_ptr<const app::ServiceToken>> named_
       ABSL_GUARDED_BY(mutex_);  // by the token's hash

@@ -1,5 +1,5 @@
 #pragma once
-// What an error says besides its code and message.
+// Attaches structured details to an error status, and encodes them for gRPC.
 
 #include <absl/status/status.h>
 
@@ -14,8 +14,8 @@ absl::Status WithProblems(absl::Status error, const pb::Error& details);
 // Adds to `out` what WithProblems has attached.
 void AddProblems(const absl::Status& error, pb::Error& out);
 
-// Returns the google.rpc.Status for the trailer grpc-status-details-bin, with an ErrorInfo, and a BadRequest if there are
-// problems. Clients compare its message with that of the call.
+// Returns the google.rpc.Status for the trailer grpc-status-details-bin, with an ErrorInfo, and a BadRequest if there
+// are problems. `message` must equal the call's status message, because clients compare the two.
 std::string RpcStatusOf(const absl::Status& error, const std::string& message);
 
 }  // namespace symbolon::serve::internal

@@ -1,5 +1,5 @@
 #pragma once
-// One gRPC call, for the thread that answers it. Every wait has a timeout.
+// Wraps one asynchronous gRPC call in a blocking interface for the thread that answers it. Every wait has a timeout.
 
 #include <absl/status/status.h>
 #include <google/protobuf/message.h>
@@ -22,7 +22,7 @@ class GrpcCall {
   GrpcCall(const GrpcCall&) = delete;
   GrpcCall& operator=(const GrpcCall&) = delete;
 
-  // Waits for the headers of the next call. False: the server has stopped.
+  // Waits for the headers of the next call. Returns false if the server has stopped.
   bool Accept(grpc::AsyncGenericService& service, grpc::ServerCompletionQueue& arrivals);
 
   const std::string& path() const { return context_.method(); }
@@ -31,7 +31,8 @@ class GrpcCall {
   std::string ClientCertificate() const;
 
   Next Read(google::protobuf::Message& request, std::chrono::milliseconds within);
-  // Sends a reply. With `more`, it may be buffered until the next one. Fails if the caller has gone or does not read it.
+  // Sends a reply. With `more`, it may be buffered until the next reply. Fails if the caller has gone or does not
+  // read it.
   absl::Status Write(const std::string& reply, bool more = false);
   void Finish(const absl::Status& status);
   // Sends the reply and finishes the call in one step.

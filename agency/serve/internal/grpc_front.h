@@ -1,5 +1,6 @@
 #pragma once
-// The service over gRPC, with reflection and health. A call is authenticated by its headers, before its request is read.
+// Serves the API over gRPC, with reflection and health checks. A call is authenticated by its headers, before its
+// request is read.
 
 #include <absl/status/statusor.h>
 
@@ -13,7 +14,7 @@ namespace symbolon::serve::internal {
 
 class GrpcFront {
  public:
-  // `callers` and `methods` must outlive it.
+  // `callers` and `methods` must outlive the server.
   static absl::StatusOr<std::unique_ptr<GrpcFront>> Start(const std::string& address, const Tls& tls,
                                                           Callers& callers, Methods& methods);
   virtual ~GrpcFront() = default;

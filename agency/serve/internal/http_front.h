@@ -1,5 +1,5 @@
 #pragma once
-// The service over HTTP, with JSON bodies.
+// Serves the API over HTTP, with JSON bodies.
 
 #include <absl/status/statusor.h>
 

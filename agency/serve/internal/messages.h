@@ -15,11 +15,12 @@ namespace symbolon::serve::internal {
 
 namespace pb = service::v1;
 
-// Protocol Buffers refuse a string that is no UTF-8, and an issuer may have committed to any bytes.
+// Makes `text` valid UTF-8. Protocol Buffers reject other strings, and a published record may contain any bytes.
 std::string AsUtf8(std::string text);
 
-// Returns the fields of a request by the names that operations have for them. Fails with InvalidArgument if one is missing
-// that the .proto file calls `optional`: it has that word so that 0 can be told from nothing.
+// Returns a request's fields as JSON, under the names that the application's operations use. Fails with
+// InvalidArgument if a field marked `optional` in the .proto file is missing. Such fields are required: the keyword
+// only serves to tell 0 from unset.
 absl::StatusOr<Json> FieldsOf(const google::protobuf::Message& request);
 // Copies those fields of `json` that the message has.
 absl::Status FillFromJson(const Json& json, google::protobuf::Message& message);

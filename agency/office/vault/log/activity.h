@@ -11,11 +11,12 @@
 
 namespace symbolon::office {
 
-// Counts a log line, within the transaction that writes it.
+// Adds a log line to its actor's daily count. Call it in the transaction that writes the line.
 absl::Status CountActivity(Database& database, const VaultKey& key, const LogLine& line);
 
-// Searches the last seven days, the newest first. A count is unusual if it is at least 20, and over three times the actor's
-// average on those of the 28 earlier days that had this act.
+// Returns the unusual counts of the last seven days, the newest first. An actor's count of one kind of action is
+// unusual if it is at least 20, and over three times the actor's average. The average covers the 28 earlier days,
+// except days without that action.
 absl::StatusOr<std::vector<UnusualDay>> FindUnusualDays(Database& database, const VaultKey& key,
                                                         uint64_t now_ms);
 

@@ -1,18 +1,19 @@
 #pragma once
-// Finds what the log says of one kind of act on a record. A log without an index is read only once.
+// Looks up one kind of action on a record, such as its revocations, in the audit log. A log without an index is read
+// once and then cached.
 
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
 
-// One object serves one request or one table. It is not thread-safe.
+// Use a new object for each request or imported table. The class is not thread-safe.
 class LoggedActs {
  public:
   LoggedActs(Vault& vault, Act act, std::string LogLine::*field = &LogLine::ground)
       : vault_(vault), act_(act), field_(field) {}
 
-  // Each entry has the records and the chosen field of one log line. About returns the lines with this act on any version of
-  // the record, the newest first. It skips lines whose field is empty.
+  // Each entry has the records and the chosen field of one log line. About returns the lines with this act on any
+  // version of the record, the newest first. It skips lines whose field is empty.
   using Lines = std::vector<std::pair<IdRanges, std::string>>;
   absl::StatusOr<Lines> About(RecordId id);
 
@@ -23,7 +24,8 @@ class LoggedActs {
   std::optional<Lines> read_;
 };
 
-// Tells whether the present author gives the ground `fraud` for a record whose last revocation had another ground, or none.
+// Tells whether the current change gives `fraud` as its ground (its logged category), while the record's last
+// revocation, if any, did not.
 absl::StatusOr<bool> IsFraudNew(Vault& vault, RecordId id);
 
 }  // namespace symbolon::office

@@ -1,6 +1,7 @@
 #pragma once
 // A vault's audit log: who has done what with which records, when and why (docs/guides/clerks.md). Its lines are a hash
-// chain, and are encrypted with the vault's key. Free-text reasons are stored separately, so that they can be destroyed.
+// chain, and are encrypted with the vault's key. Free-text reasons are stored separately, so that they can be
+// destroyed.
 
 #include <absl/status/statusor.h>
 
@@ -23,6 +24,7 @@ namespace symbolon::office {
 // These compute the hash before the first line, and the hash after each line.
 Digest ChainStart(const PublicKey& key);
 Digest ChainNext(const Digest& before, const LogLine& line);
+// Returns the salted hash of a free-text reason.
 Bytes ReasonCommitment(ByteView salt, std::string_view reason);
 
 // Returns the user of the operating system who runs this program.
@@ -31,7 +33,7 @@ Actor SystemUser();
 // A Vault owns its log, which is not thread-safe.
 class OfficeLog {
  public:
-  // Sets the author of all events for as long as it lives. Without one, the vault acts for nobody.
+  // A scope guard that attributes all logged events to `author`. Outside such a scope, events have no author.
   class As {
    public:
     As(OfficeLog& log, Author author) : log_(log), other_(std::move(author)) { Swap(); }
@@ -52,7 +54,7 @@ class OfficeLog {
   OfficeLog(Database& database, const VaultKey& key, uint64_t base = 0)
       : database_(database), key_(key), base_(base) {}
 
-  // Names the second clerk in the lines that the present author writes from now on.
+  // Sets the approving clerk's name for the lines that the current author writes from now on.
   void SetApprover(std::string name) { author_.approver = std::move(name); }
   const Author& author() const { return author_; }
   const Actor& actor() const { return author_.actor; }
@@ -62,8 +64,8 @@ class OfficeLog {
   // Fails with `auditor_only_reads` if the actor is an auditor.
   absl::Status CheckMayChange() const { return office::CheckMayChange(actor()); }
 
-  // These log an event within the transaction that makes the change. Append also returns the line's number. Very scattered
-  // records take several lines.
+  // These log an event within the transaction that makes the change. Append also returns the line's number. An event
+  // with many separate ranges of record ids takes several lines.
   absl::StatusOr<uint64_t> Append(const AuditEvent& event);
   absl::Status Add(const AuditEvent& event) { return Append(event).status(); }
   // Logs an event that changes nothing in the vault, in a transaction of its own. Call it before acting.
@@ -72,11 +74,13 @@ class OfficeLog {
   // Logs a search or a view as Note does, but only in a shared vault (vault_format.h).
   absl::Status NoteReading(Act act, const std::vector<RecordId>& ids);
 
-  // Notes that the reason or request in this line is about these records. This group of functions needs a transaction.
+  // Links the free-text reason or approval request of log line `line` to these records. This function and the next
+  // five need a transaction.
   absl::Status Tie(uint64_t line, const IdRanges& records);
   // Destroys the reasons, the requests and their drafts that are about any of these records.
   absl::Status DestroyTexts(const IdRanges& records);
-  // These destroy requests, and log the code `why` for each (LapsedRequest::why).
+  // These delete approval requests, and log the reason code `why` for each request. `numbers` is a query that yields
+  // request numbers.
   absl::Status EndRequestsAbout(const IdRanges& records, std::string_view why);
   absl::Status EndRequests(Statement& numbers, std::string_view why);
   absl::Status EndOldRequests(uint64_t now_ms);
@@ -85,7 +89,8 @@ class OfficeLog {
   absl::StatusOr<LogHead> Head();
   // Returns the lines from `first` to `last`, which must not be past the head. Altered lines are marked as damaged.
   absl::StatusOr<std::vector<LogLine>> Read(uint64_t first, uint64_t last);
-  // Tells whether the vault is shared. Then every release indexes the lines by their records.
+  // Tells whether the log is sure to be indexed by record, whichever release wrote it. That is true for a shared
+  // vault.
   absl::StatusOr<bool> IsIndexed();
 
   // Returns the key that signs exports. Re-keying replaces it.

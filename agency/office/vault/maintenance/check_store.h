@@ -1,5 +1,5 @@
 #pragma once
-// Gives the checks of a whole vault what they read, and keeps their progress.
+// Provides the queries for checks that scan a whole vault, and stores the progress of those checks.
 
 #include <optional>
 #include <vector>
@@ -9,10 +9,12 @@
 
 namespace symbolon::office {
 
+// What a check needs to know about one version of a record.
 struct VersionOutline {
   RecordId id{};
-  uint64_t number_key = 0;
-  bool has_left_number = false;  // It has ended, and no successor has its number.
+  uint64_t number_key = 0;  // the keyed hash of its register number
+  // True if the version is no longer valid, and no version with the same register number replaces it.
+  bool has_left_number = false;
   bool was_corrected_by_hand = false;
 };
 
@@ -20,19 +22,21 @@ class CheckStore {
  public:
   explicit CheckStore(Vault& vault);
 
-  // These keep the version at which an interrupted check goes on.
+  // These read, write and clear the id of the record version at which an interrupted check resumes.
   absl::StatusOr<std::optional<uint64_t>> Position();
   absl::Status SetPosition(RecordId next);
   absl::Status ClearPosition();
-  // These keep whether the actor's office has reread the earlier seals in OpenCRVS.
+  // These read and set a flag: the acting office has reread which registrations were sealed (restricted) earlier in
+  // OpenCRVS, the civil registration system.
   absl::StatusOr<bool> HasReadSeals();
   absl::Status NoteSealsRead();
-  // These keep the first id of the batch up to which the vault has no card or visa among its travel documents.
+  // These read and write how far the travel documents were scanned without finding an identity card or a visa. The
+  // value is the first record id of the last such batch.
   absl::StatusOr<RecordId> LastBatchWithoutCards();
   absl::Status NoteBatchWithoutCards(RecordId first);
   // Returns the versions from `first` to before `end`.
   absl::StatusOr<std::vector<VersionOutline>> Versions(RecordId first, RecordId end);
-  // Returns the keys under which a version was filed earlier.
+  // Returns the keyed hashes of the register numbers under which a version was filed earlier.
   absl::StatusOr<std::vector<uint64_t>> FormerNumberKeys(RecordId version);
   // Returns the records that have a cause of suspension, from this merged vault's first record on.
   absl::StatusOr<std::vector<RecordId>> WithCausesFrom(const MergedVault& merged);

@@ -1,6 +1,6 @@
 #pragma once
-// Takes the vault of an office with a batch key of its own into the agency's vault on PostgreSQL. The ledger is not
-// involved, so all papers stay as they are (docs/operating/national.md#merging-vaults).
+// Merges the separate vault of an office, which signs with its own key, into the agency's vault on PostgreSQL. The
+// ledger is not involved, so issued certificates are unaffected (docs/operating/national.md#merging-vaults).
 
 #include <absl/status/statusor.h>
 
@@ -16,9 +16,9 @@ namespace symbolon::office {
 struct VaultToMerge {
   std::string file;
   Opener opener;
-  OfficeId office{};  // This office gets the records, clerks and letterhead.
-  uint32_t ledger_office = 0;
-  std::string lists_url{};
+  OfficeId office{};           // This office gets the records, clerks and letterhead.
+  uint32_t ledger_office = 0;  // the office's number on the ledger
+  std::string lists_url{};     // where the office publishes its status lists
 };
 
 // Pairs a merged record with a conflicting record from outside its vault.
@@ -34,18 +34,20 @@ struct MergeConflict {
 };
 
 struct MergeResult {
-  uint64_t number = 0;  // This is MergedVault::number.
+  uint64_t number = 0;  // Merged vaults are numbered from 1.
   bool is_new = false;
-  std::vector<std::string> staff_left_out{};  // These are auditors, services, and clerks with taken names.
-  bool had_rules = false;                     // The vault had approval rules, which are not merged.
+  // The staff who were not copied: auditors, services, and clerks whose names the target already uses.
+  std::vector<std::string> staff_left_out{};
+  bool had_rules = false;  // The vault had approval rules, which are not merged.
   std::vector<MergeConflict> conflicts{};
 };
 
 // Runs within the merge's transaction, when the target has all records. It may add conflicts.
 using BeforeMergeCommit = std::function<absl::Status(MergeResult&)>;
 
-// Merges in one transaction, during which nobody else changes `target`. The file is frozen just before the commit. For a
-// vault that is merged already, it only lists the conflicts. Fails with FailedPrecondition while anything waits in the file.
+// Merges in one transaction, during which nobody else changes `target`. Just before the commit, the source file is
+// marked so that no program can use it again. If the vault was merged before, the call only lists the conflicts.
+// Fails with FailedPrecondition while the source vault has pending work.
 absl::StatusOr<MergeResult> MergeVault(Vault& target, const WritePermit& permit, const VaultToMerge& vault,
                                        const OnMoving& on_progress, const BeforeMergeCommit& before_commit);
 

@@ -1,5 +1,5 @@
 #pragma once
-// What a vault keeps of another office's vault that it has taken over (merge.h).
+// Stores the metadata of other offices' vaults that were merged into this vault (merge.h).
 
 #include <absl/status/status.h>
 
@@ -14,32 +14,40 @@
 
 namespace symbolon::office {
 
-// The numbers of a merged vault's log lines and status lists have the vault's number above this bit.
+// A merged vault's log lines and status lists are renumbered as (vault number << kMergedShift) | original number.
 inline constexpr int kMergedShift = 40;
 
 struct MergedVault {
   uint64_t number = 0;  // Merged vaults count from 1.
-  VaultKey key;         // Its log, its status lists and its numbers without a record still need this key.
-  uint64_t offset = 0;  // This was added to its ids.
-  uint64_t count = 0;   // the number of its ids
+  // The merged vault's key. Its log, its status lists and its hashes of register numbers without a record still need
+  // it.
+  VaultKey key;
+  uint64_t offset = 0;  // the amount that was added to its record ids
+  uint64_t count = 0;   // how many record ids it had
   OfficeId office{};
-  uint32_t ledger_office = 0;  // This is ledger::OfficeOfKey of its batch keys.
-  std::string lists_url{};     // If this is empty, its status lists are at the address of this vault's.
+  uint32_t ledger_office = 0;  // the office's number on the ledger
+  // The URL of its status lists. If empty, they are published with the lists of the containing vault.
+  std::string lists_url{};
   uint64_t time_ms = 0;
   uint64_t transactions = 0;  // how many transactions its keys had signed by the merge
   uint64_t log_lines = 0;
   Digest log_hash{};
-  bool has_ended_numbers = false;  // It knew ended numbers without a record.
-  bool has_shapeless = false;      // Some of those have no known shape (known_shapes.h).
+  // True if it knew register numbers as revoked or erased without storing their records.
+  bool has_ended_numbers = false;
+  // True if the positions of the separators in some of those numbers are unknown (known_shapes.h).
+  bool has_shapeless = false;
 
-  bool is_of_predecessor = false;  // Its office and its lists belong to a network that has ended.
+  // True if its office and its status lists belong to an earlier network, which the current network has replaced.
+  bool is_of_predecessor = false;
 
   bool Has(RecordId id) const { return id.value() > offset && id.value() - offset <= count; }
+  // Converts the original number of a status list to its number after the merge.
   uint64_t List(uint64_t own_list) const { return number << kMergedShift | own_list; }
 };
 
-// The index of a version in the status lists. A merged version keeps its index from its former vault, and the vault's own
-// versions are counted without the merged ones. So the ledger alone tells a restored vault which indexes are taken.
+// The index of a version in the status lists. A merged version keeps its index from its former vault, and the vault's
+// own versions are counted without the merged ones. So the ledger alone tells a restored vault which indexes are
+// taken.
 struct ListPlace {
   const MergedVault* merged = nullptr;
   uint64_t place = 0;

@@ -11,15 +11,16 @@
 
 namespace symbolon::office {
 
-// Reports progress in versions. `stage` is "copying", "comparing" or "merging".
+// Reports progress as a count of record versions. `stage` is "copying", "comparing" or "merging".
 using OnMoving = std::function<void(const char* stage, uint64_t done, uint64_t total)>;
 
-// Others may work with the file while it is copied, and wait while it is compared. Only then is it frozen. After an
-// interruption the same call resumes, and copies only what differs. Returns the number of versions.
+// Copies the vault, compares the copy with the file, and then calls MarkMoved. Other programs may use the file during
+// the copying, but must wait during the comparison. After an interruption the same call resumes, and copies only what
+// differs. Returns the number of record versions.
 absl::StatusOr<uint64_t> MigrateVault(const std::string& file, const std::string& url, const Opener& opener,
                                       const OnMoving& on_progress);
 
-// Keeps all programs from opening or changing the file, whose data stay whole. It needs a transaction.
+// Marks the vault file so that no program opens or changes it again. Its data stays intact. Call it in a transaction.
 absl::Status MarkMoved(Database& file);
 
 }  // namespace symbolon::office

@@ -12,7 +12,8 @@ namespace symbolon::office {
 
 // Tells how far a re-keying has come.
 struct RekeyingPlace {
-  uint64_t stage = 0;     // The KeyedTables come first, then the settings, then the index.
+  // The stages are each table with encrypted or hashed columns, then the settings, then the search index.
+  uint64_t stage = 0;
   uint64_t next = 0;      // The next piece of a table begins at this value of its first column.
   std::string setting{};  // The next piece of the settings begins after this name.
   uint64_t rows = 0;      // This many rows of this stage are done.

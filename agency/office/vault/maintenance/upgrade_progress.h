@@ -11,17 +11,18 @@
 
 namespace symbolon::office {
 
-// From the first step until this object's end, the database has no deadlines. A line comes after a second, and then every
-// ten seconds, also while a single statement runs. Each line extends systemd's start timeout by ten minutes.
+// Reports a progress line after one second and then every ten seconds, even while a single SQL statement runs. Each
+// line extends systemd's start timeout by ten minutes. Database timeouts are off from the first Begin until
+// destruction.
 class UpgradeProgress {
  public:
-  // `note` may be empty. It is called on another thread.
+  // The callback `note` receives the lines on another thread. It may be empty.
   UpgradeProgress(Database& database, symbolon::Note note) : database_(database), note_(std::move(note)) {}
   ~UpgradeProgress();
   UpgradeProgress(const UpgradeProgress&) = delete;
   UpgradeProgress& operator=(const UpgradeProgress&) = delete;
 
-  // `step` must be a literal. A step that cannot count has the total 0.
+  // Starts a step. `step` must be a string literal. `total` is 0 if the amount of work is unknown.
   void Begin(const char* step, uint64_t total = 0);
   void Advance(uint64_t done) { done_ = done; }
 

@@ -1,6 +1,7 @@
 #pragma once
-// Remembers which records each death has brought before a clerk, and which deaths are still to be compared with the records.
-// So a comparison can be repeated at any time, outside the write lock, and asks a clerk only about what is new.
+// Tracks the comparison of death notices with the vault's records: which notices are queued, and which matching
+// records a clerk has already been shown. A comparison can thus be repeated at any time, outside the write lock, and
+// asks a clerk only about new matches.
 
 #include <absl/status/statusor.h>
 
@@ -11,8 +12,9 @@
 
 namespace symbolon::office {
 
-// `record` is a RecordIdentity, and `is_decided` is 2 if a clerk has decided that it is another person's.
-// `dispatch_reissues` has the unchanged reissues of versions that are reported to a partner.
+// `record` is the id of a record's first version. `is_decided` is 2 if a clerk has decided that the record is not
+// about the deceased. `dispatch_reissues` lists the versions that reissue, unchanged, a version reported to a partner
+// agency.
 inline constexpr char kNoticeMatchSchema[] = R"(
 CREATE TABLE IF NOT EXISTS due_comparisons (notice INTEGER PRIMARY KEY, round INTEGER NOT NULL, is_unread INTEGER NOT NULL);
 CREATE TABLE IF NOT EXISTS notice_matches (notice INTEGER, record INTEGER, is_decided INTEGER NOT NULL,
@@ -26,6 +28,7 @@ CREATE TABLE IF NOT EXISTS dispatch_reissues (id INTEGER PRIMARY KEY);
 CREATE TRIGGER IF NOT EXISTS not_reissued AFTER DELETE ON records BEGIN DELETE FROM dispatch_reissues WHERE id = old.id; END;
 )";
 
+// A queued comparison of one notice with the records.
 struct DueComparison {
   uint64_t notice = 0;
   uint64_t round = 0;      // This grows whenever the comparison is queued again.
@@ -37,25 +40,27 @@ class NoticeMatches {
  public:
   explicit NoticeMatches(Vault& vault);
 
+  // These queue the comparison of one notice, and of all notices.
   absl::Status Demand(uint64_t notice);
   absl::Status DemandAll();
   // Forgets the notice's matches, and queues its comparison with `is_unread` set.
   absl::Status Reset(uint64_t notice);
   // Returns queued comparisons, from this notice on.
   absl::StatusOr<std::vector<DueComparison>> Due(uint64_t first, uint64_t most);
-  // Dequeues a comparison. Returns false if it was queued again, or done by another program: then the result is out of date.
+  // Dequeues a comparison. Returns false if it was queued again, or done by another program: then the result is out
+  // of date.
   absl::StatusOr<bool> Settle(const DueComparison& due);
 
-  // Notes a match with this record. Returns false if it was noted before.
+  // Stores that the notice matches this record. Returns false if the match was already stored.
   absl::StatusOr<bool> Add(uint64_t notice, RecordIdentity record, bool is_decided);
-  // Notes that a clerk has dealt with this match, so that a later task of the same office is not taken to be about it.
+  // Marks the match as decided by a clerk, so that the office's later tasks for this notice do not cover it again.
   absl::Status SetDecided(uint64_t notice, RecordId version);
   absl::StatusOr<bool> IsDecided(uint64_t notice, RecordId version);
-  // These write and read a clerk's decision that the record is not the deceased's. It is final until one of
-  // the two is corrected.
+  // These write and read a clerk's decision that the record is not the deceased's. The decision holds until the
+  // notice or the record is corrected.
   absl::Status SetOtherPerson(uint64_t notice, RecordId version);
   absl::StatusOr<bool> IsOtherPerson(uint64_t notice, RecordId version);
-  // Returns the newest versions of the records that were noted, or that the notice has suspended.
+  // Returns the newest versions of the records that match the notice, or that the notice has suspended.
   absl::StatusOr<std::vector<RecordId>> Of(uint64_t notice);
 
   // Makes a partner's notice findable by its person, until its content is destroyed.
@@ -65,8 +70,8 @@ class NoticeMatches {
   // Tells whether the vault has at least `count` notices.
   absl::StatusOr<bool> HasNotices(uint64_t count);
 
-  // Call this while the versions that the batch replaces can still be read. A record that now describes another person
-  // comes before its clerk again.
+  // Updates the matches for a batch of new record versions. If a record now describes another person, a clerk must
+  // review it again. Call this while the replaced versions can still be read.
   absl::Status NoteVersions(const VaultBatch& batch);
   // Tells whether a version that is reported to a partner has later versions, and all of them have the same values.
   absl::StatusOr<bool> WasOnlyReissued(RecordId version);

@@ -1,5 +1,7 @@
 #pragma once
-// Stores deaths, notices and dispatches in a vault (docs/guides/notices.md). Death marks are changed by RecordWriter.
+// Stores notices and dispatches in a vault (docs/guides/notices.md). A notice is a death registered in this vault, or
+// an event that a partner agency has reported. A dispatch tracks an outgoing report to a partner. A death mark links
+// a suspended record to the notice of its person's death, and is changed by RecordWriter.
 
 #include <absl/status/statusor.h>
 
@@ -14,7 +16,8 @@
 
 namespace symbolon::office {
 
-// Names the scan that looks for the deaths of new records. At its start, all deaths are compared again.
+// The name of the scan that checks whether new records are about deceased people. When the scan is at its start, all
+// deaths are compared with the records again.
 inline constexpr char kRecordsWalk[] = "records";
 
 // The class is not thread-safe.
@@ -26,7 +29,8 @@ class NoticeStore {
 
   // Indexes the record types of new batches, which NextOfType needs.
   absl::Status ReadBatchTypes();
-  // Returns the next attested range of this type from an id on, without its attestation number.
+  // Returns the next range of published records of this type, starting at `from`. The attestation number is not
+  // filled in.
   absl::StatusOr<std::optional<AttestedBatch>> NextOfType(const identity::RecordType& type, RecordId from);
   // Returns the id at which the named scan through the versions continues.
   absl::StatusOr<RecordId> Position(const std::string& walk);
@@ -34,12 +38,14 @@ class NoticeStore {
 
   // Fails with `no_such_notice` for an unknown id.
   absl::StatusOr<StoredNotice> Get(uint64_t id);
+  // Returns the partner's notice with this thread id, which all messages about one event share.
   absl::StatusOr<std::optional<StoredNotice>> OfThread(const std::string& partner, uint64_t thread);
   // Returns the notice for any version of this death record.
   absl::StatusOr<std::optional<StoredNotice>> OfDeath(RecordId record);
   // Stores a notice within the caller's transaction, and gives a new one its id.
   absl::Status Put(StoredNotice& notice);
-  // These three return ids of notices, the first two in ascending order.
+  // These three return notice ids. Due selects the notices whose status must be read again by `until_ms`, and Waiting
+  // those that await an office's decision. Both are in ascending order.
   absl::StatusOr<std::vector<uint64_t>> Due(uint64_t until_ms, uint64_t after, uint64_t most);
   absl::StatusOr<std::vector<uint64_t>> Waiting(std::optional<OfficeId> office, uint64_t most,
                                                 uint64_t after = 0);
@@ -59,6 +65,7 @@ class NoticeStore {
   // Returns the dispatches in a state, the oldest first.
   absl::StatusOr<std::vector<Dispatch>> Dispatches(Dispatch::State state, std::optional<OfficeId> office,
                                                    uint64_t most, uint64_t after = 0);
+  // Returns the dispatches whose record version is no longer valid.
   absl::StatusOr<std::vector<Dispatch>> StaleDispatches();
   // These two need a transaction. Put gives a new dispatch its id.
   absl::Status Put(Dispatch& dispatch);
@@ -67,13 +74,15 @@ class NoticeStore {
   absl::StatusOr<bool> WasRestored();
   // Tells whether the record came from a restored backup. Any partner may then have a notice of it.
   absl::StatusOr<bool> IsFromBackup(RecordId record);
-  // Tells whether protection statuses or other signs of a refugee were lost since the last call of NoteStatusesAreBack.
+  // Tells whether the vault has lost records or other data that identify refugees, since the last call of
+  // NoteStatusesAreBack.
   absl::StatusOr<bool> HasLostStatuses();
   absl::Status NoteStatusesAreBack();
 
   absl::Status PurgeDeleted() { return database_.PurgeDeleted(); }
 
-  // These are steps of a restore and of a merge, and run within their transactions.
+  // NoteRestored runs in the transaction of a restore, and returns the dispatches in transit to the waiting state.
+  // TakeOver runs in the transaction of a merge, and copies the notices of `source`.
   absl::Status NoteRestored();
   absl::Status TakeOver(const WritePermit& permit, Vault& source, const MergedVault& merged);
 

@@ -32,25 +32,31 @@ class ProtectedPeople {
     const identity::Record* record = nullptr;  // It may be incomplete, or null.
     RecordId version{};                        // This is kNoRecord if the vault does not store it.
   };
-  // Protects the people whom these records show to have fled. Other records cost no query.
+  // Stores the identities of the people whom these records show to be possible refugees. Other records cause no
+  // query.
   absl::Status Add(std::vector<Seen> all);
-  // Works like Add. It also keeps the old and new subjects of a corrected version that has named a protected person.
+  // Calls Add for a batch. If the batch corrects a record that named a protected person, the people that the record
+  // is about are protected under both their old and new identities.
   absl::Status AddBatch(const VaultBatch& batch);
-  // Call this before these versions expire. Those that name a protected person go on protecting their subjects.
+  // Call this before these record versions expire. If a version names a protected person, the people that it is about
+  // are stored, so that they stay protected.
   absl::Status KeepLinksOf(const std::vector<RecordId>& ids);
   // Tells whether this may be a protected person.
   absl::StatusOr<bool> Has(const NamedPerson& person);
   absl::StatusOr<bool> HasAny();
 
-  // Forgets what all versions of these records, and refused rows with their numbers, have said. It needs a transaction.
+  // Erases the identities that came from any version of these records, or from refused table rows with the same
+  // register numbers. Call it in a transaction.
   absl::Status EraseWith(const std::vector<RecordId>& records);
-  // Returns the identities that have all of these names, numbers or dates of birth, and that no stored version still states.
+  // Returns the identities that have all of these names, numbers or dates of birth, and that no stored version still
+  // states.
   absl::StatusOr<std::vector<identity::Record>> WithoutRecord(const std::vector<std::string>& words);
   // Forgets an identity that WithoutRecord has returned.
   absl::Status Erase(const identity::Record& kept);
 
-  // Returns a mark for each addition that the file of erasures shows, and that this vault lacks because it was restored.
+  // Returns the lines of the erasures file (which survives a restore) about added identities that a restore has lost.
   absl::StatusOr<std::vector<std::string>> LostAdditions();
+  // Marks those identities as entered again, so that LostAdditions no longer reports them.
   absl::Status NoteAdditionsAreBack();
 
   // Catches up with what older releases have added and erased. It commits in steps.

@@ -1,5 +1,5 @@
-// Caches what the ledger has said about each status list, so that signing one needs only the changes since. All of it can be
-// read from the ledger again. Only the holder of the signing lock may write.
+// Caches the ledger's statuses for each status list, so that signing a list needs to read only the latest changes.
+// The cache can be rebuilt from the ledger. Only the holder of the office's signing lock may write to it.
 #pragma once
 
 #include <absl/status/statusor.h>
@@ -20,10 +20,11 @@ CREATE INDEX IF NOT EXISTS batches_lost ON batches (first) WHERE length(receipt)
 
 class KeptLists {
  public:
-  // Get and Position ignore what was stored before the last move to a successor network, or before a batch was found lost.
+  // Opens the cache. Its contents are ignored if the vault has since moved to a successor network, or has found that
+  // it lost a batch of records.
   static absl::StatusOr<KeptLists> Open(Vault& vault);
 
-  // Returns the ledger entry up to which every kept list has all changes. Without one, no list may be used.
+  // Returns the ledger entry up to which all cached lists are current. If it returns nullopt, do not use the cache.
   absl::StatusOr<std::optional<uint64_t>> Position();
   absl::Status SetPosition(uint64_t entry);
   // Statuses are packed as in the ledger's register, by their index in the list. Unused indexes count as valid.
@@ -31,7 +32,8 @@ class KeptLists {
   absl::Status Put(uint64_t list, ByteView packed);
   absl::StatusOr<std::vector<uint64_t>> Numbers();  // Returns the numbers of the cached lists, ascending.
   absl::Status Clear();
-  // Updates the statuses of these attestations, and skips those of other vaults. Clears the cache if rereading is faster.
+  // Updates the statuses of these attestations, and skips those of other vaults. Clears the cache if rereading is
+  // faster.
   absl::Status Apply(const ledger::StatusRuns& changes);
 
  private:

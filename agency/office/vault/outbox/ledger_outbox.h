@@ -1,6 +1,6 @@
 #pragma once
-// Lists the changes that a vault has stored, but that the ledger or the signed status lists do not have yet. Each change is
-// stored before it is sent, so any later process can finish it after a crash.
+// Lists the changes that a vault has stored, but that the ledger or the signed status lists do not have yet. Each
+// change is stored before it is sent, so any later process can finish it after a crash.
 
 #include <absl/status/statusor.h>
 
@@ -15,7 +15,7 @@ namespace symbolon::office {
 
 class Vault;
 
-// A status list that is older is signed anew when one of its documents is handed out.
+// A status list older than this is signed again when a document that it covers is issued.
 inline constexpr uint64_t kListIsNewMs = 3'600'000;
 
 class LedgerOutbox {
@@ -33,11 +33,11 @@ class LedgerOutbox {
   // Tells whether the attestation is suspended, and the ledger may not know that yet.
   absl::StatusOr<bool> IsSuspensionDue(AttestationNumber attestation);
 
-  // Notes that the status list with this version must be signed again. Every change of a status does so.
+  // Queues the status list that covers this record version to be signed again. Every status change does so.
   absl::Status MarkListDue(RecordId id, uint64_t unless_signed_after_ms = INT64_MAX);
   absl::StatusOr<std::vector<uint64_t>> DueLists();
   absl::Status MarkListSigned(uint64_t list, uint64_t now_ms);
-  // Returns when each list was last signed. A list that is due has the time 0.
+  // Returns when each list was last signed. A list that is queued for signing has the time 0.
   absl::StatusOr<std::map<uint64_t, uint64_t>> SignedLists();
 
  private:

@@ -1,5 +1,7 @@
 #pragma once
-// Keeps the versions that do not get all look-up tags with their batch, and the mappings whose revoked rows are attested.
+// Tracks the record versions whose look-up tags are limited or delayed. A look-up tag is a keyed pseudonym on the
+// ledger by which partners find a record. Also stores for which import mappings an office has confirmed that revoked
+// rows are published.
 
 #include <absl/status/statusor.h>
 
@@ -18,8 +20,9 @@ CREATE TABLE IF NOT EXISTS confirmed_mappings (office INTEGER, mapping BLOB, PRI
 
 struct TagLimit {
   TagScope scope = TagScope::kAll;
-  bool is_due = false;         // It lacks the tags of its scope, even if the rest of its batch has theirs.
-  bool awaits_status = false;  // The ledger has yet to hear of its suspension or reinstatement.
+  // True if the tags that `scope` allows are still to be published, even if the rest of the batch is tagged.
+  bool is_due = false;
+  bool awaits_status = false;  // Its suspension or reinstatement has not reached the ledger yet.
 };
 
 // The class is cheap to make. It works within the caller's transaction, if there is one.
@@ -28,27 +31,29 @@ class TagLimits {
   explicit TagLimits(Vault& vault);
 
   absl::StatusOr<TagScope> ScopeOf(RecordId id);
+  // Computes the scope for a version that is about to be stored.
   absl::StatusOr<TagScope> ScopeOfNew(const HeldRecord& next);
   // Tells whether a version is revoked, and its batch has got tags on this network.
   absl::StatusOr<bool> FindsAsRevoked(RecordId id);
-  // Returns the limits of a batch. An ordinary version has none.
+  // Returns the limits of the versions in a batch. Versions without a limit are omitted.
   absl::StatusOr<std::map<RecordId, TagLimit>> Of(const AttestedBatch& batch);
-  // Returns the first id of the oldest batch with due tags.
+  // Returns the first id of the oldest batch whose delayed tags are queued for publication.
   absl::StatusOr<std::optional<RecordId>> FirstDueBatch();
 
-  // Notes the limits of a new batch, and returns its versions that are revoked at once (IsBornRevoked).
+  // Stores the limits of a new batch, and returns its versions that are revoked at once (IsBornRevoked).
   absl::StatusOr<std::vector<RecordId>> Add(const VaultBatch& batch);
-  // Makes the tags of a version due, if its restriction has withheld them.
+  // Queues the tags that were withheld because the version was restricted.
   absl::Status Lift(RecordId id);
-  // Makes the tags of a version due, if a revocation in OpenCRVS has withheld them.
+  // Queues the tags that were withheld because OpenCRVS, the civil registration system, had revoked the record.
   absl::Status Reinstate(RecordId id);
+  // Marks the queued tags of these versions as published.
   absl::Status NoteTagged(const std::map<RecordId, TagLimit>& limits);
 
-  // These read and log the confirmation of the actor's office that the revoked rows of a mapping are attested.
-  // A confirmation of the whole agency holds for all its offices.
+  // These read and store the acting office's confirmation that rows which this mapping reads as revoked are published
+  // too. Confirm is logged. A confirmation by the whole agency applies to all its offices.
   absl::StatusOr<bool> IsConfirmed(const Digest& mapping);
   absl::Status Confirm(const Digest& mapping);
-  // Call it when the limits of a merged vault are copied. Its confirmations go to its new office.
+  // Copies the confirmations of the merged vault `source` to `office`. Call it when that vault's limits are copied.
   absl::Status FinishMerge(Vault& source, OfficeId office);
 
  private:

@@ -1,5 +1,6 @@
 #pragma once
-// Tracks which batches of a vault have all their look-up tags, and which a server has begun to tag.
+// Tracks which batches of a vault have all their look-up tags, and which a server has begun to tag. A look-up tag is
+// a keyed pseudonym on the ledger by which partners find a record.
 
 #include <absl/status/statusor.h>
 
@@ -16,7 +17,9 @@ struct BatchToTag : AttestedBatch {
   Bytes signed_batch;
 };
 
-// Selects unfinished batches. Ordinary ones have no version with a TagLimit. kDue selects all that have due tags.
+// Selects among the batches that are not fully tagged. A batch is "limited" if tags of any of its records are
+// withheld (TagLimit), and "ordinary" otherwise. kDue selects all batches with withheld tags that are now to be
+// published.
 enum class TagPass : uint8_t { kOrdinaryNotBegun = 0, kOrdinary = 1, kLimited = 2, kDue = 3 };
 
 // Returns a fingerprint of all look-up keys of the agency, or 0 if it has none.
@@ -25,7 +28,7 @@ uint64_t MarkOfKeys(const Vault& vault, const std::vector<ledger::LookupKey>& ke
 // The class is not thread-safe.
 class TagNotes {
  public:
-  // `keys` is a MarkOfKeys. Progress that was noted with other keys does not count.
+  // `keys` is the fingerprint from MarkOfKeys. Progress that was stored under another fingerprint is ignored.
   TagNotes(Vault& vault, uint64_t keys);
 
   // Advances the stored position below which all batches are tagged. Take and CountAll then read only later batches.

@@ -32,8 +32,8 @@ class VaultNetwork {
   uint64_t moves() const { return moves_.count; }
   const NetworkMoves& last_move() const { return moves_; }
 
-  // Returns how many transactions of the office's keys the vault knows. If the ledger has more, this is an old copy of the
-  // vault, or somebody else has a key.
+  // Returns the vault's count of the ledger transactions signed with the office's keys. If the ledger has more, the
+  // vault is an old copy, or somebody else has one of the keys.
   absl::StatusOr<uint64_t> KnownSequence();
   // Adds one to KnownSequence.
   absl::Status CountTransaction();
@@ -44,7 +44,8 @@ class VaultNetwork {
   // Tells whether the vault has the batch in this entry, or knows that it was lost.
   absl::StatusOr<bool> KnowsBatchIn(uint64_t entry_index);
 
-  // Lists the newest versions that were revoked on the last predecessor network, are not erased, and wait for no decision.
+  // Lists the newest versions that were revoked on the last predecessor network, are not erased, and wait for no
+  // decision.
   absl::StatusOr<std::vector<RecordId>> RevokedOnPredecessor();
 
  private:

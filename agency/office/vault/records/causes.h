@@ -1,6 +1,7 @@
 #pragma once
-// Keeps the causes of suspensions by RecordIdentity. The status of a record's newest attestation
-// (VersionReader::IsSuspended) is derived from them in the same transaction.
+// Stores the causes of each record's suspension. A record can have several causes, which all its versions share.
+// Whether the record's newest attestation (its hash on the ledger) is suspended is derived from them in the same
+// transaction.
 
 #include <absl/status/statusor.h>
 
@@ -24,21 +25,24 @@ CREATE INDEX IF NOT EXISTS cause_kinds ON causes (kind, notice);
 absl::StatusOr<Suspension> SuspensionOf(Vault& vault, RecordId id);
 // Returns the newest version of each record with this cause, from any source.
 absl::StatusOr<std::vector<RecordId>> SuspendedBy(Vault& vault, const Cause& cause);
-// Returns the record's newest version that has an attestation, or its only one.
+// Returns the record's newest version that is on the ledger. If the record has only one version, returns that
+// version.
 absl::StatusOr<Version> LastAttestedVersion(Vault& vault, RecordId id);
 
-// The following are for the vault's own classes, and need a transaction. This one replaces the record's causes.
+// The following are for the vault's own classes, and need a transaction. StoreCauses replaces the record's causes.
 absl::Status StoreCauses(Vault& vault, RecordIdentity record, const Suspension& suspension);
-// Destroys each Cause::source of an erased record. An expired one keeps them, because its causes are still
-// lifted one by one.
+// Deletes the source names and case references (Cause::source) from the causes of an erased record. A record that has
+// merely expired keeps them, because they are needed to lift its causes individually.
 absl::Status EraseCauseSources(Database& database, RecordIdentity record);
 // Copies each Cause::source from a vault that is being merged, whose ids grow by `offset`.
 absl::Status TakeOverCauseSources(Vault& vault, Vault& source, uint64_t offset);
 // Stores the status of an attestation, and queues it for the ledger.
 absl::Status QueueStatus(Database& database, AttestationNumber attestation, bool suspended);
-// Adds Cause::kRestore to every record that has a cause.
+// Adds Cause::kRestore to every record that has a cause. A restore may have lost further causes, so only a clerk may
+// reinstate these records.
 absl::Status DoubtCauses(Database& database);
-// Deletes what releases before 0.4.0 knew of causes, and locks them out. Call it with any change that they would misread.
+// Deletes the causes stored in the format of releases before 0.4.0, and locks those releases out of the vault. Call
+// it with any change that they would misread.
 absl::Status RetireFormerCauses(Database& database);
 
 // Derives the causes from the tables and the log of releases before 0.4.0, in one transaction. It does

@@ -1,5 +1,6 @@
 #pragma once
-// Keeps the decisions about ended records in force through a restore and a merge.
+// Preserves decisions about revoked, suspended and erased records across a restore or a merge of vaults. Decisions
+// that the ledger does not show are written to the ErasuresFile, which lies outside the vault and survives a restore.
 
 #include <functional>
 #include <set>
@@ -11,16 +12,19 @@
 
 namespace symbolon::office {
 
-// Notes a revocation or suspension in the ErasuresFile, for each of these records that is revoked already. The ledger shows
-// no such decision. Decisions that come from tables are not noted.
+// Writes a "late decision" to the ErasuresFile: the revocation or suspension of a record that is already revoked.
+// Skips the other records in `ids`, and does nothing while a table is being imported.
 absl::Status NoteLateDecisions(Vault& vault, Act act, const std::vector<RecordId>& ids);
-// Notes in the ErasuresFile that these records are revoked or suspended for fraud. The ledger has no grounds.
+// Writes to the ErasuresFile that these records are revoked or suspended for fraud, because the ledger stores no
+// reasons.
 absl::Status NoteFraud(Vault& vault, Act act, const std::vector<RecordId>& ids);
-// Replays the decisions that these lines of the ErasuresFile have about a version of a restored vault.
+// Applies again the decisions about one record version of a restored vault. `lines` is the content of the
+// ErasuresFile.
 absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::set<std::string>& lines,
                                  const DueChange& version, const RecoveryNotes::Kept& kept);
 
-// Queues each MergeConflict::kEnded. Call it within the merge's transaction.
+// Queues each conflict of the merge in which one record is valid, and the other is revoked, suspended or erased. Call
+// it within the merge's transaction.
 absl::Status QueueCopiesOfEnded(Vault& vault, const MergeResult& merge);
 // Returns how many pairs an interrupted merge has left in that queue.
 absl::StatusOr<uint64_t> CountCopiesOfEnded(Vault& vault);

@@ -1,5 +1,6 @@
-// Tells under which numbers and offices a vault files its records. HeldRecord::number is the attested and printed number. A
-// renumbering files the record under another one, and its former numbers go on finding it. Refiler makes such changes.
+// Tells under which numbers and offices a vault files its records. HeldRecord::number is the attested and printed
+// number. A renumbering files the record under another number, and its former numbers go on finding it. Refiler makes
+// such changes.
 #pragma once
 
 #include <absl/status/statusor.h>
@@ -16,8 +17,9 @@ namespace symbolon::office {
 
 class Vault;
 
-// `filings` has all numbers of a renumbered record by its identity, and `former_numbers` the keys that a version had before
-// the one in `records`. An office has got records from its `predecessors`.
+// `filings` has all register numbers of each renumbered record. `former_numbers` has the hashes of a version's
+// earlier numbers; the current hash is in `records`. `predecessors` lists the offices that have handed records over
+// to each office.
 inline constexpr char kFilingSchema[] = R"(
 CREATE TABLE IF NOT EXISTS filings (record INTEGER, place INTEGER, word INTEGER NOT NULL, sealed BLOB NOT NULL,
                                     PRIMARY KEY (record, place)) WITHOUT ROWID;
@@ -30,7 +32,8 @@ CREATE TABLE IF NOT EXISTS closed_offices (id INTEGER PRIMARY KEY);
 // This setting counts the changes of those tables.
 inline constexpr char kRefilings[] = "refilings";
 
-// Returns a key that, stored among the ended numbers, holds a row back because a renumbering could not match it to a record.
+// Derives the key that flags a register number which a renumbering could not match to a record. Storing this key
+// among the revoked and erased numbers keeps table rows with that number from being published.
 inline uint64_t DoubtKey(uint64_t number_key) {
   return number_key ^ 1;
 }
@@ -38,7 +41,7 @@ inline uint64_t DoubtKey(uint64_t number_key) {
 // The class is cheap to make, and not thread-safe. It checks no access.
 class Filings {
  public:
-  // What a connection remembers, so that a vault without such changes pays nothing for them.
+  // A per-connection cache, which saves all queries in a vault without renumberings or hand-overs.
   struct Cache {
     uint64_t changes = 0;
     std::map<OfficeId, std::set<OfficeId>> predecessors{};
@@ -50,20 +53,21 @@ class Filings {
   // False if no record was ever renumbered or handed over.
   bool is_used() const { return cache_.changes > 0; }
 
-  // Returns all numbers of a version's record, the latest last. There are none unless it was renumbered.
+  // Returns all numbers of a version's record, the latest last. The list is empty unless the record was renumbered.
   absl::StatusOr<std::vector<Bytes>> NumbersOf(RecordId id);
   // Returns the number under which the record of this version is filed, given the printed one.
   absl::StatusOr<Bytes> FiledNumber(RecordId id, ByteView printed);
-  // Returns the newest versions of the renumbered records that have or had this number, in any spelling, type and office.
+  // Returns the newest versions of the renumbered records that have or had this number, in any spelling, type and
+  // office.
   absl::StatusOr<std::vector<RecordId>> Find(ByteView number);
 
   // Returns the office that owns the version, even if that was erased.
   absl::StatusOr<OfficeId> OwnerOf(RecordId id);
   // Lists the newest versions of an office's own records after an id, including revoked and erased ones.
   absl::StatusOr<std::vector<RecordId>> OwnedBy(OfficeId office, RecordId after, uint64_t most);
-  // Returns `office`, by default the actor's. If each office numbers this type separately, the list continues with those
-  // whose numbers it may have inherited: the agency and its predecessors. They must be searched too, because the hash of an
-  // erased number cannot be moved to another office.
+  // Returns the offices under which a register number must be searched. The first is `office`, by default the acting
+  // office. If each office numbers this type separately, the agency and the office's predecessors follow. The office
+  // may have inherited their numbers, and the hash of an erased number cannot be moved to another office.
   std::vector<OfficeId> Lineage(const identity::RecordType& type, std::optional<OfficeId> office = {}) const;
   // Fails with `office_closed` if the office takes no registrations.
   absl::Status CheckIsOpen(OfficeId office) const;

@@ -1,7 +1,8 @@
 #pragma once
-// Makes all changes to the records of a vault: their batches, statuses, restrictions, death marks and holds. A change is
-// durable when its function returns, and its audit event is written in the same transaction. Approvals and the ledger are
-// left to the executor, which alone has the WritePermit.
+// Makes all changes to the records of a vault: it stores batches, changes statuses and restrictions, links records to
+// deaths, and blocks rows from publication. A change is durable when its function returns, and its audit event is
+// written in the same transaction. Approvals and the ledger are left to the executor, which alone has the
+// WritePermit.
 
 #include <absl/status/statusor.h>
 
@@ -26,59 +27,65 @@ class RecordWriter {
   // Stores a batch before it is sent, and sets `batch.first`. The pending batch `instead_of` is dropped in the same
   // transaction.
   absl::Status Add(VaultBatch& batch, std::optional<RecordId> instead_of = std::nullopt);
-  // Notes that the ledger has the batch, and queues the suspension of each version whose record has a cause.
+  // Stores the ledger's receipt for the batch. Queues the suspension of each new version whose record has a cause of
+  // suspension.
   absl::Status Confirm(RecordId first, ByteView receipt, uint64_t entry_index,
                        AttestationNumber first_attestation, std::optional<uint64_t> tagged_with = {});
   // Drops a batch that the ledger will never have. The versions that it would have replaced stay valid.
   absl::Status Forget(RecordId first);
-  // Sets or lifts the restriction of a record, which later versions inherit. Only the owning office may do so.
+  // Sets or lifts the restriction that hides a record from other offices. Later versions inherit it. Only the owning
+  // office may do so.
   absl::Status Restrict(RecordId id, bool is_restricted);
 
-  // Replaces a source's entries in ByHand::last_rows and HeldRecord::behind of a valid version.
+  // Stores, as hashes, what a data source last reported for a valid version. `row` has the source's values for the
+  // attributes that a clerk has corrected. `behind` has its outdated values, which another source has since changed.
   absl::Status NoteLastRow(RecordId id, const std::string& source, const std::optional<ValueHashes>& row,
                            const ValueHashes& behind);
 
-  // Queues the revocation, replacement or erasure of versions in the outbox, or withdraws that with kValid.
+  // Queues the revocation, replacement or erasure of versions for the ledger. Standing::kValid cancels the queued
+  // change.
   absl::Status SetStanding(const std::vector<RecordId>& ids, Standing standing);
-  // Queues the erasure of versions. Those that have ended already are destroyed at once, as by EraseEnded.
+  // Queues the erasure of versions. Versions that are already revoked are destroyed at once, as by EraseEnded.
   absl::Status Erase(const std::vector<RecordId>& ids);
   absl::Status EraseEnded(const std::vector<RecordId>& ids);
-  // Notes that the ledger has these changes, and destroys the versions that were erased or replaced.
+  // Marks these changes as confirmed by the ledger, and destroys the versions that were erased or replaced.
   absl::Status SetDone(const std::vector<DueChange>& changes);
   // Keeps records for at least `years` after their first publication.
   absl::Status ExtendRetention(const std::vector<RecordId>& ids, uint64_t years);
   // Destroys the records whose retention is over, and returns how many there were.
   absl::StatusOr<uint64_t> EraseExpired(uint64_t now_ms);
 
-  // Adds causes to attested records (Act::kSuspend), or lifts them (Act::kReinstate), and queues the statuses that follow.
+  // Adds causes of suspension to published records (Act::kSuspend), or lifts them (Act::kReinstate), and queues the
+  // statuses that follow.
   absl::Status ChangeCauses(Act act, const std::vector<CauseChange>& changes);
-  // Notes that the ledger has these queued changes.
+  // Marks these queued suspensions and reinstatements as confirmed by the ledger.
   absl::Status SetSuspensionsDone(const std::vector<ledger::StatusChange>& changes);
-  // Takes over a status from the ledger, if the vault has another. The cause of such a suspension is unknown.
+  // Adopts the ledger's status if the vault's status differs. A suspension adopted this way has an unknown cause.
   absl::Status SetSuspended(AttestationNumber attestation, bool suspended);
-  // These store what RegisterNotes reads.
+  // These store a register number's status in the civil register, and in a ledger of the prototype ("format 0").
   absl::Status SetStandingInRegister(const identity::RecordType& type, ByteView number, InRegister standing,
                                      std::optional<OfficeId> office = {});
   absl::Status SetStatusInFormat0(const identity::RecordType& type, const std::vector<Bytes>& numbers,
                                   ledger::Status status);
 
-  // Notes a batch that the ledger has and the vault has lost. Its ids are used up.
+  // Stores a placeholder for a batch that is on the ledger but missing from the vault. Its record ids are not reused.
   absl::Status AddLost(ByteView signed_batch, uint32_t count, uint64_t entry_index,
                        AttestationNumber first_attestation, uint64_t time_ms);
-  // Stores VaultNetwork::KnownSequence and VaultNetwork::CheckedEntry.
+  // Stores how many of the office's ledger transactions the vault knows, and up to which entry it knows them all.
   absl::Status SetChecked(uint64_t sequence, uint64_t entry_index);
-  // Holds a version until a person decides about a change that this vault has not made.
+  // Blocks a version until a person decides about a change that this vault has not made.
   absl::Status NoteUndecided(RecordId id, ChangeByOthers change, ledger::Status on_ledger);
-  // These hold back and release the rows that may have belonged to a lost batch.
+  // These block and unblock publishing the table rows that may have belonged to a batch that the vault has lost.
   absl::Status AddHold(const RowHold& hold);
   absl::Status ReleaseHold(uint64_t entry_index);
-  // Keeps these rows from being published, because a person has said that their lost records had ended.
+  // Keeps these rows from being published, because a person has said that their lost records were revoked or erased.
   absl::Status EndNumbers(const std::vector<HeldRecord>& rows);
-  // Adds records to the ErasuresFile. Call it before they are destroyed.
+  // Adds records to the erasures file, which survives a restore. Call it before they are destroyed.
   absl::Status NoteErasures(const std::vector<RecordId>& ids);
-  // Ends the numbers in RecoveryNotes::Erasures whose records this vault never had.
+  // Blocks publishing the register numbers that these lines of the erasures file list, if the vault never had their
+  // records.
   absl::Status EndErasedNumbers(const std::set<std::string>& erasures);
-  // Notes that a restored vault has been compared with the ledger.
+  // Marks a restored vault as compared with the ledger.
   absl::Status EndRestoring();
   // Assigns the vault to a successor network. It counts as moving until EndMove, while its records are attested again.
   absl::Status BeginMove(const Digest& successor);
@@ -94,7 +101,7 @@ class RecordWriter {
   absl::Status LogWithdrawal(RecordId first, uint64_t count);
   absl::Status Remove(RecordId first);
   absl::Status DeleteRows(RecordId first, uint64_t count);
-  // Returns false if the version has ended, or is to be erased.
+  // Returns false if the version is already revoked, or is to be erased.
   absl::StatusOr<bool> UpdateStanding(RecordId id, Standing standing);
   absl::Status ClearUndecided(RecordId id);
   // Leaves only the keyed hash of each number, which keeps the record from being published again.

@@ -1,4 +1,5 @@
-// Files records under other numbers and offices (filings.h). Each change is one transaction, together with its audit event.
+// Files records under other numbers and offices (filings.h). Each change is one transaction, together with its audit
+// event.
 #pragma once
 
 #include <vector>
@@ -14,11 +15,12 @@ class Refiler {
  public:
   Refiler(Vault& vault, RecordWriter& writer);
 
+  // These give records new register numbers, and transfer records to another office.
   absl::Status Renumber(const RenumberPlan& plan);
   absl::Status HandOver(const HandOverPlan& plan);
 
-  // These two run within the caller's transaction. Forget destroys the numbers of erased versions, except for
-  // their keyed hashes.
+  // Destroys the register numbers of erased versions, except for their keyed hashes. Forget and TakeOver run within
+  // the caller's transaction.
   absl::Status Forget(const std::vector<RecordId>& versions);
   // Repeats the renumberings of a merged vault, after its records were copied.
   absl::Status TakeOver(Vault& source, const MergedVault& merged);

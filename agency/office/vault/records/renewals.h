@@ -1,5 +1,6 @@
 #pragma once
-// A renewed document names the one that it replaces. Only a clerk ends that one, because the number may be mistyped.
+// Detects renewed documents whose previous document is still valid. A renewal states the previous document's number.
+// That number may be mistyped, so only a clerk revokes the previous document.
 
 #include <absl/status/statusor.h>
 
@@ -9,7 +10,8 @@ namespace symbolon::office {
 
 // Tells whether `record` replaces a document that the actor may see, and that is valid today.
 absl::StatusOr<bool> ReplacesValidDocument(Vault& vault, const identity::Record& record);
-// Lists each document of a stored batch and the valid one that it replaces as possible duplicates. It needs a transaction.
+// For each document in a stored batch that replaces a valid document, adds the pair to the clerks' list of possible
+// duplicates. Call it in a transaction.
 absl::Status NoteRenewals(Vault& vault, const VaultBatch& batch);
 
 }  // namespace symbolon::office

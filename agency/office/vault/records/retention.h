@@ -25,26 +25,30 @@ class Retention {
  public:
   explicit Retention(Vault& vault);
 
-  // The agency's period holds for new records that come without one. Setting it is logged, and changes no stored date.
+  // These read and set the agency's retention period in years, which applies to new records that specify no period.
+  // Setting it is logged, and changes no stored date.
   absl::StatusOr<uint64_t> Period(const identity::RecordType& type);
   absl::Status SetPeriod(const identity::RecordType& type, uint64_t years);
-  // Returns the agency's period, or else the last one that the actor or the vault's administrator has given.
+  // Returns the agency's period, or else the last period that the actor or the vault's administrator has given.
   absl::StatusOr<uint64_t> DefaultYears(const identity::RecordType& type);
   absl::Status RememberYears(const identity::RecordType& type, uint64_t years);
-  // Returns the period below which a date is probably a mistake: the agency's, or else a quarter of the usual one.
+  // Returns the number of years below which a period is probably a mistake. That is the agency's period if set, and
+  // otherwise a quarter of the typical period for the record type.
   absl::StatusOr<uint64_t> LeastYears(const identity::RecordType& type);
 
-  // Nothing expires for kRetentionWarningDays after a restore, which may have lost extensions, or after the upgrade from
-  // a release that gave no warnings. A pause is never shortened.
+  // Keeps all records from expiring for kRetentionWarningDays from `from_ms`. This is used after a restore, which may
+  // have lost extensions, and after an upgrade from a release that gave no expiry warnings. A pause is never
+  // shortened.
   absl::Status PauseExpiry(uint64_t from_ms);
+  // Adopts the pause of a vault that is being merged.
   absl::Status TakePauseOf(Vault& merged);
   absl::StatusOr<uint64_t> PausedUntil();
 
   // Lists the records whose retention is over at this time, the earliest first. `office` selects their owner.
   absl::StatusOr<std::vector<KeptRecord>> Expired(uint64_t time_ms, std::optional<OfficeId> office = {},
                                                   uint64_t most = INT64_MAX);
-  // Lists the office's records that have at most kRetentionWarningDays left. An actor with the whole vault
-  // gets all offices'.
+  // Lists the office's records that have at most kRetentionWarningDays left. An actor with access to the whole vault
+  // gets the records of all offices.
   absl::StatusOr<std::vector<KeptRecord>> Expiring(uint64_t now_ms, uint64_t most);
   // Lists records after an id that the actor may change, and that are kept for less than `years`.
   absl::StatusOr<std::vector<KeptRecord>> ShorterThan(const identity::RecordType& type, uint64_t years,
@@ -52,17 +56,18 @@ class Retention {
                                                       Standing up_to = Standing::kEnded);
   absl::StatusOr<bool> IsShorterThan(RecordId id, uint64_t years);
 
-  // Returns `until_ms`, or the end of this period for the record if that is later.
+  // Returns `until_ms`, or the time `period_ms` after the record's first publication if that is later.
   absl::StatusOr<uint64_t> Extended(RecordId id, uint64_t until_ms, uint64_t period_ms);
   // Gives a record a later date. This needs a transaction.
   absl::Status SetDate(RecordId id, uint64_t until_ms);
-  // Keeps a survivor for at least as long as its duplicate, and logs an extension.
+  // Makes the vault retain `survivor` for at least as long as its revoked `duplicate`. An extension is logged.
   absl::Status PassDate(RecordId duplicate, RecordId survivor);
-  // Gives a new batch without a date the agency's period. Its versions keep the dates of those that they replace, unless
-  // the batch has a longer period. This needs a transaction.
+  // Sets the retention dates of a new batch, using the agency's period if the batch has no date. A version that
+  // replaces an earlier version inherits its date, unless the batch has a longer period. This needs a transaction.
   absl::Status AddDates(VaultBatch& batch);
 
-  // Gives the documents that are still in use a later date, and returns the other records. It needs a transaction.
+  // Takes records whose retention is over, extends it for the documents that are still in use, and returns the other
+  // records. It needs a transaction.
   absl::StatusOr<std::vector<RecordId>> SpareDocuments(const std::vector<KeptRecord>& over, uint64_t now_ms);
 
  private:
@@ -73,8 +78,8 @@ class Retention {
   Database& database_;
 };
 
-// Returns when a passport or an identity card expires, and 0 for other records. Until then the vault keeps it, or else
-// neither a death nor a new look-up key could reach it.
+// Returns when a passport or an identity card expires, and 0 for other records. Until then the vault must keep the
+// record, to suspend it if the holder dies and to make it findable under a new look-up key.
 uint64_t EndOfDocumentMs(const identity::Record& record);
 
 }  // namespace symbolon::office

@@ -24,12 +24,13 @@ class VersionReader {
   absl::StatusOr<Version> Get(RecordId id);
   // Decrypts a version. Fails with NotFound if it was erased.
   absl::StatusOr<HeldRecord> Record(RecordId id);
-  // Decrypts a range of versions in one query. Erased ones are empty, and HeldRecord::written is left out.
+  // Decrypts a range of versions in one query. Erased versions are nullopt. The number's original spelling
+  // (HeldRecord::written) is not loaded.
   absl::StatusOr<std::vector<std::optional<HeldRecord>>> RecordsOf(RecordId first, uint64_t count);
   // Works like Record, but fails with FailedPrecondition until the ledger has the version and its first status.
   absl::StatusOr<HeldRecord> SettledRecord(RecordId id);
-  // Returns what the holder gets, with an unsigned statement. Fails with FailedPrecondition until the ledger
-  // has the version, and for an eVisa.
+  // Returns the holder's credential (the record and its secret), with an unsigned status statement. Fails with
+  // FailedPrecondition until the ledger has the version, and for an eVisa.
   absl::StatusOr<identity::Credential> Credential(RecordId id);
   // Returns the ledger's receipt for the version's batch, which is empty while the batch is pending.
   absl::StatusOr<Bytes> Receipt(RecordId id);
@@ -39,38 +40,42 @@ class VersionReader {
   // Returns `id`, followed by the ids of the earlier and later versions of its record.
   absl::StatusOr<std::vector<RecordId>> AllVersions(RecordId id);
   absl::StatusOr<RecordId> NewestVersionOf(RecordId id);
-  // Returns the same value for all versions of a record.
+  // Returns the id of the record's first version, which identifies the record across all its versions.
   absl::StatusOr<RecordIdentity> IdentityOf(RecordId id);
   // Returns the smallest id that the next version can get.
   absl::StatusOr<RecordId> NextId();
   // Returns the first id whose batch may still be withdrawn. Ids from there on may be reused for other versions.
   absl::StatusOr<RecordId> FirstUnsettled();
 
-  // Tells what the log's current actor may do with the version.
+  // Tells what the current user (the actor of the audit log) may do with the version.
   absl::StatusOr<Access> AccessTo(RecordId id);
-  // Fails with NotFound if the actor may not see the version, and with `other_office` if it is outside the jurisdiction.
+  // Fails with NotFound if the actor may not see the version, and with `other_office` if the version belongs neither
+  // to the actor's office nor to an office below it.
   absl::Status CheckMayChange(RecordId id);
-  // Fails with NotFound if the actor may not see the version, and with `needs_decision` if the record may have been erased
-  // since a restored backup.
+  // Fails with NotFound if the actor may not see the version, and with `needs_decision` if the record may have been
+  // erased since a restored backup.
   absl::Status CheckMayShow(RecordId id);
 
-  // Tells whether the office itself has suspended the attestation. A version that has none yet is not suspended.
+  // Tells whether the office itself has suspended the attestation. A version without an attestation is not suspended.
   absl::StatusOr<bool> IsSuspended(std::optional<AttestationNumber> attestation);
 
-  // These list the attested versions after an id: those that the office has not ended, or all of them.
+  // These list the published versions after an id. Valid omits the versions that the office has revoked, replaced or
+  // erased.
   absl::StatusOr<std::vector<DueChange>> Valid(RecordId after, size_t most) {
     return List(after, most, true);
   }
   absl::StatusOr<std::vector<DueChange>> Attested(RecordId after, size_t most) {
     return List(after, most, false);
   }
-  // Lists the valid versions that the actor's office published in [from_ms, to_ms). An actor without an office gets all.
+  // Lists the valid versions that the actor's office published in [from_ms, to_ms). An actor without an office gets
+  // all.
   absl::StatusOr<std::vector<RecordId>> PublishedBetween(uint64_t from_ms, uint64_t to_ms);
   // Returns the first batch after an id that is attested on the present network. Lost batches are skipped.
   absl::StatusOr<std::optional<AttestedBatch>> NextBatch(RecordId after);
   // Returns the signed header of the batch that begins with this id.
   absl::StatusOr<Bytes> SignedBatchAt(RecordId first);
-  // Visits the valid versions in a range without decrypting them. Unsealed decrypts one, and is thread-safe.
+  // Visits the valid versions in a range without decrypting them. Unsealed() decrypts a visited version, and is
+  // thread-safe.
   using SealedVisitor = std::function<void(RecordId id, uint64_t number_key, ByteView sealed)>;
   absl::Status ForEachValid(RecordId first, uint64_t count, const SealedVisitor& take);
   absl::StatusOr<HeldRecord> Unsealed(RecordId id, ByteView sealed) const;

@@ -1,6 +1,7 @@
 #pragma once
-// A vault on a database server can be rolled back while its servers run: by a restore, or when a lagging standby is
-// promoted. So each server remembers in files what it has seen, and the vault says whether it waits for a recovery.
+// Detects and handles the rollback of a vault on a database server. A restore, or the promotion of a lagging standby,
+// can roll the vault back while application servers use it. Each server therefore saves the latest state that it has
+// seen in local files, and the vault stores whether it needs a recovery.
 
 #include <map>
 #include <set>
@@ -16,11 +17,13 @@ namespace symbolon::office {
 absl::Status VaultBehind(std::string_view cause);
 
 struct FallbackState {
-  uint64_t recovery = 0;     // Each recovery has a greater number than those before it. 0: there was none.
-  uint64_t last_lost = 0;    // This entry has the last lost batch that a recovery has found and not revoked.
-  bool is_marked = false;    // Some server has found the vault behind since that recovery.
+  // The number of the last recovery, or 0 if there was none. The numbers increase.
+  uint64_t recovery = 0;
+  // The ledger entry of the last batch that a recovery found missing from the vault, and did not revoke.
+  uint64_t last_lost = 0;
+  bool is_marked = false;    // A server has detected a rollback since the last recovery.
   bool lacks_seen = false;   // The log lacks the last line that this server has seen.
-  bool must_repeat = false;  // This server has not replayed what it knows since that recovery.
+  bool must_repeat = false;  // This server has not called Rejoin since the last recovery.
   bool is_current() const { return !is_marked && !lacks_seen && !must_repeat; }
 };
 
@@ -29,23 +32,25 @@ class Fallback {
  public:
   explicit Fallback(Vault& vault);
 
-  // Compares the vault with what this server has seen, in two statements.
+  // Compares the vault with what this server has seen, in two SQL statements.
   absl::StatusOr<FallbackState> State();
-  // Tells whether the vault lacks one of these batches, given by entry, or one of these statuses. It had counted `known`
-  // transactions before they were read from the ledger.
+  // Tells whether the vault lacks any of these batches (keyed by ledger entry) or statuses, which were read from the
+  // ledger. `known` is the vault's count of its ledger transactions from before that read.
   absl::StatusOr<bool> LacksAnyOf(const std::map<uint64_t, Bytes>& batches,
                                   const std::map<AttestationNumber, ledger::Status>& statuses,
                                   uint64_t known);
-  // Between these two calls, status changes that reach the ledger before the vault do not count as lost. Call EndSubmitting
-  // only if BeginSubmitting has returned true.
+  // Between these two calls, status changes that reach the ledger before the vault do not count as lost. Call
+  // EndSubmitting only if BeginSubmitting has returned true.
   absl::StatusOr<bool> BeginSubmitting();
   absl::Status EndSubmitting() { return settings_.Remove("submitting"); }
-  // Remembers the head of the log and the removals of staff, if the vault is current. It may wait for the standby.
+  // Saves the head of the audit log and the removals of staff in this server's files, unless the vault was rolled
+  // back. It may wait for the standby database.
   absl::Status Remember();
-  // Stops all servers, unless a recovery has ended since `state` was read.
+  // Marks the vault as rolled back, which blocks all servers. Does nothing if a recovery has finished since `state`
+  // was read.
   absl::Status MarkBehind(const FallbackState& state);
 
-  // BeginRecovery stops all servers. EndRecovery lets each continue once it has replayed what it knows.
+  // BeginRecovery blocks all servers. After EndRecovery, each server may continue once it has called Rejoin.
   absl::Status BeginRecovery();
   absl::Status EndRecovery(const Lost& lost);
   absl::Status NoteLostAreRevoked() { return settings_.Remove("recovery lost"); }
@@ -53,23 +58,28 @@ class Fallback {
   // accepts the recovery.
   absl::Status Rejoin(uint64_t recovery);
 
-  // Returns the acting office's tasks to enter lost work again. Each item's name maps to the time after which work was lost.
+  // Returns the acting office's tasks to enter lost work again. Each item's name maps to the time after which work
+  // was lost.
   absl::StatusOr<std::map<std::string, uint64_t>> ToEnterAgain();
   // Takes an item off the list of the acting office alone.
   absl::Status Dismiss(const std::string& item);
 
-  // Staff calls these in its transactions. They do nothing for a vault in a file.
+  // These track removed and added staff, so that removals can be replayed after a rollback. The class Staff calls
+  // them in its transactions. They do nothing for a vault in a file.
   absl::Status NoteRemoved(const std::string& name);
   absl::Status NoteAdded(const std::string& name);
   // Returns a name that no person can have. With it, NoteRemoved and NoteAdded track a person's passphrase.
   static std::string PassphraseOf(const std::string& name) { return name + "\npassphrase"; }
-  // Returns true once for a name whose removal was to be replayed while the vault did not know it.
+  // Tells whether a removal of this name is still pending because the vault lacked the name during the replay. Clears
+  // the pending removal.
   absl::StatusOr<bool> TakeRemoval(const std::string& name);
 
-  // A trace is a short hash of a record's number and person. It tells which rows a lost attestation may have been.
-  // Call this before records are suspended, replaced or ended. If it fails, a later RowHold merely holds more rows.
+  // Saves a trace of each record: a short hash of its register number and person. If a rollback loses the record, the
+  // trace identifies the table rows that may contain it. Call this before records are suspended, replaced, revoked or
+  // erased. A failure only means that more rows are blocked after a rollback.
   absl::Status NoteTraces(const std::vector<RecordId>& ids);
-  // Returns true if a trace of the hold fits this record. A missing trace fits every record.
+  // Tells whether this record may be among the lost records for which `hold` blocks rows. That is so if it matches
+  // one of their traces, or if a trace is missing.
   absl::StatusOr<bool> MayConcern(const RowHold& hold, const identity::Record& record, ByteView number);
 
  private:

@@ -1,5 +1,7 @@
 #pragma once
-// Reads a vault's notes on changes that it has not made itself, and that wait for a decision (docs/guides/recovery.md).
+// Tracks a vault's recovery after a restore: its comparison with the ledger, and the changes that the vault has not
+// made itself and that await a person's decision (docs/guides/recovery.md). A "lost" batch is on the ledger but
+// missing from the vault. A "number key" is the keyed hash of a register number.
 
 #include <absl/status/statusor.h>
 
@@ -14,11 +16,12 @@
 
 namespace symbolon::office {
 
-// Names the file with the keyed hashes of erased and restricted records. It lies beside the vault, to outlast a restore.
-// Its hashes are those of the vault's first key, which every backup has.
+// Names the file with the keyed hashes of erased and restricted records. It lies beside the vault, to outlast a
+// restore. Its hashes are computed with the vault's first key, which every backup has.
 std::string ErasuresFile(const std::string& vault_file);
+// Adds the lines `marks` to an erasures file.
 absl::Status AddErasures(std::set<std::string> marks, const std::string& file);
-// Adds the lines of one such file to another. Either may be missing.
+// Adds the lines of one erasures file to another. Either may be missing.
 absl::Status MergeErasures(const std::string& from, const std::string& into);
 
 inline constexpr char kRestoreProgress[] = "restore progress";
@@ -32,40 +35,44 @@ class RecoveryNotes {
   // Schedules that comparison for the versions after this id, in addition to those that wait for it already.
   absl::Status BeginRestoring(RecordId after);
   absl::StatusOr<std::optional<RecordId>> RestoringAfter();
-  // These write and read the progress of that comparison. `basis` is a hash of what the vault is compared with. With another
-  // basis, the comparison starts over.
+  // These write and read the progress of that comparison. `basis` is a hash of what the vault is compared with. With
+  // another basis, the comparison starts over.
   absl::Status NoteProgress(const Digest& basis, RecordId last);
   absl::StatusOr<RecordId> Progress(const Digest& basis);
   absl::StatusOr<bool> HasProgress() { return Settings(database_).Has(kRestoreProgress); }
+  // The state of a record version in the vault.
   struct Kept {
     bool is_valid = false, is_suspended = false, is_erased = false;
     bool is_stored = false;        // The record's newest version is not erased.
     bool is_unrestricted = false;  // The newest version is neither erased nor restricted.
-    bool has_late_suspension = false, has_late_revocation = false;  // RepeatLateDecisions would add nothing.
+    // True if the vault already has a suspension or revocation that was decided after the record was revoked, so that
+    // the decision need not be replayed.
+    bool has_late_suspension = false, has_late_revocation = false;
   };
   // Describes the versions from `first` to `last`, in one statement.
   absl::StatusOr<std::map<RecordId, Kept>> KeptBetween(RecordId first, RecordId last);
   using Versions = std::map<AttestationNumber, std::pair<Version, bool>>;
-  // Finds the changed versions, and whether each is suspended. They have only `id`, `standing`, `erased` and `undecided`.
+  // Finds the changed versions, and whether each is suspended. Only `id`, `standing`, `erased` and `undecided` are
+  // filled in.
   absl::StatusOr<Versions> ChangedBy(const std::map<AttestationNumber, LostChange>& changes);
-  // Returns those of the keys that neither belong to an erased version nor have ended for good.
+  // Returns `number_keys` without the keys of erased versions and of permanently blocked numbers.
   absl::StatusOr<std::set<uint64_t>> WithoutKnownErasures(std::set<uint64_t> number_keys);
   // Returns the next thousand ledger entries from `first` on whose batches the vault has.
   absl::StatusOr<std::vector<uint64_t>> KnownEntries(uint64_t first);
 
-  // Returns the versions that have Version::undecided, and what has happened to each.
+  // Returns the versions that await a person's decision, and what has happened to each.
   absl::StatusOr<std::map<RecordId, ChangeByOthers>> Undecided();
 
-  // Returns the lost batches whose rows are still held back.
+  // Returns the lost batches for which table rows are still blocked from publication.
   absl::StatusOr<std::vector<RowHold>> Holds();
 
   // Tells whether a number without a record is known to be revoked or erased.
   absl::StatusOr<bool> HasEnded(uint64_t number_key);
-  // Until it is called with null, HasEnded knows only these numbers on this connection.
+  // Makes HasEnded consider only these keys on this connection. Pass null to remove the limit.
   void LimitEndedTo(const std::set<uint64_t>* number_keys);
   // Tells whether a renumbering has found that a row with this number may be an erased record.
   absl::StatusOr<bool> IsDoubtful(uint64_t number_key);
-  // Returns the keys of the numbers in the ErasuresFile. Some of the ended numbers may be among them.
+  // Returns the keys of the numbers in the ErasuresFile. HasEnded may be true for some of them.
   absl::StatusOr<std::set<uint64_t>> ErasedNumbers();
 
   // Returns the lines of the ErasuresFile.

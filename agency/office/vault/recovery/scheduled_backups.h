@@ -11,12 +11,13 @@
 
 namespace symbolon::office {
 
-// Names the copy of the ErasuresFile in a folder of backups.
+// Returns the path, in a backup folder, of the copy of the file that lists erased records (ErasuresFile).
 std::string ErasuresIn(const std::string& folder);
 
-// Makes a backup if the folder has no recent one of this vault, and then deletes the oldest. The vault keeps an error until
-// the next success (VaultBackups::BackupFailure). It also copies new erasures to the folder. A caller that keeps `stamp`
-// between calls saves reading them while neither file changes.
+// Makes a backup if the folder has no recent backup of this vault, and then deletes the oldest. Also copies new lines
+// of the erasures file to the folder. An error is stored in the vault until the next success
+// (VaultBackups::BackupFailure). Pass the same `stamp` to each call to skip reading the erasures file and its copy
+// while neither changes.
 absl::Status BackUpIfDue(Vault& vault, const BackupSchedule& schedule, uint64_t now_ms,
                          std::string* stamp = nullptr);
 

@@ -1,5 +1,5 @@
 #pragma once
-// Writes backups of a vault, adopts a restored one, and changes what unlocks it.
+// Writes backups of a vault, marks a vault as restored, and changes the passphrase or key file that unlocks it.
 
 #include <absl/status/statusor.h>
 
@@ -24,15 +24,15 @@ class VaultBackups {
   // Returns why the last scheduled backup failed, or an empty text if it succeeded.
   absl::StatusOr<Bytes> BackupFailure();
   absl::Status SetBackupFailure(ByteView why);
-  // Marks the vault as restored, so that it shows no record until it is compared with the ledger. Sessions end, and so do
-  // requests, because an approval may have been used since the backup.
+  // Marks the vault as restored, so that it shows no record until it is compared with the ledger. Sessions end, and
+  // so do requests for approval, because an approval may have been used since the backup.
   absl::Status NoteRestored();
-  // Makes the vault open with this passphrase, or with the key file if the passphrase is empty. A key file that loses its
-  // use is retired, and a retired one is never used again.
+  // Makes the vault open with this passphrase, or with the key file if the passphrase is empty. A key file that is no
+  // longer needed is retired (see below), and never used again.
   absl::Status ChangeLock(ByteView passphrase, const std::string& key_file);
   // Keeps a copy of the key file, if there is one, for earlier backups of the database. It needs a transaction.
   absl::Status RetireKeyFile(const std::string& key_file);
-  // Returns those copies that still lie beside the key file.
+  // Returns the copies that RetireKeyFile has made and that are still beside the key file.
   absl::StatusOr<std::vector<std::string>> RetiredKeyFiles(const std::string& key_file);
 
  private:

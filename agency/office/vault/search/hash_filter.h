@@ -1,5 +1,5 @@
 #pragma once
-// A split-block Bloom filter: one cache line tells that a hash was never added. It takes 16 bits for each hash, and has a
+// A split-block Bloom filter: a membership test reads only one cache line. It takes 16 bits for each hash, and has a
 // false positive rate of about 1 in 800.
 
 #include <array>

@@ -1,8 +1,8 @@
 #pragma once
 // An index in SQLite from random hashes to numbers, which does not slow down as it grows. A hash may have many numbers.
 //
-// A B-tree writes a page for each random key. Here, as in an LSM tree, each addition is written as a sorted run, and eight
-// runs of a size are merged into one. A run that is searched often gets a Bloom filter in memory.
+// A B-tree writes a page for each random key. Here, as in an LSM tree, each addition is written as a sorted run, and
+// eight runs of a size are merged into one. A run that is searched often gets a Bloom filter in memory.
 // docs/specification/formats.md section 14 has the tables.
 
 #include <absl/functional/function_ref.h>
@@ -18,7 +18,8 @@
 
 namespace symbolon::office {
 
-// The class is not thread-safe. If others use the database, call it only in transactions that begin with Refresh().
+// The class is not thread-safe. If other connections use the database, call it only in transactions that begin with
+// Refresh().
 class HashRuns {
  public:
   struct Entry {
@@ -52,12 +53,12 @@ class HashRuns {
 
  private:
   struct Run {
-    uint64_t first = 0;  // Bucket 0 is in this row.
-    uint64_t stamp = 0;  // This is random, because a later run may get the same rows.
+    uint64_t first = 0;  // the database row of bucket 0
+    uint64_t stamp = 0;  // a random id, which tells this run from a later run that reuses its rows
     uint64_t bits = 0;   // This many upper bits of a hash select its bucket.
     uint64_t count = 0;
     uint64_t least = UINT64_MAX, most = 0;  // All values lie between these.
-    uint64_t asked = 0;
+    uint64_t asked = 0;                     // how often the run was searched without a filter
     std::optional<HashFilter> filter;
 
     uint64_t RowOf(uint64_t hash) const { return first + (bits == 0 ? 0 : hash >> (64 - bits)); }

@@ -1,5 +1,6 @@
 #pragma once
-// Remembers where the register numbers of a vault have their separators (number_shape.h).
+// Stores the shapes of a vault's register numbers. A shape is the positions of a number's separators
+// (number_shape.h).
 
 #include <absl/container/flat_hash_set.h>
 #include <absl/status/statusor.h>
@@ -21,15 +22,15 @@ class KnownShapes {
 
   // Returns the shapes of all numbers of this type that the vault has or had.
   absl::StatusOr<std::vector<Bytes>> NumberShapes(const identity::RecordType& type);
-  // Early releases erased records without noting their shapes. This returns when the last such record of the type was
-  // published, or 0 if there is none.
+  // Early releases erased records without storing their shapes, which left them "shapeless". This returns when the
+  // last such record of the type was published, or 0 if there is none.
   uint64_t LastShapelessMs(const identity::RecordType& type) const;
-  // Returns the spellings of this number that such records had.
+  // Returns the spellings of this number that shapeless records had.
   std::vector<Bytes> ShapelessSpellings(const identity::RecordType& type, ByteView number) const;
   // Loads what LastShapelessMs and ShapelessSpellings need.
   absl::Status ReadShapeless();
 
-  // These add shapes within the caller's transaction. LearnShapes covers all records whose shapes are not noted yet.
+  // These add shapes within the caller's transaction. LearnShapes covers all records whose shapes are not stored yet.
   absl::Status NoteShape(uint64_t type, ByteView shape);
   absl::Status NoteShapes(std::span<const HeldRecord> records);
   absl::Status LearnShapes(const VaultBatch* added = nullptr);
@@ -39,7 +40,7 @@ class KnownShapes {
 
   Vault& vault_;
   Database& database_;
-  absl::flat_hash_set<uint64_t> shapeless_;         // These are number keys.
+  absl::flat_hash_set<uint64_t> shapeless_;         // the keyed hashes of the shapeless records' numbers
   std::map<uint64_t, uint64_t> last_shapeless_ms_;  // The key is the record type, or 0 if unknown.
 };
 

@@ -1,6 +1,7 @@
 #pragma once
-// The shape of a number says where it has its separators. A vault finds numbers by keyed hashes, and keeps nothing else of
-// an erased record. But a register uses few shapes, so every spelling that the vault may have can be tried.
+// Generates the alternative spellings of a register number, such as 1-23 and 12-3. The "shape" of a number is the
+// positions of its separators. A vault keeps only a keyed hash of an erased record's number, so each spelling must be
+// looked up separately. That is feasible because a register uses few shapes.
 
 #include <functional>
 #include <vector>
@@ -16,9 +17,10 @@ Bytes ShapeOf(ByteView number);
 // Returns the same letters and digits in each of these shapes, except the number's own.
 std::vector<Bytes> OtherSpellings(ByteView number, const std::vector<Bytes>& shapes);
 
-// ForEachSpelling passes `take` the number with separators in all possible places, the fewest first. It stops after
-// kMostSpellings, which covers all spellings of 13 characters, and those with up to four separators of 19. If some are left,
-// it tries as many more that keep the number's own separators.
+// ForEachSpelling calls `take` with every placement of separators in the number, the fewest separators first. It
+// stops after kMostSpellings, which covers all spellings of a 13-character number, or up to four separators in a
+// 19-character number. If it hits this limit, it tries up to kMostSpellings more spellings that keep the number's
+// existing separators.
 inline constexpr size_t kMostSpellings = 4096;
 void ForEachSpelling(ByteView number, const std::function<void(const Bytes&)>& take);
 bool HasUntriedSpellings(ByteView number);
@@ -35,10 +37,12 @@ Bytes WithoutSpelling(ByteView number);
 // Tells whether one of `numbers` differs from `number` at most in separators and leading zeros.
 bool HasSpellingOf(const std::vector<Bytes>& numbers, ByteView number);
 
-// Returns what the record's number may have been before it lost the year of registration, in one of these shapes.
+// Returns the numbers, in these shapes, that the record may have had if its register used to include the year of
+// registration.
 std::vector<Bytes> NumbersWithYear(const identity::Record& record, ByteView number,
                                    const std::vector<Bytes>& shapes);
-// Returns what the record's number may have been before it got more parts, such as a year or a book, in one of these shapes.
+// Returns the numbers, in these shapes, that the record may have had before its register added parts such as a year
+// or a book.
 std::vector<Bytes> ShorterNumbers(const identity::Record& record, ByteView number,
                                   const std::vector<Bytes>& shapes);
 

@@ -1,8 +1,8 @@
 #pragma once
-// Finds all records of a person, in any ordinary spelling. It hides none of them, and logs nothing.
+// Finds all records of a person, in any ordinary spelling. It checks no access rights, and logs nothing.
 //
-// The keys of a record's subjects are stored among its search words (record_index.h), so they are added, moved and erased
-// with those. Relatives are not indexed.
+// A record's subjects are the people that it is about. Their index keys are stored with the record's search words
+// (record_index.h), and are added, moved and erased together with the words. Relatives are not indexed.
 
 #include <vector>
 
@@ -16,7 +16,8 @@ class Vault;
 class VaultKey;
 
 // `repeats` has the pairs of possible duplicates (table `twins`) whose older record was hidden and not valid.
-// The trigger of `unswept` also runs in older releases, which erase a version without the keys that they do not know.
+// `unswept` lists the erased versions whose keys may still be in the index. A trigger fills it, because older
+// releases erase a version without removing these keys.
 inline constexpr char kPeopleSchema[] = R"(
 CREATE INDEX IF NOT EXISTS revoked_records ON records (id) WHERE standing <> 0 AND sealed IS NOT NULL;
 CREATE TABLE IF NOT EXISTS unswept (id INTEGER PRIMARY KEY);
@@ -35,9 +36,11 @@ struct PersonMatch {
   bool is_linked = false;  // It matches only through another record.
 };
 
-// Returns the key under which a version with this FormerIdentities::marks is found.
+// Returns the index key for a former identity. `mark` is the hash of a name and date of birth from before a
+// correction.
 Bytes FormerIdentityKey(uint64_t mark);
-// Tells whether the actor may learn who the record's person was before. After an adoption, only the record's own office may.
+// Tells whether the actor may learn who the record's person was before. After an adoption, only the record's own
+// office may.
 bool MayFollowFormerIdentity(const Actor& actor, const HeldRecord& held);
 // Returns the keys that a version has in addition to its SearchWords.
 std::vector<Bytes> PeopleKeysOf(const HeldRecord& held);
@@ -45,8 +48,8 @@ std::vector<Bytes> PeopleKeysOf(const HeldRecord& held);
 // The class is cheap to make, and not thread-safe.
 class PeopleIndex {
  public:
-  // If more than kManyNamesakes records have similar names and birthdays, kWithHistory leaves out those that share no number
-  // with the person, unless they were ended, suspended or corrected, or are confirmed deaths.
+  // If more than kManyNamesakes records have similar names and birthdays, kWithHistory leaves out those that share no
+  // number with the person, unless they were revoked, erased, suspended or corrected, or are confirmed deaths.
   enum Namesakes : uint8_t { kAll, kWithHistory };
   static constexpr size_t kManyNamesakes = 32;
   explicit PeopleIndex(Vault& vault, Namesakes namesakes = kAll) : vault_(vault), namesakes_(namesakes) {}
@@ -54,21 +57,23 @@ class PeopleIndex {
   // Prefetches the keys that Find will read (Database::Expect).
   void Expect(const NamedPerson& person, const identity::Record* source);
 
-  // Returns the records with a subject who is at least similar, the oldest first. A former identity counts too. If `person`
-  // is the first subject of `source`, pass that: it finds records that an older release has corrected by hand.
+  // Returns the records with a subject who is the same as or similar to `person`, the oldest first. A former identity
+  // counts too. If `person` is the first subject of `source`, pass `source` too, to find records that a clerk
+  // corrected under an older release.
   absl::StatusOr<std::vector<PersonMatch>> Find(const NamedPerson& person,
                                                 const identity::Record* source = nullptr);
-  // Works like Find, and also searches by the numbers, other names and former identities of the person's unrevoked records
-  // that the actor may see.
+  // Works like Find, and also searches by the numbers, other names and former identities of the person's unrevoked
+  // records that the actor may see.
   absl::StatusOr<std::vector<PersonMatch>> FindLinked(const NamedPerson& person,
                                                       const identity::Record* source = nullptr);
-  // Returns the versions that name one of these numbers as that of another paper, as a visa names its passport.
+  // Returns the versions that refer to another document by one of these numbers, as a visa refers to its passport.
   absl::StatusOr<std::vector<RecordId>> StatingAnyOf(const std::vector<Bytes>& numbers);
   // Returns the records that still have a name and birthday which `held` had before a correction.
   absl::StatusOr<std::vector<PersonMatch>> FindByFormerIdentity(const HeldRecord& held);
-  // Fills in HeldRecord::former of a new version, while the one that it replaces can still be read.
+  // Fills in the former identities of a new version (HeldRecord::former). Call it while the replaced version can
+  // still be read.
   absl::Status KeepFormerIdentity(HeldRecord& next);
-  // Returns the FormerIdentities::keys with which `held` finds the same records in a vault with another key.
+  // Returns the search keys of the former identities of `held`, recomputed for a vault whose key is `other`.
   absl::StatusOr<std::set<uint64_t>> FormerKeysFor(const HeldRecord& held, const VaultKey& other);
 
   // Lists the versions that are revoked or suspended, and the confirmed deaths. It returns nothing if there
@@ -81,7 +86,7 @@ class PeopleIndex {
   absl::Status CatchUp(class UpgradeProgress* progress = nullptr);
   // Only removes the keys of erased versions. Releases before 0.3.0 leave no other trace of an erasure.
   absl::Status SweepErased();
-  // Notes that all versions have their keys. Call CatchUp before adding versions, and this afterwards.
+  // Stores that all versions below `end` are indexed. Call CatchUp before adding versions, and this afterwards.
   absl::Status NoteIndexedBelow(RecordId end);
 
  private:

@@ -27,7 +27,8 @@ class PostgresIndex {
   absl::StatusOr<std::vector<RecordId>> FindWords(std::span<const uint64_t> words, size_t most,
                                                   RecordId below, std::optional<OfficeId> office);
   absl::StatusOr<std::vector<RecordId>> FindAnyWord(std::span<const uint64_t> words);
-  // Returns those numbers that a version has, or that have ended without a record.
+  // Filters these hashes of register numbers. A hash is returned if a record version has it, or if the vault knows it
+  // as revoked or erased without storing a record.
   absl::StatusOr<std::vector<uint64_t>> KnownNumbers(std::span<const uint64_t> numbers);
 
   absl::Status Add(std::span<const IndexedRecord> records);

@@ -1,5 +1,5 @@
 #pragma once
-// Answers a search page by page. It logs nothing.
+// Searches a vault's records, and returns the results page by page. It writes nothing to the audit log.
 
 #include "office/vault/vault.h"
 
@@ -11,14 +11,15 @@ struct RecordQuery {
   Bytes born{};         // a canonical partial date
   std::string parent{}, type{};
   std::optional<OfficeId> office{};
-  bool similar = false;  // Names need only sound alike, as they do with a date of birth.
-  uint64_t after = 0;    // the previous page's RecordPage::next
+  // If true, names need only sound alike. A search with a date of birth always matches names that way.
+  bool similar = false;
+  uint64_t after = 0;  // the previous page's RecordPage::next
 
-  // If this is true, call SearchIndex::CatchUp first, or the search reads all versions that lack their keys.
+  // If this is true, call SearchIndex::CatchUp first, or the search reads all versions that are not indexed yet.
   bool needs_search_keys() const { return similar || !born.empty() || !parent.empty(); }
 };
 
-// No member depends on the records that the actor may not see.
+// One page of results. It reveals nothing about records that the user may not see.
 struct RecordPage {
   std::vector<RecordId> ids{};
   std::optional<uint64_t> next{};   // the cursor for RecordQuery::after, if more follow
@@ -26,10 +27,11 @@ struct RecordPage {
   std::optional<uint64_t> total{};  // the number of all results, if they are ordered by birth
 };
 
-// Returns the newest versions first. Those that the office has filed under a number precede the others with that number.
+// Returns the matching record versions, the newest first. In a search by register number, the records that the office
+// has filed under that number come before other records with that number.
 absl::StatusOr<RecordPage> FindPage(Vault& vault, RecordQuery query, size_t most);
-// Orders the results by date of birth, the youngest first. The dates are encrypted, so with more than 500 results it works
-// like FindPage, and the following pages must come from FindPage.
+// Orders the results by date of birth, the youngest first. The dates are encrypted, so with more than 500 results it
+// works like FindPage, and the following pages must come from FindPage.
 absl::StatusOr<RecordPage> FindPageByBirth(Vault& vault, RecordQuery query, size_t most);
 
 }  // namespace symbolon::office

@@ -1,8 +1,8 @@
 #pragma once
-// Finds the versions of a vault by the keyed hashes of their numbers, persons and words.
+// Finds the record versions in a vault by the keyed hashes of their register numbers, persons and words.
 //
-// A small vault has B-trees, which release 0.1.0 can use, too. A large one has sorted runs (hash_runs.h). PostgreSQL has
-// indexes of its own (postgres_index.h).
+// A small vault has B-trees, which release 0.1.0 can use, too. A large one has sorted runs (hash_runs.h). PostgreSQL
+// has indexes of its own (postgres_index.h).
 
 #include <absl/status/statusor.h>
 
@@ -28,21 +28,22 @@ struct IndexedRecord {
 // The class is not thread-safe.
 class RecordIndex {
  public:
-  // The numbers are part of the format.
+  // Selects an index. The numeric values are stored in the vault, and must not change.
   enum By : uint8_t { kNumber = 0, kPerson = 1, kWord = 2 };
 
   struct Release {
     void operator()(RecordIndex* index) const;
   };
-  // A Hold is a read snapshot: while it lives, the connection sees one state of the vault, and queries are cheaper. Nothing
-  // may be written meanwhile, unless a transaction was begun before it.
+  // A Hold is a read snapshot: while it lives, the connection sees one state of the vault, and queries are cheaper.
+  // Nothing may be written meanwhile, unless a transaction was begun before it.
   using Hold = std::unique_ptr<RecordIndex, Release>;
 
   explicit RecordIndex(Database& database);
 
   absl::StatusOr<Hold> HoldStill();
 
-  // Visits the ids in no order, until the visitor returns true. Returns whether it did. Ids below `least` may be left out.
+  // Visits the ids in no order, until the visitor returns true. Returns whether it did. Ids below `least` may be left
+  // out.
   absl::StatusOr<bool> Visit(By by, uint64_t hash, HashRuns::Visitor visit, RecordId least = kNoRecord);
   // Returns the versions with this hash, the newest first.
   absl::StatusOr<std::vector<RecordId>> Find(By by, uint64_t hash);
@@ -59,7 +60,7 @@ class RecordIndex {
   // The following functions need a transaction. Add and remove a number together with its row in `records`.
   absl::Status Add(std::span<const IndexedRecord> records) { return Change(records, true); }
   absl::Status Remove(std::span<const IndexedRecord> records) { return Change(records, false); }
-  // Removes what words are left of the versions with these ascending ids. This is slow.
+  // Removes any remaining index entries for the words of these versions. `ids` must be ascending. This is slow.
   absl::Status RemoveWordsOf(const std::vector<uint64_t>& ids);
   // Replaces the B-trees by empty runs. Returns false if there are runs already.
   absl::StatusOr<bool> BeginRuns();

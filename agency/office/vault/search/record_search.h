@@ -1,6 +1,7 @@
 #pragma once
-// Finds the versions in a vault by words, register numbers and persons. Where numbers repeat between offices, a number
-// belongs to the office of the log's current actor, unless an argument names another.
+// Finds the record versions in a vault by words, register numbers and persons. If several offices use the same
+// numbers, a number is looked up in the office of the current user (the actor), unless an argument names another
+// office.
 
 #include <absl/status/statusor.h>
 
@@ -26,11 +27,11 @@ class RecordSearch {
   RecordSearch(Vault& vault, Database& database, RecordIndex& index)
       : vault_(vault), database_(database), index_(index) {}
 
-  // Returns the versions that match all words and that the actor may see, the newest first. A word is a part of a person's
-  // name, or the record's number. "CODE:WORDS" searches the records of one office.
+  // Returns the versions that match all words and that the actor may see, the newest first. A word is a part of a
+  // person's name, or the record's number. "CODE:WORDS" searches the records of one office.
   absl::StatusOr<std::vector<RecordId>> Find(std::string_view words, size_t most);
-  // Works like Find for words that are meant to name one record. Fails with `ambiguous_number` if the actor has no office
-  // and several offices have the number.
+  // Works like Find for words that are meant to name one record. Fails with `ambiguous_number` if the actor has no
+  // office and several offices have the number.
   absl::StatusOr<std::vector<RecordId>> FindMeant(std::string_view words, size_t most);
   // Returns the one valid version that matches, or nothing if there are several or none.
   absl::StatusOr<std::optional<RecordId>> FindValid(std::string_view words);
@@ -40,23 +41,24 @@ class RecordSearch {
   absl::StatusOr<std::optional<RecordId>> Newest(const identity::RecordType& type, ByteView number);
   // Returns all versions with this NumberKey, the newest first.
   absl::StatusOr<std::vector<RecordId>> WithNumberKey(uint64_t key);
-  // Works like Newest, among the documents of the record's series.
+  // Works like Newest, but only among documents of the same series as `record`. A series separates documents that may
+  // share a number, such as passports, cards and visas (identity::SeriesOf).
   absl::StatusOr<std::optional<RecordId>> NewestLike(const identity::Record& record, ByteView number);
-  // Returns the key under which a revoked row without a record ends its number. It is the NumberKey, unless the record has a
-  // series (identity::SeriesOf) or one is given.
+  // Returns the key that marks a number as revoked when a table row is revoked and the vault has no record for it.
+  // This equals the NumberKey, unless the record has a series or `series` is given.
   uint64_t EndedKey(const identity::Record& record, ByteView number, std::optional<OfficeId> office = {},
                     ByteView series = "") const;
   // Tells whether any version with this number was erased.
   absl::StatusOr<bool> HasErased(const identity::RecordType& type, ByteView number);
-  // Returns the number of another record of the same type and person (spelt exactly alike: identity::PersonMark) that has
-  // this standing and that the actor may see. Another office's number has the form "CODE:NUMBER".
+  // Returns the number of another record of the same type and person (spelt exactly alike: identity::PersonMark) that
+  // is in the state `standing` and that the actor may see. Another office's number has the form "CODE:NUMBER".
   absl::StatusOr<std::optional<Bytes>> SamePerson(const identity::Record& record, ByteView number,
                                                   Standing standing = Standing::kValid,
                                                   RecordId* its_id = nullptr);
   // Returns the number of a version, as "CODE:NUMBER" if it is another office's.
   absl::StatusOr<Bytes> NumberToShow(RecordId id);
-  // Works like SamePerson, but returns the record. It finds hidden records only if `as_actor` is false. It also compares the
-  // version `not_indexed`.
+  // Works like SamePerson, but returns the record. It finds hidden records only if `as_actor` is false. It also
+  // compares the version `not_indexed`.
   absl::StatusOr<std::optional<HeldRecord>> FindDuplicate(const identity::Record& record, ByteView number,
                                                           const RecordKeys& keys,
                                                           std::optional<RecordId> not_indexed,
@@ -78,7 +80,8 @@ class RecordSearch {
   // Computes the keys of a range of stored versions, by default with KeysOf.
   absl::StatusOr<std::vector<IndexedRecord>> KeysBetween(
       RecordId first, uint64_t count, const std::function<RecordKeys(const HeldRecord&)>& keys_of = {});
-  // Returns the hashes by which merged vaults knew this number without a record, and for each whether its separators agree.
+  // Returns the hashes under which vaults that were merged into this vault knew the number without storing its
+  // record. Each hash maps to whether the separators of the hashed spelling agree with those of `number`.
   absl::StatusOr<std::map<uint64_t, bool>> KeysBeforeMerge(const identity::Record& record, ByteView number);
   // Tells whether different offices may use the same numbers for this type (OfficePolicy::local_types).
   bool HasLocalNumbers(const identity::RecordType& type) const { return (local_types_ & TypeBit(type)) != 0; }

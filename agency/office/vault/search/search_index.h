@@ -1,6 +1,7 @@
 #pragma once
-// Keeps the keys that only searches need (SearchKeysOf) among the words of record_index.h. Publishing does not add them:
-// they are caught up from a stored position, and a search reads the few versions beyond it.
+// Adds the index keys for searches by similar name, date of birth or parent (SearchKeysOf) to the word index of
+// record_index.h. Publishing does not add these keys. CatchUp adds them later, and a search scans the few record
+// versions that are not indexed yet.
 
 #include "office/vault/vault.h"
 
@@ -11,9 +12,10 @@ class SearchIndex {
  public:
   explicit SearchIndex(Vault& vault) : vault_(vault) {}
 
-  // Returns the first version that lacks its keys. That is kFirstRecord until a search has needed them.
+  // Returns the first version that is not indexed. That is kFirstRecord until a search first needs these keys.
   absl::StatusOr<RecordId> Position();
-  // Commits in steps until few versions are left, or `goes_on` says no after a step. Returns whether it has finished.
+  // Indexes versions, committing after each step, until few are left or `goes_on` returns false. Returns whether it
+  // has finished.
   absl::StatusOr<bool> CatchUp(absl::FunctionRef<bool(uint64_t done, uint64_t total)> goes_on);
   // Appends the hashes of a record's keys.
   void AddKeys(const identity::Record& record, RecordKeys& keys) const;

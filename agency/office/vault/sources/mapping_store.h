@@ -1,6 +1,8 @@
 #pragma once
-// Stores each office's mappings, encrypted, and the questions that later exports raise. A mapping whose office is unknown,
-// or that conflicts with its office's own, is unassigned: no office's proposal uses it until somebody assigns it.
+// Stores each office's mappings, encrypted. A mapping says how the columns of an exported table become a record's
+// attributes. Also stores the questions about columns that later tables raise. A mapping is "unassigned" if its
+// office is unknown, or if it conflicts with another mapping of that office. It is then not suggested to any office
+// until somebody assigns it.
 
 #include <absl/status/statusor.h>
 
@@ -13,16 +15,16 @@
 
 namespace symbolon::office {
 
-// Asks whether the texts of a column are a status. It holds no cells.
+// A question for a clerk: does this column hold the status of the records? It contains no cell values.
 struct ColumnQuestion {
   OfficeId office{};
   std::string source{};  // identifies the register
   std::string column{};
-  std::string table{};  // the name of the first file that has raised it
+  std::string table{};  // the name of the first file that raised the question
   uint64_t time_ms = 0;
-  std::set<std::string> codes{};  // ColumnCodes
+  std::set<std::string> codes{};  // checksums of the column's texts, and its words that mean "not valid"
 
-  // Returns its name in the list of tasks, which depends on the office, source and column.
+  // Returns the question's name in the list of tasks, which depends on the office, source and column.
   std::string Item() const;
 };
 using ColumnQuestions = std::vector<ColumnQuestion>;
@@ -37,28 +39,30 @@ class MappingStore {
   absl::Status Change(OfficeId office, const Edit& edit);
 
   absl::StatusOr<StoredMappings> Unassigned();
-  // Gives an unassigned mapping to these offices, in place of their own for the same columns. With no office,
-  // it is discarded.
+  // Gives an unassigned mapping to these offices, replacing their mappings for the same columns. If `offices` is
+  // empty, the mapping is discarded.
   absl::Status Assign(const StoredMapping& mapping, const std::vector<OfficeId>& offices);
 
-  // Returns the open questions of the actor's office, or all for an actor who has the whole vault.
+  // Returns the open questions of the actor's office, or of all offices if the actor has access to the whole vault.
   absl::StatusOr<ColumnQuestions> Questions();
-  // Returns the questions to which the office has answered that the codes are no status.
+  // Returns the questions to which the office has answered that the column's values are not a status.
   absl::StatusOr<ColumnQuestions> Dismissed(OfficeId office);
-  // Opens a question, or adds its codes to the open one.
+  // Opens a question, or adds its codes to the same question if that is already open.
   absl::Status Ask(const ColumnQuestion& question);
-  // Notes that these codes are no status, without asking.
+  // Stores the answer "not a status" for the question's codes, without asking a clerk.
   absl::Status Dismiss(const ColumnQuestion& question);
   // Closes a question. It does nothing unless Questions() has the item.
   absl::Status Close(const std::string& item, bool is_no_status);
 
   // Imports a server's mapping files, skipping those imported before. Returns how many have become unassigned.
   absl::StatusOr<size_t> Import(StoredMappings files);
-  // Returns the names of the files that came straight from 0.3.0, so that 0.4.0 has not examined their tables.
+  // Returns the names of the mapping files imported directly from release 0.3.0. Release 0.4.0 never checked their
+  // tables for status columns.
   absl::StatusOr<StoredMappings> Unexamined();
   // Tells whether the vault at `place` has imported any mapping files, without unlocking it.
   static absl::StatusOr<bool> HasImported(const std::string& place);
-  // These are steps of a hand-over and of a merge, and run within their transactions.
+  // These give the office `to` the mappings of another office, or of a vault that is being merged. They run within
+  // the caller's transaction.
   absl::Status HandOver(OfficeId from, OfficeId to);
   absl::Status TakeOver(Vault& source, OfficeId to);
 

@@ -1,5 +1,6 @@
 #pragma once
-// Keeps the list of publications, and the history of each record as far as undoing one needs it.
+// Stores the list of publications, and enough of each record's history to undo them. A publication is one run of
+// publishing a table that has changed something.
 
 #include <absl/status/statusor.h>
 
@@ -14,8 +15,8 @@ namespace symbolon::office {
 
 class Vault;
 
-// A record that a table adds needs no row of its own: its first version lies in one of `publication_batches`. The ledger
-// does not learn the successors of the versions in `unlinked`.
+// A newly added record needs no row in `publication_events`, because `publication_batches` covers its first version.
+// `unlinked` lists the versions for which the ledger is not told which version replaces them.
 inline constexpr char kPublicationSchema[] = R"(
 CREATE TABLE IF NOT EXISTS publications (publication INTEGER PRIMARY KEY, time INTEGER NOT NULL, office INTEGER NOT NULL,
   type INTEGER NOT NULL, state INTEGER NOT NULL, source INTEGER NOT NULL, was_partial INTEGER NOT NULL, sealed BLOB NOT NULL);
@@ -34,37 +35,44 @@ class Publications {
  public:
   explicit Publications(Vault& vault);
 
-  // Fails with NotFound unless the publication is of the actor's jurisdiction.
+  // Fails with NotFound unless the publication belongs to the actor's jurisdiction: the current user's office and the
+  // offices below it.
   absl::StatusOr<Publication> Get(uint64_t number);
-  // Lists the jurisdiction's publications, the newest first. Unless `before` is 0, they are older than that one.
+  // Lists the jurisdiction's publications, the newest first. Unless `before` is 0, only publications older than
+  // number `before` are listed.
   absl::StatusOr<std::vector<Publication>> List(uint64_t before, size_t most);
   // Counts the publication's records by kind of event, except those that are hidden from the actor.
   absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> CountsOf(uint64_t number);
-  // Notes that the actor has undone all that they can see. Whoever sees the rest finds the publication unfinished.
+  // Stores that the actor has undone every change that is visible to them. For users who can see the remaining
+  // records, the undo shows as unfinished.
   absl::Status NoteVisibleUndone(const Publication& one);
   // Lists the partly undone publications (NoteVisibleUndone) that the actor can finish.
   absl::StatusOr<std::vector<uint64_t>> LeftToOwners();
   // Returns the versions that the publication has made or changed, in ascending order.
   absl::StatusOr<std::vector<RecordId>> VersionsOf(uint64_t number);
-  // Tells whether Publication::was_partial holds for a run of this table.
+  // Tells whether a repeated run of the table with the hash `source` has left out some of its revoked or erased
+  // records.
   absl::StatusOr<bool> WasPartial(uint64_t source);
   absl::StatusOr<RecordHistory> HistoryOf(RecordId id);
-  // These tell why a revoked record, or a number without a record, has ended.
+  // These tell why a record was revoked, and why a register number without a record is blocked.
   absl::StatusOr<Ending> EndingOf(RecordId id);
   absl::StatusOr<Ending> EndingOfNumber(uint64_t key);
+  // Tells whether any publication is undone or being undone.
   absl::StatusOr<bool> HasUndone();
 
   // Adds a publication of the actor, and returns its number.
   absl::StatusOr<uint64_t> Begin(const Publication& publication);
-  // A state never goes back. kUndoing is logged, and frees the numbers that the publication has ended without a record.
+  // Moves a publication to a later state, never to an earlier state. Entering kUndoing is logged, and unblocks the
+  // register numbers that the publication has blocked without storing a record.
   absl::Status Advance(uint64_t number, Publication::State state);
 
-  // These note a change for Author::publication, within the transaction that makes it. They fail if that was
-  // undone meanwhile.
+  // These add a change to the history of the current publication (Author::publication), within the transaction that
+  // makes the change. They fail if the publication was undone meanwhile.
   absl::Status Note(RecordEvent::Kind kind, const std::vector<RecordId>& ids);
   absl::Status NoteBatch(const VaultBatch& batch);  // Call it before the batch's records are stored.
   absl::Status NoteEndedNumber(uint64_t key);
-  // Follows a pending batch to its new ids, or forgets it.
+  // Updates the history when a pending batch gets new ids that start at `to`. Without `to`, deletes the batch's
+  // history.
   absl::Status MoveBatch(RecordId first, uint64_t count, std::optional<RecordId> to);
   absl::Status ForgetRevocations(const std::vector<RecordId>& ids);
   absl::Status DestroyFormerValues(const IdRanges& versions);

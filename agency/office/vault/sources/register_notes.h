@@ -1,5 +1,6 @@
 #pragma once
-// Tells what the civil register, or a ledger of format 0, has said about a number, whether or not the vault has its record.
+// Reads the stored status that a register number has in the civil register, or had in a ledger of the prototype
+// ("format 0"). The vault need not have a record with that number.
 
 #include <absl/status/statusor.h>
 
@@ -24,18 +25,18 @@ class RegisterNotes {
   absl::StatusOr<std::optional<ledger::Status>> StatusInFormat0(const identity::RecordType& type,
                                                                 ByteView number,
                                                                 std::optional<OfficeId> office = {});
-  // These return the keyed hashes under which the two kinds of notes are stored.
+  // These return the keyed hashes under which the two statuses above are stored.
   absl::StatusOr<uint64_t> RevokedHash(const identity::RecordType& type, ByteView number,
                                        std::optional<OfficeId> office);
   uint64_t Format0Hash(const identity::RecordType& type, ByteView number,
                        std::optional<OfficeId> office = {}) const;
 
-  // Notes that new records get this attribute from the register. Only the first call has an effect.
+  // Stores that new records get this attribute from the register. Only the first call has an effect.
   absl::Status NoteAttributeIsRead(const identity::RecordType& type, std::string_view attribute);
   // Returns the id of the first version after the first call of NoteAttributeIsRead.
   absl::StatusOr<RecordId> FirstIdWithAttribute(const identity::RecordType& type, std::string_view attribute);
 
-  // Prefetches the notes about one spelling of a number (Database::Expect).
+  // Prefetches the stored statuses of one spelling of a number (Database::Expect).
   void Expect(const identity::RecordType& type, ByteView number, OfficeId office);
 
  private:

@@ -1,5 +1,6 @@
 #pragma once
-// A record goes on following the register that it came from, also after it is restricted or handed over to another office.
+// Decides which records an office's register may update. A record still gets updates from the register that it came
+// from after it is restricted (hidden from other offices) or handed over to another office.
 
 #include <absl/status/statusor.h>
 
@@ -7,7 +8,7 @@
 
 namespace symbolon::office {
 
-// Tells whether `owner` is the actor's office, or has got records from the actor's jurisdiction.
+// Tells whether `owner` is the acting office, or has received records from that office or from an office below it.
 absl::StatusOr<bool> RegisterReaches(Vault& vault, OfficeId owner);
 
 }  // namespace symbolon::office

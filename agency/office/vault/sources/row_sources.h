@@ -1,6 +1,6 @@
 #pragma once
-// Tracks the sources (exports and connectors) of an office's rows. A source's last row is assumed to equal the record until
-// another source changes the record, so a register with one source stores nothing for its rows.
+// Tracks the sources (exports and connectors) of an office's rows. A source's last row is assumed to equal the record
+// until another source changes the record, so a register with one source stores nothing for its rows.
 
 #include <map>
 
@@ -10,23 +10,27 @@ namespace symbolon::office {
 
 struct KnownSource {
   SourceId id = 0;
-  // Sources with an equal layout are edits of one mapping, and never lag behind each other.
+  // Sources with the same value here are edited versions of one column mapping. They are never treated as outdated
+  // relative to each other.
   uint64_t layout = 0;
   uint32_t slots = 0;  // a bit for each attribute slot that the source supplies
-  RecordId since{};    // It ran for the first time before this version. The vault fills this in.
+  // The id of the first record version stored after the source first ran. The vault fills it in.
+  RecordId since{};
 };
 
-// One object serves one batch. It is not thread-safe.
+// Use a new object for each batch. The class is not thread-safe.
 class RowSources {
  public:
   explicit RowSources(Vault& vault) : vault_(vault) {}
 
-  // Notes that a source of the actor's office runs today.
+  // Stores that this source of the acting office has run today.
   absl::Status Note(const identity::RecordType& type, const KnownSource& source);
-  // Completes HeldRecord::behind of a new version, while the one that it replaces can still be read.
+  // Fills in `next.behind`: the old values that other sources still have after this change. Call it while the version
+  // that `next` replaces can still be read.
   absl::Status KeepLastRows(HeldRecord& next);
 
-  // Gives the office `to` the sources of an office whose records it gets. `source` may be this vault.
+  // Copies the sources of the office `from` in the vault `source` to the office `to`, which takes over its records.
+  // `source` may be this vault.
   absl::Status TakeOver(Vault& source, OfficeId from, OfficeId to);
 
  private:

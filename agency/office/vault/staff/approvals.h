@@ -1,6 +1,6 @@
 #pragma once
-// Stores the rules by which an office demands a second clerk's approval, and the requests that wait for one. Everything that
-// changes or hands out records for a person calls Permit first.
+// Stores the rules by which an office demands a second clerk's approval, and the requests that wait for one.
+// Everything that changes or hands out records for a person calls Permit first.
 
 #include <absl/status/statusor.h>
 
@@ -23,27 +23,33 @@ class Approvals {
   Approvals(Vault& vault, uint64_t now_ms);
 
   absl::StatusOr<ApprovalRules> Rules();
-  // Sets a rule, or lifts it if `above` is empty. Setting one fails with FailedPrecondition without two clerks.
+  // Requires approval when `act` affects more than `above` records, or removes the rule if `above` is empty. Setting
+  // a rule fails with FailedPrecondition if there are fewer than two clerks.
   absl::Status SetRule(Act act, std::optional<uint64_t> above);
 
-  // Succeeds if the rules allow the intent or a clerk has approved it. That uses up the approval, and the log names the
-  // approver from then on. Otherwise it stores a request and fails with `approval_needed`, or fails with `login_needed` for
-  // an actor who cannot ask. Connectors need no approval. Nobody may change records outside the jurisdiction.
+  // Succeeds if the rules allow the intended action, or a clerk has approved it. An approval is used up by this call,
+  // and the log names the approver from then on. Otherwise the call stores a request and fails with
+  // `approval_needed`, or fails with `login_needed` if the actor cannot make requests. Connectors (automatic
+  // importers) need no approval. Nobody may change records outside their jurisdiction, which is their office and the
+  // offices below it.
   absl::Status Permit(const Intent& wanted);
 
-  // Stores a request whatever the rules say, and returns its number. Whoever approves it must carry it out, and delete it.
+  // Stores a request whatever the rules say, and returns its number. Whoever approves it must carry it out, and
+  // delete it.
   absl::StatusOr<uint64_t> Demand(const Intent& intent);
   absl::Status Delete(uint64_t number);
 
   // Lists the requests, the oldest first. This and the following functions see only the actor's jurisdiction.
   absl::StatusOr<std::vector<ApprovalRequest>> Requests(size_t most = SIZE_MAX);
-  // Lists at most 100 lapsed requests, the newest first. Only an actor with the whole vault gets those of others.
+  // Lists at most 100 requests that ended without being carried out, the newest first. Only an actor with access to
+  // the whole vault sees other people's requests.
   absl::StatusOr<std::vector<LapsedRequest>> Lapsed();
   // Fails with NotFound if the request no longer waits.
   absl::StatusOr<ApprovalRequest> Find(uint64_t number);
-  // Any clerk or named token may approve, except the one who has asked (`own_request`).
+  // Approves a request. Any clerk or service with a named token may do so, except the requester (`own_request`).
   absl::Status Approve(uint64_t number);
-  // Any clerk or named token may reject. If somebody else has asked, they find the request in Lapsed, and keep its draft.
+  // Rejects a request. Any clerk or service with a named token may do so. Unless the requester rejects it, the
+  // request appears in the requester's Lapsed() list, and its draft is kept.
   absl::Status Reject(uint64_t number);
 
  private:
@@ -65,11 +71,13 @@ class Approvals {
   uint64_t now_ms_;
 };
 
-// Call it in the transaction that changes a record's causes. All offices' requests to reinstate this version lapse, and so
-// do those to suspend it for an `added` cause. Other suspensions and revocations are still needed.
+// Cancels all offices' requests to reinstate this version, or to suspend it for a cause in `added`. Requests for
+// other suspensions and for revocations remain. Call it in the transaction that changes the record's causes of
+// suspension.
 absl::Status EndOutdatedRequests(Vault& vault, RecordId version, const Causes& added);
 
-// Permits and logs that these versions are printed or exported. Call it before anything is written.
+// Checks the approval rules for printing or exporting these versions, and logs the action. Call it before anything is
+// written.
 absl::Status HandOut(Vault& vault, Act act, const std::vector<RecordId>& ids, const std::string& form,
                      ByteView content = "");
 

@@ -1,5 +1,6 @@
 #pragma once
-// Keeps the cases that wait for each office's clerks, and remembers their answers.
+// Stores each office's cases and their answers. A case is a question that a clerk must decide, about a record or
+// about a "held" row: an imported row that is not published until the clerk decides.
 
 #include <optional>
 #include <vector>
@@ -9,7 +10,7 @@
 
 namespace symbolon::office {
 
-// Creates the table if it is missing. Unlike AddTables, this makes no conversion of the vault due.
+// Creates the table if it is missing. Unlike AddTables, this does not trigger an upgrade of the vault's data.
 absl::Status AddCaseTable(Database& database);
 
 // The class is cheap to make, and not thread-safe. It works within the caller's transaction, if there is one.
@@ -17,14 +18,15 @@ class Cases {
  public:
   explicit Cases(Vault& vault);
 
-  // Opens a case for the office of its record, or else for the actor's, unless the same case is open or was answered.
-  // A held row replaces the case of an earlier row with its number and source.
+  // Opens a case for the office of its record, or else for the acting office, unless the same case is open or was
+  // answered. A held row replaces the case of an earlier row with its number and source.
   absl::Status Open(const Case& one);
-  // Returns the state of the same case, if there is one.
+  // Returns the state of the stored case that equals `one`, if there is such a case.
   absl::StatusOr<std::optional<Case::State>> StateOf(const Case& one);
-  // Returns the cases of all rows that are held with this NumberKey, also the dismissed ones. It checks no access.
+  // Returns the cases, including dismissed cases, of all held rows whose register number has this keyed hash. It does
+  // not check access rights.
   absl::StatusOr<std::vector<Case>> WithNumber(uint64_t key);
-  // Returns all those keys in ascending order.
+  // Returns the keyed hashes of the register numbers of all held rows, in ascending order.
   absl::StatusOr<std::vector<uint64_t>> HeldNumbers();
   // Lists the open cases of the actor's office after the id `after`, the oldest first.
   absl::StatusOr<std::vector<Case>> List(uint64_t after, size_t most);
@@ -32,12 +34,13 @@ class Cases {
   absl::StatusOr<Case> Get(uint64_t id);
   // Stores and logs the answer, and destroys the held row.
   absl::Status Close(Case one, Case::State answer);
-  // Forgets the same case and its answer, because its reason has ended. It can then be opened again.
+  // Deletes the stored case that equals `one`, with its answer, when its reason no longer applies. It can then be
+  // opened again.
   absl::Status Withdraw(const Case& one);
   absl::Status Remove(uint64_t id) { return database_.Run("DELETE FROM cases WHERE id = ?", id); }
 
-  // Destroys the rows that are held with this NumberKey, because `source` has now given the record `now`. A row of another
-  // source stays if it still conflicts with `now`.
+  // Destroys the held rows whose number has this hash, because `source` has supplied the newer record `now`. A row of
+  // another source stays if it still conflicts with `now`.
   absl::Status EndRowsBehind(uint64_t key, const std::string& source, const HeldRecord& now);
   // Destroys the open cases of the rows of a publication that is undone.
   absl::Status EndRowsOf(uint64_t publication);
@@ -58,15 +61,15 @@ class Cases {
 // For each birth among these records, opens a case for every valid document that states its number or personal number.
 absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids);
 
-// Call this when a source suspends a revoked record, and the suspension has not passed to a survivor. It opens a case for each
-// valid record of the same event.
+// Call this when a source suspends a revoked record, and the suspension has not passed to a survivor (the record kept
+// in place of a revoked duplicate). It opens a case for each valid record of the same event.
 absl::Status OpenCasesForSurvivors(Vault& vault, RecordId id);
 
 // Returns NotFound with the reason `waits_no_more`.
 absl::Status NoOpenCase(uint64_t id);
 
-// Call this when a record is suspended for a death. If other offices may not follow it to their documents of that person,
-// its own office gets a case for each of those.
+// Call this when a record is suspended for a death. If the record is confidential, other offices cannot link it to
+// their documents of that person. This function then gives the record's office a case for each such document.
 absl::Status OpenCasesForDeath(Vault& vault, RecordId id);
 
 }  // namespace symbolon::office

@@ -1,5 +1,6 @@
 #pragma once
-// Keeps what a person has typed and not finished. A draft is encrypted, only its author gets it back, and nothing is logged.
+// Keeps what a person has typed and not finished. A draft is encrypted, only its author gets it back, and nothing is
+// logged.
 
 #include <absl/status/statusor.h>
 
@@ -13,7 +14,7 @@
 
 namespace symbolon::office {
 
-// `number` is as in `records`, and `line` is the number of a request for approval.
+// `number` is the keyed hash of a register number, and `line` is the number of a request for approval.
 inline constexpr char kDraftSchema[] = R"(
 CREATE TABLE IF NOT EXISTS drafts (mark INTEGER PRIMARY KEY, author INTEGER NOT NULL, number INTEGER, record INTEGER,
                                    line INTEGER, until INTEGER NOT NULL, sealed BLOB NOT NULL);
@@ -28,30 +29,31 @@ inline constexpr uint64_t kDraftLastsMs = kRequestLastsMs;  // counted from a dr
 inline constexpr size_t kMostDrafts = 10'000;               // per author, not counting drafts of requests
 inline constexpr size_t kMaxDraftBytes = 256 << 10, kMaxFormNameBytes = 100;
 
-// An erasure removes the drafts that name the record by any of the last three members.
+// Erasing a record also deletes the drafts that refer to it through `number`, `record` or `request`.
 struct Draft {
-  std::string form{};  // Its author has one draft under each name.
+  std::string form{};  // the form's name; an author has at most one draft for each form
   std::string text{};  // personal data
   uint64_t time_ms = 0;
-  std::optional<uint64_t> number{};  // the NumberKey of a record that is still to be published
+  std::optional<uint64_t> number{};  // the keyed hash of the register number of an unpublished record
   std::optional<RecordId> record{};
   std::optional<uint64_t> request{};
 };
 
-// Reads and writes the drafts of one person in one office. They outlast that person's log-ins and passphrases.
+// Reads and writes the drafts of one person in one office. Drafts survive a log-out and a change of passphrase.
 class Drafts {
  public:
   Drafts(Vault& vault, const Actor& author);
 
-  // Adds the draft, or replaces that of its form. Past a limit, it fails with `draft_too_large` or `too_many_drafts`.
+  // Adds the draft, or replaces the existing draft of the same form. Past a limit, it fails with `draft_too_large` or
+  // `too_many_drafts`.
   absl::Status Put(const Draft& draft);
   absl::Status Remove(const std::string& form);
   absl::Status RemoveAll();
   // Returns the drafts that have not expired, the newest first.
   absl::StatusOr<std::vector<Draft>> List(uint64_t now_ms);
-  // Returns the newest of those that belong to no request.
+  // Returns the newest drafts that do not belong to a request for approval.
   absl::StatusOr<std::vector<Draft>> Forms(uint64_t now_ms, size_t most);
-  // Returns what is kept for this request for approval. Its text is empty if there is nothing yet.
+  // Returns the draft of this request for approval. Its text is empty if there is nothing yet.
   absl::StatusOr<Draft> OfRequest(uint64_t request);
 
  private:

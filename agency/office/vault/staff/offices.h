@@ -1,6 +1,6 @@
 #pragma once
-// The offices that share a vault, and their hierarchy. Such an office is a jurisdiction: it has no key, and the ledger knows
-// nothing of it.
+// Stores the offices that share a vault, and their hierarchy. These offices only determine who may access which
+// records: they have no signing keys, and do not appear on the ledger.
 
 #include <absl/status/statusor.h>
 
@@ -26,10 +26,11 @@ class Offices {
   absl::StatusOr<std::vector<OfficeEntry>> List();
   // Tells whether `top` is the office itself or lies above it.
   absl::StatusOr<bool> IsWithin(OfficeId office, OfficeId top);
-  // Returns the actor as acting for this office, which must be in the jurisdiction. An empty code changes nothing.
+  // Returns a copy of `actor` that acts for the office with this code, which must be the actor's office or lie below
+  // it. An empty code changes nothing.
   absl::StatusOr<Actor> ActFor(Actor actor, const std::string& code);
 
-  // Adds or updates all rows, or none. From then on, the desk asks for a log-in.
+  // Adds or updates the offices in `rows` atomically. From then on, the web interface asks for a log-in.
   absl::StatusOr<ImportedOffices> Import(const std::vector<OfficeRow>& rows);
 
   absl::StatusOr<OfficePolicy> Policy();

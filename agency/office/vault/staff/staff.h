@@ -1,5 +1,5 @@
 #pragma once
-// The clerks and auditors of a vault, and the services with named tokens. The vault keeps them, and logs each change.
+// Manages a vault's accounts: clerks, auditors, and services with named API tokens. Each change is logged.
 
 #include <absl/status/statusor.h>
 
@@ -22,20 +22,22 @@ namespace symbolon::office {
 struct StaffMember {
   Actor actor{};
   std::string hash{};              // This is the hash of the passphrase or the token.
-  std::string subject{};           // An OpenID provider knows the person by this, unless it is empty.
+  std::string subject{};           // the person's id at an OpenID provider, or empty
   std::set<std::string> rights{};  // Only a service has rights.
   bool is_removed = false;         // A removed person with a subject is kept, to refuse further log-ins.
   uint32_t tries = 0;              // This counts the attempts since the last successful log-in.
   uint64_t tried_ms = 0;
-  uint32_t quota = 0;  // A service may ask about the visas of so many passports in a day.
+  uint32_t quota = 0;  // the number of passports whose visas a service may query per day
 };
 
 // Returns a passphrase of almost 100 random bits, in groups of letters that nobody confuses.
 std::string RandomPassphrase();
-// Fails with `no_passphrase` for a person whose passphrase and office an OpenID provider manages. It also refuses a token.
+// Fails with `no_passphrase` for a person whose passphrase and office an OpenID provider manages. It also refuses a
+// service's account.
 absl::Status CheckHasPassphrase(const StaffMember& member);
 
-// Tells, without the key, whether the vault's desk asks for a log-in. Returns false if there is no such vault.
+// Tells, without the vault's key, whether its web interface (the desk) asks for a log-in. Returns false if there is
+// no such vault.
 absl::StatusOr<bool> HasClerks(const std::string& place);
 // Tells, without the key, whether the vault is a shared one, which logs searches, views and look-ups.
 absl::StatusOr<bool> IsShared(const std::string& place);
@@ -45,21 +47,21 @@ class Staff {
  public:
   explicit Staff(Vault& vault);
 
-  // Adds a clerk or an auditor. From then on, releases that keep no log refuse the vault. A supervisor makes it a shared
-  // vault, which releases before 0.4.0 refuse.
+  // Adds a clerk or an auditor. From then on, releases that keep no log refuse the vault. Adding a supervisor makes
+  // it a shared vault, which releases before 0.4.0 refuse.
   absl::Status Add(const Actor& person, std::string_view passphrase);
   // Refuses a name that is malformed, or taken (`name_taken`).
   absl::Status CheckNewName(const std::string& name);
-  // Adds all people or none, with random passphrases. `keep` receives those before the commit.
+  // Adds all people or none, with random passphrases. `keep` receives the passphrases before the commit.
   absl::Status AddMany(const std::vector<Actor>& people,
                        const std::function<absl::Status(const std::vector<std::string>&)>& keep);
-  // Returns the token, of which only a hash is kept.
+  // Adds a service, and returns its token, of which only a hash is kept.
   absl::StatusOr<std::string> AddService(Actor service, std::set<std::string> rights, uint32_t quota = 0);
   // Counts queries against a service's quota for the day in UTC, and needs a transaction. Fails with ResourceExhausted
   // (`quota_used_up`) unless all of them fit.
   absl::Status UseQuota(const Actor& service, uint64_t queries, uint64_t now_ms);
-  // These three end the person's sessions, requests and approvals. Drafts outlast only a new passphrase. A move stays within
-  // the actor's jurisdiction.
+  // These three cancel the person's sessions, requests and approvals. Move and Remove also delete the person's
+  // drafts. Move works only within the acting user's office and the offices below it.
   absl::Status Move(const std::string& name, OfficeId to);
   absl::Status Remove(const std::string& name);
   absl::Status SetPassphrase(const std::string& name, std::string_view passphrase);
@@ -78,15 +80,17 @@ class Staff {
 
   // Authenticates a person. Fails with `wrong_login`, or with `shut_out` after too many attempts.
   absl::StatusOr<Actor> LogIn(const std::string& name, std::string_view passphrase, uint64_t now_ms);
-  // Logs in a person for whom a provider vouches, with the role and office that it names.
+  // Logs in a person whom an OpenID provider has authenticated, with the role and office that the provider gives.
   absl::StatusOr<Actor> Admit(Actor person, const std::string& subject);
   // Returns the code of the person's present office, or an empty text.
   absl::StatusOr<std::string> OfficeCodeOf(const std::string& name);
   // Fails with `login_needed` after a removal or a new passphrase. An actor without a log-in always passes.
   absl::Status CheckLogIn(const Actor& actor);
+  // Tells whether the actor's account still exists, and the actor's log-in is still valid.
   absl::StatusOr<bool> IsHere(const Actor& actor);
 
-  // Merges and migrations use these in their transactions, to take over a member and to convert the staff to kSharedFormat.
+  // Insert copies in a member of another vault. MoveToTable moves the staff from a setting into the table that shared
+  // vaults use. Merges and migrations use these within their transactions.
   absl::Status Insert(StaffMember member);
   absl::Status MoveToTable();
 
@@ -101,7 +105,8 @@ class Staff {
   void ExpectSession(std::string_view token);
 
  private:
-  // Tells whether the staff has a table. Until it is shared, a vault keeps them in one setting, as earlier releases expect.
+  // Tells whether the staff has a table. Until it is shared, a vault keeps them in one setting, as earlier releases
+  // expect.
   absl::StatusOr<bool> HasTable();
   absl::StatusOr<std::vector<StaffMember>> ReadSetting();
   uint64_t RowOf(const std::string& name) const;

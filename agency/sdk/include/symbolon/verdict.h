@@ -1,5 +1,6 @@
 #pragma once
-// What a Verifier has found. docs/specification/verdicts.md lists the answers and reasons.
+// The result of verifying a "paper": a certificate, credential, seal or passport. docs/specification/verdicts.md
+// lists the answers and reasons.
 
 #include <chrono>
 #include <map>
@@ -10,8 +11,8 @@ namespace symbolon {
 inline namespace abi0 {
 
 enum class Answer {
-  kNotChecked,     // nothing is known: see `reason` and `error`
-  kUnreadable,     // no paper of this network's formats, or a damaged one
+  kNotChecked,     // No check was possible. See `reason` and `error`.
+  kUnreadable,     // The input is damaged, or is not in a format of this network.
   kNotVerified,    // forged, changed, revoked, suspended, or of another network
   kStatusUnknown,  // genuine, but not known to be valid now
   kVerified,
@@ -21,13 +22,14 @@ struct Verdict {
   Answer answer = Answer::kNotChecked;
   // A stable code such as "accepted" or "revoked". Empty after an error.
   std::string reason;
-  // Why no check was possible, as a gRPC status name such as "UNAVAILABLE" or "NOT_FOUND". Else empty.
+  // Why no check was possible, as a gRPC status name such as "UNAVAILABLE" or "NOT_FOUND". It is empty if there was
+  // no error.
   std::string error;
   // The reason or the error in English. It may change between versions, and may quote the paper.
   std::string sentence;
   // Where the check has failed, or what to do about it. Often empty.
   std::string detail;
-  // No node was asked, or none has answered.
+  // True if no node of the network was asked, or no node answered.
   bool offline = false;
 
   // The fields below are empty unless the paper is genuine. A revoked paper has them too: decide by `answer`.

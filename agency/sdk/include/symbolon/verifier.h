@@ -20,54 +20,61 @@ inline namespace abi0 {
 const char* LibraryVersion();
 
 struct VerifierOptions {
-  // A client profile (client.toml). Empty: offline only.
+  // The path of a client profile (client.toml). If it is empty, the Verifier works only offline.
   std::string profile = {};
-  // A trust bundle (trust.json). With a profile, it counts when no node answers. Empty: online only.
+  // The path of a trust bundle (trust.json), for offline checks. If `profile` is also set, the bundle is used when no
+  // node answers. If this path is empty, the Verifier works only online.
   std::string trust_bundle = {};
 
-  // The answer includes every change that was acknowledged before the call. The trust bundle is then not used.
+  // If true, the answer includes every change that was acknowledged before the call. The trust bundle is then not
+  // used.
   bool linearizable = false;
-  // If unset, the defaults of `symbolon verify` apply. A negative age counts as zero.
+  // The maximum ages of a signed status and of the trust bundle. If unset, the defaults of `symbolon verify` apply. A
+  // negative age counts as zero.
   std::optional<std::chrono::seconds> max_status_age = {};
   std::optional<std::chrono::seconds> max_trust_age = {};
-  // Voter signatures that a status needs. Less than a majority counts as a majority; more than there are voters refuses all.
+  // How many voting nodes must have signed a status. A value below a majority is raised to a majority. A value above
+  // the number of voting nodes makes every check fail.
   size_t signatures = 0;
 
-  // Takes remarks for a log, such as that another node is asked. They hold no personal data. Must not throw.
+  // Receives log messages, for example when another node is tried. They contain no personal data. The callback must
+  // not throw.
   std::function<void(const std::string&)> note = {};
 
-  // Why the office of a passport is asked, as its quotas name it. Empty: "border".
+  // The purpose sent with a query to a passport's issuer, as named in that issuer's quotas. The default is "border".
   std::string purpose = {};
 };
 
-// Files of a passport's chip, as `symbolon verify` takes them. Empty: not read.
+// Files of a passport's chip, as `symbolon verify` takes them. Leave a member empty to omit that file.
 struct Chip {
-  std::string dg1 = {};  // or a folder with all files of the chip, or a Digital Travel Credential
-  std::string sod = {};
-  std::vector<std::string> csca = {};
-  std::vector<std::string> crl = {};
+  // The file of data group 1, a folder with all chip files, or a Digital Travel Credential.
+  std::string dg1 = {};
+  std::string sod = {};                // the document security object
+  std::vector<std::string> csca = {};  // certificates of country signing CAs
+  std::vector<std::string> crl = {};   // certificate revocation lists
 };
 
-// What a visa's seal is checked with, as in the options of `symbolon verify`.
+// The facts against which a visa's seal (its signed barcode) is checked, as in the options of `symbolon verify`.
 struct Arrival {
   std::string passport = {};      // the machine-readable zone of the passport
   std::string printed_zone = {};  // the zone on a visa sticker or an emergency document
   std::string day = {};           // YYYY-MM-DD; by default today in the local time zone
   std::string destination = {};   // the state that must have issued an eVisa
-  bool check_passport = false;    // The passport's state is asked, too.
+  bool check_passport = false;    // If true, the passport is also checked with its issuing state.
 };
 
 // Keeps its connection between calls. One thread at a time may use a Verifier; make one for each thread.
 class Verifier {
  public:
-  // Cannot fail: errors come from Check, and the next call tries again.
+  // Construction cannot fail. Check reports any setup error, and the next call of Check tries the setup again.
   explicit Verifier(VerifierOptions options);
   Verifier(Verifier&&) noexcept;
   Verifier& operator=(Verifier&&) noexcept;
   ~Verifier();
 
-  // `code` is the text of a QR code or a file, or a machine-readable zone. Waits up to 30 seconds for each node that it
-  // asks. A node learns only the attestation number. With an empty `code`, the chip is checked by itself.
+  // `code` is the text of a QR code or a file, or a machine-readable zone. Waits up to 30 seconds for each node that
+  // it asks. A node learns only the number of the record's hash on the ledger. With an empty `code`, the chip is
+  // checked by itself.
   [[nodiscard]] Verdict Check(std::string_view code, const Chip& chip = {});
 
   // Checks an eVisa's code, or the bytes of another state's seal. That state's certificates come from `chip.csca`.
