@@ -14,11 +14,11 @@ using DecodedCall =
 
 struct JsonOperation {
   Policy policy;
-  // Fails as Decode does.
+  // Decodes a request. Fails if it has an unknown field or an invalid value.
   absl::StatusOr<DecodedCall> (*decode)(const Json& request, const ResolveFile& resolve);
 };
 
-// Returns null if there is no such operation, or if its request has no field list.
+// Returns null if there is no such operation, or if its request does not declare SYMBOLON_FIELDS.
 const JsonOperation* FindJsonOperation(std::string_view name);
 
 }  // namespace symbolon::app

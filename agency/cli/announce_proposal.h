@@ -1,5 +1,6 @@
 #pragma once
-// Writes a proposal for the stewards, and tells the user what to do with it.
+// Writes a proposal to change the network's members, nodes or keys, and tells the user how to have it signed by the
+// stewards (the people who sign for the member agencies).
 
 #include <absl/status/statusor.h>
 
@@ -10,11 +11,12 @@
 
 namespace symbolon::cli {
 
-// Calls Propose, and prints what the proposal does and who must sign. Returns these facts as JSON.
+// Writes the proposal to the file `out`, and prints what it does and who must sign. Returns these facts as JSON.
 absl::StatusOr<Json> AnnounceProposal(const Console& console, const MembersNow& now, ledger::Action action,
                                       const std::string& out);
 
-// Like AnnounceProposal, for admitting the state with this .founder file. ProposeAdmission explains `threshold`.
+// Like AnnounceProposal, for admitting the state that `founder_file` describes. `threshold` is the number of stewards
+// who must sign decisions afterwards. A value of 0 keeps the current threshold, but raises it to at least a majority.
 absl::StatusOr<Json> AnnounceAdmission(const Console& console, const std::string& founder_file,
                                        const std::string& profile, size_t threshold, const std::string& out);
 

@@ -1,5 +1,6 @@
 #pragma once
-// How a command calls the application: as the system user or the clerk of its options, with the terminal as its dialogue.
+// Lets a command call the application, as the system user or as the clerk that its options name. Prompts and messages
+// go to the terminal.
 
 #include <memory>
 #include <optional>
@@ -21,7 +22,8 @@ class Session {
     return application_.Call(*caller_, request, Dialogue());
   }
 
-  // Asks, warns and shows progress at the terminal. The progress bar ends with the last copy of the result.
+  // Returns callbacks that prompt, warn and show progress at the terminal. The progress bar ends when the last copy of
+  // the result is destroyed.
   app::CallOptions Dialogue() const;
   app::Application& application() { return application_; }
 

@@ -9,9 +9,9 @@
 
 namespace symbolon::cli {
 
-// Exports from the data folder of a stopped node, damaged or not, up to the final head that it has stored. Bytes are taken
-// as they lie on disk, and leaf hashes from the stored tiles, so that an audit of the export finds what does not fit. The
-// checkpoint is signed with the node's log key.
+// Exports the ledger from the data folder of a stopped node, up to the last stored tree head that a quorum has signed.
+// The folder may be damaged. Entries and Merkle leaf hashes are copied from disk as they are, so that an audit of the
+// export detects any mismatch. The export's checkpoint is signed with the node's log key.
 absl::StatusOr<ExportSummary> ExportFromData(const Observer& observer, const std::string& node_config,
                                              const std::string& out);
 

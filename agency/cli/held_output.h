@@ -8,9 +8,10 @@ namespace symbolon::cli {
 
 class HeldOutput {
  public:
-  // Runs `say`. Whatever a Console prints on this thread meanwhile is kept until Release.
+  // Runs `say`, and buffers everything that a Console prints on this thread meanwhile.
   explicit HeldOutput(const std::function<void()>& say);
 
+  // Prints the buffered output.
   void Release() const;
 
  private:

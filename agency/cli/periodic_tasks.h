@@ -1,5 +1,5 @@
 #pragma once
-// The options by which a desk, a service or a connector starts its periodic tasks.
+// Command-line options and start-up for a server's periodic tasks, such as scheduled backups.
 
 #include "app/admin/periodic_tasks.h"
 #include "cli/office.h"
@@ -12,7 +12,8 @@ struct BackupArguments {
 };
 void AddBackupSchedule(CLI::App& command, BackupArguments& arguments);
 
-// As app::StartPeriodicTasks, with the passphrases from their files or from the terminal.
+// Starts the periodic tasks, which run until the result is destroyed. Passphrases are read from the given files, or
+// from the terminal.
 absl::StatusOr<std::list<PeriodicTask>> StartPeriodicTasks(const Console& console,
                                                            app::Application& application,
                                                            const std::string& passphrase_file,

@@ -1,5 +1,6 @@
 #pragma once
-// The options by which `verify` and the desk say what a post accepts.
+// The command-line options of `symbolon verify` and `symbolon desk` that set the verification policy of a post (a place
+// that checks documents, such as a border crossing).
 
 #include <CLI/CLI.hpp>
 #include <cstdint>

@@ -1,6 +1,6 @@
 #pragma once
-// Prints the replies that several commands share, for people: changes of records, the tasks of a recovery
-// (docs/guides/recovery.md), and lines of the office's log.
+// Prints the replies that several commands share as human-readable text: record changes, the tasks after a vault
+// recovery (docs/guides/recovery.md), and lines of the office's log.
 
 #include <vector>
 
@@ -13,7 +13,8 @@ namespace symbolon::cli {
 
 void PrintProblems(const Console& console, const std::vector<office::RecordProblem>& problems);
 
-// Prints whose records they are, what will differ, and the warnings. `console` must outlive the result.
+// Returns a callback that previews a change: it prints the people concerned, the differences and the warnings.
+// `console` must outlive the callback.
 app::PreviewChange ChangePreview(const Console& console);
 void PrintCauseSources(const Console& console, const std::vector<app::CauseSource>& sources);
 void PrintChange(const Console& console, const app::ChangeReply& reply);

@@ -1,5 +1,5 @@
 #pragma once
-// The lines that a scanner, or a program, writes into standard input.
+// Reads the lines that a barcode scanner, or a program, writes to standard input.
 
 #include <optional>
 #include <string>
@@ -8,12 +8,13 @@ namespace symbolon::cli {
 
 class Scanner {
  public:
-  // Returns the next line that is not empty; nothing at the end. A reader that sees both codes of a certificate gives them
-  // at once, so a web address is left out if another line comes with it. One that comes alone is given: its sender waits for
-  // an answer.
+  // Returns the next non-empty line, or nullopt at the end of input. A certificate may have a second QR code with a
+  // URL, and a scanner may send both codes at once, so a URL that arrives together with another line is skipped. A URL
+  // that arrives alone is returned, because the sender waits for an answer.
   std::optional<std::string> Next();
 
-  // Whether Ctrl-C ended the input. The same character closes a scanner's frame, so the terminal must pass it on.
+  // Whether Ctrl-C ended the input. Ctrl-C is the byte ETX, which also ends a scanner's frame, so the terminal must
+  // pass it through instead of raising a signal.
   bool is_interrupted() const { return is_interrupted_; }
 
  private:
@@ -28,7 +29,7 @@ class Scanner {
   bool has_ended_ = false;
   bool is_framed_ = false;  // between STX and ETX
   bool is_interrupted_ = false;
-  bool came_with_last_ = false;  // the next line was there before the last one was answered
+  bool came_with_last_ = false;  // whether the next line arrived before the previous line was answered
 };
 
 }  // namespace symbolon::cli

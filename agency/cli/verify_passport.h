@@ -1,12 +1,12 @@
 #pragma once
-// What `symbolon verify` says about a machine-readable zone.
+// Prints the result of `symbolon verify` for a passport's machine-readable zone.
 
 #include "cli/console.h"
 #include "client/passports/passport.h"
 
 namespace symbolon::cli {
 
-// `result` is the verdict on the whole paper, which a chip may have changed.
+// `result` is the overall verdict on the passport, including any check of its chip.
 void PrintPassport(const Console& console, const identity::PresentationResult& result,
                    const passports::Zone& zone, const passports::Finding& finding, bool chip_accepted);
 

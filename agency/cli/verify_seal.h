@@ -1,5 +1,5 @@
 #pragma once
-// Prints the verdict on a visa or an emergency travel document for a person.
+// Prints the verdict on the seal (signed barcode) of a visa or an emergency travel document as human-readable text.
 
 #include "cli/console.h"
 #include "client/verify/check_seal.h"

@@ -1,5 +1,6 @@
 #pragma once
-// What the commands that talk to a wallet share: the QR code, and the wait.
+// Helpers for the commands that talk to a wallet app at a service counter. They show a QR code, and wait for the
+// wallet.
 
 #include <absl/status/statusor.h>
 
@@ -17,13 +18,13 @@ namespace symbolon::cli {
 struct CounterOptions {
   std::string qr_file;
   bool returns_at_once = false;
-  std::string ticket;
+  std::string ticket;  // resumes a session that was started with --no-wait
 };
-// Adds --qr, --no-wait and --ticket, which each need `needed` unless that is null.
+// Adds --qr, --no-wait and --ticket. If `needed` is not null, each of them requires that option.
 void AddCounterOptions(CLI::App& command, CounterOptions& options, CLI::Option* needed = nullptr);
 
-// Shows what `invite` gives, unless the options have a ticket. Then it calls `step` until that gives an exit code.
-// kNotChecked: the options allow no waiting, and the wallet has not come yet.
+// Calls `invite` and shows the invitation, unless `options.ticket` resumes a session. Then polls `step` until it
+// returns an exit code. Returns kNotChecked if `options.returns_at_once` is set and the wallet has not responded yet.
 absl::StatusOr<ExitCode> ServeWallet(
     const Console& console, const CounterOptions& options,
     const std::function<absl::StatusOr<wallet::Invitation>()>& invite,

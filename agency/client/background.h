@@ -10,7 +10,7 @@
 
 namespace symbolon {
 
-// Destroying or replacing it cancels the calls, and waits for the work to return.
+// A handle to background work. Destroying or assigning to the handle cancels the calls, and joins the thread.
 template <typename Result>
 class Background {
  public:
@@ -27,7 +27,7 @@ class Background {
     return started;
   }
 
-  // Whether it was started, and its result was not taken yet.
+  // Whether work was started, and Take has not been called yet.
   bool valid() const { return result_.valid(); }
   bool EndsWithin(std::chrono::milliseconds time) const {
     return result_.wait_for(time) == std::future_status::ready;

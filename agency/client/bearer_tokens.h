@@ -1,5 +1,5 @@
 #pragma once
-// Files with the bearer tokens of a server's callers.
+// Reads the file of bearer tokens that a server accepts.
 
 #include <absl/status/statusor.h>
 
@@ -10,7 +10,8 @@
 
 namespace symbolon {
 
-// Reads one token per line, skipping empty lines and comments. Creates a missing file. Returns none if `file` is empty.
+// Reads one token per line, skipping empty lines and comments. A missing file is created with one random token. Returns
+// an empty list if the path `file` is empty.
 absl::StatusOr<std::vector<std::string>> ReadTokens(const std::string& file, const Note& note);
 
 }  // namespace symbolon

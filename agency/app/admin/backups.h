@@ -1,5 +1,6 @@
 #pragma once
-// Operations on the vault as a whole: its backups, and what unlocks it (docs/guides/recovery.md).
+// Operations that back up and restore the vault (an office's encrypted record store), and change its passphrase or key
+// (docs/guides/recovery.md).
 
 #include "app/core/application.h"
 #include "app/tasks/tasks.h"
@@ -18,12 +19,12 @@ struct BackUpVault {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Copies a backup to the place of a missing or empty vault. The vault shows no record until FinishRestore has run.
+// Installs a backup as the vault, which must be missing or empty. No record is readable until FinishRestore has run.
 struct PlaceBackup {
   static constexpr Policy kPolicy{"records place-backup", Right::kAdminister, Audit::kChange};
   std::string backup{};
   AskPassphrase backup_passphrase{};
-  // The log names this clerk instead of the caller. Only the backup can authenticate a clerk.
+  // The clerk to log instead of the caller. The clerk is authenticated against the backup, since there is no vault yet.
   std::string clerk{};
   AskPassphrase clerk_passphrase{};
   using Reply = Done;
@@ -33,21 +34,25 @@ struct PlaceBackup {
 // Compares a restored vault with the ledger, and tells what has happened since the backup.
 struct FinishRestore {
   static constexpr Policy kPolicy{"records restore", Right::kAdminister, Audit::kChange};
-  bool database = false;                  // PostgreSQL was restored with its own tools
-  std::vector<std::string> erasures{};    // with `database`: the files of erasures that other servers have
-  bool revoke_lost = false, yes = false;  // revoke the attestations that the vault lacks; `yes`: do not ask
+  bool database = false;  // PostgreSQL was restored with its own tools
+  // With `database`, the paths of other servers' records.vault.erasures files, which list the erased records.
+  std::vector<std::string> erasures{};
+  // `revoke_lost` revokes the office's attestations (record hashes on the ledger) whose records the vault lacks. `yes`
+  // skips the confirmation prompt.
+  bool revoke_lost = false, yes = false;
   struct Event {
     std::string time, change, attestations;
     SYMBOLON_FIELDS(time, change, attestations);
   };
   struct Reply : RecoveryTasks {
     std::string vault;
-    Omittable<bool> needs_reattest;  // it is a predecessor's vault, so nothing was compared
+    // True if the vault belongs to the network that the current network has replaced. Nothing was compared then.
+    Omittable<bool> needs_reattest;
     std::vector<Event> happened;
     Omittable<bool> has_partners;
     uint64_t erased = 0, replaced = 0;
-    std::optional<uint64_t> lost;  // attestations that the vault lacks; none: not known yet
-    std::string about_lost;        // when they were signed, or why that is not known
+    std::optional<uint64_t> lost;  // the number of attestations that the vault lacks, if known yet
+    std::string about_lost;        // when those attestations were signed, or why that is unknown
     Omittable<bool> lost_revoked;
     bool on_server = false;
     SYMBOLON_MORE_FIELDS(RecoveryTasks, vault, needs_reattest, happened, has_partners, erased, replaced, lost,
@@ -56,37 +61,38 @@ struct FinishRestore {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Locks the vault with a passphrase, or with `remove` by its key file again.
+// Protects the vault with a passphrase. With `remove`, switches back to a key file.
 struct SetVaultPassphrase {
   static constexpr Policy kPolicy{"records passphrase", Right::kAdminister, Audit::kChange};
   bool remove = false;
   AskPassphrase new_passphrase{};
   struct Reply {
-    std::string key_file{};  // empty: the passphrase opens the vault
+    std::string key_file{};  // empty if the passphrase opens the vault
     std::vector<std::string> former_key_files{};
     SYMBOLON_FIELDS(former_key_files);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Replaces the vault's key, its key file or passphrase, and its notice key. The vault pauses meanwhile. After an
-// interruption, repeating the request resumes it.
+// Replaces the vault's encryption key, its key file or passphrase, and the key that decrypts partners' notices. Other
+// use of the vault pauses meanwhile. After an interruption, repeat the request to resume.
 struct RekeyVault {
   static constexpr Policy kPolicy{"records rekey", Right::kAdminister, Audit::kChange};
-  bool yes = false;                // do not ask
+  bool yes = false;                // skips the confirmation prompt
   AskPassphrase new_passphrase{};  // only for a vault that has a passphrase
   struct Reply {
-    std::string key_file;  // empty: the new passphrase opens the vault
+    std::string key_file;  // empty if the new passphrase opens the vault
     std::vector<std::string> former_key_files;
     std::string log_key;
-    uint64_t damaged = 0;  // values that the old key did not open
+    uint64_t damaged = 0;  // the number of values that the old key could not decrypt
     std::string old_key_reveals;
     SYMBOLON_FIELDS(key_file, former_key_files, log_key, damaged, old_key_reveals);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the first attestation in any vault's file, by which the ledger tells whose vault it is. It needs no profile.
+// Returns the first attestation number in a vault file. Looking that number up on the ledger identifies the vault's
+// owner. No client profile is needed.
 struct IdentifyVault {
   static constexpr Policy kPolicy{"network identify-vault", Right::kAdminister, Audit::kNone};
   std::string file{};

@@ -6,13 +6,16 @@
 
 namespace symbolon::app {
 
-// Checks all that the profile's role depends on. For a registrar, that includes its keys, vault, backup and status lists.
-// It changes no record, and does not wait for the batch key. Without a profile, it checks only the snapshot of `trust`.
+// Checks everything that the client profile's role depends on. For a registrar, that includes its keys, vault, backup
+// and status lists. It changes no record, and does not wait for the signing lock. Without a profile, it checks only the
+// offline status snapshot that belongs to `trust`.
 struct RunCheckup {
   static constexpr Policy kPolicy{"doctor", Right::kVerify, Audit::kNone, kIsUrgent};
-  std::string trust{};                        // the trust bundle of an offline post
-  std::optional<uint64_t> max_age_seconds{};  // the snapshot's maximum age; none: the post's policy
-  bool reads_whole_vault = false;  // finds damage, but can take minutes; the desk asks too often for that
+  std::string trust{};  // the trust bundle file of an offline verifier
+  // The snapshot's maximum age. The default is the verifier's configured limit.
+  std::optional<uint64_t> max_age_seconds{};
+  // Scans the whole vault for damage. This can take minutes, which is too slow for the web interface's polling.
+  bool reads_whole_vault = false;
   SYMBOLON_FIELDS();
   struct Finding : api::Warning {
     std::string topic;

@@ -1,20 +1,20 @@
 #pragma once
-// Operations for the auditor of an office's log. Of a record, they show at most the register number.
+// Operations for auditing an office's log of who did what. They reveal nothing of a record but its register number.
 
 #include "app/operations/log_entry.h"
 
 namespace symbolon::app {
 
-// Gives the newest lines that match, the oldest of them first.
+// Returns the newest log lines that match the filters, in chronological order.
 struct ShowLog {
   static constexpr Policy kPolicy{"log show", Right::kReadLog, Audit::kNone};
-  std::optional<office::RecordId> id{};  // any version of the record
+  std::optional<office::RecordId> id{};  // filters by record; the id of any of its versions will do
   std::string actor{}, act{};
-  uint64_t before = 0;  // only lines with smaller numbers; 0: all
-  size_t most = office::LogQuery().most;
-  std::string from{}, to{};  // the first and the last day, as YYYY-MM-DD in UTC
-  std::string by_office{};   // the code of the office for which the actor was working
-  std::string number{};      // a register number, or OFFICE:NUMBER
+  uint64_t before = 0;                    // If not 0, only lines with smaller numbers match.
+  size_t most = office::LogQuery().most;  // the maximum number of lines
+  std::string from{}, to{};               // the first and the last day, as YYYY-MM-DD in UTC
+  std::string by_office{};                // the code of the office for which the actor was working
+  std::string number{};                   // a register number, or OFFICE:NUMBER
   SYMBOLON_FIELDS(id, actor, act, before, from, to, by_office, number);
   struct Reply {
     bool ok = false;  // none of the lines is damaged
@@ -27,7 +27,7 @@ struct ShowLog {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the clerks and services that were unusually busy on one of the last seven days.
+// Returns the clerks and services that were unusually busy on one of the last seven days.
 struct ListUnusualDays {
   static constexpr Policy kPolicy{"log unusual", Right::kReadLog, Audit::kNone};
   SYMBOLON_FIELDS();
@@ -36,7 +36,8 @@ struct ListUnusualDays {
     SYMBOLON_FIELDS(day, actor, actor_office, act, count, usual, is_first);
   };
   struct Reply {
-    bool counted = false;  // false unless the vault is shared: no other counts activity
+    // Whether activity is counted at all. Only a vault that several offices share counts it.
+    bool counted = false;
     std::vector<Day> unusual;
     uint64_t more = 0;
     SYMBOLON_FIELDS(counted, unusual, more);
@@ -44,7 +45,7 @@ struct ListUnusualDays {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// The verdict on an export: its first fault, or else the number of its lines and the log's head.
+// The result of checking an exported log: the first fault, or else the line count and the head of the hash chain.
 struct LogExport {
   bool ok = false;
   std::string file, key, fault;
@@ -59,16 +60,19 @@ struct LogExport {
 struct ExportLog {
   static constexpr Policy kPolicy{"log export", Right::kReadLog, Audit::kChange};
   File out{};
-  std::string merged{};                  // the code of an office, for the log of its former vault
-  std::string head{};                    // only the lines after this head of an earlier export
-  std::optional<office::RecordId> id{};  // this and the rest filter a table, as in ShowLog
+  // If set to the code of a merged office, the log of that office's former vault is exported.
+  std::string merged{};
+  std::string head{};  // If set to the head of an earlier export, only later lines are exported.
+  // `id` and the fields below filter a CSV export, with the same meanings as in ShowLog.
+  std::optional<office::RecordId> id{};
   std::string actor{}, act{}, from{}, to{}, by_office{}, number{};
   SYMBOLON_FIELDS(out, head, id, actor, act, from, to, by_office, number);
   using Reply = LogExport;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Checks an export, and that it continues the export `since` or the log that had `head`. It needs no vault.
+// Verifies the exported log in `file`. Also checks that it extends the earlier export `since`, or the log whose head
+// was `head`. It needs no vault.
 struct CheckLog {
   static constexpr Policy kPolicy{"log check", Right::kReadLog, Audit::kNone};
   File file{}, since{};

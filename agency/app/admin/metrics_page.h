@@ -1,5 +1,5 @@
 #pragma once
-// Collects values that are known at one moment, and gives them in the text format of Prometheus.
+// Collects a snapshot of metric values, and serializes it in the Prometheus text format.
 
 #include <prometheus/metric_family.h>
 #include <prometheus/text_serializer.h>
@@ -17,7 +17,7 @@ class MetricsPage {
   void Counter(const char* name, const char* help) {
     metrics_.push_back({name, help, prometheus::MetricType::Counter, {}});
   }
-  // Adds a series to the metric that was named last. The labels keep their order.
+  // Adds a series to the metric of the last Gauge or Counter call. The labels keep their order.
   void Add(uint64_t value, std::vector<prometheus::ClientMetric::Label> labels = {}) {
     prometheus::ClientMetric& series = metrics_.back().metric.emplace_back();
     series.label = std::move(labels);

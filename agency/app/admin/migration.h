@@ -1,6 +1,6 @@
 #pragma once
-// Operations that bring a state to one vault on PostgreSQL (docs/operating/national.md). After an interruption, repeating
-// the request resumes it.
+// Operations that consolidate a country's vaults (encrypted record stores) into one vault on PostgreSQL
+// (docs/operating/national.md). After an interruption, repeat the request to resume.
 
 #include <functional>
 
@@ -12,25 +12,27 @@ namespace symbolon::app {
 struct MoveVault {
   static constexpr Policy kPolicy{"records move", Right::kAdminister, Audit::kChange};
   std::string url{};
-  bool yes = false;  // do not ask
+  bool yes = false;  // skips the confirmation prompt
   struct Reply {
-    Omittable<uint64_t> copied{};  // versions of records; none: the vault was there already
+    // The number of record versions copied. Unset if the vault was already in the database.
+    Omittable<uint64_t> copied{};
     SYMBOLON_FIELDS(copied);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
+// The result of merging one office's vault.
 struct MergedOffice {
   struct Record {
     std::optional<AttestationNumber> attestation_number;
-    std::optional<std::string> number{};  // none: it is erased
+    std::optional<std::string> number{};  // unset if the record is erased
     std::optional<OfficeName> office{};
     std::string record_type{};
     SYMBOLON_FIELDS(attestation_number, number, office);
   };
   struct Conflict {
     std::string kind, advice;
-    std::vector<Record> records{};  // a merged one, and one from elsewhere
+    std::vector<Record> records{};  // the merged record, and the record that it conflicts with
     SYMBOLON_FIELDS(kind, records);
   };
   std::string office;
@@ -41,17 +43,20 @@ struct MergedOffice {
   SYMBOLON_FIELDS(office, records, is_new, staff_left_out, conflicts);
 };
 
-// Takes over other offices' vaults, and tells what is left to do after this and all earlier merges.
+// Merges other offices' vaults into this vault, and reports what is left to do after this and all earlier merges.
 struct MergeVaults {
   static constexpr Policy kPolicy{"records migrate", Right::kAdminister, Audit::kChange, kAddsPeople};
-  std::vector<std::string> merge{};       // CODE=PROFILE
-  std::optional<uint64_t> local_types{};  // as in office::OfficePolicy
+  std::vector<std::string> merge{};  // CODE=PROFILE
+  // A bit mask (office::TypeBit) of the record types whose numbers are unique only within an office.
+  std::optional<uint64_t> local_types{};
   bool yes = false;
   std::function<absl::StatusOr<std::string>(const std::string& code)> passphrase_of{};
-  std::function<void(const MergedOffice&)> on_merged = [](const MergedOffice&) {
-  };                        // called for each merged office, even if a later merge fails
-  std::string as_office{};  // the code of the office that gets the agency's own records
+  // Called for each merged office, even if a later merge fails.
+  std::function<void(const MergedOffice&)> on_merged = [](const MergedOffice&) {};
+  // The code of the office that receives the records which so far belong directly to the agency.
+  std::string as_office{};
 
+  // A merged office whose signing keys have yet to be disabled on the ledger.
   struct KeyToStop {
     std::string office;
     uint32_t number = 0;  // the office's number on the ledger

@@ -1,5 +1,5 @@
 #pragma once
-// Repeats the readiness checks while a desk or a service runs. It reports them to load balancers, Prometheus and the log.
+// Repeats the readiness checks while a server runs, and reports the results to load balancers, Prometheus and the log.
 
 #include <absl/synchronization/mutex.h>
 
@@ -17,16 +17,16 @@
 
 namespace symbolon::app {
 
-// Thread-safe. No method waits for a check: each uses the latest result, and one that is too old is the fault
-// `check_overdue`. Routes and metrics give only reason codes, because a fault's sentence names hosts and files.
+// Thread-safe. The methods use the latest result and never wait for a check. A stale result is reported as the fault
+// `check_overdue`. HTTP responses and metrics contain only reason codes, because fault messages reveal hosts and files.
 class Monitor {
  public:
-  // `application`, `link` and `provider` must outlive this.
-  // With `has_callers_in_vault`, nobody can verify before the vault was opened once.
+  // `application`, `link` and `provider` must outlive the monitor. Set `has_callers_in_vault` if callers are
+  // authenticated against the vault. The server is then not ready to verify until it has opened the vault once.
   Monitor(Application& application, const ClientProfile& profile, const offline::PostLink& link,
           bool has_callers_in_vault, office::OpenIdProvider* provider = nullptr);
 
-  // Answers /ready and /ready/verify with 200 or 503, and no other path.
+  // Answers /ready and /ready/verify with 200 or 503. Returns nullopt for any other path.
   std::optional<http::Response> Readiness(std::string_view path) const;
   // Returns the metrics in the text format of Prometheus.
   std::string Metrics() const;
@@ -52,7 +52,7 @@ class Monitor {
   Faults latest_ ABSL_GUARDED_BY(mutex_);
   std::chrono::steady_clock::time_point checked_ ABSL_GUARDED_BY(mutex_) = std::chrono::steady_clock::now();
   uint64_t failovers_ ABSL_GUARDED_BY(mutex_) = 0;
-  // Counts the fault `turn_held`, which can begin and end between two scrapes.
+  // Counts the fault `turn_held` (another program holds the signing lock), which can come and go between two scrapes.
   uint64_t turns_held_ ABSL_GUARDED_BY(mutex_) = 0;
   std::string primary_;  // only Check uses it
   Faults logged_;        // only LogChanges uses it

@@ -1,6 +1,5 @@
 #pragma once
-// Operations that must be repeated for as long as an office works, and the tasks that repeat them while a desk, a service or
-// a connector runs.
+// An office's recurring maintenance operations, and the background tasks that run them in a server or a connector.
 
 #include <absl/time/time.h>
 
@@ -15,28 +14,30 @@
 
 namespace symbolon::app {
 
-// Waits for at most this long, and returns whether the program is ending. Long work stops then.
+// Waits up to the given duration for shutdown, and returns true if it has begun. Long-running work must then stop.
 using EndsWithin = std::function<bool(absl::Duration)>;
 
-// Makes a backup if the folder has no recent one, and deletes the oldest.
+// Makes a backup unless the backup folder has a recent backup, and deletes the oldest backups.
 struct BackUpIfDue {
   static constexpr Policy kPolicy{"periodic backup", Right::kAdminister, Audit::kChange};
   office::BackupSchedule schedule{};
   struct Reply : Done {
     std::string erasures_stamp{};
   };
-  Reply last{};
+  Reply last{};  // the previous run's reply, which carries state between runs
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives look-up tags to the batches that are new since the last run, unless a large table is being published.
+// Adds look-up tags (the pseudonyms by which other agencies find a record) to the records published since the last run.
+// It does nothing while a large table is being published.
 struct TagNewRecords {
   static constexpr Policy kPolicy{"periodic tagging", Right::kManageLookUps, Audit::kChange};
   struct Reply : Done {
+    // `seen` was the next unused record id during this run. All records with ids below `done_below` are tagged.
     office::RecordId seen{}, done_below{};
     std::chrono::steady_clock::time_point next_full_pass{};
   };
-  Reply last{};
+  Reply last{};  // the previous run's reply, which carries state between runs
   EndsWithin ends_within = [](absl::Duration) { return false; };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -52,18 +53,21 @@ struct PublishStatusLists {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Signs the lists that are due, or older than twelve hours. It does nothing while the vault is missing or locked.
+// Signs the status lists that have pending changes, or are older than twelve hours. It does nothing while the vault is
+// missing or locked.
 struct RenewStatusLists {
   static constexpr Policy kPolicy{"periodic status-lists", Right::kAdminister, Audit::kNone};
   using Reply = Done;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Compares new deaths with the records, and exchanges the notices that are due. A problem with a partner is Unavailable.
+// Matches newly reported deaths against the records, and exchanges pending notices (reports of deaths, births and
+// marriages) with partner offices. Fails with Unavailable if there is a problem with a partner.
 struct ExchangeDueNotices {
   static constexpr Policy kPolicy{"periodic notices", Right::kDecideDeaths, Audit::kChange};
   EndsWithin ends_within = [](absl::Duration) { return false; };
-  bool only_compares = false;  // exchanges no notices; does nothing while the vault is missing or locked
+  // If true, deaths are matched but no notices are exchanged, and a missing or locked vault is skipped.
+  bool only_compares = false;
   using Reply = Done;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -71,12 +75,13 @@ struct ExchangeDueNotices {
 struct PeriodicOptions {
   office::BackupSchedule backups{};  // no backups are made unless it names a folder
   AskPassphrase ask_passphrase{};    // asks for the vault's passphrase
-  bool asks_a_person = true;  // `ask_passphrase` prompts a person, so status lists alone do not call it
+  // Whether `ask_passphrase` is interactive. If so, it is not called merely to sign status lists.
+  bool asks_a_person = true;
   bool exchanges_notices = false;
 };
 
-// Starts the tasks that the profile and the options call for. They stop when the result is destroyed, and `application` must
-// outlive them. A passphrase unlocks the vault for the tasks only, not for the application's other callers.
+// Starts the tasks that the profile and the options call for. They stop when the result is destroyed, and `application`
+// must outlive them. A passphrase unlocks the vault for the tasks only, not for the application's other callers.
 absl::StatusOr<std::list<PeriodicTask>> StartPeriodicTasks(Application& application,
                                                            const PeriodicOptions& options);
 

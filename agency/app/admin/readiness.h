@@ -6,11 +6,12 @@
 
 namespace symbolon::app {
 
-// Checks the nodes, the signing key, the database, and whether the vault is current.
-// A vault file that a passphrase locks is no fault, nor is that of a new office, which does not exist yet.
+// Checks the nodes, the signing key and the database, and that the vault was not rolled back. A vault file that is
+// locked by a passphrase, or that a new office has not created yet, does not count as a fault.
 struct CheckReadiness {
   static constexpr Policy kPolicy{"periodic readiness", Right::kVerify, Audit::kNone, kIsUrgent};
-  bool probes_nodes_and_token = true;  // `doctor` has its own, slower checks of these
+  // `doctor` turns this off, because it has slower checks of the nodes and of the token that holds the signing key.
+  bool probes_nodes_and_token = true;
   struct Reply : Done {
     Checkup checkup{};         // its urgent faults prevent changes to records
     bool is_readable = false;  // no fault keeps the vault from being opened
@@ -19,7 +20,7 @@ struct CheckReadiness {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the cause and the remedy of an error. One without a known reason becomes `no_vault`.
+// Converts an error to a Fault with a cause and a remedy. An error without a known reason code gets `no_vault`.
 Fault FaultOfOffice(const ClientProfile& profile, const absl::Status& error);
 
 }  // namespace symbolon::app

@@ -5,8 +5,8 @@
 
 namespace symbolon::app {
 
-// Fails with Unavailable (`signing_key_replaced`) if the office's batch key was rotated, and this server lacks the new one.
-// It needs no vault. If no node answers, it goes by the members that it has last seen.
+// Fails with Unavailable (`signing_key_replaced`) if the office's signing key was rotated, and this server lacks the
+// new key. It needs no vault. If no node answers, it uses its cached list of the network's members and their keys.
 absl::Status CheckSigningKey(Context& context);
 
 }  // namespace symbolon::app

@@ -1,6 +1,6 @@
 #pragma once
-// Operations on the offices that share a vault, on their clerks, auditors and named tokens, and on the rules for approvals.
-// New people and tokens belong to the office for which the caller acts.
+// Operations on the offices that share a vault, on their clerks, auditors and named tokens, and on the rules for
+// approvals. New people and tokens belong to the office for which the caller acts.
 
 #include "app/core/application.h"
 #include "app/core/record_view.h"
@@ -13,13 +13,15 @@ struct StaffName {
   SYMBOLON_FIELDS(name);
 };
 
+// Requires a second person's approval for one kind of action (`act`).
 struct ApprovalRule {
   std::string act;
-  std::optional<uint64_t> above;  // records in 24 hours that need no approval; none: the rule is lifted
+  // How many records in 24 hours need no approval. Unset if the rule was removed.
+  std::optional<uint64_t> above;
   SYMBOLON_FIELDS(act, above);
 };
 
-// Gives a person a log-in. From then on, the desk asks everybody to log in.
+// Creates a log-in for a person. From then on, the desk (the web interface) requires everybody to log in.
 struct AddClerk {
   static constexpr Policy kPolicy{"clerk add", Right::kAdminister, Audit::kChange};
   std::string name{};
@@ -32,8 +34,8 @@ struct AddClerk {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Adds the new people of a table, and writes their random passphrases to `out`. People whom the table lists under another
-// office are moved there.
+// Adds the new people of a table, and writes their random passphrases to `out`. People whom the table lists under
+// another office are moved there.
 struct ImportClerks {
   static constexpr Policy kPolicy{"clerk import", Right::kAdminister, Audit::kChange};
   std::string file{}, out{};
@@ -41,8 +43,10 @@ struct ImportClerks {
   struct Reply {
     uint64_t added = 0;
     std::optional<std::string> file;
-    uint64_t left_out = 0;
-    std::vector<std::string> leavers{};  // as in office::ImportedStaff
+    uint64_t left_out = 0;  // the number of rows that say that the person has left
+    // People who can still log in, although the table says that they have left, or omits them from their office and
+    // role.
+    std::vector<std::string> leavers{};
     TableAccountView table{};
     std::vector<std::string> moved{};
     SYMBOLON_FIELDS(added, file, left_out, leavers, table, moved);
@@ -56,7 +60,7 @@ struct AddToken {
   std::string name{};
   std::vector<std::string> may{};  // the token's rights, from TokenRightNames()
   bool exempt = false;             // the rules for approvals do not apply to the token
-  uint32_t quota = 0;  // With the right "visas", the token may ask about so many passports in a day.
+  uint32_t quota = 0;              // how many passports a token with the right "visas" may query per day
   struct Reply {
     std::string name, token;
     SYMBOLON_FIELDS(name, token);
@@ -64,17 +68,19 @@ struct AddToken {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Ends a log-in or a token, with its sessions, requests and approvals.
+// Removes a log-in or a token, and cancels its sessions, requests and approvals.
 struct RemoveClerk {
   static constexpr Policy kPolicy{"clerk remove", Right::kAdminister, Audit::kChange};
   std::string name{};
   struct Reply : StaffName {
+    // `lacks_approver` means that approval rules remain, but nobody is left to approve. `ends_logins` means that nobody
+    // is left at all, so a desk that is started from now on requires no log-in.
     bool lacks_approver = false, ends_logins = false;
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives a clerk another office, which ends their sessions, requests, approvals and drafts.
+// Moves a clerk to another office, and cancels the clerk's sessions, requests, approvals and drafts.
 struct MoveClerk {
   static constexpr Policy kPolicy{"clerk move", Right::kAdminister, Audit::kChange};
   std::string name{};
@@ -100,7 +106,8 @@ struct SetClerkPassphrase {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Changes the caller's passphrase. At a desk, the present one is required, and a wrong one counts as a failed log-in.
+// Changes the caller's passphrase. At the desk, `present` must be the current passphrase, and a mismatch counts as a
+// failed log-in.
 struct ChangeOwnPassphrase {
   static constexpr Policy kPolicy{"clerk own-passphrase", Right::kOwnLogIn, Audit::kChange};
   std::string present{}, next{};
@@ -109,14 +116,15 @@ struct ChangeOwnPassphrase {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the people, tokens and rules. A caller who has named an office gets only that office's people and tokens.
+// Returns the people, tokens and rules. A caller who has named an office gets only that office's people and tokens.
 struct ListStaff {
   static constexpr Policy kPolicy{"clerk list", Right::kReadLog, Audit::kNone};
   struct Member {
     std::string name, role;
     Omittable<std::string> office{};
-    Omittable<std::vector<std::string>> may{};
-    Omittable<bool> exempt{}, by_provider{}, removed{}, supervisor{};  // true, or left out
+    Omittable<std::vector<std::string>> may{};  // a token's rights
+    // Each flag is either true or omitted. `by_provider` means that the person logs in through OpenID.
+    Omittable<bool> exempt{}, by_provider{}, removed{}, supervisor{};
     SYMBOLON_FIELDS(name, role, office, may, exempt, by_provider, removed, supervisor);
   };
   struct Reply {
@@ -162,8 +170,9 @@ struct ListOffices {
 struct SetOffices {
   static constexpr Policy kPolicy{"clerk set-offices", Right::kAdminister, Audit::kChange};
   std::string file{}, print{};
-  std::optional<uint64_t> local_types{};  // as in office::OfficePolicy
-  std::vector<std::string> said{};        // answers to questions about the table, as QUESTION=ANSWER
+  // A bit mask (office::TypeBit) of the record types whose numbers are unique only within an office.
+  std::optional<uint64_t> local_types{};
+  std::vector<std::string> said{};  // answers to questions about the table, as QUESTION=ANSWER
   struct Reply : OfficeSettings {
     Omittable<uint64_t> added{}, changed{}, not_listed{};
     Omittable<TableAccountView> table{};

@@ -1,6 +1,6 @@
 #pragma once
-// A supervisor's operations. Each stays within the supervisor's jurisdiction, and shows nothing of other offices' restricted
-// records.
+// Operations for a supervisor, a clerk who also manages log-ins. They are limited to the supervisor's jurisdiction
+// (their office and all offices below), and reveal nothing about records that other offices have restricted.
 
 #include <optional>
 #include <string>
@@ -11,10 +11,10 @@
 
 namespace symbolon::app {
 
-// Gives the offices from which a page lets any clerk choose, in the order of their codes.
+// Lists the offices for a selection list in the web interface, ordered by code. Any clerk may call it.
 struct ListOfficeNames {
   static constexpr Policy kPolicy{"records offices", Right::kRead, Audit::kNone};
-  bool own = false;  // only those of the jurisdiction, beginning with the caller's
+  bool own = false;  // lists only the caller's jurisdiction, with the caller's office first
   SYMBOLON_FIELDS(own);
   struct Reply {
     std::vector<OfficeName> offices;
@@ -23,12 +23,13 @@ struct ListOfficeNames {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the offices of the jurisdiction, ten at a time: the caller's own first, and the others by their codes.
+// Returns the offices of the jurisdiction, ten at a time: the caller's own first, and the others by their codes.
 // The counts of an office include those of all offices below it.
 struct ShowOverview {
   static constexpr Policy kPolicy{"clerk overview", Right::kSupervise, Audit::kNone};
-  std::string search{};  // only the offices that have this in their code or name, or in the name of a clerk
-  uint64_t skip = 0;     // the number of offices to skip
+  // Lists only the offices whose code or name, or the name of one of whose clerks, contains this text.
+  std::string search{};
+  uint64_t skip = 0;        // the number of offices to skip
   bool by_backlog = false;  // gives all offices at once, the largest backlog first
   SYMBOLON_FIELDS(search, skip, by_backlog);
   struct Clerk {
@@ -49,7 +50,8 @@ struct ShowOverview {
     std::vector<Office> offices;
     uint64_t total = 0;             // offices on all pages
     std::vector<std::string> days;  // the last 30, in UTC
-    // After a recovery, these two wait for a supervisor of the whole state.
+    // Steps of a vault recovery that wait for a nationwide supervisor: revoking the attestations whose records were
+    // lost, and resuming the sending of notices to partners.
     bool lost_attestations = false, notices_stopped = false;
     Omittable<uint64_t> lost_count{};  // the attestations that would be revoked, if the ledger can be asked
     SYMBOLON_FIELDS(offices, total, days, lost_attestations, notices_stopped, lost_count);
@@ -57,17 +59,19 @@ struct ShowOverview {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Removes a clerk, or asks a second clerk to approve one of the other changes (office/national/supervision.h).
+// Removes a clerk at once, or requests a second clerk's approval to add a clerk, move a clerk or reset a passphrase
+// (office/national/supervision.h).
 struct ManageClerk {
   static constexpr Policy kPolicy{"clerk manage", Right::kSupervise, Audit::kChange};
   std::string change{};  // "add", "move", "reset" or "remove"
   std::string name{};
-  std::string to{};  // the code of the clerk's new office; empty: the caller's own
+  std::string to{};  // the code of the clerk's new office; defaults to the caller's office
   SYMBOLON_FIELDS(change, name, to);
   struct Reply {
     std::string name;
     Omittable<uint64_t> request{};
-    Omittable<std::string> first_part{};  // the first part of the new passphrase, shown only once
+    // The supervisor's part of the new passphrase, shown only once. The approver gets the second part.
+    Omittable<std::string> first_part{};
     SYMBOLON_FIELDS(name, request, first_part);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

@@ -1,5 +1,5 @@
 #pragma once
-// The daemon of `symbolon office`, which runs beside a civil registry and publishes what that registers.
+// The daemon of `symbolon office`, which runs beside a civil registry system and publishes the system's registrations.
 
 #include <functional>
 #include <string>
@@ -12,15 +12,16 @@ namespace symbolon::app {
 // The connector's name in the office's log.
 inline constexpr char kOpenCrvsConnector[] = "OpenCRVS";
 
-// Takes what the daemon reports: texts for people, and objects for scripts. None has names or attributes.
+// Callbacks for the daemon's output: messages for people, and JSON for scripts. The output never contains personal
+// names or record attributes.
 struct ConnectorOutput {
   Note good, doubtful, bad, note;
   std::function<void(const absl::Status&)> error;
   std::function<void(const Json&)> object;
 };
 
-// Runs the configured connectors for the office with this code, and returns only if they cannot start. The application must
-// be unlocked. The next start finishes what was begun, so the program may be ended at any moment.
+// Runs the configured connectors for the given office, and returns only if they cannot start. Call Application::Unlock
+// first. The process may be killed at any moment, because the next start finishes interrupted work.
 absl::Status RunConnectors(Application& application, const office::OfficeSettings& settings,
                            const std::string& office_code, const ConnectorOutput& output);
 

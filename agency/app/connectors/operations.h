@@ -1,6 +1,6 @@
 #pragma once
-// The operations of the connectors to OpenCRVS and to a watched folder. A request refers to the state that its connector
-// keeps between calls.
+// Operations for the connectors, which publish records from OpenCRVS (a civil registry system) or from a watched
+// folder. Reference members of a request point to state that the connector keeps between calls.
 
 #include <absl/time/time.h>
 
@@ -22,14 +22,15 @@ class WatchedFolder;
 
 namespace symbolon::app {
 
-// Checks that the connector can act for its office, and warns if that has rules for approval.
+// Checks that the connector can act for its office, and warns if the office has approval rules.
 struct CheckConnector {
   static constexpr Policy kPolicy{"office check", Right::kPublish, Audit::kNone};
   using Reply = Done;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives one thread a connection to the queue of triggers, which has ids of events and nothing of any record.
+// Opens a connection, for use by one thread, to the queue of events that OpenCRVS has announced. The queue holds only
+// event ids, and no record data.
 struct OpenEventQueue {
   static constexpr Policy kPolicy{"office queue", Right::kFollowRegister, Audit::kNone};
   struct Reply : Done {
@@ -38,7 +39,7 @@ struct OpenEventQueue {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Removes an event from the queue of triggers. Fails with NotFound if it is not queued.
+// Removes an event from the queue. Fails with NotFound if it is not queued.
 struct ForgetEvent {
   static constexpr Policy kPolicy{"office forget", Right::kFollowRegister, Audit::kNone};
   std::string event{};
@@ -49,12 +50,13 @@ struct ForgetEvent {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// An error after the work has begun is in `stopped`, so that the caller also learns what was done until then.
+// The result of syncing with OpenCRVS. An error that interrupts the work is returned in `stopped`, so that the caller
+// still gets the partial results.
 struct FollowedRegister : office::SyncSummary {
   absl::Status stopped;
 };
 
-// Makes the ledger follow the queued events that are due. The reply has only the problems that are new.
+// Applies the queued events that are ready for processing to the ledger. The reply lists only new problems.
 struct FollowEvents {
   static constexpr Policy kPolicy{"office events", Right::kFollowRegister, Audit::kChange, kAddsPeople};
   office::EventWorker& worker;
@@ -62,7 +64,7 @@ struct FollowEvents {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Compares the vault with OpenCRVS, and makes up for triggers that never came.
+// Compares the vault with OpenCRVS, and applies the changes whose notifications never arrived.
 struct SyncRegister {
   static constexpr Policy kPolicy{"office sync", Right::kFollowRegister, Audit::kChange, kAddsPeople};
   office::OpenCrvsSettings settings{};
@@ -75,21 +77,23 @@ struct SyncRegister {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Signs the status lists against which paper credentials are checked, if the profile has any. Fails with FailedPrecondition
-// if the vault lacks records, because its lists would be wrong.
+// Signs the status lists against which paper credentials are checked, if the profile has any. Fails with
+// FailedPrecondition if the vault lacks records, because its lists would be wrong.
 struct SignPaperStatuses {
   static constexpr Policy kPolicy{"office lists", Right::kFollowRegister, Audit::kNone};
-  bool only_if_due = false;
+  bool only_if_due = false;  // signs only if a list needs renewal
   using Reply = Done;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Signs the code that OpenCRVS prints on a birth certificate. office/connectors/paper_credential.h lists the refusals.
+// Signs the content of the QR code that OpenCRVS prints on a birth certificate. Fails with Unavailable until the record
+// is on the ledger, with FailedPrecondition if it is revoked or suspended, with OutOfRange if it does not fit into the
+// code, and with ResourceExhausted after ten requests that did not match the record.
 struct IssuePaperCredential {
   static constexpr Policy kPolicy{"office paper", Right::kPrint, Audit::kChange, kIsFrequent};
   const documents::DocumentSigner& signer;
   const documents::Json& request;
-  std::map<RecordId, int>& wrong_requests;
+  std::map<RecordId, int>& wrong_requests;  // counts the mismatched requests for each record
   struct Reply {
     std::string credential;
     SYMBOLON_FIELDS(credential);
@@ -97,7 +101,7 @@ struct IssuePaperCredential {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Publishes the good rows of a file that the folder has given, and moves it to done/ or refused/.
+// Publishes the valid rows of a file from the watched folder, and moves the file to done/ or refused/.
 struct PublishWatchedFile {
   static constexpr Policy kPolicy{"office watch", Right::kPublish, Audit::kChange, kAddsPeople | kIsFrequent};
   office::WatchedFolder& folder;
@@ -105,6 +109,7 @@ struct PublishWatchedFile {
   struct Reply {
     bool ok = false;
     uint64_t attested = 0, unchanged = 0, refused = 0;
+    // `twice_file` lists the people who seem to be registered twice.
     std::string file, refused_file, twice_file, warnings_file;
     SYMBOLON_FIELDS(ok, file, attested, unchanged, refused, twice_file, warnings_file);
   };

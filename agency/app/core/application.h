@@ -1,5 +1,6 @@
 #pragma once
-// The one entry to a registry for commands, the desk, the service, connectors and periodic tasks.
+// The single entry point through which all front ends run operations: the command line, the desk (web interface), the
+// API service, connectors and periodic tasks.
 
 #include <absl/status/statusor.h>
 
@@ -25,25 +26,28 @@ class PostLink;
 
 namespace symbolon::app {
 
-// What a post accepts when it checks papers, and whom it trusts. No request can change this.
+// The verification policy of a post (a place that checks documents, such as a border crossing). No request can override
+// it.
 struct PostOptions {
   static constexpr uint64_t kMsPerDay = 86'400'000;
 
-  // The maximum age of a status.
+  // The maximum age of a status proof or snapshot.
   uint64_t max_age_seconds = identity::VerifyOptions().max_status_age_ms / 1000;
   uint64_t max_trust_age_days = identity::VerifyOptions().max_trust_age_ms / kMsPerDay;
-  size_t signatures = 0;                  // the voter signatures required; 0: a majority
-  std::vector<std::string> distrusted{};  // former voters, whose signatures in a code do not count
-  bool by_snapshot = false;               // judge by the synced snapshot also while nodes answer
+  size_t signatures = 0;                  // how many voting nodes must have signed; 0 means a majority
+  std::vector<std::string> distrusted{};  // former voting nodes, whose signatures in a QR code are ignored
+  bool by_snapshot = false;               // uses the local status snapshot even while nodes are reachable
   bool accepts_expired = false;
-  std::string trust_file{};   // the bundle for checks without a node; empty: the one beside the profile
-  std::string csca_folder{};  // if it has files, chips are checked against them
+  // The trust bundle for offline checks. If empty, the bundle beside the client profile is used.
+  std::string trust_file{};
+  // A folder of country signing CA certificates. If it has files, passport chips are checked against them.
+  std::string csca_folder{};
 };
 
 class Connections;
 
 using AskPassphrase = std::function<absl::StatusOr<std::string>()>;
-// Reads the first line of a file. An error has the reason `passphrase_needed`.
+// Returns a callback that reads the first line of `file`. Its errors have the reason `passphrase_needed`.
 AskPassphrase PassphraseInFile(const std::string& file);
 
 // Refuses a passphrase that is too short, with the reason `short_passphrase`.
@@ -52,21 +56,24 @@ absl::Status CheckNewPassphrase(std::string_view passphrase);
 // What a front end adds to any request: the caller's reason, and the ways to reach the caller while the operation runs.
 struct CallOptions {
   office::Why why{};
-  AskPassphrase ask_passphrase{};  // asks for the vault's passphrase; null: nobody can be asked
-  std::function<absl::Status(const std::string& question)> confirm{};  // null: no person is there
-  Note note = NoNote;                                                  // a remark on the work under way
-  Note warn = NoNote;  // something that the caller must learn, also if the operation succeeds
-  // A `total` of 0 is unknown. An empty `stage` says that the last one has ended.
+  AskPassphrase ask_passphrase{};  // asks for the vault's passphrase; null if nobody can be asked
+  // Asks the user a yes/no question. Null if the call is not interactive.
+  std::function<absl::Status(const std::string& question)> confirm{};
+  Note note = NoNote;  // receives informational messages
+  Note warn = NoNote;  // receives warnings, which the caller must see even on success
+  // Reports progress. `total` is 0 if it is unknown. An empty `stage` means that the previous stage has ended.
   std::function<void(std::string_view stage, uint64_t done, uint64_t total)> progress = [](auto...) {};
-  std::function<void(const Json&)> emit = [](const Json&) {};  // takes the results that come before the reply
+  // Receives the results that are streamed before the reply.
+  std::function<void(const Json&)> emit = [](const Json&) {};
   // A periodic task passes the vault's key here, so that it asks for a passphrase only once.
   std::shared_ptr<const office::VaultKey> vault_key{};
 };
 
 struct ApplicationOptions {
   std::string profile_file;
-  Note note = NoNote;  // receives remarks outside any call, such as that another node is asked
-  // A server has many callers. Their changes share batches, and a passphrase counts for one call unless Unlock took it.
+  Note note = NoNote;  // receives messages outside any call, such as a switch to another node
+  // On a server, the changes of concurrent callers are batched together, and a passphrase unlocks the vault for one
+  // call only, unless it was given to Unlock.
   bool is_server = false;
   int retry_for_ms = 120'000;  // how long a change is retried while the network is unreachable
   PostOptions post{};
@@ -87,10 +94,11 @@ class Application {
   absl::Status Authorize(const Principal& caller, Right right);
   // Opens the vault and keeps its key, so that no call needs the passphrase. With `create`, a missing vault is made.
   absl::Status Unlock(const AskPassphrase& ask_passphrase, bool create = false);
-  // Authenticates a clerk or an auditor at a terminal. Unauthenticated: `wrong_login` or `shut_out`.
+  // Authenticates a clerk or an auditor at a terminal. Fails with Unauthenticated (`wrong_login` or `shut_out`).
   absl::StatusOr<Principal> LogIn(const std::string& name, const AskPassphrase& of_person,
                                   const AskPassphrase& of_vault);
-  // Authenticates the users of a desk. `place` is the vault, and empty for a profile that has none.
+  // Returns the session manager that authenticates a desk's users. `place` is the vault's location, or empty if the
+  // profile has no vault.
   office::Sessions DeskSessions(std::string place, office::OpenIdProvider* provider);
 
   // Keeps the post's trust bundle and snapshot current from now on. A server calls it once, before its first operation.

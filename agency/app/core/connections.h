@@ -1,5 +1,6 @@
 #pragma once
-// What the application keeps between calls: the vault's key, the write queue, and bounded pools of connections.
+// The state that the application keeps between calls: the key of the vault (the encrypted record store), the write
+// queue, and bounded connection pools.
 
 #include <atomic>
 #include <chrono>
@@ -38,17 +39,17 @@ class Connections {
   // Returns the profile's role, which is read once.
   absl::StatusOr<std::string> ProfileRole();
 
-  // Leases an open vault, not yet bound to a caller. With `create`, a missing one is made, unless it belongs on a database
-  // server. `from_reserve` uses a separate pool, so that callers who wait for the signing lock cannot block log-ins,
-  // verifying and background work.
+  // Leases an open vault, not yet bound to a caller. With `create`, a missing vault is created, unless it belongs on a
+  // database server. `from_reserve` uses a separate pool, so that callers who wait for the signing lock cannot block
+  // log-ins, verification and background work.
   absl::StatusOr<std::shared_ptr<office::Vault>> LeaseVault(const ClientProfile& profile,
                                                             const AskPassphrase& ask_passphrase,
                                                             bool create = false,
                                                             const office::VaultKey* callers_key = nullptr,
                                                             bool from_reserve = false);
   absl::StatusOr<std::shared_ptr<api::Client>> LeaseNodes(const ClientProfile& profile);
-  // Leases a checker that asks the profile's nodes, uses the post's trust bundle, or falls back from the first to the
-  // second.
+  // Leases a document checker that queries the profile's nodes, or uses the offline trust bundle. If both flags are
+  // set, the bundle is the fallback.
   absl::StatusOr<std::shared_ptr<PaperChecker>> LeaseChecker(bool asks_nodes, bool uses_bundle);
   offline::PostLink& StartSyncing() {
     return link_.emplace(offline::Post{options_.post.trust_file, options_.profile_file});
@@ -64,18 +65,23 @@ class Connections {
   absl::StatusOr<office::VaultKey> PresentKey();
   // Returns the kept vault key, or null if there is none yet.
   std::shared_ptr<const office::VaultKey> key();
-  // Returns the write queue on a server that has the vault's key. Otherwise returns null, and each call signs by itself.
+  // Returns the write queue on a server that has the vault's key. Otherwise returns null, and each call signs by
+  // itself.
   office::WriteQueue* queue() { return options_.is_server && key() != nullptr ? &queue_ : nullptr; }
-  // The reporter works only while the vault opens without a passphrase.
+  // Returns the object that reports the statuses and receipts of records. It works only while the vault opens without a
+  // passphrase.
   office::RecordReporter& reporter() { return *reporter_; }
-  // Returns the reporter for calls that print. It has its own queue, so that no other call waits for the voters' signatures.
+  // Returns a second reporter, for printing certificates. Printing waits for the nodes' signatures, so it has a
+  // separate queue and delays no other call.
   office::RecordReporter& printer() { return *printer_; }
 
   office::VaultWatch& watch() { return watch_; }
-  // VaultWatch::IsCurrent for a call that leases no vault. If it returns false, ask VaultWatch::Check.
+  // Checks quickly, for a call that has leased no vault, that the vault was not rolled back. If it returns false, run
+  // the full VaultWatch::Check.
   bool IsVaultCurrent();
 
  private:
+  // Answers a batch of concurrent IsVaultCurrent calls.
   void AnswerWatchers(const std::vector<bool*>& answers);
 
   struct NodeLink {
@@ -93,10 +99,11 @@ class Connections {
   absl::Mutex mutex_;
   std::string profile_role_ ABSL_GUARDED_BY(mutex_);
   std::shared_ptr<const office::VaultKey> key_ ABSL_GUARDED_BY(mutex_);
-  std::optional<AskPassphrase> later_ ABSL_GUARDED_BY(mutex_);  // from UnlockLater until the key is kept
-  std::atomic<bool> was_file_ = false;                          // The vault was a file when its key was kept.
-  std::atomic<bool> has_mappings_ = false;  // The folder of an older release was imported.
-  // A desk runs up to 64 jobs at once.
+  // The argument of UnlockLater, stored until `key_` is set.
+  std::optional<AskPassphrase> later_ ABSL_GUARDED_BY(mutex_);
+  std::atomic<bool> was_file_ = false;      // whether the vault was a file when `key_` was set
+  std::atomic<bool> has_mappings_ = false;  // whether an older release's mapping files were imported
+  // The web interface runs up to 64 jobs at once.
   Pool<office::Vault> vaults_{"connections to the vault", {.leased = 64, .idle = 8}};
   Pool<office::Vault> reserve_{"connections to the vault", {.leased = 16, .idle = 4}};
   Pool<office::Vault> watched_{"connections to the vault", {.leased = 1, .idle = 1}};
@@ -110,8 +117,8 @@ class Connections {
   office::VaultWatch watch_;
 };
 
-// Returns what opens the profile's vault: its key file, or else the passphrase. Without `ask_passphrase`, a vault that has
-// one is refused with the reason `passphrase_needed`.
+// Returns the means to open the profile's vault: its key file, or else the passphrase. If a passphrase is required and
+// `ask_passphrase` is null, opening fails with the reason `passphrase_needed`.
 office::Opener OpenerOf(const ClientProfile& profile, const AskPassphrase& ask_passphrase);
 
 }  // namespace symbolon::app

@@ -1,5 +1,6 @@
 #pragma once
-// What an operation works with during one call. Only the .cc files of app/ include this.
+// The per-call context, which gives an operation its caller, the vault (the encrypted record store) and the ledger's
+// nodes. Only the .cc files of app/ include this header.
 
 #include <map>
 #include <memory>
@@ -14,17 +15,21 @@
 
 namespace symbolon::app {
 
+// Options for Context::OpenVault.
 struct VaultNeeds {
-  bool create = false;       // a missing vault is made
-  bool any_network = false;  // the operation uses no attestation number, so the vault may be a predecessor's
-  bool even_if_behind = false;  // the operation recovers the vault, or a server needs it to start
+  bool create = false;  // creates the vault if it is missing
+  // Accepts a vault that belongs to a former network. Set it only if the operation uses no attestation number.
+  bool any_network = false;
+  // Accepts a vault that was rolled back. Set it to recover the vault, or to let a server start.
+  bool even_if_behind = false;
 };
 
-// What Context::View does with a record that is hidden from the caller, erased, or waiting for a decision after a recovery.
+// What Context::View does with a record that is hidden from the caller, erased, or waiting for a decision after a
+// recovery.
 enum class IfWithheld : uint8_t {
   kFail,
   kSkip,
-  kNumberOnly,  // as kSkip, but a record that waits comes without its attributes
+  kNumberOnly,  // like kSkip, but a record that awaits a decision is returned without attributes
 };
 
 // Collects the `id` of each item in these lists.
@@ -45,43 +50,49 @@ class Context {
   Connections& connections() { return connections_; }
   const std::string& profile_file() const { return connections_.options().profile_file; }
 
-  // OpenProfile, OpenVault and OpenRegistrar each include the steps before them, and do nothing the second time. profile(),
-  // vault() and registrar() may be used once the matching call has succeeded.
+  // OpenProfile, OpenVault and OpenRegistrar each include the steps before them, and do nothing the second time.
+  // profile(), vault() and registrar() may be used once the matching call has succeeded.
   absl::Status OpenProfile();
-  // Opens the vault in the caller's name. Fails with Unauthenticated (`login_needed`) if the caller's log-in or token has
-  // ended, and with Unavailable (`vault_behind`) if the vault was rolled back. Author() checks that too, and every access to
-  // a record passes through one of the two.
+  // Opens the vault on behalf of the caller. Fails with Unauthenticated (`login_needed`) if the caller's log-in or
+  // token is no longer valid, and with Unavailable (`vault_behind`) if the vault was rolled back. Author() also detects
+  // a rollback, and every access to a record goes through OpenVault() or Author().
   absl::Status OpenVault(VaultNeeds needs = {});
-  // Waits for the signing lock (the "turn to sign"), and holds it until the call ends. A short change uses Submit instead.
+  // Opens the registrar, which signs and submits changes. Waits for the signing lock (the "turn" in function names),
+  // and holds it until the call ends. For a short change, use Submit instead. Set `moves_vault` only to move the vault
+  // to a new network.
   absl::Status OpenRegistrar(bool moves_vault = false);
   ClientProfile& profile() { return profile_.value(); }
   office::Vault& vault() { return *vault_.value().lease; }
   office::Registrar& registrar() { return *registrar_.value(); }
-  // Holds the signing lock only while the result lives, so long work can let others sign in between. The vault must be open.
+  // Holds the signing lock only while the result lives, so long work can let others sign in between. The vault must be
+  // open.
   absl::StatusOr<std::unique_ptr<office::Registrar>> NewRegistrar(bool moves_vault = false);
   // Releases the vault and the signing lock. Call it before a long wait.
   void CloseVault();
   // Returns a connection to the nodes.
   absl::StatusOr<std::shared_ptr<api::Client>> Nodes();
 
-  // The one way from stored records to what a caller sees. It checks jurisdiction and restriction, and writes the log line
-  // of the operation's audit rule before it returns. A hidden record fails with the same NotFound as a missing one.
+  // Converts stored records to views for the caller; there is no other way to show a record. It checks the caller's
+  // access, and writes the operation's audit log line before it returns. A hidden record fails with the same NotFound
+  // as a missing record.
   absl::StatusOr<std::vector<RecordView>> View(const std::vector<RecordId>& ids, IfWithheld if_withheld);
   absl::StatusOr<RecordView> View(RecordId id);
-  // Like View, but returns a map, for ids that are in another order or repeat. Without ids, it needs no vault.
+  // Like View, but returns a map, for callers that look records up in another order or repeatedly. If `ids` is empty,
+  // no vault is needed.
   absl::StatusOr<std::map<RecordId, RecordView>> ViewById(const std::vector<RecordId>& ids,
                                                           IfWithheld if_withheld);
 
-  // Has the executor carry out a change in the caller's name. On a server it shares a batch with those of other callers,
-  // and the vault is closed meanwhile: open it again if you need it afterwards.
+  // Executes a change on behalf of the caller. A server batches it with other callers' changes, and closes the vault
+  // meanwhile, so call OpenVault again if you need the vault afterwards.
   absl::Status Submit(office::Mutation& mutation);
   // Runs `work` in the caller's name under the signing lock, and then releases the lock.
   absl::Status WithTurn(const office::TurnWork& work);
-  // Returns the caller and its reason, for the write queue and the reporter. These check a token themselves, so this opens
-  // no vault for one.
+  // Returns the caller and the caller's stated reason, for the write queue and the RecordReporter. Both validate tokens
+  // themselves, so for a caller with a token this usually opens no vault.
   absl::StatusOr<office::Author> Author();
 
-  // An act on one record calls this first. If the act then has to wait for an approval, `request` is kept (kept_call.h).
+  // An operation on a single record calls this first. If the operation turns out to need a second clerk's approval,
+  // `request` is saved so that it can be finished later (kept_call.h).
   template <typename Operation>
   void KeepIfAsked(const Operation& request) {
     if (caller_.actor().kind == office::Actor::Kind::kClerk) Keep(Encode(request));
@@ -89,7 +100,8 @@ class Context {
   // Lets an operation call another in the caller's name. Close the vault first.
   Application& application() { return application_; }
 
-  // OK if the request has said `yes`, or a person agrees now. Otherwise a FailedPrecondition that quotes the question.
+  // Returns OK if `yes` is set or the user confirms. Otherwise fails with a FailedPrecondition that quotes the
+  // question.
   absl::Status Confirm(bool yes, const std::string& question) const;
 
  private:
@@ -107,7 +119,7 @@ class Context {
         caller_(caller),
         policy_(policy),
         options_(options) {}
-  // Completes the audit rule, and returns the status of the call.
+  // Writes any audit log line that is still required, and returns the status of the call.
   absl::Status Finish(absl::Status result);
   absl::Status RememberChange();
   void Keep(Json request);
@@ -124,13 +136,14 @@ class Context {
   std::set<RecordId> logged_;
   Json kept_request_;
   uint64_t kept_at_ms_ = 0;
-  bool is_current_ = false;  // the vault was found current during this call
+  bool is_current_ = false;  // whether the vault has passed the rollback check during this call
 };
 
-// Fails with `vault_behind` if a vault on a database server was rolled back, or its lost attestations are not revoked yet.
+// Fails with `vault_behind` if a vault on a database server was rolled back, or if the attestations whose records it
+// has lost are not revoked yet.
 absl::Status CheckVaultIsCurrent(Context& context);
 
-// Warns if a recovery waits for decisions.
+// Warns if a restored vault still has items that a clerk must decide.
 absl::Status WarnOfRecovery(office::Vault& vault, const Note& warn);
 
 // Fails if a new file cannot be made at this path. Call it before an act that uses up an approval.

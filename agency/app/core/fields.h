@@ -15,7 +15,7 @@
 
 namespace symbolon::app {
 
-// The path of a file in a request. A page cannot give a path: it names one of its own files at the desk.
+// The path of a file in a request. A web page cannot send a path; it sends the name of one of its files on the server.
 struct File : std::string {
   using std::string::string;
   File(std::string path) : std::string(std::move(path)) {}  // NOLINT(google-explicit-constructor)
@@ -68,12 +68,12 @@ Json Encode(const T& value) {
 
 // The InvalidArgument for a request that has an unknown field, or a value of the wrong kind.
 absl::Status UnknownInRequest(std::string_view what);
-// Reads a text that is not empty.
+// Decodes a non-empty string.
 absl::StatusOr<std::string> DecodeText(const Json& json);
-// Reads a whole number from 0, which may be written as a text. OutOfRange if that text is no such number.
+// Decodes a non-negative integer from a JSON number or string. Fails with OutOfRange if the string is invalid.
 absl::StatusOr<uint64_t> DecodeNumber(const Json& json);
 
-// Sets the fields that `json` has. A single value and a list of one value stand for each other.
+// Sets the fields that are present in `json`. A single value and a one-element list are interchangeable.
 template <typename T>
 absl::Status Decode(const Json& json, const ResolveFile& resolve, T& value) {
   if constexpr (HasFields<T>) {

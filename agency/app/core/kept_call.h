@@ -1,6 +1,6 @@
 #pragma once
-// A call that waits for a second clerk's approval. It is stored as a draft of its author, so that they can finish it without
-// repeating their steps, or learn why it was returned.
+// A saved call that waits for a second clerk's approval. It is stored among its author's drafts, so that the author can
+// finish it without entering it again, or learn why it was rejected.
 
 #include <string>
 
@@ -10,13 +10,13 @@
 namespace symbolon::app {
 
 struct KeptCall {
-  std::string operation{};  // empty: the call was not kept, and must be repeated
-  Json request{};           // as a page would send it
-  std::string ground{}, reason{};
-  std::string returned_by{}, returned_because{};
+  std::string operation{};         // empty if the call was not saved, and must be repeated
+  Json request{};                  // the arguments, as the web interface would send them
+  std::string ground{}, reason{};  // the category of the change, such as fraud, and the author's explanation
+  std::string returned_by{}, returned_because{};  // who rejected the request, and why
   SYMBOLON_FIELDS(operation, request, ground, reason, returned_by, returned_because);
 
-  // Returns an empty one if the author has none for this request.
+  // Loads the call for the approval request `number`. Returns an empty KeptCall if the author has no call saved for it.
   static absl::StatusOr<KeptCall> Load(office::Vault& vault, const office::Actor& author, uint64_t number);
   absl::Status Store(office::Vault& vault, const office::ApprovalRequest& asked) const;
 };

@@ -24,19 +24,23 @@ class Context;
 
 // What an operation leaves in the office's log. Searches, views and look-ups are logged only in a shared vault.
 enum class Audit : uint8_t {
-  kNone,    // It shows no stored record: Context::View refuses it.
+  kNone,    // The operation shows no stored record, and Context::View fails if it tries.
   kSearch,  // A line names the records that were found, also if there are none.
-  kView,    // A line names the stored records that it shows.
-  kChange,  // It logs what it changes, prints or exports. Stored records that it shows are logged as views.
+  kView,    // A line names the stored records that the operation shows.
+  // The operation logs what it changes, prints or exports. Records that it shows are logged as views.
+  kChange,
   kLookUp,  // A line names the issuer, the purpose and the count, never the person.
 };
 
-// What the application must know of an operation beside its right. These are bits.
+// Bit flags for operations that need special handling.
 enum Trait : uint8_t {
-  kAddsPeople = 1,  // It may show that somebody has fled, so notices that lie in an outbox are checked again.
-  kIsFrequent = 2,  // On a server, the periodic watch records the vault's progress, and not each call.
-  kIsUrgent =
-      4,  // It may use the connections that are reserved, so that clerks cannot keep a border waiting.
+  // The operation may add a record that identifies a refugee. Unsent notices to other states are then checked again, so
+  // that they do not expose that person.
+  kAddsPeople = 1,
+  // On a server, a periodic task saves the state that detects a database rollback, so each call need not save it.
+  kIsFrequent = 2,
+  // The operation may use the reserved connections, so that clerks' work cannot delay a border check.
+  kIsUrgent = 4,
 };
 
 struct Policy {
@@ -53,10 +57,10 @@ struct Done {
   SYMBOLON_FIELDS();
 };
 
-// A reply derives from this if a library gives its whole JSON, such as a verdict. It has `Json json() const` then.
+// A reply derives from this if it builds its JSON without a field list. It must then define `Json json() const`.
 struct OwnJson : Done {};
 
-// Returns the reply as `--json` and the desk give it. It begins with "ok", which is true unless the reply says otherwise.
+// Returns the reply as JSON for `--json` and the web interface. The first key is "ok", which defaults to true.
 template <typename Reply>
 Json ReplyJson(const Reply& reply) {
   if constexpr (std::is_base_of_v<OwnJson, Reply>) return reply.json();
@@ -71,7 +75,7 @@ ExitCode ExitCodeOfReply(const Reply& reply) {
   return kOk;
 }
 
-// A reply derives from this if the operation has said everything through CallOptions::emit. No last object follows then.
+// A reply derives from this if the operation sends all results through CallOptions::emit. No final JSON follows.
 struct Streamed {};
 
 }  // namespace symbolon::app

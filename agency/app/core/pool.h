@@ -21,15 +21,16 @@ class Pool {
  public:
   struct Limits {
     size_t leased = 0;  // the maximum number of concurrent leases
-    size_t idle = 0;
+    size_t idle = 0;    // the maximum number of unused resources that stay open
     std::chrono::milliseconds wait = std::chrono::seconds(30);  // how long Lease waits for a free slot
   };
 
   // `what` names the resources in an error, in the plural.
   Pool(std::string what, Limits limits) : what_(std::move(what)), limits_(limits), free_(limits.leased) {}
 
-  // Leases an idle resource that `is_usable`, or else one from `open`. It goes back into the pool with the last copy of the
-  // pointer, unless an exception has ended the lease. Fails with ResourceExhausted if no lease ends in time.
+  // Leases an idle resource that passes `is_usable`, or else calls `open`. The resource returns to the pool when the
+  // last copy of the pointer is destroyed, except during stack unwinding. Fails with ResourceExhausted if no slot
+  // becomes free in time.
   absl::StatusOr<std::shared_ptr<T>> Lease(absl::FunctionRef<bool(T&)> is_usable,
                                            absl::FunctionRef<absl::StatusOr<std::unique_ptr<T>>()> open) {
     if (!Reserve()) return absl::ResourceExhaustedError("all " + what_ + " are in use: try again");
@@ -53,7 +54,8 @@ class Pool {
     explicit Slot(Pool& owner) : pool(owner) {}
     ~Slot() { pool.Return(thing); }
     Pool& pool;
-    std::unique_ptr<T> thing;  // if the pool does not take it, it is closed without the lock
+    // If the pool does not take the resource back, it is destroyed with the slot, outside the mutex.
+    std::unique_ptr<T> thing;
   };
 
   bool HasFree() const ABSL_SHARED_LOCKS_REQUIRED(mutex_) { return free_ > 0; }

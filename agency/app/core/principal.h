@@ -20,7 +20,7 @@ enum class Right : uint8_t {
   kLookUp,      // ask another state about a person
   kUseService,  // learn the outcome of one's own calls; every token has it
   kFind,        // learn the attestation and the status of a register number
-  kRead,        // search and see records, and what waits for the office
+  kRead,        // search and see records, and the office's pending tasks
   kPublish,
   kPrint,
   kExport,
@@ -30,34 +30,34 @@ enum class Right : uint8_t {
   kSuspend,
   kReinstate,
   kRevoke,
-  kDeduplicate,  // revoke a duplicate in favour of its survivor
+  kDeduplicate,  // revoke a duplicate in favour of the record that is kept
   kErase,
-  kRestrict,
-  kDeliverNotice,  // as a partner state
+  kRestrict,       // hide a record from other offices
+  kDeliverNotice,  // deliver a partner state's report of a death, birth or marriage
   kDecideDeaths,   // read, confirm and release notices of deaths
   kApprove,
   kDecideCases,  // read and answer the cases that wait for a clerk
   kCheckVisas,   // learn whether a passport has a valid eVisa
 
-  kManageOffice,    // the letterhead, and the list of what waits
-  kManageLookUps,   // tags and look-up keys, which concern all offices
-  kFollowRegister,  // publish, correct and end records as OpenCRVS says
+  kManageOffice,    // manage the letterhead and the list of pending tasks
+  kManageLookUps,   // manage look-up tags and keys, which concern all offices
+  kFollowRegister,  // mirror the registrations, corrections and revocations of OpenCRVS
   kReadLog,
   kOwnLogIn,   // change one's own passphrase
-  kSupervise,  // the clerks and backlogs of the jurisdiction, and the last steps of a recovery
+  kSupervise,  // manage clerks, see backlogs, and finish a vault recovery
   kAuditLedger,
-  kGovern,      // sign and submit the stewards' proposals
+  kGovern,      // sign and submit proposals to change the network's members, nodes and keys
   kAdminister,  // staff, offices, partners, backups and migrations
 };
 
 // Returns the names of the rights that a named token can be given.
 std::vector<std::string> TokenRightNames();
 
-// The interface through which a call has arrived.
+// The interface through which a call has arrived. The desk is the web interface, and the service is the API.
 enum class Channel : uint8_t { kTerminal, kDesk, kService, kBackground };
 
-// An authenticated caller. It cannot be changed, and there is no default one. A log-in or a named token is checked again
-// whenever a call uses the vault, so the principal of a removed clerk is worthless.
+// An authenticated caller. It is immutable and has no default constructor. A log-in or a named token is checked again
+// whenever a call uses the vault, so a removed clerk's Principal grants no access.
 class Principal {
  public:
   // The system user who runs this program: at a terminal, or at a desk whose vault has no clerks.
@@ -66,16 +66,18 @@ class Principal {
   static Principal Person(office::Actor actor, Channel channel);
   // A caller of the service with a named token, which has the rights with these names.
   static Principal NamedToken(office::Actor actor, const std::set<std::string>& rights);
-  // A caller of the service with a token of the token file, or with a certificate. It has the basic rights.
+  // A caller of the service with a token from the token file, or with a TLS certificate. It may verify, look up, find,
+  // publish, print, correct, suspend, reinstate, revoke, deliver notices, and offer credentials to wallets.
   static Principal UnnamedToken(office::Actor actor);
   // A connector or a periodic task, under this name in the log.
   static Principal Connector(std::string name, std::set<Right> rights);
 
-  // Returns this caller, acting for the office with this code. Calls fail unless that office is in its jurisdiction. An
-  // empty code changes nothing.
+  // Returns a copy of this caller that acts for the office with this code. Calls fail unless that is the caller's
+  // office or an office below it. An empty code changes nothing.
   Principal ForOffice(const std::string& code) const;
 
-  // OK if the caller holds the right. `profile_role` matters only at a desk, whose pages follow its profile.
+  // Returns OK if the caller holds the right. `profile_role` matters only at a desk, where the role in the client
+  // profile limits the available pages.
   absl::Status CheckRight(Right right, std::string_view profile_role = "registrar") const;
 
   const office::Actor& actor() const { return actor_; }
@@ -87,7 +89,8 @@ class Principal {
 
   const office::Actor actor_;
   const Channel channel_;
-  const std::set<Right> granted_;  // the rights of a token or a connector; people have those of their role
+  // The rights of a token or a connector. A person's rights come from their role instead.
+  const std::set<Right> granted_;
   const std::string office_code_;
 };
 

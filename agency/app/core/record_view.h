@@ -15,7 +15,7 @@ namespace symbolon::app {
 using office::AttestationNumber;
 using office::RecordId;
 
-// A record's values by their names in the catalogue, in its order. Bytes are hexadecimal.
+// A record's values by attribute name, in the order that its record type defines. Binary values are hexadecimal.
 using Attributes = nlohmann::ordered_map<std::string, std::string>;
 Attributes AttributesOf(const identity::Record& record);
 
@@ -25,7 +25,7 @@ struct OfficeName {
   SYMBOLON_FIELDS(code, name);
 };
 
-// A cause of a suspension with its table's source or its case's reference, which may be empty.
+// One reason why a record is suspended. `reference` names the data source or the case behind it, and may be empty.
 struct CauseSource {
   std::string cause, reference;
   SYMBOLON_FIELDS(cause, reference);
@@ -33,31 +33,35 @@ struct CauseSource {
 // Returns every cause with its source, or nothing if no cause has a source.
 Omittable<std::vector<CauseSource>> SourcesOf(const office::Causes& causes);
 
-// Only Context::View makes one, so each has passed the check of access and is in the log. It has no secret.
+// Only Context::View constructs a RecordView, so every view has passed the access check and is logged. A view does not
+// contain the record's secret.
 class RecordView {
  public:
   identity::Record record;
   std::string record_type;
   std::string number;
   std::string number_as_registered;
-  Omittable<std::string> filed_as{};  // the register's present number, if that is not the printed one
+  Omittable<std::string> filed_as{};  // the current register number, if it differs from the printed number
   RecordId id{};
   std::string standing;  // "published", "on its way", "about to be revoked" or "revoked"
   std::string published;
-  std::optional<std::string> keep_until;                // when it will be destroyed; none: only by an erasure
-  std::optional<AttestationNumber> attestation_number;  // none while it is on its way to the ledger
+  // The date on which the record will be destroyed. Unset if it is kept until somebody erases it.
+  std::optional<std::string> keep_until;
+  // The record's number on the ledger. Unset until the ledger has confirmed the record.
+  std::optional<AttestationNumber> attestation_number;
   Attributes attributes;
-  std::vector<std::string_view>
-      follows;                       // the Latin names that a correction of the original script changes, too
-  std::optional<OfficeName> office;  // the owning office; none: the agency itself
-  bool restricted = false;
+  // The Latin-script name attributes that change automatically when the name in the original script is corrected.
+  std::vector<std::string_view> follows;
+  std::optional<OfficeName> office;  // the owning office; unset if the agency itself owns the record
+  bool restricted = false;           // whether the record is hidden from other offices
   bool may_change = false;
-  bool suspended = false;  // This is what the vault knows, without asking the ledger.
+  bool suspended = false;  // according to the office's local data; the ledger is not queried
   SYMBOLON_FIELDS(record_type, number, number_as_registered, filed_as, id, standing, published,
                   attestation_number, attributes, follows, office, restricted, may_change, keep_until,
                   suspended);
 
-  // Returns a title such as "birth 12/2024: JAIDEE, KAN, 2024-01-12", or only the number if the attributes are withheld.
+  // Returns a title such as "birth 12/2024: JAIDEE, KAN, 2024-01-12", or only the number if the attributes are
+  // withheld.
   std::string Title() const;
 
  private:

@@ -1,5 +1,5 @@
 #pragma once
-// What a reply says about a table that was read without a mapping.
+// The part of a reply that lists the unused columns and the warnings of a table that was read without a mapping file.
 
 #include "app/core/application.h"
 #include "tables/proposal/column_reader.h"

@@ -1,6 +1,7 @@
 #pragma once
-// Operations on the deaths that this vault has registered, and on the events that partners report (docs/guides/notices.md).
-// Each office decides about its own records. A notice that does not concern the caller's office is NotFound.
+// Operations on incoming notices: deaths registered in this vault, and deaths, births and marriages that partner
+// offices report (docs/guides/notices.md). Each office decides how a notice affects its records. Asking for a notice
+// that does not concern the caller's office fails with NotFound.
 
 #include <optional>
 #include <string>
@@ -13,23 +14,23 @@ namespace symbolon::app {
 struct IncomingNotice {
   uint64_t notice = 0;
   std::string time, record_type;
-  std::optional<std::string> partner;  // none for a death that was registered here
+  std::optional<std::string> partner;  // unset for a death that was registered here
   std::string state;   // "new", "corrected", "replaced", "suspended", "revoked" or "withdrawn"
   bool waits = false;  // the caller's office has yet to decide
-  std::optional<Attributes> attributes;  // none if they are erased, or withheld from the caller
-  std::string passport;                  // a hint of the partner, which is not attested
+  std::optional<Attributes> attributes;  // unset if erased, or withheld from the caller
+  std::string passport;                  // the person's passport according to the partner; an unattested hint
   std::string person;                    // the names and the date of birth, as one line
   bool matched = false;                  // a record that the caller may see matches the notice
-  std::vector<OfficeName> waits_at{};    // the other offices that have still to decide about such a record
+  std::vector<OfficeName> waits_at{};    // the other offices that have yet to decide about a matching record
   SYMBOLON_FIELDS(notice, time, record_type, partner, state, waits, attributes, passport, matched, waits_at);
 };
 
-// A record of which a partner is to be told. An erased one has no number, type or attributes.
+// A record to be reported to a partner. An erased record has no number, type or attributes.
 struct OutgoingNotice {
   RecordId id{};
   std::string partner, state, since, kind;
-  bool may_have_left = false;
-  std::string refusal, problem;  // why it waits again, and why the last attempt to send it has failed
+  bool may_have_left = false;    // whether the partner may already have a notice of the record
+  std::string refusal, problem;  // why the notice was refused, and why the last attempt to send it failed
   uint64_t since_ms = 0;
   std::optional<std::string> number{}, record_type{};
   std::optional<Attributes> attributes{};
@@ -39,12 +40,13 @@ struct OutgoingNotice {
                   attributes, restricted);
 };
 
-// Compares new deaths with the vault, and lists up to 100 notices of each state. It works without a vault.
+// Matches new deaths against the vault's records, and lists up to 100 notices for each value of `state`. A missing
+// vault is not an error.
 struct ListNotices {
   static constexpr Policy kPolicy{"notices list", Right::kDecideDeaths, Audit::kView};
-  bool all = false;         // also those that were decided or withheld
+  bool all = false;         // also lists the notices that were decided or withheld
   bool again = false;       // compares all deaths again
-  bool catches_up = false;  // goes through all new records, which may take too long for a page
+  bool catches_up = false;  // processes all new records, which may be too slow for a web request
   std::string after{};      // the `next` of the page before
   SYMBOLON_FIELDS(all, again, after);
   struct Reply {
@@ -52,7 +54,7 @@ struct ListNotices {
     std::vector<OutgoingNotice> dispatches;
     std::vector<std::string> partners;
     bool more = false;
-    bool followed = true;  // the ledger has said whether the partners' records are still valid
+    bool followed = true;  // whether the statuses of the partners' records could be read from the ledger
     bool has_vault = false;
     Omittable<std::string> next{};
     SYMBOLON_FIELDS(notices, dispatches, partners, more, followed, next);
@@ -60,40 +62,43 @@ struct ListNotices {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// A record of the caller's office that may be that of the deceased.
+// A record of the caller's office that may belong to the deceased person.
 struct DeathCandidate {
   AttestationNumber attestation_number{};
   std::string record_type, number;
   std::optional<OfficeName> office;
   Attributes attributes;
   bool match = false, by_name_only = false, sex_differs = false, suspended = false;
-  bool marked = false;  // it was suspended for this death
+  bool marked = false;  // whether the record was suspended for this death
   std::string title;
-  bool similar = false;  // it does not match, but resembles the death or a record that was confirmed
-  bool expired = false;  // its retention has ended, so it has no attributes, but the death states its number
+  // The record is not a match, but resembles the death record or a record that was confirmed as a match.
+  bool similar = false;
+  // The record's retention period is over, so it has no attributes, but the death record cites its number.
+  bool expired = false;
   SYMBOLON_FIELDS(attestation_number, record_type, number, office, attributes, match, by_name_only,
                   sex_differs, suspended, marked, similar, expired);
 };
 
-// Gives a notice with its candidates.
+// Returns a notice with the records that may belong to the deceased person.
 struct ShowNotice {
   static constexpr Policy kPolicy{"notices show", Right::kDecideDeaths, Audit::kView};
   uint64_t notice = 0;
-  std::string search{};       // a number or names, whose records become candidates, too
-  File out{};                 // the file for the partner's presentation; writing it counts as an export
-  RecordId death{};           // instead of `notice`: a death in this vault
-  std::string death_words{};  // instead of `death`: that record's number or names
+  std::string search{};  // a number or names, whose records become candidates, too
+  // The output file for the attributes and proofs that the partner has sent. Writing it counts as an export.
+  File out{};
+  RecordId death{};           // selects a death record of this vault, instead of `notice`
+  std::string death_words{};  // selects the death record by number or names, instead of `death`
   SYMBOLON_FIELDS(notice, search, out, death);
   struct Reply : IncomingNotice {
     std::vector<DeathCandidate> records{};
-    bool followed = true;
-    bool more = false;  // the search has more results
+    bool followed = true;  // whether the statuses of the partners' records could be read from the ledger
+    bool more = false;     // the search has more results
     SYMBOLON_MORE_FIELDS(IncomingNotice, records, followed, more);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Suspends all of these records with the ground `death`, or none.
+// Confirms that these records belong to the deceased person, and suspends them atomically with the ground `death`.
 struct ConfirmDeath {
   static constexpr Policy kPolicy{"notices confirm", Right::kDecideDeaths, Audit::kChange};
   uint64_t notice = 0;
@@ -109,7 +114,8 @@ struct ConfirmDeath {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Takes a confirmation back, for these records or for all. A record with another cause stays suspended.
+// Undoes ConfirmDeath for the given records, or for all records of the notice. A record that is also suspended for
+// another cause stays suspended.
 struct UndoDeath {
   static constexpr Policy kPolicy{"notices undo", Right::kDecideDeaths, Audit::kChange};
   uint64_t notice = 0;
@@ -125,7 +131,7 @@ struct UndoDeath {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Files a notice without changing a record.
+// Closes a notice without changing any record.
 struct DismissNotice {
   static constexpr Policy kPolicy{"notices dismiss", Right::kDecideDeaths, Audit::kChange};
   uint64_t notice = 0;
@@ -137,7 +143,7 @@ struct DismissNotice {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Files a partner's notice, and destroys its contents. The caller must act for the whole vault.
+// Closes a partner's notice, and destroys its contents. The caller must have authority over all offices of the vault.
 struct EraseNotice {
   static constexpr Policy kPolicy{"notices erase", Right::kDecideDeaths, Audit::kChange};
   uint64_t notice = 0;
@@ -151,9 +157,10 @@ struct NoticeCounts {
   bool more = false;
   SYMBOLON_FIELDS(to_decide, to_release, more);
 };
-// Compares a bounded number of new deaths, and collects new records for partners. Returns whether none is left.
+// Matches a bounded number of new deaths, and collects new records to report to partners. Returns true if no work
+// remains.
 absl::StatusOr<bool> CatchUpNotices(Context& context);
-// Counts what waits for the caller's office, for other operations. It shows no record, and does a bounded amount of work.
+// Counts the notices that wait for the caller's office. It shows no record, and does a bounded amount of work.
 absl::StatusOr<NoticeCounts> CountNotices(Context& context);
 
 }  // namespace symbolon::app

@@ -1,6 +1,7 @@
 #pragma once
-// Operations that say with which offices notices are exchanged, that decide what these partners are told, and that exchange
-// the released notices. Cards and envelopes need a document signer.
+// Operations that manage partner offices, and exchange notices (reports of deaths, births and marriages) with them. A
+// "card" is the file that introduces an office and its public key to partners. An "envelope" is a signed, encrypted
+// message. Creating either requires the office's document signing key.
 
 #include <string>
 #include <vector>
@@ -55,7 +56,7 @@ struct ListPartners {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Ends the exchange with a partner, and lists the others.
+// Removes a partner, and lists the remaining partners.
 struct RemovePartner {
   static constexpr Policy kPolicy{"notices remove-partner", Right::kAdminister, Audit::kChange};
   std::string name{};
@@ -63,11 +64,11 @@ struct RemovePartner {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Takes the files in FOLDER/inbox, and sends what is due: to a partner's service, or into FOLDER/outbox.
+// Processes the files in FOLDER/inbox, and sends pending notices to each partner's service, or into FOLDER/outbox.
 struct ExchangeNotices {
   static constexpr Policy kPolicy{"notices exchange", Right::kDecideDeaths, Audit::kChange};
-  File folder{};     // empty: "notices", beside the profile
-  bool now = false;  // repeats what is not answered, even if that is not due
+  File folder{};     // defaults to "notices", beside the client profile
+  bool now = false;  // resends unanswered notices without waiting for their retry time
   SYMBOLON_FIELDS(now);
   struct Reply : office::Exchanged {
     std::string folder;
@@ -78,7 +79,7 @@ struct ExchangeNotices {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Takes one envelope from a partner. Its notice is on the disk before the reply, which has the answer for the partner.
+// Receives one envelope from a partner, and stores its notice durably. The reply contains the answer to send back.
 struct DeliverNotice {
   static constexpr Policy kPolicy{"notices deliver", Right::kDeliverNotice, Audit::kChange};
   std::string envelope{};
@@ -93,22 +94,25 @@ struct DispatchRequest : RecordSelector {
   struct Reply {
     RecordId id{};
     std::string partner;
-    Omittable<std::string> withdrawal{};  // "due", "due_after_restore", or "not_needed" if nothing was sent
+    // "due" or "due_after_restore" if a withdrawal has yet to be sent, or "not_needed" if no notice was sent.
+    Omittable<std::string> withdrawal{};
     SYMBOLON_FIELDS(id, partner, withdrawal);
   };
 };
 
-// Lets the partner be told, which counts as an export. The refusal `protected_person` cannot be overridden.
+// Approves sending the record to the partner, which counts as an export. Fails with `protected_person` if the record
+// names a refugee or another protected person; no option overrides that.
 struct ReleaseNotice : DispatchRequest {
   static constexpr Policy kPolicy{"notices release", Right::kDecideDeaths, Audit::kChange};
   bool nobody_has_fled = false;  // the caller states that no named person has sought protection
-  bool requested = false;        // the person or a parent has asked for it; births and marriages need this
-  std::string passport{};        // the deceased's passport, as a hint for the partner
+  // Whether the person or a parent has asked for the notice. Births and marriages require this.
+  bool requested = false;
+  std::string passport{};  // the deceased's passport, as a hint for the partner
   SYMBOLON_MORE_FIELDS(DispatchRequest, nobody_has_fled, requested, passport);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Keeps the record and its later versions from the partner, until one is released.
+// Withholds the record and its later versions from the partner, until ReleaseNotice is called for any version.
 struct WithholdNotice : DispatchRequest {
   static constexpr Policy kPolicy{"notices withhold", Right::kDecideDeaths, Audit::kChange};
   absl::StatusOr<Reply> Run(Context& context) const;
@@ -120,7 +124,8 @@ struct WithdrawNotice : DispatchRequest {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Resumes sending notices, on the caller's statement that the protection statuses which a restore had lost are back.
+// Resumes sending notices after a restore. The caller confirms that the protection statuses (records of refugees and
+// the like) that the restore had lost were entered again.
 struct ResumeNotices {
   static constexpr Policy kPolicy{"notices resume", Right::kSupervise, Audit::kChange};
   bool yes = false;
@@ -132,8 +137,9 @@ struct ResumeNotices {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Ends the protection of one identity that no stored record states: that of a refused row, of a version that was corrected,
-// or of a record whose retention is over. It counts as an erasure. The caller must act for the whole vault.
+// Erases a person from the protected identities, about whom no notice may be sent. This applies to an identity that is
+// in no stored record, because it came from a refused row, a version that was since corrected, or a record past its
+// retention period. It counts as an erasure. The caller must have authority over all offices of the vault.
 struct EraseProtection {
   static constexpr Policy kPolicy{"notices erase-protection", Right::kAdminister, Audit::kChange};
   std::vector<std::string> words{};  // the record's number, names, or the date of birth

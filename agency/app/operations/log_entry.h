@@ -12,11 +12,11 @@ namespace symbolon::app {
 struct LogEntry {
   office::LogLine line;
   std::vector<std::string> numbers{};  // the register numbers of its records that the caller may see
-  std::string actor_office{};          // the code of the office that its author has now
-  std::string office_then{};           // the code of LogLine::office
+  std::string actor_office{};          // the code of the actor's current office
+  std::string office_then{};           // the code of the actor's office when the line was written
 };
 
-// Writes the line's fields as an export has them, and the other members of `entry`.
+// Serializes `entry.line` in the format of a log export, and adds the other members of `entry`.
 void to_json(Json& json, const LogEntry& entry);
 
 // Returns the lines that match, the oldest first. The vault must be open.

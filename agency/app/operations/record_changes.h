@@ -1,6 +1,6 @@
 #pragma once
-// Operations that change published records. If one of the named records cannot be changed, none is. Where the office
-// demands a second clerk, they leave a request and fail with the reason `approval_needed`.
+// Operations that change published records. Each changes either all selected records or none. If the office requires a
+// second clerk's approval, the operation stores an approval request and fails with the reason `approval_needed`.
 
 #include <functional>
 #include <set>
@@ -9,42 +9,46 @@
 
 namespace symbolon::app {
 
-// Shows a change before it is confirmed. Only a person gets `records`, and `next`, the new version of the first one.
+// Shows a change before it is confirmed. `next` is the new version of the first record. `records` and `next` are filled
+// in only for an interactive caller.
 using PreviewChange = std::function<void(const std::vector<RecordView>& records, const identity::Record* next,
                                          const std::vector<office::RecordProblem>& warnings)>;
 
 struct ChangeReply {
   office::Act act{};
-  // The attestation of the new version, or else of the first record.
+  // The attestation number (the number on the ledger) of the new version, or else of the first record.
   Omittable<AttestationNumber> attestation_number{};
   Omittable<AttestationNumber> replaces{};
-  Omittable<std::string> status{};  // "valid" or "suspended"; none after a revocation
+  Omittable<std::string> status{};  // "valid" or "suspended"; unset after a revocation
   Omittable<std::vector<office::RecordProblem>> warnings{};
   Omittable<bool> erased{};
   Omittable<std::vector<AttestationNumber>> attestation_numbers{};  // the revoked attestations
-  Omittable<bool> lists_due{};                                      // wallets do not know of the change yet
-  Omittable<std::vector<std::string>> causes{};  // why the record, or the survivor, is suspended now
-  bool is_new = true;                            // false: a repeatable change had been made already
-  // An erasure leaves look-up tags on the ledger, and copies in the log of a database server.
+  Omittable<bool> lists_due{};  // The status lists for wallets do not include the change yet.
+  // Why the record is suspended now. After RevokeDuplicates, this describes the record that is kept.
+  Omittable<std::vector<std::string>> causes{};
+  bool is_new = true;  // false if a `repeatable` request found the change already made
+  // These flags tell what an erasure leaves behind, such as look-up tags on the ledger and copies in the log of a
+  // database server.
   bool has_lookup_tags = false, is_on_server = false, had_reason = false;
   Omittable<std::vector<CauseSource>> sources{};  // the sources of `causes`
-  Omittable<bool> stood_already{};                // the record had this very cause before the suspension
+  Omittable<bool> stood_already{};  // whether the record was already suspended for the same cause
   SYMBOLON_FIELDS(attestation_number, replaces, status, warnings, erased, attestation_numbers, lists_due,
                   causes, sources, stood_already);
 };
 
 struct ChangeRequest : RecordSelector {
-  bool yes = false;  // do not ask
+  bool yes = false;  // skips the confirmation prompt
   PreviewChange preview{};
-  // Makes the request idempotent: a change that is made already is no error, and nobody is asked. It takes one attestation,
-  // and holds for correcting, suspending, reinstating and revoking. The reply has only the attestation, `is_new`, causes and
+  // Makes a correction, suspension, reinstatement or revocation idempotent: repeating it succeeds, and no confirmation
+  // is asked for. The request must select one attestation. The reply has only the attestation, `is_new`, causes and
   // warnings.
   bool repeatable = false;
   SYMBOLON_MORE_FIELDS(RecordSelector, yes);
   using Reply = ChangeReply;
 };
 
-// Shows what CorrectRecord would store, and changes nothing. A wrong value is no error: the reply has its refusal.
+// Shows what CorrectRecord would store, and changes nothing. Invalid values are listed in the reply, and do not fail
+// the call.
 struct CheckCorrection : RecordSelector {
   static constexpr Policy kPolicy{"records check-correction", Right::kManageOffice, Audit::kView};
   std::vector<std::string> set{};
@@ -59,7 +63,8 @@ struct CorrectRecord : ChangeRequest {
   std::vector<std::string> set{};        // ATTRIBUTE=VALUE
   office::GivenAttributes attributes{};  // replaces `set` in a repeatable request
   bool unlinked = false;  // the old certificate is revoked without a successor, as after an adoption
-  std::string decide{};   // "valid" if a clerk wants it although it needs a decision
+  // Set to "valid" to accept a correction that would otherwise be held for a clerk's decision.
+  std::string decide{};
   SYMBOLON_MORE_FIELDS(ChangeRequest, set, unlinked, decide);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -74,7 +79,7 @@ struct ReissueRecord : ChangeRequest {
 
 struct SuspendRecord : ChangeRequest {
   static constexpr Policy kPolicy{"records suspend", Right::kSuspend, Audit::kChange};
-  std::string reference{};  // tells this case from others with the same ground
+  std::string reference{};  // a case reference that distinguishes suspensions of the same category
   SYMBOLON_MORE_FIELDS(ChangeRequest, reference);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -82,8 +87,10 @@ struct SuspendRecord : ChangeRequest {
 // Lifts one cause of a suspension. The record is valid again if no other remains.
 struct ReinstateRecord : ChangeRequest {
   static constexpr Policy kPolicy{"records reinstate", Right::kReinstate, Audit::kChange};
-  std::string cause{};      // the cause to lift; by default that of the ground, or the only one
-  std::string reference{};  // the reference of the case that has ended, or a table's source
+  // The cause to lift. It defaults to the cause that matches the call's ground (the category of the change), or to the
+  // record's only cause.
+  std::string cause{};
+  std::string reference{};  // the case reference or the data source of the suspension to lift
   SYMBOLON_MORE_FIELDS(ChangeRequest, cause, reference);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -113,7 +120,8 @@ struct RestrictRecord : RecordSelector {
   struct Reply {
     bool restricted = false;
     std::optional<AttestationNumber> attestation_number;
-    std::set<std::string> found_by{};  // Other agencies find it by these look-up profiles.
+    // The attribute sets (look-up profiles) by which other agencies find it.
+    std::set<std::string> found_by{};
     SYMBOLON_FIELDS(restricted, attestation_number, found_by);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
@@ -121,13 +129,13 @@ struct RestrictRecord : RecordSelector {
 
 struct UnrestrictRecord : RecordSelector {
   static constexpr Policy kPolicy{"records unrestrict", Right::kRestrict, Audit::kChange};
-  bool yes = false;  // do not ask; only a person at a terminal is asked
+  bool yes = false;  // skips the confirmation prompt, which appears only at a terminal
   using Reply = RestrictRecord::Reply;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Approves and carries out the change that waits as `request`, in the name of the clerk who has asked. `records` are those
-// of the request.
+// Approves the pending request with the number `request`, and executes its change on behalf of the clerk who made it.
+// `records` must be the records that the request covers.
 absl::StatusOr<ChangeReply> ApproveAndChange(Context& context, uint64_t request, office::Act act,
                                              const std::vector<RecordId>& records, const ChangeRequest& how);
 

@@ -17,49 +17,50 @@ namespace symbolon::app {
 
 inline constexpr size_t kMostFound = 50;
 
-// Names records by words, or by attestations and ids.
+// Selects records by search terms, or by attestation numbers (their numbers on the ledger) and local ids.
 struct RecordSelector {
   std::vector<std::string> words{};  // a register number, OFFICE:NUMBER, or parts of a person's names
   std::vector<AttestationNumber> attestation{};
   std::vector<RecordId> id{};
-  std::string type{};  // empty: any record type
+  std::string type{};  // If empty, any record type matches.
   SYMBOLON_FIELDS(words, attestation, type);
 
-  // Returns the versions that match and that the caller may see, the newest first. Fails with NotFound if there is none.
+  // Returns the versions that match and that the caller may see, the newest first. Fails with NotFound if there is
+  // none.
   absl::StatusOr<std::vector<RecordId>> SelectAll(Context& context) const;
-  // Returns the one version that is meant. Fails with FailedPrecondition if several are.
+  // Returns the single record version that matches. Fails with FailedPrecondition if the selection is ambiguous.
   absl::StatusOr<RecordId> SelectOne(Context& context) const;
   // Returns one version for each attestation, id or register number.
   absl::StatusOr<std::vector<RecordId>> SelectEach(Context& context) const;
 };
 
-// Returns the version whose whole number this is. An empty `type` means any.
+// Returns the record version whose complete register number is `number`. An empty `type` matches any type.
 absl::StatusOr<RecordId> SelectByNumber(Context& context, const std::string& number, const std::string& type);
 
-// Gives a page of at most kMostFound records, the newest first. office::RecordQuery explains the fields.
+// Returns a page of at most kMostFound records, the newest first. A record must match every filter that is set.
 struct FindRecords : RecordSelector {
   static constexpr Policy kPolicy{"records find", Right::kRead, Audit::kSearch};
   std::string born{};  // YYYY-MM-DD, YYYY-MM or YYYY
   std::string parent{}, in_office{};
-  bool similar = false;
+  bool similar = false;  // also matches names that only sound alike
   uint64_t after = 0;
   bool by_birth = false;  // Up to 500 results are ordered by date of birth, the youngest first.
   SYMBOLON_MORE_FIELDS(RecordSelector, born, parent, in_office, similar, after, by_birth);
   struct Reply {
     std::vector<RecordView> records;
     bool more = false;
-    Omittable<uint64_t> next{};   // `after` of the next page
+    Omittable<uint64_t> next{};   // Pass this as `after` to get the next page.
     Omittable<uint64_t> total{};  // The number of all results is known only if they are ordered by birth.
     SYMBOLON_FIELDS(records, more, next, total);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives one record with its status on the ledger, and the requests for approval that concern it.
+// Returns one record with its status on the ledger, and the requests for approval that concern it.
 struct ShowRecord : RecordSelector {
   static constexpr Policy kPolicy{"records show", Right::kRead, Audit::kView};
-  bool history = false;  // also what the log says of it
-  bool newest = false;   // An attestation stands for the version that has taken its place.
+  bool history = false;  // also returns the record's log entries
+  bool newest = false;   // If the selected version was replaced, the newest version is returned instead.
   bool linked = false;   // The reply also has the other records of the same people.
   SYMBOLON_MORE_FIELDS(RecordSelector, history, newest, linked);
   struct OpenRequest {
@@ -70,29 +71,31 @@ struct ShowRecord : RecordSelector {
   };
   struct Reply : RecordView {
     Omittable<std::string> status{};
-    Omittable<std::vector<std::string>> causes{};  // why it is suspended; a revoked record keeps them
+    // Why the record is suspended. Revoking a record does not clear its causes.
+    Omittable<std::vector<std::string>> causes{};
     bool deceased = false;
     std::vector<OpenRequest> requests{};
     Omittable<std::vector<LogEntry>> history{};
-    bool may_print = false;                         // the caller may print and export the record
-    Omittable<std::vector<CauseSource>> sources{};  // only for those who may change it
+    bool may_print = false;  // the caller may print and export the record
+    // The origins of `causes`. Set only for a caller who may change the record.
+    Omittable<std::vector<CauseSource>> sources{};
     Omittable<std::vector<RecordView>> linked{};
     SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history, may_print, sources, linked);
   };
-  // If no node tells the status, this gets the rest of the reply before the call fails.
+  // If no node reports the status, this callback receives the rest of the reply before the call fails.
   std::function<void(const Reply&)> without_status{};
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Hands out the holder's credential.
+// Exports a record as a credential for its holder, the person whom the record is about.
 struct ExportRecord : RecordSelector {
   static constexpr Policy kPolicy{"records export", Right::kExport, Audit::kChange};
   File out{};                     // a name that ends in .svg gets a QR code
   bool returns_text = false;      // the reply has the credential, and no file is written
   std::string as = "credential";  // or "sd-jwt" or "vds-nc"
-  std::string holder_key{};
-  bool without_iss = false;
-  bool with_iss = false;  // This is the default; the field stays for callers of earlier releases.
+  std::string holder_key{};       // the wallet's public key (JWK or did:jwk), for "sd-jwt"
+  bool without_iss = false;       // omits the SD-JWT claim `iss`, which some wallets refuse
+  bool with_iss = false;          // This is the default; the field stays for callers of earlier releases.
   SYMBOLON_MORE_FIELDS(RecordSelector, out, as, holder_key, with_iss, without_iss);
   struct Reply {
     std::string as;
@@ -105,26 +108,30 @@ struct ExportRecord : RecordSelector {
 
 // Holds what a clerk sees before confirming a new record or a correction.
 struct FormCheck {
-  std::optional<Attributes> attributes{};  // These are the values as they would be stored.
+  std::optional<Attributes> attributes{};  // the values as they would be stored
   std::vector<office::RecordProblem> refusals{}, warnings{};
-  Omittable<std::string> objections{};  // The record would be held for these, as in office::Case::evidence.
-  Omittable<RecordView> against{};      // This record contradicts it, or seems to be its duplicate.
+  // Why the record would be held for a clerk's decision. The text contains no attribute values.
+  Omittable<std::string> objections{};
+  // A stored record that contradicts the new record, or seems to duplicate it.
+  Omittable<RecordView> against{};
   SYMBOLON_FIELDS(attributes, refusals, warnings, objections, against);
 };
-// Shows the other record only to a caller who may read records.
+// Converts a validation result to a FormCheck. Sets `against` only if the caller may read records.
 absl::StatusOr<FormCheck> DescribeCheck(Context& context, const office::CheckedRecord& checked);
 // Converts a date of the Thai calendar, and returns any other text unchanged.
 std::string InGregorianYears(const std::string& date);
 
-// Checks and publishes one new record. A record that breaks a rule is no error: the reply has the refusals.
+// Validates and publishes one new record. Validation failures are listed in `refusals`, and do not fail the call.
 struct AddRecord {
   static constexpr Policy kPolicy{"records add", Right::kPublish, Audit::kChange, kAddsPeople | kIsFrequent};
   File file{};  // the attributes, as a JSON object
   std::string type{};
-  std::optional<uint64_t> keep_years{};  // none: office::DefaultYears
-  bool check = false;                    // publishes nothing
+  // The retention period. It defaults to the agency's period, or else to the period that was last given.
+  std::optional<uint64_t> keep_years{};
+  bool check = false;  // publishes nothing
   bool restricted = false;
-  std::string decide{};  // "valid" if a clerk wants it although it needs a decision
+  // Set to "valid" to accept a record that would otherwise be held for a clerk's decision.
+  std::string decide{};
   bool yes = false;
   std::string attributes{};  // the JSON text itself, instead of `file`
   SYMBOLON_FIELDS(file, type, keep_years, check, restricted, decide, yes, attributes);
@@ -134,15 +141,15 @@ struct AddRecord {
     bool is_new = false;
     uint64_t keep_years = 0;
     std::optional<std::string> same_person;  // the number of a record that seems to be this person's
-    uint64_t agency_years = 0;               // the agency's period, if it has set one
+    uint64_t agency_years = 0;               // the agency's retention period, if configured
     SYMBOLON_MORE_FIELDS(FormCheck, ok, attestation_number, is_new, keep_years, same_person, agency_years);
     ExitCode exit_code() const { return ok ? kOk : kBadInput; }
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Signs the status lists of these versions unless they are new, because verifiers accept only a list of the last day. A
-// failure is a warning.
+// Re-signs the status lists that cover these record versions, unless the lists were signed recently. Verifiers reject a
+// list that is older than a day. A failure only produces a warning.
 void RenewStatusListsOf(Context& context, const std::vector<office::RecordId>& ids);
 
 }  // namespace symbolon::app

@@ -1,4 +1,4 @@
-// Operations on how long records are kept. A period counts from the first publication of a record.
+// Operations on retention periods, after which records are destroyed. A period starts at a record's first publication.
 #pragma once
 
 #include <optional>
@@ -9,7 +9,7 @@
 
 namespace symbolon::app {
 
-// Sets the agency's period for the new records of a type. Stored records keep their dates.
+// Sets the agency's retention period for new records of a type. Existing records keep their destruction dates.
 struct SetRetention {
   static constexpr Policy kPolicy{"records set-retention", Right::kAdminister, Audit::kChange};
   std::string type{};
@@ -18,7 +18,7 @@ struct SetRetention {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the agency's periods, and the caller's records whose dates need attention.
+// Returns the agency's retention periods, and the caller's records that expire soon or have too short a period.
 struct ShowRetention {
   static constexpr Policy kPolicy{"records retention", Right::kRead, Audit::kView};
   SYMBOLON_FIELDS();
@@ -29,20 +29,23 @@ struct ShowRetention {
   };
   struct Reply {
     std::vector<Period> periods{};
-    std::vector<RecordView> expiring{};   // These are destroyed within 90 days.
-    std::vector<RecordView> too_short{};  // These are kept for less than office::Retention::LeastYears.
-    bool more = false;                    // A list was cut after kMostFound records of its kind.
+    std::vector<RecordView> expiring{};  // records that will be destroyed within 90 days
+    // Records with a shorter period than the agency's or, if the agency has set no period, than a quarter of the usual
+    // period.
+    std::vector<RecordView> too_short{};
+    bool more = false;  // whether either list was truncated to kMostFound records
     SYMBOLON_FIELDS(periods, expiring, too_short, more);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Keeps records for at least `years`. It never shortens a date, needs no network, and can be repeated after an interruption.
+// Extends the retention of records to at least `years`, and never shortens it. The operation needs no network, and can
+// be repeated after an interruption.
 struct ExtendRetention : RecordSelector {
   static constexpr Policy kPolicy{"records keep", Right::kManageOffice, Audit::kChange};
   uint64_t years = 0;
   bool all = false;  // all records of `type` that the caller may change
-  bool yes = false;  // do not ask before all are extended
+  bool yes = false;  // skips the confirmation prompt for `all`
   SYMBOLON_MORE_FIELDS(RecordSelector, years, all, yes);
   struct Reply {
     uint64_t extended = 0;  // excludes records whose retention was long enough already

@@ -9,38 +9,42 @@
 
 namespace symbolon::app {
 
-// Prints the named records that are not revoked, in the order of the request. NotFound if none is left.
+// Prints certificates for the selected records in the order of the request, and skips revoked records. Fails with
+// NotFound if there is nothing to print.
 struct PrintCertificates {
   static constexpr Policy kPolicy{"records certificate", Right::kPrint, Audit::kChange, kIsFrequent};
   std::vector<std::string> words{};        // register numbers
   std::vector<std::string> attestation{};  // "158", or "20-158"
-  std::string published{};                 // a day or a month, in UTC; not together with `words`
-  bool withhold_suspended = false;         // leaves suspended records out, except those of the deceased
-  File out{};                              // .pdf, or .png for a single one
+  std::string published{};          // selects by the day or month of publication, in UTC; excludes `words`
+  bool withhold_suspended = false;  // leaves suspended records out, except those of the deceased
+  File out{};                       // a .pdf file, or a .png file for a single certificate
   std::string language = "en";
   File templates{};        // a folder with the templates that the office has changed
-  std::string check_at{};  // the address of the public check page; empty: the profile's
+  std::string check_at{};  // the URL of the public verification page; defaults to the profile's setting
   SYMBOLON_FIELDS(words, attestation, published, withhold_suspended, out, language, check_at);
   struct Reply {
     uint64_t pages = 0;
-    bool offline = false;  // the codes can be checked without a network; otherwise a warning says why not
+    // Whether the QR codes can be verified offline. If not, a warning gives the reason.
+    bool offline = false;
     std::string file;
     SYMBOLON_FIELDS(pages, offline, file);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Changes the given parts of the letterhead of the caller's office, and returns all parts. An empty text removes its part.
+// Changes the given parts of the letterhead of the caller's office, and returns all parts. An empty text removes its
+// part.
 struct SetLetterhead {
   static constexpr Policy kPolicy{"records letterhead", Right::kManageOffice, Audit::kChange};
   std::optional<std::string> state{}, state_english{}, officer{}, officer_title{};
   std::optional<File> emblem{};
   std::vector<std::string> remove{};  // names of parts
   bool check = false;                 // saves nothing
-  File preview{};  // gets a PNG picture of a made-up birth, in this language and from these templates
+  // The output file for a PNG image of a sample birth certificate, rendered with `language` and `templates`.
+  File preview{};
   std::string language = "en";
   File templates{};
-  File emblem_out{};  // gets the emblem as a PNG picture, if there is one
+  File emblem_out{};  // the output file for a PNG image of the emblem, if any
   SYMBOLON_FIELDS(state, state_english, officer, officer_title, emblem, remove, check, preview, language,
                   emblem_out);
   struct Reply {

@@ -9,11 +9,12 @@
 
 namespace symbolon::app {
 
-// Makes an offer, which counts as an export. A revoked or suspended record is refused with `record_not_valid`.
+// Creates a credential offer for a wallet to scan, which counts as an export of the record. A revoked or suspended
+// record is refused with `record_not_valid`.
 struct OfferRecord : RecordSelector {
   static constexpr Policy kPolicy{"records offer", Right::kOffer, Audit::kChange};
-  bool erased_is_invalid =
-      false;  // the attestation of an erased record gives `record_not_valid`, and not NotFound
+  // If true, selecting an erased record by its attestation number fails with `record_not_valid` instead of NotFound.
+  bool erased_is_invalid = false;
   SYMBOLON_FIELDS(attestation);
   struct Reply : wallet::Invitation {
     std::string until;
@@ -24,14 +25,16 @@ struct OfferRecord : RecordSelector {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Sends the credential if a wallet has taken the offer, and the record is still valid. The caller must have made the offer.
+// Sends the credential if a wallet has taken the offer, and the record is still valid. The caller must have made the
+// offer.
 struct FinishOffer {
   static constexpr Policy kPolicy{"records finish-offer", Right::kOffer, Audit::kChange};
-  std::string ticket{};
-  std::vector<AttestationNumber> attestation{};  // a page may repeat it, but only the ticket names the record
+  std::string ticket{};  // identifies the offer; comes from OfferRecord's reply
+  // The web interface may send this field again, but only `ticket` selects the record.
+  std::vector<AttestationNumber> attestation{};
   SYMBOLON_FIELDS(ticket, attestation);
   struct Reply {
-    Omittable<bool> waits{}, issued{};  // one is true, and the other is left out
+    Omittable<bool> waits{}, issued{};  // Exactly one of the two flags is present, and it is true.
     SYMBOLON_FIELDS(waits, issued);
     ExitCode exit_code() const { return issued ? kOk : kNotChecked; }
   };

@@ -1,5 +1,5 @@
 #pragma once
-// Tells a registrar that its agency may not issue the records of a table.
+// Checks whether an agency may issue the record type of a table, and explains a refusal.
 
 #include "app/core/operation.h"
 #include "ledger/proofs/trust.h"
@@ -7,13 +7,14 @@
 
 namespace symbolon::app {
 
-// Fails with the reason that publishing would get, if the checked table has something to attest that the agency may not
-// issue. A node is asked only if `known` forbids it. If none answers, the caller gets a warning instead. The profile must be
-// open.
+// Fails with the same reason code as publishing would, if the table has records to publish that the agency may not
+// issue. `known` is the cached list of members and their permissions. A node is queried only if `known` forbids the
+// records. If no node answers, the function warns and succeeds. Call Context::OpenProfile first.
 absl::Status CheckMayIssue(Context& context, const ledger::Trust& known,
                            const office::PublishSummary& checked);
 
-// Adds to a node's rejection of a record type what the agency does issue. Any other status stays as it is.
+// If `status` is a node's rejection of a record type, adds the types that the agency may issue to the message. Returns
+// any other status unchanged.
 absl::Status ExplainRejectedType(const absl::Status& status, const ledger::Trust& trust,
                                  const std::string& agency);
 

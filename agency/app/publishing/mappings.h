@@ -1,5 +1,6 @@
 #pragma once
-// The operation on remembered mappings that an upgrade, a hand-over or a merge could give to no office.
+// Manages saved mappings (rules that turn table columns into record attributes) that belong to no office. An upgrade, a
+// transfer of records or a merge of vaults can leave a mapping unassigned.
 
 #include <string>
 #include <vector>
@@ -8,7 +9,7 @@
 
 namespace symbolon::app {
 
-// Assigns or discards such mappings, and lists those that are left. The caller must act for the whole vault.
+// Assigns or discards unassigned mappings, and lists the remainder. The caller must have authority over all offices.
 struct AssignMappings {
   static constexpr Policy kPolicy{"records mappings", Right::kAdminister, Audit::kChange};
   std::string assign{};           // the id of a mapping

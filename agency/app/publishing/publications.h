@@ -1,5 +1,5 @@
 #pragma once
-// Operations that list and undo publications. A publication is one run of a table, also an interrupted one.
+// Operations that list and undo publications. A publication is one run of publishing a table, even if interrupted.
 
 #include <functional>
 #include <string>
@@ -10,10 +10,10 @@
 
 namespace symbolon::app {
 
-// Lists the newest hundred publications in the caller's jurisdiction.
+// Lists the newest hundred publications of the caller's office and the offices below it.
 struct ListPublications {
   static constexpr Policy kPolicy{"records publications", Right::kRead, Audit::kNone};
-  uint64_t before = 0;  // unless this is 0, only those that are older than this one
+  uint64_t before = 0;  // If not 0, only publications with smaller numbers are listed.
   SYMBOLON_FIELDS(before);
   struct Item {
     uint64_t publication = 0;
@@ -30,14 +30,16 @@ struct ListPublications {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Revokes what a publication has added, and attests anew what it has revoked or replaced. All other decisions stay, and
-// nothing erased returns. If it is interrupted, repeating the call resumes it.
+// Revokes the records that a publication added, and republishes the records that it revoked or replaced. Changes made
+// outside the publication remain, and erased records are not restored. After an interruption, repeat the call to
+// resume.
 struct UndoPublication {
   static constexpr Policy kPolicy{"records undo", Right::kPublish, Audit::kChange, kAddsPeople | kIsFrequent};
   uint64_t publication = 0;
   File earlier{}, mapping{};  // a table with the values that the publication has replaced
-  bool skip_missing =
-      false;  // records whose former values are missing wait for a later call, and stop no others
+  // Skips the records whose former values are missing, instead of failing. A later call can still restore them.
+  bool skip_missing = false;
+  // `check` makes a dry run, and `yes` skips the confirmation prompt.
   bool check = false, yes = false;
   SYMBOLON_FIELDS(publication, earlier, mapping, skip_missing, check, yes);
   struct Record {
@@ -47,10 +49,10 @@ struct UndoPublication {
     SYMBOLON_FIELDS(number, attestation_number, act);
   };
   struct Reply : office::UndoOutcome {
-    bool ok = false;  // false: former values are missing, and nothing was changed
+    bool ok = false;  // false if former values are missing, in which case nothing was changed
     bool checked_only = false;
     uint64_t publication = 0;
-    std::vector<Record> records{};  // the first hundred of each act
+    std::vector<Record> records{};  // the first hundred records for each value of `act`
     SYMBOLON_MORE_FIELDS(office::UndoOutcome, ok, checked_only, publication, records);
     ExitCode exit_code() const { return ok ? kOk : kBadInput; }
   };

@@ -1,5 +1,6 @@
 #pragma once
-// Operations on a registry's table: propose a mapping for it, check it, and publish it.
+// Operations that check and publish a table of records (CSV or xlsx), and propose a mapping from its columns to record
+// attributes.
 
 #include <functional>
 #include <optional>
@@ -13,8 +14,9 @@
 
 namespace symbolon::app {
 
-// What was, or would be, done with a table. Bad rows are no error. Its lists have only the first hundred rows of each kind.
-// Names, numbers and cells are personal data, so only the JSON of a check has them.
+// The result of publishing a table, or of a dry run. Invalid rows are reported here, and do not fail the call. Each
+// list has at most the first hundred rows. Names, numbers and cells are personal data, so the JSON includes them only
+// for a dry run.
 struct TableReport : office::TableOutcome {
   // Says why a row is bad, or what is odd about it.
   struct Remark {
@@ -24,14 +26,14 @@ struct TableReport : office::TableOutcome {
     Omittable<std::string> whose{}, value{};
     SYMBOLON_FIELDS(line, column, reason, earlier_line, whose, value);
   };
-  // A row that concerns a stored record. It has the fields that the comment of its list names.
+  // A row that concerns a stored record. Each list of rows below says which fields it sets.
   struct Row {
     uint64_t line = 0;
     Omittable<Attributes> attributes{}, before{}, after{};
     Omittable<bool> is_second{};
     Omittable<std::string> act{}, corrected{}, other_number{};
     SYMBOLON_FIELDS(line, attributes, before, after, is_second, act, corrected, other_number);
-    // These two are used only in the text output.
+    // `given` and `stored` are used only in the text output.
     std::optional<office::NumberedRecord> given{};
     std::optional<RecordView> stored{};
   };
@@ -43,14 +45,19 @@ struct TableReport : office::TableOutcome {
   bool ok = false, checked_only = false;
   uint64_t unchecked_guesses = 0;  // lines of the mapping that still have an open question
   uint64_t kept_count = 0;
-  Omittable<uint64_t> publication{};     // for `records undo`, unless there was nothing to do
-  std::vector<std::string> twice_texts;  // "line 7: NUMBER and OTHER", if a person is there
+  Omittable<uint64_t> publication{};  // the number to pass to `records undo`; unset if nothing changed
+  // Suspected duplicates, as "line 7: NUMBER and OTHER". Filled in only for an interactive caller.
+  std::vector<std::string> twice_texts;
   Statuses statuses;
   std::vector<Remark> refusals, odd;
-  std::vector<Row> corrections;     // before, after, and is_second if the record was corrected earlier
-  std::vector<Row> status_changes;  // attributes, and the act that the row's status asks for
-  std::vector<Row> kept;   // attributes, and when they were `corrected` by hand; the file has the old ones
-  std::vector<Row> twice;  // attributes, and the other_number under which the person seems to be published
+  // Rows that correct a record. They set `before` and `after`, and `is_second` if the record was corrected earlier.
+  std::vector<Row> corrections;
+  std::vector<Row> status_changes;  // Rows that change a record's status. They set `attributes` and `act`.
+  // Rows that still have the old values of a record that was corrected manually. They set `attributes`, and `corrected`
+  // to the time of that correction.
+  std::vector<Row> kept;
+  // Rows whose person seems to be published under another number. They set `attributes` and `other_number`.
+  std::vector<Row> twice;
   SYMBOLON_MORE_FIELDS(office::TableOutcome, ok, checked_only, statuses, refusals, twice, unchecked_guesses,
                        publication);
   ExitCode exit_code() const { return ok ? kOk : kBadInput; }
@@ -69,28 +76,31 @@ struct TableRequest {
   std::string sheet{}, out{};
   uint32_t batch_size = 4096;
   bool tag_later = false, revoke_lost = false;
-  bool shows_checking = false;  // reports checking as a separate stage; the desk has only one progress bar
-  Note on_guesses = NoNote;     // is told first which lines of the mapping are still guesses
-  // Shows a person the corrections and changes of status, before the first question.
+  // Reports validation as a separate progress stage. The web interface does not, as it has only one progress bar.
+  bool shows_checking = false;
+  // Called at the start with the lines of the mapping that are still unconfirmed guesses.
+  Note on_guesses = NoNote;
+  // Shows the user the corrections and status changes before the first confirmation prompt.
   std::function<void(const TableReport&)> preview{};
 };
 
 // Writes the mapping file `propose`, which must not exist yet. It uses no vault.
 struct ProposeMapping : TableRequest {
   static constexpr Policy kPolicy{"publish propose", Right::kPublish, Audit::kNone};
-  bool check = false;  // is accepted, and changes nothing
+  bool check = false;  // accepted, but ignored
   SYMBOLON_MORE_FIELDS(TableRequest, check);
   struct Reply {
     office::Proposal proposal;
     office::Answers answers;
-    absl::StatusOr<office::Mapping> mapping;  // or why the file cannot be used yet
+    absl::StatusOr<office::Mapping> mapping;  // the parsed mapping, or the reason why it is not usable yet
     std::vector<identity::Record> examples{};
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 void to_json(Json& json, const ProposeMapping::Reply& reply);
 
-// Checks every row, and compares it with the vault if that can be opened. Only with `correct` is it an error if it cannot.
+// Validates every row, and compares it with the stored records. If the vault cannot be opened, the comparison is
+// skipped, or the call fails if `correct` is set.
 struct CheckTable : TableRequest {
   static constexpr Policy kPolicy{"publish check", Right::kPublish, Audit::kView};
   struct Reply : TableReport {

@@ -1,5 +1,6 @@
 #pragma once
-// Operations that work through a whole register. If one is interrupted, repeating the call resumes where it stopped.
+// Bulk operations on all records of a vault (an office's encrypted record store). After an interruption, repeat the
+// call to resume.
 
 #include <string>
 #include <vector>
@@ -10,18 +11,18 @@
 
 namespace symbolon::app {
 
-// Takes credential files of format 0 into the vault, and attests them anew.
+// Imports credential files of format 0 (from builds before 0.1.0), and attests their records on the ledger again.
 struct ImportCredentials {
   static constexpr Policy kPolicy{"records import", Right::kAdminister, Audit::kChange, kAddsPeople};
   std::vector<std::string> paths{};     // the credential files, or their folders
   std::vector<std::string> statuses{};  // files with the output of the old `status get`
-  uint64_t keep_years = 0;              // 0: until they are erased
-  bool attest_revoked = false;          // from now on, also attest the revoked ones
+  uint64_t keep_years = 0;              // the retention period; 0 keeps the records until they are erased
+  bool attest_revoked = false;          // from now on, also attest records that are already revoked
   using Reply = office::Format0Imported;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Adds the look-up tags that published records lack.
+// Adds missing look-up tags (the pseudonyms by which other agencies find a record) to published records.
 struct TagRecords {
   static constexpr Policy kPolicy{"records tag", Right::kManageLookUps, Audit::kNone};
   SYMBOLON_FIELDS();
@@ -41,16 +42,17 @@ struct ReissueAllRecords {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Moves the vault to the profile's network, which succeeds one that has ended, and attests its records there.
+// Moves the vault from a defunct network to the successor that the profile names, and attests its records there.
 struct ReattestVault {
   static constexpr Policy kPolicy{"records reattest", Right::kAdminister, Audit::kChange};
   std::string predecessor{};  // a folder with the longest export of the former network
-  std::string agreement{};    // the file in which its members agree on its end
+  std::string agreement{};    // the file in which the former members agree where their ledger ends
   bool yes = false;
-  Note on_audited = NoNote;  // is told where that export ends, before the caller confirms
+  // Called with a message that says where the export ends, before the caller is asked to confirm.
+  Note on_audited = NoNote;
   struct Reply {
     uint64_t valid = 0, suspended = 0, undecided = 0, head_size = 0;
-    std::string origin;    // the origin of the successor network
+    std::string origin;    // the name of the successor network
     uint64_t revoked = 0;  // the number of records that this run has attested as revoked
     SYMBOLON_FIELDS(valid, suspended, revoked, undecided, head_size);
   };

@@ -1,6 +1,7 @@
 #pragma once
-// Operations for a registry's own software. They show no stored attributes except on certificates, and on a server they need
-// no connection to the vault of their own. Changes are those of operations/record_changes.h, with `repeatable`.
+// Operations that a civil registry's software calls through the API. They reveal stored attributes only on
+// certificates, and on a server they need no dedicated vault connection. To change a record, use the operations in
+// operations/record_changes.h with `repeatable` set.
 
 #include <set>
 #include <string>
@@ -11,20 +12,20 @@
 
 namespace symbolon::app {
 
-// Publishes records as office::PublishMutation does. A refused record does not stop the others.
+// Publishes up to 4,096 records, and returns their outcomes in order. A refused record does not stop the others.
 struct PublishRecords {
   static constexpr Policy kPolicy{"registry publish", Right::kPublish, Audit::kChange,
                                   kAddsPeople | kIsFrequent};
   std::vector<office::GivenRecord> records{};
-  uint64_t keep_years = 0;  // 0: until they are erased
+  uint64_t keep_years = 0;  // the retention period; 0 keeps the records until they are erased
   struct Reply : Done {
     std::vector<office::RecordOutcome> outcomes{};
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the newest version with a register number. On a server, pending changes are finished first, and the status is the
-// ledger's, so a caller can settle an unknown outcome by it.
+// Returns the newest version of the record with this register number. A server first finishes pending changes, and
+// reads the status from the ledger, so a caller can find out whether an unanswered request took effect.
 struct FindNumber {
   static constexpr Policy kPolicy{"registry find", Right::kFind, Audit::kSearch};
   std::string type{}, number{};
@@ -36,7 +37,8 @@ struct FindNumber {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the status, successor and receipt of each attestation, which the ledger shows, too. NotFound for a hidden record.
+// Returns the status, successor and receipt (inclusion proof) of each attestation, all of which are also on the ledger.
+// Fails with NotFound if a record is hidden from the caller.
 struct ReportRecords {
   static constexpr Policy kPolicy{"registry report", Right::kUseService, Audit::kNone};
   std::vector<office::AttestationNumber> attestations{};
@@ -50,7 +52,7 @@ struct ReportRecords {
 struct ReportWithCertificates {
   static constexpr Policy kPolicy{"registry certificates", Right::kPrint, Audit::kChange, kIsFrequent};
   std::vector<office::AttestationNumber> attestations{};
-  std::string language{};   // empty: English
+  std::string language{};   // defaults to English
   std::string templates{};  // the folder with the office's own templates
   bool without_pdf = false;
   bool refuses_revoked = false;  // a revoked record fails, with the reason `revoked` or `replaced`
@@ -60,8 +62,8 @@ struct ReportWithCertificates {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the caller's actor as it acts for an office of its jurisdiction. Unlike with Principal::ForOffice, later calls need
-// not look that office up again.
+// Returns an Actor with which the caller acts for the office `code`, which must be the caller's office or below it.
+// Unlike with Principal::ForOffice, later calls need not look that office up again.
 struct ActForOffice {
   static constexpr Policy kPolicy{"registry office", Right::kUseService, Audit::kNone};
   std::string code{};
@@ -73,7 +75,7 @@ struct ActForOffice {
 
 struct ServiceToken {
   office::Actor actor{};
-  Bytes hash{};  // empty: it stands for the callers without a name
+  Bytes hash{};  // the token's hash; empty in the entry for all callers without a named token
   std::set<std::string> rights{};
 };
 

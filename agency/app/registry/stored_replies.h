@@ -1,6 +1,6 @@
 #pragma once
-// The replies to requests that have an idempotency key. Each is sealed with a key that only its request gives, so the file
-// alone shows nothing about a person.
+// Stores the replies to requests that have an idempotency key. Each reply is encrypted with a key derived from its
+// request, so the stored data alone reveals nothing about a person.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/functional/function_ref.h>
@@ -36,19 +36,19 @@ class StoredReplies {
   };
 
   static absl::StatusOr<std::unique_ptr<StoredReplies>> InFile(const std::string& file);
-  // Stores the replies in the database of an unlocked vault, for all its servers. Without the vault's key, nobody can test a
-  // guessed request against them.
+  // Stores the replies in the database of an unlocked vault, for all its servers. Without the vault's key, nobody can
+  // test a guessed request against them.
   static absl::StatusOr<std::unique_ptr<StoredReplies>> InVault(Application& application);
 
-  // Returns the stored reply, if the request was answered in the last week. Otherwise it calls `work`, stores the reply
-  // unless that fails, and returns nothing. FailedPrecondition: the key was that of another request. Aborted: its first
-  // request is still at work.
+  // Returns the stored reply if the request was answered in the last week. Otherwise calls `work`, stores its reply on
+  // success, and returns nullopt. Fails with FailedPrecondition if the key was used for a different request, and with
+  // Aborted if the first request with this key is still running.
   absl::StatusOr<std::optional<Bytes>> Once(const Request& request,
                                             absl::FunctionRef<absl::StatusOr<Bytes>()> work,
                                             const Note& warn);
 
  private:
-  // Looks a request's reply up, or else stores `sealed`.
+  // A database job that looks up a request's reply or, if `stores` is set, writes the encrypted reply `sealed`.
   struct Job {
     const Request& request;
     bool stores = false;
@@ -67,8 +67,8 @@ class StoredReplies {
   absl::Status Write(const std::vector<Job*>& jobs);
   void Serve(const Gatherer<Job>::Take& take);
 
-  Connections* connections_ = nullptr;  // This is null for a file.
-  // Only the thread that runs Serve uses these two.
+  Connections* connections_ = nullptr;  // null if the replies are stored in a file
+  // Only the thread that runs Serve uses `salts_` and `database_`.
   std::vector<Bytes> salts_;
   const std::shared_ptr<office::Database> database_;
   Gatherer<Job> gatherer_{[this](const Gatherer<Job>::Take& take) { Serve(take); }, absl::InfiniteDuration()};

@@ -1,5 +1,6 @@
 #pragma once
-// Operations on the cases that wait for a clerk of the caller's office (docs/reference/life.md#cases).
+// Operations on the cases of the caller's office. A case is a doubtful table row or record, such as a possible
+// duplicate, that a clerk must accept or dismiss (docs/reference/life.md#cases).
 
 #include <optional>
 #include <string>
@@ -13,13 +14,16 @@ namespace symbolon::app {
 struct ShownCase {
   struct Row {
     std::string record_type, number;
-    Attributes attributes;  // These are the values that accepting would attest.
+    Attributes attributes;  // the values that accepting the case would publish
     SYMBOLON_FIELDS(record_type, number, attributes);
   };
   uint64_t id = 0;
-  std::string time, reason, sentence, evidence, origin;  // office::Case explains these.
+  // `reason` is a code, which `sentence` explains. `evidence` names the attestations, grounds, attributes or sources
+  // involved, but no values. `origin` is a text such as "births.csv, line 7".
+  std::string time, reason, sentence, evidence, origin;
   bool can_accept = false;
   std::optional<Row> row{};
+  // The record in question, and the record that contradicts it.
   std::optional<RecordView> record{}, against{};
   SYMBOLON_FIELDS(id, time, reason, sentence, evidence, origin, can_accept, row, record, against);
 };
@@ -31,13 +35,13 @@ struct ListCases {
   SYMBOLON_FIELDS(after);
   struct Reply {
     std::vector<ShownCase> cases;
-    Omittable<uint64_t> next{};  // This is `after` for the next page.
+    Omittable<uint64_t> next{};  // Pass this as `after` to get the next page.
     SYMBOLON_FIELDS(cases, next);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives one open case, or NotFound (`waits_no_more`).
+// Returns one open case. Fails with NotFound (`waits_no_more`) if the case is not open.
 struct ShowCase {
   static constexpr Policy kPolicy{"records case", Right::kDecideCases, Audit::kView};
   uint64_t id = 0;
@@ -46,13 +50,14 @@ struct ShowCase {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Answers one case. office::AnswerCase says what follows.
+// Decides one case. Accepting publishes the held row, subject to the approval rules, or declares two data sources to be
+// the same. Dismissing a conflict leaves the record as it is until its source changes again.
 struct DecideCase {
   static constexpr Policy kPolicy{"records decide", Right::kDecideCases, Audit::kChange, kAddsPeople};
   uint64_t id = 0;
-  std::string answer{};  // This is "accept" or "dismiss".
-  std::optional<AttestationNumber>
-      survivor{};  // Accepting a duplicate keeps this record, and revokes the other.
+  std::string answer{};  // "accept" or "dismiss"
+  // When a duplicate is accepted, this record is kept and the other record is revoked.
+  std::optional<AttestationNumber> survivor{};
   SYMBOLON_FIELDS(id, answer, survivor);
   struct Reply {
     uint64_t id = 0;
@@ -62,7 +67,8 @@ struct DecideCase {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Opens a case for each valid record that admission would stop today. office::CheckVault has the details.
+// Opens a case for each valid record that would not pass today's checks for new records, unless a clerk has already
+// decided about it. After an interruption, the next call resumes.
 struct CheckRecords {
   static constexpr Policy kPolicy{"records check", Right::kAdminister, Audit::kNone};
   struct Reply {

@@ -9,12 +9,13 @@
 
 namespace symbolon::app {
 
-// Keeps what the caller has typed into a form, or discards it. It fails with NotFound without a vault.
+// Saves or discards what the caller has typed into a form. Fails with NotFound if there is no vault.
 struct SaveDraft {
   static constexpr Policy kPolicy{"records save-draft", Right::kManageOffice, Audit::kNone};
   std::string form{};
-  std::string text{};  // empty: the draft is discarded
-  // An erasure of the record removes the draft. Name it by its attestation, or a new record by its type and number.
+  std::string text{};  // An empty text discards the draft.
+  // The record that the draft is about; erasing that record deletes the draft. Set `attestation` for a published
+  // record, or `type` and `number` for a new record.
   std::optional<AttestationNumber> attestation{};
   std::string type{}, number{};
   bool create_vault = false;  // A new office's vault is made if it is missing.
@@ -23,14 +24,15 @@ struct SaveDraft {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives the caller's drafts, the newest first. It leaves out those about a record that is now hidden from the caller.
+// Returns the caller's drafts, the newest first, except drafts about records that are now hidden from the caller.
 struct ListDrafts {
   static constexpr Policy kPolicy{"records drafts", Right::kManageOffice, Audit::kNone};
   SYMBOLON_FIELDS();
   struct Draft {
     std::string form, time, text;
     std::optional<AttestationNumber> attestation{};  // names the newest version of the draft's record
-    std::optional<uint64_t> request{};               // If this is set, `text` is a KeptCall in JSON.
+    // The number of an approval request. If it is set, `text` is the saved call (a KeptCall) in JSON.
+    std::optional<uint64_t> request{};
     SYMBOLON_FIELDS(form, time, text, attestation, request);
   };
   struct Reply {

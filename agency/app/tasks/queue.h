@@ -1,5 +1,6 @@
 #pragma once
-// The work queue: everything that waits for the caller, as one list. Its cost depends on the page, and not on how much waits.
+// The work queue, which lists all of the caller's pending tasks. The cost of a call depends on the requested page, not
+// on the total number of tasks.
 
 #include <optional>
 #include <string>
@@ -11,7 +12,8 @@ namespace symbolon::app {
 
 inline constexpr size_t kTasksOnPage = 20;
 
-// The kinds are "approval", "notice", "case", "draft", "refused" and "print", in the order of the queue.
+// The number of tasks of one kind. In queue order, the kinds are "approval", "notice" (a report from or to a partner),
+// "case" (a doubtful row or record), "draft", "refused" (input that was not published) and "print".
 struct TaskCount {
   std::string kind;
   uint64_t count = 0;  // Counting stops at kTasksOnPage, and then sets `more`.
@@ -22,16 +24,16 @@ struct TaskCount {
 struct TaskRow {
   std::string kind;
   // An approval is "to_approve", "asked", "approved", "returned" or "lapsed". A notice is "to_compare" or "to_release".
-  // A case is "held", "duplicate" or "to_review". The other kinds have their own name here.
+  // A case is "held", "duplicate" or "to_review". For the other kinds, `status` equals `kind`.
   std::string status;
-  uint64_t id = 0;  // This is the number of the request, notice, case or refusal.
+  uint64_t id = 0;  // the number of the request, notice, case or refusal
   std::string time;
-  std::string topic{};  // This is a request's act, a case's reason, a draft's form, or a notice's partner.
-  std::string title{};  // A task that is not about one person names its file or its clerk.
+  std::string topic{};  // a request's action, a case's reason, a draft's form, or a notice's partner
+  std::string title{};  // the name of the file or the clerk, if the task is not about one person
   std::string record_type{}, number{};
   Attributes names{};
   std::optional<AttestationNumber> attestation_number{};
-  Omittable<std::string> draft{};  // This is the text of the caller's draft, or of their KeptCall.
+  Omittable<std::string> draft{};  // the text of the caller's draft, or of a call saved for approval
   Omittable<RefusedInput> refused{};
   RecordId record{};
   SYMBOLON_FIELDS(kind, status, id, time, topic, title, record_type, number, names, attestation_number, draft,
@@ -49,7 +51,7 @@ struct CountQueue {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Gives one page of tasks with the names of their people, and logs that as one view.
+// Returns one page of tasks with the names of the people concerned, and writes one audit log line for the page.
 struct ListQueue {
   static constexpr Policy kPolicy{"tasks queue", Right::kManageOffice, Audit::kView};
   std::string kind{};  // If this is empty, the page has all kinds.

@@ -1,6 +1,7 @@
 #pragma once
-// Operations on the work that waits for the caller's office, including what a person has to decide or check after a vault
-// was restored or lost (docs/guides/recovery.md). An `item` is the name by which a task is dismissed.
+// Operations on the pending tasks of the caller's office, including the decisions that are needed after its vault (the
+// encrypted record store) was restored or lost (docs/guides/recovery.md). Each `item` field is the identifier to pass
+// in TaskChanges::dismiss.
 
 #include <optional>
 #include <string>
@@ -16,27 +17,28 @@ struct Unpublished;
 
 namespace symbolon::app {
 
-// Names a record by its numbers alone, because its holder may have had the rest erased.
+// Identifies a record without its attributes, because the person concerned may have had them erased.
 struct RecordNumbers {
   AttestationNumber attestation_number{};
   std::string record_type, number, number_as_registered;
   SYMBOLON_FIELDS(attestation_number, record_type, number, number_as_registered);
 };
 
-// A record that was changed on the ledger without this vault.
+// A record whose change on the ledger is unknown to this vault, so that a clerk must decide about it.
 struct UndecidedRecord : RecordNumbers {
   std::string change, advice;
   SYMBOLON_MORE_FIELDS(RecordNumbers, change);
 };
 
-// A lost batch whose attestations were not all valid. New rows up to its time wait for a decision.
+// A batch that is on the ledger but missing from the vault, and that includes revoked or suspended records. New rows
+// dated up to `time` might repeat those records, so they are held for a clerk's decision.
 struct HeldRows {
   std::string item, time;
   uint64_t not_valid = 0;
   SYMBOLON_FIELDS(item, time, not_valid);
 };
 
-// The database has lost what was done between this time and a recovery. Each office dismisses the item for itself.
+// Reports that the database has lost the work done between `since` and a recovery. Each office dismisses it separately.
 struct LostWork {
   std::string item, since;
   SYMBOLON_FIELDS(item, since);
@@ -50,17 +52,18 @@ struct RecoveryTasks {
   std::vector<LostWork> enter_again{};
   SYMBOLON_FIELDS(restoring, undecided_count, undecided, held, enter_again);
 };
-// Fills in what the caller may decide, for an operation that has opened the vault.
+// Fills in the recovery tasks that the caller may decide. The vault must be open.
 absl::Status ListRecoveryTasks(Context& context, RecoveryTasks& tasks, bool with_records = true);
-// Revokes the attestations that the vault lacks. It asks first, unless `yes`.
+// Revokes the attestations on the ledger whose records the vault lacks. Asks for confirmation unless `yes` is set.
 absl::Status RevokeWhatIsLost(Context& context, bool yes);
 
-// Lists the valid records that an earlier release may have brought back after they had ended. It reads all records.
+// Lists the valid records that an earlier software release may have revived after they were revoked or erased. It reads
+// all records.
 struct ListRevived {
   static constexpr Policy kPolicy{"records revived", Right::kRead, Audit::kView};
   struct Record : RecordNumbers {
-    std::optional<AttestationNumber> earlier;  // office::Doubt explains these two.
-    std::string why;
+    std::optional<AttestationNumber> earlier;  // the earlier record that contradicts this record, if any
+    std::string why;  // a reason code from docs/reference/life.md#checking-the-whole-vault
     SYMBOLON_MORE_FIELDS(RecordNumbers, earlier, why);
   };
   struct Reply {
@@ -70,12 +73,14 @@ struct ListRevived {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Rows of a table, a whole file or a single record that was not published. office::Unpublished explains the fields.
+// Input that was not published: rows of a table, a whole file or a single record.
 struct RefusedInput {
   std::string item;
   uint64_t id = 0;
+  // `kind` is "rows", "file" or "record". `by` is who tried to publish. `name` is the file name or the record type.
+  // `reason` is a code, and is empty for rows.
   std::string time, kind, by, name, reason;
-  uint64_t rows = 0, not_kept = 0;
+  uint64_t rows = 0, not_kept = 0;  // how many rows still wait, and how many exceeded the storage limit
   bool restricted = false;
   uint64_t keep_years = 0;
   SYMBOLON_FIELDS(item, id, time, kind, by, name, reason, rows, not_kept, restricted, keep_years);
@@ -99,7 +104,7 @@ struct OfficeAlerts : RecoveryTasks {
     std::string first;  // the earliest date
     SYMBOLON_FIELDS(count, more, first);
   };
-  // A column with texts that may be a status. Dismissing it declares that they are not.
+  // A table column whose values look like record statuses. Dismissing the alert declares that they are not statuses.
   struct Column {
     std::string item, time, table, column;
     SYMBOLON_FIELDS(item, time, table, column);
@@ -107,7 +112,7 @@ struct OfficeAlerts : RecoveryTasks {
 
   bool has_vault = false, on_server = false;
   std::optional<Unsent> unsent;
-  bool lists_due = false;  // the status lists lack a change
+  bool lists_due = false;  // whether a change is still missing from the signed status lists
   std::optional<std::string> last_backup;
   std::string backup_failure;
   std::optional<Expiring> expiring;
@@ -115,10 +120,11 @@ struct OfficeAlerts : RecoveryTasks {
   SYMBOLON_MORE_FIELDS(RecoveryTasks, has_vault, on_server, unsent, lists_due, last_backup, backup_failure,
                        expiring, columns);
 };
-// Fills in the alerts, for an operation that has opened the vault.
+// Fills in the alerts. The vault must be open.
 absl::Status ListAlerts(Context& context, office::Waiting& waiting, bool with_records, OfficeAlerts& alerts);
 
-// The lists have the newest first. Lists and counts are bounded, and a `more` says that the bound was reached.
+// All pending tasks of an office, the newest first. Lists and counts are capped, and each `more` flag tells whether the
+// cap was reached.
 struct Tasks : OfficeAlerts {
   // Two or more valid records that seem to be about one person.
   struct Duplicate {
@@ -138,7 +144,7 @@ struct Tasks : OfficeAlerts {
     std::string clerk, approver;
     SYMBOLON_FIELDS(request, clerk, approver);
   };
-  // A request that has ended without an approval. Only its author learns who has returned it, and why.
+  // An approval request that was closed without an approval. Only its author sees who rejected it, and why.
   struct Lapsed {
     std::string item;
     uint64_t request = 0;
@@ -155,14 +161,14 @@ struct Tasks : OfficeAlerts {
   NoticeCounts notices;
   std::vector<Request> requests;
   std::vector<Lapsed> lapsed;
-  Omittable<bool> merged_keys_valid;
+  Omittable<bool> merged_keys_valid;  // whether a merged office still has valid signing keys
   uint64_t case_count = 0;
   bool more_cases = false;
   SYMBOLON_MORE_FIELDS(OfficeAlerts, refused, more_refused, duplicates, duplicate_count, more_duplicates,
                        to_print, notices, requests, lapsed, merged_keys_valid, case_count, more_cases);
 };
 
-// Gives the tasks with counts in the place of records. It logs no view, so pages can poll it.
+// Returns the tasks with counts in the place of records. It logs no view, so pages can poll it.
 struct SummarizeTasks {
   static constexpr Policy kPolicy{"tasks summary", Right::kRead, Audit::kNone};
   SYMBOLON_FIELDS();
@@ -174,22 +180,25 @@ struct SummarizeTasks {
 struct TaskChanges {
   bool send = false;  // send again what the ledger has not confirmed
   std::vector<std::string> dismiss{};
-  bool yes = false;          // do not ask before a lost batch is dismissed or revoked
-  bool revoke_lost = false;  // revoke the attestations that the vault lacks; at a desk, only a supervisor may
+  bool yes = false;  // skips the confirmation before a batch that the vault lacks is dismissed or revoked
+  // Revokes the attestations that the vault lacks. In the web interface, only a supervisor may do so.
+  bool revoke_lost = false;
   SYMBOLON_FIELDS(send, dismiss, yes, revoke_lost);
 };
 
-// Gives the tasks with their records.
+// Returns the tasks with their records.
 struct ListTasks : TaskChanges {
   static constexpr Policy kPolicy{"records waiting", Right::kManageOffice, Audit::kChange};
   bool without_records = false;
-  bool checks_merged_keys = false;  // for an administrator, who can have the keys of merged offices stopped
+  // Fills in `merged_keys_valid`, for an administrator who can have those keys disabled.
+  bool checks_merged_keys = false;
   SYMBOLON_MORE_FIELDS(TaskChanges, without_records);
   using Reply = Tasks;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Writes refused rows as CSV, or a refused record as JSON. NotFound (`waits_no_more`) if they are gone.
+// Writes refused rows as CSV, or a refused record as JSON. Fails with NotFound (`waits_no_more`) if the input is no
+// longer stored.
 struct ExportRefused : TaskChanges {
   static constexpr Policy kPolicy{"records refused", Right::kManageOffice, Audit::kChange};
   uint64_t refused = 0;  // RefusedInput::id

@@ -1,5 +1,6 @@
 #pragma once
-// What the operations of this folder share: a checker from the pool, the post's policy, and the log of look-ups.
+// Helpers for the verification operations. They lease a document checker, apply the verifier's policy, and log look-ups
+// (queries to an issuer about a person).
 
 #include <memory>
 #include <string>
@@ -11,22 +12,25 @@
 
 namespace symbolon::app {
 
-// Leases a checker with the sources of trust that the request names.
+// Leases a checker that uses the nodes, the offline trust bundle or both, as the request specifies.
 absl::StatusOr<std::shared_ptr<PaperChecker>> LeaseChecker(Context& context, const CheckRequest& request);
-// Learns who the members are now, and remarks on a trust bundle that is missing or has no date.
+// Refreshes the checker's list of network members, and tells the caller if the trust bundle is missing or undated.
 absl::Status RefreshTrust(Context& context, PaperChecker& checker);
 
-// Joins the request with the post's policy. Passports that are checked with the result are logged as look-ups.
+// Combines the request with the verifier's policy (PostOptions). With these options, passport checks are logged as
+// look-ups.
 CheckOptions CheckOptionsOf(Context& context, const CheckRequest& request);
-// Like CheckOptionsOf, but adds what goes with a chip or a seal. Fails with InvalidArgument if they do not go together.
+// Like CheckOptionsOf, but adds the options for a passport chip or a seal (a signed barcode). Fails with
+// InvalidArgument if the options conflict.
 absl::StatusOr<CheckOptions> ChipOptionsOf(Context& context, const PaperRequest& request);
 
-// Writes the audit event of a look-up, if the profile has a shared vault. If that vault is locked or fails, the caller gets
-// a warning instead, because a border must go on working. A log-in that has ended is refused.
+// Returns a callback that logs each look-up, if the profile has a vault that several offices share. If the vault is
+// locked or fails, the callback only warns, so that border checks can continue. It fails if the caller's log-in is no
+// longer valid.
 BeforeAsking LookUpLog(Context& context);
 
-// Keeps a look-up from finding the records of a shared vault that the caller may not see. If the vault fails, a match with
-// the own agency counts as not answered.
+// Makes the look-up `wish` skip the records of a shared vault that the caller may not see. If the vault fails, a match
+// at the caller's agency is reported as not answered.
 void HideRestricted(Context& context, LookupWish& wish);
 
 // Turns {"a,b", "c"} into {"a", "b", "c"}.

@@ -1,5 +1,6 @@
 #pragma once
-// Operations that ask other states about people by blind look-up. They use the issuers' daily budgets.
+// Operations that ask other states whether they have a record of a person. These look-ups are blinded, so the issuer
+// does not learn who is sought. They count against each issuer's daily quota.
 
 #include <functional>
 #include <map>
@@ -15,16 +16,18 @@
 
 namespace symbolon::app {
 
-// Says who is asked, and how. In `issuer` and `by`, commas separate names, too.
+// Specifies which issuers are queried, and how. Each element of `issuer` and `by` may be a comma-separated list.
 struct LookUpRequest {
   std::vector<std::string> issuer{};
   std::string type{};
-  std::vector<std::string> by{};  // look-up profiles, which are tried in order; empty: "strict"
+  // The look-up profiles (named sets of attributes to search by) to try, in order. The default is "strict".
+  std::vector<std::string> by{};
   std::string purpose{};
   bool linearizable = false;
-  bool exact = false;  // as in LookupWish
+  bool exact = false;  // If true, a miss is not retried with alternative spellings.
 
-  // Converts the request to a LookupWish that has no people yet. Fails with InvalidArgument if it could find nobody.
+  // Converts the request to the client library's query, with no people filled in yet. Fails with InvalidArgument if the
+  // query could never match anybody.
   absl::StatusOr<LookupWish> Wish() const;
 };
 
@@ -35,22 +38,25 @@ struct LookUpPerson : LookUpRequest {
   struct Reply : OwnJson {
     std::vector<LookupFinding> findings{};  // one for each issuer
     bool of_certificate = false;
-    std::set<std::string> unchecked{};  // as UncheckedLines
-    bool may_have_two_names = false;    // nobody was found, but the profile one_family_name would ask more
+    // The given attributes that the profile `certificate` does not compare.
+    std::set<std::string> unchecked{};
+    // True if nobody was found, but the profile `one_family_name` would try further queries.
+    bool may_have_two_names = false;
     Json json() const;
     ExitCode exit_code() const { return ExitCodeOf(SumUp(findings)); }
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
+// The answer that LookUpTable records for an invalid row.
 inline constexpr char kBadLine[] = "bad_line";
 
-// Looks up many people at one issuer, as a visa desk does overnight. If the table leaves open how it is to be read,
-// InvalidArgument has the questions, and nobody is looked up.
+// Looks up every person in a table at one issuer, such as a day's visa applicants. If the table's format is ambiguous,
+// it looks up nobody, and fails with an InvalidArgument that lists the questions to answer in `said`.
 struct LookUpTable : LookUpRequest {
   static constexpr Policy kPolicy{"lookup table", Right::kLookUp, Audit::kLookUp, kIsUrgent};
   std::string file{};  // CSV or xlsx
-  // A CSV file of line, answer and attestation. What has an answer there is not asked again.
+  // The output CSV file, with the columns line, answer and attestation. Rows that it already answers are skipped.
   std::string answers{};
   std::vector<std::string> said{};  // answers to questions about the table, as QUESTION=ANSWER
   std::function<void(const office::Question&)> on_question = [](const office::Question&) {};
@@ -68,23 +74,28 @@ struct LookUpTable : LookUpRequest {
     bool ok = false;
     TableAccountView table;
     uint64_t people = 0;
-    uint64_t before = 0;          // answered by earlier calls
-    uint64_t one = 0;             // one valid record
-    uint64_t other = 0;           // nobody, several, or one that is not valid
-    uint64_t not_searchable = 0;  // part of `other`: not found, and the issuer has untagged records
-    uint64_t bad = 0;             // something is wrong in this line, or too little is known
-    uint64_t not_answered = 0;    // the daily quota is used up, or the issuer's node is down: call again
-    std::map<std::string, uint64_t> totals;      // by answer, with what earlier calls have answered
-    std::vector<Mistake> mistakes;               // what is wrong in the first bad lines
-    Omittable<std::set<std::string>> unchecked;  // as UncheckedLines, if certificates are checked
-    Omittable<std::string> validity;             // what no answer shows, as ValidityOf says it
-    // These sum up the LookupFindings of this call.
+    uint64_t before = 0;  // rows that earlier calls have answered
+    uint64_t one = 0;     // rows that match exactly one valid record
+    uint64_t other = 0;   // rows that match no record, several records, or an invalid record
+    // Misses within `other` while some of the issuer's records are not searchable.
+    uint64_t not_searchable = 0;
+    uint64_t bad = 0;           // rows that are invalid or have too few attributes
+    uint64_t not_answered = 0;  // rows to retry, because the quota is used up or the issuer's node is down
+    std::map<std::string, uint64_t> totals;  // row counts by answer, including earlier calls
+    std::vector<Mistake> mistakes;           // what is wrong in the first bad lines
+    // The given attributes that were not compared. Set only if certificates are checked.
+    Omittable<std::set<std::string>> unchecked;
+    // "expiry_not_disclosed" or "end_not_disclosed", if the answers cannot show whether a document has expired or a
+    // marriage has ended.
+    Omittable<std::string> validity;
+    // The remaining fields summarize the look-ups of this call.
     uint64_t queries = 0;
-    uint64_t further_queries = 0;
-    std::vector<uint64_t> respelled;  // line numbers
+    uint64_t further_queries = 0;     // how many of `queries` tried alternative spellings
+    std::vector<uint64_t> respelled;  // the lines that matched under an alternative spelling
     std::vector<Transliterated> transliterated;
     bool sibling_may_match = false;
-    std::set<uint64_t> spellings_left_out;  // line numbers, including those of earlier calls
+    // The lines without a match for which not all spellings could be tried, including lines from earlier calls.
+    std::set<uint64_t> spellings_left_out;
     SYMBOLON_FIELDS(ok, table, people, before, one, other, not_searchable, bad, not_answered, totals,
                     mistakes, unchecked, validity, queries, further_queries, respelled, transliterated,
                     sibling_may_match, spellings_left_out);
@@ -99,16 +110,17 @@ struct CheckTravellers : CheckRequest {
   std::vector<File> words{};                                      // the files of one list
   std::vector<std::string> answer{};                              // QUESTION=ANSWER
   std::function<absl::StatusOr<office::TravellerList>()> read{};  // if set, it replaces ReadList
-  bool incomplete = false;                                        // parts of a PAXLST may be missing
-  bool count = false;                                             // only counts the queries, and sends none
+  bool incomplete = false;  // allows a multi-part PAXLST message to lack parts
+  bool count = false;       // only counts the queries, and sends none
   bool yes = false;
-  // Receives what the check will cost, before that is confirmed. An error ends the call.
+  // Receives the planned use of quota before the caller is asked to confirm. Returning an error aborts the call.
   std::function<absl::Status(const office::ListPlan&)> on_plan{};
-  std::string visa_for{}, on{};  // With a destination, its eVisas are checked too, as in VisasRequest.
+  // If `visa_for` names a destination state, the travellers' eVisas are checked too, for the arrival day `on`.
+  std::string visa_for{}, on{};
   SYMBOLON_MORE_FIELDS(CheckRequest, words, answer, incomplete, count, yes, visa_for, on);
   struct Reply : OwnJson {
     office::TravellerList list{};
-    std::optional<office::ListPlan> plan{};  // none while the list has open questions
+    std::optional<office::ListPlan> plan{};  // unset while questions about the list's format are open
     std::optional<std::vector<office::CheckedTraveller>> checked{};
     std::string visa_for{}, on{};
     Json json() const;

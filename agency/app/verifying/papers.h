@@ -1,6 +1,7 @@
 #pragma once
-// Operations that check what somebody shows: a code, a document, a passport or a wallet's credential. A refusal is a
-// verdict, and an error means that nothing is known. None of them needs the vault.
+// Operations that verify a "paper", which is anything that a person presents: a QR code, a document, a passport or a
+// wallet's credential. An invalid paper yields a normal reply with a verdict; an error status means that the paper
+// could not be checked. These operations do not need the vault.
 
 #include <functional>
 #include <optional>
@@ -14,24 +15,28 @@
 
 namespace symbolon::app {
 
-// Says whom a check asks.
+// The options that all checks share.
 struct CheckRequest {
   std::string purpose = passports::kDefaultPurpose;  // the purpose stated to a passport's issuer
-  bool or_offline = false;                           // the post's trust bundle counts if no node answers
-  bool offline = false;                              // only that bundle counts
+  bool or_offline = false;  // falls back to the local trust bundle if no node answers
+  bool offline = false;     // uses only the local trust bundle
   bool linearizable = false;
-  // Set this for a stream of checks, as from the service or a scanner. The list of members may then be ten seconds old also
-  // for documents and traveller lists, and a slow node gets no second chance.
+  // Set this for a stream of checks, as from the API or a scanner. The cached list of network members may then be up to
+  // ten seconds old even for documents and traveller lists, and a slow node is not retried.
   bool prefers_speed = false;
   SYMBOLON_FIELDS(purpose, or_offline);
 };
 
-// Adds the files of a passport's chip, which ChipFiles explains, and what seals::SealOptions explains.
+// Adds the inputs for checking a passport's chip or a seal (a signed barcode, as on a visa).
 struct PaperRequest : CheckRequest {
+  // The chip's data group 1, security object and data group 2 (portrait), or a Digital Travel Credential (DTC).
   FileOrData chip{}, sod{}, dg2{}, dtc{};
-  std::vector<File> csca{}, crl{};
+  std::vector<File> csca{}, crl{};  // country signing CA certificates, and revocation lists
   bool with_portrait = false;
+  // For a seal: the machine-readable zones of the passport and of the sealed document, the day of arrival, and the
+  // destination state.
   std::string zones{}, on{}, visa_for{};
+  // With a visa, the passport's state is asked about the passport too.
   bool check_passport = false;
   SYMBOLON_MORE_FIELDS(CheckRequest, offline, linearizable, chip, sod, dg2, dtc, csca, crl, zones, on,
                        visa_for, check_passport);
@@ -52,7 +57,7 @@ struct VerifyPaper : PaperRequest {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Checks many codes with one question to the node. Without codes, it only finds out whether checks are possible.
+// Checks many codes with one request to the node. If `codes` is empty, it only tests whether checks are possible.
 struct VerifyCodes : PaperRequest {
   static constexpr Policy kPolicy{"verify codes", Right::kVerify, Audit::kLookUp, kIsUrgent};
   std::vector<std::string_view> codes{};
@@ -62,13 +67,14 @@ struct VerifyCodes : PaperRequest {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Checks a file or a pipe of any length that has a code on each line. It emits the verdicts in the order of the lines, and
-// all of them before it waits for a pipe. The first error ends it, after the verdicts before that line.
+// Checks a file or a pipe of any length that has one code per line. Verdicts are emitted in input order, and are
+// flushed before a read from a pipe blocks. The first error ends the call, after the verdicts of all earlier lines are
+// emitted.
 struct VerifyLines : PaperRequest {
   static constexpr Policy kPolicy{"verify lines", Right::kVerify, Audit::kLookUp, kIsUrgent};
   File file{};
-  // If set, this takes the place of CallOptions::emit. Several threads call it at once with papers that are all OK. It
-  // returns the step that prints them, and these steps run in order.
+  // If `render` is set, it replaces CallOptions::emit. Several threads call it concurrently, and every StatusOr that it
+  // receives is OK. It returns a function that prints those papers. The returned functions run in input order.
   using Papers = std::span<const absl::StatusOr<CheckedPaper>>;
   std::function<std::function<void()>(Papers)> render{};
   SYMBOLON_MORE_FIELDS(PaperRequest, file);
@@ -80,7 +86,8 @@ struct VerifyLines : PaperRequest {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Without a ticket, invites a wallet to show attributes. With the invitation's ticket, checks the answer if it has come.
+// Without a ticket, invites a wallet to show attributes. With the invitation's ticket, checks the answer if it has
+// come.
 struct VerifyWallet : CheckRequest {
   static constexpr Policy kPolicy{"verify wallet", Right::kVerify, Audit::kNone, kIsUrgent};
   std::string type{};
@@ -96,7 +103,7 @@ struct VerifyWallet : CheckRequest {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// The reply to a passenger or crew list that was given as a paper.
+// Returns the reply for a passenger or crew list that was passed to VerifyPaper by mistake.
 VerifyPaper::Reply PointToTravellers();
 
 }  // namespace symbolon::app

@@ -1,5 +1,6 @@
 #pragma once
-// Operations on the statuses of attestations, which need not have a record in the vault.
+// Operations that read and set the statuses of attestations (record hashes on the ledger). The records themselves need
+// not be stored locally.
 
 #include <optional>
 #include <string>
@@ -10,10 +11,10 @@
 
 namespace symbolon::app {
 
-// Gives the statuses as a node reports them, without a proof.
+// Returns the statuses as a node reports them, without a proof.
 struct GetStatuses {
   static constexpr Policy kPolicy{"status", Right::kVerify, Audit::kNone, kIsUrgent};
-  std::vector<office::AttestationNumber> words{};
+  std::vector<office::AttestationNumber> words{};  // the attestations to query
   bool linearizable = false;
   SYMBOLON_FIELDS(words);
   struct Entry {
@@ -30,7 +31,8 @@ struct GetStatuses {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Changes all of these statuses or none. If the profile has a vault, the office's rules apply and the change is logged.
+// Sets the status of these attestations atomically. If the profile has a vault (a local record store), the office's
+// rules apply and the change is logged.
 struct SetStatuses {
   static constexpr Policy kPolicy{"status set", Right::kAdminister, Audit::kChange};
   std::vector<office::AttestationNumber> attestations{};

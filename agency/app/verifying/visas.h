@@ -1,5 +1,5 @@
 #pragma once
-// Operations that tell whether passports have a valid eVisa, without its paper (docs/guides/visas.md).
+// Operations that tell whether passports have a valid eVisa, without seeing the visa document (docs/guides/visas.md).
 
 #include <string>
 #include <vector>
@@ -12,7 +12,7 @@ namespace symbolon::app {
 struct VisasRequest {
   std::vector<visas::VisaQuery> passports{};
   std::string on{};        // the day of arrival; by default today in the local time zone
-  std::string visa_for{};  // the destination; by default the own state
+  std::string visa_for{};  // the destination state; by default this agency's state
   struct Reply {
     std::string visa_for{}, on{};
     std::vector<visas::VisaAnswer> visas{};  // in the order of the passports
@@ -21,15 +21,15 @@ struct VisasRequest {
   };
 };
 
-// Answers from the own vault, and says "valid" only with a fresh status from the ledger. It counts against a token's quota, and
-// gives a token no reasons.
+// Answers from this agency's records, and reports "valid" only with a fresh status from the ledger. If the caller uses
+// an API token, the call counts against the token's quota, and the answers omit their reasons.
 struct AnswerVisas : VisasRequest {
   static constexpr Policy kPolicy{"visas answer", Right::kCheckVisas, Audit::kLookUp, kIsUrgent};
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Asks the service that the profile names for the destination, or else calls AnswerVisas. If that service fails, the caller
-// gets a warning, and the passports are not checked.
+// Queries the visa service that the client profile configures for the destination, or calls AnswerVisas if no service
+// is configured. If the service fails, the caller gets a warning, and the passports are not checked.
 struct AskVisas : VisasRequest {
   static constexpr Policy kPolicy{"visa", Right::kVerify, Audit::kLookUp, kIsUrgent};
   absl::StatusOr<Reply> Run(Context& context) const;

@@ -1,5 +1,5 @@
 #pragma once
-// What the program says about its own use: the layout of --help, the `help` command, and the answer to wrong usage.
+// The command line's help: the layout of --help, the `help` command, and the messages for usage errors.
 
 #include <CLI/CLI.hpp>
 #include <memory>
@@ -10,8 +10,8 @@
 
 namespace symbolon::cli {
 
-// Returns a formatter that states each option's constraints in words, and ends with examples. scripts/command-reference and
-// tests/compatibility/interface.py parse its output.
+// Returns a formatter that states each option's constraints in words, and ends with examples. scripts/command-reference
+// and tests/compatibility/interface.py parse its output.
 std::shared_ptr<CLI::FormatterBase> NewHelpFormatter();
 
 // Adds `help [COMMAND...]`.

@@ -10,12 +10,12 @@
 
 namespace symbolon::cli {
 
-// What all commands share; lives as long as the parser.
+// The state that all commands share. It lives as long as the argument parser.
 struct Context {
   std::string version = {};
   bool json = false;
   std::function<void(const Json&)> take = {};  // if set, receives the JSON objects, which are not printed
-  Note note = NoNote;                          // receives remarks if `take` is set
+  Note note = NoNote;                          // receives informational messages if `take` is set
   int exit_code = kOk;
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// The tables and mappings of samples/, which the build puts into the program.
+// The sample tables and column mappings from samples/, which the build embeds in the program.
 
 #include <span>
 #include <string_view>

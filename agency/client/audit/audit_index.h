@@ -1,8 +1,8 @@
 #pragma once
-// What an audit remembers of each entry and each change of status, in two files that only grow.
+// An audit's index of all ledger entries and status changes, stored in two append-only files.
 //
-// Every row has a checksum, and is found by its position. So a row that is damaged or missing is DataLoss, never "there is
-// none". Not thread-safe.
+// Every row has a checksum, and is addressed by its position. A damaged or missing row therefore causes DataLoss, and
+// is never mistaken for an empty result. Not thread-safe.
 
 #include <absl/status/statusor.h>
 
@@ -21,10 +21,10 @@ class AuditIndex : public ledger::AttestationSource {
  public:
   // Opens the index as it was when Sync gave `saved`, and drops later rows. An empty object starts a new index.
   absl::Status Open(const std::string& folder, const Json& saved);
-  // Makes all rows durable.
+  // Makes all rows durable, and returns the state to pass to Open.
   absl::StatusOr<Json> Sync() const;
 
-  // Adds the next entry, which has led to `head`.
+  // Appends the next entry. `head` is the ledger's head (size and Merkle root) after that entry.
   absl::Status Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict, const ledger::Head& head);
 
   uint64_t size() const { return entries_.count; }
@@ -32,14 +32,14 @@ class AuditIndex : public ledger::AttestationSource {
   // The first error in reading or writing a row since Open.
   const absl::Status& damage() const { return damage_; }
 
-  // Whether the entries led to exactly this head. Its size is from 1 to size().
+  // Whether the ledger had exactly this head after `head.size` entries. `head.size` must be from 1 to size().
   absl::StatusOr<bool> LedTo(const ledger::Head& head) const;
   absl::StatusOr<std::optional<ledger::BatchRef>> BatchOf(uint64_t number) const override;
-  // Returns the events that a Chronicle of these attestations collects in a full replay.
+  // Returns the events of the attestations with these numbers, exactly as a full replay of the ledger would find them.
   absl::StatusOr<std::vector<Event>> History(const std::vector<uint64_t>& numbers) const;
 
  private:
-  // Rows of one width, counted from 1.
+  // A file of fixed-width rows, whose positions start at 1.
   struct Rows {
     size_t width = 0;  // without the checksum
     uint64_t count = 0;
@@ -61,7 +61,8 @@ class AuditIndex : public ledger::AttestationSource {
   uint64_t started_ms_ = 0;
   Rows entries_, changes_;
   std::vector<std::string> issuers_;
-  // For each block of attestations, the position of its last change, or 0. Each change names the one before it in its block.
+  // For each block of attestation numbers, the position of its last change, or 0. Each change row links to the previous
+  // change in the same block.
   std::vector<uint64_t> last_changes_;
   mutable ledger::BatchRef last_found_;
   mutable absl::Status damage_;

@@ -1,8 +1,9 @@
 #pragma once
-// A folder in which audits keep what they have verified, so that each replays only the new entries.
+// A folder that stores what audits have verified, so that the next audit replays only the new ledger entries.
 //
-// Every later ledger must extend the head that is kept there. All else is a cache. If that is damaged, or a continued audit
-// finds anything wrong but a fork or a missing file, all entries are replayed: a finding is always that of a full replay.
+// The folder holds the last audited head (ledger size and Merkle root), which the ledger must extend in every later
+// audit. The other files are a cache. All entries are replayed if the cache is damaged, or if an incremental audit
+// finds a problem other than a fork or a missing file. Such problems are therefore reported only from a full replay.
 
 #include "client/audit/audit.h"
 #include "client/audit/audit_index.h"
@@ -11,16 +12,17 @@ namespace symbolon {
 
 class AuditState {
  public:
-  // Calls AuditNode or AuditBundle with these arguments.
+  // A callback that runs the audit, by passing its arguments to AuditNode or AuditBundle.
   using Run = std::function<absl::StatusOr<Audited>(Chronicle*, AuditState*)>;
 
-  // Makes the folder if need be, and waits for other audits that use it. `full` replays all entries in any case.
-  // FailedPrecondition if the ledger ends before the kept head. DataLoss if that head is lost, or is of another network.
+  // Runs an audit with the state in `folder`. Creates the folder if needed, and waits for other audits that use it.
+  // `full` forces a replay of all entries. Fails with FailedPrecondition if the ledger ends before the stored head, and
+  // with DataLoss if that head is missing, damaged or from another network.
   static absl::StatusOr<Audited> Audit(const Observer& observer, const std::string& folder, bool full,
                                        Chronicle& chronicle, const Run& run);
 
-  // Called by Replay. Returns an auditor that has seen all entries which need no replay. The ledger ends at the first
-  // waypoint.
+  // Called by Replay. Returns an auditor that is positioned at the first entry to replay. `waypoints` are the heads
+  // that the replay must reproduce; the first waypoint is the end of the ledger.
   absl::StatusOr<ledger::Auditor> Begin(const ledger::Trust& trust, std::vector<ledger::Waypoint> waypoints);
   // Called by Replay for each entry that the auditor has found sound.
   absl::Status Add(const ledger::DecodedEntry& entry, ledger::Auditor& auditor);
@@ -38,6 +40,7 @@ class AuditState {
   absl::StatusOr<Audited> Attempt(Chronicle& chronicle, const Run& run);
   absl::StatusOr<ledger::Auditor> Continue(const ledger::Genesis& genesis,
                                            const std::vector<ledger::Waypoint>& waypoints);
+  // Saves the head and the cache.
   absl::Status Keep(const Bytes& head);
 
   const std::string folder_, head_file_, cache_file_;
@@ -45,7 +48,7 @@ class AuditState {
   uint64_t end_ = 0;
   AuditIndex index_;
   Chronicle chronicle_{std::vector<uint64_t>()};
-  Bytes auditor_;      // the auditor's state after the last entry; empty if that was not replayed
+  Bytes auditor_;      // the auditor's state after the last entry; empty if that entry was not replayed
   std::string doubt_;  // why this attempt must be repeated in full
 };
 

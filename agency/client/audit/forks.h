@@ -1,6 +1,6 @@
 #pragma once
-// Compares the signed heads that an audit sees. A fork is a pair that cannot both be true, although majorities have signed
-// both.
+// Detects forks among the signed heads (ledger size and Merkle root) that an audit sees. A fork is a pair of heads that
+// contradict each other, although a majority of nodes has signed each.
 
 #include <absl/status/status.h>
 
@@ -18,9 +18,9 @@ namespace symbolon {
 struct SeenHead {
   std::string source;  // the name of a node, or words such as "the trust bundle"
   ledger::SignedHead head;
-  bool is_of_node = false;           // If set, that node is asked for a consistency proof.
-  std::vector<Bytes> evidence = {};  // the evidence that the node holds, unverified
-  bool lacks_proof = false;          // FindFork sets it if the node has not given that proof.
+  bool is_of_node = false;           // If set, `source` is a node, and is asked for a consistency proof.
+  std::vector<Bytes> evidence = {};  // the node's evidence of contradictory heads, unverified
+  bool lacks_proof = false;          // FindFork sets this if the node gave no consistency proof.
 };
 
 struct Fork {
@@ -30,10 +30,10 @@ struct Fork {
   std::string file = {};  // the evidence file; empty if it could not be written
 };
 
-// Compares each node's head with all that are no larger. Pairs among the first `compared` heads are left out.
+// Checks each node's head against every head of equal or smaller size. Skips pairs among the first `compared` heads.
 std::optional<Fork> FindFork(const ClientProfile& profile, const ledger::Trust& trust,
                              std::vector<SeenHead>& heads, size_t compared = 0);
-// Compares an export's head with all that are no larger.
+// Checks an exported ledger's head against every head of equal or smaller size.
 std::optional<Fork> FindFork(const ExportReader& reader, const ledger::Trust& trust,
                              const std::vector<SeenHead>& heads);
 

@@ -1,6 +1,6 @@
 #pragma once
-// Collects the entry headers that prove the history of membership, from unverified entries on disk. An entry that cannot be
-// applied was rejected, or is damaged; the audit will say which.
+// Collects the headers of the ledger entries that change the network's membership, from unverified entries on disk. An
+// entry that cannot be applied is skipped. A later audit tells whether the ledger rejected it or it is damaged.
 
 #include <vector>
 

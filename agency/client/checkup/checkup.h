@@ -1,5 +1,6 @@
 #pragma once
-// Checks what a role depends on, and says what mends each fault. `doctor`, `node status`, the desk and alerts all show this.
+// Health checks for a client, with a remedy for each fault. `doctor`, `node status`, the web interface and alerts all
+// show the results.
 
 #include <absl/status/statusor.h>
 
@@ -15,8 +16,8 @@
 namespace symbolon {
 
 struct Fault {
-  std::string
-      topic;  // "clock", "certificates", "nodes", "lookups", "status_lists", "snapshot", "backup", "token" or "database"
+  // One of "clock", "certificates", "nodes", "lookups", "status_lists", "snapshot", "backup", "token" and "database".
+  std::string topic;
   api::Warning warning;
 };
 
@@ -24,6 +25,7 @@ class Checkup {
  public:
   // Records that a topic was checked. It counts as healthy unless it gets a fault.
   void Covers(const std::string& topic);
+  // Urgent and Later add an urgent and a non-urgent fault. `reason` is a code, and `what` describes the fault.
   void Urgent(const std::string& topic, std::string reason, std::string what, std::string remedy);
   void Later(const std::string& topic, std::string reason, std::string what, std::string remedy);
   void Add(Fault fault);
@@ -39,17 +41,20 @@ class Checkup {
 
 struct CheckupOptions {
   std::string profile_file;
-  std::string bundle = {};     // an offline post's trust bundle; empty: a verifier's own, if there is one
-  uint64_t max_age_s = 86400;  // the maximum age of a snapshot, from the post's policy
+  // The trust bundle file for offline verification. If empty, a verifier profile's bundle is used, if it exists.
+  std::string bundle = {};
+  uint64_t max_age_s = 86400;  // the maximum accepted age of the offline status snapshot
 };
 
-// Runs all checks but the vault's (app/admin/checkup.h). Returns the membership from the nodes, or else the local copy.
+// Runs all checks except the vault checks, which are in app/admin/checkup.h. Returns the network's membership as the
+// nodes report it, or else from the local copy.
 absl::StatusOr<ledger::Trust> CheckClient(const ClientProfile& profile, const CheckupOptions& options,
                                           Checkup& checkup);
-// Checks the snapshot of a post that has no profile.
+// Checks the status snapshot of an offline verifier that has no client profile.
 void CheckSnapshot(const CheckupOptions& options, Checkup& checkup);
 
-// Checks what the node's own warnings do not cover: the local clock, the profile's certificate, and those of named clients.
+// Checks what the node's warnings do not cover: the local clock, the profile's TLS certificate, and the certificates of
+// named clients (clients that their agency admits by itself).
 void CheckBesideNode(const ClientProfile& profile, api::Client& node, const api::NodeState& state,
                      Checkup& checkup);
 

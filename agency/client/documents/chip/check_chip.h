@@ -1,6 +1,6 @@
 #pragma once
-// Checks that a state has signed a passport's chip, and that the chip belongs to the presented record. An exact copy of a
-// chip passes: only active or chip authentication (ICAO Doc 9303-11), which is the reader's work, finds that.
+// Checks that a state has signed a passport's chip, and that the chip belongs to the presented record. A cloned chip
+// passes these checks. Only the chip reader can detect a clone, by active or chip authentication (ICAO Doc 9303-11).
 
 #include "client/documents/chip/chip_contents.h"
 #include "client/documents/chip/document_signer.h"
@@ -12,39 +12,45 @@ namespace symbolon::documents {
 enum class ChipComparison : uint8_t {
   kSame,
   kDiffers,
-  kNotDisclosed,  // the presentation does not show the attribute
-  kNotInRecord,   // it shows that the record has none
-  kNotRead,       // the part of the chip that has it is missing or altered
+  kNotDisclosed,  // the holder has not disclosed the attribute
+  kNotInRecord,   // the holder has shown that the record lacks the attribute
+  kNotRead,       // the chip file with the attribute is missing or altered
 };
 
 struct ChipCheck {
-  // kAccepted, kDg1Mismatch, kChipSignerRevoked or kChipNotChecked. Only the second says that the chip is wrong.
+  // kAccepted, kDg1Mismatch, kChipSignerRevoked or kChipNotChecked. Only kDg1Mismatch means that the chip is wrong.
   ledger::Verdict verdict = ledger::Verdict::kAccepted;
-  // One comparison for each of kChipSlots, and for `mrz` if it stands in for dg1_hash.
+  // One comparison for each record attribute that comes from the security object (kChipSlots), and for the attribute
+  // `mrz` if it is compared instead of `dg1_hash`.
   std::vector<std::pair<std::string_view, ChipComparison>> attributes;
-  ChipComparison data_group_1 = ChipComparison::kNotRead;  // the file itself
-  ChipComparison portrait = ChipComparison::kNotRead;      // its hash in the security object
+  ChipComparison data_group_1 = ChipComparison::kNotRead;  // compares the content of data group 1
+  ChipComparison portrait = ChipComparison::kNotRead;  // compares the portrait's hash in the security object
   SignerCheck signer;
   RevocationCheck revocation;
-  // These do not depend on a record.
-  std::map<int, ChipComparison> data_groups;       // each that was read, against the security object
+
+  // The fields below do not depend on a record.
+
+  std::map<int, ChipComparison> data_groups;
   ChipComparison zone = ChipComparison::kNotRead;  // the scanned MRZ, compared with the chip
-  // The state has signed these data groups, but the reader has not given them. Only 14 and 15 count, whose keys expose a copy.
+  // Which of the data groups 14 and 15 the state has signed, but the reader has not supplied. They hold the keys for
+  // detecting a clone.
   std::vector<int> keys_not_given;
-  // Set only if data group 2 matches the security object and nothing else differs. It is an error if no picture can be
-  // shown.
+  // The portrait, or an error if it cannot be displayed. Set only if data group 2 matches the security object and
+  // nothing else differs.
   std::optional<absl::StatusOr<Portrait>> picture;
 };
 
-// Compares every disclosed attribute that the chip has. With `store`, a state must vouch for the signer. InvalidArgument:
-// `ef_sod` is not a security object. FailedPrecondition: no attribute is disclosed that ties this chip to the record. With
-// data group 2, a state or the record must vouch for the portrait.
+// Compares the chip with every disclosed attribute that it also holds. If `store` is given, a state must have certified
+// the signer. If data group 2 is given, a state's signature or the record must authenticate the portrait. Fails with
+// InvalidArgument if `chip.ef_sod` is not a security object, and with FailedPrecondition if no disclosed attribute ties
+// the chip to the record.
 absl::StatusOr<ChipCheck> CheckChip(const ChipContents& chip, const identity::PresentationFacts& facts,
                                     const CscaStore* store, uint64_t now_ms);
 
-// Performs passive authentication (Doc 9303-11 section 5.1) without a record: kAccepted only if a state vouches for the
-// signer. `zone` is what a reader has seen on the paper, in the form of ReadMrz. InvalidArgument as above.
-// FailedPrecondition: there is neither `zone` nor data group 1.
+// Performs passive authentication (Doc 9303-11 section 5.1) without a record. The verdict is kAccepted only if a state
+// has certified the signer. `zone` is the printed machine-readable zone, as ReadMrz returns it. Fails with
+// InvalidArgument if `chip.ef_sod` is not a security object, and with FailedPrecondition if both `zone` and data group
+// 1 are missing.
 absl::StatusOr<ChipCheck> AuthenticateChip(const ChipContents& chip, const std::optional<Bytes>& zone,
                                            const CscaStore* store, uint64_t now_ms);
 

@@ -16,26 +16,29 @@ inline constexpr size_t kMaxCscaBytes = 32 << 20;     // the limit for all files
 inline constexpr size_t kMaxLdifBytes = 256 << 20;    // for all *.ldif files; ICAO's largest has 74 MiB
 inline constexpr size_t kMaxCscaFiles = 10'000;
 
-// Every authority in it is trusted: whoever chooses the files chooses the trust anchors.
+// Every CSCA in the store is a trust anchor, so load only files that you trust.
 class CscaStore {
  public:
   struct Entry {
     pki::Certificate certificate;
     std::string file;
-    std::optional<pki::Signature> master_list;  // the valid signature of the list that has it
+    // The verified signature of the master list that contains the certificate, if any.
+    std::optional<pki::Signature> master_list;
   };
   struct RevocationList {
     std::shared_ptr<X509_CRL> list;  // its signature is not checked yet
     std::string file;
   };
 
-  // Each path is a file for Add, or a folder of such files. Of `crl` only revocation lists are taken. ResourceExhausted past
-  // a limit, before anything is parsed.
+  // Loads a store. Each path is a file in a format that Add accepts, or a folder of such files. Only revocation lists
+  // are loaded from the `crl` paths. If a limit above is exceeded, fails with ResourceExhausted before parsing
+  // anything.
   static absl::StatusOr<CscaStore> Read(const std::vector<std::string>& csca,
                                         const std::vector<std::string>& crl);
 
-  // Adds any number of certificates, PKCS #7 bundles, master lists and revocation lists, as PEM, DER or LDIF. Fails with
-  // InvalidArgument if there is none, if one cannot be read, or if the signature of a master list is not valid.
+  // Adds any number of certificates, PKCS #7 bundles, master lists and revocation lists, as PEM, DER or LDIF. Fails
+  // with InvalidArgument if `bytes` contains no such object, an unreadable object, or a master list with an invalid
+  // signature.
   absl::Status Add(ByteView bytes, const std::string& file);
 
   const std::vector<Entry>& entries() const { return entries_; }
@@ -50,13 +53,15 @@ class CscaStore {
  private:
   absl::Status AddPem(ByteView text, const std::string& file);
   absl::Status AddLdif(ByteView text, const std::string& file);
-  absl::Status AddDer(ByteView& bytes, const std::string& file);  // takes one object off the front
+  absl::Status AddDer(ByteView& bytes, const std::string& file);  // consumes the first object in `bytes`
   absl::Status AddMasterList(pki::SignedData& list, const std::string& file);
 
   std::vector<Entry> entries_;
   std::vector<RevocationList> revocation_lists_;
-  std::vector<Bytes> signers_;                             // DER; parsing them all would take seconds
-  std::map<Bytes, pki::Certificate, std::less<>> listed_;  // by DER: master lists repeat each other
+  // Document signer certificates. They stay in DER, because parsing them all would take seconds.
+  std::vector<Bytes> signers_;
+  // The certificates from master lists, keyed by their DER encoding because many lists contain the same certificates.
+  std::map<Bytes, pki::Certificate, std::less<>> listed_;
 };
 
 }  // namespace symbolon::documents

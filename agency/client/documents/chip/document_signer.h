@@ -1,6 +1,7 @@
 #pragma once
-// Checks that a state has certified the signer of a chip or a seal, and has not revoked it. This is the certificate path of
-// passive authentication (ICAO Doc 9303-11 section 5.1). No outcome proves a forgery: the verifier may just lack a file.
+// Checks that a state's country signing CA (CSCA) has certified the signer of a passport chip or a seal (a signed
+// barcode), and has not revoked the signer. This is the certificate path validation of passive authentication (ICAO Doc
+// 9303-11 section 5.1). No outcome proves a forgery, because the verifier may just lack a certificate file.
 
 #include "client/documents/chip/csca_store.h"
 
@@ -9,13 +10,13 @@ namespace symbolon::documents {
 struct SignerCheck {
   enum class State : uint8_t {
     kNotRead,        // there is no security object
-    kNotChecked,     // its signature fits, and there is no CscaStore
+    kNotChecked,     // the security object's signature is valid, but no CscaStore was given
     kTrusted,        // a CSCA has signed the signer's certificate, and both are valid now
     kBadSignature,   // the object was altered
     kNoCertificate,  // the signer's certificate is neither in the object nor in the store
     kUnsupported,    // an algorithm, curve or critical extension is not supported
     kNoCsca,         // no CSCA of the store has signed the signer's certificate
-    kOtherCountry,   // the CSCA is not that of the issuing state
+    kOtherCountry,   // the CSCA does not belong to the issuing state
     kOtherPurpose,   // the certificate is not for this SignerPurpose
     kExpired,        // the signer's or the CSCA's certificate has expired
     kNotYetValid,    // one of these certificates is not valid yet
@@ -39,15 +40,15 @@ struct SignerCheck {
 
 struct RevocationCheck {
   enum class State : uint8_t {
-    kNotChecked,  // no complete revocation list of this CSCA
+    kNotChecked,  // the store has no complete revocation list of this CSCA
     kNotRevoked,
-    kOutdated,    // the list does not revoke it, but a newer list is due
+    kOutdated,    // the list does not revoke the signer, but is past its next update time
     kRevoked,     // the signer or its CSCA is revoked
-    kUnverified,  // a list that may concern the signer is not proved to be its CSCA's
+    kUnverified,  // a list may cover the signer, but cannot be verified as issued by the signer's CSCA
   };
 
   State state = State::kNotChecked;
-  std::string file;  // the list that decides
+  std::string file;  // the revocation list that determined `state`
   std::optional<uint64_t> issued_at_ms;
   std::optional<uint64_t> revoked_at_ms;
 };
@@ -60,7 +61,7 @@ struct DocumentSignerCheck {
 // Says what the signer's certificate must allow.
 struct SignerPurpose {
   enum : uint8_t { kChips, kSeals } signs = kChips;
-  std::string document_code{};  // that of a sealed zone, such as "VC"
+  std::string document_code{};  // for a seal, the document code in its machine-readable zone, such as "VC"
 };
 
 // `store` may be nullptr. `issuing_state` has three letters, or is empty if it is not known.
