@@ -8,7 +8,8 @@
 
 namespace symbolon {
 
-// Returns a text that differs once the file is written, replaced or removed. A fault of the disk does not change it.
+// Returns a string of file metadata that changes when the file is written, replaced or removed. It does not detect disk
+// corruption.
 inline std::string StampOfFile(const std::string& file) {
   struct stat facts {};
   if (::stat(file.c_str(), &facts) != 0) return "none;";

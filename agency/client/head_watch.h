@@ -1,9 +1,10 @@
 #pragma once
-// Tracks the ledger's progress by the heads that nodes have shown to this process.
+// Detects stalled nodes and network partitions from the heads that this process receives. A head is the ledger's size
+// and root hash, signed by the voting nodes ("voters").
 //
-// Voters sign a head every ten seconds, also while nothing is published. As long as a recent one is known, nobody is asked.
-// Otherwise a poll ("survey") asks all voters for their heads, which tells them nothing about any paper. A head counts only
-// with the signatures of a majority, so no single node can make another one look stalled.
+// Voters sign a head every ten seconds, even while nothing is published. While a recent head is known, the watch sends
+// no requests. Otherwise it polls all voters for their heads (a "survey"), which reveals nothing about the documents
+// being checked. A head needs the signatures of a majority, so a single node cannot make another node look stalled.
 
 #include <absl/status/status.h>
 #include <absl/synchronization/mutex.h>
@@ -23,12 +24,12 @@
 
 namespace symbolon {
 
-// A node or a status may be this far behind the newest head.
+// The longest time by which a node, or a record's signed status, may lag the newest head.
 inline constexpr uint64_t kMaxLagMs = 60'000;
-// The reason (base/error_reason.h) of the error about a node that is further behind.
+// The error reason (base/error_reason.h) for a node that lags by more than kMaxLagMs.
 inline constexpr char kNodeStalled[] = "node_stalled";
 
-// Whether a head of this time is as new as those of a healthy node, by this machine's clock.
+// Whether a head signed at `time_ms` is recent enough for a healthy node, by this machine's clock.
 bool IsRecentHead(uint64_t time_ms);
 
 // Thread-safe.
@@ -38,9 +39,10 @@ class HeadWatch {
   static std::shared_ptr<HeadWatch> Of(const ClientProfile& profile);
   explicit HeadWatch(ClientProfile profile) : profile_(std::move(profile)) {}
 
-  // Takes the verified head that the node has just shown, if any. Returns Unavailable with kNodeStalled if it has fallen
-  // behind a node that is in reach.
+  // Records the verified head that `node` has just returned, if any. Fails with Unavailable (kNodeStalled) if `node`
+  // lags too far behind another reachable node.
   absl::Status Check(api::Client& node, const std::optional<ledger::TrustDate>& head);
+  // Returns the head that is recorded for this node, if any.
   std::optional<ledger::TrustDate> ShownBy(const std::string& node) const;
   // Returns what the last Check of this node has found.
   absl::Status StallOf(const std::string& node) const;
@@ -51,32 +53,36 @@ class HeadWatch {
   };
   // Returns the newest known head. It waits up to three seconds for a survey, if one is needed.
   Newest Look();
-  // Whether a recent head is known. It asks nobody.
+  // Whether a recent head is known. Sends no request.
   bool IsCurrent() const;
-  // Returns the nodes that have lately shown a head after this time. With `asks_all`, a whole survey comes first.
+  // Returns the nodes that have recently returned a head newer than `time_ms`. With `asks_all`, it first waits for a
+  // complete survey.
   std::vector<std::string> NodesAhead(uint64_t time_ms, bool asks_all);
-  // Surveys the voters until one answers.
+  // Surveys the voters, and returns true as soon as any voter answers.
   bool ReachesAnyVoter();
-  // Fails with Unavailable if this process is cut off, and reaches other voters, but none of this agency's.
+  // Fails with Unavailable if Newest::is_cut_off holds, and some voters answer, but no voter of this agency does.
   absl::Status CheckInReach(const ledger::Agency& agency);
 
+  // The condition for continuing to wait for a slow call: that any voter is reachable, or that a majority is. With
+  // kAnswer, the wait is never extended.
   enum class Needs : uint8_t { kAnyVoter, kMajority, kAnswer };
-  // Waits for a call, and surveys the voters meanwhile if it is slow. Returns false as soon as it has taken about three
-  // seconds, unless what it needs is in reach. `ends_within` waits for the call.
+  // Waits for a remote call, and surveys the voters if the call is slow. After about three seconds it gives up and
+  // returns false, unless `needs` is met. `ends_within` must wait up to the given time, and return whether the call has
+  // finished.
   bool Await(const std::function<bool(std::chrono::milliseconds)>& ends_within, Needs needs);
 
  private:
   using Time = std::chrono::steady_clock::time_point;
   struct Shown {
     ledger::TrustDate head;
-    Time first, last;  // when the node has shown this very head
+    Time first, last;  // when the node first and last returned this head
   };
   struct Survey;
 
   void Remember(const std::string& node, const ledger::TrustDate& head) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   bool KnowsRecentHead() const ABSL_SHARED_LOCKS_REQUIRED(mutex_);
   std::shared_ptr<const Survey> StartSurvey(bool must_be_new = false);
-  // Returns when `is_enough` holds under the lock, all have answered, or the survey's time is over.
+  // Waits until `is_enough` returns true under the lock, all voters have answered, or the survey times out.
   void WaitFor(const Survey& survey, const std::function<bool()>& is_enough)
       ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
 

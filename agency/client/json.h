@@ -11,14 +11,14 @@ namespace symbolon {
 
 using Json = nlohmann::ordered_json;
 
-// Parses untrusted text. The result is_discarded() if the text is not JSON. What is nested deeper than any of our formats is
-// left out, because a copy of it could need more stack than there is.
+// Parses untrusted text. The result is_discarded() if the text is not JSON. Values that are nested deeper than any
+// Symbolon format needs are dropped, because copying them could overflow the stack.
 Json ParseJson(std::string_view text);
 
 // Returns an empty string if the field is missing or is not a string.
 std::string TextField(const Json& json, const char* name);
 
-// Returns {"ok": false, "error": {"code", "message", "reason" if it has one}}
+// Returns {"ok": false, "error": {"code", "message", "reason"}}. "reason" is omitted if the status has no reason.
 Json ErrorJson(const absl::Status& status);
 
 }  // namespace symbolon

@@ -1,5 +1,5 @@
 #pragma once
-// The time by the voters' clocks, against which a client checks its own.
+// Compares this computer's clock with the time that the voting nodes have signed.
 
 #include <absl/status/statusor.h>
 
@@ -12,10 +12,12 @@ namespace symbolon {
 
 struct LedgerClock {
   uint64_t head_ms = 0;  // a time that the voters have signed just now
-  int64_t error_ms = 0;  // how far this computer's clock is ahead; 0 within ledger::kClocksDifferMs
+  // How far this computer's clock is ahead. A difference of up to ledger::kClocksDifferMs is reported as 0.
+  int64_t error_ms = 0;
 };
 
-// Brings `trust` up to date. If the clocks differ, it needs a network that has a leader.
+// Reads the voters' time, and updates `trust`. If the clocks differ, it confirms that with a linearizable read, which
+// needs a Raft leader.
 absl::StatusOr<LedgerClock> ReadLedgerClock(api::Client& client, ledger::Trust& trust);
 
 }  // namespace symbolon

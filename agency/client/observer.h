@@ -1,5 +1,5 @@
 #pragma once
-// The library prints nothing. A caller who wants remarks and progress supplies these callbacks.
+// Callbacks for messages and progress. The library itself prints nothing.
 
 #include <cstdint>
 #include <functional>
@@ -7,12 +7,12 @@
 
 namespace symbolon {
 
-// Takes a remark for a person, such as that another node is asked. It may hold untrusted text (client/visible.h), and may
-// come on any thread.
+// Receives a message for the user, for example that the client is trying another node. The message may contain
+// untrusted text (client/visible.h). The callback may run on any thread.
 using Note = std::function<void(const std::string& text)>;
 inline void NoNote(const std::string& /*text*/) {}
 
-// Receives the remarks and the progress of a long operation.
+// Receives the messages and the progress of a long operation.
 struct Observer {
   Note note = NoNote;
   std::function<void(uint64_t done, uint64_t total)> progress = [](uint64_t, uint64_t) {};

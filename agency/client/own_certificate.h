@@ -15,11 +15,13 @@ namespace symbolon {
 std::optional<int64_t> DaysLeft(const std::string& certificate_file);
 
 inline constexpr char kCertificateExpired[] = "certificate_expired";
-// Fails with Unavailable (kCertificateExpired) if every node would reject the profile's certificate because of its date.
+// Fails with Unavailable (kCertificateExpired) if every node would reject the profile's certificate because of its
+// date.
 absl::Status CheckOwnCertificate(const ClientProfile& profile);
 
-// If the certificate is due, fetches its renewal from the node into the profile's file, or leaves a request there. The
-// profile's `note` is told of a renewal, and once a day of a certificate in its last 60 days.
+// If the certificate needs renewal, downloads the new certificate into the profile's certificate file, or leaves a
+// renewal request at the node. Reports a renewal to `profile.note`, and warns there once a day in the last 60 days
+// before expiry.
 void RenewOwnCertificate(const ClientProfile& profile, const ledger::Registry& registry, api::Client& node);
 
 }  // namespace symbolon

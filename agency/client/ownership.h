@@ -1,5 +1,6 @@
 #pragma once
-// Which keys and attestations of an agency are one office's (docs/guides/offices.md).
+// Determines which office of an agency owns a batch key (a key for publishing) or an attestation (a record's hash on
+// the ledger). See docs/guides/offices.md.
 
 #include <absl/status/statusor.h>
 
@@ -17,27 +18,29 @@ inline uint32_t OfficeOf(const ClientProfile& profile) {
   return ledger::OfficeOfKey(profile.batch_key_id);
 }
 
-// Whether the agency has, or had, an office besides its first.
+// Whether the agency has, or had, more offices than the office with which it was founded.
 bool HasOffices(const ledger::Agency& agency);
-// Returns the office's batch keys, including ended ones, in ascending order of id.
+// Returns the office's batch keys, including retired keys, in ascending order of id.
 std::vector<ledger::BatchKey> KeysOfOffice(const ledger::Agency& agency, uint32_t office);
-// Makes `keys` the office's only keys in the `terms` of a decision. Other offices keep theirs.
+// Replaces the office's keys with `keys` in `terms`, the agency's proposed registry entry. Other offices are
+// unaffected.
 void SetKeysOfOffice(uint32_t office, const std::vector<ledger::BatchKey>& keys, ledger::Agency& terms);
 
-// Fails with FailedPrecondition when another office of the profile's agency has published one of these attestations, or may
-// yet do so. Merged offices count as the profile's own. Those of other agencies pass, because the ledger guards them. Asks
-// nothing for an agency without offices.
+// Fails with FailedPrecondition if another office of the profile's agency has published any of these attestations, or
+// may yet do so. Offices that were merged into the profile's office count as that office. Attestations of other
+// agencies pass, because the ledger itself rejects changes to them. Sends no request unless HasOffices is true.
 absl::Status CheckOwnAttestations(const ClientProfile& profile, api::Client& client,
                                   const ledger::Registry& registry, std::vector<uint64_t> numbers);
 
-// Fails with FailedPrecondition unless this office has published the attestation, which stands for the records of a vault.
+// Fails with FailedPrecondition unless this office has published attestation `number`. Callers pass one attestation
+// from a vault (a record store) to check that the vault belongs to the office.
 absl::Status CheckPublishedBy(api::Client& client, uint64_t number, const std::string& agency,
                               uint32_t office);
 
-// The most batch keys that an agency can ever have, ended ones included.
+// The most batch keys that an agency can ever have, including retired keys.
 inline constexpr size_t kMaxBatchKeys = 255;
-// Fails with FailedPrecondition when the agency cannot have `more` new keys. Otherwise returns a warning if few would be
-// left, or an empty string.
+// Fails with FailedPrecondition when the agency cannot have `more` new keys. Otherwise returns a warning if few would
+// be left, or an empty string.
 absl::StatusOr<std::string> CheckRoomForKeys(const ledger::Agency& agency, size_t more);
 
 }  // namespace symbolon

@@ -1,5 +1,5 @@
 #pragma once
-// Work that a desk or a service repeats in a thread of its own.
+// Runs a function repeatedly on a background thread.
 
 #include <absl/status/status.h>
 #include <absl/synchronization/notification.h>

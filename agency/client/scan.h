@@ -1,20 +1,22 @@
 #pragma once
-// Reads the input of a scanner that emulates a keyboard (docs/specification/formats.md section 10.4). Pure.
+// Reads the input of a scanner that emulates a keyboard (docs/specification/formats.md section 10.4). The functions
+// have no side effects.
 
 #include <string>
 #include <string_view>
 
 namespace symbolon {
 
-// Returns the text as it stands on the paper: each line without framing, suffix and AIM prefix (ISO/IEC 15424), and with
-// Caps Lock undone. No character is guessed. A second call changes nothing, and only an empty text gives an empty one.
-// A binary seal has no text, and becomes hexadecimal.
+// Returns the text as it is encoded on the document. It strips the framing, suffix and AIM prefix (ISO/IEC 15424) from
+// each line, and undoes Caps Lock, but never guesses a character. It is idempotent, and the result is empty only for
+// empty input. An ICAO binary seal is returned in hexadecimal.
 std::string ReadScan(std::string_view typed);
 
-// Whether an unreadable text has the shape of a code or a zone that went through another keyboard layout.
+// Whether unreadable text looks like a QR code's content or a machine-readable zone typed with the wrong keyboard
+// layout.
 bool IsInOtherLayout(std::string_view text);
 
-// The cause and the remedy. The pages know this text from verifier/src/scan.ts.
+// The error message for a wrong keyboard layout. verifier/src/scan.ts has the same text for the web pages.
 inline constexpr std::string_view kOtherLayout =
     "the scanner and this computer seem to differ in their keyboard layout: set both to English (US), and "
     "scan again";
@@ -25,10 +27,10 @@ inline bool IsScanControl(char c) {
   return static_cast<unsigned char>(c) < ' ';
 }
 
-// Whether `next` ends this line in a stream of scans: CR, LF, ETX, or a tab behind a scan.
+// Whether `next` ends this line in a stream of scans. CR, LF and ETX do, and so does a tab that follows a scan.
 bool EndsScan(std::string_view line, char next);
 
-// Tells whether the bytes begin as ICAO's binary seal does. No text in UTF-8 begins so.
+// Whether the bytes start with the magic number of ICAO's binary seal. Valid UTF-8 never starts that way.
 inline bool HasStartOfBinarySeal(std::string_view bytes) {
   return bytes.starts_with("\xDC\x02") || bytes.starts_with("\xDC\x03");
 }

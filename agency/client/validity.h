@@ -1,5 +1,5 @@
 #pragma once
-// What the disclosed attributes of a genuine paper say about its expiry.
+// Determines from the disclosed attributes whether a genuine document has expired.
 
 #include <cstdint>
 #include <string_view>
@@ -8,8 +8,8 @@
 
 namespace symbolon {
 
-// Returns "expired" or "expiry_not_disclosed", or for a marriage "ended" or "end_not_disclosed". The result is empty if the
-// paper has not ended, or cannot. A paper is good through its last day, by UTC.
+// Returns "expired" or "expiry_not_disclosed", or for a marriage "ended" or "end_not_disclosed". The result is empty if
+// the document is still in force or never expires. A document is valid through its last day, in UTC.
 std::string_view ValidityOf(const identity::PresentationFacts& facts, uint64_t now_ms);
 
 inline constexpr std::string_view kHasExpired = "expired";

@@ -6,8 +6,8 @@
 
 namespace symbolon {
 
-// Nothing in the result can command a terminal: a line break is shown as " / ", other control characters and marks that
-// turn the direction of writing as \u202e.
+// Returns text that is safe to print on a terminal. A line break becomes " / ". Other control characters and
+// bidirectional formatting characters become escapes such as \u202e.
 std::string Visible(std::string_view text);
 
 }  // namespace symbolon

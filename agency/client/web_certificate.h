@@ -1,5 +1,6 @@
 #pragma once
-// The TLS certificate of a desk, service, connector or wallet front, which may be renewed while that server runs.
+// Loads the TLS certificate of a web interface, API service, connector or wallet server, and reloads it when it is
+// renewed.
 
 #include <absl/status/statusor.h>
 
@@ -14,8 +15,8 @@ namespace symbolon {
 // Returns InvalidArgument unless the two PEM files belong together, and an empty identity if no certificate is named.
 absl::StatusOr<TlsIdentity> ReadWebCertificate(const std::string& file, const std::string& key_file);
 
-// Reads the files into `identity` now, and every second while the result lives. If they become unusable, `identity` stays as
-// it is, and `note` gets the cause.
+// Reads the files into `identity` now, and every second while the result lives. If they become unusable, `identity`
+// stays as it is, and `note` gets the cause.
 absl::StatusOr<std::unique_ptr<PeriodicTask>> FollowWebCertificate(const std::string& file,
                                                                    const std::string& key_file,
                                                                    LiveIdentity identity, const Note& note);

@@ -1,5 +1,6 @@
 #pragma once
-// The machine-readable zone of a passport, a card or a visa, as readers deliver it (ICAO Doc 9303 parts 4 to 7). Pure.
+// Parses the machine-readable zone (MRZ) of a passport, a card or a visa, as readers deliver it (ICAO Doc 9303 parts 4
+// to 7). It does no I/O.
 
 #include <absl/status/statusor.h>
 
@@ -16,28 +17,31 @@ struct Zone {
   std::string_view kind;      // "passport", "card" or "visa"
   std::string document_code;  // "P", "PD", "ID"
   std::string issuing_state;  // "DEU" for D<<. A code that ISO and ICAO do not list stays as it is.
-  std::string number;         // whole, also if it goes on in the optional data
-  std::string family_name;    // with spaces for fillers. The zone may have cut the names.
+  std::string number;         // the complete number, even if it continues in the optional data
+  std::string family_name;    // Filler characters become spaces. Both names may be truncated.
   std::string given_name;
   std::string nationality;
-  std::string birth_date;   // "1974-08-12", with XX for unknown parts. Empty: the zone has no such date.
+  std::string birth_date;   // "1974-08-12", with XX for unknown parts; empty if the zone has no birth date
   std::string sex;          // "F", "M" or "X"
-  std::string expiry_date;  // always a complete date; identity::kNoExpiry if the document has no end
+  std::string expiry_date;  // always a complete date; identity::kNoExpiry if the document never expires
 };
 
-// Whether the text is meant to be a zone, though perhaps cut or misread. No other paper's text is.
+// Whether the text looks like a zone, even if truncated or misread. It is false for all other supported document
+// formats.
 bool LooksLikeZone(std::string_view text);
 
-// Takes lines that are joined by LF, CR, CR LF, spaces or nothing, in either letter case, and ignores a reader's labels such as
-// "OCR Line 1:". `this_year` settles the centuries.
-// InvalidArgument says what is wrong, such as the field whose check digit fails, and never quotes the zone.
+// Parses a zone whose lines are joined by LF, CR, CR LF, spaces or nothing, in either letter case. It ignores a
+// reader's labels such as "OCR Line 1:". `this_year` determines the century of two-digit years. Fails with
+// InvalidArgument, whose message names the problem, such as a field with a wrong check digit, but never quotes the
+// zone.
 absl::StatusOr<Zone> ReadZone(std::string_view text, int this_year);
 
-// Joins the lines of zones in a stream where all other papers take one line each. A zone that lacks a line does not spoil
-// the next one.
+// Joins the lines of each zone in a stream of scans, where every other document takes one line. A zone with a missing
+// line does not affect the next zone.
 class ZoneJoiner {
  public:
-  // Returns the papers that are complete with this line: none, one, or a broken zone and the next paper.
+  // Returns the documents that this line completes. There are at most two: an incomplete zone and the document after
+  // it.
   std::vector<std::string> Add(std::string line);
   // Call it at the end of the stream. Returns the incomplete zone that was still waiting for a line, if any.
   std::vector<std::string> Finish();

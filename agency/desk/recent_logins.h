@@ -1,5 +1,6 @@
 #pragma once
-// The log-ins that the vault has confirmed to this desk. While the database is down, they still count for verifying papers.
+// Caches the log-ins that the database has confirmed to this web server, so that their users can still verify documents
+// while the database is down.
 
 #include <cstdint>
 #include <map>
@@ -12,7 +13,8 @@
 
 namespace symbolon::desk {
 
-// Thread-safe. A log-in runs out as a session does, counted from the first request that this desk has seen of it.
+// Thread-safe. A cached log-in has the idle timeout and the lifetime of a session. Its lifetime starts when this server
+// first sees the token.
 class RecentLogIns {
  public:
   void Keep(std::string_view token, const office::Actor& user, uint64_t now_ms) {
@@ -20,7 +22,7 @@ class RecentLogIns {
     entries_.try_emplace(Sha256(token), Entry{user, now_ms, now_ms});
   }
 
-  // `is_at_work` prolongs the log-in.
+  // Returns the token's user, if cached. With `is_at_work`, it also resets the idle timer.
   std::optional<office::Actor> Use(std::string_view token, uint64_t now_ms, bool is_at_work) {
     const std::lock_guard lock(mutex_);
     const auto found = entries_.find(Sha256(token));

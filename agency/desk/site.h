@@ -1,6 +1,6 @@
 #pragma once
-// The public check page as a folder for any web server (docs/guides/check-page.md). The folder holds only what everybody may
-// read, and no state is kept elsewhere: like a post, it keeps its network and never goes back to an older state.
+// Writes the public page for checking certificates as a static site (docs/guides/check-page.md). The folder holds only
+// public data, and no state is stored elsewhere. An update never switches to another network or to older data.
 
 #include <absl/status/statusor.h>
 
@@ -12,24 +12,24 @@
 
 namespace symbolon::desk {
 
-// One of the calls of client/offline/sync.h.
+// Updates the trust bundle and the status snapshot, using a function of client/offline/sync.h.
 using PostSync = std::function<absl::StatusOr<offline::Synced>(const offline::Post&)>;
 
 struct Site {
   std::string folder;
-  std::string profile = {};  // as in offline::Post
+  std::string profile = {};  // the client profile; if empty, the trust bundle alone identifies the network
 };
 
 struct SitePolicy {
-  uint64_t max_age_seconds = 0;  // the page calls no paper valid by an older status
+  uint64_t max_age_seconds = 0;  // the page reports no document as valid if its status is older than this
   bool accepts_expired = false;
 };
 
 // Whether WriteSite has written to this folder.
 bool IsSite(const std::string& folder);
 
-// Writes the page, the trust bundle and the snapshot, or renews all of them. FailedPrecondition: the folder is no site, and
-// has other files than hidden ones and a post's.
+// Writes or updates the page, the trust bundle and the snapshot. Fails with FailedPrecondition if the folder is not a
+// site yet, and contains anything except hidden files and the files of an offline sync.
 absl::StatusOr<offline::Synced> WriteSite(const Site& site, const SitePolicy& policy, const PostSync& sync);
 
 // Renews the bundle and the snapshot. If `sync` fails, they stay as they are.

@@ -1,5 +1,6 @@
 #pragma once
-// The tables of printed certificates, for a page that has no program to ask. desk/web/src/site/wording.ts reads them.
+// Exports the layout and the translations of printed certificates for the static check page, which has no backend.
+// desk/web/src/site/wording.ts reads them.
 
 #include <string>
 
@@ -7,8 +8,8 @@
 
 namespace symbolon::desk {
 
-// Returns the rows of each record type, and the words for labels, tokens and places. `language` is one that certificates
-// have.
+// Returns the certificate rows of each record type, and the translations of labels, enumerated values and places.
+// `language` must be a language in which certificates can be printed.
 Json CertificateWords(const std::string& language);
 
 }  // namespace symbolon::desk

@@ -1,6 +1,7 @@
 #pragma once
-// The wallet front: an agency's one public server for wallets (docs/specification/wallets.md). Offices and posts connect to
-// it. It has no vault and no signing key, and keeps its sessions in memory.
+// The wallet front is an agency's only public server for wallets (docs/specification/wallets.md). Offices connect to it
+// to issue credentials, and posts (such as border crossings) to check them. It stores no records, has no signing key,
+// and keeps its sessions in memory.
 
 #include <absl/status/statusor.h>
 
@@ -16,13 +17,13 @@ namespace symbolon::front {
 
 struct FrontOptions {
   std::string listen;
-  std::string url;  // the public URL for wallets, without a path; empty: `listen`, without TLS
+  std::string url;  // the public URL for wallets, without a path; defaults to `listen`, without TLS
   LiveIdentity tls = {};
   std::vector<std::string> tokens;  // the bearer tokens of offices and posts
   std::string name;                 // the agency's name, as wallets show it
   std::vector<std::string> languages = {"en"};
   uint32_t requests_per_second = 50;  // the limit for each address without a token
-  size_t sessions_of_token = 1000;
+  size_t sessions_of_token = 1000;    // the most sessions for each bearer token
 };
 
 class Front {

@@ -1,5 +1,5 @@
 #pragma once
-// What a front tells wallets about itself (OpenID4VCI 1.0, section 12; RFC 8414). Pure.
+// Builds the metadata that an agency's wallet server publishes (OpenID4VCI 1.0, section 12; RFC 8414). It does no I/O.
 
 #include <string>
 

@@ -13,11 +13,12 @@
 
 namespace symbolon::front {
 
-// Thread-safe. Anybody may ask for nonces, so only the used ones take memory.
+// Thread-safe. A nonce is stored only once it is used, so that anonymous requests for nonces cannot exhaust memory.
 class Proofs {
  public:
   std::string NewNonce() const;
-  // Verifies the proof, and returns its key as documents::Issuance takes it. Errors are those of refusal.h.
+  // Verifies the proof, and returns the wallet's key as a JWK or a did:jwk URL, for documents::Issuance. Fails with an
+  // OAuth error (refusal.h).
   absl::StatusOr<std::string> KeyIn(const std::string& proof, const std::string& issuer);
 
  private:

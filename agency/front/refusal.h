@@ -1,5 +1,6 @@
 #pragma once
-// Errors of the front: the reason is the `error` of OAuth, and the code decides the HTTP status.
+// Builds the errors of the wallet server. A status's reason becomes OAuth's `error` field, and its code determines the
+// HTTP status.
 
 #include <absl/status/status.h>
 

@@ -1,5 +1,6 @@
 #pragma once
-// The offers and requests that are open at a front. Each lasts five minutes, and works once. Errors are those of refusal.h.
+// The open credential offers and presentation requests of the wallet server (the "front"). Each session lasts five
+// minutes, and can be used once. The methods fail with OAuth errors (refusal.h).
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/statusor.h>
@@ -16,7 +17,8 @@ namespace symbolon::front {
 inline constexpr size_t kMostSessions = 10'000;
 inline constexpr int kMostWaitingWallets = 48;
 
-// Thread-safe. `owner` identifies an office or post by the index of its token in the front's token file.
+// Thread-safe. `owner` identifies the issuing office or verifying post that opened a session, by the index of its token
+// in the front's token file.
 class Sessions {
  public:
   explicit Sessions(size_t most_of_owner) : most_of_owner_(most_of_owner) {}
@@ -26,10 +28,11 @@ class Sessions {
   // `request` is the signed request, or empty.
   absl::Status OpenRequest(size_t owner, const std::string& id, std::string request);
   struct News {
-    const char* name = nullptr;  // "holder_key" or "response"; null: the wallet has brought nothing yet
+    const char* name = nullptr;  // "holder_key" or "response", or null if the wallet has sent nothing yet
     std::string text{};
   };
   absl::StatusOr<News> Poll(size_t owner, const std::string& id);
+  // Passes the credential to the wallet that waits in AwaitCredential.
   absl::Status Give(size_t owner, const std::string& id, std::string credential);
   absl::Status Close(size_t owner, const std::string& id);
 
@@ -61,14 +64,14 @@ class Sessions {
       kAnswered,
       kUsed,
       kWrongCodes,
-      kLeft
+      kLeft  // AwaitCredential has timed out.
     };
 
     size_t owner = 0;
     State state = kUsed;
     std::string type{};
-    std::string secret{};  // the six digits, then the access token
-    std::string data{};    // what waits to be fetched; it may be personal
+    std::string secret{};  // the six-digit transaction code, or the access token after Redeem
+    std::string data{};    // the message that the other side will fetch; may be personal data
     uint64_t until_ms = 0;
     int wrong_codes = 0;
 

@@ -1,6 +1,6 @@
 #pragma once
-// Credentials and seals that issuers outside the network have made. Nothing here can tell whether they are genuine, so they
-// must be called neither forged nor damaged.
+// Recognises credentials and seals (signed QR codes) from issuers outside the network. Symbolon cannot tell whether
+// they are genuine, so callers must not report them as forged or damaged.
 
 #include <absl/status/statusor.h>
 
@@ -11,15 +11,18 @@
 
 namespace symbolon::documents {
 
-// Whether the text is a VDS-NC or a signed token (JWT, SD-JWT; any algorithm) that does not claim to be from this network. A
-// document claims that when its `iss` or the subject of its certificate is an agency of the registry. One with a type of
-// Symbolon does, too, unless it has a certificate from another authority. So no single change makes one of ours foreign.
+// Whether the text is an ICAO VDS-NC seal or a signed token (JWT or SD-JWT, with any algorithm) that does not claim to
+// be from this network. A document claims to be from this network if:
+// - its `iss` or its certificate's subject is an agency in `registry`, or
+// - it has a Symbolon document type, and no certificate from an outside CA.
+// Tampering with a single field therefore cannot make a member's document look foreign.
 bool IsForeign(ByteView text, const ledger::Registry& registry);
 
-// Returns the type of a VDS-NC seal, such as "icao.vacc". It is empty for the types of Symbolon, and for other documents.
+// Returns the type of a VDS-NC seal, such as "icao.vacc". It is empty for the types of Symbolon, and for other
+// documents.
 std::string ForeignSealType(ByteView text);
 
-// Decodes base64url with all of its padding or with none: others write seals both ways.
+// Decodes base64url with full padding or without padding, because foreign seals use both forms.
 absl::StatusOr<Bytes> FromPaddedBase64Url(std::string_view text);
 
 }  // namespace symbolon::documents

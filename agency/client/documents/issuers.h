@@ -1,5 +1,6 @@
 #pragma once
-// Who may sign documents: the agencies of a registry, under their present authorities and under those that they had before.
+// The issuers whose documents a verifier accepts: the member agencies, with their current and former certificate
+// authorities (CAs).
 
 #include "api/authorities.h"
 #include "ledger/proofs/trust.h"
@@ -25,7 +26,8 @@ class Issuers {
 
   const RevokedSigners* revoked() const { return revoked_; }
   const ledger::Registry& registry() const { return *registry_; }
-  // Returns the agencies' current and former CAs, by reading all decisions. Empty if this was made from a registry alone.
+  // Returns the agencies' current and former CAs, by reading all membership changes. The result is empty if this object
+  // was constructed from a Registry.
   api::AgencyAuthorities History() const {
     if (trust_ == nullptr) return {};
     return {trust_->genesis().registry, trust_->followed()};

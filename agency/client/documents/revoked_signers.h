@@ -1,5 +1,5 @@
 #pragma once
-// The revoked document signers that a verifier has learned of. They are kept in files, and never forgotten.
+// Permanently stores, in files, the revocations of document signing keys that a verifier has received.
 
 #include <absl/status/status.h>
 
@@ -12,7 +12,7 @@
 
 namespace symbolon::documents {
 
-inline constexpr char kSignerRevoked[] = "signer_revoked";  // the reason of an error
+inline constexpr char kSignerRevoked[] = "signer_revoked";  // an error reason (base/error_reason.h)
 inline constexpr char kRevokedEnding[] = ".revoked";
 
 // Not thread-safe. Several programs may share the folder.
@@ -21,11 +21,13 @@ class RevokedSigners {
   explicit RevokedSigners(std::string folder) : folder_(std::move(folder)) {}
 
   bool Has(const api::RevokedSigner& signer, const Issuers& issuers) const;
-  // If the entry is genuine, this object knows it from now on, also when its file cannot be written.
+  // Verifies and stores a signed revocation. A genuine revocation takes effect in this object even if its file cannot
+  // be written.
   absl::Status Take(const Bytes& entry, const Issuers& issuers);
 
-  // Whether the nodes were last asked more than a status list's `ttl` ago.
+  // Whether it is time to ask the nodes for revocations again. The interval is the `ttl` of a status list.
   bool IsDue() const;
+  // Records that the nodes have just been asked.
   void NoteAsked();
 
  private:

@@ -1,7 +1,7 @@
 #pragma once
-// A later state joins in one signing round: one file proposes its agency, its steward and its node. These are ordinary
-// decisions on successive versions of the registry (docs/operating/founding.md). A node is replaced in the same way: the new
-// one is admitted, and the old one removed.
+// Admits a state to a running network in one round of signing. One file proposes the state's agency, its steward (the
+// person who signs decisions for it) and its node. Each of these steps is an ordinary decision, and applies to the
+// registry that the previous step produces (docs/operating/founding.md). The same mechanism replaces a node.
 
 #include <absl/status/statusor.h>
 
@@ -15,29 +15,31 @@
 namespace symbolon {
 
 struct Admission {
-  // The steps, in order: the agency, the policy with its steward, its node. Those that were decided before it was proposed
-  // are left out. Only the first one has `membership`.
+  // The steps add, in order, the agency, a policy that includes its steward, and its node. Steps that were decided
+  // before this admission was proposed are left out. Only the first step has `membership` set.
   std::vector<ProposalFile> steps;
-  bool is_replacement = false;  // then the steps are: the new node, and the removal of the old one
+  bool is_replacement = false;  // If true, the steps add a new node and then remove the old node.
 };
 
-// `threshold` is the stewards' threshold afterwards; 0 keeps it, but raises it to at least a majority. Fails with
-// AlreadyExists when the agency is a member, unless an admission of this founder was broken off. Fails with
-// FailedPrecondition when the members cannot decide it.
+// Proposes to admit the state that `founder` describes. `threshold` is the number of stewards who must sign later
+// decisions; 0 keeps the current number, but raises it to at least a majority. Fails with AlreadyExists if the agency
+// is a member, unless its admission was interrupted. Fails with FailedPrecondition if the members cannot decide the
+// proposal.
 absl::StatusOr<Admission> ProposeAdmission(const Founder& founder, const ledger::Trust& now,
                                            size_t threshold);
 
-// Fails with FailedPrecondition when the members cannot decide it.
+// Proposes to replace node `old_number` with `next`. Fails with FailedPrecondition if the members cannot decide the
+// proposal.
 absl::StatusOr<Admission> ProposeReplacement(const ledger::AddNode& next, uint64_t old_number,
                                              const ledger::Trust& now);
 
-// Whether the file calls itself an admission or a replacement.
+// Whether the file declares the format of an admission or a node replacement.
 bool IsAdmissionFile(const std::string& file);
 // A malformed file fails with InvalidArgument, which names the file and the field.
 absl::StatusOr<Admission> ReadAdmissionFile(const std::string& file);
 absl::Status WriteAdmissionFile(const std::string& file, const Admission& admission);
 
-// What an admission leads to.
+// The decoded steps of an admission, and the membership that each step produces.
 struct AdmissionCourse {
   std::vector<ledger::Proposal> proposals;  // one for each step
   std::vector<ledger::Membership> members;  // before each step, and after the last
@@ -46,23 +48,24 @@ struct AdmissionCourse {
   const ledger::Registry& before() const { return *members.front().registry; }
   const ledger::Registry& after() const { return *members.back().registry; }
 };
-// Works out the result of each step, offline. Fails with InvalidArgument if the admission is for another network, or if a
-// step is about something else or cannot be decided in its turn.
+// Computes the result of each step, offline. Fails with InvalidArgument if the admission is for another network, or if
+// a step is unrelated to it or cannot be applied after the preceding steps.
 absl::StatusOr<AdmissionCourse> CourseOf(const Admission& admission, const ledger::Genesis& genesis);
 
-// Signs each step for which the steward counts; the new one does from the second on. FailedPrecondition as in Sign.
+// Signs each step that the steward may sign. The new agency's steward skips the step that adds the agency. Fails with
+// FailedPrecondition if the signature would not count, or if a step would lock another agency out.
 absl::Status SignAdmission(const StewardFile& steward, Admission& admission);
-// Fails with InvalidArgument when the copy is another admission.
+// Adds the signatures of `copy` to `admission`. Fails with InvalidArgument if they are different admissions.
 absl::Status AddSignatures(const Admission& copy, Admission& admission);
 
-// Returns the fields of DescribeProposal for the whole admission, the founder's `digest`, and `steps` [says, decided]. `now`
-// is the known membership; without it, no step counts as decided.
+// Describes the admission in JSON: the fields of DescribeProposal, the founder's `digest`, and an array `steps` with
+// the fields `says` and `decided`. `now` is the current membership; if it is null, no step counts as decided.
 absl::StatusOr<Json> DescribeAdmission(const Admission& admission, const ledger::Genesis& genesis,
                                        const ledger::Trust* now = nullptr);
 
-// Returns what is submitted to the ledger, in order. A step that is decided has the bytes that the ledger holds, so
-// submitting all again resumes after an interruption. Fails with FailedPrecondition unless every step has enough signatures,
-// and the next one is still possible.
+// Returns the entries to submit to the ledger, in order. For a step that is already decided, it returns the bytes on
+// the ledger, so resubmitting all entries resumes an interrupted admission. Fails with FailedPrecondition unless every
+// step has enough signatures, and the next undecided step can still be applied.
 absl::StatusOr<std::vector<Bytes>> AssembleAdmission(const Admission& admission, const ledger::Trust& now);
 
 }  // namespace symbolon

@@ -1,5 +1,6 @@
 #pragma once
-// An agency's own record of its named clients: clients.json in its folder (docs/operating/clients.md).
+// Reads and writes clients.json, an agency's local list of the client programs that it has admitted by name
+// (docs/operating/clients.md).
 
 #include <absl/status/statusor.h>
 

@@ -1,6 +1,7 @@
 #pragma once
-// What one state brings to a network: the public halves of its keys, in a file that its steward has signed
-// (docs/operating/founding.md). The signature shows damage. Who made the file is known only by comparing its digest.
+// A .founder file describes a state that founds or joins a network (docs/operating/founding.md). It holds the state's
+// public keys, and is signed by its steward, the person who signs decisions for it. The signature only detects
+// corruption. To authenticate the file, people must compare its digest.
 
 #include <absl/status/statusor.h>
 
@@ -18,7 +19,7 @@ inline constexpr uint32_t kFirstStewardKey = 1;
 
 struct Founder {
   uint64_t created_ms = 0;
-  ledger::Agency agency;  // with one node: a voter, which has no number yet
+  ledger::Agency agency;  // has exactly one node, which is a voter and has no number yet
   PublicKey steward_key{};
 
   const ledger::Node& node() const { return agency.nodes.front(); }
@@ -44,8 +45,8 @@ absl::StatusOr<Founder> ReadFounderFile(const std::string& file);
 // InvalidArgument if the agency has something that such a file cannot state.
 absl::StatusOr<Founder> FounderIn(const ledger::Registry& registry, const ledger::Agency& agency);
 
-// Returns the founder's digest, in groups that can be read aloud. It covers all but the time and the node's number, so a
-// founder has the same one in its file, in the genesis, and in the proposal that admits it.
+// Returns the founder's digest, in groups that can be read aloud. It covers everything except the time and the node's
+// number, so the digest is the same in the .founder file, in the genesis, and in an admission proposal.
 std::string FounderDigest(const Founder& founder);
 // Like FounderDigest, for any member, with all its nodes and stewards.
 std::string MemberDigest(const ledger::Registry& registry, const ledger::Agency& agency);

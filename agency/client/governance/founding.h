@@ -1,5 +1,6 @@
 #pragma once
-// Assembles a genesis from its founders' files, and checks it before a state joins (docs/operating/founding.md).
+// Assembles a genesis (a network's founding file) from the files of the founding states, and checks it before a state
+// joins (docs/operating/founding.md).
 
 #include <absl/status/statusor.h>
 
@@ -13,39 +14,42 @@
 namespace symbolon {
 
 struct FoundingTerms {
-  std::string origin;
-  Digest agreement{};  // zero: none
+  std::string origin;  // the ledger's name in checkpoints
+  Digest agreement{};  // the hash of the members' agreement, or zero if they have no agreement
   uint32_t issue_time_granularity_s = 3600;
-  size_t steward_threshold = 0;  // 0: a majority
+  size_t steward_threshold = 0;  // the number of signatures that a decision needs; 0 means a majority
 };
 
-// InvalidArgument names a file that is wrong, or two files that belong to the same agency.
+// Fails with InvalidArgument, naming the files, if a file is invalid or two files belong to the same agency.
 absl::StatusOr<std::vector<Founder>> ReadFounderFiles(const std::vector<std::string>& files);
 
-// The same founders give the same genesis, in any order: nodes are numbered by their agencies' ids, and the time is that of
-// the oldest file. Fails with InvalidArgument when the founders do not fit together, or the terms do not fit them.
+// The same founders give the same genesis, in any order: nodes are numbered by their agencies' ids, and the time is
+// that of the oldest file. Fails with InvalidArgument when the founders do not fit together, or the terms do not fit
+// them.
 absl::StatusOr<ledger::Genesis> AssembleGenesis(std::vector<Founder> founders, const FoundingTerms& terms);
 
-// OK when AssembleGenesis could have made the genesis from `own` and other founders. Who those are shows only in the digest.
-// NotFound when it does not name the agency. Else InvalidArgument, which says what differs.
+// Checks that AssembleGenesis could have made the genesis from `own` and any other founders. Only comparing the digest
+// authenticates the other founders. Fails with NotFound if the genesis lacks the agency of `own`, and with
+// InvalidArgument, naming the difference, for any other mismatch.
 absl::Status CheckGenesisFor(const Founder& own, const ledger::Genesis& genesis);
 
 // Fails with InvalidArgument, which says what differs, unless the registry has exactly this founder's agency, node and
 // steward.
 absl::Status CheckOwnPart(const Founder& own, const ledger::Registry& registry);
 
-// Fails with InvalidArgument when the founder has the address of another agency's node, or an authority with the name of
-// another one.
+// Fails with InvalidArgument if another agency has a node with the same address as the founder's node, or a different
+// CA with the same name as the founder's CA.
 absl::Status CheckFitsWith(const Founder& founder, const ledger::Registry& registry);
 
-// What a number of voters withstands (docs/design/threat-model.md).
+// The number of faulty voting nodes that a network tolerates (docs/design/threat-model.md).
 struct Tolerance {
   size_t failed = 0;  // voters that may fail while the network keeps working
-  size_t lying = 0;   // voters that may be Byzantine while only one history gets receipts
+  size_t lying = 0;   // voters that may be Byzantine without forking the ledger
 };
+// `decided_liars` is the number of Byzantine voters that the network is configured to tolerate.
 Tolerance ToleranceOf(size_t voters, size_t decided_liars = 0);
 
-// Returns what is allowed but unwise about these members, in sentences.
+// Returns a warning sentence for each aspect of the membership that is allowed but risky.
 std::vector<std::string> WarningsOfMembers(const ledger::Registry& registry);
 
 }  // namespace symbolon

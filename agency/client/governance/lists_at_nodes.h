@@ -1,5 +1,6 @@
 #pragma once
-// An agency's client lists (ledger/members/client_list.h) at all nodes, which are asked at the same time.
+// Reads and updates an agency's lists of admitted client keys (ledger/members/client_list.h) on all nodes in parallel.
+// Each list is signed by a steward, a person who signs decisions for the agency.
 
 #include <absl/status/statusor.h>
 
@@ -21,10 +22,10 @@ class ListsAtNodes {
 
   // Returns the lists that current stewards have signed.
   const std::vector<ledger::ClientList>& counting() const { return counting_; }
-  // Returns the lists that former stewards have signed. Anybody can sign such a list, so a node of the agency must show it,
-  // or the nodes of two others.
+  // Returns the lists that former stewards have signed. Anybody could pose as a former steward, so a list is included
+  // only if a node of this agency has it, or the nodes of two other agencies do.
   const std::vector<ledger::ClientList>& former() const { return former_; }
-  // Returns unavailable, with each node's reason, if none has shown its lists.
+  // Fails with Unavailable, giving each node's error, if no node has returned its lists.
   absl::Status Answered() const;
 
   // Sends the list to all nodes, and fills in `result.nodes` and `result.at_majority`.

@@ -1,6 +1,7 @@
 #pragma once
-// An agency registers, replaces and stops its offices. The decision on the ledger comes last, so repeating a call resumes it
-// after any interruption.
+// Lets an agency register, replace and stop its offices. Each change is a decision on the ledger, signed by stewards
+// (the people who sign for an agency). That decision is the last step, so an interrupted call can be resumed by
+// repeating it.
 
 #include <absl/status/statusor.h>
 
@@ -18,23 +19,23 @@ namespace symbolon {
 
 struct OfficeAdminFiles {
   std::string agency;
-  Path roster;                        // a folder; made when it is needed
-  ClientAdmin clients;                // its steward signs first, and its profile reaches the nodes
-  std::vector<std::string> stewards;  // other steward.toml at hand, which sign if they must
+  Path roster;          // the folder of the offices' requests and certificates; created on demand
+  ClientAdmin clients;  // provides the first steward to sign, and the connection to the nodes
+  std::vector<std::string> stewards;  // more steward.toml files, used if more signatures are needed
 };
 
 struct NewOffice {
   std::string file;  // the file that holds `request`
   OfficeRequest request;
-  std::string
-      client_pem;  // the signing request, or the certificate that the agency's own PKI has issued for it
+  // The office's TLS signing request, or the certificate that the agency's PKI has issued from that request.
+  std::string client_pem;
   uint32_t key_id = 0;
   bool replaces = false;
 };
 
 struct OfficeDecision {
-  uint64_t entry_index = 0;   // 0: none was made
-  std::string proposal = {};  // the file, if more stewards must sign
+  uint64_t entry_index = 0;   // the decision's index in the ledger, or 0 if no decision was made
+  std::string proposal = {};  // the path of the proposal file, if more stewards must sign
   std::string who_must_sign = {};
   std::vector<std::string> warnings = {};
 };
@@ -48,19 +49,20 @@ class OfficeAdmin {
   api::Client& client() const { return *now_.client; }
   const OfficeAdminFiles& files() const { return files_; }
   std::vector<ListedOffice> List() const { return ListOffices(agency(), roster_); }
-  // Fails with NotFound for an unknown name, and for the first office.
+  // Fails with NotFound for an unknown name, and for the office with which the agency was founded.
   absl::StatusOr<ListedOffice> Find(const std::string& name) const;
 
   // Whether offices of these names can get a key each. With `replace` they must exist, else they must not.
   absl::Status CheckNames(const std::vector<std::string>& names, bool replace) const;
-  // Reads and checks requests, gives their keys ids, and changes nothing. A request that waits for its decision keeps its
-  // id. Without the key of the authority, each needs its certificate beside it: NAME.crt for NAME.request.
+  // Reads and checks the requests, and chooses an id for each key, without changing anything. A request that is already
+  // awaiting a decision keeps its id. If the CA's private key is unavailable, each NAME.request needs its certificate
+  // NAME.crt in the same folder.
   absl::StatusOr<std::vector<NewOffice>> Plan(const std::vector<std::string>& request_files,
                                               bool replace) const;
-  // Admits their clients, puts requests and certificates into the roster, allows tagging, and registers all keys in one
-  // decision. An office that is replaced loses its older keys and clients.
+  // Admits the offices' clients, stores their requests and certificates in the roster, lets the offices create look-up
+  // tags, and registers all keys in one decision. A replaced office loses its older keys and clients.
   absl::StatusOr<OfficeDecision> Register(const std::vector<NewOffice>& offices);
-  // Revokes the office's clients, and ends its keys. Its attestations stay as they are.
+  // Revokes the office's clients, and retires its keys. The records that it has published keep their status.
   absl::StatusOr<OfficeDecision> Stop(const ListedOffice& office);
 
  private:
@@ -69,10 +71,13 @@ class OfficeAdmin {
   OfficeAdmin(OfficeAdminFiles files, files::FileDescriptor lock, MembersNow now, Roster roster)
       : files_(std::move(files)), lock_(std::move(lock)), now_(std::move(now)), roster_(std::move(roster)) {}
   absl::StatusOr<NewOffice> ReadNewOffice(const std::string& file) const;
+  // Returns the id that this key has in the roster while it awaits a decision, or 0.
   uint32_t WaitingId(const PublicKey& key) const;
   uint32_t NextKeyId(uint32_t office) const;
   absl::Status Admit(const std::vector<NewOffice>& offices, std::vector<std::string>& warnings);
+  // Revokes these clients, and deletes their pending requests.
   absl::Status ShutOut(const std::vector<std::string>& clients, std::vector<std::string>& warnings);
+  // Deletes the key's request and certificate from the roster.
   absl::Status Unlist(uint32_t key_id);
   absl::Status AllowOfficesTagging(std::vector<std::string>& warnings);
   absl::StatusOr<OfficeDecision> Decide(const MakeAction& make, const std::string& proposal_file);

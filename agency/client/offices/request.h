@@ -1,5 +1,6 @@
 #pragma once
-// What an office asks its agency for: a public file, signed with the office's batch key (formats.md section 17).
+// The public file with which an office asks its agency to register it, or to certify its document signer (formats.md
+// section 17). It is signed with the office's batch key, the key that signs what the office publishes.
 
 #include <absl/status/statusor.h>
 
@@ -22,17 +23,17 @@ struct OfficeRequest {
   Signature signature{};
 };
 
-// Fails with InvalidArgument unless it is 1 to 200 bytes of printable UTF-8, without a space at either end.
+// Fails with InvalidArgument unless `name` is 1 to 200 bytes of printable UTF-8, without a space at either end.
 absl::Status CheckOfficeName(const std::string& name);
 
-// Returns 16 digits, which people compare by telephone. Proposals show the same.
+// Returns a fingerprint of 16 digits, which people compare by telephone. Proposals show the same fingerprint.
 std::string FingerprintOf(const PublicKey& batch_key);
 
 // Sets `batch_key` and `signature`.
 absl::Status SignOfficeRequest(const SigningKey& key, OfficeRequest& request);
 absl::Status WriteOfficeRequest(const std::string& file, const OfficeRequest& request);
-// Fails with InvalidArgument, naming the file, when it is of another kind, network or agency, or was altered. Anybody may
-// have made it.
+// Fails with InvalidArgument, naming the file, if the request was altered, or has another kind, network or agency. The
+// request is self-signed, so success does not prove who made it.
 absl::StatusOr<OfficeRequest> ReadOfficeRequest(const std::string& file, OfficeRequest::Kind kind,
                                                 const Digest& network, const std::string& agency);
 

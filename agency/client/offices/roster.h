@@ -1,6 +1,6 @@
 #pragma once
-// An agency's offices by name. The ledger has only their keys. The names are in the requests that the agency keeps in a
-// folder, each under the id that it gave the key: 7001.request, and beside it the TLS certificate, 7001.crt.
+// The roster is the folder that gives an agency's offices their names; the ledger has only their keys. It holds each
+// office's registration request and TLS certificate, named after the key id: 7001.request and 7001.crt.
 
 #include <absl/status/statusor.h>
 
@@ -27,10 +27,11 @@ const ledger::BatchKey* FindKeyOnLedger(const ledger::Agency& agency, const Publ
 std::string ClientNameOf(const PublicKey& batch_key);
 
 struct ListedOffice {
-  enum class State : uint8_t { kWaiting, kStopped, kActive };  // kWaiting: the stewards must decide
+  // An office is kWaiting until the decision to register it is on the ledger.
+  enum class State : uint8_t { kWaiting, kStopped, kActive };
 
   uint32_t number = 0;
-  std::string name = {};  // "#7" if the roster has none
+  std::string name = {};  // the number, such as "#7", if the roster has no name
   State state = State::kWaiting;
   uint32_t key_id = 0;  // the id of the office's newest key
   PublicKey key{};
@@ -38,7 +39,7 @@ struct ListedOffice {
 };
 const char* StateName(ListedOffice::State state);
 
-// Returns all offices, including the first office, in ascending order of number.
+// Returns all offices, including the office with which the agency was founded, in ascending order of number.
 std::vector<ListedOffice> ListOffices(const ledger::Agency& agency, const Roster& roster);
 
 }  // namespace symbolon

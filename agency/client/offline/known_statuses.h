@@ -1,6 +1,6 @@
 #pragma once
-// What a post knows of statuses without asking: its snapshot, and the revocations and suspensions ("refusals") that nodes
-// have proved to it since.
+// The record statuses that a verifier knows offline. They come from its status snapshot (the signed status of all
+// records), and from the revocations and suspensions ("refusals") that nodes have proved since that snapshot.
 
 #include <absl/status/statusor.h>
 
@@ -14,21 +14,24 @@
 
 namespace symbolon::offline {
 
-// Not thread-safe. Several may share the files.
+// Not thread-safe. Several instances may share the files.
 class KnownStatuses {
  public:
-  // Reads the files beside the trust bundle. It works without them, too.
+  // Reads the snapshot and the refusals from the folder of the trust bundle `bundle`. Missing files are not an error.
   KnownStatuses(const std::string& bundle, const ledger::Trust& trust, const Note& note);
 
-  // Call it before each paper, or each group of papers: if it finds no refusals of other processes, Amend looks for none.
+  // Checks whether any process has stored refusals. If not, Amend skips reading them. Call it before verifying each
+  // document or group of documents.
   void LookForRefusals();
 
-  // Corrects the verdict on a presentation. A revocation wins, whatever proves it. Otherwise the newest status does. Returns
-  // true if the status is now the snapshot's. InvalidArgument: the kept snapshot is damaged.
+  // Updates the verdict `result` with the known statuses. A revocation from any source takes precedence; otherwise the
+  // newest status applies. Returns true if the resulting status comes from the snapshot. Fails with InvalidArgument if
+  // the stored snapshot is damaged.
   absl::StatusOr<bool> Amend(identity::PresentationResult& result, const ledger::Trust& trust,
                              const identity::VerifyOptions& options);
 
-  // Keeps a revocation or suspension that a node has proved, until a snapshot covers it. Drops a suspension that has ended.
+  // Stores a revocation or suspension that a node has proved, until a snapshot includes it. Deletes a stored suspension
+  // that has been lifted.
   absl::Status Remember(const identity::PresentationResult& result);
 
   const std::optional<ProvedSnapshot>& snapshot() const { return snapshot_; }
@@ -40,15 +43,15 @@ class KnownStatuses {
   bool has_refusals_ = true;
 };
 
-// Drops the refusals that a snapshot of this size covers.
+// Deletes the stored refusals that are included in a snapshot taken at ledger size `size`.
 void ForgetRefusals(const std::string& snapshot_file, const Digest& network, uint64_t size);
 
 // Finds nodes by name. Fails with NotFound for a name that no node ever had. The pointers live as long as `trust`.
 absl::StatusOr<std::vector<const ledger::Node*>> FindDistrusted(const std::vector<std::string>& names,
                                                                 const ledger::Trust& trust);
 
-// Makes `result`, the verdict on this presentation, kSignerDistrusted if it needs a signature of these nodes. A refusal
-// stands.
+// Changes `result`, the verdict on `shown`, to kSignerDistrusted if `shown` does not verify without the signatures of
+// `nodes`. A verdict that already rejects the document is not changed.
 void Distrust(const std::vector<const ledger::Node*>& nodes, const identity::Presentation& shown,
               const ledger::Trust& trust, const identity::VerifyOptions& options,
               identity::PresentationResult& result);

@@ -1,5 +1,6 @@
 #pragma once
-// Syncs a post in the background, and so knows whether it is offline before anybody has to wait for that.
+// Syncs the offline files of a post (a place that checks documents, such as a border crossing) in the background. This
+// also detects an outage early, so that a check need not wait for a timeout.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/status.h>
@@ -16,17 +17,18 @@ namespace symbolon::offline {
 
 struct LinkState {
   bool offline = false;  // no node has answered the last sync
-  // The time of the last sync, or after a start that of the newest head.
+  // The time of the last sync. Before the first sync, it is the time of the newest stored ledger head.
   std::optional<uint64_t> contact_ms = {};
   std::optional<uint64_t> snapshot_ms = {};
   absl::Status problem = {};  // why the last sync failed, although a node answered
-  uint64_t segments = 0;      // the size of the snapshot being downloaded; 0: no download runs
+  uint64_t segments = 0;      // the size of the snapshot being downloaded, or 0 if there is no download
   uint64_t segments_done = 0;
-  absl::Status stall = {};  // as in Synced
-  bool is_cut_off = false;  // as in Synced
+  absl::Status stall = {};  // an error if the profile's first node lags behind the others
+  bool is_cut_off = false;  // the newest head is old, and no majority of the voting nodes answers
 };
 
-// Thread-safe. It syncs every minute, every 15 seconds while its node is unhealthy, and every five seconds while offline.
+// Thread-safe. It syncs every minute, every 15 seconds while its node is unhealthy, and every five seconds while
+// offline.
 class PostLink {
  public:
   explicit PostLink(Post post);
@@ -37,7 +39,7 @@ class PostLink {
   LinkState state() const;
   // Syncs at once. With `is_away`, the post counts as offline until that succeeds.
   void Wake(bool is_away);
-  // Calls offline::Import for this post.
+  // Imports a trust bundle and a status snapshot that another post has synced.
   absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot);
 
  private:

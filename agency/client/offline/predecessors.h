@@ -1,6 +1,7 @@
 #pragma once
-// The networks that a post's own network has succeeded (docs/operating/lost-majority.md). Their last trust bundles and
-// status snapshots lie in a folder beside the post's bundle.
+// Checks documents from predecessors: networks that lost their majority and were replaced by the current network
+// (docs/operating/lost-majority.md). A post (a place that checks documents) stores their last trust bundles and status
+// snapshots in a folder next to its current bundle.
 
 #include <absl/status/statusor.h>
 
@@ -15,23 +16,25 @@
 
 namespace symbolon::offline {
 
-// Adds a predecessor from an export, or from a folder that `sync` has written. It refuses a state that is older than the
-// kept one, or than the end in the file `agreement` (CheckAgreedEnd). Only a folder from `sync` needs no agreement, because
-// it holds what a post has known so far.
+// Adds a predecessor from a ledger export, or from a folder that `sync` has written. It rejects data that is older than
+// the stored data, or than the final checkpoint in the members' `agreement` file. `agreement` may be empty only for a
+// folder from `sync`, because a post was already relying on that data.
 absl::StatusOr<Synced> AddPredecessor(const std::string& from, const std::string& agreement, const Post& post,
                                       const Observer& observer);
 
-// Copies the predecessors of the post with this bundle, unless newer states are kept. `note` is told of refused ones.
+// Copies to `post` the predecessors stored next to `bundle`, unless `post` has newer data. Reports each rejected
+// predecessor to `note`.
 std::vector<Synced> CarryPredecessors(const std::string& bundle, const Post& post, const Note& note);
 
 // Not thread-safe.
 class Predecessors {
  public:
-  // Loads the predecessors of the post with this bundle. `note` is told of any that cannot be read.
+  // Loads the predecessors stored next to `bundle`. Reports each unreadable predecessor to `note`.
   Predecessors(const std::string& bundle, const Note& note);
 
-  // Returns the verdict on a predecessor's paper, which is never kAccepted, or nullopt if no predecessor proves the paper
-  // and it cannot be theirs. `presentation` is null for a document. `founded_ms` is when the post's own network was founded.
+  // Returns the verdict on a predecessor's document, which is never kAccepted. Returns nullopt if the document cannot
+  // be from any predecessor. `presentation` is null for an SD-JWT credential or a seal. `founded_ms` is when the
+  // current network was founded.
   absl::StatusOr<std::optional<identity::PresentationResult>> Judge(
       std::string_view text, const identity::Presentation* presentation,
       const identity::VerifyOptions& limits, uint64_t founded_ms);

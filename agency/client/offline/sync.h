@@ -1,9 +1,10 @@
 #pragma once
-// Keeps a post's trust bundle, and the status snapshot beside it, current. A post keeps its network and never goes back to
-// an older state. After an error, its files are as good as before.
+// Updates the files that a post (a place that checks documents) needs offline: the trust bundle, which lists the
+// members, and the status snapshot, which has the status of all records. A sync never switches to another network or to
+// older data. After an error, the files remain usable.
 //
-// Errors: FailedPrecondition for another network or an older state, InvalidArgument for what the voters have not signed, and
-// those of a link (client/patience.h).
+// The functions fail with FailedPrecondition for another network or older data, with InvalidArgument for data that the
+// voting nodes have not signed, or with a connection error (client/patience.h).
 
 #include <absl/status/statusor.h>
 
@@ -21,15 +22,15 @@
 
 namespace symbolon::offline {
 
-// The reason of an error (base/error_reason.h) after a node has answered and the bundle is renewed.
+// The error reason (base/error_reason.h) when a sync has updated the bundle, but not the snapshot.
 inline constexpr char kOnlyBundle[] = "snapshot_not_renewed";
 
 struct Post {
   std::string bundle;
-  std::string profile = {};  // empty: the bundle alone says which network it is
+  std::string profile = {};  // if empty, the bundle alone identifies the network
 };
 
-// Returns the files that a profile keeps for itself, as the desk does.
+// Returns the default offline files of a client profile. The web interface uses these files.
 Post PostOf(const std::string& profile);
 
 struct Synced {
@@ -39,24 +40,24 @@ struct Synced {
   uint64_t attestations = 0;
   uint64_t received_bytes = 0;  // counts segments and updates
   bool is_first = false;        // neither a profile nor a bundle named the network before
-  // SyncFromNodes sets these two, as HeadWatch has found them.
-  absl::Status stall = {};  // an error if the first node has fallen behind
-  bool is_cut_off = false;
+  // Only SyncFromNodes sets `stall` and `is_cut_off`.
+  absl::Status stall = {};  // an error if the profile's first node lags behind the others
+  bool is_cut_off = false;  // the newest head is old, and no majority of the voting nodes answers
 };
 
-// A node, however it is reached.
+// Access to a node, independent of the transport.
 struct SnapshotSource {
-  // Brings a trust up to the node's members and newest head.
+  // Updates the given Trust with the node's membership and newest head.
   std::function<absl::Status(ledger::Trust&)> follow;
-  // As api::Client::ReadSnapshot.
+  // Downloads one part of the snapshot.
   std::function<absl::StatusOr<Bytes>(api::SnapshotPart)> read;
 };
 
 // The client must outlive the result.
 SnapshotSource SourceAt(api::Client& client);
 
-// The snapshot that a running program has last checked and written. Its next sync hashes only the segments that change, and
-// replaces whatever damage the files have got meanwhile. While neither the ledger nor the files change, it stores only the
+// Caches the snapshot that this process last verified and wrote. With the cache, the next sync hashes only the changed
+// segments, and repairs any damage to the files. While neither the ledger nor the files change, a sync stores only the
 // head's new signatures, for up to an hour.
 struct CheckedSnapshot {
   std::optional<ledger::StatusSnapshot> statuses{};
@@ -64,8 +65,9 @@ struct CheckedSnapshot {
   std::string stamp{};   // detects changes to the files
 };
 
-// Gets an update, or else the segments. Those that have arrived stay on disk, and the next call resumes behind them.
-// Progress counts segments. With nodes of release 0.1.0 it renews the bundle, and then gives Unimplemented.
+// Downloads an incremental update, or else the whole snapshot in segments. Downloaded segments stay on disk, so the
+// next call resumes an interrupted download. Progress counts segments. With nodes of release 0.1.0 it updates the
+// bundle, and then fails with Unimplemented.
 absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, const Observer& observer,
                                 CheckedSnapshot* checked = nullptr);
 // Runs SyncFrom over gRPC. The post must have a profile.
@@ -74,7 +76,7 @@ absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer,
 // Runs SyncFrom against the HTTP port of a node or mirror, or a cache in front of it. The post must know its network.
 absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, const Observer& observer);
 
-// Takes over the two files that another post has synced.
+// Imports the bundle and the snapshot that another post has synced.
 absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot, const Post& post);
 // Imports a bundle and a snapshot that are already in memory.
 absl::StatusOr<Synced> Import(const ledger::Trust& brought, ledger::StatusSnapshot statuses,

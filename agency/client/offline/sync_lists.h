@@ -1,6 +1,6 @@
 #pragma once
-// Brings the status lists of SD-JWT credentials and seals to a post, which must have a trust bundle. After an error, the
-// post has all lists that could be had.
+// Downloads the status lists of SD-JWT credentials and seals to a post (a place that checks documents). The post must
+// have a trust bundle. Even after an error, all lists that could be fetched are stored.
 
 #include <absl/status/status.h>
 #include <absl/time/time.h>
@@ -26,33 +26,35 @@ struct ListSources {
   std::string web_port = {};  // the URL of a node or mirror, for revoked signers
 };
 
-// Tokens by their api::ListFingerprint.
+// Signed status lists, keyed by their api::ListFingerprint.
 using KnownLists = std::map<Bytes, Bytes>;
 
-// Returns one node's status lists from number `first` on, unverified. The `known` ones are not downloaded.
+// Returns one node's status lists from number `first` on, unverified. Lists in `known` are not downloaded again.
 absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node,
                                                       uint64_t first = 0, int timeout_ms = 10'000,
                                                       const KnownLists& known = {});
-// Returns the unverified status lists of all nodes of one agency that answer within three seconds.
+// Returns the unverified status lists of all nodes of one agency that answer within three seconds. Lists in `at_hand`
+// are not downloaded again.
 std::vector<Bytes> ListsOfAgency(const ClientProfile& profile, const ledger::Trust& trust,
                                  const std::string& agency, std::vector<Bytes> at_hand);
 
-// Returns the verified revocations of signers by number, or nullopt if no node answers. It asks all nodes, so that none can
-// hide one, and waits three seconds for unreachable ones.
+// Returns the verified revocations of document signers by number, or nullopt if no node answers. It asks all nodes, so
+// that a single node cannot hide a revocation, and waits up to three seconds.
 std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfile& profile,
                                                                const ledger::Trust& trust);
 void LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
                          documents::RevokedSigners& known);
-// Hands the entry to all nodes. Returns those that lack it, and why.
+// Sends a signer's revocation to all nodes. Returns the name and the error of each node that has not stored it.
 std::map<std::string, absl::Status> SpreadRevokedSigner(const ClientProfile& profile,
                                                         const ledger::Trust& trust, const Bytes& entry);
-// These add lists to an export, unverified, for the verifiers of a successor network: the given ones, or those of all nodes
-// that answer. `note` is told of the other nodes.
+// Adds the given lists, unverified, to the ledger export in `folder`, for the verifiers of a successor network.
 absl::Status ExportLists(const std::map<uint64_t, Bytes>& tokens, const std::string& folder);
+// Like ExportLists, with the lists of all nodes that answer. Reports the other nodes to `note`.
 absl::Status ExportListsOfNodes(const ClientProfile& profile, const std::string& folder, const Note& note);
 
 absl::Status SyncLists(const Post& post, const ListSources& sources);
-// Takes the lists beside another trust bundle. `is_archive` is that of ListCache.
+// Imports the lists stored next to another trust bundle. `is_archive` means that their network has shut down, so they
+// do not expire.
 absl::Status ImportLists(const std::string& bundle, const Post& post, bool is_archive = false);
 
 }  // namespace symbolon::offline

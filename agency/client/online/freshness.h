@@ -1,8 +1,9 @@
 #pragma once
-// The one rule of freshness, which every verdict with a network passes (docs/specification/verdicts.md#freshness).
+// Ensures that every online verdict is based on a recent status (docs/specification/verdicts.md#freshness).
 //
-// A status that is over a minute behind the newest head gives way to a newer one from a snapshot, so no node learns which
-// paper is checked. If there is none, green becomes kTooOld, and red stays red.
+// A status that is over a minute older than the ledger's newest signed head is replaced from a snapshot of all
+// statuses, so that no node learns which document is being checked. If no newer status is available, a positive verdict
+// becomes kTooOld, and a negative verdict is unchanged.
 
 #include <absl/status/status.h>
 
@@ -31,19 +32,19 @@ class FreshnessRule {
   HeadWatch& watch() const { return *watch_; }
 
   struct Outcome {
-    bool by_snapshot = false;
-    bool is_cut_off =
-        false;  // Nobody could tell whether there is a newer status, so the offline rules have decided.
+    bool by_snapshot = false;  // The status was taken from a snapshot.
+    // True if too few nodes were reachable to tell whether a newer status exists, so the offline rules were applied.
+    bool is_cut_off = false;
   };
-  // Applies the rule to the verdict on a code.
+  // Applies the rule to the verdict on a certificate's QR code.
   Outcome ApplyToCode(identity::PresentationResult& result, const ledger::Trust& trust,
                       const identity::VerifyOptions& limits);
   // Applies the rule to the verdict on a credential or a seal, whose issuer has last served its status list at
   // `confirmed_ms`. `node` may be null.
   Outcome ApplyToDocument(identity::PresentationResult& result, uint64_t confirmed_ms,
                           const ledger::Trust& trust, api::Client* node);
-  // Applies the rule to the records that the node `finder` has found by their tags in a ledger of this size. Returns why it
-  // may have missed newer records, or OK.
+  // Applies the rule to the records that the node `finder` has found in a look-up, when its ledger had `size` entries.
+  // Returns an error with the reason if that node may have missed newer records.
   absl::Status ApplyToMatches(std::vector<std::vector<identity::PresentationResult>>& matches,
                               const std::string& finder, uint64_t size, const ledger::Trust& trust,
                               const identity::VerifyOptions& limits);
@@ -66,7 +67,8 @@ class FreshnessRule {
   std::optional<ledger::Trust> trust_ ABSL_GUARDED_BY(mutex_);  // verifies the snapshot
   std::optional<offline::KnownStatuses> statuses_ ABSL_GUARDED_BY(mutex_);
   std::chrono::steady_clock::time_point next_attempt_ ABSL_GUARDED_BY(mutex_);
-  // Whether a revocation names a successor, by issuer and attestation. These are the ones that a stalled finder lacks.
+  // The revocations that a stalled `finder` node lacks, keyed by issuer and attestation number. The value is true if
+  // the revocation names a replacement record.
   std::map<std::pair<std::string, uint64_t>, bool> has_successor_ ABSL_GUARDED_BY(mutex_);
   std::map<std::string, uint64_t> read_up_to_ ABSL_GUARDED_BY(mutex_);  // by node
 };

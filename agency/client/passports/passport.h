@@ -1,5 +1,7 @@
 #pragma once
-// What is asked about a passport, and what is found (docs/guides/passports.md).
+// The input and the result of a passport check (docs/guides/passports.md). "Zone" means the machine-readable zone
+// (MRZ). An "office" is an agency that issues travel documents. It makes a record searchable by publishing look-up tags
+// for it ("tagging").
 
 #include <cstdint>
 #include <optional>
@@ -13,49 +15,50 @@
 
 namespace symbolon::passports {
 
-// No other purpose is ever chosen for the caller: the issuer's journal must say why it was really asked.
+// The library never falls back to another purpose, because the issuer's log must show the real reason for a look-up.
 inline constexpr char kDefaultPurpose[] = "border";
 
 // The passport to check. It is personal data.
 struct Passport {
   std::string issuing_state;     // two or three letters, or Germany's D
   std::string number;            // letter case, spaces and punctuation do not count
-  std::string expiry_date = {};  // "2031-12-31"; empty: not known
-  std::string mrz = {};          // as in Zone; empty: only the number is asked for, so it is never kValid
+  std::string expiry_date = {};  // such as "2031-12-31", or empty if unknown
+  // The zone's lines, joined by LF. If this is empty, only the number is looked up, and the outcome is never kValid.
+  std::string mrz = {};
 };
 Passport PassportOf(const Zone& zone);
 
 enum class Outcome : uint8_t {
-  kValid,       // green: the whole zone matches a valid record, and the passport has not expired
+  kValid,       // the whole zone matches a valid record, and the passport has not expired
   kNumberOnly,  // a valid record has this number. Nothing else is confirmed.
-  kExpired,     // it would be kValid or kNumberOnly, but the passport has expired
-  kRevoked,     // red: there are matches, and none is valid
-  kSuspended,   // red, like kRevoked
+  kExpired,     // the outcome would be kValid or kNumberOnly, but the passport has expired
+  kRevoked,     // no matching record is valid, and the deciding record is revoked
+  kSuspended,   // no matching record is valid, and the deciding record is suspended
   kNotRegistered,
-  kNoMember,  // no member is of the issuing state
-  kNotAsked,  // nothing is known
+  kNoMember,  // the issuing state has no agency in the network
+  kNotAsked,  // the check has no result; Finding::why gives the reason
 };
 // Returns "valid", "number_only", "expired", "revoked", "suspended", "not_registered", "no_member", "not_asked"
 std::string_view OutcomeName(Outcome outcome);
 
-// Why nothing is known, or why only the number matches.
+// Why a check has no result, or why only the number matches.
 enum class Why : uint8_t {
   kNone,
   kOffline,
   kBadInput,         // the state or the number is missing or malformed
   kNoOffice,         // the state is a member, but none of its agencies issues travel documents
   kNoKey,            // the office has not set up this look-up
-  kNotPermitted,     // the office does not permit it to this agency, or for this purpose
+  kNotPermitted,     // the office does not permit look-ups by this agency, or for this purpose
   kBudgetUsedUp,     // the quota is used up until midnight UTC
-  kNoOwnNode,        // another agency's node could learn who is here, so it is not asked
+  kNoOwnNode,        // only another agency's node is available, and it could learn who is being checked
   kNoAnswer,         // the office's node does not answer
-  kBadAnswer,        // a node does not prove what it says
+  kBadAnswer,        // a node's answer lacks a valid proof
   kStatusInDoubt,    // a record matches, but its issuer is suspended or its status too old
   kNoZone,           // only the number was given
   kZoneDiffers,      // the office has this number with another zone, or has not yet tagged the record
-  kZoneRevoked,      // this zone's record is revoked, and a valid one has the number with another zone
-  kOfficesDisagree,  // one has a valid record, and another has revoked or suspended its own
-  kNotSearchable,  // at most a replaced record was found, but the office has records that it has not tagged yet
+  kZoneRevoked,      // this zone's record is revoked, and a valid record has the number with another zone
+  kOfficesDisagree,  // one office has a valid record, and another office has a revoked or suspended record
+  kNotSearchable,    // no current record was found, but the office has not tagged all its records yet
 };
 // Returns "", "offline", "bad_input", "no_office", ...
 std::string_view WhyName(Why why);
@@ -63,20 +66,20 @@ std::string_view WhyName(Why why);
 struct Finding {
   Outcome outcome = Outcome::kNotAsked;
   Why why = Why::kNone;
-  std::string detail = {};    // `why` for a person, in English. It has no personal data.
-  bool zone_matches = false;  // the ledger knows this very zone, and `record` is that record
-  bool expired = false;       // by the date that was given, whatever the outcome
-  std::string office = {};    // agency id: whose record it is, or who was or would be asked
-  // The match that decides, with its proved status and without attributes.
+  std::string detail = {};    // explains `why` in English, without personal data
+  bool zone_matches = false;  // `record` matches the whole zone
+  bool expired = false;       // the given expiry date has passed; set for any outcome
+  std::string office = {};    // the id of the agency that owns the record, or was or would be asked
+  // The matching record that determines the outcome, with its proved status and without attributes.
   std::optional<identity::PresentationResult> record = {};
-  std::vector<std::string> other_purposes = {};  // with kNotPermitted: those that the office permits
+  std::vector<std::string> other_purposes = {};  // with kNotPermitted, the purposes that the office permits
   std::optional<uint32_t> left_today = {};       // the lowest remaining quota at the office
-  std::optional<identity::PresentationFacts> contrary =
-      {};                        // with kOfficesDisagree: the record that is not valid
+  // With kOfficesDisagree, this is the record that is not valid.
+  std::optional<identity::PresentationFacts> contrary = {};
   bool is_offline = false;       // No majority of the voters answers, so the status may be old.
   std::string expiry_date = {};  // the date that was given, in the century of the matching record
 
-  // Tells whether only the number has found a record, and that does not say whether it is a passport, a card or a visa.
+  // Whether a record was found by number only, and the record does not say whether it is a passport, a card or a visa.
   bool is_kind_unknown() const {
     return record && record->facts && !zone_matches && record->facts->trait.empty();
   }
@@ -84,7 +87,7 @@ struct Finding {
 inline constexpr char kKindUnknown[] =
     "The issuer does not say whether that record is a passport, a card or a visa.";
 
-// Returns the finding as the verdict on a paper. Only a zone that matches gives attributes.
+// Converts the finding to the verdict type used for all documents. The verdict has attributes only if the zone matches.
 identity::PresentationResult VerdictOn(const Passport& passport, const Finding& finding);
 
 // Returns the fields "outcome", "why", "detail", "zone_matches", "expired", "office", "other_purposes", "left_today"

@@ -1,5 +1,6 @@
 #pragma once
-// Asks the offices of the issuing states about passports, by blind look-up. They learn how many, and not which.
+// Checks passports with the offices of their issuing states. The queries are blinded: an office learns how many
+// passports are checked, but not which passports.
 
 #include <absl/status/statusor.h>
 
@@ -20,14 +21,14 @@ namespace symbolon::passports {
 
 struct AskOptions {
   std::string purpose = kDefaultPurpose;
-  identity::VerifyOptions limits = {};  // its time is ignored: this machine's clock counts
+  identity::VerifyOptions limits = {};  // the time in `limits` is ignored in favour of this machine's clock
   bool linearizable = false;
   BeforeAsking before_asking = {};
   // Called once for each passport, when its finding is final, in any order. Calls come from any thread, one at a time.
   std::function<void(size_t index, const Finding&)> on_finding = [](size_t, const Finding&) {};
 };
 
-// Not thread-safe. PaperChecker has one, and gives it the connection and the trust.
+// Not thread-safe. PaperChecker owns an instance, and passes it the node connection and the verified membership.
 class PassportChecker {
  public:
   // With an empty `profile_file`, the checker is offline.
@@ -36,13 +37,14 @@ class PassportChecker {
   PassportChecker(PassportChecker&&) noexcept;
   PassportChecker& operator=(PassportChecker&&) noexcept;
 
-  // Counts the queries by state, office and look-up profile, and sends none. A state without an office has no row.
+  // Counts the queries that Check would send, by state, office and look-up profile (the attributes to search by).
+  // States without an office are left out.
   absl::StatusOr<std::vector<Queries>> Count(const std::vector<Passport>& passports,
                                              const std::string& purpose, const ledger::Trust& trust) const;
 
-  // Returns one finding for each passport, in order. All states are asked at the same time, and the connections stay open. A
-  // budget that is too small is used for the first passports. Without a `finder`, it is offline. An error is about the
-  // profile.
+  // Returns one finding for each passport, in order. All states are asked in parallel, and the connections stay open.
+  // If the daily quota is too small, the first passports use it up. A null `finder` means offline. The call fails only
+  // for a problem with the client profile.
   absl::StatusOr<std::vector<Finding>> Check(const std::vector<Passport>& passports,
                                              const AskOptions& options, const ledger::Trust& trust,
                                              const TagFinder* finder);

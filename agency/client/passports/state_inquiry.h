@@ -1,5 +1,6 @@
 #pragma once
-// Decides which queries a state's offices get about its passports, and interprets the answers. It has no connection.
+// Decides which queries to send to a state's passport offices, and interprets the answers. The caller does the network
+// I/O. "Zone" means a passport's machine-readable zone.
 
 #include <absl/status/statusor.h>
 
@@ -14,28 +15,31 @@
 
 namespace symbolon::passports {
 
-// Returns the state's member agencies that may issue travel documents. An agency's state is the beginning of its id, which
-// the stewards have agreed to.
+// Returns the state's member agencies that may issue travel documents. An agency's state is the prefix of its id, which
+// the members approved when they admitted the agency.
 std::vector<const ledger::Agency*> OfficesOf(const ledger::Registry& registry, const std::string& state);
 
 // Returns false if the document is no visa, and the agency has declared that it issues only visas.
 bool MayHaveIssued(const ledger::Agency& office, const Passport& passport);
 
-// The queries that one office would get under one look-up profile. Each profile has its own quota.
+// The queries that one office would get under one look-up profile (a set of attributes to search by). Each profile has
+// its own quota.
 struct Queries {
   std::string office;
   std::string_view by;   // the look-up profile: "zone" or "document"
   size_t passports = 0;  // the number of distinct passports
   size_t at_most = 0;    // the most queries needed; 0 if the office has no key or permits none
-  uint32_t per_day = 0;  // the daily limit. What is left of it today, only the office's answer tells.
+  uint32_t per_day = 0;  // the daily quota; only OfficeReply tells how much of it remains
 };
 
 struct OfficeReply {
-  std::future<absl::StatusOr<TagFinder::Found>> found;  // The next call need not wait for it.
+  // The matching records. The next call may start before this future is ready.
+  std::future<absl::StatusOr<TagFinder::Found>> found;
   uint32_t left_today = 0;
-  bool incomplete = false;  // as in LookupTags
+  bool incomplete = false;  // the office has records that are not searchable yet
 };
-// Makes one call with at most api::kMaxLookups inputs. PermissionDenied: the budget does not cover them all.
+// Makes one call with at most api::kMaxLookups inputs. Fails with PermissionDenied if the quota does not cover all
+// inputs.
 using AskOffice = std::function<absl::StatusOr<OfficeReply>(
     const ledger::Agency& office, const ledger::LookupKey& key, const std::vector<Bytes>& inputs)>;
 

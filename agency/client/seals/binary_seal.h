@@ -1,6 +1,6 @@
 #pragma once
-// Reads a binary Visible Digital Seal (ICAO Doc 9303-13), which states print on visas and emergency travel documents as a
-// Data Matrix. All functions are pure, and verify nothing.
+// Reads a binary Visible Digital Seal (ICAO Doc 9303-13), which states print on visas and emergency travel documents as
+// a Data Matrix. All functions are pure, and verify nothing.
 
 #include <absl/status/statusor.h>
 
@@ -20,9 +20,9 @@ struct SealHeader {
   int version = 0;            // 3 or 4
   std::string state{};        // as a machine-readable zone writes it, such as "D<<"
   std::string signer{};       // the country and the common name of the signer's certificate, such as "DEVA"
-  std::string certificate{};  // its serial number in hexadecimal
+  std::string certificate{};  // the serial number of that certificate, in hexadecimal
   std::string issued{}, signed_on{};  // YYYY-MM-DD
-  uint16_t profile = 0;
+  uint16_t profile = 0;               // identifies the kind of document, such as a visa
 };
 
 struct SealBody {
@@ -33,10 +33,11 @@ struct SealBody {
 
 struct BinarySeal {
   SealHeader header;
-  absl::StatusOr<SealBody> body;  // A seal whose body cannot be read can still be named by its header.
+  absl::StatusOr<SealBody> body;  // If the body is unreadable, the header still identifies the seal.
 };
 
-// Fails with InvalidArgument if the seal is too long, or its header cannot be read. Padding after the signature is ignored.
+// Fails with InvalidArgument if the seal is too long, or its header cannot be read. Padding after the signature is
+// ignored.
 absl::StatusOr<BinarySeal> ReadBinarySeal(ByteView bytes);
 
 // Decodes C40 (section 2.6) into capitals, digits and '<'. Returns nothing for any other bytes.

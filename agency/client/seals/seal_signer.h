@@ -8,13 +8,14 @@ namespace symbolon::seals {
 
 struct SealSigner {
   enum class Signature : uint8_t { kNotChecked, kAltered, kValid };
-  Signature signature =
-      Signature::kNotChecked;  // A valid one may be anybody's, unless `check` trusts the signer.
+  // kValid only means that the signature verifies. `check` says whether the signer is trusted.
+  Signature signature = Signature::kNotChecked;
   documents::DocumentSignerCheck check{};
 };
 
-// Finds the signer's certificate in the store, because a seal does not contain it. The signer must be of the state that the
-// header names. `document_code` is that of the sealed zone, such as "VC", or empty.
+// Verifies the seal's signature and signer. The signer's certificate is taken from `store`, because a seal does not
+// contain it. The signer must belong to the state in the header. `document_code` comes from the machine-readable zone
+// in the seal, such as "VC", and may be empty.
 SealSigner CheckSealSigner(const SealHeader& header, const SealBody& body, const std::string& document_code,
                            const documents::CscaStore& store, uint64_t now_ms);
 

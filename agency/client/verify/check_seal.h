@@ -1,5 +1,5 @@
 #pragma once
-// Judges the seal of a visa or an emergency travel document, without a network (docs/guides/visas.md).
+// Checks the seal (signed barcode) of a visa or an emergency travel document offline (docs/guides/visas.md).
 
 #include <absl/status/statusor.h>
 
@@ -15,38 +15,41 @@ namespace symbolon::seals {
 // A verdict has this `part` if its reason concerns the passport, and not the visa.
 inline constexpr char kAboutPassport[] = "the passport";
 
-// These are given beside a seal. Each may be empty.
+// Optional inputs for checking a seal.
 struct SealOptions {
   std::string zones{};  // the machine-readable zones of the passport and of the sealed document, in any order
   std::string day{};    // the day of arrival, as YYYY-MM-DD; by default today in the local time zone
-  std::string destination{};               // An eVisa must be of this state.
-  bool checks_passport = false;            // The passport's state is asked about it, too.
-  std::vector<std::string> csca{}, crl{};  // as in documents::CscaStore::Read
-  std::string csca_folder{};               // This one counts only if it has files.
+  std::string destination{};               // the state that must have issued an eVisa
+  bool checks_passport = false;            // If true, the passport is also checked with its issuing state.
+  std::vector<std::string> csca{}, crl{};  // files or folders of country signing CAs and revocation lists
+  std::string csca_folder{};               // another folder of CA certificates; ignored if it has no files
 };
 
 struct CheckedSeal {
-  std::string_view kind{};                   // "visa", "evisa", "emergency" or "other"
-  Json about = Json::object();               // the header, the signature and the signer of a binary seal
-  std::optional<SealedDocument> document{};  // It is set only if the seal is genuine, as are the following.
+  std::string_view kind{};      // "visa", "evisa", "emergency" or "other"
+  Json about = Json::object();  // the header, the signature and the signer of a binary seal
+  // This field and the following fields are set only if the seal is genuine.
+  std::optional<SealedDocument> document{};
   std::string day{};
-  std::optional<passports::Zone> passport{}, printed{};
+  std::optional<passports::Zone> passport{},
+      printed{};  // the zones printed on the passport and on the sealed document
   Differences differences{};
-  std::optional<identity::PresentationResult>
-      passport_check{};  // It is set if the passport's state was to be asked.
+  // The verdict on the passport, if SealOptions::checks_passport was set.
+  std::optional<identity::PresentationResult> passport_check{};
 };
 
-// Tells whether a text from ReadScan looks like a binary seal in hexadecimal, or like an ICAO Datastructure for Barcode.
+// Tells whether a text from ReadScan looks like a binary seal in hexadecimal, or like an ICAO Datastructure for
+// Barcode.
 bool IsIcaoSeal(std::string_view text);
 
-// Checks who has signed such a text, and fills in `seal`. A genuine seal gets kStatusUnknown. An error means that a file of
-// certificates cannot be read.
+// Verifies the signer of a text that IsIcaoSeal accepts, and fills in `seal`. A genuine seal gets the verdict
+// kStatusUnknown. An error means that a certificate file cannot be read.
 absl::StatusOr<identity::PresentationResult> AuthenticateSeal(std::string_view text,
                                                               const SealOptions& options, uint64_t now_ms,
                                                               CheckedSeal& seal);
 
-// Compares a genuine seal with the zones, the day and the destination, and notes the outcome in `seal`. Returns the
-// gravest objection, or kAccepted.
+// Compares a genuine seal with the zones, day and destination in `options`, and stores the outcome in `seal`. Returns
+// the most serious problem, or kAccepted.
 identity::PresentationResult JudgeTerms(const SealOptions& options, uint64_t now_ms, CheckedSeal& seal);
 
 // Returns the object "seal" of docs/reference/json-output.md.

@@ -1,5 +1,5 @@
 #pragma once
-// What the findings of a look-up add up to.
+// Summarises the issuers' answers to a look-up, which asks whether they have a record of a person.
 
 #include <cstdint>
 #include <set>
@@ -14,19 +14,23 @@ namespace symbolon {
 
 const char* FindingKindName(LookupFinding::Kind kind);  // "none", "found", ...
 
-// What all issuers together have about one person.
+// The combined result from all issuers for one person.
 enum class Found : uint8_t {
   kNobody,
   kOne,
   kSeveral,
-  kNotValid,  // one, which is revoked or suspended
-  kNotAnswered,  // nobody yet, but not all have answered; or a replaced record, whose successor may lack its tags
-  kInDoubt,      // one, which has expired or is not known to be valid; its name is "not_valid", too
+  kNotValid,  // One record was found, and it is revoked or suspended.
+  // Either nothing was found and some issuers have not answered, or a replaced record was found and its replacement may
+  // not be searchable yet.
+  kNotAnswered,
+  // One record was found, and it has expired or is not known to be valid. FoundName returns "not_valid" for it.
+  kInDoubt,
 };
 std::string_view FoundName(Found found);  // "nobody", "one", ...
 Found SumUp(const std::vector<LookupFinding>& findings);
 
-// Returns what the findings say, or cannot say, about the end of a record that stands, as ValidityOf does.
+// Returns the first non-empty `validity` of the findings, such as "expired" or "expiry_not_disclosed"
+// (client/validity.h).
 std::string_view ValidityOf(const std::vector<LookupFinding>& findings);
 
 // What `symbolon --json lookup` prints.
@@ -34,7 +38,7 @@ Json ToJson(const std::vector<LookupFinding>& findings);
 
 ExitCode ExitCodeOf(Found found);
 
-// The names of the attributes in `said` that the profile `certificate` does not compare.
+// `said` holds NAME=VALUE pairs. Returns the names that a look-up with the profile `certificate` does not compare.
 std::set<std::string> UncheckedLines(const identity::RecordType& type, const std::vector<std::string>& said);
 
 }  // namespace symbolon

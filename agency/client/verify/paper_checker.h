@@ -1,6 +1,7 @@
 #pragma once
-// The single entry point for checking what somebody shows: a presentation, an SD-JWT credential, a seal, a visa or a
-// machine-readable zone, with a passport's chip or without.
+// The single entry point for checking a "paper", which is anything that a holder shows: a presentation (such as a
+// certificate's QR code), an SD-JWT credential, a seal, a visa, or a machine-readable zone with or without a passport's
+// chip.
 
 #include <absl/status/statusor.h>
 
@@ -32,28 +33,29 @@
 
 namespace symbolon {
 
-// The sources by which papers are judged. With both files, the trust bundle counts when no node answers. So does the status
-// snapshot beside it (docs/guides/offline.md).
+// The sources by which papers are judged. If both `profile` and `bundle` are set, the checker falls back to the trust
+// bundle and its status snapshot when no node answers (docs/guides/offline.md).
 struct TrustSources {
-  std::string profile = {};  // empty: offline
-  std::string bundle = {};   // empty: online only
-  // With both files: sync the snapshot and judge by it, so that no node learns an attestation number.
+  std::string profile = {};  // the client profile; if empty, the checker works offline
+  std::string bundle = {};   // the trust bundle; if empty, the checker works only online
+  // If true, the checker syncs the snapshot and judges by it, so that no node learns which record is checked. This
+  // needs both `profile` and `bundle`.
   bool by_snapshot = false;
-  // Keeps these files current, and must outlive the checker. With it, a paper that can be judged offline waits for the nodes
-  // for at most three seconds, and not at all while the post is offline.
+  // An optional background sync of the bundle and the snapshot, which must outlive the checker. If it is set, a check
+  // that could be done offline waits at most three seconds for the nodes, and does not wait during a known outage.
   offline::PostLink* link = nullptr;
 
   bool operator==(const TrustSources&) const = default;
 };
 
 struct CheckOptions {
-  identity::VerifyOptions limits = {};  // its time is ignored: this machine's clock counts
-  bool linearizable = false;            // as in VerifyOnline
+  identity::VerifyOptions limits = {};  // the time in `limits` is ignored in favour of this machine's clock
+  bool linearizable = false;            // the node first catches up with all acknowledged writes
   ChipFiles chip = {};
-  std::vector<std::string> distrusted = {};          // nodes whose signatures in a code do not count
+  std::vector<std::string> distrusted = {};          // nodes whose signatures in a QR code are ignored
   std::string purpose = passports::kDefaultPurpose;  // the purpose stated to a passport's issuer
-  bool waits_for_nodes = false;     // CheckAll gives a slow node its time, also with a PostLink
-  bool accepts_expired = false;     // what is genuine, but expired, counts as verified
+  bool waits_for_nodes = false;     // CheckAll waits for a slow node even if TrustSources::link is set
+  bool accepts_expired = false;     // a genuine but expired paper counts as verified
   BeforeAsking before_asking = {};  // called before a passport is looked up
   seals::SealOptions seal = {};
 };
@@ -61,24 +63,24 @@ struct CheckOptions {
 struct CheckedPaper {
   identity::PresentationResult result;
   std::optional<ChipReport> chip = {};
-  bool issuer_has_left = false;  // nobody can revoke the paper any more
+  bool issuer_has_left = false;  // The issuer has left the network, so nobody can revoke the paper.
   bool fell_back = false;        // Too few nodes have answered, so the offline rules have decided.
-  bool by_snapshot = false;      // the status is the snapshot's
-  // Both are set if the text is a machine-readable zone that can be read.
+  bool by_snapshot = false;      // The status was taken from the snapshot.
+  // `zone` and `passport` are set if the text is a readable machine-readable zone.
   std::optional<passports::Zone> zone = {};
   std::optional<passports::Finding> passport = {};
-  std::string_view validity = {};  // the result of ValidityOf
-  bool is_stale_online =
-      false;  // a node has just answered with an old status: the network or this clock is wrong
+  std::string_view validity = {};  // such as "expired", or empty (client/validity.h)
+  // True if a node has just returned an old status, which points to a fault in the network or in this machine's clock.
+  bool is_stale_online = false;
   bool is_training = false;                     // the network is a training network
-  std::optional<NewestVersion> successor = {};  // what has replaced the paper, as a node says
+  std::optional<NewestVersion> successor = {};  // the record that replaces the paper, according to a node
   bool holder_signed = false;  // a wallet has signed for this check, with the key in its credential
   std::vector<std::string> not_shown = {};  // requested attributes that the wallet has not shown
-  std::shared_ptr<const seals::CheckedSeal> seal =
-      {};  // It is set for an eVisa, and for the ICAO seals of other states.
+  // The seal's details, for an eVisa or an ICAO seal of another state.
+  std::shared_ptr<const seals::CheckedSeal> seal = {};
 };
 
-// The verdict on what could not even be read as a text.
+// Returns the verdict for input from which no text could be read.
 CheckedPaper UnreadablePaper(const absl::Status& why);
 
 // What `symbolon --json verify` prints.
@@ -91,40 +93,45 @@ class PaperChecker {
 
   const TrustSources& sources() const { return sources_; }
 
-  // Learns who the members are now. The connection stays open from one call to the next while the first node answers.
+  // Loads the current membership. The connection is reused between calls as long as the profile's first node answers.
   absl::Status Refresh();
-  // Every check does this first. It refreshes what is older than ten seconds, and what the link has news about.
+  // Refreshes if the last refresh is over ten seconds old, or the state of TrustSources::link has changed. Every check
+  // calls this first.
   absl::Status RefreshIfDue();
-  // Makes a refresh due if the bundle or the snapshot was written since the last one.
+  // Makes the next check refresh if the bundle or the snapshot was written since the last refresh.
   void LookForNewFiles() {
     if (ReadFileTimes() != file_times_) refreshed_ -= std::chrono::hours(1);
   }
-  // Returns what the last Refresh has learned. It is null before the first Refresh, and after a failed one.
+  // Returns the membership that the last Refresh loaded, or null if Refresh has not run or has failed.
   const ledger::Trust* trust() const { return trust_ ? &*trust_ : nullptr; }
 
-  // A text that is no paper is unreadable: that is a verdict, too. An error means that
-  // nothing is known about the paper.
+  // Checks one paper. Unrecognised text gets the verdict "unreadable", and is not an error. An error means that the
+  // check could not be made.
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options);
 
   // Checks each text, in order. The node is asked about all at once, and presentations are verified on all cores.
   std::vector<absl::StatusOr<CheckedPaper>> CheckAll(const std::vector<std::string_view>& texts,
                                                      const CheckOptions& options);
 
-  // As Check. The credential must be what was asked for, and its holder's key must have signed for this request.
+  // Like Check, for a wallet's answer. The credential must match the query, and its holder's key must have signed for
+  // this request.
   absl::StatusOr<CheckedPaper> CheckWallet(const wallet::Answer& answer, const CheckOptions& options);
 
-  // As PassportChecker's Check and Count.
+  // Checks the passports with their issuing states, and returns one finding for each passport, in order.
   absl::StatusOr<std::vector<passports::Finding>> CheckPassports(const std::vector<passports::Passport>& all,
                                                                  const passports::AskOptions& options);
+  // Counts the queries that CheckPassports would send.
   absl::StatusOr<std::vector<passports::Queries>> CountQueries(const std::vector<passports::Passport>& all,
                                                                const std::string& purpose);
 
-  // Returns the verdict on each of these attestations, as a majority of the voters knows it now. Nothing is answered offline.
+  // Returns the verdict on each attestation (a record's hash on the ledger), as a majority of the voting nodes knows it
+  // now. It does not work offline.
   absl::StatusOr<std::vector<identity::PresentationResult>> CheckAttestations(
       const std::vector<uint64_t>& numbers, const identity::VerifyOptions& limits);
 
  private:
-  // Whether a node is asked, and how many changes of the members are known.
+  // The conditions under which a verdict was computed: whether a node is asked, and the number of known membership
+  // changes.
   using Basis = std::pair<bool, size_t>;
 
   // What is known of a text before it is judged.
@@ -164,6 +171,7 @@ class PaperChecker {
   absl::Status ReadBundle();
   bool asks() const { return client_ && !sources_.by_snapshot; }
   Basis basis() const { return {asks(), trust_->followed().size()}; }
+  // Returns the verdict, or nullopt if a node must still be asked.
   std::optional<identity::PresentationResult> Settle(Prepared& prepared,
                                                      const identity::VerifyOptions& limits) const;
   absl::Status AskNode(const Prepared& prepared, const identity::VerifyOptions& limits, bool linearizable,
@@ -174,11 +182,12 @@ class PaperChecker {
                          Prepared& prepared, CheckedPaper& paper);
   absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options, Prepared& prepared);
   absl::StatusOr<CheckedPaper> Check(std::string_view text, const CheckOptions& options, Prepared& prepared);
+  // Asks the node about all presentations at once. It may give up on a slow node if `sources_.link` is set.
   void AskInTime(std::vector<Prepared>& all, const CheckOptions& options);
 
   TrustSources sources_;
   Note note_;
-  std::shared_ptr<api::Client> client_;  // none without a network
+  std::shared_ptr<api::Client> client_;  // null while offline
   std::string first_node_;
   std::optional<ledger::Trust> trust_;
   std::chrono::steady_clock::time_point refreshed_;
@@ -186,12 +195,14 @@ class PaperChecker {
   FileTimes file_times_{};         // as of the last refresh
   bool is_training_ = false;
   std::optional<documents::ListCache> lists_;
-  std::optional<offline::KnownStatuses> statuses_;     // with a bundle
-  std::optional<offline::Predecessors> predecessors_;  // read when a paper is not proved
-  std::unique_ptr<FreshnessRule> freshness_;           // with a profile
+  std::optional<offline::KnownStatuses> statuses_;  // set only if there is a bundle
+  // The networks that this network has replaced. They are loaded when a paper does not verify in this network.
+  std::optional<offline::Predecessors> predecessors_;
+  std::unique_ptr<FreshnessRule> freshness_;           // set only if there is a profile
   Background<absl::StatusOr<ReachedNodes>> reaching_;  // a connection attempt that took too long
   Background<NodeAnswers> asking_;                     // a query that took too long
-  Background<bool> probe_;                             // without a link: whether a node answers again
+  // Tests whether a node answers again. It is used only without `sources_.link`.
+  Background<bool> probe_;
   passports::PassportChecker passports_{sources_.profile, note_};
 };
 

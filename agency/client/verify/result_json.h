@@ -1,5 +1,5 @@
 #pragma once
-// A verdict for programs (docs/reference/json-output.md).
+// Converts the verdict on a document to JSON and to an exit code (docs/reference/json-output.md).
 
 #include <optional>
 #include <string>

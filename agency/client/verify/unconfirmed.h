@@ -1,6 +1,6 @@
 #pragma once
-// What a verdict does not cover: the lines of the built-in certificate that the code does not confirm. The verifier sees
-// only the code, so a line is named also if the record has no value for it and the genuine paper leaves it out.
+// Lists the printed lines of the built-in certificate layout that a QR code does not confirm. The verifier sees only
+// the QR code, so it also lists lines that the genuine certificate omits because the record has no value for them.
 
 #include <cstdint>
 #include <string_view>
@@ -11,6 +11,7 @@
 
 namespace symbolon {
 
+// How much of a line the QR code confirms.
 enum class Confirmed : uint8_t {
   kNothing,
   kPart,   // such as the country in a place of birth
@@ -18,10 +19,10 @@ enum class Confirmed : uint8_t {
 };
 
 struct UnconfirmedLine {
-  std::string_view section;  // both are keys of identity/display/sections.h
+  std::string_view section;  // `section` and `label` are keys of identity/display/sections.h
   std::string_view label;
   Confirmed confirmed = Confirmed::kNothing;
-  std::vector<std::string_view> attributes = {};  // those of the line that the code does not show
+  std::vector<std::string_view> attributes = {};  // the line's attributes that the QR code does not disclose
 };
 
 // Returns the unconfirmed lines in their order on the paper.

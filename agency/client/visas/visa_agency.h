@@ -1,6 +1,7 @@
 #pragma once
-// An agency may declare that it issues only visas, so that posts do not ask it about passports. The declaration is a look-up
-// quota of zero with a reserved purpose: every release stores such a row, and it permits nothing.
+// An agency may declare that it issues only visas, so that verifiers do not ask it about passports. The declaration is
+// encoded as a look-up quota of zero with a reserved purpose, because every release can store that quota, and it grants
+// no access.
 
 #include <algorithm>
 

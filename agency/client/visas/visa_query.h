@@ -1,5 +1,6 @@
 #pragma once
-// Asks whether a passport has an eVisa, without its paper. Only the issuer can answer, from its vault (docs/guides/visas.md).
+// Asks whether an eVisa exists for a passport, without the printed visa. Only the issuer can answer, from its private
+// records (docs/guides/visas.md).
 
 #include <absl/status/statusor.h>
 
@@ -25,8 +26,8 @@ struct VisaQuery {
 inline constexpr char kValid[] = "valid", kAskTheState[] = "ask_the_state", kNotChecked[] = "not_checked";
 
 struct VisaAnswer {
-  std::string answer = kNotChecked;  // This is one of the three texts above.
-  std::string reason{};              // No caller of the service gets this code.
+  std::string answer = kNotChecked;  // kValid, kAskTheState or kNotChecked
+  std::string reason{};              // an internal reason code, which the service never sends to its callers
   SYMBOLON_FIELDS(answer, reason);
 };
 
@@ -35,7 +36,7 @@ std::string_view SentenceOf(const VisaAnswer& answer);
 
 // Returns the date in this machine's time zone, as YYYY-MM-DD.
 std::string LocalDay(uint64_t time_ms);
-// Both return the canonical form of what a caller has typed, or fail with InvalidArgument. An empty text stays empty.
+// These two functions return the canonical form of user input, or fail with InvalidArgument. Empty input stays empty.
 absl::StatusOr<std::string> ReadArrivalDay(const std::string& text);
 absl::StatusOr<std::string> ReadDestination(const std::string& text);
 

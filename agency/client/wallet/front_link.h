@@ -1,6 +1,6 @@
 #pragma once
-// Calls from an office or a post to its agency's wallet front (docs/specification/wallets.md#the-counters-calls).
-// Thread-safe.
+// The client of the wallet front, an agency's public server for wallets. It is used by offices, which issue
+// credentials, and by posts, which check them (docs/specification/wallets.md#the-counters-calls). Thread-safe.
 
 #include <absl/status/statusor.h>
 
@@ -32,8 +32,8 @@ std::string RandomId();
 // Returns the member `name`, or an empty string unless that is a string.
 std::string TextIn(const Json& object, std::string_view name);
 
-// Unavailable: the front may answer later. A session's end has one of these reasons: `wallet_expired`, `wrong_codes`,
-// `wallet_left`, `session_used`.
+// Sends one request to the front. Unavailable means that a retry may succeed. If the session is over, the error has the
+// reason `wallet_expired`, `wrong_codes`, `wallet_left` or `session_used`.
 absl::StatusOr<Json> CallFront(const WalletSettings& settings, const char* call, Json body);
 
 }  // namespace symbolon::wallet

@@ -10,7 +10,7 @@
 
 namespace symbolon::wallet {
 
-// Fails with InvalidArgument for other algorithms, and for what was altered or is for another key.
+// Fails with InvalidArgument if the JWE uses another algorithm, was altered, or is encrypted to another key.
 absl::StatusOr<Bytes> DecryptJwe(const std::string& text, const documents::P256Key& key);
 
 }  // namespace symbolon::wallet

@@ -1,5 +1,6 @@
 #pragma once
-// What an officer asks of a wallet, as a DCQL query (OpenID4VP 1.0, section 6). Pure.
+// Builds the DCQL query (OpenID4VP 1.0, section 6) for the attributes that an officer requests from a wallet. It does
+// no I/O.
 
 #include <absl/status/statusor.h>
 
@@ -12,26 +13,26 @@
 namespace symbolon::wallet {
 
 inline constexpr char kQueryId[] = "record";
-inline constexpr size_t kMostAsked = 12;
+inline constexpr size_t kMostAsked = 12;  // the most attributes in one query
 inline constexpr size_t kMostMoreSets = 256;
 
-// A record may lack one of a person's two names, relatives, and optional attributes. A wallet shows nothing unless it has
-// all that a query demands, so these may be left out, except a date of birth. Of a marriage it also asks for the end, if
-// there is one.
+// A wallet shows nothing unless it has every claim that a query requires. So the query also accepts claim sets without
+// the data that a record may lack: the given or the family name, relatives, and optional attributes other than a date
+// of birth. For a marriage, the query also asks for its dissolution, if any.
 class Query {
  public:
-  // Fails with InvalidArgument for an unknown type or attribute, and for too few or too many.
+  // Fails with InvalidArgument for an unknown type or attribute, and for too few or too many attributes.
   static absl::StatusOr<Query> Of(const std::string& type, const std::vector<std::string>& attributes);
 
   const identity::RecordType& type() const { return *type_; }
   std::vector<std::string> attributes() const;
-  // `is_brief`: a relative is shown with all that was asked, or not at all.
-  // `more_sets` limits the claim sets that lack optional attributes.
+  // Returns the query as JSON. With `is_brief`, a wallet must show either all or none of a relative's requested
+  // attributes. `more_sets` limits the number of claim sets that omit optional attributes.
   documents::Json Dcql(bool is_brief = false, size_t more_sets = kMostMoreSets) const;
 
   // Returns the requested attributes that `facts` lacks.
   std::vector<std::string> NotShown(const identity::PresentationFacts& facts) const;
-  // Drops what a wallet has shown unasked.
+  // Removes the attributes that were not requested from `facts`.
   void KeepAsked(identity::PresentationFacts& facts) const;
   bool IsAnsweredBy(const identity::PresentationFacts& facts) const;
 

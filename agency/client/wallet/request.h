@@ -1,6 +1,7 @@
 #pragma once
-// A post asks a wallet, by OpenID4VP 1.0 (docs/specification/wallets.md#checking). The front only relays: the nonce and the
-// query stay in the post's ticket. Thread-safe.
+// Requests a credential from a wallet by OpenID4VP 1.0 (docs/specification/wallets.md#checking). The agency's public
+// wallet server (the "front") only relays messages. The verifier keeps the nonce and the query in Invitation::ticket.
+// Thread-safe.
 
 #include <absl/status/statusor.h>
 
@@ -20,11 +21,11 @@ absl::StatusOr<Invitation> AskWallet(const WalletSettings& settings, const Query
 struct Answer {
   Query query;
   documents::KeyBinding binding;
-  absl::StatusOr<std::string> presentation;  // or why it cannot be read
+  absl::StatusOr<std::string> presentation;  // an error if the wallet's response cannot be read
 };
 
-// Returns false if the wallet has not answered yet. Otherwise `judge` has got the answer, and the front forgets it unless
-// that has failed. Errors are those of CallFront, and `wallet_declined`.
+// Returns false if the wallet has not answered yet. Otherwise it passes the answer to `judge`, and if `judge` succeeds,
+// deletes the answer from the front. Fails with an error of CallFront, or with the reason `wallet_declined`.
 absl::StatusOr<bool> CollectAnswer(const WalletSettings& settings, const std::string& ticket,
                                    const std::function<absl::Status(const Answer&)>& judge);
 

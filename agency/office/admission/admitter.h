@@ -1,6 +1,6 @@
 #pragma once
-// Collects the facts from the vault that the admission rules (office/rules/admit.h) need. Every way of publishing a record
-// uses this class, and so does its dry run.
+// Collects facts from the vault (the office's record store) for the admission rules (office/rules/admit.h), which
+// decide whether a record may be published. Every way of publishing uses this class, including dry runs.
 
 #include <optional>
 #include <set>
@@ -12,11 +12,12 @@
 
 namespace symbolon::office {
 
-// One object serves one request or one table. It changes nothing, and is not thread-safe.
+// Use one object per request or imported table. It changes nothing, and is not thread-safe.
 class Admitter {
  public:
   enum Size : uint8_t { kFewRecords, kTable };  // kTable skips most searches (PeopleCheck::OfRow).
-  // Revocations and suspensions that only the publication `undone` has made do not hold a record back.
+  // `undone` identifies an import that is being undone. Revocations and suspensions that only this import made do not
+  // block a record.
   explicit Admitter(Vault& vault, Size size = kFewRecords, uint64_t undone = 0)
       : vault_(vault), size_(size), people_(vault, undone) {}
 

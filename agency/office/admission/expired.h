@@ -1,4 +1,5 @@
-// Finds expired records: their retention has ended and their content is destroyed, but their attestations are not revoked.
+// Finds expired records: their retention has ended and their content is destroyed, but their attestations are not
+// revoked.
 #pragma once
 
 #include "office/rules/match.h"
@@ -10,14 +11,14 @@ inline bool IsExpired(const Version& version) {
   return version.erased && version.standing == Standing::kValid;
 }
 
-// Tells whether a row matches an expired record. Attesting the row must then supersede that record, or its
-// paper would stay valid.
+// Whether an imported row matches an expired record. If so, publishing the row must supersede that record, or the old
+// certificate would stay valid.
 absl::StatusOr<bool> MatchesExpired(Vault& vault, const Comparison& found);
 
-// Returns the expired records that have one of these NumberKeys, and that the actor may change.
+// Returns the expired records that the current user may change, and whose register number has one of these index keys.
 absl::StatusOr<std::vector<Version>> FindExpired(Vault& vault, const std::vector<uint64_t>& keys);
 
-// Returns a warning that the clerk may have meant this expired record, with advice on how to end it.
+// Returns a warning that the clerk may have meant this expired record, with advice on how to revoke it.
 std::string ExpiredWarning(const Version& version);
 
 }  // namespace symbolon::office

@@ -1,13 +1,15 @@
 #pragma once
-// Lets a survivor follow what a source later says under the number of its revoked duplicate.
+// When a record is revoked as a duplicate, the record that remains is its "survivor". If an import later suspends or
+// reinstates the duplicate's number, this code applies the change to the survivor.
 
 #include "office/rules/plan.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
 
-// `act` is kSuspend or kReinstate, and `change` has causes of tables. If its record is a duplicate, this adds the same change
-// for the survivor to `statuses`, provided that the actor may change that. Returns whether it has added anything.
+// If the record in `change` is a duplicate, adds the same change for its survivor to `statuses`, provided that the
+// current user may change the survivor. Returns whether anything was added. `act` must be kSuspend or kReinstate, and
+// the causes in `change` must come from imported tables.
 absl::StatusOr<bool> PassToSurvivor(Vault& vault, Act act, const CauseChange& change,
                                     StatusDecisions& statuses);
 

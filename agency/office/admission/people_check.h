@@ -1,5 +1,6 @@
 #pragma once
-// Compares a record that is about to be attested with the other records of its person.
+// Compares a record that is about to be published with the same person's other records. A conflict can cause the record
+// to be "held": it stays unpublished until a clerk decides.
 
 #include <map>
 #include <set>
@@ -16,27 +17,31 @@
 
 namespace symbolon::office {
 
-// One object serves one request or one table. It is not thread-safe.
+// Use one object per request or imported table. It is not thread-safe.
 class PeopleCheck {
  public:
-  // Revocations and suspensions that only the publication `undone` has made do not hold a record back.
+  // `undone` identifies an import that is being undone. Revocations and suspensions that only this import made are
+  // ignored.
   explicit PeopleCheck(Vault& vault, uint64_t undone = 0) : vault_(vault), undone_(undone) {}
 
-  // Prefetches the keys that Of will read (Database::Expect).
+  // Prefetches the index keys that Of() will read (Database::Expect).
   void Expect(const identity::Record& record);
-  // Returns what the person's other records say against `record`, ignoring the `settled` ones. `known` has the version that
-  // `record` corrects or brings back. A correction is held only for objections that did not apply to that version.
+  // Returns the conflicts between `record` and the person's other records, except the records in `settled`. `known` has
+  // the version that `record` corrects or republishes. A correction is held only for conflicts that this version did
+  // not have.
   absl::StatusOr<RecordFacts> Of(const identity::Record& record, const Comparison& known,
                                  const std::set<RecordId>& settled = {});
-  // Works like Of for a row of a table. After the first hundred rows, it searches only for people who may have had a revoked
-  // or suspended record by then. Other rows cost no query, and get no RecordFacts::duplicate.
+  // Like Of(), but faster for the rows of a table. After a hundred or more rows, it builds a filter of the people with
+  // a revoked or suspended record, and searches only for them. Other rows then cost no query, and get no
+  // RecordFacts::duplicate.
   absl::StatusOr<RecordFacts> OfRow(const identity::Record& record, const Comparison& known);
-  // Tells whether `record` may replace `old` without being held. The same table revokes `old`, on the current
-  // author's ground.
+  // Whether `record` may replace `old` without being held, when the same import revokes `old`. The answer depends on
+  // the ground (such as error or fraud) that the current user has given for the revocation.
   absl::StatusOr<bool> MayReplace(const HeldRecord& old, const identity::Record& record);
   absl::StatusOr<Evidence> EvidenceOf(RecordId id);
 
  private:
+  // How another record of the person affects the new record.
   enum class Bearing : uint8_t {
     kNone,
     kDuplicate,
@@ -61,7 +66,9 @@ class PeopleCheck {
   absl::StatusOr<bool> IsAfterDeath(const identity::Record& document, const PersonMatch& holder);
   absl::StatusOr<std::set<std::string>> GroundsOf(const StoredVersion& stored);
   absl::StatusOr<bool> WasOnlyCancelled(const StoredVersion& stored, const std::set<std::string>& grounds);
+  // Finds a visible record of the person that is affected by fraud, a court order or a death.
   absl::StatusOr<std::optional<RecordId>> CauseAgainst(const identity::Record& record);
+  // Builds the filter `watched_`, unless that would cost more than the rows so far.
   absl::Status WatchNotValid(const identity::RecordType& type);
 
   Vault& vault_;
@@ -75,7 +82,8 @@ class PeopleCheck {
 // Returns the deaths that are confirmed for the person's other records, unless a clerk has decided that
 // `stored` is somebody else's record.
 absl::StatusOr<Causes> DeathsAgainst(Vault& vault, const StoredVersion& stored);
-// Works like ReadStored, for an act that may make the record valid again. It also fills in StoredVersion::deaths.
+// Reads a stored version like ReadStored, and also fills in StoredVersion::deaths. Use it before a change that may make
+// the record valid again.
 absl::StatusOr<StoredVersion> ReadToMakeValid(Vault& vault, RecordId id);
 
 }  // namespace symbolon::office

@@ -7,12 +7,13 @@
 
 namespace symbolon::office {
 
-// It takes about 50 bytes for each record, and is not thread-safe.
+// The filter takes about 50 bytes for each record, and is not thread-safe.
 class PeopleFilter {
  public:
   explicit PeopleFilter(size_t records) : keys_(records * kKeysPerRecord) {}
 
-  // Adds the people of these versions, as far as they matter to records of `type`, or of any type if that is null.
+  // Adds the people named in the records `ids` who are relevant to new records of `type`. A null `type` means all
+  // types.
   absl::Status AddRecords(Vault& vault, const std::vector<RecordId>& ids, const identity::RecordType* type);
   // Returns true for everybody whom PeopleIndex would match with an added person. There are a few false positives.
   bool MayHave(const identity::Record& record) const;
@@ -25,8 +26,8 @@ class PeopleFilter {
   bool has_any_ = false, has_corrected_ = false, has_former_ = false;
 };
 
-// Tells whether a record has ended only because its publication was undone. Nobody has decided anything about such a record,
-// so it holds no other record back.
+// Whether a record was revoked only because its import was undone. That is no judgement on the record itself, so it
+// does not block the publication of other records.
 bool WasOnlyUndone(const StoredVersion& stored);
 
 }  // namespace symbolon::office

@@ -1,5 +1,6 @@
 #pragma once
-// Recognises valid records that earlier releases may have brought back after a revocation, a suspension or an erasure.
+// Recognises valid records that earlier software releases may have wrongly republished or reinstated after a
+// revocation, a suspension or an erasure.
 
 #include <set>
 
@@ -10,18 +11,22 @@ namespace symbolon::office {
 // Says why a clerk should review a valid record.
 struct Doubt {
   RecordId id{};
-  RecordId against{};      // the record that contradicts it, or kNoRecord
+  RecordId against{};      // the record that contradicts `id`, or kNoRecord
   std::string_view why{};  // docs/reference/life.md#checking-the-whole-vault lists the reasons.
 };
 
-// Returns the keys of the numbers under which FindOriginal searches. `shapes` come from KnownShapes.
+// Returns the index keys of the register numbers that FindOriginal searches for. `shapes` are the separator patterns of
+// the vault's numbers (KnownShapes).
 absl::StatusOr<std::vector<uint64_t>> KeysOfOriginals(Vault& vault, const HeldRecord& held,
                                                       const std::vector<Bytes>& shapes);
-// Looks for an ended, suspended or corrected record that this one seems to repeat. If there is none, Doubt::why is empty.
+// Looks for a revoked, erased, suspended or corrected record that record `id` seems to repeat. Doubt::why is empty if
+// nothing is found.
 absl::StatusOr<Doubt> FindOriginal(Vault& vault, RecordId id, const HeldRecord& held);
-// Tells whether a record with this first version may have been in a batch of RecoveryNotes::LostWithoutHolds.
+// Whether the record, whose first version is `first`, may have been in one of the `lost` batches. These are batches
+// that an earlier release revoked because the vault lacked them (RecoveryNotes::LostWithoutHolds).
 bool MayBeOfLostBatch(const std::vector<VaultBatch>& lost, RecordId first, const identity::Record& record);
-// Returns the newest versions of the records from which an earlier release has lifted a death, or several causes at once.
+// Returns the newest versions of the records for which an earlier release lifted a suspension for death, or several
+// causes of suspension at once.
 absl::StatusOr<std::set<RecordId>> LiftedUnasked(Vault& vault);
 
 }  // namespace symbolon::office

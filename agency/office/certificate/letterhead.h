@@ -35,11 +35,11 @@ inline constexpr std::array<LetterheadPart, 5> kLetterheadParts = {
      {"officer_title", &Letterhead::officer_title},
      {"emblem", &Letterhead::emblem}}};
 
-// New values for some of the parts. An empty one removes its part.
+// New values for some parts of a letterhead. An empty value removes the part.
 class LetterheadChange {
  public:
-  // Sets one part to a text, or to the contents of the emblem's file. Fails with InvalidArgument for a text that cannot be
-  // printed (`letterhead_too_long`, `letterhead_no_text`), or with an error of EmblemOf.
+  // Sets one part to a text, or to the contents of the emblem's file. Fails with InvalidArgument for a text that cannot
+  // be printed (`letterhead_too_long`, `letterhead_no_text`), or with an error of EmblemOf.
   absl::Status Set(std::string_view part, ByteView value);
   bool empty() const;
   // Applies the new values, and returns the names of the changed parts, separated by spaces.
@@ -49,8 +49,8 @@ class LetterheadChange {
   std::array<std::optional<std::string>, kLetterheadParts.size()> values_;
 };
 
-// Reads and changes the letterhead of the actor's office. An office inherits its parent's until it sets one.
-// Not thread-safe.
+// Reads and changes the stored letterhead of the current user's office. An office without a letterhead inherits that of
+// its parent office. Not thread-safe.
 class KeptLetterhead {
  public:
   explicit KeptLetterhead(Vault& vault) : vault_(vault) {}

@@ -2,8 +2,9 @@
 
 namespace symbolon::office {
 
-// Lets several threads draw at once. The first call opens all installed fonts for the life of the process, which takes about
-// 20 ms. The drawing libraries must be loaded. Thread-safe.
+// Opens all installed fonts for the life of the process, so that several threads can draw at once. Otherwise Cairo may
+// close a font that another thread is about to use. The first call takes about 20 ms. The drawing libraries must
+// already be loaded. Thread-safe.
 void KeepFontsOpen();
 
 }  // namespace symbolon::office

@@ -25,18 +25,20 @@ namespace symbolon::office {
 struct PrinterOptions {
   std::string language = "en";
   std::string templates = {};  // the folder with the office's customised templates
-  std::string check_at = {};   // the public check page's address; by default the profile's
-  std::string form = "pdf";    // what the office's log says was handed out: pdf, png or code
-  // Supplies the voters' signed statements about the given attestations. If it is null, the printer asks the voters.
+  std::string check_at = {};   // the URL of the public check page; by default taken from the profile
+  std::string form = "pdf";    // the output format to record in the audit log: pdf, png or code
+  // Supplies the status of the given attestations (published records), signed by the voting nodes ("voters"). If it is
+  // null, the printer asks the voters.
   std::function<absl::StatusOr<std::vector<ledger::SignedStatement>>(const std::vector<uint64_t>&)>
       statements = {};
 };
 
-// Fails with InvalidArgument for an unsupported language, or an address that cannot be printed. It needs neither vault nor
-// network, so a caller can check before it publishes.
+// Fails with InvalidArgument for an unsupported language, or an address that cannot be printed. It needs neither vault
+// nor network, so a caller can check before it publishes.
 absl::Status CheckPrinterOptions(const PrinterOptions& options);
 
-// Returns a sample birth certificate with this letterhead as a PNG file. Its code confirms nothing. It needs no network.
+// Returns a sample birth certificate with this letterhead as a PNG file. Its code confirms nothing. It needs no
+// network.
 absl::StatusOr<Bytes> PreviewLetterhead(const ClientProfile& profile, const Letterhead& letterhead,
                                         const PrinterOptions& options);
 
@@ -48,10 +50,12 @@ class CertificatePrinter {
   static absl::StatusOr<CertificatePrinter> Open(const ClientProfile& profile, Vault& vault,
                                                  std::vector<RecordId> ids, PrinterOptions options = {});
 
-  // Returns OK if the voters have signed, so that the codes can be checked offline. Otherwise it returns why they have not.
+  // Returns OK if the voters have signed, so that the codes can be checked offline. Otherwise it returns why they have
+  // not.
   const absl::Status& signed_status() const { return signed_status_; }
 
-  // Lists the versions that are eVisas. Their code is a seal, which needs a status list in place of the voters' signatures.
+  // Lists the versions that are eVisas. Their QR code is an ICAO seal, whose status comes from the office's status list
+  // instead of the voters' signatures.
   const std::vector<RecordId>& visas() const { return visas_; }
 
   // Returns the text of the QR code, for `symbolon verify`. It draws nothing.
@@ -69,6 +73,7 @@ class CertificatePrinter {
   absl::Status PrepareVisas(const ClientProfile& profile);
   bool IsVisa(size_t index) const { return std::ranges::binary_search(visas_, ids_.at(index)); }
   absl::Status AddCode(size_t index, CertificatePage& page);
+  // Warns if the template lacks the placeholder for the emblem or for the small QR code.
   absl::Status NoteMissingSquares(const identity::RecordType& type);
   absl::Status Print(size_t index, const PrintPage& print);
 
@@ -76,7 +81,7 @@ class CertificatePrinter {
   std::vector<RecordId> ids_;
   PrinterOptions options_;
   Templates templates_;
-  Note note_;  // It is called at most once.
+  Note note_;  // called at most once
   std::string issuer_;
   Letterhead letterhead_;
   bool is_specimen_ = false;
@@ -84,7 +89,7 @@ class CertificatePrinter {
   std::vector<ledger::SignedStatement> statements_;  // one for each version, or none
   absl::Status signed_status_;
   std::vector<RecordId> visas_;                      // ascending
-  std::optional<documents::DocumentSigner> signer_;  // It is set if there are visas.
+  std::optional<documents::DocumentSigner> signer_;  // set only if there are visas
   OfficeLists lists_;
   std::string state_;
 };

@@ -1,6 +1,7 @@
 #pragma once
-// OpenCRVS's triggers (webhooks) can get lost. So the service also polls OpenCRVS for changes: at its start, every day, and
-// sooner after it has refused a trigger.
+// Schedules "comparisons", in which the connector polls the OpenCRVS civil registry for changes, because its triggers
+// (webhooks) can get lost. A comparison runs at start-up, every day, and sooner after the connector has refused a
+// trigger.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/status.h>
@@ -14,12 +15,12 @@
 
 namespace symbolon::office {
 
-// Counts the triggers that were refused, until a comparison has made up for them. Thread-safe.
+// Counts refused triggers, and tracks whether a later comparison has covered them. Thread-safe.
 class RefusedTriggers {
  public:
   void Add(const absl::Status& why);
   uint64_t count() const;
-  // Notes the end of a comparison that began when count() had this value.
+  // Records that a comparison has finished. `count` is the value that count() had when the comparison began.
   void MadeUpFor(uint64_t count);
   // Returns OK unless a refused trigger still waits for a comparison.
   absl::Status status() const;
@@ -39,8 +40,8 @@ class DailyComparison {
   DailyComparison(EventQueue& queue, RefusedTriggers& refused, uint64_t every_hours)
       : queue_(queue), refused_(refused), every_hours_(every_hours) {}
 
-  // Runs `compare` if it is due, and returns the status of the latest comparison. The first one covers the changes since the
-  // first call for this vault. A failed comparison is retried after an hour.
+  // Runs `compare` if it is time to, and returns the status of the latest comparison. The first comparison covers the
+  // changes since Work was first called for this vault. A failed comparison is retried after an hour.
   absl::Status Work(uint64_t now_ms, const Compare& compare);
 
  private:

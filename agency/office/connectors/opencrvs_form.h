@@ -1,5 +1,6 @@
 #pragma once
-// Maps the fields of a country's forms in OpenCRVS to attributes, by [opencrvs.birth] and [opencrvs.death] of office.toml.
+// Maps the fields of a country's forms in OpenCRVS to attributes, by [opencrvs.birth] and [opencrvs.death] of
+// office.toml.
 
 #include <absl/status/statusor.h>
 
@@ -18,16 +19,19 @@ struct EventForm {
   using Texts = std::map<std::string, std::string>;
 
   const identity::RecordType* type = nullptr;
-  std::string event;                                       // OpenCRVS's id of the event type
-  std::map<std::string, std::vector<std::string>> fields;  // by attribute; several are joined with spaces
-  std::map<std::string, Texts> values;                     // by attribute: what the options of its field mean
-  std::string place_kind;                                  // the field that gives the kind of place
-  Texts place_fields;                                      // for each kind, the field that names the place
-  Texts unknown_if;  // "mother" → the field that is true when her attributes are to be left out
+  std::string event;  // OpenCRVS's id of the event type
+  // Maps each attribute to its form fields. The values of several fields are joined with spaces.
+  std::map<std::string, std::vector<std::string>> fields;
+  // For each attribute, maps the options of its form field to attribute values.
+  std::map<std::string, Texts> values;
+  std::string place_kind;  // the field that gives the kind of place
+  Texts place_fields;      // for each kind, the field that names the place
+  // Maps a person, such as "mother", to the field that is true when that person's attributes must be left out.
+  Texts unknown_if;
   // These attributes were not always read, so published records may lack them although OpenCRVS had them.
   std::set<std::string> added_attributes;
-  // The added attribute that is read by default. It is left out when it is unreadable, so that an upgrade
-  // holds no event back.
+  // The member of `added_attributes` that is read by default. An unreadable value is left out, so that a software
+  // upgrade does not block any event.
   std::string dispensable_attribute;
 
   bool operator==(const EventForm&) const = default;
@@ -36,7 +40,8 @@ struct EventForm {
 // Returns the default forms with the changes of the table [opencrvs]. Types whose `event` is empty are left out.
 absl::StatusOr<std::vector<EventForm>> ReadEventForms(const TomlTable& opencrvs);
 
-// Returns a mapping whose columns are the form's fields, or InvalidArgument if they make no record, say for lack of a name.
+// Returns an import mapping whose columns are the form's fields. Fails with InvalidArgument if the fields are not
+// enough for a record, for example because the name is missing.
 absl::StatusOr<Mapping> MappingOf(const EventForm& form, uint64_t keep_years);
 
 }  // namespace symbolon::office

@@ -1,7 +1,7 @@
 #pragma once
-// Brings the vault and the ledger in line with OpenCRVS's events. Only an event's present state counts, so events may be
-// given repeatedly and in any order. Interrupted work is finished when its event is given again.
-// The rules are in office/rules/registration.h.
+// Brings the vault and the ledger in line with OpenCRVS's events. Only an event's present state counts, so events may
+// be given repeatedly and in any order. Interrupted work is finished when its event is given again. The rules are in
+// office/rules/registration.h.
 
 #include <absl/status/statusor.h>
 
@@ -19,12 +19,13 @@
 
 namespace symbolon::office {
 
-// Returns the newest version with exactly this number, or one that was erased and may have had it.
+// Returns the newest record version with exactly this register number, or an erased version that may have had the
+// number.
 absl::StatusOr<std::optional<Version>> FindRegistration(Vault& vault, const identity::RecordType& type,
                                                         ByteView number);
 
-// Processes up to 1,000 events: call Begin, Take for each, and Finish. Read the events while the registrar is open, or
-// another program may act on a later state first. Not thread-safe.
+// Processes up to 1,000 events: call Begin, then Take for each event, then Finish. Fetch the events from OpenCRVS only
+// after opening the Registrar. Otherwise another process could apply a newer state of an event first. Not thread-safe.
 class Reconciler {
  public:
   // All arguments must outlive the reconciler.
@@ -34,7 +35,8 @@ class Reconciler {
   Reconciler(Vault& vault, const OpenCrvsEvents& events, api::Client& ledger, Reconciled& done)
       : vault_(vault), events_(events), ledger_(ledger), registrar_(nullptr), done_(done) {}
 
-  // `attest_revoked` is the office's lasting confirmation that registrations are attested even if they arrive revoked.
+  // `attest_revoked` means that the office has opted to publish registrations even if they are already revoked on
+  // arrival.
   absl::Status Begin(bool attest_revoked = false);
   absl::Status Take(const std::string& event, RegisteredEvent found, bool publish_new = true);
   // Carries out what Take has gathered. After an error, the events must be given again.
@@ -48,11 +50,11 @@ class Reconciler {
     RegisteredEvent found;
     Comparison known;
   };
-  // What is to be done in the name of one office.
+  // The pending changes of one office.
   struct Work {
     ChangePlan plan;  // every change except new versions
     std::vector<AttestationNumber> to_suspend;
-    // The records to attest, by batch. Valid ones come last, because the others may hold them back.
+    // The records to publish, by batch. Valid records come last, because a revoked or suspended record may block them.
     std::map<std::pair<RegisteredEvent::State, std::string_view>, std::vector<Waiting>, std::greater<>>
         batches;
   };
@@ -62,6 +64,8 @@ class Reconciler {
                                      ledger::Status status, ChangePlan& plan);
   void Gather(Waiting waiting, Work& work);
   absl::StatusOr<std::optional<HeldRecord>> VersionOf(const Waiting& waiting, Reconciled& done);
+  // Restricts access to a record that OpenCRVS has sealed. If a restricted record is unsealed, it asks a clerk to
+  // decide.
   absl::Status FollowSeal(bool is_sealed, const StoredVersion& stored);
   absl::Status Publish(const std::vector<Waiting>& batch, std::optional<OfficeId> office,
                        const ApplyStep& step);
@@ -72,7 +76,7 @@ class Reconciler {
   Registrar* const registrar_;
   Reconciled& done_;
   bool attests_revoked_ = false;
-  // The connector's own office comes last, because it may be closed.
+  // The connector's own office (nullopt) comes last, because that office may have been closed to new registrations.
   std::map<std::optional<OfficeId>, Work, std::greater<>> work_;
   std::set<std::pair<const identity::RecordType*, Bytes>> gathered_numbers_;
   EventProblems problems_;

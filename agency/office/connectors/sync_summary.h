@@ -1,5 +1,5 @@
 #pragma once
-// What was done to make the vault and the ledger follow OpenCRVS.
+// The results of synchronising an office's records and the ledger with the OpenCRVS civil registry.
 
 #include <fmt/format.h>
 
@@ -18,11 +18,11 @@ struct Reconciled {
   uint64_t suspended = 0;
   uint64_t reinstated = 0;
   uint64_t revoked = 0;
-  // The next three count records that are left as they are.
-  uint64_t different = 0;   // they differ from OpenCRVS without a correction there
+  // The next three fields count records that were left unchanged.
+  uint64_t different = 0;   // different from OpenCRVS, although OpenCRVS shows no correction
   uint64_t ended_here = 0;  // valid in OpenCRVS, but the office has suspended, revoked or erased them
-  uint64_t revoked_unconfirmed = 0;          // revoked before they were published, and not attested
-  uint64_t restricted = 0;                   // sealed in OpenCRVS
+  uint64_t revoked_unconfirmed = 0;          // not published, because they were already revoked on arrival
+  uint64_t restricted = 0;                   // hidden from other offices, because OpenCRVS has sealed them
   std::map<std::string, uint64_t> warnings;  // counts of the admission's warnings, by reason
   SYMBOLON_FIELDS(published, corrected, revoked, suspended, reinstated);
 
@@ -33,19 +33,19 @@ struct Reconciled {
   }
 };
 
-// Says for the id of each event why it cannot be followed. The texts have no values of records.
+// Maps an event's id to the reason why the event could not be applied. The reasons contain no record data.
 using EventProblems = std::map<std::string, std::string>;
 
 struct SyncSummary {
   uint64_t registered = 0;  // events that OpenCRVS has listed
   Reconciled records;
   uint64_t left_out = 0;  // new registrations, if `publish_new` is off
-  // Valid records of the vault that OpenCRVS has not listed: they are from tables, or the client's scope hides them. Not
-  // counted with `since`.
+  // Counts the office's valid records that OpenCRVS has not listed, because they were imported from tables or are
+  // outside the API client's scope. They are not counted if SyncOptions::since is set.
   uint64_t not_listed = 0;
   EventProblems problems;  // these events are queued, and will be tried again
-  // Custom actions on registered events that the settings do not name, and how many events have them. One of them may be the
-  // country's revocation.
+  // Counts the registered events by each custom action that the settings do not name. The country may be using one of
+  // these actions to revoke registrations.
   std::map<std::string, uint64_t> other_actions;
   SYMBOLON_FIELDS(registered, left_out, not_listed);
 };

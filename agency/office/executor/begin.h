@@ -1,5 +1,7 @@
 #pragma once
-// These functions come before every change. They finish the work of earlier programs, and check that the vault is complete.
+// These functions run before every change to records. They finish the work of interrupted processes, and check for
+// "lost" attestations: records that the office's keys have published on the ledger, but that its vault (record store)
+// lacks.
 
 #include <absl/status/statusor.h>
 
@@ -12,28 +14,29 @@
 
 namespace symbolon::office {
 
-// Asks a person before the lost attestations are revoked. An error cancels that.
+// Asks the user before lost attestations are revoked. Returning an error cancels the revocation.
 using AskAboutLost = std::function<absl::Status(const Lost& lost, const std::string& question)>;
 
 struct Begun {
-  uint64_t expired = 0;                 // records that were erased because their time is over
-  std::vector<PublishedBatch> batches;  // batches of earlier programs that were sent now
+  uint64_t expired = 0;                 // records that were erased because their retention period is over
+  std::vector<PublishedBatch> batches;  // batches that earlier processes left pending, now sent
 };
 
 // Returns "in 2 batches signed at TIME, TIME", by the ledger's clock. `lost` must have a batch.
 std::string WhenSigned(const Lost& lost);
 
-// Fails with FailedPrecondition if the office's keys have signed what the vault lacks: a second office uses them, the vault
-// is an old copy, or a key was stolen.
+// Fails with FailedPrecondition if the office's keys have signed anything that the vault lacks. That happens if a
+// second office uses the keys, the vault is an old copy, or a key was stolen.
 absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault);
 
-// Erases expired records, and sends what earlier programs had begun. Attestations that the vault lacks are revoked if
-// `revoke_lost` agrees. Without `revoke_lost`, they make the call fail (CheckNothingLost).
+// Erases expired records, and sends the changes that earlier processes left pending. Lost attestations are revoked if
+// `revoke_lost` returns OK. If `revoke_lost` is null, they make the call fail (CheckNothingLost).
 absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault,
                                       const AskAboutLost& revoke_lost = nullptr);
 
-// Call this before looking for the records that `act` is to change. For an act that attests, it is BeginPublishing. For any
-// other it only finishes what earlier programs had begun, so that a wrong clock or an old vault stops no revocation.
+// Call this before looking for the records that `act` will change. If `act` publishes records, this calls
+// BeginPublishing. Otherwise it only finishes pending changes, so that a wrong clock or an outdated vault cannot block
+// a revocation.
 absl::Status BeginChange(Registrar& registrar, Vault& vault, Act act);
 
 }  // namespace symbolon::office

@@ -1,6 +1,7 @@
 #pragma once
-// Computes the commitments of new records. That is mostly hashing, and intel-ipsec-mb does several hashes at once on x86-64.
-// Only offices need that speed, so nodes and the verifier's library do not link it. Both functions are thread-safe.
+// Computes the commitments (salted hashes) of new records. On x86-64 it uses intel-ipsec-mb to compute several hashes
+// at once. Only offices need that speed, so nodes and the verifier's library do not link intel-ipsec-mb. Both functions
+// are thread-safe.
 
 #include <absl/status/statusor.h>
 

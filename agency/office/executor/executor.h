@@ -21,11 +21,11 @@ struct Applied {
   api::Submitted transaction{};  // the ledger's answer to a TransactionPlan
 };
 
-// Carries out one plan of a change that has many, and whose Intent was permitted as a whole.
+// Carries out one plan of a multi-plan change whose Intent was permitted as a whole.
 using ApplyStep = std::function<absl::StatusOr<Applied>(Plan)>;
 
-// One caller's change, which can share a batch or a ledger transaction with those of other callers. While its methods run,
-// the vault acts for `author`. An exception in one of them fails this mutation alone.
+// One caller's change, which can share a batch or a ledger transaction with those of other callers. While its methods
+// run, the vault acts for `author`. An exception in one of them fails this mutation alone.
 class Mutation {
  public:
   virtual ~Mutation() = default;
@@ -58,22 +58,23 @@ class Executor {
   void ApplyTogether(std::span<Mutation* const> mutations);
   // Carries out a plan that needs no registrar, if the vault's author may change the records that it names.
   static absl::Status ApplyLocal(Vault& vault, const LocalPlan& plan);
-  // Takes another office's vault over (MergeVault), and compares its records with the ledger. The same commit suspends
-  // the valid copies of ended records, including those that `admit` adds to the conflicts.
+  // Merges another office's vault into this vault (MergeVault), and compares its records with the ledger. The same
+  // commit suspends valid copies of revoked or erased records, including the copies that `admit` adds to the conflicts.
   absl::StatusOr<MergeResult> Merge(const VaultToMerge& source, const OnMoving& on_progress,
                                     const BeforeMergeCommit& admit);
 
-  // Sends what earlier programs had begun: batches without a receipt, which it returns, the outbox, and a
-  // merge's suspensions.
+  // Sends the work that earlier processes left pending: unconfirmed batches, the outbox, and a merge's suspensions.
+  // Returns the batches.
   absl::StatusOr<std::vector<PublishedBatch>> FinishPending();
   // Destroys the records whose retention has ended by the ledger's clock (Registrar::CheckClock), and returns how many.
   absl::StatusOr<uint64_t> EraseExpired() { return registrar_.EraseExpired(); }
-  // Returns what the office's keys have signed and the vault lacks. It also copies into the vault the suspensions that a
-  // revocation hides on the ledger.
+  // Returns what the office's keys have signed and the vault lacks. It also copies into the vault the suspensions that
+  // the ledger's status no longer shows because the record was later revoked.
   absl::StatusOr<Lost> FindLost() { return registrar_.FindLost(); }
-  // Repeats the erasures and restrictions that this server has noted and the vault lacks. It asks no node.
+  // Reapplies the erasures and restrictions that this server has recorded and the vault lacks. It contacts no node.
   absl::Status RepeatErasures() { return registrar_.CatchUpWith(nullptr, nullptr, kNoRecord); }
-  // Signs the status lists that are due, if the office has a signer. A failure is only a warning, and they stay due.
+  // Signs the status lists that need a new signature, if the office has a document signer. A failure causes only a
+  // warning, and the next call tries again.
   void SignDueLists() { registrar_.SignDueLists(); }
 
  private:

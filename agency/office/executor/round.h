@@ -1,5 +1,6 @@
 #pragma once
-// The executor carries out all plans in rounds. A single plan gets a round of its own.
+// The executor carries out plans (prepared changes to records) in groups called rounds. A single plan gets its own
+// round.
 
 #include <map>
 #include <memory>
@@ -11,15 +12,17 @@
 
 namespace symbolon::office {
 
-// A round groups plans about different records, so that they share ledger transactions and batches. It stores the decisions,
-// flushes the outbox, and then attests. So a revocation never waits for a new record that the ledger refuses.
+// A round groups plans about different records, so that they share ledger transactions and batches. It stores the
+// status changes, sends them to the ledger, and only then publishes new records. A new record that the ledger rejects
+// therefore cannot delay a revocation.
 class Executor::Round {
  public:
   struct Entry {
     std::shared_ptr<const Author> author;  // includes the approver
     absl::Status status{};
     Applied applied{};
-    // These stored revocations are withdrawn if the network shuts the office out.
+    // The records that the plan has marked as revoked in the vault. This is rolled back if the network denies the
+    // office access.
     std::vector<RecordId> revoked{};
   };
 

@@ -20,18 +20,21 @@ class VaultWatch {
   // `on_recovery` is called before the first check passes after a recovery. Open vaults have stale caches then.
   explicit VaultWatch(std::function<void()> on_recovery) : on_recovery_(std::move(on_recovery)) {}
 
-  // Fails with `vault_behind`, and tells all servers, if the vault lacks what this server has seen or the ledger has. It
-  // asks the ledger at most once in `max_age`; an unreachable or lagging node proves nothing. After a recovery, it first
-  // replays what this server knows, so the caller must not hold the signing lock. A vault in a file always passes.
+  // Fails with `vault_behind`, and tells all servers, if the vault lacks changes that this server has seen or that the
+  // ledger has. It asks the ledger at most once per `max_age`, and ignores an unreachable or lagging node. After a
+  // recovery, it first replays the changes that this server has recorded, so the caller must not hold the signing lock.
+  // A file-based vault always passes.
   absl::StatusOr<FallbackState> Check(const ClientProfile& profile, Vault& vault,
                                       std::chrono::seconds max_age = std::chrono::seconds(30));
-  // Returns true if Check has nothing to refuse or to replay. It needs no refreshed vault, and asks no node.
+  // Returns true if no rollback is known and no changes need replaying. The vault need not be refreshed first, and no
+  // node is contacted.
   bool IsCurrent(Vault& vault);
 
  private:
   bool IsLedgerAhead(const ClientProfile& profile, Vault& vault, uint64_t last_lost,
                      std::chrono::seconds max_age);
   absl::StatusOr<bool> CompareWithLedger(ClientProfile profile, Vault& vault, uint64_t last_lost);
+  // After a recovery, replays the erasures and restrictions that this server has recorded.
   absl::Status Rejoin(const ClientProfile& profile, Vault& vault);
 
   const std::function<void()> on_recovery_;
@@ -40,7 +43,7 @@ class VaultWatch {
   std::mutex comparing_;  // guards the members below
   std::optional<std::chrono::steady_clock::time_point> compared_;
   std::unique_ptr<api::Client> client_;
-  // The ledger's and the vault's counts when they last differed without a loss.
+  // The last pair of counts, from the ledger and from the vault, that differed although no data was missing.
   std::pair<uint64_t, uint64_t> harmless_;
 };
 

@@ -17,15 +17,17 @@
 
 namespace symbolon::office {
 
-// A server keeps its connections for this time. Then it reads its profile anew, which may have another certificate or key.
+// A server keeps its connections for this time. Then it reads its profile anew, which may have another certificate or
+// key.
 inline constexpr std::chrono::seconds kConnectionsLast{10};
 inline constexpr std::chrono::seconds kMutationBeginsWithin{30};
 
-// Work that needs the batch key: while it runs, nobody else changes a record.
+// Work that needs exclusive use of the office's signing key (the batch key). While it runs, nobody else changes a
+// record.
 using TurnWork = std::function<absl::Status(Registrar&, Vault&)>;
 
-// The queue holds the batch key only while it works, so commands and other servers work beside it. An exception in a
-// mutation or a TurnWork fails that call alone. Thread-safe.
+// The queue locks the batch key only while it has work, so commands and other servers can use the key in between. An
+// exception in a mutation or a TurnWork fails only that call. Thread-safe.
 class WriteQueue {
  public:
   using OpenVault = std::function<absl::StatusOr<std::unique_ptr<Vault>>()>;
@@ -36,10 +38,11 @@ class WriteQueue {
 
   // Carries out the mutation and returns its status, or Unavailable if it cannot begin within kMutationBeginsWithin.
   absl::Status Run(Mutation& mutation);
-  // Waits as Run does, finishes what earlier programs had begun, and runs `work` as `author`. All other callers wait
-  // meanwhile, so `work` should be short, and must not use the queue. It and `warn` may run on another caller's thread.
+  // Waits in the queue like Run, finishes the changes that earlier processes left pending, and runs `work` as `author`.
+  // All other callers wait meanwhile, so `work` should be short, and must not use the queue. `work` and `warn` may run
+  // on another caller's thread.
   absl::Status WithTurn(const Author& author, const TurnWork& work, const Note& warn = NoNote);
-  // Later calls use a newly opened vault.
+  // Makes later calls use a newly opened vault.
   void Reopen() { is_stale_ = true; }
 
  private:
@@ -59,10 +62,10 @@ class WriteQueue {
   const OpenVault open_vault_;
   const RegistrarOptions options_;
   const Dial dial_;
-  // Only the thread that runs Serve uses the next five.
+  // Only the thread that runs Serve uses the members from `vault_` to `jobs_`.
   std::atomic<bool> is_stale_ = false;
   std::unique_ptr<Vault> vault_;
-  std::optional<ReadScope> reads_;  // It lasts from taking the signing lock to the end of the mutations.
+  std::optional<ReadScope> reads_;  // set from taking the signing lock until the mutations finish
   std::unique_ptr<Registrar> registrar_;
   std::chrono::steady_clock::time_point opened_;
   std::vector<Job*> jobs_;

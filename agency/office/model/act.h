@@ -1,5 +1,6 @@
 #pragma once
-// The terms in which the audit log and the rules say who does what with which records, and why.
+// The types with which the audit log and the rules describe an action: its kind, who does it, to which records, and
+// why.
 
 #include <absl/status/statusor.h>
 
@@ -27,13 +28,13 @@ enum class Act : uint8_t {
   kErase,
   kPrint,
   kExport,
-  kSubmit,    // A status transaction is about to be sent. The next line says what the ledger took.
-  kWithdraw,  // The ledger has refused what an earlier line says.
+  kSubmit,    // A status transaction is about to be sent. The next log line says what the ledger accepted.
+  kWithdraw,  // The ledger has rejected the change in an earlier log line.
   kExpire,
   kDrop,  // A restored version is dropped, because it was replaced after the backup.
   kBackUp,
   kRestore,
-  kChangeLock,
+  kChangeLock,  // The vault's encryption key, passphrase or key file is changed.
   kBeginLog,
   kExportLog,
   kLogIn,
@@ -46,9 +47,9 @@ enum class Act : uint8_t {
   kApprove,
   kReject,
   kSetLetterhead,
-  kLapse,    // A request has ended without being carried out or rejected.
-  kHold,     // A change that this vault has not made waits for a decision.
-  kRelease,  // The rows of a lost batch may be published again.
+  kLapse,    // An approval request is closed without being carried out or rejected.
+  kHold,     // A change on the ledger that this vault has not made awaits a clerk's decision.
+  kRelease,  // The rows of a published batch that the vault lacks may be published again.
   kSearch,
   kView,
   kRestrict,
@@ -57,16 +58,16 @@ enum class Act : uint8_t {
   kMigrate,
   kMerge,
   kSetPartner,
-  kReceive,  // A partner's notice has arrived.
-  kSettle,   // A notice is closed.
-  kWithhold,
-  kLookUp,  // the detail has the issuer, the purpose and the number of people
+  kReceive,   // A partner state's notice of a death, birth or marriage has arrived.
+  kSettle,    // A notice is closed.
+  kWithhold,  // A notice is withheld from a partner state.
+  kLookUp,    // AuditEvent::detail has the issuer, the purpose and the number of people.
   kRenumber,
-  kHandOver,
-  kUndo,  // A publication is undone.
+  kHandOver,  // Records are transferred to another office.
+  kUndo,      // The import of a table is undone.
   kSetRetention,
   kMoveClerk,
-  kOverride,  // A clerk has admitted records against an objection, which the detail names.
+  kOverride,  // A clerk has published records despite an objection, which AuditEvent::detail names.
 };
 
 std::span<const std::string_view> ActNames();
@@ -88,9 +89,11 @@ struct Actor {
   };
   Kind kind = Kind::kNobody;
   std::string name{};
-  std::string stamp{};         // It changes with the passphrase, token or office, which ends log-ins.
-  OfficeId office{};           // This is the actor's jurisdiction, and it owns the actor's new records.
-  bool is_exempt = false;      // The service needs no approvals.
+  // A value that changes with the actor's passphrase, token or office. A change invalidates the actor's sessions.
+  std::string stamp{};
+  // The office that owns the actor's new records. This office and the offices below it are the actor's jurisdiction.
+  OfficeId office{};
+  bool is_exempt = false;      // The actor is a service that needs no approvals.
   bool is_visiting = false;    // The actor works for `office`, but belongs to an office above it.
   bool is_supervisor = false;  // The clerk also manages the staff of the jurisdiction.
 
@@ -108,8 +111,8 @@ inline constexpr std::array<std::string_view, 8> kGrounds = {
     "error", "duplicate", "fraud", "lost", "court_order", "holder_request", "retention", kGroundDeath};
 
 struct Why {
-  std::string ground{};  // The ground is one of kGrounds or empty, and stays in the log.
-  std::string reason{};  // This free text is destroyed when any of its records is erased.
+  std::string ground{};  // the category, from kGrounds or empty; stays in the log permanently
+  std::string reason{};  // free text; destroyed when any record that it concerns is erased
 
   // Fails with InvalidArgument for an unknown ground, and for a reason that is too long or not UTF-8.
   absl::Status Check() const;
@@ -121,8 +124,8 @@ struct Author {
   Actor actor{};
   Why why{};
   std::string approver{};
-  uint64_t publication = 0;  // The changes belong to this run of a table, unless it is 0 or kUndoing.
-  std::string source{};      // The records come from this export or connector, if from any.
+  uint64_t publication = 0;  // the table import that the changes belong to, unless 0 or kUndoing
+  std::string source{};      // the export or connector that the records come from, if any
   static constexpr uint64_t kUndoing = UINT64_MAX;
 
   bool operator==(const Author&) const = default;

@@ -1,9 +1,9 @@
 #pragma once
-// A proof that a change has passed the admission rules. The executor makes no paper valid without it.
+// A token that proves that a change has passed the admission rules. The executor requires it to make any record valid.
 
 namespace symbolon::office {
 
-// Only the functions of office/rules/admit.h can set it.
+// Only the functions of office/rules/admit.h can create a token that converts to true.
 class Admitted {
  public:
   explicit operator bool() const { return is_set_; }

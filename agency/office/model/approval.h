@@ -14,27 +14,29 @@ namespace symbolon::office {
 // Maps each act to the number of records that need no approval.
 using ApprovalRules = std::map<Act, uint64_t>;
 
-// A line of Intent::shown that begins with this has all values of a new record (office/publish/table_intent.h).
+// The prefix of a line in Intent::shown that lists all values of a new record (office/publish/table_intent.h).
 inline constexpr std::string_view kValuesLine = "values: ";
-// A line that begins with this names an objection that the asker overrides.
+// The prefix of a line in Intent::shown that names an objection which the requesting clerk overrides.
 inline constexpr std::string_view kOverrideLine = "overrides: ";
 
-// Describes what somebody is about to do. An approval covers exactly this, for the same clerk and reason.
+// Describes what somebody is about to do. An approval is valid only for the identical intent, clerk and reason.
 struct Intent {
   Act act = Act::kPublish;
   std::map<Act, uint64_t> counts{};  // the number of records that count towards each act's rule
   IdRanges records{};                // the affected records that the vault already has
-  std::vector<std::string> shown{};  // The approver also sees this personal data.
+  std::vector<std::string> shown{};  // more lines to show to the approver; they are personal data
   Bytes content{};                   // These bytes tell the intent apart from similar ones.
-  bool is_whole = false;             // `records` and `shown` suffice, so approving can carry it out.
-  bool is_restricted = false;        // One of the records is restricted, so other offices may not see it.
+  // True if `records` and `shown` describe the action completely, so that it can be carried out on approval.
+  bool is_whole = false;
+  bool is_restricted = false;  // One of the records is restricted, so other offices may not see it.
 
-  // Returns the intent of one act with these versions.
+  // Returns the intent to apply `act` to these record versions.
   static Intent Of(Act act, std::vector<RecordId> ids);
   std::string CountsText() const;  // An example is "revoke 2, erase 3".
 };
 
-// An approval rule counts the records of all clerks and system users of one office in this window, except approved ones.
+// The time window of an approval rule. The rule counts the records that all clerks and system users of one office have
+// acted on without approval in this window.
 inline constexpr uint64_t kRuleCountsMs = uint64_t{24} * 60 * 60 * 1000;
 // A request is destroyed after this time, even if it was approved.
 inline constexpr uint64_t kRequestLastsMs = 7 * kRuleCountsMs;
@@ -54,7 +56,7 @@ struct LapsedRequest {
   uint64_t number = 0;
   uint64_t time_ms = 0;
   std::string asker;
-  std::string counts;  // This is Intent::CountsText.
+  std::string counts;  // the number of records for each act, such as "revoke 2, erase 3"
   // The reason is rejected, too_old, causes_changed, record_ended, record_restricted, record_handed_over, asker_gone,
   // vault_restored or not_needed.
   std::string why;

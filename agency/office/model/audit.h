@@ -15,7 +15,7 @@ struct AuditEvent {
   Act act = Act::kPublish;
   IdRanges records{};
   std::string detail{};      // The detail must say nothing about the person of a record.
-  IdRanges successors{};     // This batch has the versions that replace `records`.
+  IdRanges successors{};     // the new versions that replace `records`
   bool is_explained = true;  // If false, the author's reason and approver are left out.
 };
 
@@ -26,10 +26,10 @@ struct LogLine {
   std::string actor_kind{};
   std::string actor{};
   std::string act{};
-  std::string records{};  // This and `successors` have the form of IdRanges::Text.
+  std::string records{};  // `records` and `successors` are id ranges, such as "3 7-12".
   std::string successors{};
   std::string detail{};
-  std::string ground{};
+  std::string ground{};  // the category of the reason, such as "fraud"
   std::string approver{};
   Bytes commitment{};  // This hash of salt and reason is empty if no reason was given.
 
@@ -48,7 +48,7 @@ struct LogHead {
 };
 
 struct LogQuery {
-  std::optional<RecordId> record{};  // Any version selects the whole record.
+  std::optional<RecordId> record{};  // The id of any version selects all versions of the record.
   std::string actor{};               // The name also matches approvers.
   std::string act{};
   uint64_t before = 0;  // Unless this is 0, only lines with smaller numbers match.
@@ -56,18 +56,19 @@ struct LogQuery {
   bool ends_at_publication = false;  // The search stops where `record` was first published.
   OfficeId office{};  // Unless this is kWholeAgency, only lines with this LogLine::office match.
   uint64_t from_ms = 0, until_ms = UINT64_MAX;  // The end is not included.
-  std::string number{};  // NUMBER or OFFICE:NUMBER selects records in place of `record`.
+  std::string number{};  // a register number, as NUMBER or OFFICE:NUMBER; an alternative to `record`
 
   bool operator==(const LogQuery&) const = default;
 };
 
+// A day on which an actor performed an act far more often than usual.
 struct UnusualDay {
   uint64_t time_ms = 0;  // The day began at this time, in UTC.
   std::string actor{};
   std::string act{};
-  uint64_t count = 0;  // This counts records, or searches if the act is a search.
-  double usual = 0;
-  bool is_first = false;  // The actor is new, so `usual` is the others' average on that day.
+  uint64_t count = 0;     // This counts records, or searches if the act is a search.
+  double usual = 0;       // the actor's daily average
+  bool is_first = false;  // The actor is new, so `usual` is the other actors' average on that day.
 };
 
 }  // namespace symbolon::office

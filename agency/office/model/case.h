@@ -1,5 +1,6 @@
 #pragma once
-// A case is a question that only a clerk can answer. It names a record or a row, a reason, and what contradicts it.
+// A case is a question that only a clerk can decide. It concerns a stored record, or a "held" row: an imported row that
+// stays unpublished until the clerk decides.
 
 #include <cstdint>
 #include <memory>
@@ -9,16 +10,17 @@
 
 namespace symbolon::office {
 
-// A held row has the reason of its first objection (office/rules/admit.h). These are the other reasons.
+// Values of Case::reason. The case of a held row instead uses the reason of the first admission rule that objected
+// (office/rules/admit.h).
 inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[] = "birth_was_fraud",
                       kCaseEndedElsewhere[] = "ended_in_other_register",
                       kCaseSealedButFound[] = "sealed_but_found", kCaseUnsealed[] = "unsealed",
                       kCaseHolderDied[] = "holder_died", kCaseRevived[] = "revived",
                       kCaseDuplicate[] = "duplicate";
 
-// A held row is destroyed after this time. The next export then opens its case again.
+// A held row is destroyed after this time. Importing the row again reopens its case.
 inline constexpr uint64_t kHeldRowLastsMs = uint64_t{30} * 86'400'000;
-// One run of a table opens no more cases than this. The next run continues when those are decided.
+// The most cases that one import of a table opens. Once they are decided, the next import opens further cases.
 inline constexpr size_t kMostCasesOfTable = 1000;
 
 struct Case {
@@ -26,19 +28,20 @@ struct Case {
 
   std::string reason{};
   RecordId record{};       // This is kNoRecord for a new row.
-  RecordId against{};      // the record that contradicts it, or kNoRecord
-  std::string evidence{};  // It names attestations, grounds, attributes or sources, but no values.
+  RecordId against{};      // the conflicting record, or kNoRecord
+  std::string evidence{};  // names attestations, grounds, attributes or sources, but no attribute values
   std::string origin{};    // An example is "births.csv, line 7".
 
-  // These describe a held row as its source has given it.
+  // The following fields describe a held row as it was imported.
   std::shared_ptr<const HeldRecord> row{};
   std::string source{};
   uint64_t keep_years = 0;
+  // `may_return` allows the row to republish a revoked or erased record.
   bool is_suspended = false, may_return = false;
-  uint64_t publication =
-      0;  // This run of a table has opened the case. It is 0 if the run has changed nothing.
+  // The import that opened the case, or 0 if that import changed nothing.
+  uint64_t publication = 0;
 
-  // The vault fills these in.
+  // The vault sets the following fields.
   uint64_t id = 0, time_ms = 0;
   OfficeId office{};
   State state = kOpen;

@@ -1,5 +1,6 @@
 #pragma once
-// Why a record is suspended. It is valid only while it has no cause, and each act adds or lifts only its own.
+// The causes for which a record is suspended. A record can have several causes, and is valid again only when all are
+// lifted. An action adds or lifts specific causes, and leaves the others in place.
 
 #include <algorithm>
 #include <array>
@@ -18,8 +19,9 @@ struct Cause {
   // The numbers are part of the vault's format. The kinds from kError on are the grounds that a clerk can give.
   enum Kind : uint8_t {
     kUnknown,
-    kRestore,  // Another cause may have been lost with the vault, so only a clerk can make the record valid.
-    kTable,
+    // The vault was restored from a backup that may lack another cause, so only a clerk can make the record valid.
+    kRestore,
+    kTable,  // An imported table lists the record as suspended.
     kOpenCrvs,
     kNoGround,
     kError,
@@ -37,7 +39,8 @@ struct Cause {
 
   Kind kind = kUnknown;
   uint64_t notice = 0;  // the notice that reported the death; 0 for all other causes
-  // The table's source, or the reference of a clerk's case. It is empty if none was given, as in releases before 0.5.0.
+  // The name of the imported table's source, or the case reference that a clerk gave. It is empty if neither was given,
+  // as in releases before 0.5.0.
   std::string source{};
 
   // Returns the cause of a clerk's suspension with this Why::ground.
@@ -65,12 +68,13 @@ inline std::vector<std::string> CauseNames(const Causes& causes) {
   return names;
 }
 
-// The source of a mapping without a name is this prefix and a hash of what the mapping reads.
+// If an import mapping has no name, Cause::source is this prefix plus a hash of what the mapping reads.
 inline constexpr std::string_view kUnnamedSource = "unnamed mapping ";
 inline constexpr size_t kMostReferenceBytes = 200;
 
-// A survivor inherits a table's suspension under a source such as "Police (for duplicate 12)". So the duplicate's row lifts
-// it, and the survivor's own row does not.
+// When a table suspends a record that was revoked as a duplicate, the remaining record inherits the suspension, with a
+// source such as "Police (for duplicate 12)". The duplicate's row can then lift the suspension, but the remaining
+// record's row cannot.
 inline constexpr std::string_view kForDuplicate = " (for duplicate ";
 inline bool IsInherited(const Cause& cause) {
   return cause.kind == Cause::kTable && cause.source.find(kForDuplicate) != std::string::npos;
@@ -78,7 +82,8 @@ inline bool IsInherited(const Cause& cause) {
 
 struct Suspension {
   Causes causes{};
-  Causes lifted{};  // These have ended while others remained. They are kept to recognise a repeated act.
+  // The causes that were lifted while other causes remained. They are stored to recognise a repeated action.
+  Causes lifted{};
 };
 
 // The causes that an act adds to a record, or lifts.

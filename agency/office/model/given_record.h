@@ -1,5 +1,5 @@
 #pragma once
-// A single record as a form or a registry's own software gives it, and what becomes of it.
+// The input and the results of publishing a single record from a form or from a civil registry's software.
 
 #include <map>
 #include <optional>
@@ -19,14 +19,14 @@ using GivenAttributes = std::map<std::string, std::string>;
 struct GivenRecord {
   std::string type;
   GivenAttributes attributes;
-  bool is_decided_valid = false;  // A person has decided to publish it even if it would be held.
-  bool is_restricted = false;     // Only its own office may see it.
+  bool is_decided_valid = false;  // A person has chosen to publish even a record that needs review.
+  bool is_restricted = false;     // Only the office that owns the record may see it.
 };
 
 // A refusal or a warning. It never quotes a value.
 struct RecordProblem {
-  std::string attribute;  // It is empty if the problem concerns the whole record.
-  std::string reason;     // The reason is a code.
+  std::string attribute;  // empty if the problem concerns the whole record
+  std::string reason;     // a machine-readable code
   std::string sentence;
   SYMBOLON_FIELDS(attribute, reason, sentence);
 };
@@ -35,19 +35,20 @@ struct RecordOutcome {
   // The attestation of the newest version with this register number, if there is one.
   std::optional<AttestationNumber> attestation = {};
   bool is_new = false;                       // This call has changed the ledger.
-  std::vector<RecordProblem> refusals = {};  // If there are any, the record was left out.
+  std::vector<RecordProblem> refusals = {};  // If this is not empty, the record was not published.
   std::vector<RecordProblem> warnings = {};
 };
 
-// What a registry's own software learns about one attestation. Only the certificate has personal data.
+// Describes one published record to a civil registry's software. Only the certificate (`code` and `pdf`) has personal
+// data.
 struct RecordReport {
   AttestationNumber attestation{};
-  ledger::Status status = ledger::Status::kValid;  // The office has decided this status.
+  ledger::Status status = ledger::Status::kValid;  // the status that the office has decided
   std::optional<AttestationNumber> replaced_by{};
   Bytes receipt{};
   std::string code{};  // This is the text of the certificate's QR code.
   Bytes pdf{};
-  bool code_needs_network = false;  // The voters could not sign the code.
+  bool code_needs_network = false;  // The voting nodes could not sign `code`, so it verifies only online.
 };
 
 }  // namespace symbolon::office

@@ -15,7 +15,7 @@ namespace symbolon::office {
 template <typename Tag>
 class TypedId {
  public:
-  using value_type = uint64_t;  // With this, the command line's parser reads an id as an unsigned number.
+  using value_type = uint64_t;  // lets the command-line parser read an id as an unsigned number
 
   constexpr TypedId() = default;
   constexpr explicit TypedId(uint64_t value) : value_(value) {}
@@ -51,7 +51,7 @@ class TypedId {
 // One version of a record in a vault. Ids count from 1, in the order of publication.
 using RecordId = TypedId<struct RecordIdTag>;
 inline constexpr RecordId kNoRecord{0}, kFirstRecord{1}, kAfterAllRecords{UINT64_MAX};
-// A record with all its versions, whatever becomes of its number, office or network. The value is the id of
+// Identifies a record across all its versions, even if its number, office or network changes. The value is the id of
 // its first version.
 using RecordIdentity = TypedId<struct RecordIdentityTag>;
 

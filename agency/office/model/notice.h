@@ -1,5 +1,6 @@
 #pragma once
-// Deaths, and the notices that states exchange about life events (docs/guides/notices.md).
+// The stored forms of deaths and notices. A notice is a signed, encrypted report of a death, birth or marriage to a
+// partner state (docs/guides/notices.md).
 
 #include <cstdint>
 #include <optional>
@@ -11,12 +12,12 @@
 
 namespace symbolon::office {
 
-inline constexpr uint64_t kNeverDue = INT64_MAX;
+inline constexpr uint64_t kNeverDue = INT64_MAX;  // a value of `due_ms` that means "never"
 // By default, a notice key works for this many days after it is replaced.
 inline constexpr uint64_t kNoticeKeyOverlapDays = 30;
-// A restore gives this answer to each dispatch that was being sent in the backup.
+// Restoring a backup sets Dispatch::answer to this value for each notice that was being sent when the backup was made.
 inline constexpr char kVaultRestored[] = "vault_restored";
-// The answer of a dispatch that was stopped because a person in it may have sought protection.
+// The Dispatch::answer of a notice that was stopped because a person in it may have sought protection, such as asylum.
 inline constexpr char kProtectedPerson[] = "protected_person";
 
 // The status of a partner's notice whose record was corrected, reissued or attested on a predecessor network.
@@ -27,10 +28,12 @@ struct StoredNotice {
   uint64_t id = 0;  // The id is 0 until the notice is stored.
   uint64_t time_ms = 0;
   std::string type = "death";
-  std::string status = "valid";  // Its record may also be "suspended", "replaced", "revoked" or "withdrawn".
+  // The status of the reported record: "valid", "suspended", "replaced", "revoked" or "withdrawn".
+  std::string status = "valid";
   bool is_corrected = false;
   uint64_t due_ms = kNeverDue;  // The status is read again at this time.
-  RecordId compared_below{};    // Release 0.3.0 has shown the matches with smaller ids to a clerk.
+  // Matching records with ids below this value were already shown to a clerk by release 0.3.0.
+  RecordId compared_below{};
 
   // A death in this vault has these fields.
   std::optional<RecordId> record{};
@@ -38,6 +41,7 @@ struct StoredNotice {
 
   // A partner's notice has these fields.
   std::string partner{};
+  // All messages about one record have the same `thread`, and `sequence` orders them.
   uint64_t thread = 0, sequence = 0;
   std::string network{};
   AttestationNumber attestation{};
@@ -51,7 +55,7 @@ struct StoredNotice {
 
 // Tracks a record that is to be reported to a partner, or has been reported.
 struct Dispatch {
-  // The numbers are part of the format.
+  // The numbers are part of the vault's storage format.
   enum State : uint8_t { kWaits = 0, kWithheld = 1, kOnItsWay = 2, kAnswered = 3 };
 
   uint64_t id = 0;  // The id is 0 until the dispatch is stored.
@@ -60,16 +64,16 @@ struct Dispatch {
   std::string partner{};
   uint64_t thread = 0;
   State state = kWaits;
-  uint64_t time_ms = 0;      // It has had its state since this time.
-  uint64_t sequence = 0;     // the number of the last released message; 0 before the first
+  uint64_t time_ms = 0;      // when `state` last changed
+  uint64_t sequence = 0;     // the number of the last message released for sending; 0 before the first
   std::string kind{};        // the kind of that message
-  uint64_t due_ms = 0;       // It is sent again at this time.
+  uint64_t due_ms = 0;       // when the message is sent again
   RecordId checked_below{};  // Only release 0.3.0 uses this.
-  RecordId left{};           // the version of which the partner may have a notice; 0 for none
-  std::string answer{};      // This is "received", or says why it was not delivered.
+  RecordId left{};           // the record version that the partner may have been notified of, or kNoRecord
+  std::string answer{};      // "received", or the reason why the message was not delivered
   std::string problem{};     // The last attempt failed for this reason.
   std::string passport{};    // This is personal data.
-  bool is_stale = false;     // The version has ended since.
+  bool is_stale = false;     // The reported version has since been revoked or erased.
 };
 
 // Links the newest version of a suspended record to the notice of its person's death.
@@ -82,17 +86,17 @@ struct DeathMark {
 struct PartnerTerms {
   std::string agreement{};
   std::vector<std::string> sends{}, receives{};  // record types
-  std::vector<std::string> countries{};          // the partner hears of the events of these countries' people
-  bool by_birth_country = false;                 // `countries` refers to birth, not nationality.
-  uint64_t keep_days = 365;                      // how long the partner's decided notices are kept
-  std::string url{};                             // the partner's service; if empty, notices go as files
+  std::vector<std::string> countries{};  // the partner is notified of events of people from these countries
+  bool by_birth_country = false;         // `countries` refers to birth, not nationality.
+  uint64_t keep_days = 365;              // how long the partner's notices are stored once decided
+  std::string url{};                     // the partner's service; if empty, notices go as files
 };
 
 // The result of receiving one envelope, which is an encrypted notice or answer.
 struct Delivery {
   std::string file{};
-  std::string partner{};  // empty if no partner has signed it
-  std::string outcome{};  // "received", "repeated", "answered", or the reason why it was refused or must wait
+  std::string partner{};  // empty if no partner has signed the envelope
+  std::string outcome{};  // "received", "repeated", "answered", or why the envelope was refused or deferred
   std::string why{};      // that reason in words
   std::string answer{};   // an envelope for the partner, or empty
   SYMBOLON_FIELDS(file, partner, outcome, why);

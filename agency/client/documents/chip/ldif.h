@@ -1,5 +1,5 @@
 #pragma once
-// LDIF (RFC 2849), in which the ICAO Public Key Directory offers its downloads.
+// Parses LDIF (RFC 2849), the format of the downloads from the ICAO Public Key Directory.
 
 #include <absl/status/status.h>
 
@@ -13,8 +13,8 @@ namespace symbolon::documents {
 // Recognises LDIF by the first lines of the text.
 bool IsLdif(ByteView text);
 
-// Calls `take` for each value that is written in base64, with its attribute in lower case and without options:
-// "usercertificate". Fails with InvalidArgument if the text is cut off in a line, or such a value is no base64.
+// Calls `take` for each base64-encoded value. The attribute name is in lower case and without options, such as
+// "usercertificate". Fails with InvalidArgument if the text ends in the middle of a line, or has invalid base64.
 absl::Status ReadLdif(ByteView text,
                       const std::function<absl::Status(std::string_view attribute, Bytes value)>& take);
 

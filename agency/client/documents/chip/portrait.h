@@ -1,5 +1,6 @@
 #pragma once
-// Finds the picture in data group 2 (ICAO Doc 9303-10 section 4.7.2). Only headers are read: no picture is decoded here.
+// Finds the holder's picture in data group 2 of a passport chip (ICAO Doc 9303-10 section 4.7.2). It reads only
+// headers, and does not decode the picture.
 
 #include <absl/status/statusor.h>
 
@@ -20,8 +21,8 @@ struct Portrait {
   size_t length = 0;
 };
 
-// Returns the first face, in a wrapper of ISO/IEC 19794-5 or 39794-5. InvalidArgument says why there is none that can be
-// shown.
+// Locates the first facial image, which must be wrapped as in ISO/IEC 19794-5 or 39794-5. Fails with InvalidArgument,
+// giving the reason, if no image can be displayed.
 absl::StatusOr<Portrait> FindPortrait(ByteView data_group_2);
 
 }  // namespace symbolon::documents

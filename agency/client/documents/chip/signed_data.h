@@ -15,9 +15,9 @@ inline constexpr int kMaxSignatures = 4;
 
 struct Signature {
   enum class State : uint8_t {
-    kValid,          // `signer` has signed it, but may be anybody
+    kValid,          // the signature verifies, but `signer` may be untrusted
     kAltered,        // the content or the signature is not what was signed
-    kNoCertificate,  // the signer's certificate is not at hand
+    kNoCertificate,  // the signer's certificate was not found
     kUnsupported,    // the algorithm or key is not supported
   };
   State state = State::kUnsupported;
@@ -31,11 +31,12 @@ class SignedData {
   static std::optional<SignedData> Read(ByteView bytes);
 
   std::string content_type() const;  // an object identifier in dotted notation
-  ByteView content() const;          // lives as long as this
+  ByteView content() const;          // valid as long as this object lives
   std::vector<Certificate> certificates() const;
   int signatures() const;
 
-  // Returns the first signature that is valid, or else the first. Its signer is among certificates() or `others`.
+  // Verifies the signatures, and returns the first valid signature, or the first signature if all are invalid. The
+  // signer's certificate is looked for in certificates() and in `others`.
   Signature Check(std::span<const Certificate> others);
 
  private:

@@ -1,6 +1,6 @@
 #pragma once
-// BER-TLV with definite lengths, in which the files of a chip are written (ICAO Doc 9303-10). Nothing is copied:
-// all results lie within the argument.
+// Parses BER-TLV with definite lengths, the encoding of the files on a passport chip (ICAO Doc 9303-10). All results
+// are views into the input.
 
 #include <optional>
 
@@ -9,14 +9,15 @@
 namespace symbolon::documents {
 
 struct TlvElement {
-  ByteView whole;  // begins with the bytes of the tag
+  ByteView whole;  // tag, length and value
   ByteView value;
 };
 
-// Takes one element off the front. If no complete one is there, returns nullopt and leaves `bytes` unchanged.
+// Removes the first element from `bytes` and returns it. If that element is missing or incomplete, returns nullopt and
+// leaves `bytes` unchanged.
 std::optional<TlvElement> TakeTlv(ByteView& bytes);
 
-// Returns the value of the first of these elements that has the tag. Empty if there is none.
+// Returns the value of the first element with this tag, or an empty view if no element has it.
 ByteView TlvValue(ByteView elements, ByteView tag);
 
 }  // namespace symbolon::documents
