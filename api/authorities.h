@@ -1,6 +1,6 @@
 #pragma once
-// The certificate authorities of the agencies: those in the registry, and those that decisions have replaced
-// (docs/operating/authorities.md). An authority may be a root or an intermediate one. Its own issuer is not checked.
+// The agencies' certificate authorities (CAs): the current CAs in the member registry, and the CAs that they replaced
+// (docs/operating/authorities.md). A CA may be a root or an intermediate. A CA's own issuer is not checked.
 
 #include <absl/status/status.h>
 
@@ -20,21 +20,24 @@ namespace symbolon::api {
 struct AgencyAuthority {
   static constexpr uint64_t kNoEnd = UINT64_MAX;
 
-  Bytes certificate;                  // DER, as it was registered
-  uint64_t counts_until_ms = kNoEnd;  // connections accept it until then; kNoEnd: it is the current CA
-  // Its key may be stolen: nothing that it has issued counts any more (ledger/members/former_authority.h).
+  Bytes certificate;  // DER, as it was registered
+  // Connections accept this CA until this time, which is kNoEnd for the current CA.
+  uint64_t counts_until_ms = kNoEnd;
+  // Whether the CA's key may be stolen, so that nothing it issued is accepted (ledger/members/former_authority.h).
   bool withdrawn = false;
 
+  // Whether this is the agency's current CA.
   bool IsPresent() const { return counts_until_ms == kNoEnd; }
   bool CountsAt(uint64_t now_ms) const { return !withdrawn && now_ms < counts_until_ms; }
 };
 
-// A value type. Thread-safe while nobody assigns. A node has its own in Context::authorities (node/authorities.h).
+// A value type whose const methods are thread-safe. A node keeps its instance in Context::authorities
+// (node/authorities.h).
 class AgencyAuthorities {
  public:
   AgencyAuthorities() = default;
-  // `headers`: the accepted decisions and configurations since the genesis, in order (Trust::followed). They are not judged
-  // again.
+  // `genesis` is the member registry at the network's founding. `headers` are the ledger entry headers of all accepted
+  // membership decisions and configurations since then, in order (Trust::followed). They are not validated again.
   AgencyAuthorities(const ledger::Registry& genesis, std::span<const Bytes> headers);
 
   // Returns all CAs that the agency ever had, the current one first. The result is empty for an unknown agency.
@@ -43,9 +46,9 @@ class AgencyAuthorities {
   // Whether any agency has, or ever had, this CA.
   bool Knows(ByteView authority_der) const;
 
-  // Returns the authority of the agency that counts at `now_ms` and has itself signed the first certificate of the PEM text.
-  // Null: there is none. Dates, names and uses of the certificate are not looked at. It verifies a signature, so remember
-  // the answer.
+  // Returns the agency's CA that is accepted at `now_ms` and directly signed the first certificate in the PEM text, or
+  // null. The certificate's dates, names and key usages are not checked. Each call verifies a signature, so cache the
+  // result.
   const AgencyAuthority* IssuerOf(const std::string& certificate_pem, std::string_view agency,
                                   uint64_t now_ms) const;
 

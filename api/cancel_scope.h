@@ -1,12 +1,13 @@
 #pragma once
-// Lets one thread end the calls that another makes with api::Client.
+// Lets one thread cancel the api::Client calls of another thread.
 
 #include <stop_token>
 #include <utility>
 
 namespace symbolon::api {
 
-// While it exists, a stop request ends this thread's running and later calls with UNAVAILABLE. The clients stay usable.
+// While a scope exists, a stop request on its token makes this thread's current and later calls fail with UNAVAILABLE.
+// The clients stay usable.
 class CancelScope {
  public:
   explicit CancelScope(std::stop_token token) : outer_(std::exchange(Current(), std::move(token))) {}
@@ -14,7 +15,7 @@ class CancelScope {
   CancelScope(const CancelScope&) = delete;
   CancelScope& operator=(const CancelScope&) = delete;
 
-  // Returns the token of this thread's innermost scope. Without a scope it never stops.
+  // Returns the token of this thread's innermost scope. Outside any scope, the token never requests a stop.
   static const std::stop_token& token() { return Current(); }
 
  private:

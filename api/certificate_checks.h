@@ -1,7 +1,7 @@
 #pragma once
-// Checks of certificates that any authority may have issued: a root or an intermediate one, with a key of any kind. All
-// texts are PEM. A chain begins with the certificate itself; those of its authorities may follow. Times are seconds since
-// 1970. Pure and thread-safe. Errors are InvalidArgument, and name the cause.
+// Checks X.509 certificates from any CA, root or intermediate, with any key type. All texts are PEM. A chain begins
+// with the leaf certificate, and CA certificates may follow. Times are seconds since 1970. Pure and thread-safe. Errors
+// are InvalidArgument, and name the cause.
 
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
@@ -15,28 +15,30 @@
 
 namespace symbolon::api {
 
-// The reason (base/error_reason.h) of a connection that this side has refused for its certificate, or that the other side
-// has ended. TLS does not say whether that was for a certificate, too.
+// The error reason (base/error_reason.h) when this side rejects the peer's certificate, or the peer closes the
+// connection. In the second case, TLS does not say whether a certificate was the cause.
 inline constexpr char kHandshakeFailed[] = "handshake_failed";
 
-// Returns the authority that an agency registers, in DER. Of a file with a whole chain, in any order, it is the lowest one.
-// It refuses a certificate that is not a CA, has expired, is too weak for TLS, or may not issue certificates for servers and
-// clients.
+// Returns, in DER, the CA certificate for an agency to register. If `pem` holds a chain, in any order, that is the CA
+// furthest from the root. Fails if the certificate is not a CA, has expired, is too weak for TLS, or may not issue
+// server and client certificates.
 absl::StatusOr<Bytes> AuthorityIn(const std::string& pem, int64_t now_s);
 
 // Returns each certificate of the text, in DER, as far as they can be read.
 std::vector<Bytes> CertificatesIn(const std::string& pem);
 
-// Whether the authority (DER) has itself signed the first certificate. Dates, names and uses are not looked at.
+// Whether the CA (DER) directly signed the first certificate. Dates, names and key usages are not checked.
 bool HasIssued(ByteView authority_der, const std::string& chain);
 
-// Whether the chain leads to one of the authorities, and is for this use. Without `now_s`, dates are not looked at.
+// These check that the chain leads to one of the `authorities`, and is valid for a server or a client respectively.
+// Dates are checked only if `now_s` is given.
 absl::Status CheckServerCertificate(const std::string& chain, const std::string& authorities,
                                     std::optional<int64_t> now_s = std::nullopt);
 absl::Status CheckClientCertificate(const std::string& chain, const std::string& authorities,
                                     std::optional<int64_t> now_s = std::nullopt);
 
-// Whether the first certificate is a server's with this name, and valid at `now_s`, whoever has issued it.
+// Checks that the first certificate is a server certificate for `name`, and valid at `now_s`. The issuer is not
+// checked.
 absl::Status CheckServerName(const std::string& chain, const std::string& name, int64_t now_s);
 
 // Whether the first certificate has the key that the registry names by this digest.

@@ -13,7 +13,7 @@
 namespace symbolon::api {
 
 struct IssuedClient {
-  std::string common_name;  // UTF-8; empty: none
+  std::string common_name;  // UTF-8; empty if the certificate has no common name
   Digest spki_digest{};
   int64_t expires_s = 0;
 };
@@ -24,8 +24,8 @@ class ClientIssuer {
   // `authorities` holds one or more CA certificates in PEM. They need not be roots.
   static absl::StatusOr<ClientIssuer> Of(const std::string& authorities);
 
-  // Checks and describes the first certificate in the text. Fails with InvalidArgument unless one of the authorities itself
-  // has issued it, for a client, and it is valid at `now_s`, if that is given.
+  // Checks and describes the first certificate in the text. Fails with InvalidArgument unless it is a client
+  // certificate that one of the CAs issued directly. Its dates are checked only if `now_s` is given.
   absl::StatusOr<IssuedClient> Check(const std::string& certificate, std::optional<int64_t> now_s) const;
 
  private:

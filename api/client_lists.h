@@ -1,5 +1,6 @@
 #pragma once
-// What a node must offer so that api/ can admit named clients, and pass their lists on (ledger/members/client_list.h).
+// The interface through which api/ authenticates clients against a node's client lists, and exchanges these lists. A
+// client list is an agency's signed list of admitted and revoked client keys (ledger/members/client_list.h).
 
 #include <absl/status/statusor.h>
 
@@ -16,14 +17,15 @@ class ClientLists {
  public:
   virtual ~ClientLists() = default;
 
-  // Returns the holder of a certificate (PEM) with this key. `registered` is its holder according to the ledger. Does not
-  // wait. NOT_FOUND: nobody that this node knows. PERMISSION_DENIED: it was admitted, and is no longer. UNAVAILABLE: this
-  // node has just started, and may not know of a revocation.
+  // Identifies the caller that presents `certificate` (PEM) with this key. `registered` is the key's owner according to
+  // the ledger. Does not block. Fails with NOT_FOUND if the key is unknown, with PERMISSION_DENIED if the client is no
+  // longer admitted, and with UNAVAILABLE if this node has just started and may have missed a revocation.
   virtual absl::StatusOr<Caller> Identify(const Digest& key, std::string_view certificate,
                                           const std::optional<Caller>& registered) const = 0;
 
-  // proto/clients.proto describes these two calls. Put may wait for the disk.
+  // Returns the list with this SHA-256 digest, or the index of all lists if `digest` is empty (proto/clients.proto).
   virtual absl::StatusOr<Bytes> Read(ByteView digest) const = 0;
+  // Verifies and stores a signed list. May block on disk I/O.
   virtual absl::Status Put(Bytes list) = 0;
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// What a node has seen of all nodes lately (proto/node.proto).
+// The recent availability of all nodes, as one node has observed it (proto/node.proto).
 
 #include <absl/status/statusor.h>
 
@@ -9,7 +9,7 @@
 
 namespace symbolon::api {
 
-// A time in which a node was in one condition. Nothing is known of a time that no span covers.
+// A time interval during which a node's condition did not change. The condition between spans is unknown.
 struct NodeSpan {
   std::string node;
   std::string condition;  // "answering", "leading", "lagging", "away"
@@ -22,7 +22,7 @@ struct NodeSpan {
 class NodeHistory {
  public:
   virtual ~NodeHistory() = default;
-  // Returns the spans grouped by node, the oldest first. The result is empty if the node's version keeps none.
+  // Returns the spans grouped by node, the oldest first. The result is empty if the node's release keeps no history.
   virtual absl::StatusOr<std::vector<NodeSpan>> NodeSpans() = 0;
 };
 

@@ -1,5 +1,6 @@
 #pragma once
-// The kinds of refusal by a node. Errors of a Client have them as reasons (base/error_reason.h).
+// Classifies the errors with which a node refuses a call. api::Client attaches the class to each error as a reason code
+// (base/error_reason.h).
 
 #include <absl/status/status.h>
 
@@ -9,18 +10,20 @@
 
 namespace symbolon::api {
 
+// Fixed phrases in a node's error messages, by which clients recognise the kind of refusal.
 inline constexpr std::string_view kUnknownClient = "is not registered in the ledger (key digest";
 inline constexpr std::string_view kUnknownCall = "this node offers no such method";
 
-// Returns a node's error as it came over the wire, with the reason that its mark (api/backend.h) stands for.
+// Returns a node's error with the reason code that matches a fixed phrase in its message. The phrases are defined above
+// and in api/backend.h.
 absl::Status WithRefusalReason(const absl::Status& received);
 
-// Whether it is the ledger's verdict, and not only a refusal of the node.
+// Whether the ledger's rules rejected the transaction, as opposed to one node refusing the call.
 bool IsRejected(const absl::Status& status);
 bool IsRejectedAs(const absl::Status& status, ledger::Verdict verdict);
-// Whether the node is a mirror, which takes nothing new.
+// Whether the call failed because the node is a mirror, a read-only replica.
 bool IsMirror(const absl::Status& status);
-// Whether the node has never heard of the client. Another may have the list that names it.
+// Whether the node does not know the client. Another node may already have the client list that admits it.
 bool IsUnknownClient(const absl::Status& status);
 // Whether the node's version is too old to know the method.
 bool IsUnknownCall(const absl::Status& status);

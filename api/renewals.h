@@ -1,6 +1,7 @@
 #pragma once
-// The rules by which TLS certificates are renewed through a node (proto/renewals.proto), and what a node must offer for it.
-// All texts are PEM, and times are seconds since 1970. `present` is the present authority of the certificate's agency.
+// The rules and the node interface for renewing TLS certificates. A node relays requests and certificates between
+// clients and their CA (proto/renewals.proto). All texts are PEM, and times are seconds since 1970. The parameter
+// `present` is the current CA of the certificate's agency.
 
 #include <absl/status/statusor.h>
 
@@ -22,17 +23,17 @@ struct Validity {
 };
 absl::StatusOr<Validity> ValidityOf(const std::string& certificate);
 
-// True in the certificate's last 180 days, or the last three quarters of a shorter life, and when another authority has
-// issued it.
+// Returns true in the certificate's last 180 days, or in the last three quarters of a short-lived certificate's
+// lifetime. Also returns true if the certificate is not valid yet, or is not from the current CA.
 bool IsDueForRenewal(const std::string& certificate, const std::string& present, int64_t now_s);
 
-// OK if `next` may take the place of `current`: the present authority has issued it for the same key, it is valid now, and
-// it ends later or replaces one of a former authority. InvalidArgument names the cause.
+// Checks that `next` may replace `current`. `next` must come from the current CA, have the same key, and be valid now.
+// It must also expire later, unless `current` is from a former CA. Fails with InvalidArgument, and names the cause.
 absl::Status CheckRenewed(const std::string& next, const std::string& current, const std::string& present,
                           int64_t now_s);
 
-// Fails with InvalidArgument unless the request is signed by the certificate's key, and asks for the certificate's names and
-// uses alone.
+// Fails with InvalidArgument unless the request is signed by the certificate's key, and asks only for the names and key
+// usages that the certificate has.
 absl::Status CheckRenewal(const Renewal& renewal);
 
 // Thread-safe. All calls may wait for the disk.
@@ -40,9 +41,11 @@ class Renewals {
  public:
   virtual ~Renewals() = default;
 
-  // `key` is the digest of the caller's key. Returns the renewed certificate, or an empty text.
+  // Returns the renewed certificate if it is ready. Otherwise stores the request, and returns an empty string. `key` is
+  // the digest of the caller's key.
   virtual absl::StatusOr<std::string> Renew(const Caller& caller, const Digest& key,
                                             const Renewal& renewal) = 0;
+  // An operator calls List to get the agency's pending requests, and Put to deliver a renewed certificate.
   virtual absl::StatusOr<std::vector<Renewal>> List(const Caller& caller) = 0;
   virtual absl::Status Put(const Caller& caller, const std::string& chain) = 0;
 };

@@ -1,6 +1,7 @@
 #pragma once
-// An entry in an agency's list of revoked document signers (docs/specification/documents.md#7-revoked-signers). The agency's
-// authority signs each by itself, so anybody may pass one on, and a list only grows. Pure.
+// An entry in an agency's list of revoked document signing keys (docs/specification/documents.md#7-revoked-signers).
+// The agency's CA signs each entry separately, so anybody may relay entries, and a list only grows. All functions are
+// pure.
 
 #include <absl/status/statusor.h>
 
@@ -15,16 +16,18 @@
 
 namespace symbolon::api {
 
-// Nodes keep the entries as status lists with numbers from this one on. The upper half of a number stands for the agency.
+// Nodes store each entry like a status list, under a list number of at least this value. The upper 32 bits of the
+// number identify the agency.
 inline constexpr uint64_t kFirstRevokedSigner = uint64_t{1} << 62;
 inline constexpr size_t kMostRevokedSigners = 500;  // the limit for each agency
 inline constexpr size_t kMaxRevokedSignerBytes = 2048;
 
-// It names the key, because a renewed certificate has the same one.
+// An entry identifies the key rather than the certificate, because a renewed certificate keeps its key.
 struct RevokedSigner {
   std::string agency;
-  Digest key{};  // SpkiDigest
+  Digest key{};  // the digest of the SubjectPublicKeyInfo
 
+  // Returns the list number under which nodes store this entry.
   uint64_t Number() const;
   bool operator==(const RevokedSigner&) const = default;
 };
@@ -32,11 +35,12 @@ struct RevokedSigner {
 absl::StatusOr<std::string> SignRevokedSigner(const GeneratedAuthority& authority,
                                               const RevokedSigner& signer);
 
-// Whether a text begins as an entry does.
+// Whether the text has the prefix of an entry. Nothing is verified.
 bool IsRevokedSigner(ByteView entry);
 // Returns the entries on a node's page /statuslists/revoked, unverified.
 std::vector<Bytes> RevokedSignersIn(ByteView page);
-// Fails with InvalidArgument unless the agency's current CA, or a former one that was not withdrawn, has signed the entry.
+// Parses an entry. Fails with InvalidArgument unless it is signed by the agency's current CA, or by a former CA that
+// was not withdrawn as compromised.
 absl::StatusOr<RevokedSigner> ReadRevokedSigner(ByteView entry, const AgencyAuthorities& authorities);
 
 }  // namespace symbolon::api

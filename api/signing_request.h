@@ -15,18 +15,19 @@ struct GeneratedRequest {
   std::string request;
   Digest spki_digest{};
 };
-// With `dns_names` it asks for a node's certificate, else for a client's. The key is a fresh one.
+// Generates a new key and a request. The request is for a node certificate if `dns_names` is not empty, and otherwise
+// for a client certificate.
 absl::StatusOr<GeneratedRequest> MakeSigningRequest(const std::string& common_name,
                                                     const std::vector<std::string>& dns_names);
 
 struct SigningRequest {
-  std::string common_name;  // UTF-8; empty: none
+  std::string common_name;  // UTF-8; empty if the request has no common name
   Digest spki_digest{};
 };
-// Fails with InvalidArgument unless it is a request that its own key has signed.
+// Parses a request. Fails with InvalidArgument unless the request is signed by the key that it contains.
 absl::StatusOr<SigningRequest> ReadSigningRequest(const std::string& request);
 
-// Issues a certificate for the request's key. Names and uses are those of `wanted`, whatever the request asks for.
+// Issues a certificate for the request's key. The names and key usages come from `wanted`, not from the request.
 absl::StatusOr<std::string> IssueForRequest(const GeneratedAuthority& authority, const std::string& request,
                                             const CertificateRequest& wanted);
 

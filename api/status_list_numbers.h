@@ -1,5 +1,6 @@
 #pragma once
-// Which numbers of status lists belong to which office of an agency (docs/specification/documents.md#3-status-lists).
+// Assigns each office of an agency a range of numbers for its status lists, the signed lists that say which of its
+// documents are still valid (docs/specification/documents.md#3-status-lists).
 
 #include <absl/algorithm/container.h>
 
@@ -23,7 +24,7 @@ constexpr uint64_t MaxListsOf(uint32_t office) {
   return office == 0 ? kListNumbersPerOffice : 64;
 }
 
-// A fingerprint stands for a list that the caller of GetSnapshot has already.
+// A caller of GetSnapshot sends a fingerprint of each list that it already has, so that the list is not sent again.
 inline constexpr size_t kListFingerprintBytes = 8;
 inline Bytes ListFingerprint(ByteView token) {
   return Bytes(View(Sha256(token)).substr(0, kListFingerprintBytes));

@@ -1,5 +1,6 @@
 #pragma once
-// Whose certificates a node or mirror accepts, as the registry changes and as time passes (docs/operating/authorities.md).
+// Tracks which CAs a node or mirror trusts, as the member registry changes and replaced CAs expire
+// (docs/operating/authorities.md).
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/status.h>
@@ -20,27 +21,28 @@
 
 namespace symbolon::node {
 
-// Thread-safe. It knows the genesis until Follow is called.
+// Thread-safe. Until Follow is called, it uses the membership at the network's founding.
 class Authorities {
  public:
   // The CAs that may have issued this node's own certificate.
   struct Own {
-    std::string present;           // PEM
-    std::string counting;          // PEM: the present one, and former ones that still count
-    uint64_t former_until_ms = 0;  // when the last former CA stops counting; 0: none counts
+    std::string present;           // the agency's current CA, in PEM
+    std::string counting;          // the current CA and the former CAs that are still accepted, in PEM
+    uint64_t former_until_ms = 0;  // when the last former CA stops being accepted; 0 if none is accepted
     bool operator==(const Own&) const = default;
   };
 
-  // `config`, `files` and `runtime` must outlive it.
+  // `config`, `files` and `runtime` must outlive this object.
   Authorities(const Config* config, const NodeFiles* files, Runtime* runtime);
 
-  // Takes the members as this node has applied them, with the headers of their history. Cheap when there is nothing new.
-  // Call it periodically, so that former authorities expire.
+  // Updates the CAs from the membership that this node has applied. `headers` are the ledger entry headers of all
+  // membership changes. Call it periodically, so that former CAs expire. It is cheap if nothing has changed.
   void Follow(const ledger::Membership& applied, std::span<const Bytes> headers);
 
-  // A node that lags behind cannot be called by one whose authority it does not know, which may be the leader. So it asks
-  // that node for the entries after AskAfter(). The authorities in decisions that the stewards have signed are let in until
-  // this node has applied as many itself. InvalidArgument: the entries do not follow.
+  // A lagging node rejects calls from a peer, possibly the leader, whose new CA it does not know yet. So it asks that
+  // peer for the membership entries after the index AskAfter(), and passes them to Learn(). CAs from validly signed
+  // decisions are then trusted provisionally, until this node has applied as many decisions itself. Learn fails with
+  // InvalidArgument if the entries do not continue the known history.
   uint64_t AskAfter(uint64_t node) const;
   absl::Status Learn(uint64_t node, std::span<const Bytes> headers);
 
@@ -50,10 +52,12 @@ class Authorities {
   std::shared_ptr<const Own> own() const { return own_.Get(); }
   // Returns the CAs by which the gRPC port verifies its callers.
   const LiveAuthorities& of_callers() const { return of_callers_; }
-  // Whether a web port that shows this chain (PEM) is a member's: it has a node's key, or a certificate of an agency.
+  // Whether an HTTPS server with this chain (PEM) belongs to a member: it has a node's key, or a certificate from an
+  // agency's CA.
   bool IsMembersServer(const std::string& chain) const;
 
  private:
+  // The membership according to the entries that one peer has sent.
   struct Shown {
     ledger::Membership membership;
     std::vector<Bytes> headers;  // the headers that this node has not applied yet
@@ -65,12 +69,12 @@ class Authorities {
   const Config* const config_;
   const NodeFiles* const files_;
   Runtime* const runtime_;
-  const std::vector<Bytes> in_file_;  // the configuration's `authorities`; its own agency's first
+  const std::vector<Bytes> in_file_;  // the CAs from the setting `authorities`, with this agency's CA first
 
   mutable std::mutex mutex_;
   ledger::Membership applied_ ABSL_GUARDED_BY(mutex_);
-  std::map<uint64_t, Shown> shown_
-      ABSL_GUARDED_BY(mutex_);  // by node: one may lie about where a decision stands
+  // Kept separately for each peer, because a peer may lie about a decision's position in the ledger.
+  std::map<uint64_t, Shown> shown_ ABSL_GUARDED_BY(mutex_);
   uint64_t renewed_at_ms_ ABSL_GUARDED_BY(mutex_) = 0;
   uint64_t next_end_ms_ ABSL_GUARDED_BY(mutex_) = api::AgencyAuthority::kNoEnd;
   Live<api::AgencyAuthorities> known_;

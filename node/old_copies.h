@@ -1,6 +1,6 @@
 #pragma once
-// Detects nodes that seem to run on an old copy of their data. One refused message may just be late, so only persistent
-// refusals count.
+// Detects nodes that seem to run on an old copy of their data, judging by rejected consensus messages. A single
+// rejected message may just have been delayed, so a node is suspected only if the rejections persist.
 
 #include <absl/base/thread_annotations.h>
 
@@ -17,6 +17,7 @@ namespace symbolon::node {
 // Thread-safe.
 class OldCopies {
  public:
+  // Records a rejected message that suggests that `node` has old data.
   void OnSign(uint64_t node, MonotonicTime now) {
     const std::lock_guard lock(mutex_);
     Signs& signs = signs_.try_emplace(node, Signs{now, now}).first->second;
@@ -35,6 +36,7 @@ class OldCopies {
   }
 
  private:
+  // Rejections must continue for kLasting. They are forgotten after a pause of kForgotten.
   static constexpr std::chrono::seconds kLasting{3}, kForgotten{20};
   struct Signs {
     MonotonicTime first, last;

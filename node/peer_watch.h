@@ -17,29 +17,30 @@ namespace symbolon::node {
 // Only one thread may use it.
 class PeerWatch {
  public:
-  // How long a link may fail before the log names it. A node that starts or stops looks the same for a moment.
+  // How long a link must fail before it is logged. Links also fail briefly whenever a node starts or stops.
   static constexpr std::chrono::seconds kPatience{10};
 
   struct Callbacks {
-    std::function<std::shared_ptr<api::Peer>(uint64_t node)> find_peer;  // null: there is no link
+    // Returns the link to a node, or null if there is none.
+    std::function<std::shared_ptr<api::Peer>(uint64_t node)> find_peer;
     std::function<bool(uint64_t node)> is_called_by;
   };
 
   // `context` must outlive this object and the peers.
   PeerWatch(Context* context, Callbacks callbacks) : context_(context), callbacks_(std::move(callbacks)) {}
 
-  // Does not block. It logs cannot_connect, keeps Context::troubled_peers, and asks for new authorities
-  // (Authorities::Learn).
+  // Checks the links without blocking. Logs the event cannot_connect, updates Context::troubled_peers, and asks peers
+  // for CAs that this node does not know yet (Authorities::Learn).
   void Turn(const ledger::Registry& registry, bool has_leader, MonotonicTime now);
 
  private:
   struct Trouble {
-    bool is_one_way = false;  // else a certificate is refused
+    bool is_one_way = false;  // false if the cause is a refused certificate
     MonotonicTime since;
     bool is_logged = false;
   };
 
-  // Records a failing link, and returns whether the failure has lasted.
+  // Records a failing link, and returns whether the failure has lasted for kPatience.
   bool Note(const ledger::Node& node, bool is_one_way, const std::string& reason, MonotonicTime now);
   void AskForMembers(uint64_t node, api::Peer& peer);
 

@@ -1,6 +1,6 @@
 #pragma once
-// What a node keeps for verifiers of documents: its agency's status lists, and every agency's revoked signers. Thread-safe.
-// May wait for the disk.
+// Stores and serves what verifiers of documents need from a node: its agency's signed lists of document statuses, and
+// every agency's revoked signing keys. The functions are thread-safe, and may block on disk I/O.
 
 #include <absl/status/statusor.h>
 
@@ -11,7 +11,9 @@
 
 namespace symbolon::node {
 
-// Returns the lists as GetSnapshotRequest.status_lists_from describes them (proto/status.proto).
+// Returns the lists from number `first` on, each as a line "NUMBER TOKEN", and stops after about `enough_bytes`
+// (proto/status.proto). `known` holds the fingerprints of the lists that the caller has. For these lists, TOKEN is
+// replaced by "=" and the fingerprint in hex.
 absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first, ByteView known,
                                       size_t enough_bytes = 1 << 20);
 

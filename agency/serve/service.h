@@ -1,5 +1,6 @@
 #pragma once
-// `symbolon serve`: the client library and an office, for other software over gRPC and HTTP (docs/reference/service.md).
+// The server behind `symbolon serve`, through which other software verifies documents and manages an office's records
+// over gRPC and HTTP (docs/reference/service.md).
 
 #include <absl/status/statusor.h>
 
@@ -17,14 +18,15 @@ absl::Status CheckServiceOptions(const ServiceOptions& options);
 // Thread-safe.
 class Service {
  public:
-  // `application` must outlive it, and be unlocked if it has a registrar's profile. Fails with InvalidArgument for bad
-  // options, and with Unavailable if an address is in use.
+  // Starts listening. `application` must outlive the service, and must be unlocked if it has a registrar's profile.
+  // Fails with InvalidArgument for bad options, and with Unavailable if an address is in use.
   static absl::StatusOr<std::unique_ptr<Service>> Start(const ServiceOptions& options,
                                                         app::Application& application);
-  // Gives calls a few seconds, and then waits for those that are at work.
+  // Shuts down with a grace period of a few seconds, and then waits for the handlers that are still running.
   virtual ~Service() = default;
 
-  // These return host:port, with the chosen port if 0 was requested. The result is empty if that protocol is not served.
+  // These return host:port, with the chosen port if 0 was requested. The result is empty if that protocol is not
+  // served.
   virtual std::string grpc_address() const = 0;
   virtual std::string http_address() const = 0;
 };

@@ -1,6 +1,6 @@
 #pragma once
-// Detects that a whole column is written in another format than the mapping says. Its refused rows are then the lesser harm,
-// because the rows that seem good are misread.
+// Detects that a whole column uses a different format than the mapping file declares, such as month-first dates.
+// Rejecting only the invalid rows would not be enough, because the rows that look valid are misread too.
 
 #include <array>
 #include <map>
@@ -13,9 +13,10 @@
 
 namespace symbolon::office {
 
-// Counts the cells of one column with dates or sexes.
+// Collects statistics on one column of dates or sexes.
 class ColumnCheck {
  public:
+  // Whether the check applies to this field.
   static bool IsFor(const FieldMapping& field);
   // `field` must live as long as this object.
   explicit ColumnCheck(const FieldMapping& field) : field_(&field) {}
@@ -23,12 +24,13 @@ class ColumnCheck {
   const FieldMapping& field() const { return *field_; }
   void Count(const std::string& cell, uint64_t line);
 
-  // How many dates show this order.
+  // Returns how many dates are written with this order of day, month and year.
   uint64_t dates(WrittenOrder order) const { return orders_[static_cast<size_t>(order)].rows; }
 
+  // Evidence that the column has a different format.
   struct Doubt {
     identity::RejectCode reason;  // kOtherDateOrder, kDatesPartlyConverted or kOtherSexCodes
-    uint64_t line;                // the first line that shows it
+    uint64_t line;                // the first line with such evidence
   };
   std::optional<Doubt> doubt() const;
   // Whether the column has only two codes, and the mapping reads them as the same sex. That is worth a warning.

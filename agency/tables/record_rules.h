@@ -1,5 +1,5 @@
 #pragma once
-// What no new version of a record may say, and what is worth a warning.
+// Plausibility checks for a new or corrected record. Some findings prevent publishing, and the others are warnings.
 
 #include <cstdint>
 #include <string>
@@ -12,19 +12,22 @@ namespace symbolon::office {
 // Returns the date in the time zone that is furthest ahead, as "2026-12-31".
 std::string LatestDay(uint64_t time_ms);
 
-// Returns the dates of events after `today`.
+// Returns the attributes that date an event later than `today`.
 std::vector<const identity::Slot*> FutureDates(const identity::Record& record, const std::string& today);
 
-// Returns dates and parties that do not fit together. Those for which BarsNewVersion is false are warnings.
+// Finds implausible dates, ages and spouses in a marriage or death record. A finding is only a warning unless
+// BarsNewVersion is true for it.
 std::vector<identity::Finding> Implausibilities(const identity::Record& record);
 
-// Returns the Implausibilities, and what identity::Validate and the machine-readable zone warn of.
+// Returns the Implausibilities, the warnings of identity::Validate, and names that are not in the machine-readable
+// zone.
 std::vector<identity::Finding> DoubtsAbout(const identity::Record& record);
 
-// Whether this warning keeps a record from being attested. An attested record stays, so that its table is still read.
+// Whether this warning prevents publishing a new version of a record. A version that is already published is not
+// affected, so that its table can still be imported.
 bool BarsNewVersion(identity::RejectCode warning);
 
-// Returns why a record that identity::Validate accepts must not be attested. The result is empty if it may be.
+// Returns the reasons, if any, not to publish a record that has passed identity::Validate.
 std::vector<identity::Finding> FaultsOfNewVersion(const identity::Record& record, uint64_t now_ms);
 
 // Returns false if the record was registered or issued after this time.

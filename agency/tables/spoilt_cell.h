@@ -1,5 +1,5 @@
 #pragma once
-// Recognises what a spreadsheet has done to a cell, for every reader of tables.
+// Detects cell values that a spreadsheet program has corrupted. All table readers use it.
 
 #include "tables/mapping.h"
 
@@ -10,7 +10,7 @@ enum class CellContent : uint8_t { kText, kNumber, kDate };
 
 CellContent ContentOf(const identity::Slot& slot);
 
-// Returns nothing if the cell is sound. `text` has no white space around it.
+// Returns how the cell is corrupted, or nullopt if it is intact. `text` must be trimmed.
 std::optional<identity::RejectCode> WhySpoilt(ByteView text, CellKind kind, CellContent content);
 
 }  // namespace symbolon::office

@@ -1,6 +1,6 @@
 #pragma once
-// Warns of what a table holds besides the mapped values, and of what shows only when rows are compared. Rows with such a
-// warning are published as they stand.
+// Produces import warnings about things other than the mapped values, such as highlighted rows and merged cells, and
+// about patterns across rows. Rows with such a warning are still published unchanged.
 
 #include <string>
 #include <unordered_map>
@@ -12,15 +12,16 @@
 
 namespace symbolon::office {
 
-// Recognises "-do-", "idem", a quotation mark. `among_names`: other cells of the row begin with a capital letter.
+// Whether the text means "same as above", as "-do-", "idem" or a quotation mark do. Set `among_names` if other cells of
+// the row are capitalised; a short, unknown lower-case word then counts too.
 bool IsDittoMark(std::string_view text, bool among_names);
 
 class TableWarnings {
  public:
-  // `positions` has every column of the mapping.
+  // `positions` must give the index of every column that the mapping reads.
   TableWarnings(const Mapping& mapping, const std::unordered_map<std::string, size_t>& positions);
 
-  // Thread-safe. Appends warnings without lines.
+  // Appends the warnings about one row, without line numbers. Thread-safe.
   void OfRow(const TableRow& row, std::vector<Refusal>& warnings) const;
 
   // Call it for each row without a problem, in order.
@@ -33,8 +34,10 @@ class TableWarnings {
     std::string name;
     size_t position = 0;
     const identity::Slot* slot = nullptr;
-    bool is_alone = false;   // its field reads no other column
-    bool is_needed = false;  // it is for the holder's name, and no cell has had one so far
+    bool is_alone = false;  // whether the attribute is read from this column alone
+    // Whether the column should hold the person's name, but has had no value so far.
+    bool is_needed = false;
+    // Whether the column has dates for which the mapping gives no UTC offset.
     bool may_be_shifted = false;
     ShiftedMidnights midnights{};
     uint64_t long_numbers = 0, rounded = 0;
@@ -44,14 +47,14 @@ class TableWarnings {
   std::vector<Column> columns_;
   bool names_sheet_;
   const identity::Slot* key_;
-  std::vector<std::string> lacking_;  // family names without a column
+  std::vector<std::string> lacking_;  // the family-name attributes that have no column
   uint64_t rows_ = 0, first_line_ = 0;
   MarkedRows marked_;
 };
 
-// Whether a spreadsheet, which keeps 15 digits, would make `rounded` of `number`.
+// Whether `rounded` is `number` after a spreadsheet has rounded it to 15 significant digits.
 bool HasLostDigits(ByteView number, ByteView rounded);
-// Whether the number has more digits than a spreadsheet keeps, and all further ones are zeros.
+// Whether the number has more than 15 digits, and only zeros after the 15th.
 bool MayBeRounded(ByteView number);
 
 }  // namespace symbolon::office

@@ -7,7 +7,7 @@
 
 namespace symbolon::api::internal {
 
-// Not thread-safe. `runtime` and `context` must outlive it.
+// Not thread-safe. `runtime` and `context` must outlive this object.
 class Readmission {
  public:
   Readmission(const Runtime* runtime, const grpc::CallbackServerContext* context)

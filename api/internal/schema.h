@@ -1,5 +1,5 @@
 #pragma once
-// The answers of gRPC's server reflection.
+// Answers gRPC server reflection requests.
 
 #include <google/protobuf/descriptor.h>
 
@@ -11,10 +11,10 @@
 
 namespace symbolon::api::internal {
 
-// Describes the given services and their files, and nothing else that the program has. Thread-safe.
+// Describes only the given services and their .proto files, and hides the program's other descriptors. Thread-safe.
 class Schema {
  public:
-  // It keeps copies of the services' file descriptors.
+  // Copies the services' file descriptors.
   explicit Schema(const std::vector<const google::protobuf::ServiceDescriptor*>& services);
 
   reflection::Reply ReplyTo(const reflection::Request& request) const;

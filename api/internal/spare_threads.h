@@ -1,9 +1,9 @@
 #pragma once
 // Threads that do gRPC's work while its own threads are busy.
 //
-// gRPC 1.51 reads a connection for as long as it finds more there, and has two threads for all of them on a machine with few
-// processors. So two clients that send without a pause would keep it from everybody else. But threads that always wait
-// beside these two take turns with them, and each message then wakes several.
+// gRPC 1.51 keeps reading a connection while data arrives, and on a machine with few processors it has only two threads
+// for all connections. Two clients that send continuously could thus starve all others. Extra threads that always
+// polled would make each message wake several threads, so threads beyond the processor count run only during a stall.
 
 #include <absl/base/thread_annotations.h>
 #include <grpc/grpc.h>
@@ -18,7 +18,7 @@
 
 namespace symbolon::api::internal {
 
-// They serve all connections and callbacks of the process. Must not be destroyed from within a callback of gRPC.
+// The threads serve all connections and callbacks of the process. Do not destroy this object within a gRPC callback.
 class SpareThreads {
  public:
   SpareThreads();
@@ -27,7 +27,7 @@ class SpareThreads {
   SpareThreads& operator=(const SpareThreads&) = delete;
 
  private:
-  // An empty operation, which shows whether anybody runs callbacks.
+  // A no-op callback that is queued periodically, to detect that no thread is running callbacks.
   struct Probe : grpc_completion_queue_functor {
     std::atomic<bool> under_way = false;
   };

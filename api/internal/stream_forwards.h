@@ -1,9 +1,9 @@
 #pragma once
-// Small transactions that a follower forwards on its stream to the leader, until each has its answer.
+// Tracks the small transactions that a Raft follower forwards on its stream to the leader, until each is answered.
 //
-// A message costs more than a transaction in it. So a transaction goes at once only if no other waits for its answer.
-// Otherwise the leader is in a round and would hold it back (node/proposing/proposal_gate.h), and it travels with the next
-// message.
+// The overhead of a message exceeds the cost of a transaction, so transactions are batched. A transaction is sent at
+// once only if no other transaction awaits an answer. Otherwise it is sent with the next message, because the leader is
+// busy with a consensus round and would delay it anyway (node/proposing/proposal_gate.h).
 
 #include <chrono>
 #include <cstdint>
@@ -25,7 +25,8 @@ class StreamForwards {
  public:
   using Clock = std::chrono::steady_clock;
 
-  // Heartbeats and votes share the stream. They must not wait long behind transactions, even on a slow line.
+  // Whether the transaction fits the stream's limits. The limits keep transactions from delaying the heartbeats and
+  // votes on the same stream, even on a slow link.
   bool HasRoomFor(const Transaction& transaction) const {
     constexpr size_t kMaxBytesOfOne = 4 << 10, kMaxBytesOfAll = 64 << 10;
     const size_t bytes = BytesOf(transaction);
@@ -42,9 +43,9 @@ class StreamForwards {
   }
 
   bool empty() const { return waiting_.empty(); }
-  // Whether the unsent transactions should have a message of their own.
+  // Whether the unsent transactions should be sent now, without waiting for another message to carry them.
   bool IsDue() const { return !unsent_.empty() && (hurried_ || waiting_.size() <= unsent_.size()); }
-  // Makes the unsent transactions due. Call it when they have waited long enough for another message.
+  // Makes IsDue() true if any transaction is unsent. Call it when they have waited long enough.
   void Hurry() { hurried_ = !unsent_.empty(); }
   std::vector<v1::ForwardRequest> TakeUnsent() {
     hurried_ = false;

@@ -1,5 +1,8 @@
 #pragma once
-// What voters sign where some of them may be Byzantine (docs/specification/consensus.md, "Certificates and locks").
+// The claims that voting nodes sign in a network that tolerates Byzantine nodes (docs/specification/consensus.md,
+// "Certificates and locks"). A log position is committed in two rounds: a quorum's ACK signatures form a certificate,
+// and then a quorum's LOCK signatures form a commit proof. A node's "lock" is the position of its highest certificate
+// or proof.
 
 #include <absl/status/statusor.h>
 
@@ -37,12 +40,12 @@ inline bool IsAbove(const Position& a, const Position& b) {
 
 struct Claim {
   enum class Kind : uint8_t {
-    kAck = 1,   // "my log holds this position, and my lock"
-    kLock = 2,  // "a quorum has acknowledged it, and my lock is no lower"
+    kAck = 1,   // "my log contains both this position and my lock"
+    kLock = 2,  // "a quorum has acknowledged this position, and my lock is at least as high"
   };
   Kind kind = Kind::kAck;
   Position position;
-  Configuration voters;  // whose signatures count; without learners
+  Configuration voters;  // the nodes whose signatures count; excludes non-voting learners
 
   friend bool operator==(const Claim&, const Claim&) = default;
 };
@@ -61,15 +64,20 @@ inline Position PositionOf(const CertificatePtr& certificate) {
   return certificate != nullptr ? certificate->position() : Position();
 }
 
-// What binds a node beside its term and vote. Both positions only rise, and must survive the loss of the log's end.
+// The state that a node persists besides its Raft term and vote. Both positions only increase, and must survive even if
+// the tail of the log is lost.
 struct Locks {
   Position lock;
-  Position end;  // the log's highest position ever: all that the node signed in that term leads there
-  CertificatePtr certificate;  // certifies `lock`; null if that is a proof, or the disk has lost it
-  CertificatePtr proof;        // the highest commit proof; may be null
+  // The highest position that the log ever reached. All that the node signed in that term is a prefix of that log.
+  Position end;
+  // The certificate for `lock`. It is null if the lock comes from a commit proof, or if the disk has lost the
+  // certificate.
+  CertificatePtr certificate;
+  CertificatePtr proof;  // the highest commit proof; may be null
 };
 
-// What the rules need from the driver. The log is meant as the Effects taken so far have left it.
+// The callbacks that the consensus core needs from its driver, the code that does its I/O. "The log" below means the
+// log after all Effects (the core's outputs) that the driver has taken so far.
 struct Certifying {
   std::function<Signature(const Claim&)> sign;
   std::function<Signing::Check(NodeId voter, const Claim&, const Signature&)> check;
@@ -82,12 +90,12 @@ struct Certifying {
   std::function<bool(const Position& from, const Position& to, std::span<const Digest> path)> is_path;
 };
 
-// OK if a quorum of the claim's voters has signed it. Whether those voters count is for the caller to check.
-// InvalidArgument: the certificate is invalid. FailedPrecondition: a signer's key is not known here.
+// Checks that a quorum of `claim.voters` has signed the claim. The caller must check that these are the right voters.
+// Fails with InvalidArgument if the certificate is invalid, and with FailedPrecondition if a signer's key is unknown.
 absl::Status CheckSignatures(const Certificate& certificate, const Certifying& certifying);
 
-// These encode and decode the types above, also for signing (docs/specification/formats.md section 9.7). Decoding errors are
-// recorded in the Reader.
+// These encode and decode the types above, also for signing (docs/specification/formats.md section 9.7). Decoding
+// errors are recorded in the Reader.
 void Write(const Position& position, Writer& out);
 void Write(const Claim& claim, Writer& out);
 void Write(const CertificatePtr& certificate, Writer& out);

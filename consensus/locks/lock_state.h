@@ -1,5 +1,7 @@
 #pragma once
-// What a node remembers for the rules of certificates and locks.
+// A node's state in the Byzantine fault-tolerant commit protocol (certificate.h). A quorum's ACK signatures for a log
+// position form a certificate, and a quorum's LOCK signatures commit it. A node's "lock" is its highest certified
+// position.
 
 #include <map>
 #include <optional>
@@ -13,8 +15,10 @@ namespace symbolon::consensus {
 // The state that a node keeps in every role.
 struct LockState : Locks {
   Window window = {};
-  bool is_dirty = false;                     // a position has risen since the last Effects
-  PersistToken written_by = PersistToken();  // the write under way that has `lock`; 0: it is durable
+  // Whether `lock` or `end` has advanced since the consensus core last output its Effects.
+  bool is_dirty = false;
+  // The pending disk write that contains `lock`, or 0 if `lock` is already durable.
+  PersistToken written_by = PersistToken();
 };
 
 // The state that a follower keeps about its current leader.
@@ -24,15 +28,16 @@ struct SigningState {
     Signature signature = {};
   };
 
-  Position named;          // the highest position that it was asked to acknowledge
-  CertificatePtr offered;  // the highest certificate that it was shown; its signatures are good
-  Signed ack, lock;        // the newest claims that it has signed
-  // The leader's entries from where its log leaves this node's lock. They wait here until they reach `offered`.
+  Position named;          // the highest position that the leader has asked the follower to acknowledge
+  CertificatePtr offered;  // the highest certificate from the leader, with verified signatures
+  Signed ack, lock;        // the newest claims that the follower has signed
+  // The leader's entries from the point where its log conflicts with this node's locked entries. They are buffered here
+  // until all entries up to `offered` have arrived.
   std::vector<Entry> staged;
   size_t staged_bytes = 0;
 };
 
-// A leader's state. It collects the ACKs of one position, and beside them the LOCKs of the one before.
+// A leader's state. The leader collects ACKs for one position while it collects LOCKs for the previous position.
 struct SignatureRounds {
   struct Round {
     Claim claim;
@@ -42,10 +47,11 @@ struct SignatureRounds {
   };
 
   std::optional<Round> ack, lock;
-  Index named;                     // the index in the newest round of ACKs
-  bool is_outranked = false;       // a voter says that it has a higher lock
-  std::map<NodeId, Index> staged;  // how far each voter keeps entries aside (rule 6)
-  uint64_t staged_at = 0;          // the tick at which one of them last got further
+  Index named;                // the index in the newest round of ACKs
+  bool is_outranked = false;  // a voter says that it has a higher lock
+  // The last index that each voter has buffered in SigningState::staged (rule 6 in docs/specification/consensus.md).
+  std::map<NodeId, Index> staged;
+  uint64_t staged_at = 0;  // the tick at which an index in `staged` last advanced
 };
 
 }  // namespace symbolon::consensus

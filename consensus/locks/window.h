@@ -8,7 +8,7 @@
 
 namespace symbolon::consensus {
 
-// The sizes of a log's entries that no commit proof covers.
+// Tracks the sizes of the log entries that are not yet proved to be committed, so that a node can limit their total.
 class Window {
  public:
   // Adds an entry, which replaces any entries at its index and after.

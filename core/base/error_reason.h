@@ -1,6 +1,6 @@
 #pragma once
-// A code that says more exactly than a status code why something failed. Programs decide by it, never by the message.
-// Annotate keeps it, and `symbolon --json` prints it (docs/reference/json-output.md).
+// Attaches a reason code to an error, which is more specific than the status code. Programs should test the reason,
+// never the message. Annotate() preserves the reason, and `symbolon --json` prints it (docs/reference/json-output.md).
 
 #include <absl/status/status.h>
 

@@ -16,7 +16,7 @@ namespace symbolon {
 template <typename Job>
 class Gatherer {
  public:
-  // Gives all jobs that wait by now. So `Work` calls it once, when it is ready for them.
+  // Removes and returns all waiting jobs. `Work` must call it exactly once, when ready to process them.
   using Take = std::function<std::vector<Job*>()>;
   // Processes one batch. Only one call runs at a time.
   using Work = std::function<void(const Take&)>;

@@ -1,12 +1,13 @@
 #pragma once
-// Whether this machine's libsodium judges keys and signatures as the rest of the network does.
+// Checks that this machine's libsodium accepts the same keys and signatures as the rest of the network.
 
 #include <absl/status/status.h>
 
 namespace symbolon {
 
-// Starts libsodium, and tries it on the cases in which its versions differ (docs/specification/formats.md#11-ed25519). Fails
-// with FailedPrecondition, with the case and the remedy, if it fails one. Thread-safe.
+// Initialises libsodium, and runs the test cases on which its versions differ
+// (docs/specification/formats.md#11-ed25519). If a case fails, returns FailedPrecondition with the case and the remedy.
+// Thread-safe.
 absl::Status CheckLibsodium();
 
 }  // namespace symbolon

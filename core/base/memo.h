@@ -10,13 +10,13 @@
 
 namespace symbolon {
 
-// Several threads may share one. When it holds `capacity` results, it forgets them all.
+// Thread-safe. The cache is cleared completely when it would exceed `capacity` results.
 template <typename Result>
 class Memo {
  public:
   explicit Memo(size_t capacity) : capacity_(capacity) {}
 
-  // Returns the remembered result, or else that of `compute`. A result that converts to false is not remembered.
+  // Returns the cached result, or else calls `compute`. A result that converts to false is not cached.
   template <typename Compute>
   Result Get(const Digest& key, const Compute& compute) {
     {

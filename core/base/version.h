@@ -1,5 +1,5 @@
 #pragma once
-// Which build this is. Link symbolon_version for it.
+// The version of this build. To use it, link the library symbolon_version.
 
 namespace symbolon {
 

@@ -1,6 +1,6 @@
 #pragma once
-// Reads what openssl.cnf says about OpenSSL's engine for PKCS #11. Releases before 0.4.0 opened document signers with that
-// engine.
+// Reads the settings of OpenSSL's PKCS #11 engine from openssl.cnf. Releases before 0.4.0 used that engine to open the
+// keys that sign documents.
 
 #include <string>
 

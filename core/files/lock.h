@@ -1,6 +1,6 @@
 #pragma once
-// Exclusive locks between processes (flock). Both functions wait. A lock ends with its descriptor, also if the process is
-// killed.
+// Exclusive locks between processes (flock). Both functions block until they have the lock. A lock is released when its
+// descriptor is closed, even if the process is killed.
 
 #include <absl/status/statusor.h>
 

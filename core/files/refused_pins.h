@@ -1,5 +1,6 @@
 #pragma once
-// Remembers on disk the PINs that a token has refused, because cards lock after three attempts and services restart.
+// Remembers on disk which PINs a PKCS #11 token has refused. Otherwise a restarting service would retry a wrong PIN,
+// and smart cards lock after three attempts.
 
 #include <absl/status/status.h>
 
@@ -13,15 +14,17 @@ namespace symbolon::files {
 // One PIN for one token. Thread-safe.
 class RefusedPin {
  public:
-  // The record is stored beside `pin_file`, if there is one and that can be written, or else in the user's directory for
-  // state.
+  // Refusals are stored next to `pin_file`. If `pin_file` is empty or that write fails, they go to the user's state
+  // directory.
   RefusedPin(ByteView token, ByteView pin, const std::string& pin_file);
 
   // Fails with FailedPrecondition if this PIN was refused before.
   absl::Status Check() const;
+  // Records that the token has refused this PIN.
   void Note() const;
 
  private:
+  // A hash of the token and the PIN, as one line of the file.
   std::string mark_;
   std::vector<std::string> files_;
 };

@@ -1,5 +1,5 @@
 #pragma once
-// A C library of the system that is loaded when it is needed, so that other commands start without it.
+// Loads a system C library on demand, so that commands that do not need the library start without it.
 
 #include <absl/status/status.h>
 

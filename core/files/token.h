@@ -1,5 +1,6 @@
 #pragma once
-// Keys that never leave a PKCS #11 token. URIs follow RFC 7512. Errors never quote one, as it may hold a PIN.
+// Creates and uses keys that never leave a PKCS #11 token. URIs follow RFC 7512. Errors never quote a URI, because it
+// may contain a PIN.
 
 #include <absl/status/statusor.h>
 
@@ -13,17 +14,19 @@ namespace symbolon::files {
 
 inline constexpr std::string_view kTokenScheme = "pkcs11:";
 
-// These are reasons (base/error_reason.h) of FailedPrecondition. kTokenFailed: the token is absent, broken or refuses its
-// PIN. kTokenMessageLimit: the message is too long for the token to sign.
+// Reason codes (base/error_reason.h) of FailedPrecondition errors. kTokenFailed means that the token is absent, is
+// broken or refuses its PIN. kTokenMessageLimit means that the message is too long for the token to sign.
 inline constexpr char kTokenFailed[] = "token_failed";
 inline constexpr char kTokenMessageLimit[] = "token_message_limit";
 
-// Makes an Ed25519 key on the one token that the URI names, and returns the key's URI. With id= or object=, it takes the key
-// that is there, but only once in a program. "{key}" in the URI then stands for `use`, such as "batch".
+// Generates an Ed25519 key on the single token that the URI matches, and returns the key's URI. If the URI has id= or
+// object=, that existing key is used instead, and a second call for the same key in this process fails. "{key}" in the
+// URI is replaced by `use`, such as "batch".
 absl::StatusOr<std::string> MakeTokenKey(const std::string& token_uri, const std::string& label,
                                          const std::string& use);
 
-// Opens the one Ed25519 key that the URI names. It signs through the token, and logs in again after the token was absent.
+// Opens the single Ed25519 key that the URI matches. The result signs on the token, and logs in again when the token is
+// reconnected.
 absl::StatusOr<SigningKey> OpenTokenKey(const std::string& key_uri);
 
 struct TokenEcdsaKey {
@@ -33,13 +36,13 @@ struct TokenEcdsaKey {
 // Opens an ECDSA key as OpenTokenKey does. The caller must check that the point is on P-256.
 absl::StatusOr<TokenEcdsaKey> OpenTokenEcdsaKey(const std::string& key_uri);
 
-// Returns why the Ed25519 key that has failed last in this program still cannot be opened. It tries that at most once a
-// second.
+// Returns the error of the Ed25519 key that failed most recently in this process, or OK if no key is failing. Tries to
+// reopen that key at most once a second.
 absl::Status TokenTrouble();
 // Whether a thread of this program waits for a signature.
 bool IsTokenSigning();
 
-// The URI of the token on which this key lies.
+// Returns the URI of the token that holds this key.
 absl::StatusOr<std::string> TokenOfKey(const std::string& key_uri);
 
 }  // namespace symbolon::files

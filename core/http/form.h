@@ -1,5 +1,6 @@
 #pragma once
-// Queries and forms (application/x-www-form-urlencoded), and the addresses to which secrets may be sent.
+// Encodes and parses queries and forms (application/x-www-form-urlencoded), and checks whether a URL is safe for
+// secrets.
 
 #include <initializer_list>
 #include <map>
@@ -13,7 +14,7 @@ namespace symbolon::http {
 // Whether the URL uses https, or points to this machine.
 bool IsProtected(const std::string& url);
 
-// All but letters, digits, "-._~" and what is in `plain` becomes %XX.
+// Encodes every byte as %XX, except letters, digits, "-._~" and the characters in `plain`.
 std::string PercentEncoded(std::string_view text, std::string_view plain = "");
 std::string FormOf(std::initializer_list<std::pair<const char*, std::string_view>> fields,
                    std::string_view plain = "");

@@ -1,5 +1,6 @@
 #pragma once
-// Tells passports, cards and visas apart, and reads when they expire. Offices and verifiers share these pure rules.
+// Tells passports, identity cards and visas apart, and reads their expiry dates. Offices and verifiers share these pure
+// functions. "Zone" means the machine-readable zone (MRZ), and a "filler" is its padding character '<'.
 
 #include <string_view>
 
@@ -8,33 +9,36 @@
 
 namespace symbolon::identity {
 
-// These are the kinds of travel documents. Each kind has its own numbers.
+// The kinds of travel documents. Each kind is numbered independently.
 inline constexpr std::string_view kPassportKind = "passport", kCardKind = "card", kVisaKind = "visa";
 
 // Returns the kind for a machine-readable zone or a document code.
 std::string_view TravelKindOf(ByteView zone_or_code);
-// Returns an empty text for a record that is no travel document.
+// Returns an empty string if the record is not a travel document.
 std::string_view TravelKindOf(const Record& record);
 
-// Two records with one number are different documents if their series differ. Cards are one series. A visa may carry its
-// holder's passport number, so its own number in the zone's optional data is a part of its series. The series of a passport,
-// and of a record of another type, is empty.
+// Returns the record's series, which distinguishes documents that have the same number. All cards form one series. A
+// visa may carry its holder's passport number, so its series includes the visa number from the zone's optional data.
+// The series is empty for passports and for other record types.
 Bytes SeriesOf(const Record& record);
-// Returns what follows the expiry date in a visa's zone, without fillers. It is empty if that begins with a filler.
+// Returns the optional data after the expiry date in a visa's zone, without fillers. The result is empty if that data
+// begins with a filler.
 Bytes VisaNumberIn(ByteView zone);
 
-// A travel document without an end has this expiry date, because every release requires a date there.
+// The expiry date of a document that never expires. Every release of Symbolon requires a date in that attribute.
 inline constexpr char kNoExpiry[] = "2099-12-31";
 
 // Tells whether the zone has fillers, zeros or nines in place of an expiry date.
 bool LacksExpiry(ByteView zone);
-// Tells whether the zone is a card's or a visa's with a day of the year 99 that some states write for "no end".
+// Whether the zone of a card or visa has the expiry date 991231 or 990101, which some states use for "never expires".
 bool MayBeLifelong(ByteView zone);
-// Returns the last day of a canonical zone, kNoExpiry, or an empty text if the field is no date. `trait` is that of the record
-// that the zone has found, if any.
+// Returns the expiry date in a canonical zone, kNoExpiry, or an empty string if the field is not a date. If a look-up
+// of the zone found a record, pass that record's `trait` (see below).
 Bytes ExpiryOfZone(ByteView zone, int this_year, std::string_view trait = "");
 
-// A trait is a fact that only somebody learns whose look-up has found the record (docs/specification/records.md 2.9).
+// A trait is a fact about a record that is revealed only to a caller whose look-up finds the record
+// (docs/specification/records.md 2.9). These two traits say whether the expiry year 99 means "never expires" or a real
+// date.
 inline constexpr std::string_view kLifelongTrait = "lifelong", kDatedTrait = "dated";
 inline constexpr std::string_view kTraits[] = {kPassportKind, kCardKind, kLifelongTrait, kDatedTrait};
 // Returns the record's trait under a look-up profile, or an empty text.

@@ -1,5 +1,6 @@
 #pragma once
-// Signs ACK and LOCK claims (docs/specification/formats.md section 9.7), and supplies their Merkle roots.
+// Gives the consensus core its cryptography: it signs the ACK and LOCK claims of the two commit rounds
+// (docs/specification/formats.md section 9.7), and computes their Merkle roots.
 
 #include <functional>
 
@@ -13,7 +14,8 @@ namespace symbolon::node {
 
 Signature SignClaim(const Digest& network, const consensus::Claim& claim, const SigningKey& log_key);
 
-// Makes the callbacks for the consensus loop. All pointers must outlive them. `known` is called for each check.
+// Makes the callbacks for the consensus loop. All pointers must outlive the callbacks. `known` returns the network's
+// members, and is called for each signature check.
 consensus::Certifying MakeCertifying(const Digest& network, const SigningKey* log_key,
                                      const std::function<KnownMembers()>& known, const LogTail* tail,
                                      const storage::LedgerStore* store);

@@ -1,7 +1,7 @@
 #pragma once
-// All that a rolling upgrade from 0.1.0 needs. Among four voters or more, a follower of that release tells the other
-// followers the root of its log. It signs only when enough of them answer that they keep the same log. This node keeps what
-// is committed.
+// Supports a rolling upgrade from release 0.1.0. With four or more voters, a 0.1.0 follower sends the Merkle root of
+// its log to the other followers, and signs only after enough of them confirm that they have the same log. This class
+// sends these confirmations, for committed entries only.
 
 #include <algorithm>
 #include <functional>
@@ -18,12 +18,14 @@ class ReleasedFollowers {
   using RootAt = std::function<std::optional<Digest>(consensus::Index)>;
   using Send = std::function<void(consensus::NodeId, const consensus::LogRoot&)>;
 
-  // A root with a term is a question. One without says what its sender keeps, which may be less.
+  // Handles a root from another follower. A message with a term requests a confirmation. A message without a term is
+  // itself a confirmation, possibly of a shorter log, and is ignored.
   void Hear(consensus::NodeId from, consensus::Term term, const consensus::LogRoot& root) {
     if (term != consensus::Term()) waiting_[from] = {.asked = root.last, .told = consensus::Index()};
   }
 
-  // A question beyond `commit` is answered in parts. Under load the newest question is always beyond it.
+  // Confirms each request up to the commit index, and the rest in later calls. Partial answers are needed because,
+  // under load, the newest request is always ahead of `commit`.
   void Answer(consensus::Index commit, const RootAt& root_at, const Send& send) {
     for (auto& [node, question] : waiting_) {
       const consensus::Index last = std::min(question.asked, commit);
@@ -36,6 +38,7 @@ class ReleasedFollowers {
 
  private:
   struct Question {
+    // The index that the follower wants confirmed, and the highest index confirmed so far.
     consensus::Index asked, told;
   };
 

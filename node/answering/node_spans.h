@@ -1,5 +1,5 @@
 #pragma once
-// The conditions of all nodes in the last day, in memory.
+// Keeps an in-memory history of each node's condition, such as "leading" or "lagging", for the last 24 hours.
 
 #include <absl/base/thread_annotations.h>
 
@@ -18,7 +18,7 @@ namespace symbolon::node {
 class SpanKeeper {
  public:
   static constexpr uint64_t kKeptMs = 86'400'000;
-  static constexpr size_t kMostOfNode = 200;  // beyond that, a node's oldest spans are forgotten
+  static constexpr size_t kMostOfNode = 200;  // the span limit for each node; the oldest spans are dropped
   // A longer gap between two calls of Note means that this node was not running. No span covers that time.
   static constexpr uint64_t kLongestPauseMs = 5'000;
 

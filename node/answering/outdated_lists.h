@@ -1,6 +1,7 @@
 #pragma once
-// Finds out whether an office has changed a status on the ledger since it last gave this node a status list. That happens if
-// the node was away at the time, or if the office cannot sign.
+// Detects that this node's copy of a status list (an office's signed list of document statuses) is outdated, because
+// the office has since changed a status on the ledger. That happens if the node was unreachable at the time, or if the
+// office cannot sign a new list.
 
 #include <absl/status/statusor.h>
 
@@ -14,12 +15,12 @@ namespace symbolon::node {
 
 class OutdatedLists {
  public:
-  // `context` and `applying` must outlive it.
+  // `context` and `applying` must outlive this object.
   OutdatedLists(const Context* context, Applying* applying) : context_(context), applying_(applying) {}
 
-  // Notes that the agency's office has just given this list. It is thread-safe.
+  // Records that an office of the agency has just uploaded this list. Thread-safe.
   absl::Status NoteArrival(const std::string& agency, uint64_t list) const;
-  // Only one thread may call this. It reads at most 20,000 entries, and goes on at the next call.
+  // Only one thread may call this. Each call scans at most 20,000 ledger entries, and the next call resumes there.
   absl::StatusOr<bool> IsOutdated(uint64_t list);
 
  private:
@@ -27,7 +28,7 @@ class OutdatedLists {
 
   const Context* const context_;
   Applying* const applying_;
-  std::map<uint64_t, uint64_t> read_up_to_;  // by office
+  std::map<uint64_t, uint64_t> read_up_to_;  // the last ledger index scanned for each office
 };
 
 }  // namespace symbolon::node

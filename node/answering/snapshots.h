@@ -1,6 +1,7 @@
 #pragma once
-// The status snapshot as a node or mirror serves it (docs/specification/formats.md section 8.1). It is made at the first
-// request, and then kept up by the same updates that clients get.
+// Serves the status snapshot, which holds the status of all published records for offline use
+// (docs/specification/formats.md section 8.1). A node or mirror builds the snapshot at the first request, and keeps it
+// current with the same updates that clients get.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/statusor.h>
@@ -22,10 +23,11 @@ namespace symbolon::node {
 inline constexpr uint64_t kMaxUpdateEntries = 200'000;
 inline constexpr size_t kMaxUpdateChanges = 100'000;
 
-// Thread-safe. May wait for the disk. Errors are those of api::Backend::ReadSnapshot.
+// Thread-safe. Calls may block on disk I/O. They fail with OUT_OF_RANGE if too much has changed for an update, and with
+// UNAVAILABLE if this node is lagging.
 class Snapshots {
  public:
-  // `state`, `store` and `runtime` must outlive it.
+  // `state`, `store` and `runtime` must outlive this object.
   Snapshots(const SharedState* state, const storage::LedgerStore* store, Runtime* runtime,
             const Digest& network)
       : state_(state), store_(store), runtime_(runtime), network_(network) {}

@@ -1,5 +1,6 @@
 #pragma once
-// The client lists that a node has (ledger/members/client_list.h), in memory and in the folder clients/ of its data.
+// Stores a node's client lists, in memory and in the data folder's clients/. A client list holds an agency's admitted
+// and revoked client keys, and is signed by a steward, one of the agency's signatories (ledger/members/client_list.h).
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/statusor.h>
@@ -19,7 +20,8 @@ namespace symbolon::node {
 // Thread-safe.
 class HeldLists {
  public:
-  // The most lists kept of one steward while none covers another. The steward's next list covers them all.
+  // The maximum number of one steward's lists that do not supersede each other. The steward's next list supersedes them
+  // all.
   static constexpr size_t kMaxOfSteward = 4;
 
   struct Held {
@@ -29,22 +31,22 @@ class HeldLists {
   };
   using All = std::vector<std::shared_ptr<const Held>>;  // ascending by digest
 
-  // `disk` and `log` must outlive it.
+  // `disk` and `log` must outlive this object.
   HeldLists(storage::Disk* disk, Logger* log, std::string folder, const Digest& network)
       : disk_(disk), log_(log), folder_(std::move(folder)), network_(network) {}
 
-  // A damaged file is left out: the other nodes have the list.
+  // Loads the lists from disk. A damaged file is skipped, because other nodes can supply the list again.
   absl::Status Load();
 
   // Does not wait for the disk.
   std::shared_ptr<const All> all() const;
 
-  // Stores a list. Returns OK once it, or a list that covers it, is on disk. Fails with InvalidArgument if it does not count
-  // under these members, and with Unavailable if it may count later.
+  // Stores a list. Returns OK once the list, or a list that supersedes it, is on disk. Fails with InvalidArgument if
+  // the list is not valid under `members`, and with Unavailable if it refers to a newer version of the member registry.
   absl::Status Take(Bytes bytes, const ledger::Membership& members);
 
-  // Removes the lists that others cover. That of a former steward stays for its revocations, until a list counts that was
-  // signed at a later version of the registry.
+  // Removes superseded lists. A former steward's list is kept for its revocations, until the agency has a valid list
+  // that was signed at a later version of the registry.
   void Tidy(const ledger::Membership& members);
 
  private:

@@ -1,5 +1,6 @@
 #pragma once
-// Copies the client lists of one other node, which may lie. It says what to ask for next, and does no I/O but the disk's.
+// Copies the client lists (signed lists of admitted and revoked client keys) from one untrusted peer. The caller does
+// the network I/O: this class says what to request next, and stores the results on disk.
 
 #include <absl/status/statusor.h>
 
@@ -17,7 +18,8 @@ class ListCopier {
  public:
   explicit ListCopier(NamedClients* clients) : clients_(clients) {}
 
-  // Returns the digest of the list to ask for. An empty result asks for the index, with which each round begins.
+  // Returns the digest of the next list to request. An empty result means the peer's index of lists, which is the first
+  // request of each round.
   Bytes Next() const { return wanted_.empty() ? Bytes() : Bytes(View(wanted_.back())); }
   // Takes the answer to Next(). Returns nullopt while the round goes on, and OK once this node has all the peer's valid
   // lists.
@@ -30,8 +32,8 @@ class ListCopier {
   NamedClients* const clients_;
   std::vector<Digest> wanted_;
   absl::Status missed_;            // why a list was missed in this round
-  std::set<Digest> needless_;      // lists in the peer's index that are covered here, or do not count
-  uint64_t registry_version_ = 0;  // the version by which `needless_` was judged
+  std::set<Digest> needless_;      // the peer's lists that are superseded here, or invalid
+  uint64_t registry_version_ = 0;  // the member registry's version when `needless_` was computed
 };
 
 }  // namespace symbolon::node

@@ -1,5 +1,6 @@
 #pragma once
-// Asks every other node, every few seconds, for client lists that this one lacks.
+// Polls every other node, every few seconds, for the client lists (signed lists of admitted and revoked client keys)
+// that this node lacks.
 
 #include <absl/base/thread_annotations.h>
 
@@ -16,14 +17,14 @@
 
 namespace symbolon::node {
 
-// Only one thread may use it. Answers may arrive on any thread, even after it is destroyed.
+// Only one thread may use this object. Answers may arrive on any thread, even after the object is destroyed.
 class ListsFromPeers {
  public:
-  // All arguments must outlive it.
+  // All arguments must outlive this object.
   ListsFromPeers(Context* context, const Applying* applying, Others* others, NamedClients* clients)
       : context_(context), applying_(applying), others_(others), clients_(clients) {}
 
-  // Sends the requests that are due, and handles the answers. It does not wait for a peer.
+  // Sends the requests scheduled up to `now`, and handles the answers that have arrived. Never waits for a peer.
   void Turn(MonotonicTime now);
 
  private:
@@ -34,7 +35,7 @@ class ListsFromPeers {
   struct Link {
     explicit Link(NamedClients* clients) : copier(clients) {}
     ListCopier copier;
-    std::shared_ptr<Mailbox> asked;  // null: no question is open
+    std::shared_ptr<Mailbox> asked;  // receives the pending request's answer; null if none is pending
     MonotonicTime next = kAtOnce;
     bool compared = false;  // the lists were compared at least once since the start
   };

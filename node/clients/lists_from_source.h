@@ -1,7 +1,7 @@
 #pragma once
-// In a mirror: asks one source, every few seconds, for client lists that this mirror lacks, and every minute for revoked
-// document signers. Each source has its own thread, so one that is silent or withholds a list delays neither the others nor
-// the ledger.
+// Lets a mirror (a read-only replica) poll one upstream server: every few seconds for missing lists of client keys, and
+// every minute for revoked document signers. Each server is polled on a separate thread, so a server that hangs or
+// withholds a list delays neither the other servers nor the ledger's replication.
 
 #include <absl/status/statusor.h>
 
@@ -24,6 +24,7 @@ class ListsFromSource {
  private:
   ListsFromSource(Context* context, NamedClients* clients)
       : context_(context), clients_(clients), copier_(clients) {}
+  // Runs one polling step, and returns the time of the next step.
   MonotonicTime Turn();
   void CopyRevokedSigners();
   absl::StatusOr<Bytes> Read(const Bytes& digest);

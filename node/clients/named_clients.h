@@ -1,5 +1,6 @@
 #pragma once
-// Identifies who holds a certificate, by the lists of the agencies and by the ledger (docs/operating/clients.md).
+// Identifies a client from its TLS certificate, using the ledger and the agencies' signed client lists
+// (docs/operating/clients.md). A "named client" is admitted by such a list instead of the ledger.
 
 #include <absl/base/thread_annotations.h>
 
@@ -23,13 +24,14 @@ namespace symbolon::node {
 // Thread-safe.
 class NamedClients final : public api::ClientLists {
  public:
-  // `context` and `applying` must outlive it.
+  // `context` and `applying` must outlive this object.
   NamedClients(Context* context, const Applying* applying);
   absl::Status Load() { return held_.Load(); }
 
   // Call it periodically, from one thread. It may wait for the disk.
   void FollowMembers();
-  // Call it once this node has the lists that others took while it was down. Until then it admits no named client.
+  // Call it once this node has fetched the lists that it missed while it was down. Until then, named clients are
+  // refused.
   void SetCaughtUp() { caught_up_ = true; }
   bool caught_up() const { return caught_up_; }
   bool Has(const Digest& digest) const;
@@ -42,15 +44,15 @@ class NamedClients final : public api::ClientLists {
   absl::Status Put(Bytes list) override;
 
  private:
-  // What the decisions since the genesis say.
+  // Facts collected from all membership decisions since the network's founding.
   struct Past {
     MembershipViewPtr members;
     std::set<Digest> clients;                                 // all client keys that were ever registered
     std::map<std::pair<std::string, Bytes>, size_t> brought;  // the order in which agencies registered CAs
   };
   std::shared_ptr<const Past> PastOf(const MembershipViewPtr& members) const;
-  // Returns the agencies whose authority has issued the certificate, of those that claim its key. Whoever had the authority
-  // first is first.
+  // `claimants` are the agencies that list the certificate's key. Returns the claimants whose CA issued the
+  // certificate, in the order in which they registered that CA.
   std::vector<std::string> IssuersOf(std::string_view certificate, const std::set<std::string>& claimants,
                                      const MembershipViewPtr& members) const;
 
@@ -62,7 +64,8 @@ class NamedClients final : public api::ClientLists {
 
   mutable std::mutex mutex_;
   mutable std::shared_ptr<const Past> past_ ABSL_GUARDED_BY(mutex_);
-  // By the hash of an agency and a certificate: which of `authorities_` has issued it, or null.
+  // Caches which CA in `authorities_` issued a certificate, or null. The key is a hash of the agency and the
+  // certificate.
   mutable std::map<Digest, const api::AgencyAuthority*> issuers_ ABSL_GUARDED_BY(mutex_);
   mutable std::shared_ptr<const api::AgencyAuthorities> authorities_ ABSL_GUARDED_BY(mutex_);
 };

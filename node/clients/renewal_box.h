@@ -1,6 +1,7 @@
 #pragma once
-// Keeps the requests of clients for renewed certificates, and the answers of their authorities, until the other side fetches
-// them: two files for each key in the data folder's renewals/. The node's own certificate is renewed in the same way.
+// A mailbox for renewing TLS certificates. It stores a client's request until the CA's operator fetches it, and the new
+// certificate until the client fetches it. Each key has two files in the data folder's renewals/. The node's
+// certificate is renewed in the same way.
 
 #include <mutex>
 #include <optional>
@@ -14,7 +15,7 @@ namespace symbolon::node {
 
 class RenewalBox final : public api::Renewals {
  public:
-  // Both arguments must outlive it. `callers` says who is admitted.
+  // Both arguments must outlive this object. `callers` decides which clients are admitted.
   RenewalBox(Context* context, const api::Backend* callers) : context_(context), callers_(callers) {}
 
   absl::StatusOr<std::string> Renew(const api::Caller& caller, const Digest& key,

@@ -1,9 +1,9 @@
 #pragma once
-// Detects nodes that are catching up. Such a voter answers, but signs no new heads: it cannot take the place of one that
-// fails.
+// Detects nodes that are catching up with the ledger. Such a node answers, but signs no new heads (a head is the
+// ledger's size and Merkle root), so it cannot make up for a voter that fails.
 //
-// A node catches up while its newest final head lacks entries that were final ten calls of Look ago. Every node can see that
-// of every other, because they compare their heads (HeadComparer).
+// A node is catching up while its newest final (majority-signed) head lacks entries that were final ten calls of Look
+// ago. Every node can tell this about every other node, because nodes exchange their heads (HeadComparer).
 
 #include <algorithm>
 #include <cstdint>
@@ -18,18 +18,19 @@ class CatchUpWatch {
  public:
   explicit CatchUpWatch(uint64_t self) : self_(self) {}
 
-  // Another node has shown its newest head; size 0: it has none. `is_final`: a majority of the voters has signed it.
+  // Reports the size of another node's newest head, or 0 if it has no head. `is_final` says that a majority of the
+  // voters has signed the head.
   void OnShown(uint64_t node, uint64_t size, bool is_final) {
     Note(node, LacksForLong(size) || StandsStill(size, shown_[node]));
     if (size > 0) shown_[node] = size;
     if (!is_final) return;
     final_size_ = std::max(final_size_, size);
-    // What this node has missed while it was away counts at once.
+    // At the first report after a start, entries that this node missed while down count as lag without any delay.
     if (!has_heard_) std::fill(looks_.begin(), looks_.end(), final_size_);
     has_heard_ = true;
   }
-  // Reports an unreachable node. Its last head counts until it shows another, which on a slow link queues behind the entries
-  // that it lacks.
+  // Reports an unreachable node, which is then judged by its last known head. On a slow link, a newer head may be
+  // delayed by the transfer of the entries that the node lacks.
   void OnAway(uint64_t node) { Note(node, LacksForLong(shown_[node])); }
 
   // Call it once a second, with the size of this node's newest head.
@@ -48,7 +49,7 @@ class CatchUpWatch {
 
  private:
   static constexpr size_t kLooks = 10;
-  // A lag of up to this many entries is ignored: it ends before anybody could be told.
+  // A lag of up to this many entries is ignored, because it would be over before it could be reported.
   static constexpr uint64_t kFew = 16;
 
   bool Lacks(uint64_t size) const { return size < looks_.front() && looks_.front() - size > kFew; }

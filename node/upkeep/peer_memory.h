@@ -1,6 +1,6 @@
 #pragma once
-// Remembers across restarts how far each peer's disk has come, and which peers have come back from an older image.
-// Only a peer's own reports count, so no node can get another one shut out.
+// Detects peers that were rolled back to an older disk image, by remembering each peer's disk write counter across
+// restarts. Only a peer's reports about itself are used, so no node can get another node excluded.
 
 #include <absl/status/status.h>
 
@@ -20,7 +20,7 @@ class PeerMemory {
   // Reads the file, if there is one. `disk` must outlive the object.
   PeerMemory(storage::Disk* disk, std::string file);
 
-  // Takes a peer's reports in their order. Returns true if this one is the first to show an old image.
+  // Call it with each of a peer's reports, in order. Returns true for the first report that reveals a rollback.
   bool Hear(uint64_t node, const api::NodeReport& report);
   std::set<uint64_t> rolled_back() const;
   // Writes the file if anything has changed.
@@ -28,6 +28,7 @@ class PeerMemory {
 
  private:
   struct Known {
+    // How often the peer had written its storage::DurableMark file at its last start, and at its last report.
     uint64_t incarnation = 0, mark_writes = 0;
     bool is_rolled_back = false;
   };

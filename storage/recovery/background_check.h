@@ -1,7 +1,7 @@
 #pragma once
-// Checks a whole store in the background, a step at a time. It goes in rounds: first the indexes against RocksDB's
-// checksums, then the entries and tiles against their hashes (scrubber.h). Its position is stored, so a restart does not set
-// it back.
+// Checks a whole store for corruption in the background, a step at a time. Each round checks the indexes against
+// RocksDB's checksums, and then the ledger entries and Merkle tree tiles against their hashes (scrubber.h). The
+// position is stored, so the check resumes after a restart.
 
 #include <absl/status/status.h>
 
@@ -13,13 +13,13 @@
 
 namespace symbolon::storage {
 
-// Not thread-safe. `store` and `ledger` must outlive it.
+// Not thread-safe. `store` and `ledger` must outlive this object.
 class BackgroundCheck {
  public:
   BackgroundCheck(Store* store, const LedgerStore* ledger);
 
-  // Reads about `max_bytes`, or up to the end of the round. Damage is noted (Store::NoteDamage), and is no error here. An
-  // error says that the disk does not answer; the next step continues after that place.
+  // Checks about `max_bytes`, or up to the end of the round. Corruption is reported to Store::NoteDamage, and is not
+  // returned as an error. An error means that a disk read failed; the next step continues after the failed position.
   absl::Status Step(uint64_t max_bytes);
 
   // Returns the number of rounds completed since the start.
@@ -28,9 +28,12 @@ class BackgroundCheck {
   double progress() const;
 
  private:
+  // The position within the current round.
   struct Place {
-    uint64_t last_entry = 0;  // where the round ends: under load the ledger grows faster than it is read
-    uint8_t family = 0;       // the column family being read; one past the last stands for the entries
+    // The round's last entry. It is fixed in advance, because under load the ledger grows faster than it is checked.
+    uint64_t last_entry = 0;
+    // The column family being read. The value after the last family means the ledger entries.
+    uint8_t family = 0;
     Bytes key;
   };
 

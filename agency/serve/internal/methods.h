@@ -1,5 +1,5 @@
 #pragma once
-// All calls of the service, over gRPC or HTTP, and their metrics.
+// Dispatches the gRPC and HTTP calls of `symbolon serve` to their handlers, and keeps metrics about them.
 
 #include <absl/status/statusor.h>
 #include <google/protobuf/message.h>
@@ -26,10 +26,12 @@ struct Method {
   std::string grpc_path;  // "/symbolon.service.v1.Verifier/Verify"
   std::string http_path;  // "/v1/verify"
   bool is_post = true;
-  const Message* request = nullptr;  // prototypes
+  const Message* request = nullptr;  // the protobuf prototypes of the request and the reply
   const Message* reply = nullptr;
+  // Whether the method belongs to the gRPC service Registrar.
   bool uses_office = false;
-  app::Right right{};  // checked before the request is looked at, or a stored reply is given
+  // The permission that the caller needs. It is checked before the request is examined or a stored reply is returned.
+  app::Right right{};
   using Handler = std::function<absl::Status(Call&, const Message&, Message&)>;
   Handler run{};
 };
@@ -43,19 +45,20 @@ class Methods {
 
   // Finds a method by its gRPC or HTTP path. Returns null if there is none.
   const Method* Find(std::string_view path) const;
-  // `key` is an idempotency key from a header, or empty.
+  // Runs the method and updates the metrics. `key` is the idempotency key from a request header, or empty.
   absl::Status Answer(const Method& method, const Caller& caller, Message& request, std::string_view key,
                       Message& reply);
+  // Checks that the caller may open a verification stream.
   absl::Status AdmitStream(const Caller& caller);
-  // Verifies the papers that a stream has brought so far.
+  // Verifies the documents that have arrived on a stream so far.
   absl::Status VerifyStreamed(const Caller& caller, const pb::VerifyManyRequest& request,
                               pb::VerifyManyReply& reply);
 
   // Counts a call that was refused before it reached a method.
   void CountRefusal(absl::StatusCode code);
-  // Whether it can give verdicts: a node answers, or it has a snapshot.
+  // Whether the service can verify documents: a node is reachable, or an offline status snapshot is available.
   bool IsServing() const { return Health().ok(); }
-  // Returns why the service cannot give verdicts, or OK.
+  // Returns why the service cannot verify documents, or OK.
   absl::Status Health() const;
   // Returns the metrics in the text format of Prometheus.
   std::string Metrics();
@@ -65,14 +68,15 @@ class Methods {
   Methods(const ServiceOptions& options, pb::State fixed, app::Application& application);
   void AddAll();
   void Add(const char* name, app::Right right, Method::Handler run);
-  // Adds a method that is nothing but this operation.
+  // Adds a method whose messages have the same field names as the request and the reply of `Operation`.
   template <typename Operation>
   void Add(const char* name);
-  // Adds a method that translates for this operation.
+  // Adds a method whose handler `translate` converts between the messages and `Operation`.
   template <typename Operation, typename Calls, typename Request, typename Reply>
   void Add(const char* name, Calls& calls, absl::Status (Calls::*translate)(Call&, const Request&, Reply&));
   absl::Status Run(const Method& method, const Caller& caller, const Message& request, Message& reply);
-  // Opens the office's stored replies at their first use, because the database may be down at the start.
+  // Returns the store of Registrar replies, which answers retried calls. The store is opened at its first use, because
+  // the database may be down at startup.
   absl::StatusOr<app::StoredReplies*> OfficeReplies();
   void CountVerdicts(const Message& reply);
 
@@ -80,7 +84,9 @@ class Methods {
   bool has_office_ = false;
   std::shared_ptr<app::StoredReplies> replies_;
   absl::Mutex replies_mutex_;
-  std::shared_ptr<app::StoredReplies> office_replies_;  // `replies_`, unless the vault is on a server
+  // Equals `replies_`, unless the office keeps its records on a database server.
+  std::shared_ptr<app::StoredReplies> office_replies_;
+  // Limits the number of concurrent Registrar calls.
   Turns seats_{"calls to the office", kMaxOfficeCalls, 0};
   VerifierCalls verifier_;
   RegistrarCalls registrar_;

@@ -1,5 +1,5 @@
 #pragma once
-// What a service is started with, besides its application.
+// The startup options of `symbolon serve`, the gRPC and HTTP API for other software.
 
 #include <cstdint>
 #include <string>
@@ -9,7 +9,7 @@
 
 namespace symbolon::serve {
 
-// The name under which the office's log has what callers do.
+// The name under which the office's audit log records the actions of the service's callers.
 inline constexpr char kConnector[] = "serve";
 // How long a change is retried while the network is unreachable.
 inline constexpr int kOfficeRetryMs = 20'000;
@@ -23,16 +23,21 @@ struct ServiceOptions {
   // The TLS certificate and key, in PEM. Without them, the service listens on loopback only.
   std::string certificate_file = {};
   std::string private_key_file = {};
-  // These say who may call; at least one is required. A token file that does not exist is made, with one new token.
+  // Callers authenticate with a token or a client certificate, so at least one of these two files is required. A
+  // missing token file is created with one new token.
   std::string token_file = {};
   std::string client_ca_file = {};
-  bool only_named_tokens = false;    // needs neither file; the vault's named tokens count in any case
+  // Allows starting without either file. Personal tokens from `symbolon clerk token` are accepted in any case.
+  bool only_named_tokens = false;
   uint32_t calls_per_second = 2000;  // the rate limit for each caller
 
-  std::string for_office = {};  // the code of the office for which callers without a name act
+  // The code of the office on whose behalf callers without a personal log-in act.
+  std::string for_office = {};
 
-  std::vector<app::File> csca = {}, crl = {};  // for chips
-  uint64_t keep_years = 0;                     // the retention period of what callers publish; 0: unlimited
+  // The country signing CAs and the revocation lists with which passport chips are verified.
+  std::vector<app::File> csca = {}, crl = {};
+  // How many years published records are retained. 0 means no limit.
+  uint64_t keep_years = 0;
   std::string templates = {};
 };
 

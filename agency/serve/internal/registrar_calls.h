@@ -1,5 +1,6 @@
 #pragma once
-// The methods of the service Registrar (proto/service/service.proto) that need more translation than equal field names.
+// Handlers for the methods of the gRPC service Registrar (proto/service/service.proto) whose messages cannot be
+// converted just by matching field names.
 
 #include <absl/status/statusor.h>
 
@@ -11,7 +12,7 @@
 
 namespace symbolon::serve::internal {
 
-// Thread-safe. Calls that arrive together share a batch.
+// Thread-safe. Concurrent calls are published in one batch.
 class RegistrarCalls {
  public:
   explicit RegistrarCalls(ServiceOptions options) : options_(std::move(options)) {}
@@ -34,9 +35,11 @@ class RegistrarCalls {
   absl::StatusOr<app::ReportWithCertificates> CertificatesOf(const pb::CertificateOptions& wanted) const;
 
   const ServiceOptions options_;
+  // Separate concurrency limits, so that neither partner agencies nor the agency's public wallet server can keep the
+  // office's other callers waiting.
   Turns finds_{"searches by number", kFindsAtOnce, kMaxOfficeCalls};
-  Turns notices_{"notices", 2, kMaxSlowWaiting};  // partners must not keep the office's own callers waiting
-  Turns offers_{"offers to wallets", kWalletCallsAtOnce, kMaxSlowWaiting};  // nor must the wallet front
+  Turns notices_{"notices", 2, kMaxSlowWaiting};
+  Turns offers_{"offers to wallets", kWalletCallsAtOnce, kMaxSlowWaiting};
 };
 
 }  // namespace symbolon::serve::internal

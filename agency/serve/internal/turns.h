@@ -22,9 +22,10 @@ class Turns {
       ++turns->free_;
     }
   };
+  // Holds one slot of the semaphore, and releases the slot when destroyed.
   using Turn = std::unique_ptr<Turns, GiveBack>;
 
-  // `work` names the calls in an error.
+  // `work` describes the calls in error messages. `at_once` calls may run, and `may_wait` more may queue.
   Turns(std::string work, int at_once, int may_wait)
       : work_(std::move(work)), free_(at_once), seats_(may_wait) {}
 
@@ -48,6 +49,7 @@ class Turns {
   const std::string work_;
   absl::Mutex mutex_;
   int free_ ABSL_GUARDED_BY(mutex_);
+  // The number of calls that can still join the queue.
   int seats_ ABSL_GUARDED_BY(mutex_);
 };
 

@@ -1,5 +1,5 @@
 #pragma once
-// The service Verifier of proto/service/service.proto.
+// Handlers for the methods of the gRPC service Verifier (proto/service/service.proto).
 
 #include <absl/status/status.h>
 
@@ -17,7 +17,8 @@ absl::Status NoTrustDataError();
 // Thread-safe.
 class VerifierCalls {
  public:
-  // `fixed` is the part of the state that never changes. `application` begins to sync, and must outlive this.
+  // `fixed` is the constant part of GetState's reply. The constructor makes `application` start syncing with its node.
+  // `application` must outlive this object.
   VerifierCalls(ServiceOptions options, pb::State fixed, app::Application& application);
 
   absl::Status Verify(Call& call, const pb::VerifyRequest& request, pb::Verdict& reply);
@@ -28,6 +29,7 @@ class VerifierCalls {
   absl::Status VerifyWallet(Call& call, const pb::WalletTicket& request, pb::VerifyWalletReply& reply);
   absl::Status GetState(pb::State& reply);
 
+  // These return the object that syncs with the node in the background, and its current state.
   const offline::PostLink& post_link() const { return link_; }
   offline::LinkState link() const { return link_.state(); }
 
@@ -41,9 +43,12 @@ class VerifierCalls {
   const pb::State fixed_;
   const std::string trust_file_;
   const offline::PostLink& link_;
+  // The concurrency limit for checks of QR codes.
   Turns for_codes_;
-  Turns for_asking_;  // other states may be slow to answer
-  Turns for_wallets_{"calls about wallets", kWalletCallsAtOnce, kWalletCallsAtOnce};  // and so may the front
+  // Passports, traveller lists and look-ups have a separate limit, because other states may be slow to answer.
+  Turns for_asking_;
+  // Wallet calls have a separate limit too, because the agency's public wallet server may be slow.
+  Turns for_wallets_{"calls about wallets", kWalletCallsAtOnce, kWalletCallsAtOnce};
 };
 
 }  // namespace symbolon::serve::internal

@@ -1,6 +1,9 @@
 #pragma once
-// Compares the columns that a mapping does not read with those of the table that it was made for
-// (docs/specification/office.md, "Later exports").
+// Detects changes in the columns that a mapping file does not read, compared with the table that the mapping was made
+// for. Such a column may have begun to mark rows as cancelled (docs/specification/office.md, "Later exports").
+//
+// A column's "codes" summarise its content without personal data: checksums of its texts, and any words that mean "not
+// valid". A "proposal" is an automatically generated mapping with questions for the user.
 
 #include <absl/container/flat_hash_map.h>
 
@@ -12,15 +15,16 @@
 
 namespace symbolon::office {
 
-// Returns the checksum of a canonical text, and its words that mean "not valid".
+// Returns the codes for the normalised text of one cell.
 ColumnCodes CodesOfText(const std::string& text);
-// Whether an answer about the `known` codes holds for all of these.
+// Whether `known` includes all of `codes`, directly or by wildcard, so that the user's earlier answer still applies.
 bool CoversCodes(const ColumnCodes& known, const ColumnCodes& codes);
 
-// Whether a proposal has to ask about this unused column, in spite of what the office has answered before. With no
-// earlier answers, only words for "not valid" count here.
+// Whether the user must be asked about this unused column despite any earlier answers. Without earlier answers, the
+// result is true only if the column contains a word for "not valid".
 bool HasUnansweredStatus(const SampleColumn& column, size_t rows, const ProposalOptions& options);
-// Sets Proposal::known_columns, after all questions are raised. `as_read` still has the placeholders.
+// Sets Proposal::known_columns. Call it after all questions were added. `as_read` holds the columns before placeholders
+// such as "N/A" were cleared.
 void DescribeColumns(const std::vector<SampleColumn>& as_read, const ProposalOptions& options,
                      Proposal& proposal);
 
@@ -30,27 +34,30 @@ struct ColumnChange {
   std::string column{};
   size_t position = 0;
   ColumnCodes codes{};
-  uint64_t first_line = 0;  // the first line with an unexplained text; 0 if there is none
-  std::vector<std::pair<uint64_t, uint64_t>>
-      new_rows{};  // the place and line of each new record with such a text
+  // The first line with a text that the mapping does not account for, or 0.
+  uint64_t first_line = 0;
+  // For each new record with such a text: the `place` that was passed to ColumnWatch::See, and the line.
+  std::vector<std::pair<uint64_t, uint64_t>> new_rows{};
 };
 
-// Follows one reading of a table. It keeps a few hundred texts of each unread column. Not thread-safe.
+// Finds the column changes during one pass over a table. Keeps a few hundred texts of each unread column. Not
+// thread-safe.
 class ColumnWatch {
  public:
-  // `read` has the positions of the mapping's columns. All three must outlive this object.
+  // `read` has the positions of the columns that the mapping reads. All arguments must outlive this object.
   ColumnWatch(const Mapping& mapping, const std::vector<std::string>& header,
               const std::unordered_map<std::string, size_t>& read)
       : mapping_(mapping), header_(header), read_(read) {}
 
-  // Takes each row that counts as valid. `is_new` says that it would become a new record.
+  // Call it for each row whose status is valid. `place` identifies the row in ColumnChange::new_rows. `is_new` says
+  // that the row would become a new record.
   void See(const TableRow& row, uint64_t place, bool is_new);
   // Call it once, after the last row.
   std::vector<ColumnChange> Finish();
 
  private:
   struct Text {
-    size_t index = SIZE_MAX;  // in SampleColumn::values, if it is there
+    size_t index = SIZE_MAX;  // the index in SampleColumn::values, or SIZE_MAX if absent
     bool is_blank = false, is_explained = true;
   };
   struct Column {
@@ -58,7 +65,8 @@ class ColumnWatch {
     ColumnChange change{};
     ColumnCodes known{};
     absl::flat_hash_map<std::string, Text> texts{};
-    bool has_status_shape = true;  // judged when `texts` becomes full
+    // Whether the column looks like a status column. This is decided when `texts` reaches its size limit.
+    bool has_status_shape = true;
   };
   void Widen(size_t width);
   Text Learn(Column& column, const std::string& cell) const;

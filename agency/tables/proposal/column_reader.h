@@ -1,6 +1,6 @@
 #pragma once
-// The reader of tables that come without a mapping: people to look up, clerks and offices. It finds the encoding, the sheet
-// and the header as a proposal does, checks cells as the importer does, and accounts for the columns that nobody uses.
+// Reads tables that have no mapping file: people to look up, clerks and offices. It detects the encoding, the sheet and
+// the header, checks cells for damage as an import does, and reports unused columns.
 
 #include <map>
 
@@ -10,35 +10,40 @@
 
 namespace symbolon::office {
 
+// What the user is told after a table was read.
 struct TableAccount {
-  std::vector<std::string> unused{};    // the columns that have a text, but were not read
-  std::vector<std::string> warnings{};  // the first 20; they quote nothing but placeholders
+  std::vector<std::string> unused{};  // the columns that have a text, but were not read
+  // The first 20 warnings. They quote no cell values, except placeholders such as "NA".
+  std::vector<std::string> warnings{};
 };
 
 struct CheckedRow : TableRow {
-  std::string fault;  // why the used cells cannot be read, without their texts; empty if they can
+  // Why the used cells cannot be read, or empty if they can. The message quotes no cell values.
+  std::string fault;
 };
 
-// Returns InvalidArgument with the options that answer the questions, if there are any.
+// Returns OK if there are no questions. Otherwise returns InvalidArgument, and lists the --answer options to add.
 absl::Status DemandAnswers(const std::vector<Question>& questions);
 
 class ColumnReader {
  public:
-  // `file` must outlive the result, and is read twice. Fails as ReadTableSample does.
+  // `file` must outlive the result, and is read twice. Fails with InvalidArgument if the file is not a table, exceeds a
+  // limit, or has no header.
   static absl::StatusOr<ColumnReader> Open(const TableFile& file, const Answers& answers,
                                            const HeaderScore& score);
 
   const TableSample& sample() const { return sample_; }
-  // Has the cells of a column checked. Call it before the first row.
+  // Marks a column as used, so that Next checks its cells. Call it before the first row.
   void Use(size_t column, CellContent content);
   size_t used_columns() const { return used_.size(); }
   void Warn(std::string sentence);
 
-  // Gives one trimmed field for each column of the sample. A line that lacks its last cells has a doubt, but no fault.
-  // Returns false at the end, and InvalidArgument if the rest of the file cannot be read.
+  // Reads the next row, with one trimmed field for each column of the sample. If trailing cells are missing, it sets
+  // `row.doubt`, but not `row.fault`. Returns false at the end, and InvalidArgument if the rest of the file is
+  // unreadable.
   absl::StatusOr<bool> Next(CheckedRow& row);
 
-  // These two are complete after the last row. The columns are by position, and have their first few hundred texts.
+  // Call these two after the last row. unused() maps the position of each unused column to its first few hundred texts.
   const std::map<size_t, SampleColumn>& unused() const { return unused_; }
   TableAccount Account() const;
 

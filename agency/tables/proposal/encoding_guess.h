@@ -1,5 +1,5 @@
 #pragma once
-// The encoding of a CSV file that does not declare one.
+// Guesses the character encoding of a CSV file.
 
 #include <absl/status/statusor.h>
 
@@ -14,11 +14,11 @@ namespace symbolon::office {
 
 struct EncodingGuess {
   std::string encoding = "utf-8";
-  std::optional<Question> question{};  // set if the file does not show its encoding
-  std::vector<std::string> as_good{};  // the encodings that give words as well as the guess does
+  std::optional<Question> question{};  // a question for the user, if the encoding is uncertain
+  std::vector<std::string> as_good{};  // the encodings that yield equally plausible words
 };
 
-// Any encoding that a mapping file may declare is taken as an answer.
+// The user's answer in `answers` overrides the guess. It may name any encoding that a mapping file allows.
 absl::StatusOr<EncodingGuess> GuessEncoding(const TableFile& file, const Answers& answers);
 
 }  // namespace symbolon::office

@@ -1,5 +1,5 @@
 #pragma once
-// A table of people who are looked for. It needs no mapping file: headings and cells are read as a proposal would read them.
+// Reads a table of people to look up. No mapping file is needed: the meaning and the format of each column are guessed.
 
 #include <absl/status/statusor.h>
 
@@ -13,19 +13,21 @@ namespace symbolon::office {
 
 class PeopleTable {
  public:
-  // Reads the columns that have the name of an attribute, and those in which a proposal finds one of the `needed` attributes
-  // or the expiry date. `file` must outlive the result. Fails with InvalidArgument if it is no table, or if an unused column
-  // may be needed.
+  // Uses the columns that are named after an attribute, and the columns that seem to hold a `needed` attribute or the
+  // expiry date. `file` must outlive the result. Fails with InvalidArgument if the file is not a table, or if a needed
+  // attribute was not found but may be in an unused column.
   static absl::StatusOr<PeopleTable> Open(const TableFile& file, const identity::RecordType& type,
                                           const std::vector<std::string>& needed, const Answers& answers,
                                           const FindProvinces& find_provinces = {});
 
-  // While any question is open, rows may be misread.
+  // Returns the questions that the user has yet to answer. Until then, rows may be misread.
   const std::vector<Question>& open_questions() const { return questions_; }
-  // Sets `attributes` to "birth_date=2024-01-12" and so on, or to none if the row cannot be read. False at the end.
+  // Reads the next row into `attributes`, as texts such as "birth_date=2024-01-12". An unreadable row leaves
+  // `attributes` empty. Returns false at the end.
   absl::StatusOr<bool> Next(uint64_t& line, std::vector<std::string>& attributes);
   // Returns why the last row cannot be read, without quoting its values, or an empty string.
   const std::string& fault() const { return row_.fault; }
+  // Returns the unused columns and the warnings.
   TableAccount Account() const { return reader_.Account(); }
 
  private:
@@ -36,7 +38,7 @@ class PeopleTable {
 
   void Use(ProposedField field, const Proposal& proposal, bool is_guessed);
   bool Has(std::string_view attribute) const;
-  // Whether any row has the name, in either form.
+  // Whether any row has a value for this name attribute, in its original or its Latin spelling.
   bool Fills(std::string_view name) const;
 
   ColumnReader reader_;

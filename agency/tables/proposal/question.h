@@ -1,6 +1,6 @@
 #pragma once
-// What a table does not show, and a person has to say. Each step of a proposal either has evidence for its reading, or
-// raises a question.
+// Questions that the user must answer when a table is ambiguous. The code that proposes a mapping from columns to
+// attributes asks a question wherever it lacks evidence.
 
 #include <absl/status/statusor.h>
 
@@ -15,48 +15,72 @@ namespace symbolon::office {
 // The answers, keyed by the id of their question.
 using Answers = std::map<std::string, std::string>;
 
-// Reads "ID=ANSWER", as a person gives it. InvalidArgument if it is no id of any question.
+// Parses the user's "ID=ANSWER" into `answers`. Fails with InvalidArgument if ID is not a valid question id.
 absl::Status AddAnswer(const std::string& said, Answers& answers);
-// All answers to a question. Only "unused" takes several, which `Answers` and Question::answer hold as lines.
+// Returns all answers to a question. Only the question "unused" can have several. `Answers` and Question::answer store
+// them one per line.
 std::vector<std::string> AnswersTo(const std::string& id, const Answers& answers);
 
 struct Question {
+  // Each comment gives the form of the question's id, what is asked, and the possible answers.
   enum class Kind : uint8_t {
-    kSheet,     // "sheet": which one has the records?
-    kEncoding,  // "encoding"
-    kDate,      // "date:COLUMN": a format, and after a space its calendar; or "other"
-    kSex,       // "sex:TEXT": M, F or X; or "wrong"
-    kNone,      // "none:COLUMN:TEXT": does the text mean that there is no value? "yes" or "no"
-    kJoin,      // "join:ATTRIBUTE": "all" of the columns, unless they are two spellings; or the name of one
-    kType,      // "type": which type do the records have?
-    kUnused,    // "unused": "none", "status:COLUMN" or "event:COLUMN"
-    kStatus,    // "status:COLUMN:TEXT": one of kRowStatusNames
-    kHeading,   // "heading:TEXT": whose are the columns below it? "self", "mother", ..., or "other"
-    kZone,  // "zone:COLUMN": the offset from UTC at which its times are midnights; "+00:00" if they are none
-    kAttribute,  // "attribute:NAME": the column that has it, "all:VALUE" for a constant, or "none"
-    kValue,      // "value:ATTRIBUTE:TEXT": a code, or "wrong"
-    kEstimated,  // "estimated:TEXT": does the text mark an estimated date? "yes" or "no"
-    kTitles,     // "titles": "remove" the titles and remarks in names, or "keep" them
+    // "sheet": which sheet has the records?
+    kSheet,
+    // "encoding": which character encoding does the file have?
+    kEncoding,
+    // "date:COLUMN": how are dates written? A format, a space and a calendar; or "other"
+    kDate,
+    // "sex:TEXT": which sex does the text mean? M, F, X or "wrong"
+    kSex,
+    // "none:COLUMN:TEXT": does the text mean that there is no value? "yes" or "no"
+    kNone,
+    // "join:ATTRIBUTE": which columns make up the attribute? One column's name, or "all" unless the columns are two
+    // spellings of the same value
+    kJoin,
+    // "type": which type do the records have?
+    kType,
+    // "unused": does an unused column matter? "none", "status:COLUMN" or "event:COLUMN"
+    kUnused,
+    // "status:COLUMN:TEXT": which status does the text mean? "valid", "suspended", "leave_out" or "revoked"
+    kStatus,
+    // "heading:TEXT": whom do the columns below this heading describe? "self", "mother", ..., or "other"
+    kHeading,
+    // "zone:COLUMN": at which UTC offset are the column's times midnight? "+00:00" if they are not shifted midnights
+    kZone,
+    // "attribute:NAME": which column has the attribute? A column, "all:VALUE" for a constant, or "none"
+    kAttribute,
+    // "value:ATTRIBUTE:TEXT": which code does the text stand for? A code, or "wrong"
+    kValue,
+    // "estimated:TEXT": does the text mark an estimated date? "yes" or "no"
+    kEstimated,
+    // "titles": "remove" the titles and remarks in names, or "keep" them
+    kTitles,
     // The remaining kinds concern lists of travellers.
-    kColumn,  // "column:number", "column:state", "column:expiry": a column, "none", or the state of all rows
-    kState,   // "state:TEXT": a state's code, or "unknown"
-    kNationality,  // "nationality": does it stand in for an issuing state that is missing? "yes" or "no"
+    // "column:number", "column:state", "column:expiry": which column has this detail of the document? A column, "none",
+    // or one issuing state for all rows
+    kColumn,
+    // "state:TEXT": which state does the text name? A state's code, or "unknown"
+    kState,
+    // "nationality": should the nationality replace a missing issuing state? "yes" or "no"
+    kNationality,
   };
   struct Choice {
     std::string answer;
-    std::string reads{};  // what the table's text is with this answer, if that helps. Personal data
+    // An optional preview of how the table's text is read with this answer. It is personal data.
+    std::string reads{};
   };
 
   Kind kind = Kind::kSheet;
   std::string id;
-  std::string column{};  // several are joined by " + "
-  std::string text{};    // as it was read. Personal data
+  std::string column{};  // the column's name, or several names joined by " + "
+  std::string text{};    // the text in question, as read from the table; personal data
   std::vector<Choice> choices{};
-  std::string answer{};      // what the proposal goes by; empty if there is not even a guess
-  bool open = true;          // nobody has answered it yet
-  bool is_required = false;  // while it is open, no source publishes anything
+  std::string answer{};  // the user's answer, or else a guess; empty if there is neither
+  bool open = true;      // true until the user answers
+  // If true, nothing is published from any source until the question is answered.
+  bool is_required = false;
 
-  // Takes the answer that has its id, if there is one. InvalidArgument if that is none of the choices.
+  // Applies this question's answer from `answers`, if any. Fails with InvalidArgument if the answer is not a choice.
   absl::Status Take(const Answers& answers);
   bool Offers(std::string_view choice) const;
   std::string_view kind_name() const;

@@ -1,5 +1,6 @@
 #pragma once
-// What the letters and digits in a column of sexes stand for. "M" is a man in most registers, and "mujer" in some.
+// Guesses what the letters and digits in a column of sexes mean. "M" is male in most registers, but "mujer" (woman) in
+// some.
 
 #include <set>
 #include <string>
@@ -9,8 +10,8 @@
 
 namespace symbolon::office {
 
-// Sets the translations of the codes in `sexes`, whose words are translated already. Returns the texts for which that is
-// a guess, or which have none. `language` is that of the table, and may be empty.
+// `sexes` maps cell texts to sexes, with whole words already translated. This function fills in the one-character
+// codes. Returns the texts whose translation is uncertain or missing. `language` is the table's language, or empty.
 std::set<std::string> GuessSexCodes(Translations& sexes, const std::string& language);
 
 }  // namespace symbolon::office

@@ -1,5 +1,5 @@
 #pragma once
-// Reads a state's tables of offices and of clerks. A fault in any row refuses the whole table, with InvalidArgument.
+// Reads a state's tables of offices and of clerks. An error in any row fails the whole table with InvalidArgument.
 
 #include <array>
 
@@ -9,7 +9,7 @@ namespace symbolon::office {
 
 struct ListRow {
   uint64_t line = 0;
-  std::array<std::string, 3> cells{};  // as CanonicalText() gives them
+  std::array<std::string, 3> cells{};  // normalised by CanonicalText()
   bool has_left = false;               // a status column says that this clerk has left
 };
 
@@ -19,10 +19,11 @@ struct StaffTable {
   TableAccount account{};
 };
 
-// The cells are code, name and parent. OpenCRVS's id and partOf will do.
+// Each row's cells are the office's code, name and parent office. OpenCRVS's columns id and partOf are accepted too.
 absl::StatusOr<StaffTable> ReadOffices(ByteView file, const Answers& answers, size_t most_rows);
 
-// The cells are name, office and role. If another column may be a status, each of its texts needs an answer.
+// Each row's cells are the clerk's name, office and role. If another column looks like a status, `answers` must say
+// what each of its texts means.
 absl::StatusOr<StaffTable> ReadClerks(ByteView file, const Answers& answers, size_t most_rows);
 
 }  // namespace symbolon::office

@@ -11,17 +11,19 @@
 
 namespace symbolon::office {
 
-// Whether a person has to be asked about a column that nothing reads. It goes by `name`, `values` and `filled`, of a table
-// with `rows` rows. Of a column with many texts, the first few hundred are enough. An empty column is no status.
+// Whether an unused column looks like a status column, so that the user must be asked about it. It uses the column's
+// `name`, `values` and `filled`; the first few hundred distinct values are enough. `rows` is the table's row count.
+// Returns false for an empty column.
 bool MayBeStatus(const SampleColumn& column, size_t rows);
-// This overload also uses the column's `facts`. `column` has its cells before any placeholder was emptied.
+// This overload also uses the column's `facts`. `column` must still contain its placeholders, such as "N/A".
 bool MayBeStatus(const SampleColumn& column, const ColumnFacts& facts, size_t rows);
 
 using CountedTexts = std::vector<std::pair<std::string, size_t>>;
 
-// Returns the texts of a status column that each need an answer, as a StatusMapping has them, and in how many rows they are.
+// Returns the texts of a status column whose meaning the user must give, each with its row count. The texts have the
+// form that StatusMapping uses.
 CountedTexts StatusTextsOf(const SampleColumn& column, const ColumnFacts& facts, size_t rows);
-// Returns what the vocabulary takes the text for. It is only a guess.
+// Guesses the status that a text means, from the built-in word lists.
 std::optional<RowStatus> KnownStatus(const std::string& text);
 // Whether a cell has a known word such as "cancelled".
 bool HasWordForInvalid(const SampleColumn& column);

@@ -22,10 +22,10 @@ class CellFormat {
   explicit CellFormat(std::string_view code);
   static CellFormat BuiltIn(uint32_t id);
 
-  // Sets `text` to the number as the cell shows it, but never rounded, and a date in the form of ISO 8601. A number
-  // of more than 15 digits has lost its last ones, and is written with an exponent.
+  // Sets `text` to the number as the cell displays it, but without rounding, and with dates in ISO 8601. A number of
+  // more than 15 digits has lost precision, and is written with an exponent.
   CellKind Show(double value, identity::DayCount days, std::string& text) const;
-  // Sets `text` to a text as the cell shows it: "B-"@ puts B- before it.
+  // Adds the format's prefix and suffix to the value of a text cell. For example, the format "B-"@ prepends B-.
   void Frame(std::string& text) const;
 
  private:
@@ -34,11 +34,11 @@ class CellFormat {
 
   enum class Date : uint8_t { kNo, kYear, kMonth, kDay };  // the smallest part that is shown
   Date date_ = Date::kNo;
-  std::string digits_;                     // '0' or '#' for each place before the decimal point
-  std::vector<std::string> literals_{""};  // before each of these places, and after the last
+  std::string digits_;                     // '0' or '#' for each digit before the decimal point
+  std::vector<std::string> literals_{""};  // the fixed text before each digit, and after the last digit
   size_t decimals_ = 0;
   std::string before_text_, after_text_;
-  // "[<=9999]0000;00-0000": numbers outside of this range have the format that follows.
+  // The range of a conditional format such as "[<=9999]0000;00-0000". Numbers outside the range use `otherwise_`.
   double least_ = -HUGE_VAL, most_ = HUGE_VAL;
   std::shared_ptr<const CellFormat> otherwise_;
 };

@@ -1,5 +1,5 @@
 #pragma once
-// Headings that stand above several columns, as "Mother" above "Age" and "Nationality".
+// Finds group headings, which span several columns, such as "Mother" above "Age" and "Nationality".
 
 #include <span>
 #include <string>
@@ -10,11 +10,12 @@
 
 namespace symbolon::office {
 
-// Whether a row may have headings: a few words each, and no labels or dates of a title.
+// Whether a row may consist of group headings: each cell has only a few words, and is neither a date nor a label with a
+// colon.
 bool MayHaveHeadings(const std::vector<std::string>& cells);
 
-// Puts the headings of `cells`, which stand in `line`, in front of those that `groups` has. Without merged cells, a heading
-// reaches to the next one.
+// Prepends the headings in `cells`, the row at `line`, to each column's heading in `groups`. If the row has no merged
+// cells, each heading extends to the next heading.
 void AddHeadings(const std::vector<std::string>& cells, uint64_t line, std::span<const MergedCells> merged,
                  std::vector<ColumnGroup>& groups);
 

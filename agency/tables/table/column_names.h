@@ -1,6 +1,5 @@
 #pragma once
-// Names for columns that have none of their own: "column 7" if the header's cell is empty, and "Surname (2)" for the second
-// of the same name.
+// Gives every column a unique name: "column 7" if its header cell is empty, and "Surname (2)" for the second "Surname".
 
 #include <string>
 #include <string_view>
@@ -8,7 +7,8 @@
 
 namespace symbolon::office {
 
-// The first column of a file of refused rows begins with this sign. It is not counted.
+// In an exported file of rejected rows, the first column gives the reasons, and its name begins with this sign. That
+// column is skipped when columns are numbered.
 inline constexpr std::string_view kReasonsSign = "⚠";
 
 // Returns a unique name for each of the header's names. Names that occur once are unchanged.

@@ -1,5 +1,5 @@
 #pragma once
-// Tells a file that was cut off in its last value from one that only lacks its last line end.
+// Distinguishes a file that was truncated within its last value from a file that only lacks the final newline.
 
 #include <algorithm>
 #include <cstdint>
@@ -8,6 +8,7 @@
 
 namespace symbolon::office {
 
+// Collects the values of the last column, so that the file's final value can be compared with them.
 class LastValues {
  public:
   // Remembers the last value of a complete row.
@@ -17,8 +18,8 @@ class LastValues {
     if (some_.size() < kMostKept && value.size() <= kLongestKept) some_.insert(value);
   }
 
-  // Whether `value` looks truncated: it is a prefix of another value, or shorter than all others. For a word, shortness
-  // counts only after many rows, because among a few words one is always the shortest.
+  // Whether `value` looks truncated: it is a prefix of another value, or shorter than all others. For a value without
+  // digits, the length test needs many rows, because in a small sample a word may be the shortest by chance.
   bool LooksCut(const std::string& value) const {
     if (rows_ == 0 || some_.contains(value)) return false;
     const bool is_word = !value.empty() && value.find_first_of("0123456789") == std::string::npos;

@@ -1,5 +1,5 @@
 #pragma once
-// The encodings that a file shows beyond doubt.
+// Detects UTF-8 and UTF-16 from the first bytes of a file.
 
 #include <string>
 
@@ -7,8 +7,8 @@
 
 namespace symbolon::office {
 
-// Returns the encoding of a text that begins with `start`. It is `declared`, unless somebody has evidently saved the file
-// again as UTF-8 or UTF-16. Code pages cannot be told apart like this (proposal/encoding_guess.h).
+// Returns UTF-8 or UTF-16 if `start`, the beginning of the file, clearly has that encoding, and otherwise `declared`.
+// Legacy code pages can only be guessed (proposal/encoding_guess.h).
 std::string EvidentEncoding(ByteView start, const std::string& declared);
 
 }  // namespace symbolon::office

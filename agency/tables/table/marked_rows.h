@@ -1,6 +1,6 @@
 #pragma once
-// Finds the rows of a workbook that somebody has marked: with a note, or with another colour than the rest of the column
-// has. Regular stripes mark nothing.
+// Finds the rows of a workbook that somebody has highlighted with a cell comment, or with a colour that differs from
+// the rest of the column. Regularly alternating row colours are ignored.
 
 #include <map>
 #include <set>
@@ -22,17 +22,18 @@ class MarkedRows {
     uint64_t cells = 0;
     std::vector<uint64_t> lines{};
   };
-  // A band is a run of cells with one colour. It is regular if it is as high as the one before it.
+  // A band is a run of cells with one colour. A band is regular if it has as many rows as the previous band.
   struct Column {
     std::map<uint32_t, Colour> colours{};
     uint32_t last = 0;
     uint64_t cells = 0, height = 0, height_before = 0, ended_bands = 0, regular_bands = 0;
 
-    // Returns its colours, the most frequent first.
+    // Returns the column's colours, the most frequent first.
     std::vector<uint32_t> Ranked() const;
   };
 
   std::vector<Column> columns_;
+  // The lines that have a cell comment.
   std::set<uint64_t> noted_;
 };
 

@@ -20,11 +20,12 @@ inline constexpr uint64_t kMaxUnpackedBytes = uint64_t{2} << 30;
 // Real sheets unpack to 5 to 30 times their size.
 inline constexpr uint64_t kMaxUnpackRatio = 100;
 
-// These convert a RejectCode to an error that blames the file, and back. RejectOf() returns nullopt for other errors.
+// Rejected() wraps a RejectCode in an error that means "the file is invalid". RejectOf() extracts the code, and returns
+// nullopt for other errors.
 absl::Status Rejected(identity::RejectCode code);
 std::optional<identity::RejectCode> RejectOf(const absl::Status& status);
 
-// The attributes of one element. Names have no prefix.
+// The attributes of one XML element. Names have no namespace prefix.
 class XmlAttributes {
  public:
   explicit XmlAttributes(const char** pairs) : pairs_(pairs) {}
@@ -35,7 +36,7 @@ class XmlAttributes {
   const char** pairs_;
 };
 
-// Gets the contents of a part in order. Names have no prefix.
+// Receives the SAX events of one XML part. Names have no namespace prefix.
 class XmlHandler {
  public:
   virtual ~XmlHandler() = default;
@@ -43,7 +44,7 @@ class XmlHandler {
   virtual void Close(std::string_view /*name*/) {}
   virtual void Text(std::string_view /*piece*/) {}
 
-  // Once it is set, nothing more arrives, and reading fails with it.
+  // A handler sets this to stop parsing. It then gets no more events, and reading fails with this code.
   std::optional<identity::RejectCode> problem;
 };
 
@@ -57,7 +58,7 @@ class Package {
     Part(const Part&) = delete;
     Part& operator=(const Part&) = delete;
 
-    // Hands the next few kilobytes to the handler. False after the last ones.
+    // Parses the next few kilobytes, and calls the handler. Returns false at the end of the part.
     absl::StatusOr<bool> Feed();
 
    private:
@@ -66,14 +67,14 @@ class Package {
 
     Package& package_;
     zip_file* file_;
-    uint64_t left_;  // the bytes left of the size that the ZIP file states
+    uint64_t left_;  // the unread bytes, according to the size that the ZIP file declares
     XmlHandler& handler_;
     XML_ParserStruct* parser_;
     size_t depth_ = 0;
     size_t bytes_since_event_ = 0;
   };
 
-  // Rejects with kBadWorkbook or kWorkbookTooLarge, as all other functions do.
+  // For an invalid file, all functions of this class fail with Rejected(kBadWorkbook) or Rejected(kWorkbookTooLarge).
   static absl::StatusOr<std::unique_ptr<Package>> Open(TableFile file);
   ~Package();
   Package(const Package&) = delete;

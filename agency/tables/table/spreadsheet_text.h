@@ -1,6 +1,6 @@
 #pragma once
-// Text that stays text in a spreadsheet. A cell that begins with = + - or @ would be run as a formula, so it is
-// written with an apostrophe in front, and read without it.
+// Escapes CSV cells against formula injection. A spreadsheet would run a cell that begins with = + - or @ as a formula,
+// so an apostrophe is prepended on writing, and removed on reading.
 
 #include <string>
 #include <vector>
@@ -10,7 +10,7 @@ namespace symbolon::office {
 // Returns one row of a CSV file, with its line end. The first cell is always quoted.
 std::string SpreadsheetLine(const std::vector<std::string>& cells, char delimiter);
 
-// Removes the apostrophe if it is such a mark. That of "'t Hart" stays.
+// Removes a leading apostrophe if it is such an escape. A name such as "'t Hart" keeps its apostrophe.
 void RemoveTextMark(std::string& cell);
 
 }  // namespace symbolon::office

@@ -1,6 +1,6 @@
 #pragma once
-// A table in a CSV file or an xlsx workbook. The file itself tells its type, its delimiter, its sheet and the row with
-// the names of the columns. Everything that reads a table reads it through this class.
+// Reads a table from a CSV file or an xlsx workbook, and detects the file type, the delimiter, the sheet and the header
+// row. All code that reads tables uses this class.
 
 #include <absl/status/statusor.h>
 
@@ -21,7 +21,7 @@ namespace symbolon::office {
 
 class Workbook;
 
-// A title may stand above the names of the columns. Empty rows do not count.
+// How many non-empty rows, such as a title, may precede the header.
 inline constexpr size_t kMaxRowsAboveHeader = 9;
 inline constexpr size_t kMaxRowsAboveHeaderOfForm = 30;
 
@@ -32,12 +32,14 @@ struct TableSettings {
   std::string encoding = "utf-8";  // "utf-8-sig", or a name that ICU knows
   std::optional<char> delimiter{};
   std::string sheet{};
-  bool is_form = false;  // it has boxes above the table, and any heading may take two rows
-  size_t columns = 0;    // a narrower table gets empty columns without a name
+  // Whether the file is a form: it has fill-in fields above the table, and any heading may span two rows.
+  bool is_form = false;
+  // The minimum width. A narrower table is padded with empty, unnamed columns.
+  size_t columns = 0;
 };
 
-// How much a row looks like the header that is expected; 0: not at all. The names are as CanonicalText() gives them,
-// and empty where it gives none.
+// Rates how much a row looks like the expected header, where 0 means not at all. The names are normalised by
+// CanonicalText(), and are empty where that fails.
 using HeaderScore = std::function<size_t(const std::vector<std::string>& names)>;
 
 // Normalises a column name for comparison: letter case does not matter, and '_' is a space.
@@ -54,29 +56,31 @@ class Table {
     size_t score = 0;
   };
 
-  // Reads as far as the header: the first of the top rows that has the highest score, alone or with the row above it. If
-  // there is none, header() has the problem. An error comes from the file's `read`, or is InvalidArgument for an encoding
-  // that is not known.
+  // Reads up to the header, which is the first of the top rows with the highest score, alone or joined with the row
+  // above. If no header is found, header().problem says why. Fails only if `file.read` fails, or with InvalidArgument
+  // for an unknown encoding.
   static absl::StatusOr<std::unique_ptr<Table>> Open(const TableFile& file, const TableSettings& settings,
                                                      const HeaderScore& score);
   ~Table();
   Table(const Table&) = delete;
   Table& operator=(const Table&) = delete;
 
-  // Its fields are the names that HeaderScore got.
+  // Returns the header row. Its fields are the normalised names that were passed to HeaderScore.
   const TableRow& header() const { return header_; }
-  // Reads the next row below the header. Empty rows and repetitions of the header are skipped, and text marks
-  // (spreadsheet_text.h) removed. A row without a problem is as wide as the header, or wider in a workbook.
+  // Reads the next data row. Skips empty rows and repeated headers, and removes the apostrophes that escape formulas.
+  // Unless `row.problem` is set, the row is as wide as the header; in a workbook it may be wider.
   absl::StatusOr<bool> Next(TableRow& row);
 
-  // Goes on with a further table of a form. `rows` are the last one or two rows that Next has read, and the last has a score.
+  // Starts reading the next table of a form that has several. `rows` holds the new header: the last one or two rows
+  // that Next returned. The last row must have a score above 0.
   absl::Status BeginNextTable(std::vector<TableRow> rows, const HeaderScore& score);
   // Returns the lines directly below the header that only describe its columns (describing_row.h). Next skips them.
   const std::vector<uint64_t>& describing_lines() const { return describing_lines_; }
-  // Tells from which day a date counts that is written as a number.
+  // Returns the epoch of dates that are stored as serial day numbers.
   identity::DayCount days() const;
 
-  // Returns the group headings of each column. For a workbook with headings, this reads the whole sheet once more.
+  // Returns each column's group headings, such as "Mother" above "Age". For a workbook with such headings, this reads
+  // the whole sheet again.
   absl::StatusOr<std::vector<ColumnGroup>> Groups();
   // Returns the ranges of merged cells. Call it after the last row.
   std::span<const MergedCells> merged() const {
@@ -87,11 +91,11 @@ class Table {
   const std::string& title() const { return title_; }
   bool is_workbook() const { return workbook_ != nullptr; }
   char delimiter() const { return delimiter_; }
-  // The sheet that is read: the one of the settings if the workbook has it, else the first with the highest score.
+  // The sheet that is read: TableSettings::sheet if it exists, or else the first sheet with the highest header score.
   const std::string& sheet() const { return sheet_; }
   // All visible sheets that have a header and a row below it.
   const std::vector<SheetFit>& sheets() const { return sheets_; }
-  // All visible sheets with several rows, also the one that is read.
+  // All visible sheets with several rows, including the sheet that is read.
   const std::vector<std::string>& filled_sheets() const { return filled_sheets_; }
 
  private:
@@ -104,13 +108,13 @@ class Table {
 
   std::unique_ptr<Workbook> workbook_;
   std::unique_ptr<RowSource> rows_;
-  std::deque<TableRow> ahead_;  // read in search of the header
+  std::deque<TableRow> ahead_;  // rows that were read ahead while searching for the header
   std::string title_;
   std::vector<uint64_t> describing_lines_;
   TableRow header_;
-  std::vector<std::string> header_row_;  // its last row, if it has two
-  std::vector<TableRow> headings_;       // the rows above that, from below
-  bool has_distant_headings_ = false;    // an empty row stands between
+  std::vector<std::string> header_row_;  // the header's lower row, if the header has two
+  std::vector<TableRow> headings_;       // the rows of group headings, from the bottom up
+  bool has_distant_headings_ = false;    // whether an empty row separates these headings from the header
   LastValues last_values_;
   char delimiter_ = ',';
   std::string sheet_;

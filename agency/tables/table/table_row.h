@@ -48,12 +48,14 @@ struct TableRow {
   // After a problem of the whole file (IsOfWholeFile), no row follows.
   std::optional<identity::RejectCode> problem;
   size_t problem_field = 0;
-  // kHiddenRow, kStruckRow or kCutLine: the row may not count as it stands.
+  // A warning that the row may be unwanted or incomplete: kHiddenRow, kStruckRow or kCutLine.
   std::optional<identity::RejectCode> doubt;
   // In a workbook with colours, each field has a number for its fill and font colour together. 0 is black on white.
   std::vector<uint32_t> colours{};
+  // Whether a cell of the row has a comment.
   bool has_note = false;
-  std::vector<size_t> in_legacy_font{};  // These fields have a font that draws other letters than they hold.
+  // The indexes of the fields in a pre-Unicode font, which displays different letters than the cell stores.
+  std::vector<size_t> in_legacy_font{};
 
   CellKind kind(size_t field) const { return field < kinds.size() ? kinds[field] : CellKind::kText; }
 };

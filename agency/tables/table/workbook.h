@@ -23,11 +23,13 @@ class Workbook {
  public:
   struct Sheet {
     std::string name;
+    // The name of the sheet's XML file in the ZIP archive.
     std::string part;
     bool hidden = false;
   };
 
-  // Rejects (package.h) with kOtherFileType, kBadWorkbook, kWorkbookTooLarge or kFieldTooLong.
+  // For an invalid file, the error carries kOtherFileType, kBadWorkbook, kWorkbookTooLarge or kFieldTooLong. RejectOf()
+  // in package.h extracts that code.
   static absl::StatusOr<std::unique_ptr<Workbook>> Open(TableFile file);
   ~Workbook();
   Workbook(const Workbook&) = delete;
@@ -37,7 +39,7 @@ class Workbook {
   const std::vector<Sheet>& sheets() const { return sheets_; }
   // Tells from which day the workbook counts its dates.
   identity::DayCount days() const { return days_; }
-  // Rows end with their last cell that has a value, and rows without one are left out. The workbook must outlive the result.
+  // Returns a reader that omits empty rows and trailing empty cells. The workbook must outlive the reader.
   std::unique_ptr<RowSource> Read(const Sheet& sheet);
 
  private:
@@ -50,14 +52,18 @@ class Workbook {
   std::unique_ptr<Package> package_;
   std::vector<Sheet> sheets_;
   identity::DayCount days_ = identity::DayCount::kExcel1900;
-  bool never_computed_ = false;  // its writer leaves formulas to the program that opens it
-  std::deque<char> text_;        // all shared strings; a deque grows without a second copy
+  // Whether the program that wrote the file left its formulas uncomputed.
+  bool never_computed_ = false;
+  std::deque<char> text_;  // all shared strings; a deque grows without a second copy
   std::deque<uint32_t> text_ends_;
   std::deque<CellFormat> formats_;
   std::vector<const CellFormat*> styles_;
+  // Whether each style and each shared string is struck through.
   std::vector<bool> struck_styles_, struck_texts_;
-  std::vector<bool> legacy_styles_, legacy_texts_;  // These have a font from before Unicode.
-  std::vector<uint32_t> colours_;  // by style, as in TableRow::colours; trailing zeros are left out
+  // Whether each style and each shared string uses a pre-Unicode font.
+  std::vector<bool> legacy_styles_, legacy_texts_;
+  // A number for each style's fill and font colour. 0 is black on white, and trailing zeros are omitted.
+  std::vector<uint32_t> colours_;
 };
 
 }  // namespace symbolon::office

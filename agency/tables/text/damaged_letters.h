@@ -1,6 +1,6 @@
 #pragma once
-// Recognises text whose letters were lost or misread on its way: "Nguy?n", "PeÃ±a", "Dvoøák". It goes by the shape of
-// words, so it can only warn. Pure and thread-safe.
+// Detects text that a wrong encoding has garbled, such as "Nguy?n", "PeÃ±a" or "Dvoøák". The test is a heuristic, so it
+// is good only for warnings. Pure and thread-safe.
 
 #include <cstddef>
 #include <string>
@@ -10,7 +10,7 @@
 
 namespace symbolon::office {
 
-// Returns the words of a UTF-8 text, in NFC: what is between white space and ASCII punctuation.
+// Splits a UTF-8 text at white space and ASCII punctuation, and returns the words in NFC.
 std::vector<std::u32string> WordsOf(ByteView text);
 
 bool IsDamagedWord(const std::u32string& word);

@@ -1,6 +1,7 @@
 #pragma once
-// The words in dates, in the languages of proposal/vocabulary.cc and in those of the calendars. They come from CLDR.
-// All arguments are as Folded() gives them. Pure and thread-safe.
+// Recognises month names and other words in dates, using CLDR data for the languages of proposal/vocabulary.cc and of
+// the supported calendars. Arguments must be normalised by Folded(): upper case, without accents and punctuation. Pure
+// and thread-safe.
 
 #include <optional>
 #include <string>

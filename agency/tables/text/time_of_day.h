@@ -1,5 +1,6 @@
 #pragma once
-// The time after a date. A program that converts dates to UTC writes a midnight in Bangkok as 17:00 of the day before.
+// Recovers local dates from timestamps. A program that converts dates to UTC writes midnight in Bangkok as 17:00 of the
+// day before.
 
 #include <cstdint>
 #include <optional>
@@ -13,15 +14,16 @@ namespace symbolon::office {
 std::optional<int> OffsetNamed(std::string_view name);
 std::string OffsetName(int offset);
 
-// Returns the date at this UTC offset. `date` is what ReadDate() has made of `text`. A time with another zone than UTC is
-// local already.
+// Returns the date of the timestamp `text` at this UTC offset. `date` is the result of ReadDate() for `text`. It is
+// returned unchanged if the timestamp names a zone other than UTC.
 Bytes LocalDate(Bytes date, ByteView text, int offset);
 
 // Detects a column whose timestamps are the midnights of another time zone.
 class ShiftedMidnights {
  public:
   void Count(ByteView text);
-  // Returns that time zone's offset, if any. Noon in UTC may instead be a way to write a date that no time zone changes.
+  // Returns that time zone's offset, if one was detected. An offset of 12 hours is doubtful, because some programs
+  // store dates as noon UTC on purpose, to keep time zones from changing the day.
   std::optional<int> offset() const;
   bool is_likely() const { return offset().value_or(kNoon) < kNoon; }
 

@@ -1,5 +1,5 @@
 #pragma once
-// Reads the headings and the cells in which tables give the terms of visas. All functions are pure.
+// Parses the headings and cells that give a visa's conditions, such as the length of stay. All functions are pure.
 
 #include <string>
 #include <string_view>
@@ -9,14 +9,15 @@
 
 namespace symbolon::office {
 
-// Returns the attribute of an eVisa that a heading names, or an empty text. `letters` is the heading in capitals, without
-// accents, spaces and punctuation.
+// Returns the attribute of an eVisa that a heading names, or an empty text. `letters` is the heading in capitals,
+// without accents, spaces and punctuation.
 std::string_view VisaAttributeNamed(const std::string& letters);
 
-// Tells whether such a heading is about the passport, whose dates are not the visa's.
+// Whether the heading refers to the passport, so that the passport's dates are not mistaken for the visa's.
 bool MentionsPassport(const std::string& letters);
 
-// Returns the canonical value for the slot `entries` from texts such as "MULT" or "2", and for `stay_days` from "30 days".
+// Returns the canonical value for the slot `entries` from texts such as "MULT" or "2", and for `stay_days` from "30
+// days".
 identity::Canonical<Bytes> VisaTermIn(const identity::Slot& slot, ByteView text);
 
 }  // namespace symbolon::office

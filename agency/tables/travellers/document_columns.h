@@ -8,20 +8,23 @@
 
 namespace symbolon::office {
 
+// The column that holds one detail of a document, such as its expiry date.
 struct DocumentPart {
   std::optional<size_t> column{};
-  std::vector<size_t> candidates{};  // If the headings leave the column in doubt, it is one of these or none.
+  // The possible columns, if the headings are ambiguous. It may be that none of them is right.
+  std::vector<size_t> candidates{};
 };
 
 struct DocumentColumns {
-  DocumentHeading heading{};  // This is the heading of its number.
+  DocumentHeading heading{};  // the heading of the column with the document number
+  // The index of that column.
   size_t number = 0;
   DocumentPart kind{}, state{}, expiry{};
 };
 
-// Returns a document for each column with a number, from left to right. Another column belongs to the document that its
-// heading names. If it names none, it belongs to the only document that lacks such a column, or else to the one that it stands
-// beside. A document never gets a column that may be another's.
+// Returns one document for each column of document numbers, from left to right. Every other column is assigned to the
+// document that its heading names. Failing that, it is assigned to the only document that lacks such a column, or else
+// to the adjacent document. A column that could belong to several documents is not assigned.
 std::vector<DocumentColumns> GroupByDocument(std::vector<DocumentHeading> headings);
 
 }  // namespace symbolon::office

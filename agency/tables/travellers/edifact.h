@@ -1,7 +1,7 @@
 #pragma once
-// The syntax of UN/EDIFACT (ISO 9735): segments, elements, components, the service string advice UNA and the release
-// character. Line ends mean nothing, as messages are wrapped on their way. Text around an interchange, such as the
-// address lines of a teletype message, is skipped.
+// Parses the syntax of UN/EDIFACT (ISO 9735): segments, elements, components, the service string advice UNA and the
+// release (escape) character. Line breaks are ignored, because messages get wrapped in transit. Text around an
+// interchange, such as the address lines of a teletype message, is skipped.
 
 #include <absl/status/statusor.h>
 
@@ -15,7 +15,7 @@ namespace symbolon::office {
 inline constexpr size_t kMaxSegmentBytes = 4096;
 
 struct Segment {
-  uint64_t line = 0;  // where it begins, from 1
+  uint64_t line = 0;  // the line on which the segment begins, counted from 1
   std::string tag;
   std::vector<std::vector<std::string>> elements;  // after the tag
 
@@ -31,8 +31,8 @@ class EdifactReader {
  public:
   explicit EdifactReader(std::string_view text) : text_(text) {}
 
-  // Reads the next segment, or returns false at the end. UNA is no segment. Refuses with kListCutOff and kListDamaged
-  // (traveller.h).
+  // Reads the next segment, or returns false at the end. UNA is not returned as a segment. Errors have the reason
+  // kListCutOff or kListDamaged (traveller.h).
   absl::StatusOr<bool> Next(Segment& segment);
 
  private:
@@ -48,7 +48,7 @@ class EdifactReader {
   size_t at_ = 0;
   uint64_t line_ = 1;
   Separators separators_;
-  std::string last_tag_;  // the tag that ends the current interchange; empty between two
+  std::string last_tag_;  // the tag that ends the current interchange; empty between interchanges
 };
 
 }  // namespace symbolon::office

@@ -1,6 +1,6 @@
 #pragma once
-// Reads the expiry dates in one column of a list, by the rules for a register's dates (proposal/date_guess.h). Unlike there,
-// a year may have two digits.
+// Reads a column of expiry dates in a passenger or crew list. The date format is guessed as for other tables
+// (proposal/date_guess.h), except that two-digit years are allowed.
 
 #include <absl/status/status.h>
 
@@ -23,7 +23,8 @@ class ExpiryColumn {
 
   // Returns all days that the text may mean, as YYYY-MM-DD.
   std::set<std::string> DaysOf(const std::string& text) const;
-  // Adds the question "date:COLUMN" if the reading decides whether a passport has expired, and follows its answer.
+  // Adds the question "date:COLUMN" to `list` if a passport has expired under one possible date format but not under
+  // another. Applies the user's answer, if any.
   absl::Status Ask(const ListOptions& options, TravellerList& list);
 
  private:
@@ -33,7 +34,7 @@ class ExpiryColumn {
   bool is_answered_ = false;
 };
 
-// Tells whether some of the days are over, but not all.
+// Whether some of the days, but not all, are before `today`.
 inline bool MayHaveExpired(const std::set<std::string>& days, const std::string& today) {
   return !days.empty() && *days.begin() < today && *days.rbegin() >= today;
 }

@@ -1,5 +1,5 @@
 #pragma once
-// The issuing states of a list, from codes of two or three letters and from names.
+// Resolves the issuing states on a passenger or crew list from two-letter codes, three-letter codes and names.
 
 #include <absl/status/status.h>
 
@@ -7,8 +7,9 @@
 
 namespace symbolon::office {
 
-// Sets each document's `state` from what is written. Adds the question "state:TEXT" for a name that is ambiguous or only
-// similar to a state's, and "nationality" if that could stand in for a state that is missing: by default it does not.
+// Sets each document's `state` from its `written_state`. Adds the question "state:TEXT" for a name that is ambiguous or
+// only resembles a state's name. Adds the question "nationality" if the traveller's nationality could replace a missing
+// state; by default the nationality is not used.
 absl::Status SettleIssuingStates(const Answers& answers, TravellerList& list);
 
 }  // namespace symbolon::office

@@ -18,20 +18,22 @@ struct ListTable {
   uint64_t line = 0;  // the line of its header
   std::vector<std::string> names{};
   std::vector<Heading> headings{};  // one for each name
-  std::vector<TableRow> rows{};     // Their cells are as ListedText gives them.
+  std::vector<TableRow> rows{};     // with cells cleaned for display by ListedText()
   identity::DayCount days = identity::DayCount::kExcel1900;
-  bool lacks_line_end = false;  // It ends a CSV file whose last line is not complete.
+  // Whether the table is at the end of a CSV file that lacks its final newline.
+  bool lacks_line_end = false;
 
   // Returns the columns that have one of these headings, in the order of the headings.
   std::vector<size_t> With(std::initializer_list<Heading> wanted) const;
-  // Returns the name by which an answer means the column. One that occurs twice gets its position: "Expiry (5)".
+  // Returns the column's name for use in the user's answers. A duplicate name gets its position, as in "Expiry (5)".
   std::string NameOf(size_t column) const;
 };
 
 // Returns an empty text if there is no such cell.
 std::string ListedCell(const TableRow& row, std::optional<size_t> column);
 
-// Appends the file's tables, and adds their sources to `list`. Refuses with the reasons of traveller.h.
+// Appends the file's tables to `tables`, and their file and sheet names to `list.sources`. Errors have one of the
+// reasons in traveller.h, such as kListTooLarge.
 absl::Status FindListTables(const ListFile& file, const ListOptions& options, std::vector<ListTable>& tables,
                             TravellerList& list);
 

@@ -1,6 +1,7 @@
 #pragma once
-// UN/EDIFACT PAXLST, the message of advance passenger information, in the directories D.02B and later. A long list
-// comes in numbered parts, in one file or in several, in any order. PNRGOV (pnrgov.h) comes in the same envelopes.
+// Reads UN/EDIFACT PAXLST messages (advance passenger information) of version D.02B and later. A long list comes in
+// numbered parts, in one or several files, in any order. The reader also accepts PNRGOV booking messages (pnrgov.h),
+// which use the same envelopes.
 
 #include <absl/status/status.h>
 
@@ -16,10 +17,12 @@ namespace symbolon::office {
 // Reads the files of one list. Not thread-safe.
 class PaxlstReader {
  public:
-  // Adds to `list`, which must outlive the reader. The year gives birth dates their century.
+  // Adds travellers to `list`, which must outlive the reader. `current_year` decides the century of two-digit birth
+  // years.
   PaxlstReader(TravellerList& list, int current_year) : list_(list), current_year_(current_year) {}
 
-  // `text` is UTF-8. The travellers get the list's last source. States stay as they are written.
+  // Reads one file in UTF-8. Its travellers are attributed to the last element of `list.sources`. Issuing states are
+  // stored as written.
   absl::Status Read(std::string_view text);
   // Call it after the last file. Missing parts or segments fail with kListIncomplete, or with `accept_incomplete` add a
   // remark.
@@ -29,7 +32,7 @@ class PaxlstReader {
   struct Message;
   // The messages that make one list.
   struct Parts {
-    std::set<uint64_t> numbers;  // empty: it is not divided
+    std::set<uint64_t> numbers;  // the part numbers seen; empty if the list is not split
     uint64_t last = 0;           // the number of the part that is marked as the last
     uint64_t travellers = 0;
     uint64_t stated = 0;  // the stated number of travellers in all parts

@@ -1,6 +1,6 @@
 #pragma once
-// The bookings in one PNRGOV message, in which an airline tells a government who has booked a flight. Of each traveller only
-// the name, the date of birth, the nationality and the documents (SSR DOCS) are kept.
+// The bookings in one PNRGOV message, in which an airline tells a government who has booked a flight. Of each traveller
+// only the name, the date of birth, the nationality and the documents (SSR DOCS) are kept.
 
 #include <absl/status/status.h>
 
@@ -17,11 +17,12 @@ inline constexpr size_t kMaxPeopleOfBooking = 999;
 
 class Bookings {
  public:
-  // Adds to `travellers`, which must outlive it.
+  // Adds to `travellers`, which must outlive this object.
   Bookings(std::vector<Traveller>& travellers, int current_year)
       : travellers_(travellers), current_year_(current_year) {}
 
-  // Call it for each segment after UNH, up to and including UNT. Refuses with kListTooLarge.
+  // Call it for each segment after the message header UNH, up to and including the trailer UNT. Fails with the reason
+  // kListTooLarge if a limit is exceeded.
   absl::Status Take(const Segment& segment);
 
   // Returns the flight, such as "SQ609 ICN-SIN".
@@ -39,7 +40,7 @@ class Bookings {
   };
   struct Docs {
     Person person;
-    size_t after = 0;  // how many people were named before it
+    size_t after = 0;  // the number of people named before this DOCS segment
   };
 
   void AddPerson(Person person, bool may_be_known);
@@ -62,7 +63,7 @@ class Bookings {
   bool is_group_ = false;
   std::vector<Person> people_;
   std::vector<Docs> docs_;
-  std::set<std::string> visas_;  // Each flight may repeat their numbers.
+  std::set<std::string> visas_;  // visa numbers, in a set because each flight may repeat them
 };
 
 }  // namespace symbolon::office

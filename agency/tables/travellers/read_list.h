@@ -1,5 +1,6 @@
 #pragma once
-// Reads a passenger or crew list in any of its formats. It reads all of it, so a fault shows before anybody is asked.
+// Reads a passenger or crew list in any supported format. The whole list is read first, so that errors are found before
+// any traveller is looked up.
 
 #include <absl/status/statusor.h>
 
@@ -22,8 +23,8 @@ struct ListOptions {
   std::string today{};             // as YYYY-MM-DD
 };
 
-// Reads the files as one list. Fails with InvalidArgument, which has a reason from traveller.h unless an answer fits no
-// question. Errors name lines, but no traveller.
+// Reads the files as one list. Fails with InvalidArgument for a bad list, with a reason from traveller.h, and for an
+// answer that fits no question, without a reason. Error messages give line numbers, but never name a traveller.
 absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& files,
                                                 const ListOptions& options);
 

@@ -1,5 +1,6 @@
 #pragma once
-// What a passenger or crew list says, whatever its format (docs/reference/traveller-lists.md). All of it is personal data.
+// The content of a passenger or crew list, independent of its file format (docs/reference/traveller-lists.md). All of
+// the content is personal data.
 
 #include <absl/status/status.h>
 
@@ -21,7 +22,8 @@ inline constexpr size_t kMaxDocumentsOfTraveller = 9;
 // The reasons (base/error_reason.h) with which a list is refused. The code is InvalidArgument.
 inline constexpr char kNoTravellerList[] = "no_traveller_list";
 inline constexpr char kListCutOff[] = "list_cut_off";
-inline constexpr char kListIncomplete[] = "list_incomplete";  // what is there is whole, but parts are missing
+// The parts that were given are intact, but other parts are missing.
+inline constexpr char kListIncomplete[] = "list_incomplete";
 inline constexpr char kListTooLarge[] = "list_too_large";
 inline constexpr char kListDamaged[] = "list_damaged";
 inline constexpr char kListEmpty[] = "list_empty";
@@ -29,18 +31,20 @@ inline constexpr char kListEmpty[] = "list_empty";
 absl::Status ListRefused(std::string_view reason, const std::string& message);
 
 struct ListedDocument {
-  enum class Kind : uint8_t { kPassport, kVisa, kOther };  // one whose kind is not stated is a passport
+  enum class Kind : uint8_t { kPassport, kVisa, kOther };  // kPassport if the list states no kind
 
   Kind kind = Kind::kPassport;
   std::string written_number{};
-  std::string number{};  // canonical; empty if what is written is not one readable number
+  std::string number{};  // normalised; empty unless `written_number` is a single readable number
   std::string written_state{};
-  std::string state{};             // the issuing state, canonical; empty if it is not known
-  bool state_assumed = false;      // from the nationality or from an answer
-  std::string written_expiry{};    // as a table has it; YYYY-MM-DD from PAXLST
-  std::string expiry{};            // YYYY-MM-DD; of a date that can be read in two ways, the later day
-  bool is_state_unclear = false;   // The table's issuing states may be those of another document.
-  bool is_expiry_unclear = false;  // It has expired in one reading of the table, but not in another.
+  std::string state{};           // the issuing state, canonical; empty if it is not known
+  bool state_assumed = false;    // whether `state` comes from the nationality or the user's answer
+  std::string written_expiry{};  // as written in a table, or YYYY-MM-DD from a PAXLST message
+  std::string expiry{};          // YYYY-MM-DD; the later day if the date is ambiguous
+  // Whether the column of issuing states may belong to another of the traveller's documents.
+  bool is_state_unclear = false;
+  // Whether the document has expired under one interpretation of the table, but not under another.
+  bool is_expiry_unclear = false;
 };
 
 // The names of the columns from which one document of each row was read. A name is empty if there is no such column.
@@ -48,8 +52,10 @@ struct ColumnsOfDocument {
   size_t source = 0;  // an index into TravellerList::sources
   uint64_t line = 0;  // the line of the table's header
   ListedDocument::Kind kind = ListedDocument::Kind::kPassport;
-  std::string number{}, state{}, expiry{};  // `state` may be a code that an answer has given.
-  // An answer with one of these ids takes another of the `choices`. An id is empty if there is nothing to choose.
+  // `state` may instead be a state's code that the user gave.
+  std::string number{}, state{}, expiry{};
+  // The ids of the questions with which the user can pick other columns from `choices`. An id is empty if there is
+  // nothing to choose.
   std::string number_id{}, state_id{}, expiry_id{};
   std::vector<std::string> choices{};
 };
@@ -58,17 +64,19 @@ struct Traveller {
   size_t source = 0;          // an index into TravellerList::sources
   uint64_t line = 0;          // the line in the file or the sheet
   std::string name{};         // the family name comes first
-  std::string birth_date{};   // as a table has it; YYYY-MM-DD from PAXLST
+  std::string birth_date{};   // as written in a table, or YYYY-MM-DD from a PAXLST message
   std::string nationality{};  // as it is written
   bool crew = false;
-  bool row_damaged = false;  // its cells may be in the wrong columns, so no document was taken
+  // Whether the row's cells may be in the wrong columns. No document is read from such a row.
+  bool row_damaged = false;
   std::vector<ListedDocument> documents{};
-  size_t visas_of_booking = 0;  // A booking's visas are only counted, with its first traveller.
+  // The number of visas in an airline booking, set on its first traveller. These visas are only counted.
+  size_t visas_of_booking = 0;
 };
 
-// Something about the list as a whole that its reader should know.
+// A message for the user about the list as a whole.
 struct ListRemark {
-  std::string code;  // docs/reference/traveller-lists.md has them
+  std::string code;  // one of the codes in docs/reference/traveller-lists.md
   std::string sentence;
   std::vector<uint64_t> numbers{};  // the numbers in `sentence`, in their order
 };
@@ -79,25 +87,27 @@ struct TravellerList {
   std::vector<Traveller> travellers;
   std::vector<ListRemark> remarks;
   std::vector<ColumnsOfDocument> columns;
-  // While one is open, nobody is checked. The others show a default, or leave some documents unchecked until they are answered.
+  // Questions for the user. No traveller is checked while any question has `open` set. A question without `open` either
+  // shows a default, or leaves some documents unchecked until it is answered.
   std::vector<Question> questions;
 
   bool HasOpenQuestions() const;
-  // Refuses with kListTooLarge past the limits.
+  // Fails with the reason kListTooLarge if a limit is exceeded.
   absl::Status Add(Traveller traveller);
 };
 
 // Returns the text for display: one line, without the filler signs of a machine-readable zone, and of bounded length.
 std::string ListedText(std::string_view text);
 
-// Sets the written and the canonical number. False if the text says that there is none, as "N/A".
+// Sets the document's `written_number` and `number`. Returns false if the text means "no number", as "N/A" does.
 bool SetListedNumber(std::string_view text, ListedDocument& document, CellKind cell = CellKind::kText);
 
-// Returns the number that was probably meant if nobody has this one: with the leading zeros that a spreadsheet drops, or with
-// digits for the letters O and I. It is empty if nothing looks wrong.
+// Suggests a correction for a document number that was not found: it restores leading zeros that a spreadsheet dropped,
+// or replaces the letters O and I with digits. Returns an empty string if nothing looks wrong.
 std::string LikelyNumber(const ListedDocument& document);
 
-// Returns the kind for a code of Doc 9303 or UN/EDIFACT 1001 ("P", "PD", "39"), or a word ("Passport", "Seaman's book").
+// Returns the kind for a code of Doc 9303 or UN/EDIFACT 1001 ("P", "PD", "39"), or a word ("Passport", "Seaman's
+// book").
 ListedDocument::Kind DocumentKindOf(std::string_view text);
 
 }  // namespace symbolon::office

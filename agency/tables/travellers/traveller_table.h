@@ -1,5 +1,6 @@
 #pragma once
-// Reads the travellers in the tables of a passenger or crew list, such as IMO FAL forms 5 and 6. It needs no mapping file.
+// Reads the travellers in the tables of a passenger or crew list, such as IMO FAL forms 5 and 6. It needs no mapping
+// file.
 
 #include <absl/status/status.h>
 
@@ -9,8 +10,8 @@
 
 namespace symbolon::office {
 
-// Adds the travellers of all tables, the columns that were read, and the questions about them. States stay as they are
-// written. Refuses with the reasons of traveller.h.
+// Adds to `list` the travellers of all tables, the columns that were read, and any questions about these columns.
+// Issuing states are stored as written. Errors have one of the reasons in traveller.h, such as kListTooLarge.
 absl::Status ReadTravellerTables(const std::vector<ListTable>& tables, const ListOptions& options,
                                  TravellerList& list);
 

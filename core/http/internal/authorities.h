@@ -1,7 +1,7 @@
 #pragma once
-// The certificate authorities that a client trusts: OpenSSL's on this machine (SSL_CERT_FILE and SSL_CERT_DIR name others),
-// and those that it is given. They are read once, at the first TLS connection. libcurl would read them for each connection,
-// and would ignore the two variables.
+// The CAs that the HTTP client trusts: OpenSSL's system CAs, which SSL_CERT_FILE and SSL_CERT_DIR override, and any CAs
+// from the caller. They are loaded once, at the first TLS connection. libcurl would load them for each connection, and
+// would ignore the two variables.
 
 #include <openssl/ssl.h>
 
@@ -15,7 +15,8 @@ namespace symbolon::http::internal {
 // Not thread-safe.
 class Authorities {
  public:
-  // `more` holds further CAs in PEM; anything else in it is skipped. Connection::To explains `also_trusted`.
+  // `more` holds further CAs in PEM; other content is skipped. A server is trusted too if `also_trusted` returns true
+  // for its certificate chain (PEM).
   explicit Authorities(std::string more, std::function<bool(const std::string&)> also_trusted = {})
       : more_(std::move(more)), also_trusted_(std::move(also_trusted)) {}
 

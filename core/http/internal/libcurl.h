@@ -1,6 +1,6 @@
 #pragma once
-// libcurl, loaded at the first request. It brings 26 more libraries: linked in the usual way, these would add 6 ms to every
-// start of `symbolon`, and most commands ask no web server.
+// Loads libcurl at the first request. libcurl depends on 26 more libraries, so normal linking would add 6 ms to every
+// start of `symbolon`, although most commands make no HTTP request.
 
 #include <absl/status/status.h>
 #include <curl/curl.h>

@@ -17,7 +17,7 @@
 
 namespace symbolon::http::internal {
 
-// The timeout for a header, for each pause in a body, and for a small answer.
+// The timeout for reading a header, for each pause in a body, and for writing a small response.
 inline constexpr auto kPatience = std::chrono::seconds(10);
 inline constexpr size_t kLeastBytesPerSecond = 32 << 10;
 inline constexpr size_t kMaxHeaderBytes = 8 << 10;
@@ -28,7 +28,7 @@ struct Unread {
   std::string why;
 };
 
-// Its functions throw boost::system::system_error when nobody waits for an answer: the connection has ended, or is idle.
+// The methods throw boost::system::system_error if the connection is closed or idle, so that no response is needed.
 template <typename Stream>
 class RequestReader {
  public:
@@ -66,7 +66,8 @@ class RequestReader {
     co_return WhyUnread();
   }
 
-  // Sends the last answer. Closing on unread bytes would reset the connection, and the other end could lose the answer.
+  // Sends the final response, and drains the input. Closing with unread input would reset the connection, and the
+  // client could lose the response.
   boost::asio::awaitable<void> EndWith(boost::beast::http::response<Body> last) {
     last.keep_alive(false);
     Connection().expires_after(kPatience);
@@ -85,7 +86,7 @@ class RequestReader {
   boost::beast::tcp_stream& Connection() { return boost::beast::get_lowest_layer(stream_); }
   auto KeepError() { return boost::asio::redirect_error(boost::asio::use_awaitable, error_); }
 
-  // The stream's own timeout would close the socket, and leave no way to say why.
+  // Cancels the read at `time`. The stream's built-in timeout would close the socket before an error response is sent.
   void CancelAt(Clock::time_point time) {
     Connection().expires_never();
     reading_ = std::make_shared<bool>();
@@ -122,7 +123,7 @@ class RequestReader {
   std::optional<boost::beast::http::request_parser<Body>> parser_;
   boost::system::error_code error_;
   boost::asio::steady_timer timer_;
-  std::shared_ptr<bool> reading_;  // lives as long as the timer counts
+  std::shared_ptr<bool> reading_;  // reset when the read finishes, so that a late timer does nothing
   bool is_late_ = false;
 };
 

@@ -1,6 +1,6 @@
 #pragma once
-// One request on its way through libcurl, with the redirects that it follows. libcurl does not follow them itself: it would
-// send a body on to any server, and cannot be told that only the step from https to http is forbidden.
+// Runs one HTTP request through libcurl, and follows its redirects. libcurl's redirect handling is not used, because it
+// would resend the body to any server, and cannot forbid only the redirects from https to http.
 
 #include <absl/status/statusor.h>
 
@@ -18,8 +18,8 @@ namespace symbolon::http::internal {
 // Not thread-safe.
 class Transfer {
  public:
-  // The request goes on while `multi` is driven. All arguments must outlive the transfer. InvalidArgument: the request
-  // cannot be sent.
+  // Starts the request, which progresses while the caller drives `multi`. All arguments must outlive the transfer.
+  // Fails with InvalidArgument if the request cannot be sent.
   static absl::StatusOr<std::unique_ptr<Transfer>> Start(CURLM* multi, Authorities* authorities,
                                                          const Request* request);
   ~Transfer();
@@ -33,7 +33,7 @@ class Transfer {
   Answer& answer() { return answer_; }
   // Whether more of the body has come since the last call.
   bool HasProgressed();
-  // Returns unavailable, with the name of the server that is being asked.
+  // Returns an Unavailable error that names the current server.
   absl::Status Failure(const std::string& why) const;
 
  private:

@@ -1,5 +1,5 @@
 #pragma once
-// A URL that the client may ask, as libcurl reads it.
+// Validates the HTTP client's URLs, and parses them with libcurl.
 
 #include <absl/status/statusor.h>
 
@@ -11,15 +11,16 @@ struct Url {
   std::string text;
   bool tls = false;
   std::string server;     // host:port, in lower case
-  bool loopback = false;  // localhost, a name below it, 127.0.0.0/8 or ::1
+  bool loopback = false;  // localhost, a subdomain of localhost, 127.0.0.0/8 or ::1
 
   bool HasOriginOf(const Url& other) const { return tls == other.tls && server == other.server; }
 };
 
-// Fails with InvalidArgument unless it begins with https:// or http:// and has only visible characters of ASCII.
+// Fails with InvalidArgument unless the text begins with https:// or http:// and has only visible ASCII characters.
 absl::Status CheckUrlText(const std::string& text);
 
-// Fails as CheckUrlText does, and for a malformed URL or a user name. Errors never quote the text. libcurl must be loaded.
+// Fails as CheckUrlText does, and for a malformed URL or a user name. Errors never quote the text. libcurl must be
+// loaded.
 absl::StatusOr<Url> ParseUrl(const std::string& text);
 
 }  // namespace symbolon::http::internal

@@ -1,6 +1,6 @@
 #pragma once
-// The lines of a certificate without a code that the look-up profile `certificate` confirms (docs/specification/records.md
-// section 2.9). Pure.
+// A printed certificate without a QR code is verified by looking up some of its attributes at the issuer. These pure
+// functions define that query, the look-up profile `certificate` (docs/specification/records.md section 2.9).
 
 #include <string>
 #include <vector>
@@ -9,11 +9,12 @@
 
 namespace symbolon::identity {
 
-// Returns the attributes: number, names, and last the date of the event. None for a type that has no such certificate.
+// Returns the attributes to look up, in order: the number, the names, and the date of the event. The result is empty
+// for a record type without such a certificate.
 std::vector<std::string> CertificateLines(const RecordType& type);
 
-// Returns the profile's fields for each spelling of number and names: at most four, the likeliest first. `number` has its
-// separators. Personal data.
+// Returns the query's fields for up to four spellings of the number and the names, the likeliest first. `number` must
+// include its separators. The result is personal data.
 std::vector<std::vector<Bytes>> CertificateSpellings(const Record& record, ByteView number);
 
 }  // namespace symbolon::identity

@@ -1,6 +1,7 @@
 #pragma once
-// A name in any script, without what people type differently: case, accents and separators (docs/specification/records.md
-// section 2.9). Tags of these values are published, so the rules never change. Pure.
+// Folds a name in any script for look-ups, by removing differences of case, accents and separators
+// (docs/specification/records.md section 2.9). The ledger holds keyed hashes (tags) of folded names, so the rules must
+// never change. All functions are pure.
 
 #include <set>
 #include <vector>
@@ -9,7 +10,7 @@
 
 namespace symbolon::identity {
 
-// Returns the name's folded words in upper case, or none if it is not UTF-8. They are personal data.
+// Returns the name's folded words in upper case, which are personal data. The result is empty for invalid UTF-8.
 std::vector<Bytes> FoldedWords(ByteView name);
 // Returns the FoldedWords, joined without separators.
 Bytes FoldedName(ByteView name);

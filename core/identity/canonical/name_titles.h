@@ -5,9 +5,9 @@
 
 namespace symbolon::identity {
 
-// Returns the part of `name` that is the name itself: "Peter" for "Late Mr. Peter", and "Rose" for "Rose alias Mwende". The
-// result is empty if the text only says that there is no name yet, as "Baby of Grace" does. Any of these may be a real name
-// too, so a caller must not drop them unasked.
+// Strips titles and remarks: "Late Mr. Peter" becomes "Peter", and "Rose alias Mwende" becomes "Rose". The result is
+// empty for a placeholder such as "Baby of Grace". The stripped words may be part of a real name, so the caller must
+// ask the user before dropping them.
 ByteView WithoutTitles(ByteView name);
 
 }  // namespace symbolon::identity

@@ -1,5 +1,5 @@
 #pragma once
-// Days of the calendars whose years and months are not the Gregorian ones. ICU converts them. Pure and thread-safe.
+// Converts dates from non-Gregorian calendars, using ICU. Pure and thread-safe.
 
 #include <chrono>
 #include <optional>

@@ -1,6 +1,7 @@
 #pragma once
-// How a register may have spelt a name that was not found as typed (docs/specification/records.md section 2.9). Only askers
-// use these rules, so they may change without harm to published tags. Pure and thread-safe. All results are personal data.
+// Generates other spellings of a name that a look-up did not find as typed (docs/specification/records.md section 2.9).
+// Only the querying side uses these rules, so they can change without affecting published data. Pure and thread-safe.
+// All results are personal data.
 
 #include <vector>
 
@@ -10,12 +11,12 @@ namespace symbolon::identity {
 
 inline constexpr size_t kMaxFurtherQuestions = 8;
 
-// Returns what to ask for once LookupQuestions have found nobody, the likeliest first, and nothing twice. Except for a
-// certificate, the original names of `person` must be what its Latin names were made from.
+// Returns further distinct queries, the likeliest first, to try when the queries of LookupQuestions() found nobody. The
+// Latin names of `person` must have been derived from its original names, except under the profile `certificate`.
 std::vector<Bytes> FurtherQuestions(const LookupProfile& profile, const Record& person);
 
-// Returns the Latin names that `profile` asks for, such as "PETRENKO, OLGA", if one was typed in another script. Otherwise
-// empty.
+// Returns the Latin names that a look-up by `profile` uses, such as "PETRENKO, OLGA". The result is empty unless a name
+// was typed in another script.
 Bytes TransliteratedNames(const LookupProfile& profile, const Record& person);
 
 }  // namespace symbolon::identity

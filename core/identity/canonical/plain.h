@@ -1,6 +1,6 @@
 #pragma once
-// Most values of a register need few of the rules for canonical forms. These functions recognise such values, so that a fast
-// path can give the same result as the general one. Thread-safe.
+// Most values of a register need few of the rules for canonical forms. These functions recognise such values, so that a
+// fast path can give the same result as the general one. Thread-safe.
 
 #include <array>
 #include <atomic>
@@ -13,9 +13,9 @@
 
 namespace symbolon::identity {
 
-// Memoises kCompute(c) for a pure function. Results for the Basic Multilingual Plane are kept in a table, which fills as
-// characters occur. Threads that race store the same. A result has 1, 2, 4 or 8 bytes: another size would not stay in a
-// register.
+// Memoises kCompute(c) for a pure function. Results for the Basic Multilingual Plane are cached in a lazily filled
+// table. Races are harmless, because all threads store the same value. A result must have 1, 2, 4 or 8 bytes, so that
+// it stays in a CPU register.
 template <auto kCompute>
 inline auto Remembered(char32_t c) {
   using Result = decltype(kCompute(c));
@@ -39,10 +39,11 @@ struct QuickCheck {
   bool is_nfc, is_nfkc, is_nfd;  // the answer is "yes", not "maybe"
 };
 QuickCheck QuickCheckOf(char32_t c);
-// Whether NFKC keeps the character, whatever stands beside it.
+// Whether NFKC leaves the character unchanged in every context.
 bool IsInert(char32_t c);
 
-// True only if CanonicalText() gives `value` itself. False also for the rare texts that fail the quick check.
+// Returns true only if CanonicalText() would leave `value` unchanged. It returns false for the rare canonical texts
+// that fail the quick check.
 bool IsPlainText(ByteView value);
 
 // Removes the first character from well-formed UTF-8 that is not empty.

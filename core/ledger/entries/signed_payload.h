@@ -34,7 +34,8 @@ inline Bytes WithSignature(Bytes bytes, const SigningKey& key) {
   return bytes;
 }
 
-// Reads the final signature. `in` reads `payload`, and must be just past the signed bytes. Returns the reader's first error.
+// Reads the final signature. `in` reads `payload`, and must be just past the signed bytes. Returns the reader's first
+// error.
 template <typename Signed>
 absl::Status ReadSignature(Reader& in, ByteView payload, Signed& result) {
   result.signed_bytes = payload.substr(0, payload.size() - in.remaining());

@@ -1,9 +1,10 @@
 #pragma once
-// The keys of the clients that an agency admits by itself, and those that it has revoked, signed by one of its stewards
-// (docs/specification/formats.md section 4.3). It is no entry of the ledger.
+// A client list holds the client keys that an agency has admitted or revoked without involving other agencies. One of
+// the agency's stewards, the people who sign its decisions, signs the list (docs/specification/formats.md section 4.3).
+// Lists are not stored in the ledger.
 //
-// Lists only grow: a key is added, and later revoked. So they need no order. Whoever has several admits what one of them
-// admits and none revokes, and no old or concurrent list can bring a key back.
+// Lists only grow: a key is added, and may later be marked as revoked. A key is admitted if some list admits it and no
+// list revokes it. So lists need no ordering, and an old or concurrent list cannot restore a revoked key.
 
 #include <absl/status/statusor.h>
 
@@ -26,22 +27,23 @@ inline constexpr Role kRevokedKey{0};
 struct ClientList {
   Digest network{};
   std::string agency;
-  uint64_t registry_version = 0;  // the version that the list's signer knew
+  uint64_t registry_version = 0;  // the version of the member registry that the signer knew
   PublicKey signer{};
   std::map<Digest, Role> keys;  // by SHA-256 of the SubjectPublicKeyInfo; kRevokedKey or a role
 
-  // Whether its signer is a steward of its agency. Only then does it admit anybody.
+  // Whether the signer is a steward of the agency. Otherwise the list admits nobody.
   bool Counts(const Registry& registry) const;
-  // Whether it makes the other needless: it is of the same signer, no older, and has all of its keys and revocations.
+  // Whether this list supersedes `other`: it has the same signer, is not older, and has all keys and revocations of
+  // `other`.
   bool Covers(const ClientList& other) const;
 };
 
-// Sets the signer, and returns the signed list. It may have at most kMaxListedKeys keys.
+// Sets the signer, and returns the signed list. `list` may have at most kMaxListedKeys keys.
 Bytes SignClientList(ClientList list, const SigningKey& key);
 // Fails with InvalidArgument unless the bytes are exactly one list of this network, signed by the key that it names.
 absl::StatusOr<ClientList> DecodeClientList(ByteView bytes, const Digest& network);
 
-// A line of the index of the lists that a node has.
+// An entry in the index of the client lists that a node stores.
 struct HeldList {
   std::string agency;
   Digest digest{};  // SHA-256 of the list

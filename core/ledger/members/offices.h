@@ -1,5 +1,6 @@
 #pragma once
-// The offices of an agency. The id of a batch key says which office holds it, so the ledger shows whose a batch is.
+// Maps the ids of batch signing keys to an agency's offices. Each office has a range of ids, so the ledger shows which
+// office published a batch of records.
 
 #include <cstdint>
 

@@ -1,5 +1,6 @@
 #pragma once
-// The purpose under which an agency's offices ask its own node for the look-up tags of their records.
+// Every look-up request states a purpose. Offices state this purpose when they ask their agency's node to compute
+// look-up tags, the keyed pseudonyms by which their records are found.
 
 namespace symbolon::ledger {
 

@@ -1,5 +1,6 @@
 #pragma once
-// Assembles one signed statement from the answers of several voters, of whom some may be Byzantine.
+// Combines the answers of several voting nodes, some of which may be Byzantine, into one statement: the signed status
+// of one published record (an attestation).
 
 #include <cstdint>
 #include <optional>
@@ -13,13 +14,14 @@ namespace symbolon::ledger {
 
 struct StatementAnswer {
   std::string node;  // the name of the voter that was asked
-  ByteView bytes;    // EncodeSignedStatement, with one signature
+  ByteView bytes;    // the output of EncodeSignedStatement, with one signature
 };
 
 struct GatheredStatement {
-  // The verified statement with every good signature, or nullopt if too few voters agree, as while a status changes.
+  // The verified statement with every valid signature. It is nullopt if too few voters agree, for example while the
+  // status is changing.
   std::optional<SignedStatement> statement;
-  // Voters whose answer was not about this attestation, or not signed by themselves.
+  // The voters whose answer was about another attestation, or lacked their signature.
   std::set<std::string> offenders;
 };
 

@@ -1,8 +1,9 @@
 #pragma once
-// The valid signatures of heads and batches that this thread has seen lately. Thousands of proofs share them.
+// A per-thread cache of recently verified signatures on ledger heads and batches. Thousands of proofs share the same
+// signatures.
 //
-// Only the arithmetic is remembered, by key, message and signature. Whether that key counts is judged anew for each proof.
-// So no result depends on it.
+// Only the cryptographic check is cached, by key, message and signature. Whether the key is authorised is checked again
+// for each proof, so the cache never changes a result.
 
 #include "ledger/state/signature_memo.h"
 

@@ -1,6 +1,7 @@
 #pragma once
-// What a node sends of the status snapshot: segments and updates (docs/specification/formats.md section 8.1). Segments may
-// be of different moments and from different nodes, because one update brings them all to one signed head.
+// The status snapshot holds the status of every attestation (published record) by its number, for offline use. A node
+// sends it as segments and updates (docs/specification/formats.md section 8.1). Segments may come from different times
+// and nodes, because one update brings them all to the same signed ledger head.
 
 #include <absl/status/statusor.h>
 
@@ -22,16 +23,17 @@ constexpr uint64_t SegmentCount(uint64_t status_count) {
   return (status_count + kNumbersPerSegment - 1) / kNumbersPerSegment;
 }
 
-// The statuses of kNumbersPerSegment numbers, at one size of the ledger. Nothing proves it by itself.
+// The statuses of kNumbersPerSegment consecutive attestations when the ledger had `size` entries. A segment cannot be
+// verified alone.
 struct SnapshotSegment {
   uint64_t number = 0;
   uint64_t size = 0;
   uint64_t status_count = 0;  // the number of statuses in the whole ledger at that size
-  Bytes runs;                 // WriteRuns, counted from the segment's first number
+  Bytes runs;                 // encoded by WriteRuns, relative to the segment's first attestation number
 };
 
-// The status of each number that an entry after `since` has changed or made void. It fits every size from `since` to the
-// head's.
+// The status of each attestation number that a ledger entry after `since` has changed or made void. The update applies
+// to segments from any ledger size between `since` and the size of `head`.
 struct SnapshotUpdate {
   SignedHead head;
   uint64_t since = 0;
@@ -44,10 +46,11 @@ Bytes EncodeUpdate(const Digest& network, const SnapshotUpdate& update);
 absl::StatusOr<SnapshotSegment> DecodeSegment(ByteView bytes);
 absl::StatusOr<SnapshotUpdate> DecodeUpdate(ByteView bytes, const Digest& network);
 
-// Reads the head in a snapshot or an update. Fails with InvalidArgument also for more than kMaxSnapshotNumbers.
+// Reads the signed head of a snapshot or an update. Fails with InvalidArgument if the head is malformed, or counts more
+// than kMaxSnapshotNumbers statuses.
 absl::StatusOr<SignedHead> ReadSnapshotHead(Reader& in, const Digest& network);
 
-// Whether an update must know this entry.
+// Whether this ledger entry changes statuses, so that an update must include it.
 bool ChangesStatuses(const EntryHeader& header, Verdict verdict);
 
 // Collects the runs of an update from entries, in the ledger's order.

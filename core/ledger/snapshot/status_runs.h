@@ -1,6 +1,6 @@
 #pragma once
-// Statuses as runs of numbers, and their compressed form (docs/specification/formats.md section 8.1). A run costs about two
-// bits more than the binary logarithm of the mean distance between runs.
+// Run-length encodes the statuses of consecutively numbered attestations, that is, published records
+// (docs/specification/formats.md section 8.1). A run takes about log2(mean distance between runs) + 2 bits.
 
 #include <absl/status/statusor.h>
 
@@ -27,15 +27,16 @@ struct StatusRun {
 // The runs are ascending and disjoint.
 using StatusRuns = std::vector<StatusRun>;
 
-// Appends `run`, or merges it into the last run if it continues that.
+// Appends `run`, or extends the last run if the two are adjacent and have the same status.
 void AppendRun(StatusRuns& runs, const StatusRun& run);
 
 // There must be at most kMaxStatusRuns runs, with numbers below 2^40.
 void WriteRuns(const StatusRuns& runs, Writer& out);
-// Fails `in` unless the runs are disjoint, at most kMaxStatusRuns, and below `end`, which is at most 2^40.
+// Records an error in `in` unless the runs are disjoint, number at most kMaxStatusRuns, and lie below `end`. `end` must
+// be at most 2^40.
 StatusRuns ReadRuns(Reader& in, uint64_t end);
 
-// Returns the runs of all statuses other than valid. `packed` has the layout of the status register.
+// Returns the runs of all statuses other than valid. `packed` has two bits for each status, as in StatusRegister.
 StatusRuns RunsIn(ByteView packed);
 // `packed` must have room for the run.
 void SetRun(Bytes& packed, const StatusRun& run);

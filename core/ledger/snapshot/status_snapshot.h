@@ -1,8 +1,9 @@
 #pragma once
-// The status of every attestation at one signed head, compressed (docs/specification/formats.md section 8.1). Each segment
-// carries the root of its subtree, so one answer is proved by hashing one segment.
+// The compressed status of every attestation (published record) at one signed ledger head
+// (docs/specification/formats.md section 8.1). Each segment carries the root of its Merkle subtree, so verifying one
+// status requires hashing only one segment.
 //
-// Nothing here verifies the head's signatures: that is Trust::VerifyHead.
+// The caller must verify the head's signatures with Trust::VerifyHead.
 
 #include <absl/status/statusor.h>
 
@@ -18,7 +19,8 @@ namespace symbolon::ledger {
 
 inline constexpr size_t kMaxSnapshotBytes = size_t{256} << 20;
 
-// Returns the packed statuses of one segment: cheap enough to take under a lock. Empty past the register's end.
+// Copies the packed statuses of one segment, which is cheap enough to do under a lock. The result is empty for a
+// segment past the end of `statuses`.
 Bytes CopySegment(const StatusRegister& statuses, uint64_t segment);
 // Compresses packed statuses into the form of SnapshotSegment::runs.
 Bytes CompressSegment(ByteView packed);
@@ -26,10 +28,11 @@ Bytes CompressSegment(ByteView packed);
 // Copyable. Const functions are thread-safe.
 class StatusSnapshot {
  public:
-  // Fails with InvalidArgument unless the bytes are one snapshot of this network, whose segments' roots lead to its head.
+  // Fails with InvalidArgument unless the bytes are one snapshot of this network, and the segments' roots match its
+  // head.
   static absl::StatusOr<StatusSnapshot> Decode(ByteView bytes, const Digest& network);
-  // Builds a snapshot from segments 0, 1, ... and an update that fits them all. Fails with InvalidArgument unless the result
-  // is what the update's head states.
+  // Builds a snapshot from segments 0, 1, ... and an update that applies to them all. Fails with InvalidArgument unless
+  // the result matches the update's head.
   static absl::StatusOr<StatusSnapshot> Assemble(const std::vector<SnapshotSegment>& segments,
                                                  const SnapshotUpdate& update);
   // Like Assemble, but starts from this snapshot. It hashes only the segments that change.
@@ -40,7 +43,7 @@ class StatusSnapshot {
   // A segment past the end has no runs.
   SnapshotSegment Segment(uint64_t number) const;
 
-  // Fails with InvalidArgument when a segment does not lead to its root.
+  // Fails with InvalidArgument if a segment does not hash to its stored root.
   absl::Status CheckSegments() const;
   // Returns nullopt if the number is newer than the snapshot. Checks the number's segment once, and fails like
   // CheckSegments.
