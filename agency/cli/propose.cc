@@ -1,10 +1,14 @@
 #include "cli/propose.h"
 
+#include <absl/strings/numbers.h>
 #include <absl/strings/str_replace.h>
+#include <absl/strings/str_split.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <iostream>
 
 #include "cli/call.h"
 #include "cli/confirm.h"
@@ -12,6 +16,36 @@
 
 namespace symbolon::cli {
 namespace {
+
+// Returns the answers whose numbers were typed, or nothing if one of them is not offered.
+std::optional<std::vector<std::string>> ChosenAnswers(const office::Question& question,
+                                                      const std::string& typed) {
+  std::vector<std::string> answers;
+  for (const auto word : absl::StrSplit(typed, absl::ByAnyChar(", \r"), absl::SkipEmpty())) {
+    size_t number = 0;
+    if (!absl::SimpleAtoi(word, &number) || number == 0 || number > question.choices.size())
+      return std::nullopt;
+    answers.push_back(question.choices[number - 1].answer);
+  }
+  if (answers.size() > 1 && question.kind != office::Question::Kind::kUnused) return std::nullopt;
+  return answers;
+}
+
+std::vector<std::string> Ask(const Console& console, const office::Question& question) {
+  if (!std::cin) return {};
+  console.Note(question.Sentence(/*with_values=*/true));
+  size_t number = 0;
+  for (const auto& [answer, reads] : question.choices)
+    console.Note(fmt::format("  {}. {}{}{}", ++number, answer, reads.empty() ? "" : "   " + reads,
+                             answer == question.answer ? "   (the guess)" : ""));
+  for (std::string typed;;) {
+    console.Note(fmt::format(
+        "Type {}, or press Enter to decide later:",
+        question.kind == office::Question::Kind::kUnused ? "each number that applies" : "a number"));
+    if (!std::getline(std::cin, typed)) return {};
+    if (auto answers = ChosenAnswers(question, typed)) return *std::move(answers);
+  }
+}
 
 void PrintQuestions(const Console& console, const office::Proposal& proposal,
                     const office::Answers& answers) {
@@ -97,7 +131,11 @@ std::vector<std::string> QuestionLines(const Console& console, const office::Que
 
 absl::Status ProposeMappingFile(const Console& console, const OfficeOptions& caller,
                                 const app::TableRequest& options) {
-  ASSIGN_OR_RETURN(const auto reply, Session(console, caller).Call(app::ProposeMapping{options}));
+  app::ProposeMapping request{options};
+  // A command that brings its own answers, or whose output is redirected, may be part of a script.
+  if (IsPersonThere(console) && isatty(STDOUT_FILENO) == 1 && !options.yes && options.answer.empty())
+    request.ask = [&](const office::Question& question) { return Ask(console, question); };
+  ASSIGN_OR_RETURN(const auto reply, Session(console, caller).Call(request));
   const auto& [proposal, answers, mapping, records] = reply;
   console.Object(app::ReplyJson(reply));
   console.Good(

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <map>
+
 #include "cli/office.h"
 #include "client/files.h"
 
@@ -68,9 +70,29 @@ app::PreviewChange ChangePreview(const Console& console) {
   };
 }
 
+std::string CausesInWords(const std::vector<std::string>& names) {
+  static const std::map<std::string, std::string> kWords = {
+      {"unknown", "an unknown cause"},
+      {"restore", "a cause that the restored backup may lack"},
+      {"table", "its status in a table"},
+      {"opencrvs", "its status in OpenCRVS"},
+      {"no_ground", "a clerk's decision without a ground"},
+      {"error", "an error"},
+      {"duplicate", "a duplicate registration"},
+      {"lost", "a lost paper"},
+      {"court_order", "a court order"},
+      {"holder_request", "the holder's request"}};
+  std::string text;
+  for (const std::string& name : names)
+    text += (text.empty() ? "" : ", ") + (kWords.contains(name) ? kWords.at(name) : name);
+  return text;
+}
+
 void PrintCauseSources(const Console& console, const std::vector<app::CauseSource>& sources) {
   for (const auto& [cause, reference] : sources)
-    console.Line(reference.empty() ? fmt::format("  {}, without a reference", cause)
+    console.Line(fmt::format("  {}, {}", CausesInWords({cause}),
+                             reference.empty() ? "without a reference" : "reference \"" + reference + "\""));
+}, without a reference", cause)
                                    : fmt::format("  {}, reference \"{}\"", cause, reference));
 }
 
@@ -90,7 +112,7 @@ void PrintChange(const Console& console, const app::ChangeReply& reply) {
   }
   if (reply.causes)
     console.Doubtful(fmt::format("{} is suspended for: {}", reply.status ? "it" : "the survivor",
-                                 fmt::join(*reply.causes, ", ")));
+                                 CausesInWords(*reply.causes)));
   if (reply.sources) PrintCauseSources(console, *reply.sources);
   if (reply.stood_already)
     console.Doubtful(

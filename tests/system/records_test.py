@@ -78,7 +78,7 @@ class Records(unittest.TestCase):
         self.assertIn('--yes', symbolon(*revoke).json['error']['message'])
         code, seen = at_terminal('no', *revoke)
         self.assertEqual(code, 2, seen)
-        for told in ('FAMILY', 'GIVEN', '2023-01-08', '980000000007', 'This is final'):
+        for told in ('birth 980000000007: Family', 'Given', '2023-01-08\r\n', 'This is final'):
             self.assertIn(told, seen)
         self.assertEqual(self.answer(shown), 'accepted')
         self.do('suspend', '980000000007', '--yes')
@@ -93,7 +93,20 @@ class Records(unittest.TestCase):
         # The register still has it, and nobody has said that it should be valid again.
         self.assertEqual(self.counts(), (0, 19, 1))
 
-    def test_a_corrected_export_replaces_what_was_published(self):
+    def test_a_proposal_asks_a_person_and_no_script(self):
+        propose = ('publish', SAMPLES / 'exports/births_ken.csv', '--profile', self.registrar, '--propose')
+        code, seen = at_terminal('99\n1\n\x04', *propose, self.net.folder / 'asked.toml')
+        self.assertEqual((code, seen.count('Type each number')), (0, 2), seen)
+        symbolon(*propose, self.net.folder / 'answered.toml', '--answer', 'unused=none')
+        self.assertEqual(*((self.net.folder / name).read_text() for name in ('asked.toml', 'answered.toml')))
+        self.assertNotIn('press Enter', at_terminal('', *propose, self.net.folder / 'script.toml', '--yes')[1])
+
+    def test_messages_say_what_to_do_next(self):
+        for command, advice in ((('status', '1/2026'), 'records show 1/2026'), (('records', 'find'), 'say whom to find'),
+                                (('records', 'suspend', '980000000007', '--yes'), "a clerk's decision without a ground")):
+            self.assertIn(advice, at_terminal('', *command, '--profile', self.registrar)[1])
+
+def test_a_corrected_export_replaces_what_was_published(self):
         old = self.net.present(ISSUER, '980000000001')
         table = self.csv.read_text()
         self.csv.write_text(table.replace('980000000001', '0980000000001'))

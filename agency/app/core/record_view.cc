@@ -64,7 +64,7 @@ std::string RecordView::Title() const {
   return attributes.empty()
              ? number
              : fmt::format("{} {}{}: {}", record_type, number_as_registered,
-                           filed_as ? " (now " + *filed_as + ")" : "", office::WhoseIs(record));
+                           filed_as ? " (now " + *filed_as + ")" : "", office::NamesAndDates(record));
 }
 
 absl::StatusOr<std::vector<RecordView>> Context::View(const std::vector<RecordId>& ids,

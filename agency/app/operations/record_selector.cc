@@ -87,6 +87,9 @@ absl::StatusOr<std::vector<Selected>> FindMatching(Context& context, const Recor
                              : vault.search().Find(JoinedWords(choice), kMostFound));
   for (const RecordId id : ids) RETURN_IF_ERROR(AddFound(vault, id, choice.type, all).status());
   if (!all.empty()) return all;
+  if (choice.words.empty())
+    return absl::NotFoundError(
+        "name a record: give its number in the register, the person's name, or --attestation");
   return absl::NotFoundError(
       "no record has all of these words: try the number of the record, or one name only");
 }

@@ -203,6 +203,8 @@ absl::StatusOr<FindRecords::Reply> FindRecords::Run(Context& context) const {
   } else {
     ASSIGN_OR_RETURN(page.ids, SelectAll(context));
   }
+  if (page.ids.empty() && words.empty() && born.empty() && parent.empty())
+    return absl::NotFoundError("say whom to find: give a number in the register, a name, --born or --parent");
   if (page.ids.empty())
     return absl::NotFoundError(
         "no record has all of these words: try the number of the record, one name only, or `similar` "

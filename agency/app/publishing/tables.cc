@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <filesystem>
+#include <set>
 #include <utility>
 
 #include "app/core/context.h"
@@ -239,7 +240,8 @@ absl::Status ConfirmRevokingLost(Context& context, bool yes, const office::Lost&
   for (const office::LostChange& c : lost.changes) {
     std::string whose;
     if (const auto view = views.find(c.id); view != views.end())
-      whose = fmt::format(" ({}: {})", view->second.number, office::WhoseIs(view->second.record));
+      whose = fmt::format(" ({}: {})", view->second.number_as_registered,
+                          office::NamesAndDates(view->second.record));
     const char* const undo = c.status == ledger::Status::kRevoked     ? "reissue"
                              : c.status == ledger::Status::kSuspended ? "reinstate"
                                                                       : "suspend";
@@ -292,6 +294,24 @@ absl::Status KeepBadRows(Context& context, const TableRequest& request,
                            request.mapping, summary);
 }
 
+// The table is read again after each answer, because an answer can settle other questions or raise new ones.
+absl::Status AskOpenQuestions(Context& context, const ProposeMapping& request, office::ProposalOptions& known,
+                              office::Proposal& proposal) {
+  std::set<std::string> asked;
+  for (;;) {
+    const auto next = std::ranges::find_if(proposal.questions, [&](const office::Question& question) {
+      return question.open && !question.choices.empty() && !asked.contains(question.id);
+    });
+    if (next == proposal.questions.end()) return absl::OkStatus();
+    asked.insert(next->id);
+    const std::vector<std::string> answers = request.ask(*next);
+    if (answers.empty()) continue;
+    for (const std::string& answer : answers)
+      RETURN_IF_ERROR(office::AddAnswer(next->id + "=" + answer, known.answers));
+    ASSIGN_OR_RETURN(proposal, ProposeForOffice(context, request.file, known));
+  }
+}
+
 }  // namespace
 
 absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) const {
@@ -305,6 +325,7 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
   ASSIGN_OR_RETURN(known.country, CountryOfAgency(context));
   RETURN_IF_ERROR(ReadChoices(*this, known));
   ASSIGN_OR_RETURN(office::Proposal proposal, ProposeForOffice(context, file, known));
+  if (ask) RETURN_IF_ERROR(AskOpenQuestions(context, *this, known, proposal));
   const std::string text = office::MappingText(proposal);
   RETURN_IF_ERROR(files::WriteFileAtomically(propose, text));
   Reply reply{std::move(proposal), known.answers, office::ParseMapping(text, propose)};

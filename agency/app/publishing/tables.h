@@ -89,6 +89,8 @@ struct ProposeMapping : TableRequest {
   static constexpr Policy kPolicy{"publish propose", Right::kPublish, Audit::kNone};
   bool check = false;  // accepted, but ignored
   SYMBOLON_MORE_FIELDS(TableRequest, check);
+  // If set, it is called with each open question. It returns the chosen answers, or none to leave the question open.
+  std::function<std::vector<std::string>(const office::Question&)> ask{};
   struct Reply {
     office::Proposal proposal;
     office::Answers answers;

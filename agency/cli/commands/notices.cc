@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "" cli / replies.h ""
 #include "app/notices/partners.h"
 #include "cli/commands/command.h"
 
@@ -24,7 +25,7 @@ void PrintUndone(const Console& console, const app::UndoDeath::Reply& reply) {
   if (!reply.causes) return;
   console.Doubtful(
       fmt::format("attestation {} stays suspended for: {}. To lift that: symbolon records reinstate",
-                  fmt::join(reply.still_suspended, ", "), fmt::join(*reply.causes, ", ")));
+                  fmt::join(reply.still_suspended, ", "), CausesInWords(*reply.causes)));
 }
 
 auto PrintClosed(const char* how) {

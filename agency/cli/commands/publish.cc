@@ -54,7 +54,9 @@ void PrintWarnings(const Console& console, const app::TableReport& s) {
         Rows(s.twice.size(), "record looks", "records look")));
     for (const std::string& text : s.twice_texts) console.Note("  " + text);
   }
-  for (const office::Unsearchable& way : s.unsearchable) console.Doubtful(way.Sentence());
+  for (const office::Unsearchable& way : s.unsearchable) {
+    if (way.has_key) console.Doubtful(way.Sentence());
+  }
   if (s.warnings.empty()) return;
   console.Doubtful("Please look at this. It is allowed, but often a mistake:");
   PrintSums(console, s.warnings);
@@ -63,13 +65,14 @@ void PrintWarnings(const Console& console, const app::TableReport& s) {
 // What will be different. Personal data: only a person may see it unasked.
 void PrintCorrections(const Console& console, const app::TableReport& s) {
   for (const app::TableReport::Row& c : s.corrections) {
-    console.Note(fmt::format("  line {}, {}", c.line, office::WhoseIs(c.stored->record)));
+    console.Note(fmt::format("  line {}, {}", c.line, office::NamesAndDates(c.stored->record)));
     PrintDifferences(console, c.stored->record, c.given->record);
   }
   if (s.corrected > s.corrections.size())
     console.Note(fmt::format("  and {} more", s.corrected - s.corrections.size()));
   for (const app::TableReport::Row& one : s.status_changes)
-    console.Note(fmt::format("  line {}, {}: {}", one.line, office::WhoseIs(one.given->record), *one.act));
+    console.Note(
+        fmt::format("  line {}, {}: {}", one.line, office::NamesAndDates(one.given->record), *one.act));
 }
 
 void PrintStatuses(const Console& console, const app::TableReport& s) {
@@ -110,6 +113,8 @@ void PrintResult(const Console& console, const app::TableReport& s) {
     console.Line(fmt::format("  if this table was wrong: symbolon records undo {}", *s.publication));
   const std::string corrected = s.corrected == 0 ? "" : fmt::format(" ({} corrected)", s.corrected);
   console.Good(fmt::format("{} attested now{}, {} before", s.attested, corrected, s.unchanged));
+  if (s.attested > 0)
+    console.Line("  To print a certificate: symbolon records certificate NUMBER --out certificate.pdf");
   if (s.refused == 0) return;
   PrintSums(console, s.sums);
   console.Bad(fmt::format("{} left out: correct {} and publish it with the same mapping",

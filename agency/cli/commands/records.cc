@@ -33,8 +33,11 @@ void PrintShownRecord(const Console& console, const app::ShowRecord::Reply& show
                                  : shown.standing;
   console.Line(fmt::format("{}, published {}; id {} in the vault", status, shown.published, shown.id));
   console.Line("kept until " + shown.keep_until.value_or("it is erased"));
-  if (shown.causes) console.Line(fmt::format("suspended for: {}", fmt::join(*shown.causes, ", ")));
+  if (shown.causes) console.Line("suspended for: " + CausesInWords(*shown.causes));
   if (shown.sources) PrintCauseSources(console, *shown.sources);
+  if (shown.causes && shown.may_change)
+    console.Line(fmt::format("  To lift a cause, use `symbolon records reinstate` with --cause {}",
+                             fmt::join(*shown.causes, " or --cause ")));
   if (shown.deceased) console.Line("the person has died: certificates are printed with that mark");
   for (const auto& [request, clerk, act] : shown.requests)
     console.Doubtful(fmt::format("request {} of {} waits: {}", request, clerk, act));

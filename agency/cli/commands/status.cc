@@ -1,3 +1,4 @@
+#include <absl/strings/numbers.h>
 #include <fmt/format.h>
 
 #include "app/verifying/statuses.h"
@@ -34,6 +35,13 @@ absl::StatusOr<ExitCode> SetStatuses(const Console& console, const StatusOptions
   return CallAndPrint(console, o.office, o.set, PrintNewStatus);
 }
 
+std::string CheckAttestationNumber(const std::string& typed) {
+  if (uint64_t number = 0; absl::SimpleAtoi(typed, &number) || typed.starts_with("0x")) return "";
+  return fmt::format(
+      "{0} is not an attestation number. For a number in your register, use `symbolon records show {0}`",
+      typed);
+}
+
 }  // namespace
 
 void AddStatus(CLI::App& app, Context& context) {
@@ -42,7 +50,7 @@ void AddStatus(CLI::App& app, Context& context) {
   status->require_subcommand(0, 1);
   CLI::App* get = status->add_subcommand("get", "Query it: the same as `status NUMBER`");
   for (CLI::App* command : {status, get}) {
-    command->add_option("NUMBER", o->set.attestations, "Attestation numbers");
+    command->add_option("NUMBER", o->set.attestations, "Attestation numbers")->check(CheckAttestationNumber);
     command->add_option("--profile", o->office.profile, "Client profile")->capture_default_str();
     command->add_flag("--linearizable", o->linearizable,
                       "Linearizable read: include every change acknowledged so far");
@@ -52,7 +60,9 @@ void AddStatus(CLI::App& app, Context& context) {
   set->add_option("STATUS", o->set.status, "Revoked is final")
       ->required()
       ->check(CLI::IsMember({"valid", "revoked", "suspended"}));
-  set->add_option("NUMBER", o->set.attestations, "Attestation numbers, at most 1024")->required();
+  set->add_option("NUMBER", o->set.attestations, "Attestation numbers, at most 1024")
+      ->required()
+      ->check(CheckAttestationNumber);
   set->add_option("--successor", o->set.successor, "With revoked: the attestation that takes their place");
   AddOfficeOptions(*set, o->office);
   AddReasonOptions(*set, o->office);

@@ -247,9 +247,11 @@ void TellLimits(const Audited& audit, Page& page) {
       "That a record is true. The ledger proves which agency has attested something and when, not that the "
       "agency was right.");
   page.Item(
-      "Who a person is. The ledger has no names and no other personal data. Whether a certain document "
-      "belongs "
-      "to an attestation must be checked with that document.");
+      "Who a person is. The ledger has no names, dates of birth or personal numbers. Its hashes are personal "
+      "data "
+      "while somebody can link them to a person. Whether a certain document belongs to an attestation must "
+      "be "
+      "checked with that document.");
   page.Item(
       "That a key was used by the agency's own staff. Whoever has an agency's key can sign in its name.");
   if (audit.verified_before > 0)

@@ -1,5 +1,8 @@
 #include "office/model/held_record.h"
 
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_replace.h>
+
 #include <algorithm>
 #include <cstdlib>
 #include <cstring>
@@ -203,6 +206,19 @@ std::vector<Bytes> SearchWords(std::string_view typed) {
   AddNameWords(typed, words);
   std::ranges::sort(words);
   return words;
+}
+
+std::string NamesAndDates(const identity::Record& record) {
+  std::string names, latin_names, dates;
+  for (const Slot& slot : SlotsAboutThePerson(*record.type)) {
+    const std::optional<Bytes>& value = record.values[slot.number];
+    if (!value) continue;
+    if (slot.type == ValueType::kName) names += ", " + *value;
+    if (slot.type == ValueType::kLatinName) latin_names += ", " + absl::StrReplaceAll(*value, {{"<", " "}});
+    if (slot.type == ValueType::kDate || slot.type == ValueType::kBirthDate) dates += ", " + *value;
+  }
+  const bool is_plain = !names.empty() && std::ranges::all_of(names, absl::ascii_isascii);
+  return (names + (is_plain ? "" : latin_names) + dates).erase(0, 2);
 }
 
 std::string WhoseIs(const identity::Record& record) {
