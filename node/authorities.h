@@ -64,6 +64,7 @@ class Authorities {
   };
 
   Shown ShownBy(uint64_t node) const ABSL_LOCKS_EXCLUDED(mutex_);
+  // Recomputes `own_` and `of_callers_`.
   void Renew() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
 
   const Config* const config_;

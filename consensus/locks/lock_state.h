@@ -14,8 +14,10 @@ namespace symbolon::consensus {
 
 // The state that a node keeps in every role.
 struct LockState : Locks {
+  // The sizes of the log entries that are not yet proved to be committed.
   Window window = {};
-  // Whether `lock` or `end` has advanced since the consensus core last output its Effects.
+  // Whether the lock or the log's highest position (Locks::end) has advanced since the consensus core last handed its
+  // output to the I/O code.
   bool is_dirty = false;
   // The pending disk write that contains `lock`, or 0 if `lock` is already durable.
   PersistToken written_by = PersistToken();

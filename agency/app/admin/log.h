@@ -18,7 +18,9 @@ struct ShowLog {
   SYMBOLON_FIELDS(id, actor, act, before, from, to, by_office, number);
   struct Reply {
     bool ok = false;  // none of the lines is damaged
+    // The log's line count and last hash, as "LINES:HASH".
     std::string head;
+    // Whether older lines may match too.
     bool more = false;
     std::vector<LogEntry> lines;
     SYMBOLON_FIELDS(ok, head, more, lines);
@@ -39,6 +41,7 @@ struct ListUnusualDays {
     // Whether activity is counted at all. Only a vault that several offices share counts it.
     bool counted = false;
     std::vector<Day> unusual;
+    // The number of unusual days that the list omits.
     uint64_t more = 0;
     SYMBOLON_FIELDS(counted, unusual, more);
   };

@@ -121,7 +121,9 @@ class Context {
         options_(options) {}
   // Writes any audit log line that is still required, and returns the status of the call.
   absl::Status Finish(absl::Status result);
+  // After a change, saves the state by which a later rollback of the database is detected.
   absl::Status RememberChange();
+  // Keep holds the encoded request in memory. KeepCall stores it in the vault once the call has asked for approval.
   void Keep(Json request);
   absl::Status KeepCall();
 

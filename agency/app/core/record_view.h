@@ -44,6 +44,7 @@ class RecordView {
   Omittable<std::string> filed_as{};  // the current register number, if it differs from the printed number
   RecordId id{};
   std::string standing;  // "published", "on its way", "about to be revoked" or "revoked"
+  // The time of publication.
   std::string published;
   // The date on which the record will be destroyed. Unset if it is kept until somebody erases it.
   std::optional<std::string> keep_until;

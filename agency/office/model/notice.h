@@ -31,7 +31,8 @@ struct StoredNotice {
   // The status of the reported record: "valid", "suspended", "replaced", "revoked" or "withdrawn".
   std::string status = "valid";
   bool is_corrected = false;
-  uint64_t due_ms = kNeverDue;  // The status is read again at this time.
+  // The time at which `status` is next refreshed.
+  uint64_t due_ms = kNeverDue;
   // Matching records with ids below this value were already shown to a clerk by release 0.3.0.
   RecordId compared_below{};
 
@@ -55,7 +56,8 @@ struct StoredNotice {
 
 // Tracks a record that is to be reported to a partner, or has been reported.
 struct Dispatch {
-  // The numbers are part of the vault's storage format.
+  // A notice waits for a clerk to release it, is withheld from the partner, is being sent, or was acknowledged by the
+  // partner. The numbers are part of the vault's storage format.
   enum State : uint8_t { kWaits = 0, kWithheld = 1, kOnItsWay = 2, kAnswered = 3 };
 
   uint64_t id = 0;  // The id is 0 until the dispatch is stored.
@@ -64,16 +66,20 @@ struct Dispatch {
   std::string partner{};
   uint64_t thread = 0;
   State state = kWaits;
-  uint64_t time_ms = 0;      // when `state` last changed
-  uint64_t sequence = 0;     // the number of the last message released for sending; 0 before the first
-  std::string kind{};        // the kind of that message
-  uint64_t due_ms = 0;       // when the message is sent again
-  RecordId checked_below{};  // Only release 0.3.0 uses this.
-  RecordId left{};           // the record version that the partner may have been notified of, or kNoRecord
-  std::string answer{};      // "received", or the reason why the message was not delivered
-  std::string problem{};     // The last attempt failed for this reason.
-  std::string passport{};    // This is personal data.
-  bool is_stale = false;     // The reported version has since been revoked or erased.
+  uint64_t time_ms = 0;   // when `state` last changed
+  uint64_t sequence = 0;  // the number of the last message released for sending; 0 before the first
+  std::string kind{};     // the kind of that message
+  uint64_t due_ms = 0;    // when the message is sent again
+  // Stored only for compatibility with version 0.3.0 of this program. There it means that the notice was already
+  // checked against all protection statuses (records of refugees and the like) with smaller ids.
+  RecordId checked_below{};
+  // The record version whose notice may have left this office, and so may be known to the partner. It is kNoRecord if
+  // nothing was sent, or if the partner has confirmed a withdrawal.
+  RecordId left{};
+  std::string answer{};    // "received", or the reason why the message was not delivered
+  std::string problem{};   // The last attempt failed for this reason.
+  std::string passport{};  // This is personal data.
+  bool is_stale = false;   // The reported version has since been revoked or erased.
 };
 
 // Links the newest version of a suspended record to the notice of its person's death.

@@ -78,12 +78,16 @@ class Outbox {
 
  private:
   absl::Status CollectNew(const std::vector<Partner>& partners, const std::vector<WalkedRecord>& records);
+  // These update the notices whose records were corrected, reissued, revoked or erased.
   absl::Status FollowChanges();
   absl::Status FollowChange(Dispatch& dispatch, const std::vector<Partner>& partners);
+  // If the record names a person with a protection status, hands the notice back to a clerk, and returns true.
   absl::StatusOr<bool> StopIfProtected(const Dispatch& dispatch, const identity::Record& record);
   absl::StatusOr<Dispatch> DispatchFor(const Partner& partner, RecordId id);
+  // Reloads the dispatch. Returns nullopt if its message is no longer being sent.
   absl::StatusOr<std::optional<Dispatch>> StillOnItsWay(const Dispatch& dispatch);
   absl::Status Set(Dispatch& dispatch, Dispatch::State state);
+  // Queues a notice or a withdrawal for sending.
   absl::Status Send(const Partner& partner, RecordId id, bool withdraws, const std::string& passport);
 
   Vault& vault_;

@@ -19,6 +19,7 @@ class KeysOnDisk : public KeyOverflow {
   size_t room() const override { return room_; }
   absl::Status Add(const LinesByFingerprint& lines) override;
   absl::StatusOr<std::optional<uint64_t>> Find(const Fingerprint& fingerprint) override;
+  // Prefetches the memory that Find will read for this fingerprint.
   void Expect(const Fingerprint& fingerprint) const override {
     if (runs_) runs_->Expect(fingerprint.first);
   }

@@ -11,7 +11,9 @@ namespace symbolon::office {
 struct Renumbering {
   std::vector<MovedRow> moved{};          // in the order of their lines
   std::vector<uint64_t> doubtful_keys{};  // the hashed numbers of rows that must wait for a clerk's decision
-  uint64_t unchanged = 0, without_record = 0, waiting = 0, refused = 0;  // the other rows
+  // Counts of the rows that are not renumbered. `waiting` counts the rows among `without_record` that need a clerk's
+  // decision.
+  uint64_t unchanged = 0, without_record = 0, waiting = 0, refused = 0;
 };
 
 // Finds the record of each row, and changes nothing. Fails with `number_taken` if a new number would still belong to

@@ -25,6 +25,7 @@ class RevokedRows {
   bool HasQuestion() const { return count_ > 0 && !is_confirmed_ && options_.confirm_revoked; }
   // Asks for the confirmation. If the person declines, the rest of the table is still published.
   void Ask();
+  // Adds the confirmed rows to `intent`, the description of the import that the approval rules check.
   void AddTo(Intent& intent) const;
   // Adds to `summary` how many revoked rows are attested, or what is still needed to attest them.
   void Report(PublishSummary& summary) const;
@@ -38,7 +39,8 @@ class RevokedRows {
   Vault* vault_;
   const PublishOptions& options_;
   std::set<uint64_t> erased_numbers_;
-  std::vector<bool> is_wanted_;  // indexed by row
+  // Whether each row of the table is to be attested as revoked.
+  std::vector<bool> is_wanted_;
   uint64_t count_ = 0;
   bool is_confirmed_ = false;
 };

@@ -46,11 +46,14 @@ class RecordReporter {
     absl::Status status{};
   };
 
+  // Run queues a job and waits for it. Serve processes a batch of queued jobs.
   absl::Status Run(Job& job);
   void Serve(const Gatherer<Job>::Take& take);
+  // These prefetch the database rows that the jobs will read.
   void ExpectReports(const std::vector<Job*>& jobs);
   void ExpectVersions(const std::vector<Job*>& jobs);
   absl::Status Read(Job& job);
+  // Print fetches the signed statuses and opens each job's printer. Draw then renders a job's QR codes and PDFs.
   absl::Status Print(const std::vector<Job*>& jobs);
   static absl::Status Draw(Job& job);
 

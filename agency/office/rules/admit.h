@@ -48,6 +48,8 @@ inline constexpr char kStatusChanged[] = "status_changed";
 inline constexpr char kChangedMeanwhile[] = "changed_meanwhile";
 
 struct RowDecision {
+  // kKeep leaves the stored record as it is, and kLeaveOut skips the row. kEnd treats the row's number as revoked.
+  // kAttest and kAttestSuspended publish a new version.
   enum Action : uint8_t { kRefuse, kKeep, kLeaveOut, kEnd, kAttest, kAttestSuspended };
   Action action = kRefuse;
   std::string_view reason{};          // why the row is refused
@@ -76,18 +78,24 @@ struct RecordFacts {
   bool repeats_row = false;  // The row repeats a revoked or suspended row of its own table.
   // A record with the row's number was hidden from other offices, and is now revoked, erased or missing from the vault.
   bool was_restricted = false;
+  // These flags cause only warnings. In order, they mean that the row resembles a revoked or suspended record; that its
+  // number may be another spelling of an erased number; that it replaces a document that is still valid; that its
+  // person has another valid visa with the same number; and that it is a card with the same number as a passport.
   bool resembles_ended = false, may_be_erased = false, replaces_valid_document = false,
        has_other_visa = false, has_number_of_passport = false;
   std::optional<RecordId> duplicate{};  // A valid record of the same event.
   std::vector<RecordId> to_compare{};   // Possible duplicates, which are stored with the new version.
 
-  // Tells whether these facts lead to more than warnings.
+  // Tells whether these facts affect the row's new version, rather than only causing warnings.
   bool ShapeVersion() const {
     return death || fraud || ended || revoked || like_number.id != kNoRecord || repeats_row ||
            was_restricted || !causes.empty() || !to_compare.empty();
   }
 };
 
+// Values of Objection::reason. In order, they mean that the row changes values that a clerk or another data source has
+// changed differently; that it would remove the dissolution of a marriage; and that it is unchanged, but is now parsed
+// differently than when it was published.
 inline constexpr char kConflict[] = "conflict", kDissolutionRemoved[] = "dissolution_removed",
                       kNewReading[] = "new_reading";
 
@@ -98,6 +106,7 @@ struct Objection {
   std::string Text() const;  // An example is "repeats_ended (attestation 12: fraud)".
 };
 
+// The decision about a row, with the findings that led to it.
 struct Admission : RowDecision {
   std::vector<Objection> objections{};  // If needs_case() is false, a clerk has overridden these objections.
   std::vector<RecordProblem> warnings{};
@@ -143,8 +152,9 @@ inline bool HasOtherNames(const Comparison& found) {
   return found.may_be_another && !found.is_erased;
 }
 
-// Returns what a row's status does to its valid or suspended record, if anything. `decision` is Admit's result for the
-// row. `by_table` tells whether the row's source is among the causes of the record's suspension.
+// Returns the action, if any, that a row's status column causes on the row's valid or suspended record. `decision` is
+// Admit's result for the row. `by_table` tells whether the record is currently suspended by a table from the same
+// register as the row.
 std::optional<Act> ActOfRow(RowStatus status, const RowDecision& decision, bool by_table);
 
 // Explains a RowDecision's reason to the person who has the table. Returns an empty text for any other reason.

@@ -49,6 +49,7 @@ struct Comparison {
   std::string source{};                                // the data source that has supplied the row
 };
 
+// Returns the result for a row that a clerk must decide, because its number may be that of an erased or revoked record.
 inline Comparison DoubtOfErased() {
   return {.known = Known::kUndecided, .newest = {}, .before = {}, .may_be_erased = true};
 }

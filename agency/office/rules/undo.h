@@ -9,33 +9,39 @@
 
 namespace symbolon::office {
 
-// Returns why the record is revoked, or nothing if its history alone leaves it valid.
+// Replays `history` without its undone events. Returns why the record is then revoked, or nullopt if it is not revoked.
 std::optional<Ending> EndingBy(const RecordHistory& history);
 
 // Returns the data that must be stored to undo a table's correction, keyed by the attributes' slot numbers.
 std::map<uint8_t, ChangedValue> ChangedValues(const HeldRecord& before, const identity::Record& after);
 
-// Tells whether to record a row that repeats a suspension or revocation, so that the status survives if the earlier
-// publication is undone.
+// Tells whether to add an event to `history` for a row that suspends or revokes (`kind`) a record again. The extra
+// event preserves the status if the earlier publication is undone. Each table is recorded once, and at most three
+// tables are recorded. `source` is the table's hash, and `source_name` names the register that exported the table.
 bool IsWorthRepeating(const RecordHistory& history, RecordEvent::Kind kind, uint64_t source,
                       const std::string& source_name = "");
 
+// The changes that an undo makes to one record.
 struct UndoDecision {
   bool revokes = false;
   std::optional<HeldRecord> next{};  // the version to attest
-  // Whether the table's source suspends the record after the undo. It is unset if that does not change.
+  // A record has a separate cause of suspension for each register whose tables list it as suspended. This field
+  // concerns the register that exported the undone table: true adds that register's cause, false removes the cause, and
+  // nullopt changes nothing.
   std::optional<bool> table_cause{};
-  // The former values must come from an earlier table. Without that table, the record stays unchanged.
+  // The record stays unchanged, because its former values cannot be restored without an earlier table that has them.
   bool lacks_values = false;
   bool is_held = false;  // The record stays revoked because of another record of the same person.
-  // The record's retention period is over, so nobody can tell whether its last version still has the wrong values. It
-  // is suspended with the cause `unknown`.
+  // The undo suspends the record with the cause `unknown`. The record's content was destroyed after its retention
+  // period, so nobody can tell whether its last version still has the wrong values.
   bool suspends_in_doubt = false;
-  Causes other_tables{};  // Other tables have listed the record as suspended while it was revoked.
+  // The causes of suspension to add, because other registers' tables listed the record as suspended while it was
+  // revoked.
+  Causes other_tables{};
 };
 // Decides what undoing `publication` still has to do to the record whose newest version is `stored`. `earlier` is the
 // record's row in an earlier table, or null. A value from `earlier` is used only if it is exactly the value that the
-// publication replaced.
+// publication replaced. `source` names the register that exported the undone table.
 UndoDecision DecideUndo(uint64_t publication, const StoredVersion& stored, RecordHistory history,
                         const HeldRecord* earlier, const std::string& source = "");
 

@@ -85,20 +85,25 @@ class Waiting {
   Waiting(Vault& vault, std::unique_ptr<Database> database, uint64_t now_ms)
       : vault_(&vault), database_(std::move(database)), now_ms_(now_ms) {}
 
-  enum Kind : uint8_t { kRefusal = 0, kTwins = 1 };  // as in the table `assigned`
-  // Returns the newest items of the actor's office, or `only` if that is one of them. `condition` is SQL, with {} for
-  // the id.
+  // kTwins means a possible duplicate. The SQL table `assigned` stores these numbers.
+  enum Kind : uint8_t { kRefusal = 0, kTwins = 1 };
+  // Returns the ids of the newest items of the actor's office. If `only` is set, no other id is returned. `condition`
+  // is an SQL filter, with {} for the id.
   absl::StatusOr<std::vector<uint64_t>> Own(Kind kind, uint64_t most, std::optional<uint64_t> only = {},
                                             uint64_t last_id = INT64_MAX,
                                             std::string_view condition = "1 = 1");
+  // Reads these refusals without `mapping` and `text`.
   absl::StatusOr<std::vector<Unpublished>> Heads(const std::vector<uint64_t>& ids);
   // Returns SQL that selects the newest ?3 unprinted versions of the office ?1. Sets `below`, to be bound as ?2, to
   // the id below which the table `print_tasks` is complete.
   absl::StatusOr<std::string> OwnUnprinted(RecordId& below);
+  // Returns the keyed hash by which a row is recognised when it is refused again in the same office.
   uint64_t MarkOf(const std::string& text) const;
+  // Reads a refusal without its rows.
   absl::StatusOr<Unpublished> Head(uint64_t id);
   absl::StatusOr<PossibleDuplicate> Pair(uint64_t id);
   struct Row;
+  // Stores a refusal and its rows, replacing earlier refusals of the same rows.
   absl::Status Keep(const Unpublished& head, const identity::RecordType* type, const std::vector<Row>& rows);
 
   Vault* vault_;

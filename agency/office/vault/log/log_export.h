@@ -21,19 +21,20 @@ Json LogLineJson(const LogLine& line);
 std::string LogHeadText(const LogHead& head);
 absl::StatusOr<LogHead> ParseLogHead(const std::string& text);
 
-// Returns the matching lines, the newest first, and every damaged line that the search reads. If a record was merged
-// in from another vault, that vault's lines about it are included, with the current record ids. Searching for a
-// record that is hidden from the user fails with the same NotFound as for an unknown record.
+// Returns the matching lines, the newest first, and every damaged line that the search reads. For a record that was
+// merged in from another vault, the other vault's log is searched too, and record ids are converted to the current ids.
+// Searching for a record that is hidden from the user fails with the same NotFound as for an unknown record.
 absl::StatusOr<std::vector<LogLine>> SearchLog(Vault& vault, const LogQuery& query);
 
-// Returns the record ids and the ground (a category such as fraud) of each logged `act` that has a ground, the newest
-// first. The result covers the record `id`, or all records if the log has no index. Access rights are not checked.
-// `field` selects another field in place of the ground.
+// Finds the log lines of the action `act` whose `field` is not empty, and returns each line's record ids and `field`,
+// the newest line first. The default field is the ground, a category such as fraud. A shared vault indexes its log by
+// record, and returns only lines about the record `id`. Other vaults return lines about all records. Access rights are
+// not checked.
 absl::StatusOr<std::vector<std::pair<IdRanges, std::string>>> GroundsOfActs(
     Vault& vault, Act act, RecordId id, std::string LogLine::*field = &LogLine::ground);
 
-// Returns the register numbers of a line's records, which the log itself never has. Erased records are left out, and
-// a line about more than ten records gives none.
+// Looks up the register numbers of a line's records, because the log stores only record ids. Erased records are left
+// out. The result is empty for a line about more than ten records.
 absl::StatusOr<std::vector<Bytes>> NumbersOf(Vault& vault, const LogLine& line);
 
 struct ExportedLog {
@@ -50,21 +51,21 @@ struct ExportedLog {
 
 // Selects what is exported. `filter` cannot be combined with the other two members.
 struct LogPart {
-  // An office code. If set, the export has the log of that office's former vault, which was merged into this vault.
+  // The code of an office whose former vault was merged into this vault. If set, the former vault's log is exported.
   std::string merged_office{};
   // Only the lines after this head are exported. The export fails unless the log continues from this head.
   LogHead after{};
   LogQuery filter{};  // Only a CSV export can be filtered. It then has the newest line first.
 };
 
-// Logs the export, and writes signed JSON lines, or a table that cannot be checked if `file` ends in .csv. A damaged
-// log is written, too.
+// Writes the log to `file` as signed JSON lines, even if the log is damaged. If `file` ends in .csv, the output is a
+// CSV table instead, and cannot be verified. The export itself is logged.
 absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file, const LogPart& part = {});
 
 // Verifies an exported file without a vault. If `earlier` is given, the export must continue the log that had that
-// head. The call fails only if the file is unreadable or is not an export; other problems go to ExportedLog::fault.
-// If the export omits the start of the log, the hash chain does not authenticate the signing key, so the caller must
-// compare it with a known key.
+// head. The call fails only if the file is unreadable or is not an export; other problems go to ExportedLog::fault. If
+// the export omits the start of the log, the hash chain does not authenticate the signing key, so the caller must
+// compare ExportedLog::key with a known key.
 absl::StatusOr<ExportedLog> CheckLogExport(const std::string& file, const std::optional<LogHead>& earlier);
 
 }  // namespace symbolon::office

@@ -19,8 +19,8 @@ inline constexpr int kMergedShift = 40;
 
 struct MergedVault {
   uint64_t number = 0;  // Merged vaults count from 1.
-  // The merged vault's key. Its log, its status lists and its hashes of register numbers without a record still need
-  // it.
+  // The merged vault's key. The key is still needed for that vault's log, status lists, and hashes of register numbers
+  // that have no record.
   VaultKey key;
   uint64_t offset = 0;  // the amount that was added to its record ids
   uint64_t count = 0;   // how many record ids it had
@@ -32,7 +32,7 @@ struct MergedVault {
   uint64_t transactions = 0;  // how many transactions its keys had signed by the merge
   uint64_t log_lines = 0;
   Digest log_hash{};
-  // True if it knew register numbers as revoked or erased without storing their records.
+  // True if the merged vault listed register numbers as revoked or erased without storing their records.
   bool has_ended_numbers = false;
   // True if the positions of the separators in some of those numbers are unknown (known_shapes.h).
   bool has_shapeless = false;

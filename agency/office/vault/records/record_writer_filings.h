@@ -26,10 +26,14 @@ class Refiler {
   absl::Status TakeOver(Vault& source, const MergedVault& merged);
 
  private:
+  // Increments the vault's change counter (kRefilings), and upgrades the vault's format so that older releases refuse
+  // it.
   absl::Status CountChange();
   absl::Status Commit(Transaction& transaction, const AuditEvent& event);
+  // Stores a record's new register number. `office` defaults to the record's current office.
   absl::Status File(const Filing& filing, std::optional<OfficeId> office);
   absl::Status AddNumber(RecordId id, ByteView number);
+  // Replaces the hashed number by which a version is found, and stores the old hash as a former number.
   absl::Status SetKey(RecordId id, uint64_t key);
   absl::Status SetOwner(RecordId id, OfficeId from, OfficeId to);
   absl::Status MoveTasks(const HandOverPlan& plan);

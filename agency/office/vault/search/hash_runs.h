@@ -65,11 +65,13 @@ class HashRuns {
   };
 
   absl::Status Load();
+  // Begin allocates a run for `count` entries, Write fills it, and End adds it to the list of runs.
   absl::StatusOr<Run> Begin(uint64_t count);
   absl::Status Write(Run& run, std::span<const Entry> entries, uint64_t from_hash, uint64_t to_hash);
   absl::Status End(Run run);
   absl::Status Read(const Run& run, uint64_t from_hash, uint64_t to_hash,
                     absl::FunctionRef<void(const Entry&)> take);
+  // Merges runs of similar size.
   absl::Status MergeAlike();
   absl::Status Merge(std::span<const Run> runs);
   absl::Status RemoveFromBucket(const Run& run, std::span<const Entry> sorted);

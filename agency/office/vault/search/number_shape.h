@@ -23,6 +23,7 @@ std::vector<Bytes> OtherSpellings(ByteView number, const std::vector<Bytes>& sha
 // existing separators.
 inline constexpr size_t kMostSpellings = 4096;
 void ForEachSpelling(ByteView number, const std::function<void(const Bytes&)>& take);
+// Tells whether the number has more than kMostSpellings spellings, so that ForEachSpelling may miss some.
 bool HasUntriedSpellings(ByteView number);
 
 // Tells whether one number has all separators of the other. That is false for 1-23 and 12-3.

@@ -51,7 +51,8 @@ class MappingStore {
   absl::Status Ask(const ColumnQuestion& question);
   // Stores the answer "not a status" for the question's codes, without asking a clerk.
   absl::Status Dismiss(const ColumnQuestion& question);
-  // Closes a question. It does nothing unless Questions() has the item.
+  // Closes the question whose Item() is `item`, if Questions() lists it. With `is_no_status`, the answer "not a status"
+  // is stored.
   absl::Status Close(const std::string& item, bool is_no_status);
 
   // Imports a server's mapping files, skipping those imported before. Returns how many have become unassigned.
@@ -69,11 +70,14 @@ class MappingStore {
  private:
   absl::StatusOr<StoredMappings> Read(const std::string& list);
   absl::Status Update(const std::string& list, const Edit& edit);
+  // Adds mappings to an office. Conflicting mappings become unassigned, and their number is returned.
   absl::StatusOr<size_t> Give(OfficeId office, const StoredMappings& mappings, const std::string& origin);
+  // Stores the mappings as unassigned.
   absl::Status SetAside(const StoredMappings& mappings);
   absl::StatusOr<ColumnQuestions> ReadQuestions(const std::string& list);
   absl::Status AddQuestion(const std::string& list, ColumnQuestion question);
   absl::Status RemoveQuestion(const std::string& item);
+  // Gives the office `to` the open questions of the office `from` in `source`.
   absl::Status PassQuestions(Vault& source, OfficeId from, OfficeId to);
 
   Vault& vault_;

@@ -57,13 +57,20 @@ class Approvals {
   absl::StatusOr<std::vector<ApprovalRequest>> LoadFirst(size_t most = SIZE_MAX);
   absl::StatusOr<ApprovalRequest> Load(uint64_t number);
   absl::Status Store(const ApprovalRequest& request);
+  // Fails unless the actor may act on all the records. Returns whether the request must be hidden from other offices.
   absl::StatusOr<bool> CheckRecords(const Intent& intent);
+  // Returns the key under which the acting office's uses of `act` are counted.
   std::string TallyName(Act act) const;
+  // Returns true if no rule covers the action, and no stored request needs to be handled first.
   absl::StatusOr<bool> IsUnregulated(const Intent& intent);
   absl::StatusOr<ApprovalState> ReadState();
+  // Adds the action's records to the counts that are compared with the rules' limits.
   absl::Status Count(const Intent& intent);
+  // Stores and logs a request, and returns its number. Fails if the actor has too many requests in `waiting`.
   absl::StatusOr<uint64_t> Ask(const Intent& intent, const std::vector<ApprovalRequest>& waiting,
                                const std::string& why);
+  // Fails unless the actor is a logged-in clerk or a service with a named token. `otherwise` is the error text for
+  // other actors.
   absl::Status CheckIsNamed(const std::string& otherwise);
 
   Vault& vault_;

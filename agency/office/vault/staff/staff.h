@@ -105,14 +105,16 @@ class Staff {
   void ExpectSession(std::string_view token);
 
  private:
-  // Tells whether the staff has a table. Until it is shared, a vault keeps them in one setting, as earlier releases
-  // expect.
+  // Tells whether the accounts are stored in an SQL table. A vault that is not shared stores all accounts in one
+  // setting, as earlier releases expect.
   absl::StatusOr<bool> HasTable();
   absl::StatusOr<std::vector<StaffMember>> ReadSetting();
   uint64_t RowOf(const std::string& name) const;
   absl::StatusOr<std::optional<StaffMember>> ReadRow(std::optional<uint64_t> row);
   // This needs a transaction. A member with neither a hash nor a subject is deleted.
   absl::Status Store(const StaffMember& member);
+  // Fails if `more` new accounts would exceed the vault's limit. Converts the vault to a shared vault if the accounts
+  // require that.
   absl::Status CheckRoom(bool for_service, size_t more);
   // Changes a member in one transaction. Fails with NotFound if nobody has the name.
   absl::Status Change(const std::string& name, const std::function<absl::Status(StaffMember&)>& change);
