@@ -37,7 +37,10 @@ struct MergedOffice {
   };
   std::string office;
   uint64_t records = 0;
+  // `is_new` is false if an earlier call has already merged this vault. `had_rules` means that the vault had approval
+  // rules, which are not merged.
   bool is_new = false, had_rules = false;
+  // The log-ins that were not copied: auditors, services, and clerks whose names are already in use.
   std::vector<std::string> staff_left_out;
   std::vector<Conflict> conflicts{};  // omits conflicts about records that are hidden from the caller
   SYMBOLON_FIELDS(office, records, is_new, staff_left_out, conflicts);
@@ -49,7 +52,7 @@ struct MergeVaults {
   std::vector<std::string> merge{};  // CODE=PROFILE
   // A bit mask (office::TypeBit) of the record types whose numbers are unique only within an office.
   std::optional<uint64_t> local_types{};
-  bool yes = false;
+  bool yes = false;  // skips the confirmation prompt
   std::function<absl::StatusOr<std::string>(const std::string& code)> passphrase_of{};
   // Called for each merged office, even if a later merge fails.
   std::function<void(const MergedOffice&)> on_merged = [](const MergedOffice&) {};
@@ -63,14 +66,14 @@ struct MergeVaults {
     SYMBOLON_FIELDS(office, number);
   };
   struct Reply : MoveVault::Reply {
-    bool ok = false;
+    bool ok = false;  // true if `used_since` is empty
     std::vector<MergedOffice> merged;
     std::vector<KeyToStop> keys_to_stop;
     std::vector<std::string> used_since;       // offices whose keys have signed since their merge
     std::vector<uint64_t> transactions_since;  // how many transactions each of `used_since` has signed
     std::vector<std::string> files_to_delete;
     std::string vault, key_file, agency;
-    Omittable<uint64_t> handed_over{};
+    Omittable<uint64_t> handed_over{};  // the number of records transferred to `as_office`
     SYMBOLON_FIELDS(ok, merged, copied, handed_over, keys_to_stop, used_since, files_to_delete, vault);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

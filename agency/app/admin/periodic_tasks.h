@@ -22,6 +22,8 @@ struct BackUpIfDue {
   static constexpr Policy kPolicy{"periodic backup", Right::kAdminister, Audit::kChange};
   office::BackupSchedule schedule{};
   struct Reply : Done {
+    // Detects changes to the file that lists erased records, and to its backup copy. While both are unchanged, the next
+    // run does not read them.
     std::string erasures_stamp{};
   };
   Reply last{};  // the previous run's reply, which carries state between runs

@@ -34,9 +34,11 @@ struct ShowOverview {
   SYMBOLON_FIELDS(search, skip, by_backlog);
   struct Clerk {
     std::string name;
+    // `by_provider` means that the clerk logs in through an OpenID provider.
     bool supervisor = false, by_provider = false;
     SYMBOLON_FIELDS(name, supervisor, by_provider);
   };
+  // The numbers of an office's open tasks, by kind.
   struct Backlog : office::Workload {
     SYMBOLON_FIELDS(refused, duplicates, notices, requests, unsent, to_print, undecided, more, cases);
   };

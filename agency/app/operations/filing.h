@@ -14,9 +14,9 @@ struct RenumberRecords {
   static constexpr Policy kPolicy{"records renumber", Right::kManageOffice, Audit::kChange};
   File file{}, mapping{};
   bool check = false;  // a dry run, which changes nothing
-  bool yes = false;
+  bool yes = false;    // skips the confirmation prompt
   SYMBOLON_FIELDS(file, mapping, check, yes);
-  std::string sheet{};
+  std::string sheet{};  // the worksheet to read, if `file` is a workbook
 
   struct Change {
     uint64_t line = 0;
@@ -45,7 +45,7 @@ struct HandOverRecords {
   std::string list{};  // a file with one register number in each line
   bool keep_open = false;
   bool check = false;  // a dry run, which changes nothing
-  bool yes = false;
+  bool yes = false;    // skips the confirmation prompt
 
   struct Reply {
     bool checked_only = false;

@@ -27,8 +27,9 @@ struct ChangeReply {
   // Why the record is suspended now. After RevokeDuplicates, this describes the record that is kept.
   Omittable<std::vector<std::string>> causes{};
   bool is_new = true;  // false if a `repeatable` request found the change already made
-  // These flags tell what an erasure leaves behind, such as look-up tags on the ledger and copies in the log of a
-  // database server.
+  // These flags are set after an erasure. `has_lookup_tags` means that look-up tags (pseudonyms of the record) may
+  // remain on the ledger. `is_on_server` means that copies remain in the log of a database server. `had_reason` means
+  // that the caller gave a free-text reason, which was destroyed with the record.
   bool has_lookup_tags = false, is_on_server = false, had_reason = false;
   Omittable<std::vector<CauseSource>> sources{};  // the sources of `causes`
   Omittable<bool> stood_already{};  // whether the record was already suspended for the same cause
@@ -103,7 +104,7 @@ struct RevokeRecords : ChangeRequest {
 // Revokes records, and tells verifiers which attestation stays valid in their place.
 struct RevokeDuplicates : ChangeRequest {
   static constexpr Policy kPolicy{"records deduplicate", Right::kDeduplicate, Audit::kChange};
-  std::optional<AttestationNumber> survivor{};
+  std::optional<AttestationNumber> survivor{};  // the attestation that stays valid
   SYMBOLON_MORE_FIELDS(ChangeRequest, survivor);
   absl::StatusOr<Reply> Run(Context& context) const;
 };

@@ -12,10 +12,11 @@ namespace symbolon::app {
 // Assigns or discards unassigned mappings, and lists the remainder. The caller must have authority over all offices.
 struct AssignMappings {
   static constexpr Policy kPolicy{"records mappings", Right::kAdminister, Audit::kChange};
-  std::string assign{};           // the id of a mapping
-  std::vector<std::string> to{};  // codes of offices, or * for the agency
-  std::vector<std::string> discard{};
+  std::string assign{};                // the id of a mapping
+  std::vector<std::string> to{};       // codes of offices, or * for the agency
+  std::vector<std::string> discard{};  // the ids of the mappings to discard
   struct Unassigned {
+    // `why` says why the mapping belongs to no office, and `mapping` is the mapping's text.
     std::string id, why, mapping;
     SYMBOLON_FIELDS(id, why, mapping);
   };

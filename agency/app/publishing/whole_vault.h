@@ -33,8 +33,9 @@ struct TagRecords {
 // Gives a new certificate to each record that was signed with a former key, unless it is suspended.
 struct ReissueAllRecords {
   static constexpr Policy kPolicy{"records reissue all", Right::kAdminister, Audit::kChange};
-  bool yes = false;
+  bool yes = false;  // skips the confirmation prompt
   struct Reply {
+    // `suspended` counts the records that were skipped because they are suspended.
     uint64_t reissued = 0, suspended = 0;
     std::string day{};  // the day on which the reissue began
     SYMBOLON_FIELDS(reissued, suspended);
@@ -47,10 +48,12 @@ struct ReattestVault {
   static constexpr Policy kPolicy{"records reattest", Right::kAdminister, Audit::kChange};
   std::string predecessor{};  // a folder with the longest export of the former network
   std::string agreement{};    // the file in which the former members agree where their ledger ends
-  bool yes = false;
+  bool yes = false;           // skips the confirmation prompt
   // Called with a message that says where the export ends, before the caller is asked to confirm.
   Note on_audited = NoNote;
   struct Reply {
+    // `undecided` counts the record versions that await a clerk's decision, because their status was changed from
+    // outside this vault. `head_size` is the number of entries at which the former ledger ends.
     uint64_t valid = 0, suspended = 0, undecided = 0, head_size = 0;
     std::string origin;    // the name of the successor network
     uint64_t revoked = 0;  // the number of records that this run has attested as revoked

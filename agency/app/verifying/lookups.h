@@ -23,6 +23,7 @@ struct LookUpRequest {
   // The look-up profiles (named sets of attributes to search by) to try, in order. The default is "strict".
   std::vector<std::string> by{};
   std::string purpose{};
+  // If true, the answer reflects every change that the ledger has confirmed so far.
   bool linearizable = false;
   bool exact = false;  // If true, a miss is not retried with alternative spellings.
 
@@ -37,6 +38,7 @@ struct LookUpPerson : LookUpRequest {
   SYMBOLON_FIELDS(words, issuer, type, by, purpose);
   struct Reply : OwnJson {
     std::vector<LookupFinding> findings{};  // one for each issuer
+    // True if the look-up checks a certificate. Only then does the JSON include `unchecked`.
     bool of_certificate = false;
     // The given attributes that the profile `certificate` does not compare.
     std::set<std::string> unchecked{};
@@ -65,6 +67,7 @@ struct LookUpTable : LookUpRequest {
     std::string why;  // never quotes a value
     SYMBOLON_FIELDS(line, why);
   };
+  // A row whose name was transliterated for the query. `asked_as` is the spelling that was used.
   struct Transliterated {
     uint64_t line = 0;
     std::string asked_as;
@@ -77,7 +80,7 @@ struct LookUpTable : LookUpRequest {
     uint64_t before = 0;  // rows that earlier calls have answered
     uint64_t one = 0;     // rows that match exactly one valid record
     uint64_t other = 0;   // rows that match no record, several records, or an invalid record
-    // Misses within `other` while some of the issuer's records are not searchable.
+    // How many rows of `other` found no record while some of the issuer's records were not searchable.
     uint64_t not_searchable = 0;
     uint64_t bad = 0;           // rows that are invalid or have too few attributes
     uint64_t not_answered = 0;  // rows to retry, because the quota is used up or the issuer's node is down
@@ -93,6 +96,7 @@ struct LookUpTable : LookUpRequest {
     uint64_t further_queries = 0;     // how many of `queries` tried alternative spellings
     std::vector<uint64_t> respelled;  // the lines that matched under an alternative spelling
     std::vector<Transliterated> transliterated;
+    // True if a matching record may belong to a twin with a similar name.
     bool sibling_may_match = false;
     // The lines without a match for which not all spellings could be tried, including lines from earlier calls.
     std::set<uint64_t> spellings_left_out;
@@ -112,6 +116,7 @@ struct CheckTravellers : CheckRequest {
   std::function<absl::StatusOr<office::TravellerList>()> read{};  // if set, it replaces ReadList
   bool incomplete = false;  // allows a multi-part PAXLST message to lack parts
   bool count = false;       // only counts the queries, and sends none
+  // Skips the prompt that asks the user to confirm the use of quota.
   bool yes = false;
   // Receives the planned use of quota before the caller is asked to confirm. Returning an error aborts the call.
   std::function<absl::Status(const office::ListPlan&)> on_plan{};

@@ -15,6 +15,7 @@ namespace symbolon::app {
 struct GetStatuses {
   static constexpr Policy kPolicy{"status", Right::kVerify, Audit::kNone, kIsUrgent};
   std::vector<office::AttestationNumber> words{};  // the attestations to query
+  // If true, the answer reflects every change that the ledger has confirmed so far.
   bool linearizable = false;
   SYMBOLON_FIELDS(words);
   struct Entry {
@@ -24,6 +25,7 @@ struct GetStatuses {
   };
   struct Reply {
     std::vector<Entry> statuses;
+    // The index and the time of the last ledger entry that the node had applied.
     uint64_t as_of_index = 0;
     std::string as_of;
     SYMBOLON_FIELDS(statuses, as_of_index, as_of);

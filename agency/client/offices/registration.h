@@ -74,17 +74,20 @@ class OfficeAdmin {
   // Returns the id that this key has in the roster while it awaits a decision, or 0.
   uint32_t WaitingId(const PublicKey& key) const;
   uint32_t NextKeyId(uint32_t office) const;
+  // Admits the offices' TLS clients, and stores the offices' requests and certificates in the roster.
   absl::Status Admit(const std::vector<NewOffice>& offices, std::vector<std::string>& warnings);
   // Revokes these clients, and deletes their pending requests.
   absl::Status ShutOut(const std::vector<std::string>& clients, std::vector<std::string>& warnings);
   // Deletes the key's request and certificate from the roster.
   absl::Status Unlist(uint32_t key_id);
   absl::Status AllowOfficesTagging(std::vector<std::string>& warnings);
+  // Has the available stewards sign the action that `make` returns, and submits the decision. If more signatures are
+  // needed, it writes `proposal_file` instead.
   absl::StatusOr<OfficeDecision> Decide(const MakeAction& make, const std::string& proposal_file);
 
   OfficeAdminFiles files_;
   files::FileDescriptor lock_;
-  MembersNow now_;
+  MembersNow now_;  // the network's current members, and the connection to the nodes
   Roster roster_;
 };
 

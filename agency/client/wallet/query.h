@@ -14,6 +14,7 @@ namespace symbolon::wallet {
 
 inline constexpr char kQueryId[] = "record";
 inline constexpr size_t kMostAsked = 12;  // the most attributes in one query
+// The default limit on the number of claim sets that omit optional attributes.
 inline constexpr size_t kMostMoreSets = 256;
 
 // A wallet shows nothing unless it has every claim that a query requires. So the query also accepts claim sets without
@@ -39,6 +40,7 @@ class Query {
  private:
   using Slots = std::vector<const identity::Slot*>;
   bool IsOptional(const identity::Slot& slot) const;
+  // Returns the full set of requested attributes, and its variants without some names, relatives or the dissolution.
   std::vector<Slots> SetsOfPeople(bool is_brief) const;
   std::vector<Slots> AcceptedSets(bool is_brief, size_t more_sets) const;
 

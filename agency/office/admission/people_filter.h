@@ -15,7 +15,8 @@ class PeopleFilter {
   // Adds the people named in the records `ids` who are relevant to new records of `type`. A null `type` means all
   // types.
   absl::Status AddRecords(Vault& vault, const std::vector<RecordId>& ids, const identity::RecordType* type);
-  // Returns true for everybody whom PeopleIndex would match with an added person. There are a few false positives.
+  // Returns true whenever the vault's search for people (PeopleIndex) would match a person in `record` with an added
+  // person. There are a few false positives.
   bool MayHave(const identity::Record& record) const;
 
  private:
@@ -23,6 +24,8 @@ class PeopleFilter {
   void Add(const HeldRecord& held);
 
   HashFilter keys_;
+  // Whether the filter holds anybody at all, a person whose name, birth date or sex was corrected by hand, and a former
+  // identity (a name and birth date from before a correction).
   bool has_any_ = false, has_corrected_ = false, has_former_ = false;
 };
 

@@ -28,10 +28,11 @@ struct EventForm {
   Texts place_fields;      // for each kind, the field that names the place
   // Maps a person, such as "mother", to the field that is true when that person's attributes must be left out.
   Texts unknown_if;
-  // These attributes were not always read, so published records may lack them although OpenCRVS had them.
+  // The attributes that the connector has not always imported. Records published earlier may lack these attributes,
+  // although OpenCRVS had their values.
   std::set<std::string> added_attributes;
-  // The member of `added_attributes` that is read by default. An unreadable value is left out, so that a software
-  // upgrade does not block any event.
+  // The member of `added_attributes` that is imported by default. If its value is unreadable, the record is published
+  // without it, so that a software upgrade does not stop any birth or death from being published.
   std::string dispensable_attribute;
 
   bool operator==(const EventForm&) const = default;

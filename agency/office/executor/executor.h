@@ -29,7 +29,7 @@ using ApplyStep = std::function<absl::StatusOr<Applied>(Plan)>;
 class Mutation {
  public:
   virtual ~Mutation() = default;
-  // Says whether the plan may have new versions.
+  // Says whether the plan may publish new record versions.
   virtual bool attests() const = 0;
   // Reads the vault and asks the rules for a plan. It is called again if an earlier mutation concerns the same record.
   virtual absl::StatusOr<Decided> Prepare(Registrar& registrar, Vault& vault) = 0;
@@ -68,8 +68,8 @@ class Executor {
   absl::StatusOr<std::vector<PublishedBatch>> FinishPending();
   // Destroys the records whose retention has ended by the ledger's clock (Registrar::CheckClock), and returns how many.
   absl::StatusOr<uint64_t> EraseExpired() { return registrar_.EraseExpired(); }
-  // Returns what the office's keys have signed and the vault lacks. It also copies into the vault the suspensions that
-  // the ledger's status no longer shows because the record was later revoked.
+  // Returns the ledger transactions that the office's keys have signed, but that the vault lacks. It also copies into
+  // the vault the suspensions that the ledger's status no longer shows because the record was later revoked.
   absl::StatusOr<Lost> FindLost() { return registrar_.FindLost(); }
   // Reapplies the erasures and restrictions that this server has recorded and the vault lacks. It contacts no node.
   absl::Status RepeatErasures() { return registrar_.CatchUpWith(nullptr, nullptr, kNoRecord); }
@@ -79,8 +79,11 @@ class Executor {
 
  private:
   class Round;
+  // Suspends the valid records that a merge has found to be copies of revoked or erased records. Returns whether it has
+  // suspended any.
   absl::StatusOr<bool> SuspendCopies();
 
+  // Applies together the mutations that do not conflict with each other, and returns the rest for the next call.
   std::vector<Mutation*> ApplyRound(std::span<Mutation* const> mutations);
 
   Registrar& registrar_;

@@ -31,6 +31,8 @@ class VaultWatch {
   bool IsCurrent(Vault& vault);
 
  private:
+  // These tell whether the ledger has changes that the vault lacks. They skip the entries up to `last_lost`, which is
+  // the last batch that a recovery has already found missing. IsLedgerAhead asks at most once per `max_age`.
   bool IsLedgerAhead(const ClientProfile& profile, Vault& vault, uint64_t last_lost,
                      std::chrono::seconds max_age);
   absl::StatusOr<bool> CompareWithLedger(ClientProfile profile, Vault& vault, uint64_t last_lost);

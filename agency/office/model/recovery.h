@@ -17,7 +17,7 @@ struct BackupSchedule {
   std::string folder{};  // It must exist, because a missing folder may mean an unmounted disk.
   std::string passphrase{};
   uint32_t every_hours = 24;
-  uint32_t keep = 7;
+  uint32_t keep = 7;  // the number of backups to keep
 };
 
 // This warning precedes any advice to revoke attestations that the vault lacks.
@@ -29,8 +29,9 @@ inline constexpr std::string_view kSecondOffice =
     "and would end all certificates of that office. Give each office its own key: symbolon network "
     "add-office.";
 
-// Describes a batch that is missing from the vault and has suspended or revoked attestations. Table rows are held back
-// from publishing, because nobody knows which records those attestations belonged to.
+// Describes a batch that is missing from the vault and has suspended or revoked attestations, `not_valid` in number.
+// Nobody knows which records those attestations belonged to, so table rows are held back: publishing them could make a
+// suspended or revoked record valid again.
 struct RowHold {
   uint64_t entry_index = 0;
   uint16_t record_type = 0;
@@ -38,7 +39,7 @@ struct RowHold {
   uint64_t not_valid = 0;
 };
 
-// What a change that this vault has not made did to a record. Vaults store these numbers.
+// Says how a record was changed on the ledger from outside this vault. Vaults store the numeric values.
 enum class ChangeByOthers : uint8_t { kReinstated = 0, kRevoked = 1, kReplaced = 2, kDuplicate = 3 };
 
 // A batch that is on the ledger but missing from the vault, so the office cannot show its records.

@@ -44,9 +44,12 @@ class DeathComparer {
   absl::StatusOr<std::vector<PersonMatch>> Candidates(const StoredNotice& notice);
   // Tells whether a clerk must read the notice even if it matches no record.
   absl::StatusOr<bool> NeedsReader(const StoredNotice& notice);
-  // Tells whether the record is suspended and comes from a backup, which may lack its link to a confirmed death.
+  // Tells whether the record is suspended and was restored from a backup. The backup may lack the link (DeathMark)
+  // between the record and a confirmed death.
   absl::StatusOr<bool> MayHaveLostMark(RecordId id);
+  // If the notice is a partner agency's report of a death, indexes it by the deceased's names and numbers.
   absl::Status IndexIfOfPartner(const StoredNotice& notice);
+  // Stores the matches, and creates a review task for each office that owns a new, undecided match.
   absl::Status AskOffices(const DueComparison& due, const std::vector<PersonMatch>& candidates);
 
   Vault& vault_;

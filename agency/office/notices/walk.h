@@ -14,6 +14,7 @@ namespace symbolon::office {
 
 struct WalkedRecord {
   RecordId id{};
+  // The content of the version.
   HeldRecord held;
 };
 

@@ -12,8 +12,9 @@ namespace symbolon::office {
 // If it names none of these people, the call is fast enough to run for every row of a table.
 std::vector<NamedPerson> WhoHasFled(const identity::Record& record);
 
-// Returns the people who are protected because `kept` is in the vault's list ProtectedPeople. The result of WhoHasFled
-// comes first. The record's subjects follow, because the record links them to a protected person.
+// `kept` is a record in the vault's list of people whose data is withheld from partner states (ProtectedPeople).
+// Returns everybody whom that entry protects: first the result of WhoHasFled, and then the people whom the record is
+// about, because the record links them to a protected person.
 std::vector<NamedPerson> ProtectedBy(const identity::Record& kept);
 
 // Tells whether two versions name their people with the same names, birth, sex and numbers.

@@ -26,6 +26,7 @@ struct StoredVersion {
   Version version{};
   std::optional<HeldRecord> held{};  // the record's content; unset if the version was erased
   bool suspended = false;
+  // The last known status of the registration in the source register (OpenCRVS).
   InRegister in_register = InRegister::kValid;
   Ending ending = Ending::kUnknown;  // why the version was revoked or erased, if it was
   Causes causes{}, lifted{};         // the current causes of suspension, and the causes that were lifted
@@ -51,7 +52,7 @@ struct ReadyRecord {
   EarlyTags early{};
 };
 
-// A number that the source register (OpenCRVS) has reinstated.
+// Identifies a registration, by its type and number, that the source register (OpenCRVS) has reinstated.
 struct RegisterNote {
   const identity::RecordType* type = nullptr;
   Bytes number;
@@ -66,6 +67,7 @@ struct Format0Note {
 
 // The causes of suspension to remove from a version. AdmitLifting creates this struct.
 struct Lifting : CauseChange {
+  // A token that proves that the checks in office/rules/admit.h have allowed this change.
   Admitted admitted{};
 };
 
@@ -88,7 +90,8 @@ struct ChangePlan {
   std::vector<HeldRecord> rows_to_end{};  // rows without a record, whose numbers count as revoked from now on
   std::optional<Format0Note> format0{};
 
-  // New versions, at most ledger::kMaxBatchCount in all. Tables fill `ready`, because they hash on all cores.
+  // The new versions to publish, at most ledger::kMaxBatchCount in both lists together. The import of a table uses
+  // `ready`, because it computes the hashes in advance on all cores.
   std::vector<HeldRecord> to_attest{};
   std::vector<ReadyRecord> ready{};
   uint64_t keep_until_ms = 0;
@@ -174,8 +177,8 @@ struct RenumberPlan {
 // Moves records from one office to another.
 struct HandOverPlan {
   OfficeId from{}, to{};
-  bool is_whole = false;  // All records of `from` are being handed over, so its tasks move, too.
-  bool closes = false;
+  bool is_whole = false;          // All records of `from` are being handed over, so its tasks move, too.
+  bool closes = false;            // If true, `from` accepts no more registrations.
   std::vector<Filing> filings{};  // Each names the newest version of a record.
 };
 

@@ -31,7 +31,7 @@ struct Tls {
 };
 
 struct Caller {
-  Digest id{};
+  Digest id{};  // the SHA-256 hash of the caller's client certificate or token
   std::shared_ptr<const app::ServiceToken> token{};
   // The error, if the vault could not be read. The caller's office and rights are then unknown, and it may only
   // verify.
@@ -69,6 +69,7 @@ class Callers {
   std::map<Digest, std::chrono::steady_clock::time_point> paid_until_ ABSL_GUARDED_BY(mutex_);
   std::map<Bytes, std::shared_ptr<const app::ServiceToken>> named_
       ABSL_GUARDED_BY(mutex_);  // by the token's hash
+  // The office and the rights of all callers without a named token.
   std::shared_ptr<const app::ServiceToken> unnamed_ ABSL_GUARDED_BY(mutex_);
   absl::Status vault_unread_ ABSL_GUARDED_BY(mutex_);
   // Only the thread that reads the vault uses the next three.

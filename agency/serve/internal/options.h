@@ -38,6 +38,7 @@ struct ServiceOptions {
   std::vector<app::File> csca = {}, crl = {};
   // How many years published records are retained. 0 means no limit.
   uint64_t keep_years = 0;
+  // The folder with the office's own certificate templates.
   std::string templates = {};
 };
 

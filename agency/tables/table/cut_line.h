@@ -33,7 +33,7 @@ class LastValues {
 
   uint64_t rows_ = 0;
   size_t shortest_ = SIZE_MAX;
-  std::unordered_set<std::string> some_;
+  std::unordered_set<std::string> some_;  // a sample of the values, at most kMostKept
 };
 
 }  // namespace symbolon::office

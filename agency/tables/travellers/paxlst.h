@@ -46,8 +46,10 @@ class PaxlstReader {
   const int current_year_;
   std::map<std::string, Parts> parts_;
   std::set<std::string> seen_;  // the content of numbered parts
+  // The first two flags mean that fewer messages, or fewer bookings, were read than the file states. `doubts_bookings_`
+  // means that a message has all its bookings, but fewer segments than it states.
   bool lacks_messages_ = false, lacks_bookings_ = false, doubts_bookings_ = false;
-  uint64_t not_travelling_ = 0;
+  uint64_t not_travelling_ = 0;  // the number of people reported as cancelled or not on board
 };
 
 }  // namespace symbolon::office

@@ -28,6 +28,7 @@ void ReadSigner(Reader& in, Transaction& transaction) {
   if (in.ok() && transaction.sequence == 0) in.Fail("sequence", "sequences begin with 1");
 }
 
+// Returns `bytes` followed by their signature.
 inline Bytes WithSignature(Bytes bytes, const SigningKey& key) {
   const Signature signature = key.Sign(bytes);
   bytes.append(View(signature));

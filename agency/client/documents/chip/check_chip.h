@@ -30,6 +30,8 @@ struct ChipCheck {
 
   // The fields below do not depend on a record.
 
+  // Compares each supplied data group, by its number, with the hash in the security object (the chip's signed list of
+  // hashes).
   std::map<int, ChipComparison> data_groups;
   ChipComparison zone = ChipComparison::kNotRead;  // the scanned MRZ, compared with the chip
   // Which of the data groups 14 and 15 the state has signed, but the reader has not supplied. They hold the keys for

@@ -18,6 +18,7 @@ class PostgresReads {
 
   // Returns the cached result, or null.
   PostgresLink::Result Find(const Request& read);
+  // Caches the result, unless the cache is full.
   void Keep(const Request& read, const PostgresLink::Result& answer);
 
   // Drops the cached results that this statement or its triggers may change.
@@ -34,6 +35,7 @@ class PostgresReads {
  private:
   // The analysis of one SQL text, and its cached results by their parameters.
   struct Known {
+    // All words of the SQL text, and the tables that the statement writes to.
     std::set<std::string_view> words, written_tables;
     // The query reads settings only by exact name, so writing another setting leaves its results valid.
     bool names_its_settings = false;
@@ -43,6 +45,7 @@ class PostgresReads {
   Known& Of(std::string_view sql);
 
   absl::flat_hash_map<std::string_view, std::unique_ptr<Known>> known_;
+  // The entries of `known_` that have cached a result, each with its SQL text.
   std::map<Known*, std::string_view> answered_;
   size_t bytes_ = 0;
 

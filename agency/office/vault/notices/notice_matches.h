@@ -12,9 +12,12 @@
 
 namespace symbolon::office {
 
-// `record` is the id of a record's first version. `is_decided` is 2 if a clerk has decided that the record is not
-// about the deceased. `dispatch_reissues` lists the versions that reissue, unchanged, a version reported to a partner
-// agency.
+// `due_comparisons` is the queue (DueComparison).
+// `notice_matches` has a row for each record that matches a notice. `record` is the id of the record's first version.
+// Despite its name, `is_decided` has three values: 0 if the match awaits a clerk, 1 if it is decided, and 2 if a clerk
+// has decided that the record is about another person.
+// `notice_keys` indexes the notices from partner agencies by hashes of the deceased's names and numbers.
+// `dispatch_reissues` lists the record versions that are unchanged reissues of a version reported to a partner agency.
 inline constexpr char kNoticeMatchSchema[] = R"(
 CREATE TABLE IF NOT EXISTS due_comparisons (notice INTEGER PRIMARY KEY, round INTEGER NOT NULL, is_unread INTEGER NOT NULL);
 CREATE TABLE IF NOT EXISTS notice_matches (notice INTEGER, record INTEGER, is_decided INTEGER NOT NULL,
@@ -45,13 +48,14 @@ class NoticeMatches {
   absl::Status DemandAll();
   // Forgets the notice's matches, and queues its comparison with `is_unread` set.
   absl::Status Reset(uint64_t notice);
-  // Returns queued comparisons, from this notice on.
+  // Returns up to `most` queued comparisons, starting at the notice number `first`.
   absl::StatusOr<std::vector<DueComparison>> Due(uint64_t first, uint64_t most);
-  // Dequeues a comparison. Returns false if it was queued again, or done by another program: then the result is out
-  // of date.
+  // Dequeues a comparison. Returns false if the comparison was queued again, or done by another program. The caller
+  // must then discard the matches that it has found.
   absl::StatusOr<bool> Settle(const DueComparison& due);
 
-  // Stores that the notice matches this record. Returns false if the match was already stored.
+  // Stores that the notice matches this record. `is_decided` means that no clerk needs to review the match. Returns
+  // false if the match was already stored.
   absl::StatusOr<bool> Add(uint64_t notice, RecordIdentity record, bool is_decided);
   // Marks the match as decided by a clerk, so that the office's later tasks for this notice do not cover it again.
   absl::Status SetDecided(uint64_t notice, RecordId version);
@@ -63,9 +67,9 @@ class NoticeMatches {
   // Returns the newest versions of the records that match the notice, or that the notice has suspended.
   absl::StatusOr<std::vector<RecordId>> Of(uint64_t notice);
 
-  // Makes a partner's notice findable by its person, until its content is destroyed.
+  // Indexes a partner's notice by the deceased's names and numbers, until the notice's content is destroyed.
   absl::Status Index(uint64_t notice, const NamedPerson& deceased);
-  // Returns the partners' notices about people with such names or numbers.
+  // Returns the partners' notices that are indexed under the names or numbers of `person`.
   absl::StatusOr<std::vector<uint64_t>> About(const NamedPerson& person);
   // Tells whether the vault has at least `count` notices.
   absl::StatusOr<bool> HasNotices(uint64_t count);

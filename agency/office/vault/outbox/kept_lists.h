@@ -27,7 +27,8 @@ class KeptLists {
   // Returns the ledger entry up to which all cached lists are current. If it returns nullopt, do not use the cache.
   absl::StatusOr<std::optional<uint64_t>> Position();
   absl::Status SetPosition(uint64_t entry);
-  // Statuses are packed as in the ledger's register, by their index in the list. Unused indexes count as valid.
+  // These read and write the statuses of one list, ordered by their index in the list, and bit-packed as on the ledger.
+  // Unused indexes count as valid.
   absl::StatusOr<std::optional<Bytes>> Get(uint64_t list);
   absl::Status Put(uint64_t list, ByteView packed);
   absl::StatusOr<std::vector<uint64_t>> Numbers();  // Returns the numbers of the cached lists, ascending.
@@ -41,6 +42,7 @@ class KeptLists {
 
   Vault& vault_;
   Database& database_;
+  // The prefix of every valid cache entry. It changes when the vault moves to another network or loses a batch.
   Bytes stamp_;
 };
 

@@ -33,7 +33,8 @@ class LedgerOutbox {
   // Tells whether the attestation is suspended, and the ledger may not know that yet.
   absl::StatusOr<bool> IsSuspensionDue(AttestationNumber attestation);
 
-  // Queues the status list that covers this record version to be signed again. Every status change does so.
+  // Queues the status list that covers this record version for signing, unless the list was last signed after
+  // `unless_signed_after_ms`. Every status change queues its list.
   absl::Status MarkListDue(RecordId id, uint64_t unless_signed_after_ms = INT64_MAX);
   absl::StatusOr<std::vector<uint64_t>> DueLists();
   absl::Status MarkListSigned(uint64_t list, uint64_t now_ms);

@@ -17,9 +17,11 @@ struct BatchToTag : AttestedBatch {
   Bytes signed_batch;
 };
 
-// Selects among the batches that are not fully tagged. A batch is "limited" if tags of any of its records are
-// withheld (TagLimit), and "ordinary" otherwise. kDue selects all batches with withheld tags that are now to be
-// published.
+// Selects the batches that Take considers. A batch is "limited" if the tags of any of its records are withheld from the
+// ledger (TagLimit), and "ordinary" otherwise.
+// - kOrdinaryNotBegun selects the ordinary batches that no server has begun to tag.
+// - kOrdinary and kLimited select the batches of that kind that are not fully tagged.
+// - kDue selects all batches with withheld tags that are now to be published.
 enum class TagPass : uint8_t { kOrdinaryNotBegun = 0, kOrdinary = 1, kLimited = 2, kDue = 3 };
 
 // Returns a fingerprint of all look-up keys of the agency, or 0 if it has none.
@@ -36,6 +38,7 @@ class TagNotes {
 
   // Returns the newest unfinished batch that begins in [from, below). It counts as begun from now on.
   absl::StatusOr<std::optional<BatchToTag>> Take(RecordId from, RecordId below, TagPass pass);
+  // These read and store that the batch whose first record is `first` is fully tagged.
   absl::StatusOr<bool> IsDone(RecordId first);
   absl::Status NoteDone(RecordId first);
 
@@ -47,10 +50,13 @@ class TagNotes {
  private:
   enum State : uint8_t { kBegun = 1, kDone = 2 };
   absl::StatusOr<std::optional<BatchToTag>> Newest(RecordId from, RecordId below, TagPass pass);
+  // Runs a query with two parameters, and returns its integer result, or 0 if there is no row.
   absl::StatusOr<uint64_t> Ask(const char* sql, RecordId id, uint64_t other);
 
   Database& database_;
+  // The fingerprint of the look-up keys, and how often the vault has moved to a successor network.
   const uint64_t keys_, moves_;
+  // All batches below `watermark_` are tagged. They contain `records_below_` records.
   RecordId watermark_{};
   uint64_t records_below_ = 0;
 };

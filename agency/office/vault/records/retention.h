@@ -29,7 +29,8 @@ class Retention {
   // Setting it is logged, and changes no stored date.
   absl::StatusOr<uint64_t> Period(const identity::RecordType& type);
   absl::Status SetPeriod(const identity::RecordType& type, uint64_t years);
-  // Returns the agency's period, or else the last period that the actor or the vault's administrator has given.
+  // Returns the agency's period if it is set. Otherwise returns the period that RememberYears last stored for the
+  // current user, or else for the vault's administrator.
   absl::StatusOr<uint64_t> DefaultYears(const identity::RecordType& type);
   absl::Status RememberYears(const identity::RecordType& type, uint64_t years);
   // Returns the number of years below which a period is probably a mistake. That is the agency's period if set, and
@@ -50,7 +51,8 @@ class Retention {
   // Lists the office's records that have at most kRetentionWarningDays left. An actor with access to the whole vault
   // gets the records of all offices.
   absl::StatusOr<std::vector<KeptRecord>> Expiring(uint64_t now_ms, uint64_t most);
-  // Lists records after an id that the actor may change, and that are kept for less than `years`.
+  // Lists up to `most` records that the current user may change, and whose retention period is less than `years`. It
+  // starts after the id `after`, and skips records whose Standing (which runs from valid to revoked) is above `up_to`.
   absl::StatusOr<std::vector<KeptRecord>> ShorterThan(const identity::RecordType& type, uint64_t years,
                                                       size_t most, RecordId after = kNoRecord,
                                                       Standing up_to = Standing::kEnded);
@@ -66,12 +68,13 @@ class Retention {
   // replaces an earlier version inherits its date, unless the batch has a longer period. This needs a transaction.
   absl::Status AddDates(VaultBatch& batch);
 
-  // Takes records whose retention is over, extends it for the documents that are still in use, and returns the other
-  // records. It needs a transaction.
+  // `over` lists records whose retention period has ended. Extends the period of the passports and identity cards that
+  // are still in use, and returns the other records. It needs a transaction.
   absl::StatusOr<std::vector<RecordId>> SpareDocuments(const std::vector<KeptRecord>& over, uint64_t now_ms);
 
  private:
   absl::StatusOr<uint64_t> InheritedDate(const VaultBatch& batch, std::optional<RecordId> replaced);
+  // Returns the name of the setting in which RememberYears stores the current user's period.
   std::string OwnSetting(const identity::RecordType& type) const;
 
   Vault& vault_;

@@ -1,5 +1,7 @@
 #pragma once
-// Implements RecordIndex on PostgreSQL, with B-trees for numbers and persons, and an inverted index (GIN) for words.
+// Implements RecordIndex, the search index of a vault's records, on PostgreSQL. It maps keyed hashes to record
+// versions: B-trees hold the hashes of register numbers and of persons, and an inverted index (GIN) holds the hashes of
+// search words.
 
 #include <absl/status/statusor.h>
 
@@ -20,10 +22,11 @@ class PostgresIndex {
 
   absl::Status MakeTables();
 
-  // Returns the hash and the id of each version that has one of these numbers or persons.
+  // Returns the hash and the id of each record version that has one of `hashes`. `by` says whether these are hashes of
+  // register numbers or of persons.
   absl::StatusOr<std::vector<std::pair<uint64_t, uint64_t>>> Find(RecordIndex::By by,
                                                                   std::span<const uint64_t> hashes);
-  // Returns the newest versions that have all these words.
+  // Returns the `most` newest versions that have all these words, and an id less than `below`.
   absl::StatusOr<std::vector<RecordId>> FindWords(std::span<const uint64_t> words, size_t most,
                                                   RecordId below, std::optional<OfficeId> office);
   absl::StatusOr<std::vector<RecordId>> FindAnyWord(std::span<const uint64_t> words);
@@ -33,6 +36,7 @@ class PostgresIndex {
 
   absl::Status Add(std::span<const IndexedRecord> records);
   absl::Status Remove(std::span<const IndexedRecord> records);
+  // Removes the versions with the ids from `first` to `last`, inclusive.
   absl::Status RemoveBetween(uint64_t first, uint64_t last);
 
   // Prefetches what FindWords will read (Database::Expect).

@@ -1,6 +1,6 @@
 #pragma once
-// Keeps what a person has typed and not finished. A draft is encrypted, only its author gets it back, and nothing is
-// logged.
+// Stores drafts, the forms that a user has begun to fill in but not submitted. A draft is encrypted, only its author
+// can read it, and nothing is logged.
 
 #include <absl/status/statusor.h>
 
@@ -14,7 +14,8 @@
 
 namespace symbolon::office {
 
-// `number` is the keyed hash of a register number, and `line` is the number of a request for approval.
+// `mark` is the keyed hash of the author and the form's name. `number` is the keyed hash of a register number, `line`
+// is the number of a request for approval, `until` is the expiry time, and `sealed` is the encrypted draft.
 inline constexpr char kDraftSchema[] = R"(
 CREATE TABLE IF NOT EXISTS drafts (mark INTEGER PRIMARY KEY, author INTEGER NOT NULL, number INTEGER, record INTEGER,
                                    line INTEGER, until INTEGER NOT NULL, sealed BLOB NOT NULL);
@@ -62,10 +63,11 @@ class Drafts {
 
   Vault& vault_;
   Database& database_;
-  const std::string whose_;
+  const std::string whose_;  // identifies the author and the author's office
 };
 
-// Returns false if the draft's record is now hidden from the actor, or was erased by a release that left its drafts.
+// Returns false if the draft's record is now hidden from the current user, or is erased. Older software releases did
+// not delete the drafts of an erased record.
 absl::StatusOr<bool> MayShowDraft(Vault& vault, const Draft& draft);
 
 // Removes everybody's drafts about these versions. Call it in the transaction that erases them.
