@@ -1,5 +1,5 @@
 #pragma once
-// Threads that do gRPC's work while its own threads are busy.
+// Threads that do gRPC's work while gRPC's own threads are busy.
 //
 // gRPC 1.51 keeps reading a connection while data arrives, and on a machine with few processors it has only two threads
 // for all connections. Two clients that send continuously could thus starve all others. Extra threads that always
@@ -32,7 +32,9 @@ class SpareThreads {
     std::atomic<bool> under_way = false;
   };
 
+  // Queues probes, and wakes the spare threads when a probe has not run in time.
   void Watch();
+  // Runs callbacks until destruction. If `always` is false, it runs them only after Watch has detected a stall.
   void Serve(bool always);
   void RunOneCallback();
 

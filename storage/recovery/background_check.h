@@ -44,7 +44,8 @@ class BackgroundCheck {
   Store* const store_;
   const LedgerStore* const ledger_;
   Place place_;
-  bool is_whole_round_ = false;  // the round covers all that was unchecked at the start, without a gap
+  // True if this round, when finished, will have read all data that was unchecked when the round began.
+  bool is_whole_round_ = false;
   uint64_t rounds_ = 0;
 };
 

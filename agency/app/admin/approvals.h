@@ -1,7 +1,7 @@
 #pragma once
-// Operations on change requests that wait for a second person's approval. A caller sees only the requests of its
-// jurisdiction (its office and all offices below), except requests about a record that another office has restricted.
-// Asking for any other request fails with NotFound (`no_such_request`).
+// Operations on change requests that wait for a second person's approval. A caller sees a request only if it belongs to
+// the caller's office or an office below, and concerns no record that another office has hidden (restricted). Asking
+// for any other request fails with NotFound (`no_such_request`).
 
 #include <functional>
 #include <string>

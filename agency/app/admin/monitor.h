@@ -38,6 +38,7 @@ class Monitor {
 
   void Check();
   void LogChanges();
+  // Returns the faults that affect changes to records. A server without an office reports FaultsOfVerifying instead.
   Faults FaultsOfActs() const;
   Faults FaultsOfVerifying() const;
   Faults AllFaults() const;
@@ -47,6 +48,7 @@ class Monitor {
   office::OpenIdProvider* const provider_;
   const bool has_office_;
   const bool has_callers_in_vault_;
+  // The time between two checks.
   const std::chrono::seconds pause_;
   mutable absl::Mutex mutex_;
   Faults latest_ ABSL_GUARDED_BY(mutex_);

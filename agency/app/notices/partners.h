@@ -31,18 +31,18 @@ struct RenewNoticeKey {
   static constexpr Policy kPolicy{"notices renew-key", Right::kAdminister, Audit::kChange};
   File out{};
   uint64_t overlap_days = office::kNoticeKeyOverlapDays;  // how long earlier cards keep working
-  bool yes = false;
+  bool yes = false;                                       // skips the confirmation prompt
   using Reply = CardReply;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Adds the office with this card, or replaces its card and its terms.
+// Adds the office that `card` describes as a partner, or replaces an existing partner's card and terms.
 struct AddPartner {
   static constexpr Policy kPolicy{"notices add-partner", Right::kAdminister, Audit::kChange};
   File card{};
   office::PartnerTerms terms{};
   File token_file{};  // has the token for the partner's service
-  bool yes = false;
+  bool yes = false;   // skips the confirmation prompt
   using Reply = CardReply;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -128,7 +128,7 @@ struct WithdrawNotice : DispatchRequest {
 // the like) that the restore had lost were entered again.
 struct ResumeNotices {
   static constexpr Policy kPolicy{"notices resume", Right::kSupervise, Audit::kChange};
-  bool yes = false;
+  bool yes = false;  // skips the confirmation prompt
   SYMBOLON_FIELDS(yes);
   struct Reply {
     bool was_stopped = false;
@@ -137,13 +137,13 @@ struct ResumeNotices {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Erases a person from the protected identities, about whom no notice may be sent. This applies to an identity that is
-// in no stored record, because it came from a refused row, a version that was since corrected, or a record past its
-// retention period. It counts as an erasure. The caller must have authority over all offices of the vault.
+// Erases a protected identity (a person about whom no notice may be sent) that is in no stored record. The identity may
+// have come from a refused row, a version that was since corrected, or a record past its retention period. The
+// operation counts as an erasure. The caller must have authority over all offices of the vault.
 struct EraseProtection {
   static constexpr Policy kPolicy{"notices erase-protection", Right::kAdminister, Audit::kChange};
   std::vector<std::string> words{};  // the record's number, names, or the date of birth
-  bool yes = false;
+  bool yes = false;                  // skips the confirmation prompt
   struct Reply {
     uint64_t erased = 0;  // how many spellings of the identity were erased
     SYMBOLON_FIELDS(erased);

@@ -56,7 +56,7 @@ struct FindRecords : RecordSelector {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Returns one record with its status on the ledger, and the requests for approval that concern it.
+// Returns one record, with its status on the ledger and its requests for approval.
 struct ShowRecord : RecordSelector {
   static constexpr Policy kPolicy{"records show", Right::kRead, Audit::kView};
   bool history = false;  // also returns the record's log entries
@@ -132,13 +132,13 @@ struct AddRecord {
   bool restricted = false;
   // Set to "valid" to accept a record that would otherwise be held for a clerk's decision.
   std::string decide{};
-  bool yes = false;
+  bool yes = false;          // skips the confirmation prompt
   std::string attributes{};  // the JSON text itself, instead of `file`
   SYMBOLON_FIELDS(file, type, keep_years, check, restricted, decide, yes, attributes);
   struct Reply : FormCheck {
     bool ok = false;
     std::optional<AttestationNumber> attestation_number;
-    bool is_new = false;
+    bool is_new = false;  // whether this call has changed the ledger
     uint64_t keep_years = 0;
     std::optional<std::string> same_person;  // the number of a record that seems to be this person's
     uint64_t agency_years = 0;               // the agency's retention period, if configured

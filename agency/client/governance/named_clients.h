@@ -23,11 +23,12 @@ namespace symbolon {
 // The files and keys with which an agency manages its clients.
 struct ClientAdmin {
   std::filesystem::path folder;  // NET/AGENCY/clients; made when it is needed
-  std::string steward_file;      // steward.toml of any of its stewards
-  std::string profile_file;      // the profile of any of its clients, used to send the list to the nodes
+  std::string steward_file;      // steward.toml of any steward of the agency
+  // The client.toml of any client of the agency. It is used to send the list to the nodes.
+  std::string profile_file;
   // The agency's CA, needed only to issue certificates from signing requests.
   std::optional<api::GeneratedAuthority> authority = {};
-  Note note = NoNote;
+  Note note = NoNote;  // receives messages for the user
 };
 // Returns the standard paths in a network's folder, and leaves `authority` unset. It uses the operator's profile, or
 // else the first profile that exists for another role.

@@ -19,6 +19,7 @@ struct LinkState {
   bool offline = false;  // no node has answered the last sync
   // The time of the last sync. Before the first sync, it is the time of the newest stored ledger head.
   std::optional<uint64_t> contact_ms = {};
+  // The time of the stored snapshot, which is the signed status of all published records.
   std::optional<uint64_t> snapshot_ms = {};
   absl::Status problem = {};  // why the last sync failed, although a node answered
   uint64_t segments = 0;      // the size of the snapshot being downloaded, or 0 if there is no download
@@ -37,13 +38,14 @@ class PostLink {
   PostLink& operator=(const PostLink&) = delete;
 
   LinkState state() const;
-  // Syncs at once. With `is_away`, the post counts as offline until that succeeds.
+  // Starts a sync at once. If `is_away` is true, the post counts as offline until a sync succeeds.
   void Wake(bool is_away);
   // Imports a trust bundle and a status snapshot that another post has synced.
   absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot);
 
  private:
   void Run();
+  // Updates the times in `state_` from the offline files.
   void ReadDates();
 
   const Post post_;

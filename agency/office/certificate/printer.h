@@ -81,17 +81,17 @@ class CertificatePrinter {
   std::vector<RecordId> ids_;
   PrinterOptions options_;
   Templates templates_;
-  Note note_;  // called at most once
+  Note note_;  // receives at most one warning for the user
   std::string issuer_;
   Letterhead letterhead_;
-  bool is_specimen_ = false;
-  bool has_address_code_ = false;
+  bool is_specimen_ = false;                         // true on a training network
+  bool has_address_code_ = false;                    // whether a second QR code holds the check page's URL
   std::vector<ledger::SignedStatement> statements_;  // one for each version, or none
   absl::Status signed_status_;
   std::vector<RecordId> visas_;                      // ascending
   std::optional<documents::DocumentSigner> signer_;  // set only if there are visas
   OfficeLists lists_;
-  std::string state_;
+  std::string state_;  // the country that issues the visas
 };
 
 }  // namespace symbolon::office

@@ -1,7 +1,7 @@
 #pragma once
-// Brings the vault and the ledger in line with OpenCRVS's events. Only an event's present state counts, so events may
-// be given repeatedly and in any order. Interrupted work is finished when its event is given again. The rules are in
-// office/rules/registration.h.
+// Brings the vault and the ledger in line with the events, such as births, in the civil registration system OpenCRVS.
+// Only an event's present state counts, so events may be given repeatedly and in any order. Interrupted work is
+// finished when its event is given again. The rules are in office/rules/registration.h.
 
 #include <absl/status/statusor.h>
 
@@ -38,6 +38,8 @@ class Reconciler {
   // `attest_revoked` means that the office has opted to publish registrations even if they are already revoked on
   // arrival.
   absl::Status Begin(bool attest_revoked = false);
+  // Plans the changes for the event with the id `event` and the current state `found`. If `publish_new` is false, only
+  // records that the vault already has are updated.
   absl::Status Take(const std::string& event, RegisteredEvent found, bool publish_new = true);
   // Carries out what Take has gathered. After an error, the events must be given again.
   absl::Status Finish();
@@ -45,6 +47,7 @@ class Reconciler {
   const EventProblems& problems() const { return problems_; }
 
  private:
+  // An event whose record is queued for publication. `known` is the result of comparing the record with the vault.
   struct Waiting {
     std::string event;
     RegisteredEvent found;
@@ -54,7 +57,8 @@ class Reconciler {
   struct Work {
     ChangePlan plan;  // every change except new versions
     std::vector<AttestationNumber> to_suspend;
-    // The records to publish, by batch. Valid records come last, because a revoked or suspended record may block them.
+    // The records to publish, by batch. Valid records come last, because a revoked or suspended record may block their
+    // publication.
     std::map<std::pair<RegisteredEvent::State, std::string_view>, std::vector<Waiting>, std::greater<>>
         batches;
   };
@@ -63,6 +67,7 @@ class Reconciler {
   absl::StatusOr<uint64_t> SetStatus(const std::vector<AttestationNumber>& attestations,
                                      ledger::Status status, ChangePlan& plan);
   void Gather(Waiting waiting, Work& work);
+  // Returns the record version to publish, or nullopt if the record must wait for a clerk.
   absl::StatusOr<std::optional<HeldRecord>> VersionOf(const Waiting& waiting, Reconciled& done);
   // Restricts access to a record that OpenCRVS has sealed. If a restricted record is unsealed, it asks a clerk to
   // decide.

@@ -44,13 +44,17 @@ class Courier {
  private:
   Courier(ClientProfile profile, Vault& vault, documents::DocumentSigner signer, ledger::Trust trust,
           std::unique_ptr<api::Client> client);
+  // Signs the message, and encrypts it for the partner `to`.
   absl::StatusOr<std::string> Seal(NoticeMessage message, const NoticeKey& from, const Partner& to) const;
   absl::StatusOr<std::pair<std::string, NoticeKey*>> Decrypt(std::string_view envelope);
+  // Verifies a decrypted message against the ledger and the partner's agreement, and stores it.
   absl::StatusOr<Delivery> Take(const Partner& partner, const NoticeMessage& message);
   absl::Status ReadInbox(const std::string& folder, Exchanged& done);
+  // Sends the envelope to the partner's service over HTTP, and processes the answer.
   absl::Status Post(const Partner& partner, const std::string& envelope, Exchanged& done);
   absl::Status Send(const NoticeMessage& message, const Partner& partner, const std::string& folder,
                     Exchanged& done);
+  // Fails if the vault has lost records of protected people, such as refugees, whom a notice could then expose.
   absl::Status CheckHasAllStatuses(Outbox& outbox);
   absl::Status SendDue(const std::string& folder, bool at_once, Exchanged& done);
 

@@ -22,11 +22,11 @@ class RowComparer {
  public:
   explicit RowComparer(Vault& vault) : vault_(vault) {}
 
-  // Returns the hashes that Compare needs. While the table's rows turn out unchanged, it hashes only the register
-  // number. Thread-safe.
+  // Returns the hashes that Compare needs. To save time, it hashes only the register number as long as the table's
+  // recent rows were unchanged. Thread-safe.
   RecordKeys KeysOf(const identity::Record& record, ByteView number) const;
-  // Compares one row. If `stored` has the row's AsStored encoding, an unchanged row gets no Comparison::before, and may
-  // be compared with a slightly older state of the vault.
+  // Compares one row. If `stored` has the row's AsStored encoding, the result for an unchanged row omits the stored
+  // record (Comparison::before), and the row may be compared with a slightly older state of the vault.
   absl::StatusOr<Comparison> Compare(identity::Record& record, ByteView number, const RecordKeys& keys,
                                      ByteView stored = {}, std::optional<RowStatus> status = {});
   // Expect announces the next rows, so that a database server is asked about all of them at once.

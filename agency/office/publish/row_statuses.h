@@ -20,10 +20,10 @@ class RowStatuses {
  public:
   explicit RowStatuses(Vault& vault) : vault_(vault) {}
 
-  // Returns how the row changes its record's status, or nothing if the status stays. A record can be suspended for
-  // several causes, and this table is one possible cause. If other causes keep the record suspended, CarryOut adds or
-  // removes the table's cause without a confirmation. If `may_lift` is false, that removal is returned as
-  // Act::kReinstate instead.
+  // Returns the status change that the row demands and that a person must confirm, or nullopt. A record can be
+  // suspended for several causes, and a table's row is one possible cause. If other causes keep the record suspended,
+  // there are two cases. Removing the table's cause while `may_lift` is false returns Act::kReinstate. Any other
+  // addition or removal of that cause returns nullopt, and is queued for CarryOut.
   absl::StatusOr<std::optional<Act>> ActFor(const ImportedRow& row, const Comparison& found,
                                             const RowDecision& decision, bool may_lift);
   // Warns of records past their retention period that a revoked or suspended row may refer to, but does not change.
@@ -31,15 +31,19 @@ class RowStatuses {
   // record.
   absl::StatusOr<bool> WarnOfExpired(const ImportedRow& row, const Comparison& found,
                                      PublishSummary& summary);
+  // Queues a change that ActFor has returned, and counts it in `summary`.
   void Add(Act act, const ImportedRow& row, const Comparison& found, PublishSummary& summary);
 
   // Returns the question that a person has to confirm, or an empty text if no status changes.
   std::string Question() const;
+  // Adds the queued changes to `intent`, the description that a second clerk may have to approve.
   void AddTo(Intent& intent) const;
   // Applies the collected changes of the kind `act`. Call it to revoke and suspend before the table's rows are
   // attested, and to reinstate afterwards, so that no outdated version is valid in between.
   absl::Status CarryOut(Act act, const ApplyStep& step, Meanwhile& meanwhile);
+  // Warns of records that stay suspended although their rows are valid.
   void WarnOfOtherCauses(PublishSummary& summary) const;
+  // Returns the table's source, which is the system that has exported the table.
   const TableSource& source() const { return source_; }
 
  private:
@@ -64,11 +68,13 @@ class RowStatuses {
   std::vector<uint64_t> not_lifted_;
   // The records that any table has suspended; loaded on first use.
   std::optional<absl::flat_hash_set<RecordId>> by_table_;
+  // The records that this source has suspended, and for which the table still has a row that is not valid.
   absl::flat_hash_set<RecordId> not_valid_;
   std::map<Act, Changes> changes_;
   std::map<Act, Changes> with_other_causes_;  // changes to records that stay suspended for other causes
   Causes remaining_;                          // the other causes of the records whose rows are valid
   std::set<RecordId> returning_;              // revoked or erased records that the table publishes again
+  // Descriptions of the first changes, for the approver.
   std::vector<std::string> shown_;
 };
 

@@ -1,5 +1,5 @@
-// Makes the checks of register numbers that need a whole table: whether it has a new numbering scheme, and whether a
-// row with an erased record's number is likely to be the erased person's.
+// Runs the two checks of register numbers that need a whole table: whether the table has a new numbering scheme, and
+// whether a row with an erased record's number is likely to be the erased person's.
 #pragma once
 
 #include <map>
@@ -18,9 +18,11 @@ inline constexpr char kNewNumbering[] = "new_numbering", kErasedNumber[] = "eras
 struct MovedRow {
   RecordId id{};
   uint64_t line = 0;
+  // The stored record's number, and the row's number.
   Bytes before{}, after{};
   Resemblance resemblance = Resemblance::kNone;
   bool is_related = false;  // One number is built from the other.
+  // The stored record is neither revoked nor suspended.
   bool is_valid = false;
 };
 
@@ -33,7 +35,7 @@ absl::StatusOr<std::vector<MovedRow>> FindMoved(Vault& vault, const ImportedRow&
                                                 std::vector<RecordId> hinted,
                                                 uint64_t* records_read = nullptr);
 
-// Remembers with one bit for each version whether a table has a row with its number.
+// The set of record versions whose register numbers occur in a table, as a bitmap.
 class SeenRecords {
  public:
   void Add(RecordId id) {
@@ -73,7 +75,8 @@ class TableNumbering {
   // Counts the rows whose number and person are both unknown. It restarts when one of these rows turns out to be
   // renumbered.
   uint64_t strangers_ = 0;
-  // The other rows whose numbers matched no record of their person, and the records read in searching for them.
+  // `others_` counts the rows whose number or person is known, but that matched no record in both. `read_for_others_`
+  // counts the records that were read to match these rows, and limits that search.
   uint64_t others_ = 0, read_for_others_ = 0;
 };
 

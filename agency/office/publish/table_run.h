@@ -19,8 +19,9 @@ class TableRun {
 
   // Call this for each good row, during the first pass over the table.
   absl::Status Add(const ImportedRow& row, const Comparison& found, const Admission& decision);
-  // Chooses the rows to publish again: only the rows whose kind of revocation is the easiest to reverse in this table
-  // (the lowest Ending). The other rows of revoked or erased records get a warning in `survey`.
+  // Call this after the first pass, to choose the rows to publish again. Rows of revoked or erased records are grouped
+  // by what revoked them (the enum Ending), such as an undo, a table or a clerk. Only the group that is easiest to
+  // reverse is chosen. The other groups get a warning in `survey`.
   absl::Status EndSurvey(const Mapping& mapping, Survey& survey);
   // Returns the lines of the rows that are published again, in ascending order.
   const std::vector<uint64_t>& brought_back() const { return brought_back_; }
@@ -30,11 +31,13 @@ class TableRun {
   // Returns the text with which the user is asked to confirm the republishing.
   std::string Question() const;
 
-  // Runs `steps` as one publication, and returns its number. That is 0 if there was nothing to do.
+  // Calls `steps` with a wrapper around `step` that assigns every change to one publication (a run that can be undone).
+  // Returns the publication's number, or 0 if there was nothing to do.
   absl::StatusOr<uint64_t> CarryOut(uint64_t now_ms, const ApplyStep& step,
                                     const std::function<absl::Status(const ApplyStep&)>& steps);
 
  private:
+  // A row whose record is revoked or erased.
   struct EndedRow {
     uint64_t line = 0;
     RecordId version{};
@@ -43,6 +46,7 @@ class TableRun {
     bool is_expired = false;
   };
   absl::StatusOr<Author> AuthorOfRun();
+  // Records that this table repeats a revocation or suspension, so that undoing the earlier table keeps the status.
   absl::Status NoteRepeated(RecordEvent::Kind kind, const std::vector<RecordId>& ids);
 
   Vault& vault_;
@@ -56,6 +60,7 @@ class TableRun {
   std::vector<uint64_t> undissolved_;  // the lines that remove a dissolution from a marriage
   uint64_t superseded_ = 0;
   uint64_t suspended_rows_ = 0;
+  // The group of rows that EndSurvey has chosen.
   Ending weakest_ = Ending::kByClerk;
 };
 

@@ -23,10 +23,12 @@ class TableSource {
  public:
   explicit TableSource(Vault& vault) : vault_(vault) {}
 
+  // Returns the cause of suspension that this source's tables set.
   Cause cause() const { return Cause::OfTable(vault_.log().author().source); }
   // Returns the causes of suspension among `causes` that a valid row from this source lifts.
   absl::StatusOr<Causes> OwnAmong(const Causes& causes);
-  // Notes that a valid row has not lifted this cause, which belongs to another source.
+  // Remembers that the record `id` stays suspended despite a valid row, because another source has set the cause
+  // `other`.
   absl::Status NoteNotLifted(const Cause& other, RecordId id);
   // Returns questions for a clerk: one for each source passed to NoteNotLifted that may really be the current source
   // under another mapping.
@@ -36,6 +38,7 @@ class TableSource {
   Case QuestionAbout(const std::string& other) const;
 
   Vault& vault_;
+  // For each other source, the clerk's answer to whether it is the same as the current source.
   std::map<std::string, std::optional<Case::State>> answers_;
   // The name of a table from each source that the clerk is asked about.
   std::map<std::string, std::string> tables_;

@@ -43,11 +43,13 @@ class Bookings {
     size_t after = 0;  // the number of people named before this DOCS segment
   };
 
+  // If `may_be_known` is true, a person whose name is already in the booking is skipped.
   void AddPerson(Person person, bool may_be_known);
   void TakeNames(const Segment& tif);
   void TakeInfant(const Segment& ssr);
   void TakeDocs(const Segment& ssr);
   void TakeVisa(const Segment& ssr);
+  // Returns the index of the document's holder in `people_`, or people_.size() if nobody matches.
   size_t HolderOf(const Docs& docs, const std::vector<bool>& has_docs) const;
   absl::Status EndBooking();
 

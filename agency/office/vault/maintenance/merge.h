@@ -21,7 +21,7 @@ struct VaultToMerge {
   std::string lists_url{};     // where the office publishes its status lists
 };
 
-// Pairs a merged record with a conflicting record from outside its vault.
+// Pairs a merged record with a conflicting record from outside the vault that is being merged.
 struct MergeConflict {
   enum Kind : uint8_t {
     kDuplicate,   // Both are valid, and about one person.
@@ -35,6 +35,7 @@ struct MergeConflict {
 
 struct MergeResult {
   uint64_t number = 0;  // Merged vaults are numbered from 1.
+  // False if an earlier call had already merged this vault.
   bool is_new = false;
   // The staff who were not copied: auditors, services, and clerks whose names the target already uses.
   std::vector<std::string> staff_left_out{};

@@ -1,7 +1,7 @@
 #pragma once
 // Stores notices and dispatches in a vault (docs/guides/notices.md). A notice is a death registered in this vault, or
-// an event that a partner agency has reported. A dispatch tracks an outgoing report to a partner. A death mark links
-// a suspended record to the notice of its person's death, and is changed by RecordWriter.
+// an event that a partner agency has reported. A dispatch tracks an outgoing report to a partner. A death mark links a
+// suspended record to the notice of its person's death. RecordWriter changes death marks.
 
 #include <absl/status/statusor.h>
 
@@ -42,7 +42,7 @@ class NoticeStore {
   absl::StatusOr<std::optional<StoredNotice>> OfThread(const std::string& partner, uint64_t thread);
   // Returns the notice for any version of this death record.
   absl::StatusOr<std::optional<StoredNotice>> OfDeath(RecordId record);
-  // Stores a notice within the caller's transaction, and gives a new one its id.
+  // Stores a notice within the caller's transaction, and assigns an id if the notice is new.
   absl::Status Put(StoredNotice& notice);
   // These three return notice ids. Due selects the notices whose status must be read again by `until_ms`, and Waiting
   // those that await an office's decision. Both are in ascending order.
@@ -56,6 +56,7 @@ class NoticeStore {
   absl::Status SetTasks(uint64_t notice, const std::set<OfficeId>& offices);
   absl::Status AddTask(uint64_t notice, OfficeId office);
 
+  // Returns the death marks of the records that this notice has suspended.
   absl::StatusOr<std::vector<DeathMark>> MarksBy(uint64_t notice);
   // Returns the death marks of all versions of the record.
   absl::StatusOr<std::vector<DeathMark>> MarksOf(RecordId record);
@@ -77,16 +78,18 @@ class NoticeStore {
   // Tells whether the vault has lost records or other data that identify refugees, since the last call of
   // NoteStatusesAreBack.
   absl::StatusOr<bool> HasLostStatuses();
+  // Records that the lost data about refugees was entered again.
   absl::Status NoteStatusesAreBack();
 
   absl::Status PurgeDeleted() { return database_.PurgeDeleted(); }
 
-  // NoteRestored runs in the transaction of a restore, and returns the dispatches in transit to the waiting state.
+  // NoteRestored runs in the transaction of a restore, and resets each dispatch in transit to Dispatch::kWaits.
   // TakeOver runs in the transaction of a merge, and copies the notices of `source`.
   absl::Status NoteRestored();
   absl::Status TakeOver(const WritePermit& permit, Vault& source, const MergedVault& merged);
 
  private:
+  // Counts the batches of protection statuses (records of refugees and the like) that the vault has lost.
   absl::StatusOr<uint64_t> LostStatusBatches();
   absl::StatusOr<std::vector<Dispatch>> ReadDispatches(const std::string& where,
                                                        const std::vector<uint64_t>& parameters);

@@ -1,8 +1,8 @@
 #pragma once
 // Makes all changes to the records of a vault: it stores batches, changes statuses and restrictions, links records to
 // deaths, and blocks rows from publication. A change is durable when its function returns, and its audit event is
-// written in the same transaction. Approvals and the ledger are left to the executor, which alone has the
-// WritePermit.
+// written in the same transaction. This class neither checks approvals nor contacts the ledger. The class Executor does
+// both, and only it has the WritePermit.
 
 #include <absl/status/statusor.h>
 
@@ -28,25 +28,28 @@ class RecordWriter {
   // transaction.
   absl::Status Add(VaultBatch& batch, std::optional<RecordId> instead_of = std::nullopt);
   // Stores the ledger's receipt for the batch. Queues the suspension of each new version whose record has a cause of
-  // suspension.
+  // suspension. If `tagged_with` is set, it is the fingerprint of the keys with which the batch's look-up tags
+  // (pseudonyms for searching) were made.
   absl::Status Confirm(RecordId first, ByteView receipt, uint64_t entry_index,
                        AttestationNumber first_attestation, std::optional<uint64_t> tagged_with = {});
   // Drops a batch that the ledger will never have. The versions that it would have replaced stay valid.
   absl::Status Forget(RecordId first);
-  // Sets or lifts the restriction that hides a record from other offices. Later versions inherit it. Only the owning
-  // office may do so.
+  // Sets or lifts the restriction that hides a record from other offices. Later versions inherit the restriction. Only
+  // the office that owns the record may call this.
   absl::Status Restrict(RecordId id, bool is_restricted);
 
-  // Stores, as hashes, what a data source last reported for a valid version. `row` has the source's values for the
-  // attributes that a clerk has corrected. `behind` has its outdated values, which another source has since changed.
+  // Stores hashes of the attribute values that `source` (an exporting system or a connector) last sent for a valid
+  // version. `row` holds the values that `source` sent for attributes that a clerk has corrected. `behind` holds stale
+  // values: `source` still sends them, but another source has since updated these attributes.
   absl::Status NoteLastRow(RecordId id, const std::string& source, const std::optional<ValueHashes>& row,
                            const ValueHashes& behind);
 
   // Queues the revocation, replacement or erasure of versions for the ledger. Standing::kValid cancels the queued
   // change.
   absl::Status SetStanding(const std::vector<RecordId>& ids, Standing standing);
-  // Queues the erasure of versions. Versions that are already revoked are destroyed at once, as by EraseEnded.
+  // Queues the erasure of versions. Versions that are already revoked are destroyed at once.
   absl::Status Erase(const std::vector<RecordId>& ids);
+  // Destroys versions that are already revoked. The ledger need not be told.
   absl::Status EraseEnded(const std::vector<RecordId>& ids);
   // Marks these changes as confirmed by the ledger, and destroys the versions that were erased or replaced.
   absl::Status SetDone(const std::vector<DueChange>& changes);
@@ -73,39 +76,46 @@ class RecordWriter {
                        AttestationNumber first_attestation, uint64_t time_ms);
   // Stores how many of the office's ledger transactions the vault knows, and up to which entry it knows them all.
   absl::Status SetChecked(uint64_t sequence, uint64_t entry_index);
-  // Blocks a version until a person decides about a change that this vault has not made.
+  // Marks a version as awaiting a person's decision, because the ledger shows a change that this vault has not made.
   absl::Status NoteUndecided(RecordId id, ChangeByOthers change, ledger::Status on_ledger);
   // These block and unblock publishing the table rows that may have belonged to a batch that the vault has lost.
   absl::Status AddHold(const RowHold& hold);
   absl::Status ReleaseHold(uint64_t entry_index);
-  // Keeps these rows from being published, because a person has said that their lost records were revoked or erased.
+  // Permanently blocks the register numbers of these rows from publication, because a person has said that the rows'
+  // records, which the vault lacks, were revoked or erased.
   absl::Status EndNumbers(const std::vector<HeldRecord>& rows);
   // Adds records to the erasures file, which survives a restore. Call it before they are destroyed.
   absl::Status NoteErasures(const std::vector<RecordId>& ids);
-  // Blocks publishing the register numbers that these lines of the erasures file list, if the vault never had their
-  // records.
+  // Permanently blocks from publication each register number that is listed in `erasures` (lines of the erasures file)
+  // and has no record in the vault.
   absl::Status EndErasedNumbers(const std::set<std::string>& erasures);
-  // Marks a restored vault as compared with the ledger.
+  // Finishes a restore, by recording that the vault has been compared with the ledger.
   absl::Status EndRestoring();
-  // Assigns the vault to a successor network. It counts as moving until EndMove, while its records are attested again.
+  // Starts moving the vault to a successor network (a network founded to replace the old one), where the records are
+  // published again.
   absl::Status BeginMove(const Digest& successor);
+  // Marks that move as finished.
   absl::Status EndMove();
 
  private:
-  // These run within the caller's transaction.
+  // The private functions run within the caller's transaction.
   absl::Status AddOwners(VaultBatch& batch);
   absl::Status InsertRecords(std::span<const HeldRecord> records, std::span<const IndexedRecord> indexed);
   absl::Status AddRecords(VaultBatch& batch);
   absl::Status LogBatch(const VaultBatch& batch);
+  // Logs the objections that clerks have overridden to publish these records.
   absl::Status LogOverrides(const VaultBatch& batch);
+  // Logs that a pending batch was dropped.
   absl::Status LogWithdrawal(RecordId first, uint64_t count);
   absl::Status Remove(RecordId first);
   absl::Status DeleteRows(RecordId first, uint64_t count);
   // Returns false if the version is already revoked, or is to be erased.
   absl::StatusOr<bool> UpdateStanding(RecordId id, Standing standing);
   absl::Status ClearUndecided(RecordId id);
-  // Leaves only the keyed hash of each number, which keeps the record from being published again.
+  // Deletes the versions' contents. A keyed hash of each register number remains, so that the record cannot be
+  // published again.
   absl::Status Destroy(const std::vector<RecordId>& ids);
+  // Calls Destroy, and also deletes the records' data elsewhere, such as log texts, drafts and notices.
   absl::Status DestroyWithReasons(const std::vector<RecordId>& ids);
   absl::Status DestroyNoticeContents(const std::vector<RecordId>& versions);
   absl::Status MarkSuspended(AttestationNumber attestation, bool suspended);
@@ -113,9 +123,13 @@ class RecordWriter {
   absl::StatusOr<Causes> UpdateCauses(Act act, const CauseChange& change);
   absl::Status AddInitialCauses(const VaultBatch& batch);
   absl::Status SuspendNewVersions(RecordId first, AttestationNumber first_attestation);
+  // These two list restricted records in the erasures file, so that the restrictions survive a restore.
   absl::Status NoteRestriction(RecordId id);
   absl::Status NoteRestrictedNumbers(std::span<const HeldRecord> records);
+  // Deletes the data that an expired record keeps but an erased record must not: the origins of its suspensions, and
+  // its entries in the list of protected people, such as refugees.
   absl::Status EraseWhatOutlastsExpiry(const std::vector<RecordId>& ids);
+  // Permanently blocks the register number with this hash from publication.
   absl::Status EndNumber(uint64_t key);
   absl::Status WriteMoves(const NetworkMoves& moves);
 

@@ -27,7 +27,8 @@ struct FallbackState {
   bool is_current() const { return !is_marked && !lacks_seen && !must_repeat; }
 };
 
-// The class is cheap to make. Several programs may share a server's files.
+// Gives one application server access to the rollback state. It is cheap to construct. Several programs may share a
+// server's local files.
 class Fallback {
  public:
   explicit Fallback(Vault& vault);
@@ -46,29 +47,32 @@ class Fallback {
   // Saves the head of the audit log and the removals of staff in this server's files, unless the vault was rolled
   // back. It may wait for the standby database.
   absl::Status Remember();
-  // Marks the vault as rolled back, which blocks all servers. Does nothing if a recovery has finished since `state`
-  // was read.
+  // Marks the vault as rolled back, which stops all servers from using it. Does nothing if a recovery has finished
+  // since `state` was read.
   absl::Status MarkBehind(const FallbackState& state);
 
-  // BeginRecovery blocks all servers. After EndRecovery, each server may continue once it has called Rejoin.
+  // BeginRecovery stops all servers from using the vault. After EndRecovery, each server may continue once it has
+  // called Rejoin.
   absl::Status BeginRecovery();
   absl::Status EndRecovery(const Lost& lost);
+  // Clears FallbackState::last_lost. Call it after the missing batches were revoked.
   absl::Status NoteLostAreRevoked() { return settings_.Remove("recovery lost"); }
-  // Replays the removals of staff that this server knows of, copies its traces (below) to the vault, and
-  // accepts the recovery.
+  // Replays the removals of staff that this server knows of, copies the server's traces (short hashes of records) to
+  // the vault, and accepts the recovery.
   absl::Status Rejoin(uint64_t recovery);
 
-  // Returns the acting office's tasks to enter lost work again. Each item's name maps to the time after which work
-  // was lost.
+  // Returns the tasks that remind the current user's office to re-enter work that a rollback has lost. The key is the
+  // task's name, and the value is the time after which work was lost.
   absl::StatusOr<std::map<std::string, uint64_t>> ToEnterAgain();
-  // Takes an item off the list of the acting office alone.
+  // Removes the task named `item` from ToEnterAgain, only for the current user's office.
   absl::Status Dismiss(const std::string& item);
 
   // These track removed and added staff, so that removals can be replayed after a rollback. The class Staff calls
   // them in its transactions. They do nothing for a vault in a file.
   absl::Status NoteRemoved(const std::string& name);
   absl::Status NoteAdded(const std::string& name);
-  // Returns a name that no person can have. With it, NoteRemoved and NoteAdded track a person's passphrase.
+  // Returns a pseudo-name that no person can have. Pass it to NoteRemoved and NoteAdded to track the passphrase of the
+  // person `name`.
   static std::string PassphraseOf(const std::string& name) { return name + "\npassphrase"; }
   // Tells whether a removal of this name is still pending because the vault lacked the name during the replay. Clears
   // the pending removal.
@@ -76,19 +80,23 @@ class Fallback {
 
   // Saves a trace of each record: a short hash of its register number and person. If a rollback loses the record, the
   // trace identifies the table rows that may contain it. Call this before records are suspended, replaced, revoked or
-  // erased. A failure only means that more rows are blocked after a rollback.
+  // erased. A failure only means that more rows are blocked from publication after a rollback.
   absl::Status NoteTraces(const std::vector<RecordId>& ids);
-  // Tells whether this record may be among the lost records for which `hold` blocks rows. That is so if it matches
-  // one of their traces, or if a trace is missing.
+  // Tells whether this record may be in the lost batch that `hold` describes. Returns true if the record matches a
+  // trace from that batch, or if a trace is missing.
   absl::StatusOr<bool> MayConcern(const RowHold& hold, const identity::Record& record, ByteView number);
 
  private:
   std::string File(const char* extension) const;
   absl::StatusOr<uint64_t> Hash(ByteView text);
   absl::StatusOr<uint64_t> TraceOf(const identity::Record& record, ByteView number);
+  // Adds the task to re-enter the work that was done after `time_ms`.
   absl::Status NoteLossSince(uint64_t recovery, uint64_t time_ms);
+  // Replays the removals of staff that the rollback has undone.
   absl::Status RepeatRemovals();
+  // Removes the staff whose removal is pending, and disables the old passphrases that the rollback has brought back.
   absl::Status ShutOutBarred();
+  // Copies the traces of lost records from this server's file to the vault.
   absl::Status GiveTraces();
 
   Vault& vault_;

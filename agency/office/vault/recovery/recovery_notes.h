@@ -16,8 +16,8 @@
 
 namespace symbolon::office {
 
-// Names the file with the keyed hashes of erased and restricted records. It lies beside the vault, to outlast a
-// restore. Its hashes are computed with the vault's first key, which every backup has.
+// Names the file with the keyed hashes of erased and restricted records. The file lies outside the vault, so it
+// survives a restore. The hashes are computed with the vault's first key, which every backup has.
 std::string ErasuresFile(const std::string& vault_file);
 // Adds the lines `marks` to an erasures file.
 absl::Status AddErasures(std::set<std::string> marks, const std::string& file);
@@ -32,8 +32,9 @@ class RecoveryNotes {
 
   // Tells whether the vault was restored and has not been compared with the ledger yet.
   absl::StatusOr<bool> IsRestoring();
-  // Schedules that comparison for the versions after this id, in addition to those that wait for it already.
+  // Schedules that comparison for the versions after this id, in addition to the versions that are already scheduled.
   absl::Status BeginRestoring(RecordId after);
+  // Returns the id after which versions must be compared, or nullopt if no comparison is pending.
   absl::StatusOr<std::optional<RecordId>> RestoringAfter();
   // These write and read the progress of that comparison. `basis` is a hash of what the vault is compared with. With
   // another basis, the comparison starts over.
@@ -45,8 +46,8 @@ class RecoveryNotes {
     bool is_valid = false, is_suspended = false, is_erased = false;
     bool is_stored = false;        // The record's newest version is not erased.
     bool is_unrestricted = false;  // The newest version is neither erased nor restricted.
-    // True if the vault already has a suspension or revocation that was decided after the record was revoked, so that
-    // the decision need not be replayed.
+    // A suspension or revocation is "late" if it was decided for a record that was already revoked. Each flag is true
+    // if the vault contains the late decision, so that the recovery need not replay it.
     bool has_late_suspension = false, has_late_revocation = false;
   };
   // Describes the versions from `first` to `last`, in one statement.
@@ -55,9 +56,9 @@ class RecoveryNotes {
   // Finds the changed versions, and whether each is suspended. Only `id`, `standing`, `erased` and `undecided` are
   // filled in.
   absl::StatusOr<Versions> ChangedBy(const std::map<AttestationNumber, LostChange>& changes);
-  // Returns `number_keys` without the keys of erased versions and of permanently blocked numbers.
+  // Returns `number_keys` without the keys of erased versions and of numbers that may never be published.
   absl::StatusOr<std::set<uint64_t>> WithoutKnownErasures(std::set<uint64_t> number_keys);
-  // Returns the next thousand ledger entries from `first` on whose batches the vault has.
+  // Returns the ledger entry indexes of the vault's batches, in ascending order from `first`, and at most 1,000.
   absl::StatusOr<std::vector<uint64_t>> KnownEntries(uint64_t first);
 
   // Returns the versions that await a person's decision, and what has happened to each.
@@ -77,8 +78,8 @@ class RecoveryNotes {
 
   // Returns the lines of the ErasuresFile.
   absl::StatusOr<std::set<std::string>> Erasures();
-  // These compute the lines of the ErasuresFile. Vaults may share a file, so each begins its lines about
-  // numbers with its own NumbersMark.
+  // A "mark" is a line of the ErasuresFile, or the prefix of a line. Vaults may share the file, so each vault begins
+  // its lines about register numbers with a unique prefix, the NumbersMark.
   std::string NumbersMark() const;
   std::string ErasureMark(AttestationNumber attestation) const;
   std::string RestrictionMark(AttestationNumber attestation) const {

@@ -39,7 +39,7 @@ class RecordSearch {
   absl::StatusOr<std::vector<RecordId>> WithNumber(const identity::RecordType& type, ByteView number);
   // Returns one result of WithNumber, and prefers the record whose number has the same leading zeros.
   absl::StatusOr<std::optional<RecordId>> Newest(const identity::RecordType& type, ByteView number);
-  // Returns all versions with this NumberKey, the newest first.
+  // Returns all versions whose register number has this keyed hash (NumberKey), the newest first.
   absl::StatusOr<std::vector<RecordId>> WithNumberKey(uint64_t key);
   // Works like Newest, but only among documents of the same series as `record`. A series separates documents that may
   // share a number, such as passports, cards and visas (identity::SeriesOf).
@@ -51,14 +51,15 @@ class RecordSearch {
   // Tells whether any version with this number was erased.
   absl::StatusOr<bool> HasErased(const identity::RecordType& type, ByteView number);
   // Returns the number of another record of the same type and person (spelt exactly alike: identity::PersonMark) that
-  // is in the state `standing` and that the actor may see. Another office's number has the form "CODE:NUMBER".
+  // is in the state `standing` and that the actor may see. Unless `its_id` is null, it receives that record's id.
+  // Another office's number has the form "CODE:NUMBER".
   absl::StatusOr<std::optional<Bytes>> SamePerson(const identity::Record& record, ByteView number,
                                                   Standing standing = Standing::kValid,
                                                   RecordId* its_id = nullptr);
   // Returns the number of a version, as "CODE:NUMBER" if it is another office's.
   absl::StatusOr<Bytes> NumberToShow(RecordId id);
-  // Works like SamePerson, but returns the record. It finds hidden records only if `as_actor` is false. It also
-  // compares the version `not_indexed`.
+  // Works like SamePerson, but returns the record. If `as_actor` is false, it also finds records that the actor may not
+  // see. `not_indexed` is an extra version to compare, which the search index does not contain yet.
   absl::StatusOr<std::optional<HeldRecord>> FindDuplicate(const identity::Record& record, ByteView number,
                                                           const RecordKeys& keys,
                                                           std::optional<RecordId> not_indexed,
@@ -87,7 +88,8 @@ class RecordSearch {
   bool HasLocalNumbers(const identity::RecordType& type) const { return (local_types_ & TypeBit(type)) != 0; }
   void set_local_types(uint64_t types) { local_types_ = types; }
 
-  // A snapshot for many searches in a row. The vault must not be changed through this connection while it lives.
+  // A snapshot for many searches in a row. The vault must not be changed through this connection while the snapshot
+  // exists.
   class Reading {
    public:
     Reading(RecordIndex::Hold hold, bool has_other_numbers)
@@ -95,12 +97,13 @@ class RecordSearch {
     // Returns false if the vault surely knows neither the number nor the person.
     absl::StatusOr<bool> MayKnow(const RecordKeys& keys) const;
     bool has_other_numbers() const { return has_other_numbers_; }
-    // Fetches the answers for these keys in advance.
+    // Fetches the answers of MayKnow for these keys in advance.
     absl::Status Expect(const std::vector<uint64_t>& numbers, const std::vector<uint64_t>& persons) const;
 
    private:
     RecordIndex::Hold hold_;
-    bool has_other_numbers_;  // The vault knows numbers without a record, which the index lacks.
+    // True if the vault knows register numbers that have no record. The search index does not contain these numbers.
+    bool has_other_numbers_;
   };
   absl::StatusOr<Reading> BeginReading();
 

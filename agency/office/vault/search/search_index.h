@@ -21,6 +21,7 @@ class SearchIndex {
   void AddKeys(const identity::Record& record, RecordKeys& keys) const;
 
  private:
+  // Returns the name of the vault setting that stores Position().
   absl::StatusOr<std::string> NameOfPosition();
   absl::Status Extend(RecordId first, RecordId end);
 

@@ -43,18 +43,18 @@ class Publications {
   absl::StatusOr<std::vector<Publication>> List(uint64_t before, size_t most);
   // Counts the publication's records by kind of event, except those that are hidden from the actor.
   absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> CountsOf(uint64_t number);
-  // Stores that the actor has undone every change that is visible to them. For users who can see the remaining
-  // records, the undo shows as unfinished.
+  // Stores that the actor has undone every change that the actor may see. For users who can see the remaining records,
+  // the undo shows as unfinished.
   absl::Status NoteVisibleUndone(const Publication& one);
   // Lists the partly undone publications (NoteVisibleUndone) that the actor can finish.
   absl::StatusOr<std::vector<uint64_t>> LeftToOwners();
   // Returns the versions that the publication has made or changed, in ascending order.
   absl::StatusOr<std::vector<RecordId>> VersionsOf(uint64_t number);
-  // Tells whether a repeated run of the table with the hash `source` has left out some of its revoked or erased
-  // records.
+  // Tells whether an earlier run of the table with the hash `source` has republished only some of the table's revoked
+  // or erased records.
   absl::StatusOr<bool> WasPartial(uint64_t source);
   absl::StatusOr<RecordHistory> HistoryOf(RecordId id);
-  // These tell why a record was revoked, and why a register number without a record is blocked.
+  // These tell why a record was revoked, and why a register number without a record is blocked from publication.
   absl::StatusOr<Ending> EndingOf(RecordId id);
   absl::StatusOr<Ending> EndingOfNumber(uint64_t key);
   // Tells whether any publication is undone or being undone.
@@ -70,11 +70,14 @@ class Publications {
   // makes the change. They fail if the publication was undone meanwhile.
   absl::Status Note(RecordEvent::Kind kind, const std::vector<RecordId>& ids);
   absl::Status NoteBatch(const VaultBatch& batch);  // Call it before the batch's records are stored.
+  // `key` is the hash of a register number that is blocked from publication without a stored record.
   absl::Status NoteEndedNumber(uint64_t key);
   // Updates the history when a pending batch gets new ids that start at `to`. Without `to`, deletes the batch's
   // history.
   absl::Status MoveBatch(RecordId first, uint64_t count, std::optional<RecordId> to);
+  // Deletes the revocation events from the history of these versions.
   absl::Status ForgetRevocations(const std::vector<RecordId>& ids);
+  // Deletes what the history stores about the earlier attribute values of these versions.
   absl::Status DestroyFormerValues(const IdRanges& versions);
 
  private:
@@ -85,6 +88,7 @@ class Publications {
 
   Vault& vault_;
   Database& database_;
+  // The number of the publication in progress, or 0.
   const uint64_t current_;
 };
 

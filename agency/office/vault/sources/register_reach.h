@@ -1,6 +1,7 @@
 #pragma once
-// Decides which records an office's register may update. A record still gets updates from the register that it came
-// from after it is restricted (hidden from other offices) or handed over to another office.
+// Decides which records an office's register may update. The register is the system from which the office exports its
+// tables. It keeps updating the records that came from it, even if they were since restricted (hidden from other
+// offices) or handed over to another office.
 
 #include <absl/status/statusor.h>
 
@@ -8,7 +9,8 @@
 
 namespace symbolon::office {
 
-// Tells whether `owner` is the acting office, or has received records from that office or from an office below it.
+// Tells whether `owner` is the current user's office, or has received records from that office or from an office below
+// it.
 absl::StatusOr<bool> RegisterReaches(Vault& vault, OfficeId owner);
 
 }  // namespace symbolon::office
