@@ -23,6 +23,7 @@ class PeerWatch {
   struct Callbacks {
     // Returns the link to a node, or null if there is none.
     std::function<std::shared_ptr<api::Peer>(uint64_t node)> find_peer;
+    // Returns whether the other node has a connection to this node.
     std::function<bool(uint64_t node)> is_called_by;
   };
 
@@ -42,10 +43,12 @@ class PeerWatch {
 
   // Records a failing link, and returns whether the failure has lasted for kPatience.
   bool Note(const ledger::Node& node, bool is_one_way, const std::string& reason, MonotonicTime now);
+  // Asks the peer for the network's membership, to learn new CAs.
   void AskForMembers(uint64_t node, api::Peer& peer);
 
   Context* const context_;
   const Callbacks callbacks_;
+  // When Turn next checks the links.
   MonotonicTime next_look_ = kAtOnce;
   std::map<uint64_t, Trouble> troubles_;  // by node
 };

@@ -5,9 +5,9 @@
 
 namespace symbolon::cli {
 
-// Blocks and returns the signals that stop a server. Call it before other threads start, so that only the calling
-// thread receives them. SIGHUP stops the server only at a terminal. Otherwise SIGHUP is ignored, because certificate
-// renewal hooks send it.
+// Adds the signals that stop a server to this thread's signal mask, and returns them. Call it before other threads
+// start, so that the threads inherit the mask and only ServeUntil receives the signals. SIGHUP stops the server only at
+// a terminal. Otherwise SIGHUP is ignored, because certificate renewal hooks send it.
 sigset_t BlockStopSignals();
 
 // Reports that the server is ready, and waits for one of the signals.

@@ -60,7 +60,8 @@ class HeadWatch {
   std::vector<std::string> NodesAhead(uint64_t time_ms, bool asks_all);
   // Surveys the voters, and returns true as soon as any voter answers.
   bool ReachesAnyVoter();
-  // Fails with Unavailable if Newest::is_cut_off holds, and some voters answer, but no voter of this agency does.
+  // Fails with Unavailable if a partition separates this client from `agency`: the newest head is old, and only a
+  // minority of the voters answers, which includes no voter of `agency`. It does not fail if no voter answers at all.
   absl::Status CheckInReach(const ledger::Agency& agency);
 
   // The condition for continuing to wait for a slow call: that any voter is reachable, or that a majority is. With

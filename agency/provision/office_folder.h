@@ -40,6 +40,7 @@ class OfficeFolder {
  private:
   OfficeFolder(Path folder, Path genesis, OfficeRequest request)
       : folder_(std::move(folder)), genesis_(std::move(genesis)), request_(std::move(request)) {}
+  // Reads a certificate, and fails unless it certifies this office's TLS key.
   absl::StatusOr<std::string> ReadOwnCertificate(const std::string& file) const;
 
   Path folder_;

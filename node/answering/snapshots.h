@@ -37,6 +37,7 @@ class Snapshots {
 
  private:
   absl::StatusOr<ledger::SnapshotUpdate> UpdateSince(uint64_t since) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  // Adds the ledger entries in (after, last] that change statuses to `changing_`.
   absl::Status Scan(uint64_t after, uint64_t last) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   absl::StatusOr<ledger::StatusSnapshot> Make() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   absl::StatusOr<const ledger::StatusSnapshot*> Current() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
@@ -48,6 +49,7 @@ class Snapshots {
 
   std::mutex mutex_;
   std::optional<ledger::StatusSnapshot> snapshot_ ABSL_GUARDED_BY(mutex_);
+  // The earliest time at which `snapshot_` is updated again.
   MonotonicTime renew_from_ ABSL_GUARDED_BY(mutex_) = kAtOnce;
   // The entries that change statuses, after `scanned_after_` and up to `scanned_to_`.
   std::set<uint64_t> changing_ ABSL_GUARDED_BY(mutex_);

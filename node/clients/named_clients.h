@@ -28,12 +28,14 @@ class NamedClients final : public api::ClientLists {
   NamedClients(Context* context, const Applying* applying);
   absl::Status Load() { return held_.Load(); }
 
-  // Call it periodically, from one thread. It may wait for the disk.
+  // Removes superseded client lists if the network's membership has changed. Call it periodically, from one thread. It
+  // may wait for the disk.
   void FollowMembers();
   // Call it once this node has fetched the lists that it missed while it was down. Until then, named clients are
   // refused.
   void SetCaughtUp() { caught_up_ = true; }
   bool caught_up() const { return caught_up_; }
+  // Whether this node stores the client list with this hash.
   bool Has(const Digest& digest) const;
   uint64_t registry_version() const { return applying_->membership()->membership.version; }
 
@@ -60,6 +62,7 @@ class NamedClients final : public api::ClientLists {
   const Applying* const applying_;
   HeldLists held_;
   std::atomic<bool> caught_up_{false};
+  // The membership at the last call of FollowMembers.
   MembershipViewPtr followed_;
 
   mutable std::mutex mutex_;

@@ -50,9 +50,9 @@ struct ForgetEvent {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// The result of syncing with OpenCRVS. An error that interrupts the work is returned in `stopped`, so that the caller
-// still gets the partial results.
+// The reply of FollowEvents and SyncRegister: a summary of the changes that were taken over from OpenCRVS.
 struct FollowedRegister : office::SyncSummary {
+  // The error that interrupted the work, or OK. It is part of the reply so that the caller still gets partial results.
   absl::Status stopped;
 };
 
@@ -71,6 +71,7 @@ struct SyncRegister {
   std::optional<absl::Time> since{};  // only events that have changed since then
   bool check = false;                 // only count what would be done
   bool no_new = false;                // publish no registration that the vault lacks
+  // Skips the confirmation prompt.
   bool yes = false;
   bool attest_revoked = false;  // from now on, also attest registrations that arrive revoked
   using Reply = FollowedRegister;

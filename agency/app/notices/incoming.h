@@ -104,7 +104,7 @@ struct ConfirmDeath {
   uint64_t notice = 0;
   std::vector<AttestationNumber> attestation{};
   bool by_hand = false;  // overrides the refusals `no_match`, `weak_match` and `death_replaced`
-  bool yes = false;
+  bool yes = false;      // skips the confirmation prompt
   SYMBOLON_FIELDS(notice, attestation, by_hand, yes);
   struct Reply {
     uint64_t notice = 0;
@@ -120,7 +120,7 @@ struct UndoDeath {
   static constexpr Policy kPolicy{"notices undo", Right::kDecideDeaths, Audit::kChange};
   uint64_t notice = 0;
   std::vector<AttestationNumber> attestation{};
-  bool yes = false;
+  bool yes = false;  // skips the confirmation prompt
   SYMBOLON_FIELDS(notice, attestation, yes);
   struct Reply {
     uint64_t notice = 0;
@@ -147,12 +147,13 @@ struct DismissNotice {
 struct EraseNotice {
   static constexpr Policy kPolicy{"notices erase", Right::kDecideDeaths, Audit::kChange};
   uint64_t notice = 0;
-  bool yes = false;
+  bool yes = false;  // skips the confirmation prompt
   using Reply = DismissNotice::Reply;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
 struct NoticeCounts {
+  // The incoming notices that await a decision, and the outgoing notices that a clerk must release for sending.
   uint64_t to_decide = 0, to_release = 0;
   bool more = false;
   SYMBOLON_FIELDS(to_decide, to_release, more);

@@ -34,6 +34,7 @@ struct UndecidedRecord : RecordNumbers {
 // dated up to `time` might repeat those records, so they are held for a clerk's decision.
 struct HeldRows {
   std::string item, time;
+  // The number of revoked or suspended records in the batch.
   uint64_t not_valid = 0;
   SYMBOLON_FIELDS(item, time, not_valid);
 };
@@ -110,6 +111,7 @@ struct OfficeAlerts : RecoveryTasks {
     SYMBOLON_FIELDS(item, time, table, column);
   };
 
+  // `on_server` is true if the vault is in PostgreSQL instead of a file.
   bool has_vault = false, on_server = false;
   std::optional<Unsent> unsent;
   bool lists_due = false;  // whether a change is still missing from the signed status lists
@@ -132,6 +134,7 @@ struct Tasks : OfficeAlerts {
     std::vector<RecordView> records{};
     SYMBOLON_FIELDS(item, time, records);
   };
+  // The records whose certificates have yet to be printed.
   struct Unprinted {
     std::string item;
     uint64_t count = 0;
@@ -139,6 +142,7 @@ struct Tasks : OfficeAlerts {
     std::string since, attestations;
     SYMBOLON_FIELDS(item, count, more, since, attestations);
   };
+  // A request for a second clerk's approval.
   struct Request {
     uint64_t request = 0;
     std::string clerk, approver;

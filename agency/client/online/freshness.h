@@ -43,8 +43,8 @@ class FreshnessRule {
   // `confirmed_ms`. `node` may be null.
   Outcome ApplyToDocument(identity::PresentationResult& result, uint64_t confirmed_ms,
                           const ledger::Trust& trust, api::Client* node);
-  // Applies the rule to the records that the node `finder` has found in a look-up, when its ledger had `size` entries.
-  // Returns an error with the reason if that node may have missed newer records.
+  // Applies the rule to the records that the node `finder` has found in a look-up. `size` is the number of ledger
+  // entries that the node had at the time. Fails if the node may have missed newer records.
   absl::Status ApplyToMatches(std::vector<std::vector<identity::PresentationResult>>& matches,
                               const std::string& finder, uint64_t size, const ledger::Trust& trust,
                               const identity::VerifyOptions& limits);
@@ -70,7 +70,8 @@ class FreshnessRule {
   // The revocations that a stalled `finder` node lacks, keyed by issuer and attestation number. The value is true if
   // the revocation names a replacement record.
   std::map<std::pair<std::string, uint64_t>, bool> has_successor_ ABSL_GUARDED_BY(mutex_);
-  std::map<std::string, uint64_t> read_up_to_ ABSL_GUARDED_BY(mutex_);  // by node
+  // For each node, the ledger position up to which ReadRevocations has read.
+  std::map<std::string, uint64_t> read_up_to_ ABSL_GUARDED_BY(mutex_);
 };
 
 }  // namespace symbolon

@@ -10,10 +10,10 @@
 
 namespace symbolon {
 
-// Asks the node to prove the current status of the record's attestation on the ledger, and judges by that proof alone.
-// The node learns the attestation number. It is believed without proof if it says that the number is unknown, or that
-// the ledger rejected its batch. `trust` is updated with membership changes. With `linearizable`, the node first
-// catches up with all writes that any node has acknowledged.
+// Asks the node to prove the current status of the record's attestation on the ledger, and judges by that proof. Two
+// negative answers need no proof: that the attestation number is unknown, and that the ledger rejected the record's
+// batch. The node learns the attestation number. `trust` is updated with membership changes. With `linearizable`, the
+// node first catches up with all writes that any node has acknowledged.
 absl::StatusOr<identity::PresentationResult> VerifyOnline(identity::Presentation presentation,
                                                           ledger::Trust& trust, api::Client& client,
                                                           bool linearizable,
@@ -36,8 +36,9 @@ identity::PresentationResult VerifyNewerPaper(const identity::Presentation& pres
 
 uint64_t AttestationOf(const identity::Presentation& presentation);
 
-// Judges by an answer that the node has already given, if `trust` verifies its proof and knows the members up to its
-// head. Otherwise returns nullopt, and the caller must use VerifyOnline. The presentation is unchanged afterwards.
+// Judges by an answer that the node has already given, without contacting the node. `trust` must verify the answer's
+// proof, and know all membership changes up to the answer's ledger head. Otherwise the result is nullopt, and the
+// caller must use VerifyOnline. The presentation is unchanged afterwards.
 std::optional<identity::PresentationResult> VerifyByAnswer(identity::Presentation& presentation,
                                                            const api::Verified& answer,
                                                            const ledger::Trust& trust,

@@ -38,18 +38,26 @@ class PeopleCheck {
   // Whether `record` may replace `old` without being held, when the same import revokes `old`. The answer depends on
   // the ground (such as error or fraud) that the current user has given for the revocation.
   absl::StatusOr<bool> MayReplace(const HeldRecord& old, const identity::Record& record);
+  // Describes a conflicting record for a clerk by its attestation number and grounds, unless they are confidential.
   absl::StatusOr<Evidence> EvidenceOf(RecordId id);
 
  private:
   // How another record of the person affects the new record.
   enum class Bearing : uint8_t {
     kNone,
+    // The other record is valid, and registers the same event.
     kDuplicate,
+    // The other record would conflict, but its person is only similar.
     kResembles,
+    // The new record repeats a record that was revoked only for an office's error or at the holder's request.
     kRepeatsCancelled,
+    // The new record repeats a record that was revoked or suspended only as a duplicate.
     kRepeatsDuplicate,
+    // The new record repeats any other revoked or suspended record.
     kRepeats,
+    // The new record is a document whose holder's birth record was revoked or suspended for fraud.
     kRestsOnFraud,
+    // The new record is a document whose holder has died.
     kAfterDeath
   };
   struct Related {
@@ -65,14 +73,16 @@ class PeopleCheck {
   absl::StatusOr<Bearing> BearingOf(const PersonMatch& match, const identity::Record& record);
   absl::StatusOr<bool> IsAfterDeath(const identity::Record& document, const PersonMatch& holder);
   absl::StatusOr<std::set<std::string>> GroundsOf(const StoredVersion& stored);
+  // Whether the version was revoked only for an office's error or at the holder's request.
   absl::StatusOr<bool> WasOnlyCancelled(const StoredVersion& stored, const std::set<std::string>& grounds);
   // Finds a visible record of the person that is affected by fraud, a court order or a death.
   absl::StatusOr<std::optional<RecordId>> CauseAgainst(const identity::Record& record);
-  // Builds the filter `watched_`, unless that would cost more than the rows so far.
+  // Builds `watched_`, the filter that OfRow uses, unless building it would cost more than the searches made so far.
   absl::Status WatchNotValid(const identity::RecordType& type);
 
   Vault& vault_;
   uint64_t undone_;
+  // The number of rows so far, and the number at which OfRow next tries to build the filter.
   uint64_t rows_ = 0, next_try_ = 100;
   std::optional<PeopleFilter> watched_;
 

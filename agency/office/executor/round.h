@@ -59,6 +59,7 @@ class Executor::Round {
   RecordWriter& writer_;
   std::vector<Entry> entries_;
   std::map<BatchKind, Batch> batches_;
+  // Whether Send must flush the vault's queue of unsent changes to the ledger.
   bool must_flush_ = false;
 };
 

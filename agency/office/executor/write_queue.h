@@ -17,8 +17,8 @@
 
 namespace symbolon::office {
 
-// A server keeps its connections for this time. Then it reads its profile anew, which may have another certificate or
-// key.
+// How long a server reuses its connections to nodes. It then reloads its profile and reconnects, to pick up a new
+// certificate or key.
 inline constexpr std::chrono::seconds kConnectionsLast{10};
 inline constexpr std::chrono::seconds kMutationBeginsWithin{30};
 
@@ -53,7 +53,9 @@ class WriteQueue {
     std::variant<Mutation*, const TurnWork*> task;
   };
 
+  // Queues the job, and waits for its result.
   absl::Status Await(Job job);
+  // Locks the batch key, runs all waiting jobs, and unlocks the key.
   void Serve(const Gatherer<Job>::Take& take);
   absl::Status Lock();
   absl::Status RunJobs();

@@ -10,7 +10,7 @@
 
 namespace symbolon::office {
 
-// Describes what the log's current actor does.
+// An action to be logged. It is attributed to the user or program that is currently using the vault (the "actor").
 struct AuditEvent {
   Act act = Act::kPublish;
   IdRanges records{};

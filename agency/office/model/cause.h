@@ -39,8 +39,8 @@ struct Cause {
 
   Kind kind = kUnknown;
   uint64_t notice = 0;  // the notice that reported the death; 0 for all other causes
-  // The name of the imported table's source, or the case reference that a clerk gave. It is empty if neither was given,
-  // as in releases before 0.5.0.
+  // The name of the system that the imported table came from, such as "Police", or the case reference that a clerk
+  // gave. It is empty if neither was given, as in releases before 0.5.0.
   std::string source{};
 
   // Returns the cause of a clerk's suspension with this Why::ground.

@@ -22,11 +22,13 @@ enum class Ending : uint8_t {
   kByClerk,  // A clerk, service or connector has revoked it, or it was erased.
 };
 
-// One attribute that a table has changed. The hashes are those of HashOfValue.
+// One attribute that a table has changed. Values are stored as hashes (HashOfValue), except for `typed`.
 struct ChangedValue {
   Digest before{}, after{};
-  Digest in_register{};  // the register's value; differs from `before` after a correction by hand
-  Bytes typed{};         // the value that a clerk typed in that correction; no table has it
+  // The value in the register, the office's database from which tables are exported. It differs from `before` if a
+  // clerk had corrected the attribute by hand.
+  Digest in_register{};
+  Bytes typed{};  // the value that a clerk typed in that correction; no table has it
 };
 
 struct RecordEvent {
@@ -41,7 +43,7 @@ struct RecordEvent {
   bool is_undone = false;
   uint64_t source = 0;                       // the hash that identifies the table (Publication::source)
   std::map<uint8_t, ChangedValue> values{};  // keyed by the attribute's slot number
-  // The name of the table's data source. It is set only for events about a suspension.
+  // The name of the system that the table comes from, such as "Police". It is set only for events about a suspension.
   std::string source_name{};
 };
 // The events of all versions of one record, the oldest first.
@@ -58,7 +60,8 @@ struct Publication {
   // The run has republished only some of the table's revoked or erased records (PublishOptions::again).
   bool was_partial = false;
   std::string by{}, name{};  // who has published the table, and the table's name
-  // The name of the table's data source, which is stored with each suspension that this publication causes.
+  // The name of the system that the table comes from. The name is stored with each suspension that this publication
+  // causes.
   std::string source_name{};
   // True if another office has published the table, but some of its restricted records now belong to the acting user's
   // office. An undo then affects only the records of the user's office.

@@ -14,7 +14,8 @@ namespace symbolon::office {
 
 // A kind of look-up that will find none of a table's records, because all rows lack an attribute that it searches by.
 struct Unsearchable {
-  std::string_view by;               // This names the look-up profile.
+  // The name of the look-up profile, which is the set of attributes to search by.
+  std::string_view by;
   std::vector<std::string> missing;  // the missing attributes, including birth_date if no date is complete
   bool has_key = false;              // The agency offers this look-up already.
   SYMBOLON_FIELDS(by, missing);

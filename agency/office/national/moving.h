@@ -12,8 +12,8 @@
 
 namespace symbolon::office {
 
-// Points the profile at the database `url`. The vault's key, its list of erasures and the look-up seed are copied into
-// the profile's folder.
+// Points the profile at the database `url`. Copies the vault's key, the vault's list of erasures and the seed of the
+// look-up keys into the profile's folder.
 absl::Status SwitchProfile(const std::string& profile_file, const std::string& url);
 
 // Merges the vault of `other`, another profile of the same agency, into `vault` as the office `code`. Before the merge,

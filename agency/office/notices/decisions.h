@@ -1,6 +1,7 @@
 #pragma once
-// Shows a clerk the notices of this vault's deaths and of events that partner offices have reported, and carries out
-// the clerk's decisions. Each office decides about its own records.
+// Shows notices to a clerk, and carries out the clerk's decisions about them. A notice reports a death registered in
+// this vault, or a death, birth or marriage registered by a partner office. Each office decides how a notice affects
+// that office's records.
 
 #include <absl/status/statusor.h>
 
@@ -58,6 +59,7 @@ class NoticeDecisions {
   absl::Status AddMatches(ShownNotice& shown);
   // Fails unless the reported death is still valid. `by_hand` also allows a death that the partner has attested anew.
   absl::Status CheckStands(Registrar& registrar, const ShownNotice& shown, bool by_hand);
+  // Fills in `waits`, `waits_at`, `is_matched` and `has_hidden_match`.
   absl::Status ReadTasks(ShownNotice& shown);
   absl::StatusOr<ComparedRecord*> AddRecord(ShownNotice& shown, RecordId id);
   absl::Status Apply(Registrar& registrar, Decided decided);

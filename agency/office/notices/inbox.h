@@ -24,7 +24,7 @@ class Inbox {
   // Looks for matches between deaths and other records, for up to `most` new deaths and `most` other new records. Also
   // updates the notices of changed deaths. Returns false if work is left.
   absl::StatusOr<bool> Compare(uint64_t most = UINT64_MAX);
-  // Updates the notice of one death from its record, and runs the notice's comparison if it is queued.
+  // Updates the notice `id` from its death record. If a search for records that match the death is queued, runs it now.
   absl::Status Refresh(uint64_t id);
   // Makes the next comparison cover all deaths.
   absl::Status CompareAgain();
@@ -44,9 +44,12 @@ class Inbox {
  private:
   // Updates the notice of a death in this vault from the newest version of the death's record.
   absl::Status FollowOwn(StoredNotice& notice);
+  // Reopens the notice as a task for each office that has confirmed the death for one of the office's records.
   absl::Status AskThoseWhoConfirmed(uint64_t id);
   absl::Status SetStatus(const StoredNotice& seen, const std::string& status, bool is_of_predecessor);
+  // Whether the message has the same attribute values as the stored notice.
   absl::StatusOr<bool> SaysTheSame(const StoredNotice& known, const NoticeMessage& message);
+  // Saves the notice. With `reopens`, its matches and tasks are reset, so that it is compared and decided again.
   absl::Status Store(StoredNotice& notice, bool reopens);
 
   Vault& vault_;

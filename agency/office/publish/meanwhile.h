@@ -16,7 +16,8 @@ namespace symbolon::office {
 // Remembers which versions other programs change while a table is being published. Not thread-safe.
 class Meanwhile {
  public:
-  // If `watches` is false, nothing is tracked. That suits a table that only adds rows, and so can undo nothing.
+  // If `watches` is false, nothing is tracked. Pass false for a table that only adds rows, because it cannot overwrite
+  // another program's changes.
   Meanwhile(Registrar& registrar, Vault& vault, bool watches)
       : registrar_(registrar), vault_(vault), watches_(watches) {}
 

@@ -9,8 +9,9 @@
 
 namespace symbolon::office {
 
-// Asks a node about the oldest card or visa, because the command `records tag` updates that record last. The first call
-// may scan all records to find it. Later calls resume the scan where it stopped.
+// Looks up the vault's oldest card or visa at a node. One look-up is enough, because the command `records tag`, which
+// repairs the tags, reaches the oldest record last. The first call may scan the whole vault to find that record. Later
+// calls resume the scan where it stopped.
 absl::StatusOr<bool> HasCardsThatAnswerAsPassports(Vault& vault, const ClientProfile& profile,
                                                    const ledger::Trust& trust);
 

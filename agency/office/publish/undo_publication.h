@@ -22,17 +22,17 @@ struct UndoPreview : UndoOutcome {
   };
   std::vector<Example> examples{};  // the first kMaxShown of each act
   uint64_t held = 0;  // how many `unchanged` records would be restored, but must wait for a clerk
-  // The first kMaxShown attestations that will be suspended because their records have expired, so that nobody can tell
-  // whether they still have the wrong values.
+  // Up to kMaxShown attestations that will be suspended as a precaution. Their records were destroyed at the end of the
+  // retention period, so nobody can tell whether they still had the publication's wrong values.
   std::vector<std::string> in_doubt{};
-  // The attestations of up to kMaxShown records that were revoked as duplicates of a record which the undo will revoke,
-  // too.
+  // Up to kMaxShown attestations of revoked duplicates. In each case, the undo will also revoke the record that was
+  // kept instead of the duplicate.
   std::vector<std::string> without_survivor{};
   Intent intent{Act::kUndo};
 };
 
-// Records that are hidden from the actor are left to their own office, and are not counted. The class is not
-// thread-safe.
+// Undoes one publication. Records that the acting user may not see are skipped and not counted; the office that owns
+// them must undo them. Not thread-safe.
 class Undoing {
  public:
   Undoing(Vault& vault, Publication publication) : vault_(vault), publication_(std::move(publication)) {}
@@ -48,7 +48,9 @@ class Undoing {
                         const std::function<void(uint64_t done, uint64_t total)>& on_progress);
 
  private:
+  // A record's newest version, and what the undo does to it.
   struct Case;
+  // Decides what the undo does to the record of this version. Returns nullopt if the version is to be skipped.
   absl::StatusOr<std::optional<Case>> Judge(RecordId id, Admitter& admitter);
   // If the record was revoked as a duplicate, passes its suspension or reinstatement on to the record that was kept.
   absl::Status PassOn(const Case& one, StatusDecisions& statuses);
@@ -58,7 +60,9 @@ class Undoing {
   const Publication publication_;
   // The earlier table's rows, keyed by the version in each record's first event.
   std::map<RecordId, HeldRecord> earlier_;
+  // False if some record could not be restored, because its former values are missing.
   bool is_complete_ = true;
+  // True if a record was skipped because the acting user may not see it.
   bool has_hidden_ = false;
 };
 

@@ -28,7 +28,7 @@ struct CheckedRecord {
 };
 // Checks a record as PublishMutation would, and changes nothing. `vault` is null if the office has none yet.
 absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given);
-// Adds the refugees whom a record names to ProtectedPeople, although the record is not published.
+// Adds the possible refugees whom `given` names to the vault's list of protected people, without publishing the record.
 absl::Status ProtectGiven(Vault& vault, GivenRecord given);
 
 // Returns the default retention period for this record type, in years. It comes from the vault, or else from the file
@@ -78,6 +78,7 @@ class GivenChange final : public RecordMutation {
  private:
   const AttestationNumber attestation_;
   const GivenAttributes corrected_;
+  // True if the record already has the requested revocation or correction, as when a call is repeated.
   bool is_so_already_ = false;
   RecordOutcome changed_;
 };

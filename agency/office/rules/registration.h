@@ -3,9 +3,9 @@
 //
 //   in OpenCRVS    the record in the vault
 //   registered     is published.
-//   corrected      is replaced, if the correction is why it differs. A change of the connector's settings replaces
-//                  it only if that affects an attribute that was ever corrected. A suspended record stays
-//                  suspended for the same causes.
+//   corrected      is replaced if it differs because of the correction. If it differs because the connector's
+//                  settings have changed, it is replaced only if a differing attribute was ever corrected.
+//                  A suspended record stays suspended for the same causes.
 //   revoked        is suspended. If it is not published yet, the office must confirm that first.
 //   reinstated     becomes valid again, unless the office itself has suspended it.
 
@@ -46,6 +46,7 @@ struct RegisteredEvent {
 };
 
 struct RegistrationState {
+  // The result of comparing the event with the vault's records.
   Comparison found{};
   std::optional<StoredVersion> stored{};  // the newest version of the event's record
   InRegister noted = InRegister::kValid;  // the status in OpenCRVS that the vault has last recorded
@@ -65,12 +66,17 @@ struct RegistrationDecision {
     kAttest,
     kAttestRevoked,  // OpenCRVS has revoked it before it was published
   };
+  // kNumberOfAnother means that the event's number belongs to another person or office. kNeedsDecision means that a
+  // clerk must decide, because the event may repeat a revoked, suspended or corrected record. kCorrectionWaits means
+  // that OpenCRVS has corrected a record that the office has revoked or erased.
   enum Problem : uint8_t { kNone, kNumberOfAnother, kNeedsDecision, kCorrectionWaits, kRefused };
 
   Action action = kNothing;
   Problem problem = kNone;
   std::vector<Refusal> refusals{};  // the causes of kRefused
-  bool notes_revocation = false;    // the revocation is noted even if the vault has no record
+  // If true, the vault stores that OpenCRVS has revoked this number, even if the vault has no record with the number.
+  bool notes_revocation = false;
+  // If true, the vault deletes that stored revocation, because the event is valid again.
   bool forgets_revocation = false;
   bool reinstates = false;  // the record is reinstated before `action`
 };

@@ -14,16 +14,17 @@ namespace symbolon::office {
 // Returns a text such as "lost, death".
 std::string CausesText(const Causes& causes);
 
-// Fails unless the version is attested and not revoked. Its retention may have ended.
+// Fails unless the version is on the ledger and not revoked. A version whose retention period is over may be suspended.
 absl::Status CheckMaySuspend(const StoredVersion& one);
 
 // Adds a clerk's suspension to `statuses`, and returns the causes that the record has afterwards.
 Causes PlanSuspension(const StoredVersion& one, std::string_view ground, StatusDecisions& statuses,
                       const std::string& reference = "");
 
-// Returns the causes that a clerk's reinstatement lifts. These are the causes in `named` (formatted as by CausesText),
-// or else the cause that matches `ground`, or else the record's only cause. Among causes of the same kind, it picks the
-// cause whose source is `reference`, or else the cause without a source, or else the only cause. Repeating a
+// Returns the causes that a clerk's reinstatement lifts: the causes in `named` (formatted as by CausesText), or else
+// the cause that matches `ground`, or else the record's only cause. Causes of the same kind differ by Cause::source,
+// which is a case reference or the name of the system that a table came from. Among them, the function picks the cause
+// whose source equals `reference`, or else the cause without a source, or else the only cause. Repeating a
 // reinstatement lifts nothing. Fails with `several_causes` if the clerk must choose.
 absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view ground,
                                     const std::string& named, const std::string& reference = "");

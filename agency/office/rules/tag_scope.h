@@ -40,9 +40,9 @@ inline bool IsTaggedAfterStatus(const HeldRecord& next) {
   return IsBornRevoked(next) || next.is_revoked_in_register;
 }
 
-// Returns the scope of `next`. `before` is the scope of the version that `next` replaces. A record that was restricted
-// (hidden from other offices) after its publication keeps getting tags. Otherwise a look-up of its valid document would
-// find only a replaced version.
+// Returns the scope of `next`. `before` is the scope of the version that `next` replaces, and `changes_network` is true
+// during a move to a successor network. A record that was restricted (hidden from other offices) after its publication
+// keeps getting tags. Otherwise a look-up of its valid document would find only a replaced version.
 inline TagScope ScopeOfNewVersion(const HeldRecord& next, TagScope before, bool changes_network) {
   if (before >= TagScope::kNone || (changes_network && IsBornRevoked(next))) return before;
   if (!next.replaces && next.is_restricted && next.record.type->name == "birth") return TagScope::kNone;

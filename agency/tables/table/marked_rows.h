@@ -25,7 +25,9 @@ class MarkedRows {
   // A band is a run of cells with one colour. A band is regular if it has as many rows as the previous band.
   struct Column {
     std::map<uint32_t, Colour> colours{};
+    // The colour of the last non-empty cell.
     uint32_t last = 0;
+    // `height` and `height_before` count the cells of the current band and of the previous band.
     uint64_t cells = 0, height = 0, height_before = 0, ended_bands = 0, regular_bands = 0;
 
     // Returns the column's colours, the most frequent first.

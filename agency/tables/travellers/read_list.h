@@ -18,13 +18,15 @@ struct ListFile {
 };
 
 struct ListOptions {
+  // The user's answers to questions about ambiguous parts of the list.
   Answers answers{};
   bool accept_incomplete = false;  // parts of a PAXLST may be missing; a cut-off file is still refused
   std::string today{};             // as YYYY-MM-DD
 };
 
-// Reads the files as one list. Fails with InvalidArgument for a bad list, with a reason from traveller.h, and for an
-// answer that fits no question, without a reason. Error messages give line numbers, but never name a traveller.
+// Reads the files as one list. A bad list fails with InvalidArgument and a reason code from traveller.h. An entry of
+// `options.answers` that fits no question fails with InvalidArgument and no reason code. Error messages give line
+// numbers, but never name a traveller.
 absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& files,
                                                 const ListOptions& options);
 

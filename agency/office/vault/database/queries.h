@@ -51,14 +51,19 @@ inline constexpr char kDueEndings[] =
     "old.id + 0";
 inline constexpr char kDueSuspensions[] =
     "SELECT attestation FROM due_suspensions WHERE attestation >= ? ORDER BY attestation LIMIT ?";
+// The status lists that must be signed again.
 inline constexpr char kDueLists[] = "SELECT list FROM status_lists WHERE time = 0";
 inline constexpr char kMergedVaults[] = "SELECT * FROM merged WHERE number > ? ORDER BY number";
 inline constexpr char kFirstBatch[] = "SELECT signed, receipt IS NULL FROM batches ORDER BY first LIMIT 1";
-// The batches that are missing from the vault and hold back the publishing of rows (RowHold).
+// The batches that are on the ledger but missing from the vault, and include revoked or suspended records. A table row
+// that might repeat one of those records must wait for a clerk (RowHold).
 inline constexpr char kHolds[] = "SELECT * FROM holds WHERE not_valid > 0 ORDER BY entry";
+// Whether a register number that has no record is known to be revoked or erased.
 inline constexpr char kHasEnded[] = "SELECT 1 FROM ended_numbers WHERE number = ?";
+// Whether the vault lacks the records of some batch on the ledger.
 inline constexpr char kHasLostBatch[] = "SELECT 1 FROM batches WHERE length(receipt) = 0 LIMIT 1";
 inline constexpr char kRequests[] = "SELECT line, sealed, until FROM requests ORDER BY line";
+// How many records currently count towards an act's limit for acting without a second clerk's approval.
 inline constexpr char kTally[] =
     "SELECT CAST(coalesce(sum(count), 0) AS BIGINT) FROM tally WHERE act = ? AND until > ?";
 // The known formats of a record type's register numbers.
@@ -74,15 +79,18 @@ inline constexpr char kOldRequests[] = "SELECT line FROM requests WHERE until <=
 inline constexpr char kHasUnswept[] = "SELECT 1 FROM unswept LIMIT 1";
 inline constexpr char kOffice[] = "SELECT * FROM offices WHERE id = ?";
 inline constexpr char kOfficeByCode[] = "SELECT * FROM offices WHERE code = ?";
+// Whether office ?1 is office ?2, or is below it in the hierarchy.
 inline constexpr char kIsWithin[] =
     "SELECT 1 FROM (WITH RECURSIVE above (one) AS (SELECT CAST(?1 AS BIGINT) UNION SELECT parent FROM "
     "offices JOIN above ON id = one) SELECT one FROM above) AS found WHERE one = ?2";
+// The register numbers under which renumberings have filed a record.
 inline constexpr char kFiledNumbers[] =
     "SELECT sealed, record FROM filings WHERE record = (WITH RECURSIVE earlier (one) AS (SELECT CAST(? AS "
     "BIGINT) UNION ALL SELECT replaces FROM records JOIN earlier ON id = one WHERE replaces + 0 < id) SELECT "
     "min(one) FROM earlier) ORDER BY place";
 inline constexpr char kStaffMember[] = "SELECT name, sealed FROM staff WHERE name = ?";
 inline constexpr char kSession[] = "SELECT sealed FROM sessions WHERE token = ?";
+// The values by which a program detects that the vault was restored from a backup.
 inline constexpr char kSignsOfRestore[] =
     "SELECT (SELECT max(line) FROM log), (SELECT value FROM settings WHERE name = 'key'), (SELECT value FROM "
     "settings WHERE name = 'restored below'), (SELECT value FROM settings WHERE name = 'moves'), (SELECT "

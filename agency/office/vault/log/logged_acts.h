@@ -12,9 +12,10 @@ class LoggedActs {
   LoggedActs(Vault& vault, Act act, std::string LogLine::*field = &LogLine::ground)
       : vault_(vault), act_(act), field_(field) {}
 
-  // Each entry has the records and the chosen field of one log line. About returns the lines with this act on any
-  // version of the record, the newest first. It skips lines whose field is empty.
+  // Each entry stands for one log line. It holds the line's record ids, and the value of the constructor's `field`.
   using Lines = std::vector<std::pair<IdRanges, std::string>>;
+  // Returns the log lines that record `act` for any version of this record, the newest first. Lines whose `field` is
+  // empty are skipped.
   absl::StatusOr<Lines> About(RecordId id);
 
  private:

@@ -30,8 +30,8 @@ class CheckStore {
   // OpenCRVS, the civil registration system.
   absl::StatusOr<bool> HasReadSeals();
   absl::Status NoteSealsRead();
-  // These read and write how far the travel documents were scanned without finding an identity card or a visa. The
-  // value is the first record id of the last such batch.
+  // These read and write the progress of the search for the vault's oldest identity card or visa. The value is the
+  // first record id of the last batch that was scanned and contained neither.
   absl::StatusOr<RecordId> LastBatchWithoutCards();
   absl::Status NoteBatchWithoutCards(RecordId first);
   // Returns the versions from `first` to before `end`.

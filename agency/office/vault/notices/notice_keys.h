@@ -23,15 +23,16 @@ struct NoticeKey {
 // Deletes the replaced keys that have expired, and returns the rest, the current key first. Call it outside a
 // transaction.
 absl::StatusOr<std::vector<NoticeKey>> LiveNoticeKeys(Vault& vault, uint64_t now_ms);
-// Makes a new current key, and logs that. Earlier keys work for at most `overlap_days`. Partners then need a new
-// card. Whoever has the vault's key can read the new notice key, so replacing the vault's key (re-keying) calls this
-// last.
+// Makes a new current key, and logs the replacement. Earlier keys work for at most `overlap_days`, and then partners
+// need a new address card. When the vault's key is replaced ("re-keying"), call this function last, so that the old
+// vault key cannot decrypt the new notice key.
 absl::Status ReplaceNoticeKey(Vault& vault, uint64_t now_ms, uint64_t overlap_days = kNoticeKeyOverlapDays);
-// Stores a notice key that is still derived from the vault's key, so that it survives re-keying, which calls this
-// first.
+// If the notice key is still derived from the vault's key, stores the notice key so that re-keying does not change it.
+// Call this function before re-keying.
 absl::Status KeepNoticeKeys(Vault& vault);
 // Call this within the transaction that creates a vault.
 absl::Status MakeFirstNoticeKey(Database& database, const VaultKey& key);
+// Adds `partner` to the `used_by` of the stored key `used`.
 absl::Status NoteNoticeKeyUsed(Vault& vault, const NoticeKey& used, const std::string& partner);
 
 // These write and read the time at which a notice last came for a key that the vault lacks. It is 0 at first.

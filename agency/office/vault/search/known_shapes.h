@@ -36,6 +36,7 @@ class KnownShapes {
   absl::Status LearnShapes(const VaultBatch* added = nullptr);
 
  private:
+  // Records that this version was erased before the shape of its number was stored.
   absl::Status NoteShapeless(RecordId id);
 
   Vault& vault_;

@@ -80,11 +80,13 @@ class PeopleIndex {
   // are more than `most`.
   absl::StatusOr<std::optional<std::vector<RecordId>>> NotValid(uint64_t most);
 
-  // Lists a new version as a possible duplicate of each of HeldRecord::to_compare, within the transaction that adds it.
+  // Records that the new version `held` may be a duplicate of each record in `held.to_compare`. Call it within the
+  // transaction that adds the version.
   absl::Status NotePairs(const HeldRecord& held, uint64_t number_key);
   // Indexes what older releases have added, and removes the keys of what they have erased. It commits in steps.
   absl::Status CatchUp(class UpgradeProgress* progress = nullptr);
-  // Only removes the keys of erased versions. Releases before 0.3.0 leave no other trace of an erasure.
+  // Removes the index keys of erased versions, as CatchUp does, but indexes nothing. An erasure by a release before
+  // 0.3.0 can be detected only through the table `unswept`.
   absl::Status SweepErased();
   // Stores that all versions below `end` are indexed. Call CatchUp before adding versions, and this afterwards.
   absl::Status NoteIndexedBelow(RecordId end);

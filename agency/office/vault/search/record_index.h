@@ -1,8 +1,8 @@
 #pragma once
 // Finds the record versions in a vault by the keyed hashes of their register numbers, persons and words.
 //
-// A small vault has B-trees, which release 0.1.0 can use, too. A large one has sorted runs (hash_runs.h). PostgreSQL
-// has indexes of its own (postgres_index.h).
+// A small SQLite vault uses B-tree indexes, which release 0.1.0 can use too. A large SQLite vault uses sorted runs, as
+// in an LSM tree (hash_runs.h). A PostgreSQL vault uses the server's indexes (postgres_index.h).
 
 #include <absl/status/statusor.h>
 
@@ -35,7 +35,7 @@ class RecordIndex {
     void operator()(RecordIndex* index) const;
   };
   // A Hold is a read snapshot: while it lives, the connection sees one state of the vault, and queries are cheaper.
-  // Nothing may be written meanwhile, unless a transaction was begun before it.
+  // Writing during a Hold is allowed only in a transaction that began before the Hold.
   using Hold = std::unique_ptr<RecordIndex, Release>;
 
   explicit RecordIndex(Database& database);
@@ -70,9 +70,11 @@ class RecordIndex {
   absl::Status Change(std::span<const IndexedRecord> records, bool adds);
 
   Database& database_;
-  std::array<HashRuns, 3> runs_;  // The enum By is the subscript of both arrays.
+  // The enum By is the subscript.
+  std::array<HashRuns, 3> runs_;
   int holds_ = 0;
   std::optional<Transaction> reading_;
+  // The ids that Expect has prefetched, by hash. The enum By is the array's subscript.
   std::array<std::unordered_map<uint64_t, std::vector<uint64_t>>, 2> expected_;
   bool has_runs_ = false;  // This is valid only during a Hold.
 };

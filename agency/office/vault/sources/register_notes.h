@@ -31,9 +31,9 @@ class RegisterNotes {
   uint64_t Format0Hash(const identity::RecordType& type, ByteView number,
                        std::optional<OfficeId> office = {}) const;
 
-  // Stores that new records get this attribute from the register. Only the first call has an effect.
+  // Records that, from now on, this attribute is imported from the register. Only the first call has an effect.
   absl::Status NoteAttributeIsRead(const identity::RecordType& type, std::string_view attribute);
-  // Returns the id of the first version after the first call of NoteAttributeIsRead.
+  // Returns the record id from which on this attribute was imported, or the next free id if it is not imported yet.
   absl::StatusOr<RecordId> FirstIdWithAttribute(const identity::RecordType& type, std::string_view attribute);
 
   // Prefetches the stored statuses of one spelling of a number (Database::Expect).

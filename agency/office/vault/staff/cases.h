@@ -18,8 +18,9 @@ class Cases {
  public:
   explicit Cases(Vault& vault);
 
-  // Opens a case for the office of its record, or else for the acting office, unless the same case is open or was
-  // answered. A held row replaces the case of an earlier row with its number and source.
+  // Opens a case, unless the same case is open or was answered. The case goes to the office that owns the record, or
+  // else to the acting office. A held row replaces the case of an earlier row with the same register number and the
+  // same source (the export or connector that supplied the row).
   absl::Status Open(const Case& one);
   // Returns the state of the stored case that equals `one`, if there is such a case.
   absl::StatusOr<std::optional<Case::State>> StateOf(const Case& one);
@@ -50,8 +51,11 @@ class Cases {
   absl::Status TakeOver(Vault& source, const MergedVault& merged);
 
  private:
+  // Returns the keyed hash by which equal cases are recognised.
   absl::StatusOr<uint64_t> MarkOf(const Case& one);
   absl::StatusOr<Case> Read(uint64_t id);
+  // Whether the acting user still has to decide this case. Also points `one` at the newest versions of its records, and
+  // removes evidence that the user may not see.
   absl::StatusOr<bool> WaitsForActor(Case& one);
 
   Vault& vault_;
