@@ -11,7 +11,7 @@
 
 namespace symbolon::cli {
 
-// Lets a command make several calls with one log-in. The arguments must outlive it.
+// Lets a command make several calls with one log-in. The constructor's arguments must outlive the session.
 class Session {
  public:
   Session(const Console& console, const OfficeOptions& options);

@@ -21,12 +21,14 @@ inline constexpr int kMostWaitingWallets = 48;
 // in the front's token file.
 class Sessions {
  public:
+  // Each owner may have at most `most_of_owner` sessions.
   explicit Sessions(size_t most_of_owner) : most_of_owner_(most_of_owner) {}
 
   // Offices and posts call the methods from here to Close.
   absl::Status OpenOffer(size_t owner, const std::string& id, std::string type, std::string tx_code);
   // `request` is the signed request, or empty.
   absl::Status OpenRequest(size_t owner, const std::string& id, std::string request);
+  // What the wallet has sent in a session.
   struct News {
     const char* name = nullptr;  // "holder_key" or "response", or null if the wallet has sent nothing yet
     std::string text{};
@@ -40,7 +42,8 @@ class Sessions {
     std::string text{};
     uint64_t lasts_s = 0;
   };
-  // Wallets call the methods from here to Respond. Redeem returns an access token. Three wrong codes end the offer.
+  // Wallets call the methods from here to Respond. Redeem returns an access token. Three wrong transaction codes
+  // (`tx_code`) cancel the offer.
   absl::StatusOr<AccessToken> Redeem(const std::string& id, const std::string& tx_code);
   // Returns the record type that an access token is good for.
   absl::StatusOr<std::string> TypeOf(const std::string& access_token);
@@ -58,9 +61,9 @@ class Sessions {
     enum State : uint8_t {
       kOffered,
       kRedeemed,
-      kHasKey,
-      kGiven,
-      kAsked,
+      kHasKey,  // The wallet has sent its key, and waits for the credential.
+      kGiven,   // The office has supplied the credential.
+      kAsked,   // A presentation request waits for the wallet's response.
       kAnswered,
       kUsed,
       kWrongCodes,
@@ -82,6 +85,7 @@ class Sessions {
   };
 
   absl::Status Open(const std::string& id, Session session);
+  // Removes the expired sessions.
   void Sweep() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   std::shared_ptr<Session> Find(const std::string& id) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   absl::StatusOr<std::shared_ptr<Session>> FindOwn(size_t owner, const std::string& id)

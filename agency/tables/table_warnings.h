@@ -40,13 +40,14 @@ class TableWarnings {
     // Whether the column has dates for which the mapping gives no UTC offset.
     bool may_be_shifted = false;
     ShiftedMidnights midnights{};
+    // `long_numbers` counts the numbers of more than 15 digits, and `rounded` how many of them look rounded.
     uint64_t long_numbers = 0, rounded = 0;
   };
   void AddMerged(const Table& table, std::vector<Refusal>& warnings) const;
 
   std::vector<Column> columns_;
-  bool names_sheet_;
-  const identity::Slot* key_;
+  bool names_sheet_;                  // whether the mapping selects a sheet
+  const identity::Slot* key_;         // the attribute that holds the register number
   std::vector<std::string> lacking_;  // the family-name attributes that have no column
   uint64_t rows_ = 0, first_line_ = 0;
   MarkedRows marked_;

@@ -20,8 +20,8 @@ namespace symbolon::node {
 // Thread-safe.
 class HeldLists {
  public:
-  // The maximum number of one steward's lists that do not supersede each other. The steward's next list supersedes them
-  // all.
+  // A steward may have signed several lists of which none supersedes another. At most this many are stored. The
+  // steward's next list supersedes them all.
   static constexpr size_t kMaxOfSteward = 4;
 
   struct Held {
@@ -38,7 +38,7 @@ class HeldLists {
   // Loads the lists from disk. A damaged file is skipped, because other nodes can supply the list again.
   absl::Status Load();
 
-  // Does not wait for the disk.
+  // Returns the stored lists, without waiting for the disk.
   std::shared_ptr<const All> all() const;
 
   // Stores a list. Returns OK once the list, or a list that supersedes it, is on disk. Fails with InvalidArgument if
@@ -51,6 +51,7 @@ class HeldLists {
 
  private:
   std::string FileOf(const Digest& digest) const;
+  // Makes all() return `lists`.
   void Publish(All lists);
   void TidyLocked(const ledger::Membership& members) ABSL_EXCLUSIVE_LOCKS_REQUIRED(writing_);
 

@@ -25,6 +25,7 @@ class RenewalBox final : public api::Renewals {
 
  private:
   std::string FolderOf(const std::string& agency) const;
+  // Returns the agency's current CA certificate as PEM.
   absl::StatusOr<std::string> PresentAuthority(const std::string& agency) const;
   std::optional<api::Renewal> ReadRequest(const std::string& file) const;
   bool IsAdmitted(const std::string& certificate, const std::string& agency) const;

@@ -48,13 +48,15 @@ struct FinishRestore {
     std::string vault;
     // True if the vault belongs to the network that the current network has replaced. Nothing was compared then.
     Omittable<bool> needs_reattest;
-    std::vector<Event> happened;
-    Omittable<bool> has_partners;
+    std::vector<Event> happened;   // what has changed on the ledger since the backup
+    Omittable<bool> has_partners;  // whether the office has partners with which it exchanges notices
+    // `erased` counts the records that were erased after the backup, and have now been erased again. `replaced` counts
+    // the records whose newer version the backup lacks, and which therefore wait for a clerk's decision.
     uint64_t erased = 0, replaced = 0;
     std::optional<uint64_t> lost;  // the number of attestations that the vault lacks, if known yet
     std::string about_lost;        // when those attestations were signed, or why that is unknown
     Omittable<bool> lost_revoked;
-    bool on_server = false;
+    bool on_server = false;  // whether the vault is on a database server
     SYMBOLON_MORE_FIELDS(RecoveryTasks, vault, needs_reattest, happened, has_partners, erased, replaced, lost,
                          lost_revoked);
   };
@@ -83,9 +85,9 @@ struct RekeyVault {
   struct Reply {
     std::string key_file;  // empty if the new passphrase opens the vault
     std::vector<std::string> former_key_files;
-    std::string log_key;
-    uint64_t damaged = 0;  // the number of values that the old key could not decrypt
-    std::string old_key_reveals;
+    std::string log_key;          // the key that verifies later exports of the audit log
+    uint64_t damaged = 0;         // the number of values that the old key could not decrypt
+    std::string old_key_reveals;  // tells the user what the old key can still decrypt
     SYMBOLON_FIELDS(key_file, former_key_files, log_key, damaged, old_key_reveals);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

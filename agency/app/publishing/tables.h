@@ -23,6 +23,7 @@ struct TableReport : office::TableOutcome {
     uint64_t line = 0;
     std::string column, reason;
     Omittable<uint64_t> earlier_line{};
+    // `whose` has the row's register number and the person's name, and `value` the cell's text.
     Omittable<std::string> whose{}, value{};
     SYMBOLON_FIELDS(line, column, reason, earlier_line, whose, value);
   };
@@ -42,14 +43,14 @@ struct TableReport : office::TableOutcome {
     SYMBOLON_FIELDS(revoked, suspended, reinstated);
   };
 
-  bool ok = false, checked_only = false;
-  uint64_t unchecked_guesses = 0;  // lines of the mapping that still have an open question
-  uint64_t kept_count = 0;
-  Omittable<uint64_t> publication{};  // the number to pass to `records undo`; unset if nothing changed
+  bool ok = false, checked_only = false;  // `checked_only` is true for a dry run
+  uint64_t unchecked_guesses = 0;         // lines of the mapping that still have an open question
+  uint64_t kept_count = 0;                // the number of rows of the kind that `kept` lists
+  Omittable<uint64_t> publication{};      // the number to pass to `records undo`; unset if nothing changed
   // Suspected duplicates, as "line 7: NUMBER and OTHER". Filled in only for an interactive caller.
   std::vector<std::string> twice_texts;
   Statuses statuses;
-  std::vector<Remark> refusals, odd;
+  std::vector<Remark> refusals, odd;  // the errors of rejected rows, and the warnings about accepted rows
   // Rows that correct a record. They set `before` and `after`, and `is_second` if the record was corrected earlier.
   std::vector<Row> corrections;
   std::vector<Row> status_changes;  // Rows that change a record's status. They set `attributes` and `act`.
@@ -63,18 +64,27 @@ struct TableReport : office::TableOutcome {
   ExitCode exit_code() const { return ok ? kOk : kBadInput; }
 };
 
-// The options of `symbolon publish`, whose help explains them. Each operation ignores those that it has no use for.
+// The options of `symbolon publish`. Each operation ignores the options that do not apply to it.
 struct TableRequest {
+  // `file` is the table, `mapping` the mapping file to read, and `propose` the mapping file to write.
   File file{}, mapping{}, propose{};
+  // `name` is the table's name in the task list. `decide` is the status to give to rows that wait for a clerk's
+  // decision: "valid", "suspended" or "revoked".
   std::string type{}, name{}, decide{};
+  // The user's choices for a proposed mapping, as COLUMN=ATTRIBUTE, ATTRIBUTE:TEXT=VALUE and QUESTION=ANSWER.
   std::vector<std::string> column{}, value{}, answer{};
-  std::optional<uint64_t> keep_years{};
+  std::optional<uint64_t> keep_years{};  // the retention period
+  // `skip_bad` publishes the valid rows even if other rows are rejected. `correct` lets changed rows replace their
+  // published versions. `again` also publishes records that were revoked or erased before. `yes` skips the confirmation
+  // prompts. `attest_revoked` publishes rows that arrive revoked, so that look-ups find them as revoked.
   bool skip_bad = false, correct = false, again = false, yes = false, attest_revoked = false;
   SYMBOLON_FIELDS(file, mapping, propose, type, name, decide, column, value, answer, keep_years, skip_bad,
                   correct, again, yes, attest_revoked);
 
-  std::string sheet{}, out{};
+  std::string sheet{}, out{};  // `out` is a folder that receives each row's credential
   uint32_t batch_size = 4096;
+  // `tag_later` publishes without the tags by which look-ups find a record, which is faster. `revoke_lost` revokes the
+  // office's published records that the vault lacks.
   bool tag_later = false, revoke_lost = false;
   // Reports validation as a separate progress stage. The web interface does not, as it has only one progress bar.
   bool shows_checking = false;

@@ -61,10 +61,14 @@ class StoredReplies {
       : salts_(std::move(salts)), database_(std::move(database)) {}
   static absl::StatusOr<std::unique_ptr<StoredReplies>> In(std::shared_ptr<office::Database> database,
                                                            std::vector<Bytes> salts);
+  // Switches to the vault's new encryption key if the key was replaced.
   absl::Status FollowKey();
+  // Adds the request's digest to `at_work_`. Fails with Aborted if an earlier request with that digest does not finish
+  // in time.
   absl::Status Claim(const Digest& row);
   absl::Status Read(Job& job);
   absl::Status Write(const std::vector<Job*>& jobs);
+  // Runs the queued jobs as one batch.
   void Serve(const Gatherer<Job>::Take& take);
 
   Connections* connections_ = nullptr;  // null if the replies are stored in a file
@@ -73,7 +77,7 @@ class StoredReplies {
   const std::shared_ptr<office::Database> database_;
   Gatherer<Job> gatherer_{[this](const Gatherer<Job>::Take& take) { Serve(take); }, absl::InfiniteDuration()};
   absl::Mutex mutex_;
-  std::set<Digest> at_work_ ABSL_GUARDED_BY(mutex_);
+  std::set<Digest> at_work_ ABSL_GUARDED_BY(mutex_);  // the requests in progress
   int waiting_ ABSL_GUARDED_BY(mutex_) = 0;
 };
 

@@ -20,6 +20,7 @@ struct CheckRequest {
   std::string purpose = passports::kDefaultPurpose;  // the purpose stated to a passport's issuer
   bool or_offline = false;  // falls back to the local trust bundle if no node answers
   bool offline = false;     // uses only the local trust bundle
+  // If true, the node first catches up with all acknowledged writes.
   bool linearizable = false;
   // Set this for a stream of checks, as from the API or a scanner. The cached list of network members may then be up to
   // ten seconds old even for documents and traveller lists, and a slow node is not retried.
@@ -86,8 +87,8 @@ struct VerifyLines : PaperRequest {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Without a ticket, invites a wallet to show attributes. With the invitation's ticket, checks the answer if it has
-// come.
+// Checks a wallet's credential in two steps. A call without `ticket` invites the wallet to show attributes. A later
+// call with the invitation's ticket checks the wallet's answer, if that has arrived.
 struct VerifyWallet : CheckRequest {
   static constexpr Policy kPolicy{"verify wallet", Right::kVerify, Audit::kNone, kIsUrgent};
   std::string type{};

@@ -1,7 +1,7 @@
 #pragma once
-// A .founder file describes a state that founds or joins a network (docs/operating/founding.md). It holds the state's
-// public keys, and is signed by its steward, the person who signs decisions for it. The signature only detects
-// corruption. To authenticate the file, people must compare its digest.
+// A .founder file describes a state that founds or joins a network (docs/operating/founding.md). The file holds the
+// state's public keys, and is signed by the steward, the person who signs the state's decisions. The signature only
+// detects corruption. To authenticate the file, people must compare its digest.
 
 #include <absl/status/statusor.h>
 
@@ -38,7 +38,7 @@ absl::Status CheckFounder(const Founder& founder);
 
 // Returns the signed text of the .founder file.
 absl::StatusOr<std::string> SignFounder(const Founder& founder, const SigningKey& steward);
-// Fails with InvalidArgument, naming the file, unless it is a founder's file in which nothing was changed.
+// Reads a .founder file. Fails with InvalidArgument, naming the file, if it has another format or was altered.
 absl::StatusOr<Founder> ReadFounderFile(const std::string& file);
 
 // Returns an agency's part of a registry as its .founder file would state it, except for the time. Fails with

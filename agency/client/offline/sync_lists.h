@@ -21,7 +21,9 @@ inline constexpr absl::Duration kBetweenListSyncs = absl::Minutes(15);
 
 struct ListSources {
   bool nodes = false;  // ask the nodes, which each have their agency's lists; needs a profile
-  bool web = false;    // download the other lists that the post or its profile has seen, and `addresses`
+  // If true, lists are also downloaded by URL: the lists that the post or its client profile has seen before, and the
+  // lists at `addresses`.
+  bool web = false;
   std::vector<std::string> addresses = {};
   std::string web_port = {};  // the URL of a node or mirror, for revoked signers
 };
@@ -42,6 +44,7 @@ std::vector<Bytes> ListsOfAgency(const ClientProfile& profile, const ledger::Tru
 // that a single node cannot hide a revocation, and waits up to three seconds.
 std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfile& profile,
                                                                const ledger::Trust& trust);
+// Stores the result of RevokedSignersAtNodes in `known`.
 void LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
                          documents::RevokedSigners& known);
 // Sends a signer's revocation to all nodes. Returns the name and the error of each node that has not stored it.

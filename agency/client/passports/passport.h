@@ -76,8 +76,10 @@ struct Finding {
   std::optional<uint32_t> left_today = {};       // the lowest remaining quota at the office
   // With kOfficesDisagree, this is the record that is not valid.
   std::optional<identity::PresentationFacts> contrary = {};
-  bool is_offline = false;       // No majority of the voters answers, so the status may be old.
-  std::string expiry_date = {};  // the date that was given, in the century of the matching record
+  bool is_offline = false;  // No majority of the voters answers, so the status may be old.
+  // The expiry date that was given. A zone's year has only two digits, so 991231 may mean 1999 or "never expires". If a
+  // record matches the zone, that record settles the meaning, and the date is adjusted.
+  std::string expiry_date = {};
 
   // Whether a record was found by number only, and the record does not say whether it is a passport, a card or a visa.
   bool is_kind_unknown() const {

@@ -146,29 +146,37 @@ class PaperChecker {
   };
   using NodeAnswers = std::vector<std::optional<api::Verified>>;
 
+  // Connects to the nodes and loads the membership. Reuses the client `open` if it is connected to `first_node`.
   static absl::StatusOr<ReachedNodes> Reach(const TrustSources& sources, const Note& note,
                                             std::shared_ptr<api::Client> open, const std::string& first_node);
+  // Adopts the result of Reach. If no node has answered, falls back to the trust bundle, if there is a bundle.
   absl::Status Take(absl::StatusOr<ReachedNodes> reached);
+  // Runs Reach in the background, and falls back to the trust bundle if connecting takes too long.
   absl::Status RefreshInTime();
   bool IsStillReaching() const {
     return reaching_.valid() && (sources_.link == nullptr || !sources_.link->state().offline);
   }
+  // Whether a refresh is needed.
   bool IsDue() const;
   // When the bundle and the snapshot were written.
   using FileTimes = std::array<std::filesystem::file_time_type, 2>;
   FileTimes ReadFileTimes() const;
+  // Calls Judge, and adds details such as the record's successor and the result for the chip.
   absl::StatusOr<CheckedPaper> CheckShown(std::string_view text, const CheckOptions& options,
                                           Prepared& prepared);
   absl::StatusOr<CheckedPaper> CheckZone(std::string_view text, const CheckOptions& options);
   absl::StatusOr<CheckedPaper> CheckIcaoSeal(std::string_view text, const CheckOptions& options);
   absl::StatusOr<CheckedPaper> CheckEvisa(CheckedPaper paper, const CheckOptions& options);
+  // Checks a seal's content against the machine-readable zones and the chip in `options`, and updates the verdict.
   absl::StatusOr<CheckedPaper> JoinWithZones(CheckedPaper paper, seals::CheckedSeal seal,
                                              CheckOptions options);
   void LookUpSealedZone(const seals::CheckedSeal& seal, const CheckOptions& options, CheckedPaper& paper);
+  // Verifies the paper against the networks that this network has replaced.
   absl::Status AskPredecessors(std::string_view text, const CheckOptions& options, const Prepared& prepared,
                                CheckedPaper& paper);
   void AddValidity(const CheckOptions& options, CheckedPaper& paper, bool is_zone = false) const;
   absl::Status ReadBundle();
+  // Whether checks query a node.
   bool asks() const { return client_ && !sources_.by_snapshot; }
   Basis basis() const { return {asks(), trust_->followed().size()}; }
   // Returns the verdict, or nullopt if a node must still be asked.

@@ -23,6 +23,8 @@ struct VisaQuery {
   SYMBOLON_FIELDS(state, number, birth_date);
 };
 
+// The possible answers. kAskTheState means that no valid eVisa was found; the traveller may need no visa, or have
+// another kind of visa.
 inline constexpr char kValid[] = "valid", kAskTheState[] = "ask_the_state", kNotChecked[] = "not_checked";
 
 struct VisaAnswer {

@@ -17,11 +17,12 @@ class Admitter {
  public:
   enum Size : uint8_t { kFewRecords, kTable };  // kTable skips most searches (PeopleCheck::OfRow).
   // `undone` identifies an import that is being undone. Revocations and suspensions that only this import made do not
-  // block a record.
+  // prevent a record from being published.
   explicit Admitter(Vault& vault, Size size = kFewRecords, uint64_t undone = 0)
       : vault_(vault), size_(size), people_(vault, undone) {}
 
-  // Prefetches the index entries of a record's number and person, so that they share one round trip (ReadAhead).
+  // Prefetches the entries for the record's number and person from the vault's search index, so that the reads share
+  // one database round trip (ReadAhead).
   absl::Status Expect(const identity::Record& record, ByteView number);
   // Returns what the vault knows about the record. `found` is the result of comparing `number` with the vault.
   absl::StatusOr<RecordFacts> Gather(const identity::Record& record, ByteView number,
@@ -32,7 +33,9 @@ class Admitter {
 
  private:
   absl::StatusOr<std::optional<Evidence>> RevocationByOtherSource(const Comparison& found);
+  // Adds to `facts` the restrictions and suspensions of rows that have this number and wait for a clerk's decision.
   absl::Status AddHeldRows(const identity::Record& record, ByteView number, RecordFacts& facts);
+  // Tells whether an earlier record with this number was restricted, that is, hidden from other offices.
   absl::StatusOr<bool> WasRestricted(const identity::Record& record, ByteView number,
                                      const Comparison& found);
 
@@ -40,11 +43,13 @@ class Admitter {
   const Size size_;
   PeopleCheck people_;
   LoggedActs revocations_{vault_, Act::kRevoke};
+  // Identifies the register numbers whose restriction was lost by restoring a backup. Loaded on first use.
   std::optional<std::set<std::string>> lost_restrictions_;
+  // The sorted hashes of the register numbers of rows that wait for a clerk's decision. Loaded only for kTable.
   std::optional<std::vector<uint64_t>> held_numbers_;
 };
 
-// Returns the vault's current author, with Author::source set to `source`.
+// Returns the author to whom the vault's audit log currently attributes changes, with Author::source set to `source`.
 inline Author AuthorFrom(Vault& vault, std::string source) {
   Author author = vault.log().author();
   author.source = std::move(source);

@@ -1,8 +1,8 @@
 #pragma once
 // Logs people in by OpenID Connect's authorization code flow with PKCE (docs/operating/national.md#log-in).
 //
-// Tokens come straight from the provider, over TLS. So its certificate vouches for them, and their signatures are not
-// checked (OpenID Connect Core 3.1.3.7).
+// Tokens come straight from the provider, over TLS. The provider's TLS certificate therefore authenticates the tokens,
+// and their signatures are not checked (OpenID Connect Core 3.1.3.7).
 
 #include <absl/status/statusor.h>
 
@@ -49,7 +49,8 @@ struct OpenIdPerson {
   bool is_supervisor = false;
 };
 
-// These make the errors `not_admitted` and `provider_unavailable`. `why` must name no person, because it is logged.
+// These two functions make the errors `not_admitted` and `provider_unavailable`. `why` must name no person, because it
+// is logged.
 absl::Status NotAdmitted(const std::string& why);
 absl::Status ProviderIsAway(const std::string& why);
 
@@ -73,8 +74,8 @@ class OpenIdProvider {
 
   // Returns the address to which the browser is sent.
   absl::StatusOr<std::string> Begin(const OpenIdAnswer& answer);
-  // Exchanges the browser's code for tokens, and returns who has logged in. They must have given their credentials
-  // since `begun_ms`.
+  // Exchanges the browser's code for tokens, and returns who has logged in. The person must have entered their
+  // credentials since `begun_ms`.
   absl::StatusOr<OpenIdPerson> Redeem(const OpenIdAnswer& answer, uint64_t begun_ms, uint64_t now_ms,
                                       OpenIdTokens& tokens);
   // Returns the address at which the browser ends the provider's session. It is empty if none is known.

@@ -35,7 +35,8 @@ absl::StatusOr<AskedStaffChange> AskForStaffChange(Vault& vault, Act act, const 
 // passphrase, if the change sets a passphrase.
 absl::StatusOr<std::string> ApproveStaffChange(Vault& vault, uint64_t request);
 
-// Removes a clerk of the jurisdiction, other than the supervisor. For anybody else, it fails with `no_such_clerk`.
+// Removes a clerk of the supervisor's office or of an office below it. Fails with `no_such_clerk` for any other name,
+// and for the supervisor's own name.
 absl::Status RemoveSupervised(Vault& vault, const std::string& name);
 
 }  // namespace symbolon::office

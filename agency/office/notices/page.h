@@ -1,5 +1,5 @@
 #pragma once
-// One page of a list of notices.
+// One page of a list of notices, which report deaths, births and marriages between partner agencies.
 
 #include <cstddef>
 #include <cstdint>
@@ -7,7 +7,7 @@
 
 namespace symbolon::office {
 
-// A page ends after skipping this many items that the actor may not see, even if it is not full.
+// A page ends after skipping this many items that the current user may not see, even if it is not full.
 inline constexpr size_t kMostPassedOver = 1000;
 
 template <typename Item>

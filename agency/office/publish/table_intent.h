@@ -26,10 +26,10 @@ class TableIntent {
   // Adds the record's values to the running hash `values_`.
   void Cover(const identity::Record& record);
 
-  uint64_t fresh_ = 0;
+  uint64_t fresh_ = 0;  // the number of new records
   bool is_restricted_ = false;
   std::vector<RecordId> corrected_;
-  std::vector<std::string> shown_;
+  std::vector<std::string> shown_;  // the lines that the approver sees
   Digest values_{};
 };
 

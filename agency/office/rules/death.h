@@ -1,5 +1,5 @@
 #pragma once
-// The pure rules by which a clerk suspends the records of a person who has died, and takes that back.
+// The pure rules by which a clerk suspends the records of a person who has died, or lifts that suspension.
 
 #include <absl/status/statusor.h>
 
@@ -18,7 +18,8 @@ struct ComparedRecord {
   bool sex_differs = false;      // the record matches, but states a different sex
   // The record does not match, but resembles the death or a record for which the death was confirmed.
   bool is_similar = false;
-  // What is left of the record, if it has expired and the death states its number.
+  // The data that the vault still has of a record whose retention period has ended. It is set only if the death notice
+  // states the record's number.
   std::optional<HeldRecord> expired{};
   bool is_same = false;  // the date of birth matches, and so do the names or a number (Likeness::kSame)
 };
@@ -27,11 +28,12 @@ struct ComparedRecord {
 // and on the ledger, and its content still exists (`has_event`).
 absl::Status CheckDeathIsValid(const StoredNotice& notice, bool has_event, bool is_valid_on_ledger);
 
-// Plans to suspend all of `records` for the death, or none. Without `by_hand` it refuses a record that does not match
-// (`no_match`), or that matches by name only or has another sex (`weak_match`).
+// Plans to suspend all of `records` for the death, or none. Unless the clerk overrides the matching with `by_hand`, it
+// refuses a record that does not match (`no_match`), or that matches by name only or has another sex (`weak_match`).
 absl::StatusOr<Decided> DecideDeath(uint64_t notice, const std::vector<ComparedRecord>& records,
                                     bool by_hand);
 
+// The result of lifting the suspensions for a death.
 struct Undone {
   std::vector<RecordId> reinstated{};
   std::vector<RecordId> staying{};  // these stay suspended for another cause

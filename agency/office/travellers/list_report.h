@@ -17,21 +17,21 @@ inline constexpr char kWhatAMatchProves[] =
 
 // Returns "not_valid", "not_found", "expired", "not_checked" or "number_matches".
 std::string_view ListAnswerName(ListAnswer answer);
-// Explains the document's answer, and adds any remarks about the document.
+// Explains the result of checking one document, and adds any remarks about the document.
 std::string DocumentSentence(const CheckedDocument& checked);
-// Returns "crew.xlsx, line 12", or only the line if the list has one source.
+// Returns "crew.xlsx, line 12", or only the line if the whole list comes from one file or sheet.
 std::string PlaceOnList(const TravellerList& list, const Traveller& traveller);
 
 // Says from which columns one document was read.
 std::string ColumnsSentence(const TravellerList& list, const ColumnsOfDocument& columns);
 
-// Counts the documents of a list about which nothing is known.
+// The numbers of listed documents that were not checked, by kind.
 struct UncheckedDocuments {
   size_t passports = 0, visas = 0, others = 0;
 };
 UncheckedDocuments CountUnchecked(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
 
-// Says how old the statuses of the report are. The text is empty if no record was found.
+// Says up to what time the report reflects revocations. The text is empty if no document matched a record.
 std::string ListAgeSentence(const std::vector<CheckedTraveller>& checked);
 
 // Describes what was read, and how many queries a check would take. `plan` is null while the user has yet to answer
@@ -43,7 +43,7 @@ Json ListReportJson(const TravellerList& list, const std::vector<CheckedTravelle
 // spreadsheet will not interpret any cell as a formula.
 std::string ListReportCsv(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
 
-// Counts the travellers whose eVisa has this answer.
+// Counts the travellers whose eVisa check gave the result `answer`, such as "valid".
 size_t CountVisas(const std::vector<CheckedTraveller>& checked, std::string_view answer);
 
 }  // namespace symbolon::office

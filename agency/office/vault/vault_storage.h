@@ -24,7 +24,7 @@ class VaultStorage {
   Database& database() { return database_; }
   RecordIndex& index() { return index_; }
   Filings::Cache& filings() { return filings_; }
-  // These read and write an encrypted setting. An empty value means that there is none.
+  // These two functions read and write an encrypted setting. An empty value means that the setting is absent.
   absl::StatusOr<Bytes> SealedSetting(std::string_view name, VaultKey::Sealed what);
   absl::Status SetSealedSetting(std::string_view name, VaultKey::Sealed what, ByteView plain);
 

@@ -1,5 +1,6 @@
 #pragma once
-// Counts the work of many offices at once, for their supervisor. It leaves out whatever is hidden from the actor.
+// Counts the work of many offices at once, for their supervisor. Records and tasks that the current user may not see
+// are not counted.
 
 #include <map>
 #include <vector>
@@ -10,6 +11,9 @@ namespace symbolon::office {
 
 // The numbers of open tasks, by kind.
 struct Workload {
+  // In order, these count: rejected rows, pairs of possible duplicates, waiting notices from or to partners, requests
+  // for approval, changes not yet sent to the ledger, records not yet printed, records that wait for a clerk's
+  // decision, and other questions for a clerk.
   uint64_t refused = 0, duplicates = 0, notices = 0, requests = 0, unsent = 0, to_print = 0, undecided = 0,
            cases = 0;
   // True if counting stopped early, because an office has over 1,000 tasks of one kind.

@@ -14,8 +14,8 @@
 
 namespace symbolon::office {
 
-// A callback that runs the given work in the name of the vault's current user, while nobody else can change records.
-// It uses WriteQueue::WithTurn or its own Registrar.
+// A callback that runs the given work in the name of the vault's current user, while nobody else can change records. An
+// implementation either calls WriteQueue::WithTurn, or runs the work with a Registrar that it owns.
 using TakeTurn = std::function<absl::Status(const TurnWork&)>;
 
 // Makes an offer, which the approval rules count as an export. Fails with `record_not_valid` for a revoked or

@@ -58,6 +58,7 @@ class ColumnWatch {
  private:
   struct Text {
     size_t index = SIZE_MAX;  // the index in SampleColumn::values, or SIZE_MAX if absent
+    // `is_explained` is true if the mapping accounts for the text, or if the text means "valid".
     bool is_blank = false, is_explained = true;
   };
   struct Column {
@@ -68,7 +69,9 @@ class ColumnWatch {
     // Whether the column looks like a status column. This is decided when `texts` reaches its size limit.
     bool has_status_shape = true;
   };
+  // Starts watching the unread columns among the table's first `width` columns.
   void Widen(size_t width);
+  // Classifies a cell's text, and adds the text to the column's sample if there is room.
   Text Learn(Column& column, const std::string& cell) const;
 
   const Mapping& mapping_;

@@ -32,6 +32,7 @@ void* FindInLibpq(const char* name);
 // The server ends a session that holds a transaction or the signing lock and is silent for kLease. A running client
 // prevents this by sending heartbeats.
 inline constexpr std::chrono::seconds kLease{10};
+// The timeouts for a statement before BeginSession, for a commit, and for any other statement.
 inline constexpr std::chrono::seconds kProbeWithin{4}, kCommitWithin{20}, kAnswerWithin{90};
 inline constexpr char kTransactionPooler[] = "transaction_pooler";
 
@@ -108,11 +109,13 @@ class PostgresLink {
   // Locks `mutex_`. Each call to the server begins with BeginCall, and holds the returned lock until it ends.
   absl::StatusOr<std::unique_lock<std::mutex>> BeginCall();
   absl::Status CheckServer(bool is_silent);
+  // Sends and receives until a result is ready. Closes the connection if that takes longer than `within` from `begun`.
   absl::Status Transfer(Clock::time_point begun, std::chrono::seconds within);
   bool Enqueue(const std::string& name, const Request& request);
   // Waits for a result. `sent` is the return value of the libpq function that has sent the request.
   absl::StatusOr<Result> Await(int sent, std::chrono::seconds within);
   absl::Status ErrorOf(const PGresult* result);
+  // Closes the connection, and returns the error DatabaseIsAway.
   absl::Status Break(const std::string& why);
 
   const std::string url_;
@@ -126,10 +129,10 @@ class PostgresLink {
   std::atomic<Clock::time_point> last_call_{};
   std::atomic<bool> has_turn_ = false;
   std::map<std::string, std::string, std::less<>> prepared_{{"COMMIT", ""}};  // statement names by SQL
-  uint64_t names_ = 0;
-  std::atomic<bool> was_warned_ = false;
-  absl::Notification ends_;
-  std::thread keeper_;  // sends the heartbeats
+  uint64_t names_ = 0;                    // the counter for naming prepared statements
+  std::atomic<bool> was_warned_ = false;  // whether the server has sent a warning since the last Run began
+  absl::Notification ends_;               // tells `keeper_` to stop
+  std::thread keeper_;                    // sends the heartbeats
 };
 
 // These errors are Unavailable, with the reasons `database_unavailable` and `transaction_pooler`.

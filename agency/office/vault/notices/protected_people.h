@@ -1,7 +1,7 @@
 #pragma once
-// Remembers everybody whom a record has shown to be a possible refugee (rules/flight.h), whatever becomes of
-// the record, and even if it is never stored. Only an explicit erasure removes an identity. Identities are
-// encrypted, and found by keyed hashes.
+// Stores the identities of "protected people": everybody whom a record has shown to be a possible refugee
+// (rules/flight.h). An identity is stored even if the record is not, and outlasts the record. Only an explicit erasure
+// removes an identity. Identities are encrypted, and found by keyed hashes.
 
 #include <absl/status/statusor.h>
 
@@ -28,9 +28,10 @@ class ProtectedPeople {
  public:
   explicit ProtectedPeople(Vault& vault);
 
+  // A record to examine for protected people.
   struct Seen {
-    const identity::Record* record = nullptr;  // It may be incomplete, or null.
-    RecordId version{};                        // This is kNoRecord if the vault does not store it.
+    const identity::Record* record = nullptr;  // may be incomplete, or null
+    RecordId version{};                        // kNoRecord if the vault does not store the record
   };
   // Stores the identities of the people whom these records show to be possible refugees. Other records cause no
   // query.
@@ -54,14 +55,15 @@ class ProtectedPeople {
   // Forgets an identity that WithoutRecord has returned.
   absl::Status Erase(const identity::Record& kept);
 
-  // Returns the lines of the erasures file (which survives a restore) about added identities that a restore has lost.
+  // Finds the added identities that are missing because a backup was restored. Returns their lines in the erasures
+  // file, which lies outside the vault and survives a restore.
   absl::StatusOr<std::vector<std::string>> LostAdditions();
-  // Marks those identities as entered again, so that LostAdditions no longer reports them.
+  // Records that the missing identities were entered again, so that LostAdditions no longer reports them.
   absl::Status NoteAdditionsAreBack();
 
-  // Catches up with what older releases have added and erased. It commits in steps.
+  // Updates the identities for the records that older releases have added or erased. It commits in steps.
   absl::Status CatchUp(class UpgradeProgress& progress);
-  // Copies the identities of a vault that is being merged, whose ids grow by `offset`.
+  // Copies the identities from `source`, a vault that is being merged into this vault. Adds `offset` to the record ids.
   absl::Status TakeOver(Vault& source, uint64_t offset);
 
  private:
@@ -71,7 +73,11 @@ class ProtectedPeople {
   absl::StatusOr<std::vector<identity::Record>> Matching(const NamedPerson& person);
   absl::StatusOr<bool> Store(const Seen& seen, Rows& keys);
   absl::Status StoreAll(const std::vector<Seen>& all);
+  // If version `id` names a protected person, stores the identities in that version and in its correction `next`, if
+  // any. Does nothing if both versions name the same people.
   absl::Status KeepLink(RecordId id, const Seen& next);
+  // Erases this identity and similar identities with the same register number, except where a version still refers to
+  // the identity.
   absl::Status EraseUnlinkedLike(const identity::Record& erased);
 
   Vault& vault_;

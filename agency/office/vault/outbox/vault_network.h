@@ -1,5 +1,6 @@
 #pragma once
-// Tells which network a vault belongs to, and how much of that ledger it has accounted for.
+// Tells which network a vault (an office's record store) belongs to, and which of the office's transactions on that
+// network's ledger the vault knows.
 
 #include <absl/status/statusor.h>
 
@@ -10,7 +11,8 @@
 
 namespace symbolon::office {
 
-// How often a vault has moved to a successor network, and the state of its last move.
+// How often a vault has moved from a network (the predecessor) to the network founded in its place, and the state of
+// the last move.
 struct NetworkMoves {
   uint64_t count = 0;
   std::optional<Digest> network{};
@@ -41,11 +43,11 @@ class VaultNetwork {
   absl::StatusOr<uint64_t> CheckedEntry();
   // Returns the last ledger entry that holds a batch of this vault.
   absl::StatusOr<uint64_t> LastEntry();
-  // Tells whether the vault has the batch in this entry, or knows that it was lost.
+  // Tells whether the vault has the batch of records in this ledger entry, or has recorded the batch as lost.
   absl::StatusOr<bool> KnowsBatchIn(uint64_t entry_index);
 
-  // Lists the newest versions that were revoked on the last predecessor network, are not erased, and wait for no
-  // decision.
+  // Lists the newest version of each record that was revoked on the last predecessor network. Omits erased records, and
+  // records that wait for a clerk's decision.
   absl::StatusOr<std::vector<RecordId>> RevokedOnPredecessor();
 
  private:

@@ -1,7 +1,7 @@
 #pragma once
-// Stores the causes of each record's suspension. A record can have several causes, which all its versions share.
-// Whether the record's newest attestation (its hash on the ledger) is suspended is derived from them in the same
-// transaction.
+// Stores the causes of each record's suspension. A record can have several causes, which all its versions share. The
+// causes determine whether the record's newest attestation (its hash on the ledger) is suspended. Causes and status
+// change in one transaction.
 
 #include <absl/status/statusor.h>
 
@@ -21,7 +21,7 @@ CREATE TABLE IF NOT EXISTS causes (record INTEGER, kind INTEGER, notice INTEGER,
 CREATE INDEX IF NOT EXISTS cause_kinds ON causes (kind, notice);
 )";
 
-// Returns the causes of the record that has this version. A revoked record keeps them.
+// Returns the causes of the record to which version `id` belongs. Revoking a record does not remove its causes.
 absl::StatusOr<Suspension> SuspensionOf(Vault& vault, RecordId id);
 // Returns the newest version of each record with this cause, from any source.
 absl::StatusOr<std::vector<RecordId>> SuspendedBy(Vault& vault, const Cause& cause);
@@ -34,15 +34,15 @@ absl::Status StoreCauses(Vault& vault, RecordIdentity record, const Suspension& 
 // Deletes the source names and case references (Cause::source) from the causes of an erased record. A record that has
 // merely expired keeps them, because they are needed to lift its causes individually.
 absl::Status EraseCauseSources(Database& database, RecordIdentity record);
-// Copies each Cause::source from a vault that is being merged, whose ids grow by `offset`.
+// Copies each Cause::source from `source`, a vault that is being merged into `vault`. Adds `offset` to the record ids.
 absl::Status TakeOverCauseSources(Vault& vault, Vault& source, uint64_t offset);
 // Stores the status of an attestation, and queues it for the ledger.
 absl::Status QueueStatus(Database& database, AttestationNumber attestation, bool suspended);
 // Adds Cause::kRestore to every record that has a cause. A restore may have lost further causes, so only a clerk may
 // reinstate these records.
 absl::Status DoubtCauses(Database& database);
-// Deletes the causes stored in the format of releases before 0.4.0, and locks those releases out of the vault. Call
-// it with any change that they would misread.
+// Deletes the causes stored in the format of releases before 0.4.0, and locks those releases out of the vault. Call it
+// with any change that those releases would misread.
 absl::Status RetireFormerCauses(Database& database);
 
 // Derives the causes from the tables and the log of releases before 0.4.0, in one transaction. It does

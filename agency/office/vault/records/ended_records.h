@@ -1,6 +1,7 @@
 #pragma once
-// Preserves decisions about revoked, suspended and erased records across a restore or a merge of vaults. Decisions
-// that the ledger does not show are written to the ErasuresFile, which lies outside the vault and survives a restore.
+// Preserves decisions about "ended" (revoked, suspended or erased) records across a restore or a merge of vaults.
+// Decisions that the ledger does not show are written to the ErasuresFile, which lies outside the vault and survives a
+// restore.
 
 #include <functional>
 #include <set>
@@ -18,8 +19,8 @@ absl::Status NoteLateDecisions(Vault& vault, Act act, const std::vector<RecordId
 // Writes to the ErasuresFile that these records are revoked or suspended for fraud, because the ledger stores no
 // reasons.
 absl::Status NoteFraud(Vault& vault, Act act, const std::vector<RecordId>& ids);
-// Applies again the decisions about one record version of a restored vault. `lines` is the content of the
-// ErasuresFile.
+// Applies again the decisions about one record version of a restored vault. `lines` is the content of the ErasuresFile,
+// and `kept` is the version's state in the restored vault.
 absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::set<std::string>& lines,
                                  const DueChange& version, const RecoveryNotes::Kept& kept);
 
@@ -28,8 +29,8 @@ absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::
 absl::Status QueueCopiesOfEnded(Vault& vault, const MergeResult& merge);
 // Returns how many pairs an interrupted merge has left in that queue.
 absl::StatusOr<uint64_t> CountCopiesOfEnded(Vault& vault);
-// Empties that queue: suspends the valid record of each pair, unless the other one was merely superseded.
-// Returns whether it has suspended any.
+// Empties that queue: suspends the valid record of each pair, unless the ended record was merely superseded. Returns
+// whether any record was suspended.
 absl::StatusOr<bool> SuspendCopiesOfEnded(
     Vault& vault, RecordWriter& writer,
     const std::function<absl::StatusOr<bool>(AttestationNumber)>& has_successor);

@@ -1,5 +1,6 @@
 #pragma once
-// Remembers which record a clerk has kept when revoking a duplicate. Releases before 0.5.0 did not store this.
+// Remembers which record (the "survivor") a clerk has kept when revoking a duplicate. Releases before 0.5.0 did not
+// store this.
 
 #include <optional>
 #include <vector>

@@ -59,8 +59,8 @@ class VersionReader {
   // Tells whether the office itself has suspended the attestation. A version without an attestation is not suspended.
   absl::StatusOr<bool> IsSuspended(std::optional<AttestationNumber> attestation);
 
-  // These list the published versions after an id. Valid omits the versions that the office has revoked, replaced or
-  // erased.
+  // Valid() and Attested() list the published versions after an id. Valid() omits the versions that the office has
+  // revoked, replaced or erased.
   absl::StatusOr<std::vector<DueChange>> Valid(RecordId after, size_t most) {
     return List(after, most, true);
   }
@@ -70,7 +70,8 @@ class VersionReader {
   // Lists the valid versions that the actor's office published in [from_ms, to_ms). An actor without an office gets
   // all.
   absl::StatusOr<std::vector<RecordId>> PublishedBetween(uint64_t from_ms, uint64_t to_ms);
-  // Returns the first batch after an id that is attested on the present network. Lost batches are skipped.
+  // Returns the first batch of records that follows the id `after` and is published on the current network. Batches
+  // whose records the vault has lost are skipped.
   absl::StatusOr<std::optional<AttestedBatch>> NextBatch(RecordId after);
   // Returns the signed header of the batch that begins with this id.
   absl::StatusOr<Bytes> SignedBatchAt(RecordId first);

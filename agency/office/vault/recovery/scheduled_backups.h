@@ -1,5 +1,6 @@
 #pragma once
-// Backs a vault up to a second place while a desk or a service runs (docs/guides/recovery.md).
+// Backs a vault up to a backup folder periodically while the web interface or the API service runs
+// (docs/guides/recovery.md).
 
 #include <absl/status/statusor.h>
 
@@ -14,8 +15,8 @@ namespace symbolon::office {
 // Returns the path, in a backup folder, of the copy of the file that lists erased records (ErasuresFile).
 std::string ErasuresIn(const std::string& folder);
 
-// Makes a backup if the folder has no recent backup of this vault, and then deletes the oldest. Also copies new lines
-// of the erasures file to the folder. An error is stored in the vault until the next success
+// Makes a backup if the folder has no recent backup of this vault, and then deletes the oldest backups. Also copies new
+// lines of the erasures file to the folder. An error is stored in the vault until the next success
 // (VaultBackups::BackupFailure). Pass the same `stamp` to each call to skip reading the erasures file and its copy
 // while neither changes.
 absl::Status BackUpIfDue(Vault& vault, const BackupSchedule& schedule, uint64_t now_ms,

@@ -1,6 +1,7 @@
 #pragma once
-// Tracks the sources (exports and connectors) of an office's rows. A source's last row is assumed to equal the record
-// until another source changes the record, so a register with one source stores nothing for its rows.
+// Tracks the data sources (exported tables and connectors) that supply an office's records as rows. The row that a
+// source supplied last is assumed to equal the stored record until another source changes the record. So nothing is
+// stored per row if there is only one source.
 
 #include <map>
 
@@ -29,15 +30,16 @@ class RowSources {
   // that `next` replaces can still be read.
   absl::Status KeepLastRows(HeldRecord& next);
 
-  // Copies the sources of the office `from` in the vault `source` to the office `to`, which takes over its records.
-  // `source` may be this vault.
+  // Call this when the office `to` takes over the records of the office `from`. It copies the data sources of `from`
+  // out of the vault `source`, which may be this vault.
   absl::Status TakeOver(Vault& source, OfficeId from, OfficeId to);
 
  private:
+  // Returns up to 16 of the office's sources for this record type, the most recently run first.
   absl::StatusOr<std::vector<KnownSource>> Recent(const identity::RecordType& type, OfficeId office);
 
   Vault& vault_;
-  std::map<std::string, std::vector<KnownSource>> read_;
+  std::map<std::string, std::vector<KnownSource>> read_;  // caches the results of Recent
 };
 
 }  // namespace symbolon::office
