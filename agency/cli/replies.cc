@@ -92,8 +92,6 @@ void PrintCauseSources(const Console& console, const std::vector<app::CauseSourc
   for (const auto& [cause, reference] : sources)
     console.Line(fmt::format("  {}, {}", CausesInWords({cause}),
                              reference.empty() ? "without a reference" : "reference \"" + reference + "\""));
-}, without a reference", cause)
-                                   : fmt::format("  {}, reference \"{}\"", cause, reference));
 }
 
 void PrintChange(const Console& console, const app::ChangeReply& reply) {

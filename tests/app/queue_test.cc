@@ -113,7 +113,7 @@ WALK(CountQueue, kManageOffice, Reach::kAll) {
   if (step.Call({})) EXPECT_TRUE(step.lines().empty()) << "pages poll this";
 }
 
-WALK(ListQueue, kManageOffice, Reach::kAll) {
+WALK(ListQueue, kManageOffice, Reach::kAll, kOwnVault) {
   const std::string number = step.record().number;
   if (step.Call({"print"}) && !step.caller.code.empty()) EXPECT_EQ(step.Shows(number), step.owns());
 }

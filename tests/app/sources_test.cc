@@ -29,9 +29,36 @@ TEST_F(LifeWithSources, ASurvivorFollowsTheRowOfItsDuplicate) {
   EXPECT_EQ(Status(survivor), "valid");
   Undo(lifted);
   EXPECT_EQ(Status(survivor), "suspended");
+  From("Police", birth_, "suspended");
   Do(ReinstateRecord{The(survivor)});
   From("Police", birth_, "suspended");
   EXPECT_EQ(Status(survivor), "valid");
+  EXPECT_TRUE(Do(ListCases()).cases.empty());
+}
+
+TEST_F(LifeWithSources, EachSourceOfAnotherOfficeBringsASurvivorBeforeItsClerk) {
+  const Paper survivor = Add(Add(birth_).Again());
+  Keep(survivor);
+  Do(CorrectRecord{The(survivor), {"family_name=" + NewName(), "given_name=" + NewName()}});
+  for (const char* const source : {"Police", "Court"}) {
+    vault_->Do(PublishTable{Table({birth_}, "suspended", "status", source)}, kSouth);
+    Do(DecideCase{OnlyCase("duplicate_ended").id, "dismiss"});
+  }
+}
+
+TEST_F(LifeWithSources, ATableThatRevokesADuplicateConcernsItsSurvivorOnlyForFraud) {
+  Keep(Add(Add(birth_).Again()));
+  From("Town", birth_, "revoked");
+  EXPECT_TRUE(Do(ListCases()).cases.empty());
+  Do(PublishTable{Table({birth_}, "revoked", "status", "Police")}, "fraud");
+  OnlyCase("duplicate_ended");
+}
+
+TEST_F(LifeWithSources, TheRowOfAnErasedDuplicateStillReachesItsSurvivor) {
+  Keep(Add(Add(birth_).Again()));
+  Do(EraseRecords{The(birth_)});
+  From("Police", birth_, "suspended");
+  EXPECT_EQ(std::ranges::count(Do(ListCases()).cases, "duplicate_ended", &ShownCase::reason), 1);
 }
 
 TEST_F(LifeWithSources, AnUndoLiftsAnInheritedSuspensionButNotTheSurvivorsOwn) {
@@ -100,6 +127,17 @@ TEST_F(LifeWithSources, AnUnchangedRowIsNoConflictWhenAnotherSourceHasFollowedAC
   Do(CorrectRecord{The(birth_), {"registration_number=" + renumbered.number()}});
   From("Court", renumbered);
   EXPECT_EQ(Export(birth_, "valid", "status", "Town").unchanged, 1U);
+}
+
+TEST_F(LifeWithSources, AHeldRowStaysWithItsOfficeWhenTheOtherRecordIsHidden) {
+  Do(RevokeRecords{The(Add(birth_))}, "fraud");
+  vault_->Do(Form(birth_.Again()), kSouth);
+  Do(RestrictRecord{{.words = {birth_.number()}, .type = "birth"}});
+  AddRecord own = Form(birth_.Again());
+  own.check = true;
+  EXPECT_EQ(Do(own).grounds.value(), std::vector<std::string>{"fraud"});
+  office_ = kSouth;
+  EXPECT_FALSE(OnlyCase("repeats_ended").against);
 }
 
 TEST_F(LifeWithSources, FraudReachesAPassportThatATableLinks) {

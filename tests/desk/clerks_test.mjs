@@ -10,7 +10,7 @@ const REASON = '<b>Registered</b> twice';
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 async function logIn(page, name, passphrase = `the words of ${name}`) {
-  await page.getByLabel('Your name').fill(name);
+  await page.getByLabel('User name').fill(name);
   await page.getByLabel('Your passphrase').fill(passphrase);
   await button(page, 'Log in').click();
 }

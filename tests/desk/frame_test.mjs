@@ -33,7 +33,7 @@ const desk = await startDesk(profile);
 
 async function logIn() {
   const page = await open(desk.address);
-  await page.getByLabel('Your name').fill('ana');
+  await page.getByLabel('User name').fill('ana');
   await page.getByLabel('Your passphrase').fill(PASSPHRASE);
   await button(page, 'Log in').click();
   await button(page, 'Compare: Kan Jaidee').waitFor();

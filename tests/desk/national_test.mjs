@@ -54,7 +54,7 @@ web.on('request', provider.callback());
 
 async function logIn(name) {
   const page = await open(first);
-  await page.getByLabel('Your name').fill(name);
+  await page.getByLabel('User name').fill(name);
   await page.getByLabel('Your passphrase').fill(passphrases.get(name));
   await button(page, 'Log in').click();
   return page;

@@ -341,7 +341,7 @@ test('one form and one confirmation register a birth and print its certificate',
       await page.getByRole('group', { name: 'Date of birth' }).getByLabel(part).fill(text);
     await button(page, 'Continue').click();
   };
-  await page.getByRole('button', { name: 'Register one record' }).click();
+  await page.getByRole('button', { name: 'New record' }).click();
   await typeBirth('', '30');
   assert.match(await page.getByRole('alert').innerText(), /Date of birth: This date does not exist[^]*Number in the register: This field is required/);
   await page.getByRole('group', { name: 'Date of birth' }).getByText('This date does not exist.').waitFor();

@@ -29,7 +29,7 @@ async function setUp(language) {
   office('clerk', 'import', file('clerks.csv', 'name,office,role', ...staff), '--out', handout);
   const rows = [...readFileSync(handout, 'utf8').matchAll(/^"'?(.*?)",.*,(.*)/gm)];
   const passphrases = new Map(rows.map((row) => row.slice(1)));
-  const births = Array.from({ length: 70 }, (_, i) => `S-${i},2024-05-20,Saetang,Somchai,M,${1950 + i}-03-04,${i === 7 ? 'Wongsa' : ''}`);
+  const births = Array.from({ length: 70 }, (_, i) => `S-${i},2024-05-20,Saetang,Somchai,M,${1950 + i}-03-04,${{ 7: 'Wongsa', 21: 'Boonmee' }[i] ?? ''}`);
   const columns = ['registration_number', 'registration_date', 'family_name', 'given_name', 'sex', 'birth_date', 'mother_family_name'];
   const mapping = file('births.toml', 'version = 1', 'record_type = "birth"', 'keep_years = 100', '[fields]', ...columns.map((name) => `${name} = { column = "${name}" }`));
   office('publish', file('births.csv', columns.join(), ...births), '--mapping', mapping, '--office=D', '--yes');
@@ -152,7 +152,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await page.reload();
     assert.equal(await page.locator('#family_name').inputValue(), 'Jaidee');
     await press('drafts.save');
-    await press('start.new');
+    await press('menu.new');
     assert.equal(await page.locator('#mother_family_name').inputValue(), '', 'the next child gets an empty form');
     await page.fill('#family_name', 'Next');
     await press('drafts.save');
@@ -165,6 +165,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await press('drafts.continue', ': Jaidee');
     await press('records.go_on');
     await page.fill('#years', '2');
+    await says('approvals.needed');
     await press('new.yes');
     await says('new.asked');
 
@@ -174,9 +175,11 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await ben.look('review');
     await ben.press('approvals.reject');
     await ana.task('returned');
+    await page.reload();
     assert((await text()).includes(`Too short ${MARKUP}`));
     await look('returned');
     await press('start.edit_again');
+    assert.deepEqual(office('records', 'waiting', '--office=D').refused, [], 'the draft has replaced the rejected values');
     await press('records.go_on');
     await page.fill('#years', '100');
     await press('new.yes');
@@ -295,7 +298,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
 
     const [ana, ben] = [await logIn('ana'), await logIn('ben')];
     const { page, press, look } = ana;
-    await press('start.new');
+    await press('menu.new');
     for (const [id, value] of Object.entries({ family_name: 'Saetang', given_name: 'Somchai', registration_number: 'T-22' })) await page.fill(`#${id}`, value);
     for (const [at, part] of ['4', '3', '1972'].entries()) await page.locator('.date input').nth(at).fill(part);
     await page.locator('#sex').selectOption('M');
@@ -317,7 +320,8 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await look('queue');
     for (const status of ['to_compare', 'held', 'duplicate']) {
       await ana.task(status);
-      await look(status);
+      if (status === 'to_compare') assert.match(await ana.text(), /Boonmee/, 'the parents tell namesakes apart');
+await look(status);
     }
     await press('duplicate.keep');
     await look('keep');

@@ -189,7 +189,7 @@ test('the page of a supervisor', async () => {
   }
   office(THA, 'clerk', 'add', 'sam', '--role', 'supervisor', '--new-passphrase-file', written('passphrase', 'only for training'));
   const { page, go, press, save } = await visit(THA, 'registrar');
-  await page.getByLabel('Your name').fill('sam');
+  await page.getByLabel('User name').fill('sam');
   await page.getByLabel('Your passphrase').fill('only for training');
   await press('login.title');
   await go('supervision');

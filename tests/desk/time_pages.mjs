@@ -55,7 +55,7 @@ for (const [role, user] of [['verifier'], ['operator'], ['registrar', 'clerk'], 
     const menu = page.locator('nav a');
     await note(page, user ? 'login' : (await menu.first().getAttribute('href')).slice(1));
     if (user) {
-      await page.getByLabel('Your name').fill(user);
+      await page.getByLabel('User name').fill(user);
       await page.getByLabel('Your passphrase').fill(SYMBOLON_PASSPHRASE);
       await page.keyboard.press('Enter');
       await menu.first().waitFor({ state: 'attached' });

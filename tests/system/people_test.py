@@ -215,13 +215,23 @@ class People(unittest.TestCase):
         self.agency = 'VNM-XNC'
         people = {'revoke': ('Abad, Rosa', '5550001'), 'suspend': ('Bello, Nina', '5550002')}
         births = {act: self.add('birth', name, personal_number=number) for act, (name, number) in people.items()}
+        cleared, duplicate, survivor = (self.add('birth', name) for name in ('Cano, Ida', 'Diaz, Eva', 'Diaz, Eva'))
+        self.change('suspend', births['suspend'], '--ground=lost')
         backup = self.net.folder / 'backup', '--backup-passphrase-file', self.file('words', 'nobody will guess this')
         self.must('records', 'backup', '--out', *backup)
+        births['revoke'] = self.change('correct', births['revoke'], '--set', 'birth_place=Hue')
         for act, birth in births.items():
             self.change(act, birth, '--ground=fraud')
+        for act, ground in (('suspend', 'fraud'), ('reinstate', 'fraud'), ('suspend', 'lost')):
+            self.change(act, cleared, '--ground', ground)
+        self.change('revoke', duplicate, '--survivor', survivor)
         self.net.profile(self.agency, 'registrar').with_name('records.vault').unlink()
         self.must('records', 'restore', *backup)
-        for name, number in people.values():
+        self.must('records', 'waiting', '--revoke-lost', '--yes')
+        self.change('revoke', duplicate, '--survivor', survivor)
+        for birth, is_forged in ((births['suspend'], True), (cleared, False)):
+            self.assertEqual('fraud' in self.must('records', 'show', '--attestation', birth)['causes'], is_forged)
+for name, number in people.values():
             self.assertEqual(self.problems(CARD, name, '--check', personal_number=number), WAITS, name)
 
     def test_a_valid_record_in_another_spelling_is_listed_as_a_duplicate(self):

@@ -92,12 +92,17 @@ absl::StatusOr<ShowOverview::Reply> ShowOverview::Run(Context& context) const {
   };
   RETURN_IF_ERROR(CatchUpNotices(context).status());
   ASSIGN_OR_RETURN(auto totals, TotalsOfOffices(vault, offices, first_day));
+  std::map<office::OfficeId, std::string> codes;
+  for (const office::OfficeEntry& one : offices) codes[one.id] = one.code;
   for (const office::OfficeEntry& one : offices) {
     if (!fits(one.code) && !fits(one.name) && std::ranges::none_of(clerks[one.id], fits, &Clerk::name))
       continue;
     if (reply.total++ < skip || (!by_backlog && reply.offices.size() == kOfficesInPage)) continue;
-    reply.offices.push_back(
-        {{one.code, one.name}, {totals[one.id]}, totals[one.id].registrations, std::move(clerks[one.id])});
+    reply.offices.push_back({{one.code, one.name},
+                             {totals[one.id]},
+                             totals[one.id].registrations,
+                             std::move(clerks[one.id]),
+                             codes[one.parent]});
   }
   if (by_backlog)
     std::ranges::stable_sort(reply.offices, std::greater(),

@@ -46,7 +46,8 @@ struct ShowOverview {
     Backlog backlog{};
     std::vector<uint64_t> registrations{};  // new records on each of `days`
     std::vector<Clerk> clerks{};
-    SYMBOLON_MORE_FIELDS(OfficeName, backlog, registrations, clerks);
+    std::string parent{};  // the code of the office above, if that is in the jurisdiction
+    SYMBOLON_MORE_FIELDS(OfficeName, backlog, registrations, clerks, parent);
   };
   struct Reply {
     std::vector<Office> offices;

@@ -18,6 +18,7 @@
 #include "office/executor/publish_lists.h"
 #include "office/registry/given_records.h"
 #include "office/vault/database/read_scope.h"
+#include "office/vault/log/logged_acts.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/retention.h"
 #include "office/vault/recovery/recovery_notes.h"
@@ -155,6 +156,13 @@ absl::StatusOr<std::vector<RecordView>> ViewLinked(Context& context, RecordId id
   return context.View({ids.begin(), ids.end()}, IfWithheld::kSkip);
 }
 
+absl::StatusOr<std::string> GroundOfRevocation(office::Vault& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const office::Version version, vault.records().Get(id));
+  if (version.standing == office::Standing::kValid) return "";
+  ASSIGN_OR_RETURN(const auto revocations, office::LoggedActs(vault, office::Act::kRevoke).About(id));
+  return revocations.empty() ? "" : revocations[0].second;
+}
+
 AddRecord::Reply ReplyToAdd(FormCheck check, const office::CheckedRecord& checked, uint64_t keep_years,
                             uint64_t agency_years) {
   office::RecordOutcome outcome = checked.outcome;
@@ -189,6 +197,10 @@ absl::StatusOr<FormCheck> DescribeCheck(Context& context, const office::CheckedR
   if (views.empty()) return check;
   ASSIGN_OR_RETURN(const office::HeldRecord held, context.vault().records().Record(other));
   if (MayFollowFormerIdentity(context.vault().log().actor(), held)) check.against.emplace(views[0]);
+  if (!check.against || !check.objections || !IsRestricted(held)) return check;
+  ASSIGN_OR_RETURN(const office::Suspension suspension, office::SuspensionOf(context.vault(), other));
+  ASSIGN_OR_RETURN(const std::string ground, GroundOfRevocation(context.vault(), other));
+  check.grounds = ground.empty() ? CauseNames(suspension.causes) : std::vector{ground};
   return check;
 }
 
@@ -240,6 +252,7 @@ absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {
   }
   if (linked) {
     ASSIGN_OR_RETURN(reply.linked, ViewLinked(context, selected));
+    ASSIGN_OR_RETURN(reply.ground, reply.may_change ? GroundOfRevocation(context.vault(), selected) : "");
   }
   if (history) {
     constexpr size_t kLongestHistory = 1000;

@@ -80,7 +80,10 @@ struct ShowRecord : RecordSelector {
     // The origins of `causes`. Set only for a caller who may change the record.
     Omittable<std::vector<CauseSource>> sources{};
     Omittable<std::vector<RecordView>> linked{};
-    SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history, may_print, sources, linked);
+    Omittable<std::string>
+        ground{};  // why the record was revoked; set with `linked`, if the caller may change it
+    SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history, may_print, sources, linked,
+                         ground);
   };
   // If no node reports the status, this callback receives the rest of the reply before the call fails.
   std::function<void(const Reply&)> without_status{};
@@ -114,7 +117,9 @@ struct FormCheck {
   Omittable<std::string> objections{};
   // A stored record that contradicts the new record, or seems to duplicate it.
   Omittable<RecordView> against{};
-  SYMBOLON_FIELDS(attributes, refusals, warnings, objections, against);
+  // Why `against` is revoked or suspended, if it is restricted. `objections` omits that, because it enters the log.
+  Omittable<std::vector<std::string>> grounds{};
+  SYMBOLON_FIELDS(attributes, refusals, warnings, objections, against, grounds);
 };
 // Converts a validation result to a FormCheck. Sets `against` only if the caller may read records.
 absl::StatusOr<FormCheck> DescribeCheck(Context& context, const office::CheckedRecord& checked);

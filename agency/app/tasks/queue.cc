@@ -200,6 +200,10 @@ absl::StatusOr<CountQueue::Reply> CountQueue::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault());
   ASSIGN_OR_RETURN(office::Waiting waiting, office::Waiting::Open(context.vault(), NowMs()));
   RETURN_IF_ERROR(CollectQueue(context, waiting, "", 0, reply.counts).status());
+  ASSIGN_OR_RETURN(const office::ApprovalRules rules, office::Approvals(context.vault(), NowMs()).Rules());
+  for (const auto& [act, above] : rules) {
+    if (above == 0) reply.needs_approval.emplace_back(ActName(act));
+  }
   return reply;
 }
 

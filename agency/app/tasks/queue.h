@@ -46,7 +46,8 @@ struct CountQueue {
   SYMBOLON_FIELDS();
   struct Reply {
     std::vector<TaskCount> counts;
-    SYMBOLON_FIELDS(counts);
+    std::vector<std::string> needs_approval;  // the acts for which even one record needs a second clerk
+    SYMBOLON_FIELDS(counts, needs_approval);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

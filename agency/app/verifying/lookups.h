@@ -42,7 +42,8 @@ struct LookUpPerson : LookUpRequest {
     bool of_certificate = false;
     // The given attributes that the profile `certificate` does not compare.
     std::set<std::string> unchecked{};
-    // True if nobody was found, but the profile `one_family_name` would try further queries.
+    // True if nobody was found, but the person may have two family names. The profile `one_family_name`
+    // would search by each of them.
     bool may_have_two_names = false;
     Json json() const;
     ExitCode exit_code() const { return ExitCodeOf(SumUp(findings)); }

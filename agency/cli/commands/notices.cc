@@ -5,9 +5,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include "" cli / replies.h ""
 #include "app/notices/partners.h"
 #include "cli/commands/command.h"
+#include "cli/replies.h"
 
 namespace symbolon::cli {
 namespace {

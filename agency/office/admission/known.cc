@@ -215,7 +215,11 @@ absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& r
                      RecoveryNotes(vault).HasEnded(vault.search().EndedKey(record, number)));
     if (owner == kWholeAgency) return Comparison{is_decided ? Known::kEnded : Known::kUndecided, {}, {}};
   }
-  if (access != Access::kChange) return OfOtherOffice(found.before ? found.newest : std::nullopt);
+  if (access != Access::kChange) {
+    Comparison other = OfOtherOffice(found.before ? found.newest : std::nullopt);
+    if (found.known == Known::kEnded) other.ended_with_number = found.newest;
+    return other;
+  }
   if (found.known != Known::kNew) return found;
   ASSIGN_OR_RETURN(const std::vector<RowHold> holds, RecoveryNotes(vault).Holds());
   for (const RowHold& hold : holds) {

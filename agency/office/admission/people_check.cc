@@ -282,15 +282,13 @@ absl::StatusOr<bool> PeopleCheck::IsAfterDeath(const identity::Record& document,
   return false;
 }
 
-// Only the log has the ground of a revocation, and of a suspension that comes from a table or a restore.
+// Only the log has the ground of a revocation, and of a suspension that comes from a table.
 absl::StatusOr<std::set<std::string>> PeopleCheck::GroundsOf(const StoredVersion& stored) {
   const std::vector<std::string> causes = CauseNames(stored.causes);
   std::set<std::string> grounds(causes.begin(), causes.end());
-  ASSIGN_OR_RETURN(const auto suspensions,
-                   HasCause(stored.causes, Cause::kTable) || (HasCause(stored.causes, Cause::kRestore) &&
-                                                              HasCause(stored.causes, Cause::kUnknown))
-                       ? suspensions_.About(stored.version.id)
-                       : LoggedActs::Lines());
+  ASSIGN_OR_RETURN(const auto suspensions, HasCause(stored.causes, Cause::kTable)
+                                               ? suspensions_.About(stored.version.id)
+                                               : LoggedActs::Lines());
   for (const auto& [records, ground] :
        std::span(suspensions)
            .first(std::min(suspensions.size(), stored.causes.size() + stored.lifted.size()))) {

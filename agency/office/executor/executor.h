@@ -17,7 +17,7 @@
 namespace symbolon::office {
 
 struct Applied {
-  PublishedBatch batch{};        // the last batch with new versions of the plan, if it has any
+  PublishedBatch batch{};        // the last batch of record versions that the plan has created, if any
   api::Submitted transaction{};  // the ledger's answer to a TransactionPlan
 };
 
@@ -59,7 +59,8 @@ class Executor {
   // Carries out a plan that needs no registrar, if the vault's author may change the records that it names.
   static absl::Status ApplyLocal(Vault& vault, const LocalPlan& plan);
   // Merges another office's vault into this vault (MergeVault), and compares its records with the ledger. The same
-  // commit suspends valid copies of revoked or erased records, including the copies that `admit` adds to the conflicts.
+  // commit suspends valid copies of revoked or erased records. `admit` is called before that commit, and may name further
+  // records to suspend.
   absl::StatusOr<MergeResult> Merge(const VaultToMerge& source, const OnMoving& on_progress,
                                     const BeforeMergeCommit& admit);
 

@@ -20,6 +20,7 @@
 #include "office/vault/records/ended_records.h"
 #include "office/vault/records/record_writer.h"
 #include "office/vault/recovery/fallback.h"
+#include "office/vault/recovery/fraud_marks.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/staff/offices.h"
 
@@ -356,6 +357,7 @@ absl::Status Registrar::CatchUpWith(
         RETURN_IF_ERROR(note(some[i].id, some[i].attestation, static_cast<ledger::Status>(now[i])));
       }
       RETURN_IF_ERROR(RepeatLateDecisions(vault_, *writer_, erasures, some[i], kept));
+      RETURN_IF_ERROR(RepeatFraud(vault_, erasures, some[i]));
     }
     const OfficeLog::As as_ledger = AsLedger(vault_.log());
     RETURN_IF_ERROR(writer_->Erase(erased));

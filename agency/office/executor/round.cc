@@ -17,6 +17,7 @@
 #include "office/vault/records/filings.h"
 #include "office/vault/records/record_writer.h"
 #include "office/vault/recovery/fallback.h"
+#include "office/vault/recovery/fraud_marks.h"
 #include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
@@ -136,6 +137,11 @@ absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
   RETURN_IF_ERROR(OpenCasesForFraud(vault_, is_fraud ? traced : forged));
   RETURN_IF_ERROR(NoteFraud(vault_, Act::kSuspend, forged));
   if (is_fraud) RETURN_IF_ERROR(NoteFraud(vault_, Act::kRevoke, to_revoke));
+  std::vector<RecordId> cleared;
+  for (const CauseChange& change : to_reinstate) {
+    ASSIGN_OR_RETURN(const bool clears, LiftsLastPossibleFraud(vault_, change));
+    if (clears) cleared.push_back(change.id);
+  }
   for (const CauseChange& change : to_suspend) {
     RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kSuspend, {change.id}));
     if (HasCause(change.causes, Cause::kDeath)) RETURN_IF_ERROR(OpenCasesForDeath(vault_, change.id));
@@ -143,6 +149,7 @@ absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
   RETURN_IF_ERROR(NoteLateDecisions(vault_, Act::kRevoke, to_revoke));
   RETURN_IF_ERROR(writer_.ChangeCauses(Act::kSuspend, to_suspend));
   RETURN_IF_ERROR(writer_.ChangeCauses(Act::kReinstate, {to_reinstate.begin(), to_reinstate.end()}));
+  RETURN_IF_ERROR(NoteFraud(vault_, Act::kReinstate, cleared));
   for (const RegisterNote& note : register_notes)
     RETURN_IF_ERROR(writer_.SetStandingInRegister(*note.type, note.number, InRegister::kValid));
   return writer_.SetStanding(to_revoke, Standing::kToRevoke);

@@ -16,7 +16,7 @@ inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[
                       kCaseEndedElsewhere[] = "ended_in_other_register",
                       kCaseSealedButFound[] = "sealed_but_found", kCaseUnsealed[] = "unsealed",
                       kCaseHolderDied[] = "holder_died", kCaseRevived[] = "revived",
-                      kCaseDuplicate[] = "duplicate";
+                      kCaseDuplicate[] = "duplicate", kCaseDuplicateEnded[] = "duplicate_ended";
 
 // A held row is destroyed after this time. Importing the row again reopens its case.
 inline constexpr uint64_t kHeldRowLastsMs = uint64_t{30} * 86'400'000;

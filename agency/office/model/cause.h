@@ -79,6 +79,9 @@ inline constexpr std::string_view kForDuplicate = " (for duplicate ";
 inline bool IsInherited(const Cause& cause) {
   return cause.kind == Cause::kTable && cause.source.find(kForDuplicate) != std::string::npos;
 }
+inline bool IsInheritedFrom(const Cause& cause, const std::string& source) {
+  return cause.kind == Cause::kTable && cause.source.starts_with(source + std::string(kForDuplicate));
+}
 
 struct Suspension {
   Causes causes{};

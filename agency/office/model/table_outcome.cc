@@ -29,9 +29,6 @@ std::string Unsearchable::Sentence() const {
       "add it to the mapping.",
       kDescriptions.contains(by) ? kDescriptions.at(by) : by, fmt::join(missing, " or "),
       needs_full_date ? " (with day and month)" : "");
-} will find nobody of this table: no row has {}{}.", by, fmt::join(missing, " or "),
-      of_date && by != "birth_year_only" && by != "parents" && by != "certificate" ? " (with day and month)"
-                                                                                   : "");
 }
 
 }  // namespace symbolon::office

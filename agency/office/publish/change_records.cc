@@ -161,7 +161,7 @@ absl::StatusOr<Applied> ApplyWithInheritance(Registrar& registrar, Vault& vault,
   return applied;
 }
 
-// The ledger takes no second revocation, so only the vault learns of the survivor of a record that a table has revoked.
+// The ledger takes no second revocation, so only the vault learns of the survivor of a record that is revoked already.
 absl::Status EndRevokedDuplicate(Registrar& registrar, Vault& vault, RecordId id,
                                  AttestationNumber survivor) {
   ASSIGN_OR_RETURN(const StoredVersion duplicate, ReadStored(vault, id));
@@ -322,7 +322,7 @@ absl::StatusOr<ChangeOutcome> EndDuplicates(Registrar& registrar, Vault& vault,
   ASSIGN_OR_RETURN(const Access access, own ? vault.records().AccessTo(*own) : Access::kRead);
   if (access == Access::kHidden) return NoSuchRecord();
   ChangeOutcome outcome;
-  std::vector<RecordId> revoked_by_table;
+  std::vector<RecordId> revoked_already;
   std::vector<ledger::StatusChange> changes;
   for (const RecordId id : ids) {
     RETURN_IF_ERROR(vault.records().CheckMayChange(id));
@@ -343,8 +343,9 @@ absl::StatusOr<ChangeOutcome> EndDuplicates(Registrar& registrar, Vault& vault,
                       survivor));
     }
     ASSIGN_OR_RETURN(outcome.attestations.emplace_back(), RequireAttestation(duplicate.version));
-    if (own && duplicate.ending == Ending::kByTable) {
-      revoked_by_table.push_back(id);
+    const bool was_restored = duplicate.version.undecided && duplicate.version.standing == Standing::kEnded;
+    if (own && (duplicate.ending == Ending::kByTable || was_restored)) {
+      revoked_already.push_back(id);
     } else {
       changes.push_back({outcome.attestations.back().value(), ledger::Status::kRevoked, survivor.value()});
     }
@@ -354,7 +355,7 @@ absl::StatusOr<ChangeOutcome> EndDuplicates(Registrar& registrar, Vault& vault,
   Author author = vault.log().author();
   if (author.why.ground.empty()) author.why.ground = "duplicate";
   const OfficeLog::As as(vault.log(), std::move(author));
-  for (const RecordId one : revoked_by_table)
+  for (const RecordId one : revoked_already)
     RETURN_IF_ERROR(EndRevokedDuplicate(registrar, vault, one, survivor));
   if (!changes.empty()) RETURN_IF_ERROR(SetStatus(registrar, vault, changes).status());
   return outcome;

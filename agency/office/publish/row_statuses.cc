@@ -14,6 +14,7 @@
 #include "office/rules/admit.h"
 #include "office/rules/suspension.h"
 #include "office/vault/records/causes.h"
+#include "office/vault/records/survivors.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/staff/cases.h"
 
@@ -214,8 +215,9 @@ absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, StatusDecisions& s
   statuses.to_suspend.push_back(change);
   ASSIGN_OR_RETURN(const Version version, vault_.records().Get(newest));
   if (version.standing == Standing::kValid) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const bool has_passed, PassToSurvivor(vault_, act, change, statuses));
-  return has_passed ? absl::OkStatus() : OpenCasesForSurvivors(vault_, newest);
+  ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault_, newest));
+  RETURN_IF_ERROR(PassToSurvivor(vault_, act, change, statuses).status());
+  return survivor ? absl::OkStatus() : OpenCasesForSurvivors(vault_, newest);
 }
 
 // Two rows may be one record. Then the one that is not valid counts. And others may have a reason of their own by now.

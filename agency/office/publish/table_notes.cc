@@ -2,14 +2,38 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <utility>
 
 #include "base/status_macros.h"
 #include "office/executor/executor.h"
+#include "office/rules/suspension.h"
+#include "office/vault/records/causes.h"
+#include "office/vault/records/survivors.h"
 #include "office/vault/staff/cases.h"
 #include "office/vault/staff/offices.h"
 
 namespace symbolon::office {
+
+// A register normally cancels its duplicates, so a revoked row concerns the survivor only if it has a grave ground.
+absl::Status TableNotes::AddForSurvivor(const ImportedRow& row, const Comparison& found) {
+  const std::string& ground = vault_.log().why().ground;
+  const bool revokes = row.status == RowStatus::kRevoked && (ground == "fraud" || ground == "court_order");
+  const auto ended = found.known == Known::kEnded || found.is_erased ? found.newest : found.ended_with_number;
+  if (!ended || (!revokes && row.status != RowStatus::kSuspended && row.status != RowStatus::kValid))
+    return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault_, *ended));
+  if (!survivor) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const HeldRecord kept, vault_.records().Record(*survivor));
+  if (IsOtherPaper(*row.record, kept.record)) return absl::OkStatus();
+  std::vector<Case>& to_open = found.ended_with_number ? for_others_ : for_survivors_;
+  (row.status == RowStatus::kValid ? withdrawn_ : to_open)
+      .push_back({.reason = kCaseDuplicateEnded,
+                  .record = *survivor,
+                  .evidence = revokes ? "revoked" : "suspended",
+                  .source = vault_.log().author().source});
+  return absl::OkStatus();
+}
 
 absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, const Admission& admission,
                              const RowPolicy& policy) {
@@ -22,6 +46,7 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
     ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault_).StateOf(over));
     if (known) withdrawn_.push_back(std::move(over));
   }
+  RETURN_IF_ERROR(AddForSurvivor(row, found));
   const bool is_held = admission.needs_case();
   if (!is_held && found.before && (found.before->by_hand || !found.before->behind.empty())) {
     // The source no longer gives the row that was in conflict.
@@ -34,7 +59,7 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
   }
   const bool ends_others =
       found.of_other_office && (row.status == RowStatus::kRevoked || row.status == RowStatus::kSuspended);
-  if ((!is_held && !ends_others) || held_.size() + for_others_.size() == kMostCasesOfTable)
+  if ((!is_held && !ends_others) || held_.size() + for_others_.size() >= kMostCasesOfTable)
     return absl::OkStatus();
   Case one;
   if (is_held) {
@@ -59,6 +84,14 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
 absl::Status TableNotes::Store(const std::string& table, uint64_t publication) {
   for (const LastRowPlan& plan : last_rows_) RETURN_IF_ERROR(Executor::ApplyLocal(vault_, plan));
   for (const uint64_t id : settled_) RETURN_IF_ERROR(Cases(vault_).Remove(id));
+  for (Case& one : for_survivors_) {
+    // A survivor that has followed the row needs no case, not even after a clerk has lifted that suspension.
+    ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault_, one.record));
+    const auto is_from_row = [&](const Cause& cause) { return IsInheritedFrom(cause, one.source); };
+    if (one.evidence == "suspended" && std::ranges::any_of(suspension.causes, is_from_row))
+      one.state = Case::kAccepted;
+    RETURN_IF_ERROR(Cases(vault_).Open(one));
+  }
   for (Case& one : held_) {
     one.origin.insert(0, table);
     one.publication = publication;

@@ -26,11 +26,16 @@ class TableNotes {
   absl::Status TellOtherOffices();
 
  private:
+  // If the row is about a duplicate, prepares or withdraws a case for the record that was kept in its place.
+  absl::Status AddForSurvivor(const ImportedRow& row, const Comparison& found);
+
   Vault& vault_;
   const uint64_t keep_years_;
   // `held_` has the cases for rows that stay unpublished until a clerk decides. `for_others_` has the cases to open at
   // other offices, and `withdrawn_` the cases to withdraw there because the row is valid again.
   std::vector<Case> held_, for_others_, withdrawn_;
+  std::vector<Case>
+      for_survivors_;  // the cases that AddForSurvivor has prepared about this office's duplicates
   // The data source's latest values for attributes that a clerk or another source has changed.
   std::vector<LastRowPlan> last_rows_;
   std::vector<uint64_t> settled_;  // the ids of conflict cases whose rows no longer conflict

@@ -104,7 +104,9 @@ absl::Status TableNumbering::ReviewErased(const ImportedRow& row, Comparison& fo
     ASSIGN_OR_RETURN(has_published_records_, BeginsWithPublishedRecords());
   }
   if (!*has_published_records_ || options_.decision == ledger::Status::kRevoked) {
-    found = DoubtOfErased();
+    const std::optional<RecordId> erased = found.newest;
+found = DoubtOfErased();
+    found.ended_with_number = erased;
   } else if (erased_.size() < kMaxShown) {
     erased_[row.line] = row.key;
   }

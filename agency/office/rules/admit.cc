@@ -333,6 +333,8 @@ std::string_view CaseSentence(std::string_view reason) {
   if (reason == kCaseFraudulentBirth)
     return "This document is valid, but its holder's birth record was revoked or suspended for fraud";
   if (reason == kCaseEndedElsewhere) return "Another office's table calls this record revoked or suspended";
+  if (reason == kCaseDuplicateEnded)
+    return "This record was kept in place of a duplicate, which a table now calls suspended or revoked";
   if (reason == kCaseSealedButFound)
     return "OpenCRVS has sealed this record. It is restricted now, but other agencies' look-ups still find "
            "it";

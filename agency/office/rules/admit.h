@@ -73,7 +73,8 @@ struct RecordFacts {
   // The row would republish a record that another source's table has revoked.
   std::optional<Evidence> revoked{};
   Evidence like_number{};  // A record with a similar number, which may be the row's record.
-  // The causes of suspension that deaths or other data sources have added while the record was revoked or held.
+  // The causes of suspension that deaths or other data sources have added while the record was revoked,
+  // or while its row waited for a clerk.
   Causes causes{};
   bool repeats_row = false;  // The row repeats a revoked or suspended row of its own table.
   // A record with the row's number was hidden from other offices, and is now revoked, erased or missing from the vault.
@@ -135,7 +136,7 @@ bool CompleteVersion(const Comparison& found, const Admission& admission, HeldRe
 // Admits `next`, a successor of `old` with values that the record has had before. If `old` is revoked, `next` is not
 // admitted.
 void AdmitRenewal(const StoredVersion& old, HeldRecord& next);
-// Plans in `statuses` to remove the causes of suspension `lifted` from the version `one`, and returns the remaining
+// Plans to remove some causes (`lifted`) from a suspended version. Adds the change to `statuses`, and returns the other
 // causes. If no cause would remain but the person has a confirmed death, the record is suspended for that death. The
 // removal is admitted only if `one` was read with ReadToMakeValid, which looks for deaths.
 Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses);

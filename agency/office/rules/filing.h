@@ -21,7 +21,8 @@ Resemblance ResemblanceOf(const HeldRecord& held, identity::Record row);
 // about the record.
 bool HasHistory(const StoredVersion& stored);
 
-// True if one number has all parts of the other, or is the other with a year joined to it.
+// True if one number has every part (the text between separators) of the other,
+// or is the other with a year joined to it.
 bool AreNumbersRelated(ByteView a, ByteView b);
 
 // Changes `held`, a copy of a stored record, to look as if it had been published under the row's number, so that the

@@ -43,6 +43,8 @@ struct Comparison {
   bool may_be_erased = false;
   // With kOtherOffice, this is the other office's valid record of the row's person.
   std::optional<RecordId> of_other_office{};
+  // With kOtherOffice or kUndecided, this is a revoked or erased record with the row's number, if one is known.
+  std::optional<RecordId> ended_with_number{};
   // The result of merging the row with the stored record. It is set together with `before` or `returning`.
   RowMerge merge{};
   std::shared_ptr<const identity::Record> unmerged{};  // the row as it was given, if the merge has changed it

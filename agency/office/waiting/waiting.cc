@@ -422,16 +422,28 @@ absl::Status Waiting::Dismiss(const std::string& item) {
   const std::map<std::string, const char*> ways = {{"refused", kDeleteRefusal},
                                                    {"duplicate", kDeletePair},
                                                    {"request", "DELETE FROM lapsed WHERE line = ?"},
+                                                   {"returned", "DELETE FROM lapsed WHERE line = ?"},
                                                    {"print", "DELETE FROM unprinted WHERE id <= ?"}};
   const size_t dash = item.find('-');
   const auto way = ways.find(item.substr(0, dash));
   uint64_t id = 0;
   if (way == ways.end() || !absl::SimpleAtoi(item.substr(dash + 1), &id))
     return absl::InvalidArgumentError("name what is dismissed as the list does, such as refused-3");
-  if (way->first == "request") {
+  if (way->first == "request" || way->first == "returned") {
     Drafts drafts(*vault_, vault_->log().actor());
     ASSIGN_OR_RETURN(const bool has_lapsed, database_->HasRow("SELECT 1 FROM lapsed WHERE line = ?", id));
     ASSIGN_OR_RETURN(const Draft returned, drafts.OfRequest(id));
+    // "returned-N" also drops the refused copy of the request's record, whose author edits it again or gives it up.
+    if (has_lapsed && way->first == "returned" && !returned.text.empty()) {
+      ASSIGN_OR_RETURN(
+          const auto ids,
+          database_->Integers(
+              "SELECT refusal FROM refused WHERE number IN (SELECT number FROM drafts WHERE line = ?)", id));
+      ASSIGN_OR_RETURN(const std::vector<Unpublished> copies, Heads(ids));
+      for (const Unpublished& copy : copies) {
+        if (copy.kind == Unpublished::kRecord) RETURN_IF_ERROR(Dismiss("refused-" + std::to_string(copy.id)));
+      }
+    }
     if (has_lapsed) RETURN_IF_ERROR(drafts.Remove(returned.form));
   }
   if (way->first == "print" && !HasWholeVault(vault_->log().actor())) {

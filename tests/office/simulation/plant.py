@@ -36,7 +36,7 @@ FAULTS = {
         'status list differs',
     ),
     'a status in a table is passed over': (
-        'publish/row_statuses.cc', r'act == Act::kRevoke\) \{\s+statuses', 'false) { statuses', 'against its status',
+        'publish/row_statuses.cc', r'statuses.to_revoke.push_back\(newest\);', '', 'against its status',
     ),
     "a table lifts the office's suspension": (
         'publish/row_statuses.cc', r'own, statuses\)', 'stored.causes, statuses)',

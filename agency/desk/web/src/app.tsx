@@ -127,7 +127,7 @@ function Desk() {
       <a class="skip" href="#main" onClick={(e) => (e.preventDefault(), document.querySelector('main')?.focus())}>
         {t('skip')}
       </a>
-      <header class="desk">
+      <header class={page && !menuIsOpen ? 'desk folded' : 'desk'}>
         <strong class="brand">
           <Emblem hasLetterhead={hasOffice} /> Symbolon
         </strong>

@@ -8,10 +8,8 @@
 #include "base/status_macros.h"
 #include "office/rules/hold.h"
 #include "office/vault/log/log_export.h"
-#include "office/vault/log/logged_acts.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/sources/publications.h"
-#include "office/vault/staff/cases.h"
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
@@ -22,25 +20,6 @@ constexpr char kEndedPair[] = "ended_pair";
 
 std::string LateMark(Vault& vault, Act act, AttestationNumber attestation) {
   return fmt::format("{}:{}", ActName(act), RecoveryNotes(vault).ErasureMark(attestation));
-}
-
-std::string FraudMark(Vault& vault, Act act, AttestationNumber attestation) {
-  return "fraud:" + LateMark(vault, act, attestation);
-}
-
-absl::Status RepeatFraud(Vault& vault, Act act, RecordId id) {
-  ASSIGN_OR_RETURN(const Version last, LastAttestedVersion(vault, id));
-  ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, id));
-  const bool stands = act == Act::kRevoke ? last.standing != Standing::kValid : !suspension.causes.empty();
-  if (last.id != id || last.erased || !stands) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const LoggedActs::Lines known, LoggedActs(vault, act).About(id));
-  if (std::ranges::any_of(known, [](const auto& line) { return line.second == "fraud"; }))
-    return absl::OkStatus();
-  const OfficeLog::As as(vault.log(), {{Actor::Kind::kConnector, "restore"}, {"fraud"}});
-  RETURN_IF_ERROR(OpenCasesForFraud(vault, {id}));
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(vault.storage().database()));
-  RETURN_IF_ERROR(vault.log().Add({act, IdRanges::Span(id, 1)}));
-  return transaction.Commit();
 }
 
 absl::StatusOr<bool> SpeaksAgainstCopy(Vault& vault, const Version& ended, RecordId copy) {
@@ -71,20 +50,9 @@ absl::Status NoteLateDecisions(Vault& vault, Act act, const std::vector<RecordId
   return marks.empty() ? absl::OkStatus() : AddErasures(std::move(marks), vault.erasures_file());
 }
 
-absl::Status NoteFraud(Vault& vault, Act act, const std::vector<RecordId>& ids) {
-  std::set<std::string> marks;
-  for (const RecordId id : ids) {
-    ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
-    if (version.attestation) marks.insert(FraudMark(vault, act, *version.attestation));
-  }
-  return marks.empty() ? absl::OkStatus() : AddErasures(std::move(marks), vault.erasures_file());
-}
-
 absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::set<std::string>& lines,
                                  const DueChange& version, const RecoveryNotes::Kept& kept) {
   for (const Act act : {Act::kSuspend, Act::kRevoke}) {
-    if (!lines.empty() && lines.contains(FraudMark(vault, act, version.attestation)))
-      RETURN_IF_ERROR(RepeatFraud(vault, act, version.id));
     if (act == Act::kSuspend ? kept.has_late_suspension : kept.has_late_revocation) continue;
     if (lines.empty() || !lines.contains(LateMark(vault, act, version.attestation))) continue;
     ASSIGN_OR_RETURN(const Version last, LastAttestedVersion(vault, version.id));

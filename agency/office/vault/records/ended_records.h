@@ -16,9 +16,6 @@ namespace symbolon::office {
 // Writes a "late decision" to the ErasuresFile: the revocation or suspension of a record that is already revoked.
 // Skips the other records in `ids`, and does nothing while a table is being imported.
 absl::Status NoteLateDecisions(Vault& vault, Act act, const std::vector<RecordId>& ids);
-// Writes to the ErasuresFile that these records are revoked or suspended for fraud, because the ledger stores no
-// reasons.
-absl::Status NoteFraud(Vault& vault, Act act, const std::vector<RecordId>& ids);
 // Applies again the decisions about one record version of a restored vault. `lines` is the content of the ErasuresFile,
 // and `kept` is the version's state in the restored vault.
 absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::set<std::string>& lines,

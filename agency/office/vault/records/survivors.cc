@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "base/status_macros.h"
 #include "office/vault/sources/publications.h"
@@ -30,6 +31,17 @@ absl::StatusOr<std::optional<SurvivorLink>> SurvivorLinkOf(Vault& vault, RecordI
     ASSIGN_OR_RETURN(const auto survivor,
                      Settings(vault.storage().database()).Number(SurvivorSetting(version)));
     if (survivor) return SurvivorLink{version, RecordId(*survivor)};
+  }
+  return std::nullopt;
+}
+
+absl::StatusOr<std::optional<RecordId>> CurrentSurvivorOf(Vault& vault, RecordId id) {
+  for (std::set<RecordId> seen; seen.insert(id).second;) {
+    ASSIGN_OR_RETURN(const std::optional<SurvivorLink> link, SurvivorLinkOf(vault, id));
+    if (!link) break;
+    ASSIGN_OR_RETURN(id, vault.records().NewestVersionOf(link->survivor));
+    ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+    if (version.standing == Standing::kValid && !version.erased) return id;
   }
   return std::nullopt;
 }

@@ -17,6 +17,9 @@ struct SurvivorLink {
 absl::Status StoreSurvivorLink(Vault& vault, SurvivorLink link);
 // Returns the newest link in which any version of this record is the duplicate.
 absl::StatusOr<std::optional<SurvivorLink>> SurvivorLinkOf(Vault& vault, RecordId id);
+// Follows the links from a revoked or erased record to the first survivor that is not revoked, and returns its newest
+// version. Returns nothing if there is none.
+absl::StatusOr<std::optional<RecordId>> CurrentSurvivorOf(Vault& vault, RecordId id);
 absl::StatusOr<std::vector<SurvivorLink>> AllSurvivorLinks(Vault& vault);
 // Tells whether the duplicate is revoked, and has not been brought back since the decision.
 absl::StatusOr<bool> IsStillDuplicate(Vault& vault, SurvivorLink link);

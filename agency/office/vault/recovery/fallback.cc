@@ -82,7 +82,7 @@ absl::StatusOr<uint64_t> TimeOfLastChange(OfficeLog& log) {
 absl::Status VaultBehind(std::string_view cause) {
   return WithReason(absl::UnavailableError(
                         fmt::format("the vault is behind: {}. An administrator must run `symbolon records "
-                                    "restore --database --revoke-lost`",
+                                    "restore --database` (docs/operating/vault-recovery.md)",
                                     cause)),
                     "vault_behind");
 }

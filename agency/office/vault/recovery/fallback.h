@@ -21,9 +21,10 @@ struct FallbackState {
   uint64_t recovery = 0;
   // The ledger entry of the last batch that a recovery found missing from the vault, and did not revoke.
   uint64_t last_lost = 0;
-  bool is_marked = false;    // A server has detected a rollback since the last recovery.
-  bool lacks_seen = false;   // The log lacks the last line that this server has seen.
-  bool must_repeat = false;  // This server has not called Rejoin since the last recovery.
+  bool is_marked = false;   // A server has detected a rollback since the last recovery.
+  bool lacks_seen = false;  // The log lacks the last line that this server has seen.
+  // The vault was recovered, and this server has yet to repeat its locally saved changes in it, by calling Rejoin.
+  bool must_repeat = false;
   bool is_current() const { return !is_marked && !lacks_seen && !must_repeat; }
 };
 

@@ -16,7 +16,7 @@ namespace symbolon::office {
 class Vault;
 
 // A newly added record needs no row in `publication_events`, because `publication_batches` covers its first version.
-// `unlinked` lists the versions for which the ledger is not told which version replaces them.
+// `unlinked` lists the versions whose successor is kept secret from the ledger, as after an adoption.
 inline constexpr char kPublicationSchema[] = R"(
 CREATE TABLE IF NOT EXISTS publications (publication INTEGER PRIMARY KEY, time INTEGER NOT NULL, office INTEGER NOT NULL,
   type INTEGER NOT NULL, state INTEGER NOT NULL, source INTEGER NOT NULL, was_partial INTEGER NOT NULL, sealed BLOB NOT NULL);
@@ -43,8 +43,8 @@ class Publications {
   absl::StatusOr<std::vector<Publication>> List(uint64_t before, size_t most);
   // Counts the publication's records by kind of event, except those that are hidden from the actor.
   absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> CountsOf(uint64_t number);
-  // Stores that the actor has undone every change that the actor may see. For users who can see the remaining records,
-  // the undo shows as unfinished.
+  // Stores that the actor has undone every change that the actor may see. The other records are restricted, and the
+  // offices that own them see the undo as unfinished.
   absl::Status NoteVisibleUndone(const Publication& one);
   // Lists the partly undone publications (NoteVisibleUndone) that the actor can finish.
   absl::StatusOr<std::vector<uint64_t>> LeftToOwners();

@@ -196,9 +196,9 @@ absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
       return now.ok() && !MayFollowFormerIdentity(actor, *now);
     };
     if (access != Access::kHidden && (*id == then || !was_adopted_since())) continue;
-    if (one.row || id == &one.record) return false;
+    if (id == &one.record || (one.row && (one.office != actor.office || actor.is_visiting))) return false;
     one.evidence.clear();
-    *id = kNoRecord;  // The office's own record still needs an answer.
+    *id = kNoRecord;  // The office's own record or row still needs an answer.
   }
   if (one.row || one.record == kNoRecord || one.reason == kCaseSealedButFound) return true;
   // A clerk answers the other cases by acting on the record.
@@ -371,8 +371,11 @@ absl::Status OpenCasesForSurvivors(Vault& vault, RecordId id) {
   for (const PersonMatch& match : matches) {
     if (match.held.standing == Standing::kValid && SufficesToHold(match.likeness, *ended->record.type) &&
         AreOfSameKind(ended->record, match.held.record))
-      RETURN_IF_ERROR(
-          Cases(vault).Open({"repeats_ended", match.id, id, "a table calls the revoked one suspended"}));
+      RETURN_IF_ERROR(Cases(vault).Open({.reason = "repeats_ended",
+                                         .record = match.id,
+                                         .against = id,
+                                         .evidence = "a table calls the revoked one suspended",
+                                         .source = vault.log().author().source}));
   }
   return absl::OkStatus();
 }

@@ -65,7 +65,7 @@ class Cases {
 // For each birth among these records, opens a case for every valid document that states its number or personal number.
 absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids);
 
-// Call this when a source suspends a revoked record, and the suspension has not passed to a survivor (the record kept
+// Call this when a source suspends a revoked record, and the vault has no link to a survivor (the record kept
 // in place of a revoked duplicate). It opens a case for each valid record of the same event.
 absl::Status OpenCasesForSurvivors(Vault& vault, RecordId id);
 

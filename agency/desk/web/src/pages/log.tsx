@@ -104,7 +104,7 @@ export function Log({ about }: { about: About }) {
   return (
     <div aria-busy={busy}>
       <section>
-        <h1>{t('log.title')}</h1>
+        <h1>{t('menu.log')}</h1>
         <p>{t('log.how')}</p>
         <div class="choices actions">
           <button type="button" disabled={busy} onClick={() => save('jsonl')}>

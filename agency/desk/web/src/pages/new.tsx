@@ -17,7 +17,7 @@ import { Trouble } from '../parts/trouble';
 import { callWithVault } from '../parts/vault';
 import { addressOfDraft, attributesIn, type Call, callIn, newFormName, useDraft, type Values } from '../record/draft';
 import { attributesOf, subjectOfNew } from '../record/fields';
-import { RecordForm } from '../record/form';
+import { ApprovalNotice, RecordForm } from '../record/form';
 import { number, t, word } from '../words';
 
 type Added = ReplyOf<'records add'>;
@@ -80,7 +80,13 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
     fill({ [`${type}_country`]: '', [`${type}_subdivision`]: '', [country]: values[country] || defaultsFor(next, about)[country] }, { type: next, keep_years: null });
   };
   const add = (more: RequestOf<'records add'>) => callWithVault('records add', { ...draft.request, attributes: JSON.stringify(attributesOf(type, values)), ...more }, draft.why);
-  const yearsFor = (checked: Added) => typedYears ?? String(checked.keep_years || '');
+  // Unless the clerk has chosen otherwise, a person whose other record is hidden stays hidden.
+  const check = async () => {
+    const checked = await add({ check: true, decide: '' });
+    if (checked.against?.restricted && about.user?.office && draft.request.restricted === undefined) draft.change({ restricted: true });
+    return checked;
+  };
+const yearsFor = (checked: Added) => typedYears ?? String(checked.keep_years || '');
   const endingAfter = async (error: DeskError, checked: Added): Promise<Ending> => {
     if (error.reason === 'approval_needed') return 'asked';
     if (!isAway(error) || ['database_unavailable', 'vault_behind'].includes(error.reason)) throw error;
@@ -117,6 +123,7 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
       )}
       {(about.user?.office || restricted) && type !== 'protection_status' && <Tick label={t('records.restrict')} checked={restricted} onTick={(ticked) => draft.change({ restricted: ticked })} />}
       {restricted && <p class="hint">{t(type === 'birth' && checked.attestation_number === null ? 'records.not_findable' : 'records.restrict_what')}</p>}
+      {about.user && <ApprovalNotice act="publish" />}
     </>
   );
   return (
@@ -129,7 +136,7 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
       isDecided={decide === 'valid'}
       onDecide={(isDecided) => draft.change({ decide: isDecided ? 'valid' : '' })}
       checksAtOnce={refused !== undefined}
-      check={() => add({ check: true, decide: '' })}
+      check={check}
       answers={answers}
       submit={submit}
       onSetAside={draft.setAside}

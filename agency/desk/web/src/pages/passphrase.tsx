@@ -30,7 +30,7 @@ export function OwnPassphrase({ about }: { about: About }) {
       <h1>{t('menu.passphrase')}</h1>
       <p>{t('passphrase.how')}</p>
       {error && <Trouble error={error} />}
-      <p role="status">{isChanged && t('passphrase.done')}</p>
+      <div role="status">{isChanged && <p class="done">{t('passphrase.done')}</p>}</div>
       <form class="stack" onSubmit={(event) => (event.preventDefault(), submit(event.currentTarget))}>
         {FIELDS.map((name) => [
           <label key={`label ${name}`} for={name}>

@@ -94,7 +94,7 @@ function OneRecord({ about, attestation, change }: { about: About; attestation: 
       {value && value.record.attestation_number !== attestation && (
         <div class="notice" role="alert">
           <p>{t('records.changed_meanwhile')}</p>
-          {before && <Changes type={before.record_type} before={before.attributes} after={value.record.attributes} />}
+          {before && <Changes isPast type={before.record_type} before={before.attributes} after={value.record.attributes} />}
         </div>
       )}
       {value ? content(value) : <Busy busy={busy} />}

@@ -1,7 +1,7 @@
 // The work queue. "#start/case/2" is a page of one kind, and "#start/task/case/17" is one task. "#approvals" shows only requests.
 import { useEffect, useState } from 'preact/hooks';
 import type { About, DeskError } from '../desk';
-import type { TaskCount } from '../operations';
+import type { TaskCount, TaskRow } from '../operations';
 import { Action, Dismiss } from '../parts/actions';
 import { useLoad } from '../parts/attempt';
 import { Busy } from '../parts/busy';
@@ -17,7 +17,7 @@ import { Alarms, Reminders } from '../queue/alerts';
 import { CaseTask } from '../queue/case';
 import { countText, shareCounts } from '../queue/counts';
 import { RequestTask } from '../queue/request';
-import { TaskTable } from '../queue/rows';
+import { named, TaskTable } from '../queue/rows';
 import { dismiss, RefusedTask, ReturnedTask } from '../queue/unpublished';
 import { counted, t, time, word } from '../words';
 
@@ -71,7 +71,7 @@ function Queue({ name, kind, page }: { name: string; kind: string; page: number 
       <div class="title spread">
         <Heading>{word('menu', name)}</Heading>
         <div class="choices">
-          <Action label={t('start.new')} look="primary" onClick={() => goTo('new')} />
+          <Action label={t('menu.new')} look="primary" onClick={() => goTo('new')} />
           <Action label={t(isLocked ? 'start.unlock' : 'approvals.refresh')} disabled={busy} onClick={() => attempt(refresh)} />
         </div>
       </div>
@@ -92,11 +92,19 @@ function Queue({ name, kind, page }: { name: string; kind: string; page: number 
   );
 }
 
+/** After a reload, the tasks that only their row describes are sought on the first page of their kind. */
+async function findRow(kind: string, id: number): Promise<TaskRow | undefined> {
+  if (kind !== 'approval' && kind !== 'refused') return undefined;
+  const { rows } = await callWithVault('tasks queue', { kind });
+  return rows.map(named).find((row) => row.id === id);
+}
+
 function Task({ kind, id, me }: { kind: string; id: number; me?: string }) {
-  const [row] = useState(() => takePageRequest('task'));
+  const { value: row, busy } = useLoad(async () => takePageRequest('task') ?? findRow(kind, id));
   const [address] = useState(location.hash);
   const onDone = (outcome?: Outcome) => void (location.hash === address && finishAt(lastQueue, outcome));
-  if (row?.refused) return <RefusedTask row={row} onDone={onDone} />;
+  if (busy) return <div aria-busy />;
+if (row?.refused) return <RefusedTask row={row} onDone={onDone} />;
   if (row && ['returned', 'lapsed'].includes(row.status)) return <ReturnedTask row={row} onDone={onDone} />;
   if (kind === 'approval') return <RequestTask id={id} me={me} onDone={onDone} />;
   if (kind === 'notice') return <NoticeView id={id} onDone={(said) => onDone(said ? { said } : undefined)} />;

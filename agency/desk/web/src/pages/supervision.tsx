@@ -48,11 +48,17 @@ function OfficeTable({ offices, onOpen }: { offices: Office[]; onOpen: (code: st
   const [{ sought, page }, setView] = useState({ sought: '', page: 0 });
   const fits = (text: string) => text.toLowerCase().includes(sought.trim().toLowerCase());
   const found = offices.filter(({ code, name, clerks }) => [code, name, ...clerks.map((one) => one.name)].some(fits));
-  const name = (office: Office) => (
-    <button type="button" class="plain" onClick={() => onOpen(office.code)}>
-      <bdi>{office.name}</bdi> <bdi class="aside">{office.code}</bdi>
-    </button>
-  );
+  const name = (office: Office) => {
+    const above = offices.find(({ code }) => code === office.parent);
+    return (
+      <>
+        <button type="button" class="plain" onClick={() => onOpen(office.code)}>
+          <bdi>{office.name}</bdi> <bdi class="aside">{office.code}</bdi>
+        </button>
+        {above && <span class="hint aside">{t('staff.part_of', { office: `\u2068${above.name}\u2069` })}</span>}
+      </>
+    );
+  };
   const columns: Column<Office>[] = [
     { title: t('records.office'), cell: name },
     { title: t('staff.backlog'), cell: (office) => <strong>{backlogOf(office)}</strong>, kind: 'number' },
@@ -98,7 +104,7 @@ function Clerks({ office, me, onChange }: { office: Office; me?: string; onChang
     </div>
   );
   const columns: Column<Clerk>[] = [
-    { title: t('staff.name'), cell: ({ name, supervisor }) => <bdi class="breakable">{supervisor ? `${name} (${word('actor', 'supervisor')})` : name}</bdi> },
+    { title: t('staff.name'), cell: ({ name, supervisor }) => <span class="breakable">{`\u2068${name}\u2069`}{supervisor && ` (${word('actor', 'supervisor')})`}</span> },
     { title: t('queue.next'), cell: actions, kind: 'bare' },
   ];
   return (
@@ -122,18 +128,18 @@ export function Supervision({ about: { user } }: { about: About }) {
   const office = below.find((one) => one.code === code) ?? own;
   return (
     <div aria-busy={busy}>
+      <div class="title spread">
+        <Heading of={code} dir="auto">
+          {nameOf(office)}
+        </Heading>
+        {office === own ? <Action label={t('approvals.refresh')} onClick={reload} /> : <Action label={t('records.back')} onClick={() => setCode(undefined)} />}
+      </div>
+      {error && <Trouble error={error} />}
+      {office === own && <Recovery overview={overview} isStateWide={!user?.office} onDecided={reload} />}
       <section>
-        <div class="title spread">
-          <Heading of={code} dir="auto">
-            {nameOf(office)}
-          </Heading>
-          {office === own ? <Action label={t('approvals.refresh')} onClick={reload} /> : <Action label={t('records.back')} onClick={() => setCode(undefined)} />}
-        </div>
-        {error && <Trouble error={error} />}
         <Totals office={office} />
         <p class="hint">{t('staff.how')}</p>
       </section>
-      {office === own && <Recovery overview={overview} isStateWide={!user?.office} onDecided={reload} />}
       {office === own && below.length > 0 && <OfficeTable offices={below} onOpen={setCode} />}
       <Registrations key={office.code} values={office.registrations} days={overview.days} />
       <Clerks office={office} me={user?.name} onChange={setChange} />

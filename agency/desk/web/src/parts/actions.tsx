@@ -40,11 +40,11 @@ export function Dialog({ title, onClose, children }: { title: string; onClose: (
 export const closeDialog = () => document.querySelector<HTMLDialogElement>('dialog[open]')?.close();
 
 /** Asks once more. `children` say what will happen. */
-export function FinalAction({ label, yes = t('final.yes'), disabled, onClick, children }: ActionProps & { yes?: string; children: ComponentChildren }) {
+export function FinalAction({ label, look = 'quiet final', yes = t('final.yes'), disabled, onClick, children }: ActionProps & { yes?: string; children: ComponentChildren }) {
   const [isAsking, setAsking] = useState(false);
   return (
     <>
-      <Action label={label} look="quiet final" disabled={disabled} onClick={() => setAsking(true)} />
+      <Action label={label} look={look} disabled={disabled} onClick={() => setAsking(true)} />
       {isAsking && (
         <Dialog title={label} onClose={() => setAsking(false)}>
           <FinalWarning>{children}</FinalWarning>

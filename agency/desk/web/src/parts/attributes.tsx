@@ -57,7 +57,7 @@ export function Attributes({ type, of }: { type: string; of: Record<string, Json
                 <dt>{label}</dt>
                 <dd dir="auto" class={isCode(value) ? 'breakable' : undefined}>
                   {value}
-                  {in_english && <span lang="en" dir="ltr">{in_english}</span>}
+                  {in_english && in_english.toUpperCase() !== value.toUpperCase() && <span lang="en" dir="ltr">{in_english}</span>}
                 </dd>
               </div>
             ))}

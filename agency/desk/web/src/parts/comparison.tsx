@@ -4,7 +4,7 @@ import type { RecordView } from '../operations';
 import { day, t, word } from '../words';
 import { useWords } from './attributes';
 import { asRegistered, labelOf, OTHER_SCRIPT, shown, type Slot, slotsOf } from './catalogue';
-import { StatusTag } from './tag';
+import { StatusTag, Tag } from './tag';
 
 export interface Side {
   title: ComponentChildren;
@@ -22,7 +22,7 @@ export function sideOf(record: RecordView): Side {
       <a href={attestation === null ? undefined : `#records/${attestation}`}>
         {word('type', type)} <bdi class="breakable">{record.number_as_registered}</bdi>
       </a>{' '}
-      <StatusTag record={record} />
+      <StatusTag record={record} /> {office && record.restricted && <Tag colour="grey" text={t('act.restrict')} />}
       <span class="hint">
         {office && `\u2068${office.name}\u2069 · `}
         {t('standing.published', { day: day(record.published.slice(0, 10)) })}
@@ -37,10 +37,14 @@ function Place({ type, name, code }: { type: string; name: string; code: string 
 }
 
 function Value({ side: { type, attributes }, slot: { name, type: of } }: { side: Side; slot: Slot }) {
-  const value = attributes[name] || undefined;
+  const value = attributes[name];
   const isPlace = of === 'country' || name.endsWith('_subdivision');
-  return <bdi>{value && isPlace ? <Place type={type} name={name} code={value} /> : shown(type, name, value)}</bdi>;
+  if (!value) return <span class="aside">{t('differences.blank')}</span>;
+  return <bdi>{isPlace ? <Place type={type} name={name} code={value} /> : shown(type, name, value)}</bdi>;
 }
+
+// Parents tell namesakes apart, so they are shown even if only one type of record states them.
+const PARENT = /^(mother|father)_(family|given)_name/;
 
 const withoutAccents = (text: string) => text.normalize('NFD').replace(/[\u0300-\u036f]/g, '').toUpperCase();
 
@@ -52,8 +56,11 @@ export function Comparison({ sides, onlyDifferences }: { sides: [Side, Side]; on
     const [one = '', other = ''] = sides.map(({ attributes }) => attributes[name]);
     return isSameType ? one !== other : !!one && !!other && withoutAccents(one) !== withoutAccents(other);
   };
-  const isShown = ({ name }: Slot) => {
-    if (!isSameType && (name.startsWith('registration_') || !slotsOf(right.type).some((slot) => slot.name === name))) return false;
+  // Any two registrations have different numbers, and a blank contradicts nothing.
+  const contradicts = (name: string) => onlyDifferences || (!name.startsWith('registration_') && sides.every(({ attributes }) => attributes[name]));
+const isShown = ({ name }: Slot) => {
+    const isComparable = PARENT.test(name) || sides.every(({ type }) => slotsOf(type).some((slot) => slot.name === name));
+    if (!isSameType && (name.startsWith('registration_') || !isComparable)) return false;
     const original = name.replace(/_latin$/, '');
     const repeatsName = name !== original && sides.every(({ attributes }) => !attributes[name] || (attributes[original] && !OTHER_SCRIPT.test(attributes[original])));
     if (repeatsName && differs(name) === differs(original)) return false;
@@ -69,10 +76,10 @@ export function Comparison({ sides, onlyDifferences }: { sides: [Side, Side]; on
         </tr>
       </thead>
       <tbody>
-        {slotsOf(left.type)
+        {[...new Map(sides.flatMap(({ type }) => slotsOf(type).map((slot) => [slot.name, slot] as const))).values()]
           .filter(isShown)
           .map((slot) => (
-            <tr key={slot.name} class={differs(slot.name) ? 'differs' : undefined}>
+            <tr key={slot.name} class={differs(slot.name) ? (contradicts(slot.name) ? 'differs contradicts' : 'differs') : undefined}>
               <th scope="row">
                 {labelOf(slot.name)} {differs(slot.name) && !onlyDifferences && <span class="mark">{t('notices.differs')}</span>}
               </th>
@@ -96,7 +103,7 @@ export function Comparison({ sides, onlyDifferences }: { sides: [Side, Side]; on
 }
 
 /** Shows what a new version of a record changes. */
-export function Changes({ type, before, after }: { type: string; before: Side['attributes']; after: Side['attributes'] }) {
-  const [published, next] = [t('differences.before'), t('differences.after')];
+export function Changes({ type, before, after, isPast }: { type: string; before: Side['attributes']; after: Side['attributes']; isPast?: boolean }) {
+  const [published, next] = isPast ? [t('differences.earlier'), t('differences.now')] : [t('differences.before'), t('differences.after')];
   return <Comparison onlyDifferences sides={[{ title: published, type, attributes: before }, { title: next, type, attributes: after }]} />;
 }

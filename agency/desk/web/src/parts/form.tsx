@@ -93,7 +93,7 @@ export function TextEntry(props: EntryProps & { kind?: 'digits' | 'lines' }) {
       ) : kind === 'digits' ? (
         <input {...common} class="short" inputMode="numeric" onInput={(e) => onValue(typedDigits(e.currentTarget.value))} />
       ) : (
-        <input {...common} dir="auto" onInput={(e) => onValue(e.currentTarget.value)} />
+        <input {...common} dir="auto" maxLength={2000} onInput={(e) => onValue(e.currentTarget.value)} />
       )}
     </Entry>
   );

@@ -7,7 +7,7 @@ import { type Key, t, time, word } from '../words';
 import { agencyName } from './agencies';
 import { useAttempt } from './attempt';
 import { Attributes } from './attributes';
-import { whose } from './catalogue';
+import { labelOf, shown as valueText, typedIn, whose } from './catalogue';
 import { Comparison } from './comparison';
 import { TextEntry } from './form';
 import { Heading } from './heading';
@@ -85,16 +85,23 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
   return (
     <div aria-busy={busy}>
       <section>
-        <Heading of={id} dir="auto">
+        <p class="caption">{word('type', type)}</p>
+<Heading of={id} dir="auto">
           {nameIn(attributes)}
         </Heading>
         <p>
-          {word('type', type)} · <bdi>{sourceOf(shown)}</bdi> · {time(shown.time)}
+          {attributes?.death_date && `${labelOf('death_date')}: ${valueText(type, 'death_date', attributes.death_date)} · `}
+          <bdi>{sourceOf(shown)}</bdi> · {time(shown.time)}
         </p>
         {state !== 'new' && <p class="notice">{word('notices', `state_${state}`)}</p>}
         {shown.waits_at.length > 0 && <p>{waitsAt(shown)}</p>}
         {!shown.followed && <p class="notice">{t('notices.not_followed')}</p>}
-        {attributes && <Attributes type={type} of={attributes} />}
+        {attributes && (
+          <details open={records.length === 0}>
+            <summary>{t('records.values')}</summary>
+            <Attributes type={type} of={typedIn(type, attributes)} />
+          </details>
+        )}
         {shown.passport && (
           <p>
             {t('notices.passport')}: <bdi>{shown.passport}</bdi>
@@ -139,7 +146,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
       <div class="choices">
         {isValid && records.some((one) => !one.marked) && button('notices.confirm', () => setAsked('confirm'), '', chosen.length === 0)}
         {records.some((one) => one.marked) && button('notices.undo', () => setAsked('undo'))}
-        {shown.waits && button('notices.dismiss', () => attempt(() => callWithVault('notices dismiss', { notice: id }).then(() => onDone(t('notices.dismissed')))))}
+        {shown.waits && button('case.dismiss', () => attempt(() => callWithVault('notices dismiss', { notice: id }).then(() => onDone(t('notices.dismissed')))))}
         {shown.partner && attributes && button('notices.save', save)}
         {button('records.back', () => onDone())}
       </div>

@@ -11,6 +11,7 @@ import { RecordTable } from '../record/record';
 import { number, secondsSince, t, time } from '../words';
 
 const BACKUP_IS_OLD_SECONDS = 7 * 86_400;
+const isOld = (backup: string | null) => !backup || secondsSince(backup) >= BACKUP_IS_OLD_SECONDS;
 
 function Card({ title, children }: { title: string; children: ComponentChildren }) {
   return (
@@ -33,6 +34,7 @@ function Alarm({ says, detail, children }: { says: string; detail?: string; chil
 
 export function Alarms({ of, busy, onChange }: { of: OfficeAlerts; busy: boolean; onChange: (changes: RequestOf<'records waiting'>) => void }) {
   const { unsent, columns } = of;
+  const lacksBackup = of.has_vault && !of.on_server && isOld(of.last_backup);
   return (
     <>
       {(of.restoring || of.held.length > 0) && <Alarm says={t('start.undecided')} detail="symbolon records waiting" />}
@@ -43,7 +45,8 @@ export function Alarms({ of, busy, onChange }: { of: OfficeAlerts; busy: boolean
       ))}
       {of.lists_due && <Alarm says={t('start.lists_due')} detail="symbolon signer lists" />}
       {of.backup_failure && <Alarm says={t('start.backup_failed')} detail={of.backup_failure} />}
-      {of.undecided_count > 0 && <Undecided records={of.undecided} onDecided={() => onChange({})} />}
+      {lacksBackup && !of.backup_failure && <p class="notice brief">{t('start.backup_due')}</p>}
+{of.undecided_count > 0 && <Undecided records={of.undecided} onDecided={() => onChange({})} />}
       {unsent && (
         <Card title={t('start.unsent')}>
           <p>{t('start.unsent_why')}</p>
@@ -83,7 +86,7 @@ export function Reminders({ of: { expiring, has_vault, on_server, last_backup: m
       {has_vault && !on_server && (
         <Card title={t('start.backup')}>
           <p>{made ? time(made) : t('start.no_backup')}</p>
-          {(!made || secondsSince(made) >= BACKUP_IS_OLD_SECONDS) && <Alarm says={t('start.backup_how')} detail="symbolon records backup --out FILE" />}
+          {isOld(made) && <Alarm says={t('start.backup_how')} detail="symbolon records backup --out FILE" />}
         </Card>
       )}
     </>

@@ -18,7 +18,7 @@ import { type Key, t, time } from '../words';
 const DISMISSALS: Record<string, Key> = { duplicate: 'start.two_people', other_source: 'case.other_register', conflict: 'case.keep_values' };
 
 /** Compares the case's row, or else its record, with each of the other records. */
-function Evidence({ of: { row, record, against } }: { of: ShownCase }) {
+export function Evidence({ of: { row, record, against } }: { of: ShownCase }) {
   const held: Side[] = row ? [{ title: t('differences.after'), type: row.record_type, attributes: { ...row.attributes, [numberOf(row.record_type)]: row.number } }] : [];
   const [subject, ...others] = [...held, ...[record, against].flatMap((one) => (one ? [sideOf(one)] : []))];
   if (!subject) return null;
@@ -46,10 +46,11 @@ export function CaseTask({ id, onDone }: { id: number; onDone: (outcome: Outcome
   const isPair = reason === 'duplicate' && record && against;
   return (
     <section aria-busy={busy}>
-      <Heading dir="auto">{subject ? whose(subject.attributes) : t('case.title')}</Heading>
+      <p class="caption">{t(`queue.status.${reason === 'duplicate' ? reason : row ? 'held' : 'to_review'}`)}</p>
+<Heading dir="auto">{subject ? whose(subject.attributes) : t('case.title')}</Heading>
       <p class="hint breakable">
         {time(one.time)}
-        {one.origin && ` · \u2068${one.origin}\u2069`}
+        {one.origin && ` · ${t('case.origin', { origin: `\u2068${one.origin}\u2069` })}`}
       </p>
       {error && <Trouble error={error} />}
       <p class="notice">{row ? objectionsIn(one.evidence, !against) : sentenceOf(reason)}</p>
@@ -66,7 +67,7 @@ export function CaseTask({ id, onDone }: { id: number; onDone: (outcome: Outcome
           </FinalAction>
         )}
         {!one.can_accept && record && <Action label={t('start.open')} look="primary" onClick={() => goTo(`records/${record.attestation_number}`)} />}
-        <FinalAction label={t(DISMISSALS[reason] ?? 'case.dismiss')} disabled={busy} onClick={() => decide({ answer: 'dismiss' }, t('case.closed'))}>
+        <FinalAction label={t(DISMISSALS[reason] ?? (row ? 'case.refuse' : 'case.dismiss'))} look="quiet" disabled={busy} onClick={() => decide({ answer: 'dismiss' }, t('case.closed'))}>
           <p>{t('queue.dismiss_what')}</p>
         </FinalAction>
       </div>

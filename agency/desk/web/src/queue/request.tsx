@@ -2,6 +2,7 @@
 import { useState } from 'preact/hooks';
 import { call, type ReplyOf } from '../call';
 import { DeskError, type Json, newFile, read, saveAs } from '../desk';
+import type { ShownCase } from '../operations';
 import { Action, FinalWarning } from '../parts/actions';
 import { useLoad } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
@@ -20,8 +21,17 @@ import { isFinal } from '../record/change';
 import { valuesIn } from '../record/draft';
 import { Doubts } from '../record/form';
 import { type Key, number, readableName, t, time, word } from '../words';
+import { Evidence } from './case';
 
-type Request = ReplyOf<'clerk request'>;
+/** `conflict` is the case that the request would accept, if that replaces a record. */
+type Request = ReplyOf<'clerk request'> & { conflict?: ShownCase };
+
+async function loadRequest(id: number): Promise<Request> {
+  const asked = await call('clerk request', { request: id });
+  if (asked.operation !== 'records decide' || !asked.counts.correct) return asked;
+  // An approver of another office cannot open the case, and reads the request's own lines instead.
+  return { ...asked, conflict: await call('records case', { id: (asked.options as Json).id }).catch(() => undefined) };
+}
 
 const STAFF_CHANGES: Record<string, Key> = { add_clerk: 'staff.add', move_clerk: 'staff.move', set_passphrase: 'staff.reset' };
 export const actName = (act: string) => (STAFF_CHANGES[act] ? t(STAFF_CHANGES[act]) : word('act', act));
@@ -43,15 +53,17 @@ function inWords(line: string): string {
   if (name === 'lifts' || name === 'remains') return t(`cause.${name}`, { causes: causeNames(value.split(', ')) });
   if (name === 'the survivor will be suspended for') return t('cause.survivor', { causes: causeNames(value.split(', ')) });
   if (name === 'rows that are attested as revoked') return t('register.as_revoked', { count: value });
-  if (name) return `${name === 'restore' ? t('undo.restored') : word('act', name)}: ${readable(value)}`;
-  return line === 'restricted' ? t('records.restrict') : readable(line).replace(/^publication(?= \d)/, t('undo.title'));
+  if (name) return `${name === 'restore' ? t('undo.restored') : word('act', name)}: \u2068${readable(value)}\u2069`;
+  return line === 'restricted' ? t('records.restrict') : `\u2068${readable(line).replace(/^publication(?= \d)/, t('undo.title'))}\u2069`;
 }
 
 const isCorrection = ({ act, carries_out, records }: Request) => act === 'correct' && carries_out && records.length > 0;
 
+const overridesOf = ({ shown }: Request) => [...new Set(shown.filter((line) => line.startsWith(OVERRIDES)))].map((line) => line.slice(OVERRIDES.length));
+
 /** Returns the lines that no comparison shows. */
 function linesOf(asked: Request): string[] {
-  const isCompared = (line: string) => isCorrection(asked) || (asked.new_records.length === 1 && line.startsWith('+ ')) || (asked.survivor && /^(attestation \d|survivor:)/.test(line));
+  const isCompared = (line: string) => isCorrection(asked) || (asked.conflict && line.includes(' → ')) || (asked.new_records.length === 1 && line.startsWith('+ ')) || (asked.survivor && /^(attestation \d|survivor:)/.test(line));
   const options = Object.entries(asked.options ?? {}).filter(([name, value]) => value && String(value) && !SHOWN_OPTIONS.includes(name));
   return [
     ...asked.records.map((one) => `\u2068${whose(one.attributes)}\u2069 · ${word('type', one.record_type)} · \u2066${one.number_as_registered}\u2069`),
@@ -64,7 +76,8 @@ function linesOf(asked: Request): string[] {
 function Values({ asked }: { asked: Request }) {
   const { records, new_records: added, check, survivor } = asked;
   const valuesOf = ({ record_type: type, attributes }: (typeof added)[number]) => <Attributes type={type} of={typedIn(type, attributes)} />;
-  if (survivor) {
+  if (asked.conflict) return <Evidence of={asked.conflict} />;
+if (survivor) {
     const kept = sideOf(survivor);
     const stays = { ...kept, title: [t('duplicate.stays'), ': ', kept.title] };
     return <>{records.map((one) => <Comparison key={one.id} sides={[stays, { title: t('duplicate.goes'), type: one.record_type, attributes: asRegistered(one) }]} />)}</>;
@@ -75,7 +88,8 @@ function Values({ asked }: { asked: Request }) {
     return (
       <>
         <Changes type={type} before={attributes} after={after} />
-        {check && <Doubts type={type} check={check} attributes={after} />}
+        {check && <Doubts type={type} check={check} stated={overridesOf(asked)} attributes={after} />}
+        <Folded summary={t('records.values')} content={() => valuesOf(records[0])} />
       </>
     );
   }
@@ -84,19 +98,20 @@ function Values({ asked }: { asked: Request }) {
   if (added.length === 0) return records.length === 1 ? <Folded summary={t('records.values')} content={() => valuesOf(records[0])} /> : null;
   return (
     <>
-      {check && <Doubts type={added[0].record_type} check={check} attributes={{ ...check.attributes, ...added[0].attributes }} />}
+      {check && <Doubts type={added[0].record_type} check={check} stated={overridesOf(asked)} attributes={{ ...check.attributes, ...added[0].attributes }} />}
       {check?.against?.record_type !== added[0].record_type && valuesOf(added[0])}
     </>
   );
 }
 
 /** Carries out the caller's approved request. A certificate or an export is saved as a file. */
-async function finish({ request, act }: Request): Promise<Outcome> {
+async function finish({ request, act, survivor }: Request): Promise<Outcome> {
   const out = newFile(act === 'print' ? 'pdf' : 'json');
   const { ok, operation, result }: Json = await call('clerk finish', { request, out });
   if (!ok) throw new DeskError(whyOfField(result.refusals?.[0]?.reason));
   if (result.file) saveAs(await read(out), `${request}.${act === 'print' ? 'pdf' : result.as === 'credential' ? 'json' : 'txt'}`);
-  if (operation !== 'records add') return { said: t('approvals.done', { number: request }) };
+  if (operation === 'records decide' && !survivor && result.attestation_number !== null) return { said: t('new.done'), toPrint: result.attestation_number };
+if (operation !== 'records add') return { said: t('approvals.done', { number: request }) };
   return { said: `${t('new.done')}: \u2068${whose(result.attributes)}\u2069`, toPrint: result.attestation_number };
 }
 
@@ -111,7 +126,7 @@ function Consequence({ asked, isOwn, waits }: { asked: Request; isOwn: boolean; 
 }
 
 export function RequestTask({ id, me, onDone }: { id: number; me?: string; onDone: (outcome: Outcome) => void }) {
-  const { value: asked, busy, error, attempt } = useLoad(() => call('clerk request', { request: id }));
+  const { value: asked, busy, error, attempt } = useLoad(() => loadRequest(id));
   const [reason, setReason] = useState('');
   const [part, setPart] = useState<string>();
   if (!asked) return error ? <Trouble error={error} /> : <div aria-busy />;
@@ -121,7 +136,8 @@ export function RequestTask({ id, me, onDone }: { id: number; me?: string; onDon
   const people = [...asked.new_records, ...asked.records];
   const isAboutOne = people.length === 1 && asked.more_records === 0;
   const counts = Object.entries(asked.counts).map(([one, count]) => `${actName(one)}: ${number(count)}`);
-  const approve = async () => {
+  const look = isFinal(act) || overridesOf(asked).length > 0 ? 'danger' : 'primary';
+const approve = async () => {
     const { second_part: second } = await call('clerk approve', { request: id, yes: true });
     if (second) setPart(second);
     else onDone({ said: t(carriesOut ? 'approvals.done' : 'approvals.given', { number: id }) });
@@ -137,39 +153,39 @@ export function RequestTask({ id, me, onDone }: { id: number; me?: string; onDon
   }
   return (
     <section class="request" aria-busy={busy}>
-      <Heading>{isAboutOne ? `${actName(act)}: \u2068${whose(people[0].attributes)}\u2069` : STAFF_CHANGES[act] ? actName(act) : counts.join(' · ')}</Heading>
+      <Heading>{isAboutOne ? `${actName(asked.conflict ? 'correct' : act)}: \u2068${whose(people[0].attributes)}\u2069` : STAFF_CHANGES[act] ? actName(act) : counts.join(' · ')}</Heading>
       <p class="hint">
         {isAboutOne && `${word('type', people[0].record_type)} · `}
         {t('approvals.request', { number: id })} · <bdi>{asked.clerk}</bdi> · {time(asked.time)}
       </p>
       {error && <Trouble error={error} />}
-      {[...new Set(asked.shown.filter((line) => line.startsWith(OVERRIDES)))].map((line) => (
-        <p key={line} class="trouble">
-          <strong>{t('act.override')}:</strong> {objectionsIn(line.slice(OVERRIDES.length), !asked.check?.against)}
+      {overridesOf(asked).map((line) => (<p key={line} class="trouble">
+          <strong>{t('act.override')}:</strong> {objectionsIn(line, !asked.check?.against)}
         </p>
       ))}
       {asked.unlinked && <p class="notice">{t('records.unlinked')}</p>}
       <ul class="rows">
         {linesOf(asked).map((line, at) => (
-          <li key={at}>
-            <bdi>{line}</bdi>
-          </li>
+          <li key={at}>{line}</li>
         ))}
       </ul>
       <Values asked={asked} />
+      {asked.survivor?.may_change === false && <p class="notice">{t('duplicate.no_inheritance')}</p>}
+      {act === 'publish' && asked.counts.correct > 0 && <p class="notice">{t('records.correct_what')}</p>}
       <SayWhy ground={asked.ground} reason={asked.reason} />
       <Consequence asked={asked} isOwn={isOwn} waits={waits} />
+      <div class="choices ends">
+        {!waits && asked.may_finish && <Action label={t('approvals.finish')} look={look} disabled={busy} onClick={() => attempt(() => finish(asked).then(onDone))} />}
+        {waits && !isOwn && <Action label={t(carriesOut ? 'approvals.carry_out' : 'approvals.approve')} look={look} disabled={busy} onClick={() => attempt(approve)} />}
+        {isOwn && <Action label={t('approvals.take_back')} disabled={busy} onClick={() => attempt(reject)} />}
+      </div>
       {!isOwn && (
-        <div class="stack">
+        <div class="stack alternative">
           <label for="reason">{t('approvals.reason')}</label>
           <textarea id="reason" rows={2} maxLength={MOST_CHARACTERS} dir="auto" value={reason} onInput={(e) => setReason(e.currentTarget.value)} />
+          <Action label={t('approvals.reject')} disabled={busy} onClick={() => attempt(reject)} />
         </div>
       )}
-      <div class="choices ends">
-        {!waits && asked.may_finish && <Action label={t('approvals.finish')} look={isFinal(act) ? 'danger' : 'primary'} disabled={busy} onClick={() => attempt(() => finish(asked).then(onDone))} />}
-        {waits && !isOwn && <Action label={t(carriesOut ? 'approvals.carry_out' : 'approvals.approve')} look={isFinal(act) ? 'danger' : 'primary'} disabled={busy} onClick={() => attempt(approve)} />}
-        <Action label={t(isOwn ? 'approvals.take_back' : 'approvals.reject')} disabled={busy} onClick={() => attempt(reject)} />
-      </div>
       <Busy busy={busy} />
     </section>
   );

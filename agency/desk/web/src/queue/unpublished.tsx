@@ -12,7 +12,7 @@ import { SayWhy } from '../parts/why';
 import { STATUS_CHANGES } from '../record/change';
 import { addressOfDraft, callIn, newFormName } from '../record/draft';
 import { subjectOfNew } from '../record/fields';
-import { counted, type Key, number, t, time, whyOf } from '../words';
+import { counted, type Key, number, t, time, whyOf, word } from '../words';
 import { subjectOf } from './rows';
 
 const CONNECTORS = new Map<string, Key>([['serve', 'start.by.serve'], ['watched folder', 'start.by.watched_folder']]);
@@ -34,18 +34,24 @@ export function ReturnedTask({ row, onDone }: Props) {
   const editAgain = async () => {
     const form = change === 'add' ? newFormName() : `${change} ${attestation}`;
     await storeDraft(form, kept, change === 'add' ? subjectOfNew(kept.request) : { attestation });
-    await dismiss(`request-${row.id}`);
+    await dismiss(`returned-${row.id}`);
     finishAt(addressOfDraft(form, attestation));
   };
   return (
     <section aria-busy={busy}>
+      <p class="caption">{word('queue.status', row.status)}</p>
       <Heading dir="auto">{subjectOf(row)}</Heading>
+      {row.record_type && (
+        <p>
+          {word('type', row.record_type)} · <bdi class="breakable">{row.number}</bdi>
+        </p>
+      )}
       {error && <Trouble error={error} />}
       <p class="notice">{t(row.status === 'returned' ? 'start.returned' : 'start.lapsed', { request: row.id, time: time(row.time), clerk: `\u2068${kept.returned_by || '—'}\u2069` })}</p>
       <SayWhy reason={kept.returned_because} />
       <div class="choices">
         {hasForm && <Action label={t('start.edit_again')} look="primary" disabled={busy} onClick={() => attempt(editAgain)} />}
-        <Dismiss label={t('start.dismiss')} onYes={() => attempt(() => dismiss(`request-${row.id}`).then(onDone))} />
+        <Dismiss label={t('start.dismiss')} onYes={() => attempt(() => dismiss(`returned-${row.id}`).then(onDone))} />
       </div>
     </section>
   );

@@ -16,7 +16,7 @@ import { AskWhy, causeName, causeNames } from '../parts/why';
 import { t, word } from '../words';
 import { callIn, settingsOf, useDraft, type Values, valuesIn } from './draft';
 import { asTyped, attributesOf } from './fields';
-import { RecordForm } from './form';
+import { ApprovalNotice, RecordForm } from './form';
 import { causesOf, RecordHeading, type ShownRecord } from './record';
 
 export const STATUS_CHANGES = ['reissue', 'suspend', 'reinstate', 'revoke', 'erase', 'restrict', 'unrestrict'] as const;
@@ -89,6 +89,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
         <p>{t('records.correct_what')}</p>
         {record.suspended && <p>{t('records.stays_suspended')}</p>}
       </FinalWarning>
+      {about.user && <ApprovalNotice act="correct" />}
     </>
   );
   return (
@@ -142,7 +143,8 @@ export function StatusChange({ about, record, kept, change, onReplaced }: Props 
   const what = <p>{t(`records.${change}_what`)}</p>;
   return (
     <section aria-busy={busy}>
-      <RecordHeading record={record} />
+      <p class="caption">{word('records', change)}</p>
+<RecordHeading record={record} />
       {error && <Trouble error={error} />}
       {isFinal(change) ? <FinalWarning>{what}</FinalWarning> : !choosesCause && what}
       {choosesCause && <ChooseCause causes={causes} cause={lifted} onCause={(chosen) => draft.change(splitCause(chosen))} />}
@@ -152,7 +154,8 @@ export function StatusChange({ about, record, kept, change, onReplaced }: Props 
       {(about.user || change === 'suspend' || change === 'revoke') && <AskWhy why={draft.why} onChange={(why) => draft.change({}, why)} />}
       {change === 'suspend' && <TextEntry id="reference" label={t('cause.reference')} value={reference} onValue={(typed) => draft.change({ reference: typed })} />}
       {change === 'suspend' && causes.includes(`${draft.why.ground || 'no_ground'}\n${reference.trim()}`.trim()) && <p class="notice">{t('cause.stands')}</p>}
-      <div class="choices ends">
+      {about.user && <ApprovalNotice act={change} />}
+<div class="choices ends">
         <Action label={t(choosesCause ? 'cause.lift' : `records.${change}_yes`)} look={isFinal(change) ? 'danger' : 'primary'} disabled={busy || (choosesCause && !lifted)} onClick={() => attempt(send)} />
         <Action label={t('records.back')} onClick={() => finishAt(`records/${attestation}`)} />
       </div>

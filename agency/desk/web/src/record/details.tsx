@@ -72,7 +72,9 @@ function Remarks({ record, drafts, reload }: Omit<Props, 'about'>) {
       {record.status === 'unknown' && <p class="notice">{t('records.offline')}</p>}
       {!record.may_change && <p class="notice">{t('trouble.other_office')}</p>}
       {record.office && record.restricted && <p class="notice">{t('records.restricted')}</p>}
-      {record.deceased && <p class="notice">{t('records.deceased')}</p>}
+      {statusOf(record) === 'suspended' && !record.deceased && <p class="notice">{t('records.no_print')}</p>}
+{record.ground && <p class="inset">{`${t('log.ground')}: ${word('ground', record.ground)}`}</p>}
+{record.deceased && <p class="notice">{t('records.deceased')}</p>}
       {record.filed_as && <p class="ends">{t('records.filed_as', { number: `\u2066${record.filed_as}\u2069` })}</p>}
       {record.requests?.map(({ request, clerk, act }) => (
         <p key={request} class="notice">
@@ -95,7 +97,7 @@ function Remarks({ record, drafts, reload }: Omit<Props, 'about'>) {
 function Causes({ record }: { record: ShownRecord }) {
   const columns = [
     { title: t('cause.cause'), cell: ([cause]: string[]) => causeName(cause) },
-    { title: t('cause.source'), cell: ([, source]: string[]) => <bdi class="breakable">{source ? sourceName(source) : '—'}</bdi> },
+    { title: t('cause.source'), cell: ([cause, source]: string[]) => <bdi class="breakable">{source ? sourceName(source) : cause === 'death' ? t('menu.notices') : '—'}</bdi> },
   ];
   return (
     <section>

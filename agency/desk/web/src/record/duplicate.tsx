@@ -20,7 +20,7 @@ export function KeepOne({ pair: [one, other], busy, onKeep }: { pair: RecordView
     action: revoked.may_change ? (
       <FinalAction label={t('duplicate.keep')} yes={t('duplicate.yes')} disabled={busy || kept.standing !== 'published'} onClick={() => onKeep(kept, revoked)}>
         <p>{t('duplicate.what', numbersOf(kept, revoked))}</p>
-        {(revoked.suspended || revoked.restricted) && <p>{t('duplicate.inherits')}</p>}
+        {(revoked.suspended || revoked.restricted) && <p>{t(kept.may_change ? 'duplicate.inherits' : 'duplicate.no_inheritance')}</p>}
       </FinalAction>
     ) : (
       <span class="hint">{t('duplicate.other_office')}</span>

@@ -3,7 +3,7 @@ import type { ComponentChildren } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { FormCheck, RecordProblem } from '../operations';
 import { Action, FinalAction } from '../parts/actions';
-import { useAttempt } from '../parts/attempt';
+import { useAttempt, useLoad } from '../parts/attempt';
 import { Busy } from '../parts/busy';
 import { labelOf, numberOf } from '../parts/catalogue';
 import { Comparison, sideOf } from '../parts/comparison';
@@ -11,6 +11,8 @@ import { ErrorSummary, type Mistake, Tick, whyOfField } from '../parts/form';
 import { Heading } from '../parts/heading';
 import { objectionsIn } from '../parts/objections';
 import { Trouble } from '../parts/trouble';
+import { callIfUnlocked } from '../parts/vault';
+import { causeNames } from '../parts/why';
 import { t } from '../words';
 import type { Values } from './draft';
 import { fieldsOf, RecordFields } from './fields';
@@ -25,18 +27,31 @@ function mistakesOf(type: string, problems: RecordProblem[]): Mistake[] {
   return all.sort((a, b) => names.indexOf(a.id) - names.indexOf(b.id));
 }
 
+/** Tells the clerk beforehand if every such act needs a second clerk. */
+export function ApprovalNotice({ act }: { act: string }) {
+  const { value } = useLoad(() => callIfUnlocked('tasks counts', {}));
+  return value?.needs_approval.includes(act) ? <p class="inset">{t('approvals.needed')}</p> : null;
+}
+
+interface DoubtsProps {
+  type: string;
+  check: FormCheck;
+  attributes: Values;
+  /** The page states these objections already. */
+  stated?: string[];
+}
 /** Shows what speaks against a record. Its author and its approver see the same. */
-export function Doubts({ type, check: { objections, against, warnings }, attributes }: { type: string; check: FormCheck; attributes: Values }) {
+export function Doubts({ type, check: { objections, against, warnings, grounds }, attributes, stated = [] }: DoubtsProps) {
   const others = mistakesOf(type, warnings.filter(({ reason }) => !objections || reason !== 'person_was_revoked'));
   return (
     <>
-      {(objections || against) && (
-        <div class="notice">
+      {(objections ? !stated.includes(objections) : against) && (<div class="notice">
           <h2>{t(objections ? 'held.title' : 'register.twice')}</h2>
           <p>{objections ? objectionsIn(objections, !against) : t('new.twice', { number: `\u2066${against!.number_as_registered}\u2069` })}</p>
         </div>
       )}
-      {against && <Comparison sides={[sideOf(against), { title: t('differences.after'), type, attributes }]} />}
+      {!!grounds?.length && <p class="ends">{`${t('log.ground')}: ${causeNames(grounds)}`}</p>}
+{against && <Comparison sides={[sideOf(against), { title: t('differences.after'), type, attributes }]} />}
       {others.length > 0 && (
         <div class="notice">
           <h2>{t('register.warnings')}</h2>

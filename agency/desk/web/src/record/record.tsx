@@ -35,7 +35,8 @@ export function RecordHeading({ record }: { record: ShownRecord }) {
         <bdi dir="ltr" class="breakable">
           {record.number_as_registered}
         </bdi>
-        {record.office && ` · \u2068${record.office.name}\u2069`}
+        {record.attributes.birth_date && ` · ${t('search.born')}: ${shown(record.record_type, 'birth_date', record.attributes.birth_date)}`}
+{record.office && ` · \u2068${record.office.name}\u2069`}
       </p>
     </>
   );
