@@ -321,7 +321,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     for (const status of ['to_compare', 'held', 'duplicate']) {
       await ana.task(status);
       if (status === 'to_compare') assert.match(await ana.text(), /Boonmee/, 'the parents tell namesakes apart');
-await look(status);
+      await look(status);
     }
     await press('duplicate.keep');
     await look('keep');

@@ -227,11 +227,12 @@ class People(unittest.TestCase):
         self.change('revoke', duplicate, '--survivor', survivor)
         self.net.profile(self.agency, 'registrar').with_name('records.vault').unlink()
         self.must('records', 'restore', *backup)
-        self.must('records', 'waiting', '--revoke-lost', '--yes')
+        for hold in self.must('records', 'waiting', '--revoke-lost', '--yes')['held']:
+            self.must('records', 'waiting', '--dismiss', hold['item'], '--yes')
         self.change('revoke', duplicate, '--survivor', survivor)
         for birth, is_forged in ((births['suspend'], True), (cleared, False)):
             self.assertEqual('fraud' in self.must('records', 'show', '--attestation', birth)['causes'], is_forged)
-for name, number in people.values():
+        for name, number in people.values():
             self.assertEqual(self.problems(CARD, name, '--check', personal_number=number), WAITS, name)
 
     def test_a_valid_record_in_another_spelling_is_listed_as_a_duplicate(self):

@@ -106,7 +106,7 @@ class Records(unittest.TestCase):
                                 (('records', 'suspend', '980000000007', '--yes'), "a clerk's decision without a ground")):
             self.assertIn(advice, at_terminal('', *command, '--profile', self.registrar)[1])
 
-def test_a_corrected_export_replaces_what_was_published(self):
+    def test_a_corrected_export_replaces_what_was_published(self):
         old = self.net.present(ISSUER, '980000000001')
         table = self.csv.read_text()
         self.csv.write_text(table.replace('980000000001', '0980000000001'))

@@ -105,7 +105,7 @@ absl::Status TableNumbering::ReviewErased(const ImportedRow& row, Comparison& fo
   }
   if (!*has_published_records_ || options_.decision == ledger::Status::kRevoked) {
     const std::optional<RecordId> erased = found.newest;
-found = DoubtOfErased();
+    found = DoubtOfErased();
     found.ended_with_number = erased;
   } else if (erased_.size() < kMaxShown) {
     erased_[row.line] = row.key;

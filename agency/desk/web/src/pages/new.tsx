@@ -86,7 +86,7 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
     if (checked.against?.restricted && about.user?.office && draft.request.restricted === undefined) draft.change({ restricted: true });
     return checked;
   };
-const yearsFor = (checked: Added) => typedYears ?? String(checked.keep_years || '');
+  const yearsFor = (checked: Added) => typedYears ?? String(checked.keep_years || '');
   const endingAfter = async (error: DeskError, checked: Added): Promise<Ending> => {
     if (error.reason === 'approval_needed') return 'asked';
     if (!isAway(error) || ['database_unavailable', 'vault_behind'].includes(error.reason)) throw error;

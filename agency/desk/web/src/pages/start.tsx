@@ -104,7 +104,7 @@ function Task({ kind, id, me }: { kind: string; id: number; me?: string }) {
   const [address] = useState(location.hash);
   const onDone = (outcome?: Outcome) => void (location.hash === address && finishAt(lastQueue, outcome));
   if (busy) return <div aria-busy />;
-if (row?.refused) return <RefusedTask row={row} onDone={onDone} />;
+  if (row?.refused) return <RefusedTask row={row} onDone={onDone} />;
   if (row && ['returned', 'lapsed'].includes(row.status)) return <ReturnedTask row={row} onDone={onDone} />;
   if (kind === 'approval') return <RequestTask id={id} me={me} onDone={onDone} />;
   if (kind === 'notice') return <NoticeView id={id} onDone={(said) => onDone(said ? { said } : undefined)} />;

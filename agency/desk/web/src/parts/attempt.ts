@@ -12,7 +12,7 @@ export function useAttempt(startsBusy = false) {
     if (target.tagName === 'SECTION') target.tabIndex = -1;
     target.focus({ preventScroll: true });
   }, [busy]);
-const attempt = async (work: () => Promise<void>) => {
+  const attempt = async (work: () => Promise<void>) => {
     const button = document.activeElement?.closest('button');
     focused.current = button ? [button, button.closest('section')] : [];
     setBusy(true);

@@ -58,7 +58,7 @@ export function Comparison({ sides, onlyDifferences }: { sides: [Side, Side]; on
   };
   // Any two registrations have different numbers, and a blank contradicts nothing.
   const contradicts = (name: string) => onlyDifferences || (!name.startsWith('registration_') && sides.every(({ attributes }) => attributes[name]));
-const isShown = ({ name }: Slot) => {
+  const isShown = ({ name }: Slot) => {
     const isComparable = PARENT.test(name) || sides.every(({ type }) => slotsOf(type).some((slot) => slot.name === name));
     if (!isSameType && (name.startsWith('registration_') || !isComparable)) return false;
     const original = name.replace(/_latin$/, '');

@@ -86,7 +86,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
     <div aria-busy={busy}>
       <section>
         <p class="caption">{word('type', type)}</p>
-<Heading of={id} dir="auto">
+        <Heading of={id} dir="auto">
           {nameIn(attributes)}
         </Heading>
         <p>

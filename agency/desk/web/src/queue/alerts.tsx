@@ -46,7 +46,7 @@ export function Alarms({ of, busy, onChange }: { of: OfficeAlerts; busy: boolean
       {of.lists_due && <Alarm says={t('start.lists_due')} detail="symbolon signer lists" />}
       {of.backup_failure && <Alarm says={t('start.backup_failed')} detail={of.backup_failure} />}
       {lacksBackup && !of.backup_failure && <p class="notice brief">{t('start.backup_due')}</p>}
-{of.undecided_count > 0 && <Undecided records={of.undecided} onDecided={() => onChange({})} />}
+      {of.undecided_count > 0 && <Undecided records={of.undecided} onDecided={() => onChange({})} />}
       {unsent && (
         <Card title={t('start.unsent')}>
           <p>{t('start.unsent_why')}</p>

@@ -47,7 +47,7 @@ export function CaseTask({ id, onDone }: { id: number; onDone: (outcome: Outcome
   return (
     <section aria-busy={busy}>
       <p class="caption">{t(`queue.status.${reason === 'duplicate' ? reason : row ? 'held' : 'to_review'}`)}</p>
-<Heading dir="auto">{subject ? whose(subject.attributes) : t('case.title')}</Heading>
+      <Heading dir="auto">{subject ? whose(subject.attributes) : t('case.title')}</Heading>
       <p class="hint breakable">
         {time(one.time)}
         {one.origin && ` · ${t('case.origin', { origin: `\u2068${one.origin}\u2069` })}`}

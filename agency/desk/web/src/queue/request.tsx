@@ -77,7 +77,7 @@ function Values({ asked }: { asked: Request }) {
   const { records, new_records: added, check, survivor } = asked;
   const valuesOf = ({ record_type: type, attributes }: (typeof added)[number]) => <Attributes type={type} of={typedIn(type, attributes)} />;
   if (asked.conflict) return <Evidence of={asked.conflict} />;
-if (survivor) {
+  if (survivor) {
     const kept = sideOf(survivor);
     const stays = { ...kept, title: [t('duplicate.stays'), ': ', kept.title] };
     return <>{records.map((one) => <Comparison key={one.id} sides={[stays, { title: t('duplicate.goes'), type: one.record_type, attributes: asRegistered(one) }]} />)}</>;
@@ -111,7 +111,7 @@ async function finish({ request, act, survivor }: Request): Promise<Outcome> {
   if (!ok) throw new DeskError(whyOfField(result.refusals?.[0]?.reason));
   if (result.file) saveAs(await read(out), `${request}.${act === 'print' ? 'pdf' : result.as === 'credential' ? 'json' : 'txt'}`);
   if (operation === 'records decide' && !survivor && result.attestation_number !== null) return { said: t('new.done'), toPrint: result.attestation_number };
-if (operation !== 'records add') return { said: t('approvals.done', { number: request }) };
+  if (operation !== 'records add') return { said: t('approvals.done', { number: request }) };
   return { said: `${t('new.done')}: \u2068${whose(result.attributes)}\u2069`, toPrint: result.attestation_number };
 }
 
@@ -137,7 +137,7 @@ export function RequestTask({ id, me, onDone }: { id: number; me?: string; onDon
   const isAboutOne = people.length === 1 && asked.more_records === 0;
   const counts = Object.entries(asked.counts).map(([one, count]) => `${actName(one)}: ${number(count)}`);
   const look = isFinal(act) || overridesOf(asked).length > 0 ? 'danger' : 'primary';
-const approve = async () => {
+  const approve = async () => {
     const { second_part: second } = await call('clerk approve', { request: id, yes: true });
     if (second) setPart(second);
     else onDone({ said: t(carriesOut ? 'approvals.done' : 'approvals.given', { number: id }) });
@@ -159,7 +159,8 @@ const approve = async () => {
         {t('approvals.request', { number: id })} · <bdi>{asked.clerk}</bdi> · {time(asked.time)}
       </p>
       {error && <Trouble error={error} />}
-      {overridesOf(asked).map((line) => (<p key={line} class="trouble">
+      {overridesOf(asked).map((line) => (
+        <p key={line} class="trouble">
           <strong>{t('act.override')}:</strong> {objectionsIn(line, !asked.check?.against)}
         </p>
       ))}

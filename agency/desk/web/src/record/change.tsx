@@ -144,7 +144,7 @@ export function StatusChange({ about, record, kept, change, onReplaced }: Props 
   return (
     <section aria-busy={busy}>
       <p class="caption">{word('records', change)}</p>
-<RecordHeading record={record} />
+      <RecordHeading record={record} />
       {error && <Trouble error={error} />}
       {isFinal(change) ? <FinalWarning>{what}</FinalWarning> : !choosesCause && what}
       {choosesCause && <ChooseCause causes={causes} cause={lifted} onCause={(chosen) => draft.change(splitCause(chosen))} />}
@@ -155,7 +155,7 @@ export function StatusChange({ about, record, kept, change, onReplaced }: Props 
       {change === 'suspend' && <TextEntry id="reference" label={t('cause.reference')} value={reference} onValue={(typed) => draft.change({ reference: typed })} />}
       {change === 'suspend' && causes.includes(`${draft.why.ground || 'no_ground'}\n${reference.trim()}`.trim()) && <p class="notice">{t('cause.stands')}</p>}
       {about.user && <ApprovalNotice act={change} />}
-<div class="choices ends">
+      <div class="choices ends">
         <Action label={t(choosesCause ? 'cause.lift' : `records.${change}_yes`)} look={isFinal(change) ? 'danger' : 'primary'} disabled={busy || (choosesCause && !lifted)} onClick={() => attempt(send)} />
         <Action label={t('records.back')} onClick={() => finishAt(`records/${attestation}`)} />
       </div>

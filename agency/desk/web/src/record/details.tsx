@@ -73,8 +73,8 @@ function Remarks({ record, drafts, reload }: Omit<Props, 'about'>) {
       {!record.may_change && <p class="notice">{t('trouble.other_office')}</p>}
       {record.office && record.restricted && <p class="notice">{t('records.restricted')}</p>}
       {statusOf(record) === 'suspended' && !record.deceased && <p class="notice">{t('records.no_print')}</p>}
-{record.ground && <p class="inset">{`${t('log.ground')}: ${word('ground', record.ground)}`}</p>}
-{record.deceased && <p class="notice">{t('records.deceased')}</p>}
+      {record.ground && <p class="inset">{`${t('log.ground')}: ${word('ground', record.ground)}`}</p>}
+      {record.deceased && <p class="notice">{t('records.deceased')}</p>}
       {record.filed_as && <p class="ends">{t('records.filed_as', { number: `\u2066${record.filed_as}\u2069` })}</p>}
       {record.requests?.map(({ request, clerk, act }) => (
         <p key={request} class="notice">

@@ -45,13 +45,14 @@ export function Doubts({ type, check: { objections, against, warnings, grounds }
   const others = mistakesOf(type, warnings.filter(({ reason }) => !objections || reason !== 'person_was_revoked'));
   return (
     <>
-      {(objections ? !stated.includes(objections) : against) && (<div class="notice">
+      {(objections ? !stated.includes(objections) : against) && (
+        <div class="notice">
           <h2>{t(objections ? 'held.title' : 'register.twice')}</h2>
           <p>{objections ? objectionsIn(objections, !against) : t('new.twice', { number: `\u2066${against!.number_as_registered}\u2069` })}</p>
         </div>
       )}
       {!!grounds?.length && <p class="ends">{`${t('log.ground')}: ${causeNames(grounds)}`}</p>}
-{against && <Comparison sides={[sideOf(against), { title: t('differences.after'), type, attributes }]} />}
+      {against && <Comparison sides={[sideOf(against), { title: t('differences.after'), type, attributes }]} />}
       {others.length > 0 && (
         <div class="notice">
           <h2>{t('register.warnings')}</h2>

@@ -36,7 +36,7 @@ export function RecordHeading({ record }: { record: ShownRecord }) {
           {record.number_as_registered}
         </bdi>
         {record.attributes.birth_date && ` · ${t('search.born')}: ${shown(record.record_type, 'birth_date', record.attributes.birth_date)}`}
-{record.office && ` · \u2068${record.office.name}\u2069`}
+        {record.office && ` · \u2068${record.office.name}\u2069`}
       </p>
     </>
   );
