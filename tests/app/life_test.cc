@@ -348,9 +348,12 @@ TEST_F(Life, NoCaseShowsAnAdoptionToAnotherOffice) {
   Export(birth_.Again());
   vault_->Do(CorrectRecord{The(birth_), {"family_name=Adoptive"}, {}, true});
   EXPECT_FALSE(Do(Form(birth_.Passport().With({{"birth_registration_number", birth_.number()}}))).ok);
-  const ShownCase one = OnlyCase("rests_on_fraud");
-  EXPECT_FALSE(one.against.has_value());
-  EXPECT_EQ(one.evidence, one.reason);
+  const std::vector<ShownCase> held = Do(ListCases()).cases;
+  EXPECT_EQ(held.size(), 2U);
+  for (const ShownCase& one : held) {
+    EXPECT_FALSE(one.against.has_value());
+    EXPECT_EQ(one.evidence, one.reason);
+  }
 }
 
 TEST_F(Life, AHeldSuspensionOutlastsTheErasureOfWhatHasHeldIt) {

@@ -102,6 +102,13 @@ TEST_F(LifeWithSources, ASourceWithdrawsItsSuspensionWhileTheRecordIsRevoked) {
   EXPECT_EQ(Status(birth_), "valid");
 }
 
+TEST_F(LifeWithSources, AnUndoHoldsARecordWhoseCopyAnEarlierTableHasRevoked) {
+  const Paper copy = Add(Add(birth_).Again());
+  From("Town", copy, "revoked");
+  Undo(Do(PublishTable{Table({birth_, copy}, "revoked", "status", "Town")}).publication.value());
+  EXPECT_EQ(Status(birth_), "revoked");
+}
+
 TEST_F(LifeWithSources, AConflictWaitsUntilItsSourceTakesItBack) {
   CorrectByHand();
   From("Town", BornIn("Nan"));

@@ -87,7 +87,7 @@ longTest('a new record waits for a second clerk, and a request follows its recor
   await page.getByLabel('Number in the register').fill('N-1');
   await button(page, 'Continue').click();
   await page.getByLabel('Legal retention period').fill('100');
-  await button(page, 'Register and print the certificate').click();
+  await button(page, 'Ask for approval').click();
   await page.getByText('A second clerk must approve this record').waitFor();
   assert.throws(() => symbolon('records', 'show', 'N-1', '--profile', profile));
 

@@ -55,7 +55,7 @@ test('names in the work queue are one logged view, and the counts in the menu ar
   await goTo(page, 'Find a record');
   assert.throws(() => office('records', 'revoke', 'N-2', '--yes', '--clerk', 'ben', '--clerk-passphrase-file', passphraseFile), { stdout: /approval_needed/ });
   await page.locator('main').evaluate(() => dispatchEvent(new Event('focus')));
-  assert.match(await page.getByRole('navigation').innerText(), /Work queue 4[^]*Approvals 1/);
+  assert.match(await page.getByRole('navigation').innerText(), /Work queue\s4[^]*Approvals\s1/);
   assert.equal(loggedViews(), before + 1);
 });
 

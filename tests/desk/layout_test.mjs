@@ -220,7 +220,7 @@ async function logIn({ page, field, press }, name, passphrase = passphraseOf(nam
   await field('login.name').fill(name);
   await field('login.passphrase').fill(passphrase);
   await press('login.title');
-  await page.locator('.user, [role=alert]').first().waitFor();
+  await page.locator('.user, [role=alert]').first().waitFor({ state: 'attached' });
 }
 
 for (const language of ['en', 'ar']) {

@@ -44,7 +44,7 @@ test('a child without papers is found as the officer hears the name', async () =
   network.publish('BGD-ORG', 'births_bgd');
   await page.reload();
   await type(page, MOHAMMED);
-  await page.getByText(/^This asks Office of the Registrar General/).click();
+  await page.getByText(/^Searches Office of the Registrar General/).click();
   await checkAccess(page);
   await page.getByRole('checkbox', { name: /Thailand/ }).check();
   await search(page);
@@ -222,7 +222,7 @@ test('the desk that asked most stands out, and nobody can remove that', async ()
   const first = page.getByRole('row').nth(1);
   assert.match(await first.textContent(), /Immigration Department.*270.*Visa.*name and date of birth/);
   await page.getByRole('img', { name: 'Immigration Department: Limit: 1,000 a day · Most on one day: 270' }).locator('canvas').waitFor();
-  await page.locator('.unusual').getByText('Immigration Department sent an unusual number of queries (Visa): 270 answered, 0 refused.').waitFor();
+  await page.locator('.unusual').getByText('Immigration Department (Vietnam) sent an unusual number of queries (Visa): 270 answered, 0 refused.').waitFor();
   await page.getByText('Day by day').first().click();
   await page.getByRole('row', { name: /270 unusual 0$/ }).waitFor();
   await checkAccess(page);

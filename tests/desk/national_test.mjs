@@ -164,12 +164,12 @@ test('a record stays hidden through its approval, and keeps each cause of a susp
   assert.equal(await page.getByLabel('Legal retention period').inputValue(), '');
   await page.getByLabel('Legal retention period').fill('70');
   await page.getByLabel('Hide from other offices').check();
-  await press(page, 'Register and print the certificate');
+  await press(page, 'Ask for approval');
   await says(page, /A second clerk must approve/);
   const colleague = await logIn('clerk-100');
   await colleague.getByRole('link', { name: 'Approvals' }).click();
   await press(colleague, 'Review: Jaidee');
-  await says(colleague, /erases it: 70\s+Hide from other offices/);
+  await says(colleague, /in years: 70\s+Hide from other offices/);
   await press(colleague, 'Approve');
   await says(colleague, /approved/);
   await page.getByRole('link', { name: 'Work queue' }).click();

@@ -75,8 +75,8 @@ test('a proposal is shown in words, and is handed in when enough stewards have s
   const page = await open(desk.address);
   const drop = () => page.getByLabel('Open a proposal').setInputFiles(proposal);
   await drop();
-  await heading(page, `The node ${name} of ${nameOf('BGD-ORG')} moves to ${moved}.`);
-  await page.getByText(`Signed by the stewards of ${nameOf('THA-DOPA')}. 2 more must sign.`).waitFor();
+  await heading(page, `The node ${name} of ${nameOf('BGD-ORG')} (Bangladesh) moves to ${moved}.`);
+  await page.getByText(`Signed by the stewards of ${nameOf('THA-DOPA')} (Thailand). 2 more must sign.`).waitFor();
   await page.getByText('symbolon member sign move.proposal').waitFor();
   assert.equal(await page.getByRole('button', { name: 'Submit' }).count(), 0);
   await checkAccess(page);
@@ -108,6 +108,7 @@ test('no steward signs at a desk that others reach, and the health check names a
   network.kill('UNHCR-REG');
   await page.getByRole('link', { name: 'Health check' }).click();
   await page.getByText('Something needs attention').waitFor();
+  await page.getByText('Technical details').first().click();
   assert.match(await page.locator('main').innerText(), /UNHCR-REG-1/);
   await checkLayout(page);
 });

@@ -76,7 +76,7 @@ test('a citizen of Viet Nam dies in Thailand, and his passport is refused in the
   assert.equal(await home.getByRole('checkbox').count(), 1);
   await checkAccess(home);
   await checkLayout(home);
-  await home.getByRole('row', { name: /Date of birth.*—.*1978/ }).waitFor();
+  await home.getByRole('row', { name: /Date of birth.*Not recorded.*1978/ }).waitFor();
   await press(home, 'Suspend the ticked records');
   await home.getByRole('listitem').getByText('Matched by name only').waitFor();
   await press(home, 'Yes, suspend them');

@@ -166,7 +166,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await press('records.go_on');
     await page.fill('#years', '2');
     await says('approvals.needed');
-    await press('new.yes');
+    await press('staff.ask');
     await says('new.asked');
 
     await ben.task('to_approve');
@@ -182,7 +182,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     assert.deepEqual(office('records', 'waiting', '--office=D').refused, [], 'the draft has replaced the rejected values');
     await press('records.go_on');
     await page.fill('#years', '100');
-    await press('new.yes');
+    await press('staff.ask');
     await ben.task('to_approve');
     await ben.press('approvals.approve');
     await ana.task('approved');
@@ -212,7 +212,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     const submitTicked = async () => {
       await ana.press('records.go_on');
       assert(await ana.field('records.unlinked').isChecked());
-      await ana.press('records.correct_yes');
+      await ana.press('staff.ask');
     };
     await submitTicked();
     await ben.task('to_approve');
@@ -311,7 +311,7 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
       await clerk.look(view);
     };
     await seesFraud(ana, 'held-form');
-    await press('new.yes');
+    await press('staff.ask');
     await ben.task('to_approve');
     await seesFraud(ben, 'override');
 

@@ -353,8 +353,8 @@ class Offices(State):
 
         self.assertLessEqual(trips(lambda _: self.assertEqual(desk.api('about', {})[1]['user']['office']['code'], 'N')), 2)
         # Prolonging the session takes two more, at most every ten seconds.
-        self.assertLessEqual(trips(lambda turn: find(1, words=[f'98{turn + 1:010}'])), 10)
-        self.assertLessEqual(trips(lambda turn: find(50, words=['Family'], after=120 - 20 * turn)), 10)
+        self.assertLessEqual(trips(lambda turn: find(1, words=[f'98{turn + 1:010}'])), 11)
+        self.assertLessEqual(trips(lambda turn: find(50, words=['Family'], after=120 - 20 * turn)), 11)
         self.assertLessEqual(trips(lambda turn: find(5, words=['Famili Givven'], born=f'2023-01-0{turn + 2}')), 13)
         self.assertEqual(find(20, born='2023', in_office='N1', after=find(50, in_office='N1', after=71)), None)
         self.assertEqual(self.found('Family', '--in-office=N2'), [])

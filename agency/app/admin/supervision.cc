@@ -36,12 +36,13 @@ absl::StatusOr<std::vector<office::OfficeEntry>> OfficesWithin(office::Vault& va
 }
 
 absl::StatusOr<std::map<office::OfficeId, office::Workload>> TotalsOfOffices(
-    office::Vault& vault, const std::vector<office::OfficeEntry>& offices, uint64_t first_day) {
+    office::Vault& vault, const std::vector<office::OfficeEntry>& offices, uint64_t first_day, bool adds_up) {
   std::vector<office::OfficeId> ids;
   std::map<office::OfficeId, office::OfficeId> parents;
   for (const office::OfficeEntry& one : offices) parents[ids.emplace_back(one.id)] = one.parent;
   ASSIGN_OR_RETURN(const auto own, office::CountWorkloads(vault, ids, first_day, kOverviewDays));
   std::map<office::OfficeId, office::Workload> totals = own;
+  if (!adds_up) return totals;
   for (const auto& [id, workload] : own) {
     for (office::OfficeId above = id; above != ids[0];) {
       above = parents.at(above);
@@ -91,7 +92,7 @@ absl::StatusOr<ShowOverview::Reply> ShowOverview::Run(Context& context) const {
     return absl::AsciiStrToLower(text).find(sought) != std::string::npos;
   };
   RETURN_IF_ERROR(CatchUpNotices(context).status());
-  ASSIGN_OR_RETURN(auto totals, TotalsOfOffices(vault, offices, first_day));
+  ASSIGN_OR_RETURN(auto totals, TotalsOfOffices(vault, offices, first_day, by_backlog));
   std::map<office::OfficeId, std::string> codes;
   for (const office::OfficeEntry& one : offices) codes[one.id] = one.code;
   for (const office::OfficeEntry& one : offices) {

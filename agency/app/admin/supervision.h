@@ -24,7 +24,7 @@ struct ListOfficeNames {
 };
 
 // Returns the offices of the jurisdiction, ten at a time: the caller's own first, and the others by their codes.
-// The counts of an office include those of all offices below it.
+// With `by_backlog`, the counts of an office include those of all offices below it.
 struct ShowOverview {
   static constexpr Policy kPolicy{"clerk overview", Right::kSupervise, Audit::kNone};
   // Lists only the offices whose code or name, or the name of one of whose clerks, contains this text.

@@ -67,6 +67,8 @@ void AddSupervision(CLI::App& clerk, Context& context) {
   overview.command->add_option("--search", overview.request.search,
                                "Part of the code or name of an office, or of a clerk's name");
   overview.command->add_option("--skip", overview.request.skip, "Leave out so many offices");
+  overview.command->add_flag("--totals", overview.request.by_backlog,
+                             "Include the offices below in each count, and list all offices by backlog");
   auto& manage = AddOperation<app::ManageClerk>(
       clerk, context, "manage", "As a supervisor, add, move, reset or remove a clerk", PrintManagedClerk);
   manage.command->add_option("CHANGE", manage.request.change, "All but removing need a second clerk")

@@ -7,6 +7,7 @@
 #include "office/admission/known.h"
 #include "office/model/by_hand.h"
 #include "office/rules/death.h"
+#include "office/rules/undo.h"
 #include "office/vault/log/log_export.h"
 #include "office/vault/notices/notice_matches.h"
 #include "office/vault/notices/notice_store.h"
@@ -53,7 +54,10 @@ absl::StatusOr<bool> IsOnlyEndedBy(Vault& vault, uint64_t publication, const Sto
   if (publication == 0 || stored.ending == Ending::kByClerk ||
       std::ranges::any_of(stored.causes, [](const Cause& cause) { return cause.kind != Cause::kTable; }))
     return false;
-  ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault).HistoryOf(stored.version.id));
+  ASSIGN_OR_RETURN(RecordHistory history, Publications(vault).HistoryOf(stored.version.id));
+  // The publication may only have repeated an earlier table's revocation, which outlasts the undo.
+  for (RecordEvent& event : history) event.is_undone |= event.publication == publication;
+  if (EndingBy(history) == Ending::kByTable) return false;
   const auto last = std::find_if(history.rbegin(), history.rend(), [&](const RecordEvent& event) {
     return !event.is_undone || event.publication == publication;
   });

@@ -197,7 +197,7 @@ absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
     };
     if (access != Access::kHidden && (*id == then || !was_adopted_since())) continue;
     if (id == &one.record || (one.row && (one.office != actor.office || actor.is_visiting))) return false;
-    one.evidence.clear();
+    one.evidence = one.row ? one.reason : "";
     *id = kNoRecord;  // The office's own record or row still needs an answer.
   }
   if (one.row || one.record == kNoRecord || one.reason == kCaseSealedButFound) return true;

@@ -17,7 +17,7 @@ import { Trouble } from '../parts/trouble';
 import { callWithVault } from '../parts/vault';
 import { addressOfDraft, attributesIn, type Call, callIn, newFormName, useDraft, type Values } from '../record/draft';
 import { attributesOf, subjectOfNew } from '../record/fields';
-import { ApprovalNotice, RecordForm } from '../record/form';
+import { RecordForm, useNeedsApproval } from '../record/form';
 import { number, t, word } from '../words';
 
 type Added = ReplyOf<'records add'>;
@@ -71,6 +71,7 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
   const draft = useDraft('records add', form, first, subjectOfNew);
   const { type = types[0], restricted = false, keep_years: chosenYears, decide } = draft.request;
   const values = attributesIn(draft.request);
+  const needsApproval = useNeedsApproval(about.user && 'publish');
   const [typedYears, setTypedYears] = useState(chosenYears ? String(chosenYears) : undefined);
   useEffect(() => history.replaceState(null, '', `#${addressOfDraft(form, null)}`), []);
   const fill = (part: Values, more: RequestOf<'records add'> = {}) => draft.change({ attributes: JSON.stringify({ ...values, ...part }), decide: '', ...more });
@@ -123,7 +124,6 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
       )}
       {(about.user?.office || restricted) && type !== 'protection_status' && <Tick label={t('records.restrict')} checked={restricted} onTick={(ticked) => draft.change({ restricted: ticked })} />}
       {restricted && <p class="hint">{t(type === 'birth' && checked.attestation_number === null ? 'records.not_findable' : 'records.restrict_what')}</p>}
-      {about.user && <ApprovalNotice act="publish" />}
     </>
   );
   return (
@@ -139,6 +139,7 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
       check={check}
       answers={answers}
       submit={submit}
+      needsApproval={needsApproval}
       onSetAside={draft.setAside}
       onDiscard={() => draft.discard().then(() => finishAt('new'))}
     />

@@ -95,7 +95,8 @@ function Queue({ name, kind, page }: { name: string; kind: string; page: number 
 /** After a reload, the tasks that only their row describes are sought on the first page of their kind. */
 async function findRow(kind: string, id: number): Promise<TaskRow | undefined> {
   if (kind !== 'approval' && kind !== 'refused') return undefined;
-  const { rows } = await callWithVault('tasks queue', { kind });
+  const { rows, counts } = await callWithVault('tasks queue', { kind });
+  shareCounts(counts);
   return rows.map(named).find((row) => row.id === id);
 }
 

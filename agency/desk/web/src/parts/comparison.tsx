@@ -81,7 +81,7 @@ export function Comparison({ sides, onlyDifferences }: { sides: [Side, Side]; on
           .map((slot) => (
             <tr key={slot.name} class={differs(slot.name) ? (contradicts(slot.name) ? 'differs contradicts' : 'differs') : undefined}>
               <th scope="row">
-                {labelOf(slot.name)} {differs(slot.name) && !onlyDifferences && <span class="mark">{t('notices.differs')}</span>}
+                {labelOf(slot.name)} {differs(slot.name) && contradicts(slot.name) && !onlyDifferences && <span class="mark">{t('notices.differs')}</span>}
               </th>
               {sides.map((side, at) => (
                 <td key={at} class="breakable">

@@ -146,7 +146,7 @@ export function NoticeView({ id, onDone }: { id: number; onDone: (said?: string)
       <div class="choices">
         {isValid && records.some((one) => !one.marked) && button('notices.confirm', () => setAsked('confirm'), '', chosen.length === 0)}
         {records.some((one) => one.marked) && button('notices.undo', () => setAsked('undo'))}
-        {shown.waits && button('case.dismiss', () => attempt(() => callWithVault('notices dismiss', { notice: id }).then(() => onDone(t('notices.dismissed')))))}
+        {shown.waits && button('notices.dismiss', () => attempt(() => callWithVault('notices dismiss', { notice: id }).then(() => onDone(t('notices.dismissed')))))}
         {shown.partner && attributes && button('notices.save', save)}
         {button('records.back', () => onDone())}
       </div>

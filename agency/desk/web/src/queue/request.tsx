@@ -22,6 +22,7 @@ import { valuesIn } from '../record/draft';
 import { Doubts } from '../record/form';
 import { type Key, number, readableName, t, time, word } from '../words';
 import { Evidence } from './case';
+import { renewCounts } from './counts';
 
 /** `conflict` is the case that the request would accept, if that replaces a record. */
 type Request = ReplyOf<'clerk request'> & { conflict?: ShownCase };
@@ -139,8 +140,9 @@ export function RequestTask({ id, me, onDone }: { id: number; me?: string; onDon
   const look = isFinal(act) || overridesOf(asked).length > 0 ? 'danger' : 'primary';
   const approve = async () => {
     const { second_part: second } = await call('clerk approve', { request: id, yes: true });
-    if (second) setPart(second);
-    else onDone({ said: t(carriesOut ? 'approvals.done' : 'approvals.given', { number: id }) });
+    if (!second) return onDone({ said: t(carriesOut ? 'approvals.done' : 'approvals.given', { number: id }) });
+    setPart(second);
+    renewCounts();
   };
   const reject = () => call('clerk reject', { request: id }, { reason }).then(() => onDone({ said: t('approvals.rejected', { number: id }) }));
   if (part) {
@@ -161,7 +163,7 @@ export function RequestTask({ id, me, onDone }: { id: number; me?: string; onDon
       {error && <Trouble error={error} />}
       {overridesOf(asked).map((line) => (
         <p key={line} class="trouble">
-          <strong>{t('act.override')}:</strong> {objectionsIn(line, !asked.check?.against)}
+          <strong>{t('approvals.despite')}</strong> {objectionsIn(line, !asked.check?.against)}
         </p>
       ))}
       {asked.unlinked && <p class="notice">{t('records.unlinked')}</p>}
@@ -174,6 +176,7 @@ export function RequestTask({ id, me, onDone }: { id: number; me?: string; onDon
       {asked.survivor?.may_change === false && <p class="notice">{t('duplicate.no_inheritance')}</p>}
       {act === 'publish' && asked.counts.correct > 0 && <p class="notice">{t('records.correct_what')}</p>}
       <SayWhy ground={asked.ground} reason={asked.reason} />
+      {isFinal(act) && !asked.ground && !asked.reason && <p class="hint">{`${t('log.ground')}: ${t('differences.blank')}`}</p>}
       <Consequence asked={asked} isOwn={isOwn} waits={waits} />
       <div class="choices ends">
         {!waits && asked.may_finish && <Action label={t('approvals.finish')} look={look} disabled={busy} onClick={() => attempt(() => finish(asked).then(onDone))} />}

@@ -16,7 +16,7 @@ import { AskWhy, causeName, causeNames } from '../parts/why';
 import { t, word } from '../words';
 import { callIn, settingsOf, useDraft, type Values, valuesIn } from './draft';
 import { asTyped, attributesOf } from './fields';
-import { ApprovalNotice, RecordForm } from './form';
+import { RecordForm, useNeedsApproval } from './form';
 import { causesOf, RecordHeading, type ShownRecord } from './record';
 
 export const STATUS_CHANGES = ['reissue', 'suspend', 'reinstate', 'revoke', 'erase', 'restrict', 'unrestrict'] as const;
@@ -64,6 +64,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
   const [type, attestation] = [record.record_type, record.attestation_number!];
   const draft = useDraft('records correct', kept?.form ?? `correct ${attestation}`, callIn(kept?.text), () => ({ attestation }));
   const { unlinked = false, decide } = draft.request;
+  const needsApproval = useNeedsApproval(about.user && 'correct');
   const before = asTyped(record);
   const typed = valuesIn(draft.request.set);
   const values = { ...before, ...typed };
@@ -89,7 +90,6 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
         <p>{t('records.correct_what')}</p>
         {record.suspended && <p>{t('records.stays_suspended')}</p>}
       </FinalWarning>
-      {about.user && <ApprovalNotice act="correct" />}
     </>
   );
   return (
@@ -105,6 +105,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
       answers={answers}
       submit={({ objections }) => conclude('correct', attestation, send(!!objections), draft.discard).catch(ifReplaced(onReplaced))}
       isFinal
+      needsApproval={needsApproval}
       onSetAside={draft.setAside}
       onDiscard={() => draft.discard().then(() => finishAt(`records/${attestation}`))}
     />
@@ -133,6 +134,7 @@ export function StatusChange({ about, record, kept, change, onReplaced }: Props 
   const { busy, error, attempt } = useAttempt();
   const { cause, reference } = { cause: '', reference: '', ...draft.request };
   const causes = causesOf(record);
+  const needsApproval = useNeedsApproval(about.user && change);
   const choosesCause = change === 'reinstate' && causes.length > 1;
   const lifted = choosesCause ? (causes.find((one) => one === `${cause}\n${reference}`.trim()) ?? '') : (causes[0] ?? '');
   const send = () => {
@@ -154,7 +156,7 @@ export function StatusChange({ about, record, kept, change, onReplaced }: Props 
       {(about.user || change === 'suspend' || change === 'revoke') && <AskWhy why={draft.why} onChange={(why) => draft.change({}, why)} />}
       {change === 'suspend' && <TextEntry id="reference" label={t('cause.reference')} value={reference} onValue={(typed) => draft.change({ reference: typed })} />}
       {change === 'suspend' && causes.includes(`${draft.why.ground || 'no_ground'}\n${reference.trim()}`.trim()) && <p class="notice">{t('cause.stands')}</p>}
-      {about.user && <ApprovalNotice act={change} />}
+      {needsApproval && <p class="inset">{t('approvals.needed')}</p>}
       <div class="choices ends">
         <Action label={t(choosesCause ? 'cause.lift' : `records.${change}_yes`)} look={isFinal(change) ? 'danger' : 'primary'} disabled={busy || (choosesCause && !lifted)} onClick={() => attempt(send)} />
         <Action label={t('records.back')} onClick={() => finishAt(`records/${attestation}`)} />

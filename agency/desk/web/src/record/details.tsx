@@ -73,7 +73,6 @@ function Remarks({ record, drafts, reload }: Omit<Props, 'about'>) {
       {!record.may_change && <p class="notice">{t('trouble.other_office')}</p>}
       {record.office && record.restricted && <p class="notice">{t('records.restricted')}</p>}
       {statusOf(record) === 'suspended' && !record.deceased && <p class="notice">{t('records.no_print')}</p>}
-      {record.ground && <p class="inset">{`${t('log.ground')}: ${word('ground', record.ground)}`}</p>}
       {record.deceased && <p class="notice">{t('records.deceased')}</p>}
       {record.filed_as && <p class="ends">{t('records.filed_as', { number: `\u2066${record.filed_as}\u2069` })}</p>}
       {record.requests?.map(({ request, clerk, act }) => (
@@ -142,6 +141,7 @@ export function RecordDetails({ about, record, drafts, reload }: Props) {
     <>
       <section aria-busy={busy}>
         <RecordHeading record={record} />
+        {record.ground && <p>{`${t('act.revoke')} · ${t('log.ground')}: ${word('ground', record.ground)}`}</p>}
         {error && <Trouble error={error} />}
         {attestation !== null && <Actions about={about} record={record} onSave={(as) => attempt(() => saveCredential(record, as))} onOffer={() => attempt(makeOffer)} />}
         <Remarks record={record} drafts={drafts} reload={reload} />

@@ -27,10 +27,10 @@ function mistakesOf(type: string, problems: RecordProblem[]): Mistake[] {
   return all.sort((a, b) => names.indexOf(a.id) - names.indexOf(b.id));
 }
 
-/** Tells the clerk beforehand if every such act needs a second clerk. */
-export function ApprovalNotice({ act }: { act: string }) {
-  const { value } = useLoad(() => callIfUnlocked('tasks counts', {}));
-  return value?.needs_approval.includes(act) ? <p class="inset">{t('approvals.needed')}</p> : null;
+/** Tells whether every such act needs a second clerk. A desk without log-ins passes no act. */
+export function useNeedsApproval(act?: string): boolean {
+  const { value } = useLoad(async () => !!act && (await callIfUnlocked('tasks counts', {})).needs_approval.includes(act));
+  return !!value;
 }
 
 interface DoubtsProps {
@@ -84,6 +84,7 @@ interface Props<Check> {
   /** Resolves to what is wrong with the options, or to a new check if the record was refused after all. */
   submit: (checked: Check) => Promise<Mistake[] | Check | void>;
   isFinal?: boolean;
+  needsApproval: boolean;
   onSetAside: () => Promise<void>;
   onDiscard: () => void;
 }
@@ -120,6 +121,7 @@ export function RecordForm<Check extends FormCheck>(props: Props<Check>) {
             <Doubts type={type} {...checked} />
             {props.answers(checked.check, checked.attributes, mistakes)}
             {checked.check.objections && <Tick label={t('held.checked')} checked={isDecided} onTick={props.onDecide} />}
+            {props.needsApproval && <p class="inset">{t('approvals.needed')}</p>}
           </>
         ) : (
           <>
@@ -129,7 +131,7 @@ export function RecordForm<Check extends FormCheck>(props: Props<Check>) {
         )}
         <div class="choices ends">
           <button class={checked && props.isFinal ? 'danger' : undefined} disabled={busy || (!!checked?.check.objections && !isDecided)}>
-            {checked ? titles.submit : t('records.go_on')}
+            {checked ? (props.needsApproval ? t('staff.ask') : titles.submit) : t('records.go_on')}
           </button>
           {checked && <Action label={t('lookup.change')} disabled={busy} onClick={edit} />}
           <Action label={t('drafts.save')} onClick={() => props.onSetAside().catch(setError)} />
