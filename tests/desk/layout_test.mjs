@@ -239,7 +239,7 @@ for (const language of ['en', 'ar']) {
     await logIn(visitor, 'nobody', 'wrong words');
     await visitor.look('login');
     await logIn(visitor, CLERK);
-    await visitor.see('.user');
+    await visitor.see('.menu-button');
     await checkMenu(visitor);
     await tour(visitor, worked);
   });

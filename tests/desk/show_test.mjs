@@ -83,7 +83,7 @@ test("an error of the program is in the page's language, with the English folded
   await Promise.all([page.waitForEvent('load'), page.getByLabel('Language').selectOption('es')]);
   await page.getByRole('link', { name: 'Compartir datos' }).click();
   await page.setInputFiles('input[type=file]', { name: 'a.txt', mimeType: 'text/plain', buffer: Buffer.from('hello') });
-  assert.match(await page.getByRole('alert').innerText(), /^No se puede usar lo que se escribió o eligió\. Revíselo e inténtelo de nuevo\.\s+Detalles técnicos (en inglés)$/);
+  assert.match(await page.getByRole('alert').innerText(), /^No se puede usar lo que se escribió o eligió\. Revíselo e inténtelo de nuevo\.\s+Detalles técnicos \(en inglés\)$/);
   await page.getByText('Detalles técnicos (en inglés)').click();
   assert.notEqual(await page.getByRole('alert').locator('[lang=en]').innerText(), '');
 });

@@ -14,6 +14,7 @@
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/staff/offices.h"
 #include "office/vault/staff/staff.h"
+#include "office/waiting/workload.h"
 
 namespace symbolon::app {
 namespace {

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "app/core/record_view.h"
-#include "office/waiting/workload.h"
+#include "office/model/workload.h"
 
 namespace symbolon::app {
 

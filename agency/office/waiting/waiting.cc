@@ -282,7 +282,7 @@ absl::StatusOr<std::vector<Unpublished>> Waiting::Refused(size_t most) {
 }
 
 absl::StatusOr<std::vector<Unpublished>> Waiting::RefusedWithoutOtherTask(size_t most) {
-  constexpr char kHasOwnRow[] =
+  static constexpr char kHasOwnRow[] =
       "EXISTS (SELECT 1 FROM refused WHERE refusal = {} AND "
       "NOT EXISTS (SELECT 1 FROM cases WHERE cases.number = refused.number) AND "
       "NOT EXISTS (SELECT 1 FROM drafts WHERE drafts.number = refused.number AND line + 0 > 0))";
