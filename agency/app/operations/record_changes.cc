@@ -194,7 +194,8 @@ absl::StatusOr<RestrictRecord::Reply> RestrictSelected(Context& context, const R
 std::vector<std::string> WithGregorianYears(std::vector<std::string> settings) {
   for (std::string& setting : settings) {
     const std::string name = setting.substr(0, setting.find('=') + 1);
-    if (name.ends_with("_date=")) setting = name + InGregorianYears(setting.substr(name.size()));
+    if (name.ends_with("_date="))
+      setting.replace(name.size(), std::string::npos, InGregorianYears(setting.substr(name.size())));
   }
   return settings;
 }
