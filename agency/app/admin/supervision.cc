@@ -43,11 +43,14 @@ absl::StatusOr<std::map<office::OfficeId, office::Workload>> TotalsOfOffices(
   for (const office::OfficeEntry& one : offices) parents[ids.emplace_back(one.id)] = one.parent;
   ASSIGN_OR_RETURN(const auto own, office::CountWorkloads(vault, ids, first_day, kOverviewDays));
   std::map<office::OfficeId, office::Workload> totals = own;
-  if (!adds_up) return totals;
   for (const auto& [id, workload] : own) {
     for (office::OfficeId above = id; above != ids[0];) {
       above = parents.at(above);
-      totals[above].Add(workload);
+      if (adds_up) {
+        totals[above].Add(workload);
+      } else {
+        totals[above].requests += workload.requests;  // The offices above may approve them, too.
+      }
     }
   }
   return totals;
