@@ -41,6 +41,8 @@ symbolon_test(office.simulation_of_world symbolon-world-sim 0 60)
 symbolon_test(office.simulation_of_lifted_restriction symbolon-world-sim 3035300111)
 # In this one, an erased record returns at another office, and cannot wait for its look-up tags.
 symbolon_test(office.simulation_of_return_without_tags symbolon-world-sim 1121962677)
+# In this one, a death is undone on a revoked passport, which must not take over a second death that is lifted later.
+symbolon_test(office.simulation_of_undone_death symbolon-world-sim 1115590025)
 symbolon_test(office.simulation_of_world_on_postgres ${world_on_postgres} 0 6)
 symbolon_exhaustive(office.simulation_on_postgres office.simulation_of_world_on_postgres)
 symbolon_long_test(seeds world symbolon-world-sim --seconds 3600)
