@@ -122,8 +122,8 @@ class World {
   std::set<int> may_be_replaced;  // the entries whose good papers may be replaced until the next check
   // A clerk has decided about these pairs: a death and an entry, or a duplicate and its survivor.
   std::set<std::pair<int, int>> compared;
-  std::set<std::pair<int, int>>
-      survivors;                   // Each pair is a duplicate and the entry that a clerk has kept instead.
+  // Each pair is a duplicate and the entry that a clerk has kept instead.
+  std::set<std::pair<int, int>> survivors;
   std::set<int> kept_in_conflict;  // A clerk has chosen these entries' values over those of a source.
   std::set<int> disowned;          // A clerk may have said that these entries are not the deceased's.
   std::set<int> released;          // the entries of which the home state may be told

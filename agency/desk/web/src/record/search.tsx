@@ -28,7 +28,7 @@ export type PageStart = [after: number, before: number, isByBirth: boolean];
 
 export interface Results {
   query: Query;
-  starts: PageStart[]; // of this page, after those of the earlier ones
+  starts: PageStart[]; // These say where each page so far begins. The last one is the current page.
   records: RecordView[];
   next?: number;
   total?: number;
