@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <chrono>
+#include <thread>
 
 #include "api/cancel_scope.h"
 #include "api/internal/connection.h"
@@ -39,6 +40,12 @@ constexpr int kClientConnectTimeoutMs = 5000;
 constexpr auto kClientReconnectTime = std::chrono::seconds(2);
 constexpr int kClientKeepaliveTimeMs = 10'000;
 constexpr int kClientKeepaliveTimeoutMs = 10'000;
+constexpr auto kClientRepeatPause = std::chrono::milliseconds(10);
+
+bool IsUnansweredPing(const grpc::Status& status) {
+  return status.error_code() == grpc::StatusCode::UNAVAILABLE &&
+         status.error_message().starts_with("keepalive watchdog");
+}
 
 class GrpcClient final : public Client, public NodeHistory {
  public:
@@ -339,9 +346,13 @@ class GrpcClient final : public Client, public NodeHistory {
     };
     grpc::Status status = attempt();
     // A router that has forgotten a connection lets a new one pass.
-    if (status.error_code() == grpc::StatusCode::UNAVAILABLE &&
-        ((was_connected && !IsConnected()) || status.error_message().starts_with("keepalive watchdog")))
+    if (status.error_code() == grpc::StatusCode::UNAVAILABLE && was_connected && !IsConnected())
       status = attempt();
+    // gRPC fails the calls of a silent connection before it drops that connection, so a quick repetition can meet it again.
+    while (IsUnansweredPing(status)) {
+      std::this_thread::sleep_for(kClientRepeatPause);
+      status = attempt();
+    }
     return Explain(status, options_);
   }
 
