@@ -6,6 +6,7 @@
 #include "identity/travel_documents.h"
 #include "office/admission/former_numbers.h"
 #include "office/admission/known.h"
+#include "office/rules/hold.h"
 #include "office/vault/read_ahead.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/records/renewals.h"
@@ -124,8 +125,8 @@ absl::StatusOr<std::optional<Evidence>> Admitter::RevocationByOtherSource(const 
         other.empty() || other == own)
       continue;
     ASSIGN_OR_RETURN(const LoggedActs::Lines lines, revocations_.About(*found.newest));
-    const bool is_grave = !lines.empty() && lines[0].first.Has(*found.newest) &&
-                          (lines[0].second == "fraud" || lines[0].second == "court_order");
+    const bool is_grave =
+        !lines.empty() && lines[0].first.Has(*found.newest) && IsGraveGround(lines[0].second);
     if (is_grave || (!own.starts_with(kUnnamedSource) && !other.starts_with(kUnnamedSource)))
       return people_.EvidenceOf(*found.newest);
   }

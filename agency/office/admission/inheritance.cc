@@ -24,12 +24,12 @@ absl::StatusOr<bool> PassesSuspension(Vault& vault, SurvivorLink link, const Cau
 }
 
 // Returns whether any of the causes changes the survivor.
-bool ChangeSurvivor(Act act, StoredVersion survivor, Causes causes, StatusDecisions& statuses) {
+bool ChangeSurvivor(Act act, const StoredVersion& survivor, Causes causes, StatusDecisions& statuses) {
   std::erase_if(causes, [&](const Cause& cause) {
     return !IsInherited(cause) || survivor.causes.contains(cause) == (act == Act::kSuspend);
   });
   if (causes.empty()) return false;
-  if (survivor.version.standing != Standing::kValid) survivor.deaths.clear();
+
   if (act == Act::kSuspend) {
     statuses.to_suspend.push_back({survivor.version.id, causes});
   } else {
@@ -50,7 +50,7 @@ absl::StatusOr<bool> PassToSurvivor(Vault& vault, Act act, const CauseChange& ch
     if (!link) break;
     ASSIGN_OR_RETURN(const RecordId id, vault.records().NewestVersionOf(link->survivor));
     ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(id));
-    ASSIGN_OR_RETURN(StoredVersion survivor, ReadToMakeValid(vault, id));
+    ASSIGN_OR_RETURN(const StoredVersion survivor, ReadToMakeValid(vault, id));
     ASSIGN_OR_RETURN(const bool passes,
                      act == Act::kSuspend ? PassesSuspension(vault, *link, next, survivor) : true);
     if (access != Access::kChange || survivor.version.undecided || !passes) break;
@@ -58,7 +58,7 @@ absl::StatusOr<bool> PassToSurvivor(Vault& vault, Act act, const CauseChange& ch
     Causes inherited;
     for (const Cause& cause : next.causes)
       inherited.insert(AsInherited(cause, duplicate.attestation.value()));
-    has_added |= ChangeSurvivor(act, std::move(survivor), inherited, statuses);
+    has_added |= ChangeSurvivor(act, survivor, inherited, statuses);
     next = {id, std::move(inherited)};
   }
   return has_added;

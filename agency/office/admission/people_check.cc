@@ -296,7 +296,7 @@ absl::StatusOr<std::set<std::string>> PeopleCheck::GroundsOf(const StoredVersion
   for (const auto& [records, ground] :
        std::span(suspensions)
            .first(std::min(suspensions.size(), stored.causes.size() + stored.lifted.size()))) {
-    if (ground == "fraud" || ground == "court_order") grounds.insert(ground);
+    if (IsGraveGround(ground)) grounds.insert(ground);
   }
   if (stored.version.standing == Standing::kValid) return grounds;
   ASSIGN_OR_RETURN(const auto revocations, revocations_.About(stored.version.id));
@@ -328,7 +328,7 @@ absl::StatusOr<std::optional<RecordId>> PeopleCheck::CauseAgainst(const identity
     if (!SufficesToHold(match.likeness, *record.type) || !MaySee(vault_.log().actor(), match.held)) continue;
     ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault_, match.id));
     ASSIGN_OR_RETURN(const std::set<std::string> grounds, GroundsOf(stored));
-    if (grounds.contains("fraud") || grounds.contains("court_order")) return match.id;
+    if (std::ranges::any_of(grounds, IsGraveGround)) return match.id;
     ASSIGN_OR_RETURN(const std::vector<DeathMark> deaths, ConfirmationsOf(vault_, match.id));
     if (record.type->name != "death" && (grounds.contains("death") || !deaths.empty())) return match.id;
   }

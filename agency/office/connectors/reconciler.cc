@@ -71,7 +71,8 @@ std::string ProblemText(const RegistrationDecision& decision, const identity::Re
 }
 
 // This also holds for a record that has other causes, or that is revoked here and may return.
-void PlanOwnCause(RegisteredEvent::State state, const StoredVersion& stored, StatusDecisions& statuses) {
+void PlanOwnCause(RegisteredEvent::State state, const StoredVersion& stored, bool attests,
+                  StatusDecisions& statuses) {
   const CauseChange own{stored.version.id, {Cause{Cause::kOpenCrvs}}};
   const bool has_cause = HasCause(stored.causes, Cause::kOpenCrvs);
   if (state == RegisteredEvent::State::kRegistered && has_cause) {
@@ -80,7 +81,7 @@ void PlanOwnCause(RegisteredEvent::State state, const StoredVersion& stored, Sta
                   .causes = stored.causes,
                   .deaths = stored.deaths,
                   .knows_deaths = stored.knows_deaths},
-                 own.causes, statuses);
+                 own.causes, statuses, attests ? Standing::kValid : stored.version.standing);
   }
   if (state == RegisteredEvent::State::kRevoked && !has_cause &&
       (stored.held || stored.version.standing == Standing::kValid))
@@ -193,11 +194,12 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
   if (decision.forgets_revocation)
     work_[std::nullopt].plan.statuses.register_notes.push_back({found.type, found.row.key});
   Work& work = work_[state.acts_for];
+  const bool attests = decision.action == RegistrationDecision::kAttest;
   if (!state.stored && state.found.returning) {
     ASSIGN_OR_RETURN(const StoredVersion undone, ReadToMakeValid(vault_, state.found.returning->version.id));
-    PlanOwnCause(found.state, undone, work.plan.statuses);
+    PlanOwnCause(found.state, undone, attests, work.plan.statuses);
   }
-  if (state.stored) PlanOwnCause(found.state, *state.stored, work.plan.statuses);
+  if (state.stored) PlanOwnCause(found.state, *state.stored, attests, work.plan.statuses);
   if (decision.reinstates) {
     ASSIGN_OR_RETURN(const uint64_t changed,
                      SetStatus({*state.stored->version.attestation}, ledger::Status::kValid, work.plan));

@@ -270,8 +270,7 @@ absl::StatusOr<Undone> NoticeDecisions::Undo(Registrar& registrar, uint64_t id,
     ASSIGN_OR_RETURN(StoredVersion stored, ReadToMakeValid(vault_, mark.id));
     const bool is_own_revoked = stored.held && stored.version.standing == Standing::kEnded &&
                                 vault_.records().CheckMayChange(mark.id).ok();
-    // A revoked record is compared with the deaths that still stand when it returns.
-    if (is_own_revoked && !stored.version.undecided) stored.deaths.clear();
+
     if (is_own_revoked || FindCompared(shown, mark.id) != nullptr) marked.push_back(std::move(stored));
   }
   ASSIGN_OR_RETURN(UnmarkDecision decision, DecideUndo(id, marked, versions));

@@ -99,7 +99,7 @@ absl::StatusOr<std::optional<Act>> RowStatuses::ActFor(const ImportedRow& row, c
   if (is_held_back && stored.version.standing != Standing::kValid) return std::nullopt;
   if (act == Act::kRevoke) return act;
   StatusDecisions unused;
-  stored.causes = AdmitLifting(stored, own, unused);
+  stored.causes = AdmitLifting(stored, own, unused, Standing::kValid);
   if (stored.causes.empty() && !is_held_back && !may_return) return act;
   with_other_causes_[*act].ids.push_back(id);
   with_other_causes_[*act].lines.push_back(row.line);
@@ -205,9 +205,9 @@ absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, StatusDecisions& s
     return absl::OkStatus();
   }
   if (act == Act::kReinstate) {
-    ASSIGN_OR_RETURN(StoredVersion stored, ReadToMakeValid(vault_, newest));
+    ASSIGN_OR_RETURN(const StoredVersion stored, ReadToMakeValid(vault_, newest));
     ASSIGN_OR_RETURN(const Causes own, source_.OwnAmong(stored.causes));
-    if (stored.version.standing != Standing::kValid) stored.deaths.clear();  // It meets them when it returns.
+
     AdmitLifting(stored, own, statuses);
     return PassToSurvivor(vault_, act, {newest, own}, statuses).status();
   }

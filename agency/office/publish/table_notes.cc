@@ -7,6 +7,7 @@
 
 #include "base/status_macros.h"
 #include "office/executor/executor.h"
+#include "office/rules/hold.h"
 #include "office/rules/suspension.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/survivors.h"
@@ -17,8 +18,7 @@ namespace symbolon::office {
 
 // A register normally cancels its duplicates, so a revoked row concerns the survivor only if it has a grave ground.
 absl::Status TableNotes::AddForSurvivor(const ImportedRow& row, const Comparison& found) {
-  const std::string& ground = vault_.log().why().ground;
-  const bool revokes = row.status == RowStatus::kRevoked && (ground == "fraud" || ground == "court_order");
+  const bool revokes = row.status == RowStatus::kRevoked && IsGraveGround(vault_.log().why().ground);
   const auto ended = found.known == Known::kEnded || found.is_erased ? found.newest : found.ended_with_number;
   if (!ended || (!revokes && row.status != RowStatus::kSuspended && row.status != RowStatus::kValid))
     return absl::OkStatus();
@@ -59,8 +59,7 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
   }
   const bool ends_others =
       found.of_other_office && (row.status == RowStatus::kRevoked || row.status == RowStatus::kSuspended);
-  if ((!is_held && !ends_others) || held_.size() + for_others_.size() >= kMostCasesOfTable)
-    return absl::OkStatus();
+  if ((!is_held && !ends_others) || counted_cases_ >= kMostCasesOfTable) return absl::OkStatus();
   Case one;
   if (is_held) {
     one = CaseOfRow({.number = row.key, .record = *row.record, .written = row.written}, found, admission,
@@ -77,7 +76,9 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
   }
   one.source = vault_.log().author().source;
   ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault_).StateOf(one));
-  if (known.value_or(Case::kOpen) == Case::kOpen) (is_held ? held_ : for_others_).push_back(std::move(one));
+  if (known.value_or(Case::kOpen) != Case::kOpen) return absl::OkStatus();
+  ++counted_cases_;
+  (is_held ? held_ : for_others_).push_back(std::move(one));
   return absl::OkStatus();
 }
 

@@ -218,10 +218,10 @@ absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& s
       plan.statuses.to_suspend.push_back({stored.version.id, {Cause{Cause::kUnknown}}});
     if (!decision.other_tables.empty())
       plan.statuses.to_suspend.push_back({stored.version.id, decision.other_tables});
-    // A record that is revoked afterwards meets the deaths of that time if it ever returns.
-    if (decision.revokes || (!decision.next && stored.version.standing != Standing::kValid))
-      stored.deaths.clear();
-    if (decision.table_cause == false) AdmitLifting(stored, {Cause::OfTable(publication_.source_name)}, last);
+    Standing afterwards = decision.next ? Standing::kValid : stored.version.standing;
+    if (decision.revokes) afterwards = Standing::kEnded;
+    if (decision.table_cause == false)
+      AdmitLifting(stored, {Cause::OfTable(publication_.source_name)}, last, afterwards);
     plan.keep_until_ms = std::min(plan.keep_until_ms, decision.next ? stored.keep_until_ms : kKeptForEver);
     if (decision.next) plan.to_attest.push_back(*std::move(decision.next));
   }

@@ -284,13 +284,16 @@ void AdmitRenewal(const StoredVersion& old, HeldRecord& next) {
   next.admitted = AdmissionStamp::If(old.version.standing == Standing::kValid);
 }
 
-Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses) {
+Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses,
+                    std::optional<Standing> afterwards) {
+  const bool stays_revoked =
+      afterwards.value_or(one.version.standing) != Standing::kValid && !one.version.undecided;
   Causes remaining = one.causes;
   // A revocation in OpenCRVS is noted before the connector gets its turn to suspend.
   if (one.in_register != InRegister::kValid && remaining.insert(Cause{Cause::kOpenCrvs}).second)
     statuses.to_suspend.push_back({one.version.id, {Cause{Cause::kOpenCrvs}}});
   for (const Cause& cause : lifted) remaining.erase(cause);
-  if (remaining.empty() && !one.deaths.empty()) {
+  if (remaining.empty() && !one.deaths.empty() && !stays_revoked) {
     remaining = one.deaths;
     statuses.to_suspend.push_back({one.version.id, remaining});
   }

@@ -139,7 +139,10 @@ void AdmitRenewal(const StoredVersion& old, HeldRecord& next);
 // Plans to remove some causes (`lifted`) from a suspended version. Adds the change to `statuses`, and returns the other
 // causes. If no cause would remain but the person has a confirmed death, the record is suspended for that death. The
 // removal is admitted only if `one` was read with ReadToMakeValid, which looks for deaths.
-Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses);
+// A record that stays revoked is not suspended for a death, because it is compared with the deaths when it returns. A
+// caller that also revokes the record, or brings it back, passes its new standing as `afterwards`.
+Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses,
+                    std::optional<Standing> afterwards = {});
 // Adds to `intent` the objections that the requesting clerk overrides, so that the approver sees them.
 void ShowOverrides(const Admission& admission, Intent& intent);
 // Returns the case for a row that waits for a clerk. `row` has the values after merging with the stored record.

@@ -12,6 +12,10 @@ ByteView DateOfIssue(const identity::Record& document) {
 
 }  // namespace
 
+bool IsGraveGround(std::string_view ground) {
+  return ground == "fraud" || ground == "court_order";
+}
+
 bool IsDocument(const identity::RecordType& type) {
   return identity::FindSlot(type, "expiry_date") != nullptr;
 }
@@ -47,7 +51,7 @@ bool RepeatsDocument(const identity::Record& document, const identity::Record& e
                      const std::set<std::string>& grounds) {
   const ByteView issued = DateOfIssue(document), expiry = ended.Get("expiry_date");
   if (!expiry.empty() && expiry < issued) return false;
-  if (grounds.contains("fraud") || grounds.contains("court_order")) return true;
+  if (std::ranges::any_of(grounds, IsGraveGround)) return true;
   const ByteView replaced = document.Get("replaces_document_number");
   if (grounds.contains("lost") || (!replaced.empty() && replaced == ended.Get("document_number")))
     return false;

@@ -3,6 +3,7 @@
 
 #include <set>
 #include <string>
+#include <string_view>
 
 #include "office/rules/decide.h"
 #include "office/rules/people.h"
@@ -21,6 +22,8 @@ std::vector<Bytes> WatchedPeriods(ByteView date, bool asks);
 // Tells whether two records of one person are of one type and, if they are marriages, of the same couple and day.
 bool AreOfSameKind(const identity::Record& a, const identity::Record& b);
 
+// Tells whether the ground is fraud or a court order. Such a ground concerns the person, and not only one paper.
+bool IsGraveGround(std::string_view ground);
 // Tells whether `document` is a repetition of the document `ended`, rather than its replacement. `ended` was revoked or
 // suspended on these `grounds`.
 bool RepeatsDocument(const identity::Record& document, const identity::Record& ended,
