@@ -233,6 +233,7 @@ void Deduplicate(World& world) {
   Bequeath(world, *duplicate, *survivor, has_ended ? Effect::kYes : effect);
   world.judge.Note(*duplicate, effect, EndLife);
   if (has_ended) world.compared.emplace(duplicate->id, survivor->id);
+  if (effect == Effect::kYes) world.sure_duplicates.insert(duplicate->id);
   world.Check();
 }
 

@@ -80,7 +80,7 @@ void Live(World& world, const Coverage::Pair& aim) {
   world.last_operation = "the end";
   world.CheckAll();
   SearchVaults(world);
-  if (world.keep_years > 1) return;
+  if (world.keep_years > 1) return ExportDuplicates(world);
   OutliveRetention(world);
   SearchVaults(world);
   StepFor("notices release")->take(world);

@@ -87,6 +87,8 @@ void ExpectedRow::Return(Fate& fate) const {
 void ExpectedRow::NoteStatus(Effect effect, bool is_refused) const {
   if (is_refused || world_.judge.Possibly(entry_, &Fate::is_in_doubt))
     effect = std::min(effect, Effect::kMaybe);
+  if (status_ != "revoked" && wish_.has_statuses)
+    world_.PassToSurvivor(entry_, status_ == "suspended", effect);
   world_.judge.Note(entry_, effect, [&](Fate& fate) {
     if (status_ == "revoked" && fate.life == Life::kAbsent) fate.life = Life::kBarred;
     if (fate.IsLive() && status_ == "suspended" && (!is_refused || !fate.causes.empty()))
@@ -105,7 +107,7 @@ void ExpectedRow::NoteStatus(Effect effect, bool is_refused) const {
       if (fate.life == Life::kRevoked || (is_refused && !fate.IsLive())) fate.causes.insert("table");
     });
   }
-  if (status_ != "revoked" && wish_.has_statuses) world_.PassToSurvivor(entry_, status_ == "suspended");
+
   if (status_ != "revoked") return;
   // The agreement to attest such rows is remembered, and after a restore any of them may have been erased.
   const bool is_sure = wish_.attests_revoked && !world_.sites[entry_.site].was_restored;

@@ -204,8 +204,15 @@ void UndoExport(World& world) {
   for (const Entry& row : undone.rows) {
     // A later row may have said the same again.
     const bool is_last = world.entries[row.id].times_given++ == row.times_given;
+    for (const bool suspends : {false, true}) {
+      const auto has_status = [&](const Fate& fate) { return fate.causes.contains("table") == suspends; };
+      if (!undone.before.Possibly(row, has_status) || undone.after.Surely(row, has_status)) continue;
+      const bool is_sure = is_last && undone.before.Surely(row, has_status) &&
+                           !undone.after.Possibly(row, has_status) &&
+                           world.entries[row.id].office == row.office;
+      world.PassToSurvivor(row, suspends, is_sure ? Effect::kYes : Effect::kMaybe);
+    }
     world.judge.Undo(row, is_last ? Effect::kYes : Effect::kMaybe, undone.before, undone.after);
-    for (const bool suspends : {false, true}) world.PassToSurvivor(row, suspends);
     for (World::Publication& one : later) {
       for (Judge* const state : {&one.before, &one.after})
         state->UndoInLaterState(row, undone.before, undone.after);
@@ -246,6 +253,7 @@ void AnswerCase(World& world) {
     if (mark.entry != drawn.id || mark.edition != drawn.edition || one.record ||
         one.origin.starts_with("table.csv")) {
       if (one.reason == "conflict") world.kept_in_conflict.insert(mark.entry);
+      world.has_dismissed_survivor_case |= one.reason == "duplicate_ended";
       world.Do(About(drawn, "dismiss " + one.reason), app::DecideCase{one.id, "dismiss"});
       continue;
     }
@@ -447,6 +455,15 @@ void PublishRegisters(World& world, const Entries& entries, bool corrects) {
   for (Entry* const entry : entries) tables[{entry->site, entry->office, entry->Type()}].push_back(entry);
   for (const auto& [key, rows] : tables)
     Publish(world, rows, {rows.size(), "valid"}, {.has_statuses = true, .corrects = corrects});
+}
+
+void ExportDuplicates(World& world) {
+  for (const int id : std::set(world.sure_duplicates)) {
+    Publish(world, {&world.entries[id]}, {"suspended"}, {.has_statuses = true});
+    if (world.OneIn(2)) UndoExport(world);
+    Publish(world, {&world.entries[id]}, {"valid"}, {.has_statuses = true});
+    world.CheckAll();
+  }
 }
 
 std::vector<Step> SourceSteps() {

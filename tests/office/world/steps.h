@@ -18,6 +18,8 @@ std::vector<Step> VaultSteps();
 
 // Ends a history whose records are kept for one year. That year passes.
 void OutliveRetention(World& world);
+// The register still lists each duplicate that a clerk has revoked. It suspends that row, and may take this back.
+void ExportDuplicates(World& world);
 
 void PublishRow(World& world, Entry& entry, const std::string& status);
 // Adds the entry as a single record.

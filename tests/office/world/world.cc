@@ -1,6 +1,7 @@
 #include "tests/office/world/world.h"
 
 #include "app/admin/approvals.h"
+#include "app/tasks/cases.h"
 #include "app/tasks/tasks.h"
 #include "base/error_reason.h"
 #include "tests/office/simulation/machine.h"
@@ -236,6 +237,14 @@ void World::Check() {
       was_red_[id] = judge.Surely(entries[id], is_revoked) ? Effect::kYes : Effect::kMaybe;
     }
   }
+  const auto is_duplicate = [](const Fate& fate) {
+    return fate.life == Life::kRevoked && fate.is_ended_by_clerk;
+  };
+  for (const auto& [duplicate, survivor] : survivors) {
+    if (!judge.Surely(entries[duplicate], is_duplicate) || !IsLive(entries[survivor]) ||
+        sites[entries[duplicate].site].was_restored)
+      sure_duplicates.erase(duplicate);
+  }
 }
 
 void World::CheckAll() {
@@ -255,10 +264,23 @@ void World::Succeed(const std::string& agreement) {
   may_be_replaced = given;
 }
 
-void World::PassToSurvivor(const Entry& entry, bool suspends) {
+void World::PassToSurvivor(const Entry& entry, bool suspends, Effect effect) {
+  // A clerk may have lifted the survivor's suspension, and a row that only repeats itself does not overrule that.
+  const bool is_news = judge.Surely(entry, [&](const Fate& fate) {
+    return fate.life == Life::kRevoked && fate.causes.contains("table") != suspends;
+  });
+  const auto has_case = [&](const Entry& survivor) {
+    const auto cases = Must(sites[survivor.site].Ask(app::ListCases(), survivor.office)).cases;
+    return has_dismissed_survivor_case ||
+           std::ranges::count(cases, "duplicate_ended", &app::ShownCase::reason) > 0;
+  };
   for (const auto& [duplicate, survivor] : survivors) {
     if (duplicate != entry.id) continue;
-    judge.Note(entries[survivor], Effect::kMaybe, [&](Fate& fate) {
+    const Entry& kept = entries[survivor];
+    const bool must_follow = is_news && sure_duplicates.contains(duplicate) && kept.site == entry.site &&
+                             IsLive(kept) && (kept.office == entry.office || (suspends && !has_case(kept)));
+    if (must_follow && effect == Effect::kYes) Trace("    the survivor must follow: " + kept.Title());
+    judge.Note(kept, must_follow ? effect : std::min(effect, Effect::kMaybe), [&](Fate& fate) {
       fate.causes.erase("table of duplicate");
       if (suspends) fate.causes.insert("table of duplicate");
     });

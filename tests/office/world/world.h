@@ -79,8 +79,9 @@ class World {
   bool IsLive(const Entry& entry) const;
   // Tells whether the office of `entry` can know that another entry of its person in that vault is that person's.
   bool AreLinked(const Entry& entry, const Entry& other);
-  // A table has suspended this entry, or has withdrawn that. If it is a duplicate, its survivor may follow.
-  void PassToSurvivor(const Entry& entry, bool suspends);
+  // A table suspends this entry, or withdraws that. If it is a duplicate, its survivor must follow. Another office's
+  // survivor may get a case instead. Call this before the judge learns the entry's own new status.
+  void PassToSurvivor(const Entry& entry, bool suspends, Effect effect);
   void Trace(const std::string& line) { trace_ += line + "\n"; }
 
   // Calls an operation, during which the power may fail. If it needs an approval, a second clerk gives it.
@@ -124,6 +125,9 @@ class World {
   std::set<std::pair<int, int>> compared;
   // Each pair is a duplicate and the entry that a clerk has kept instead.
   std::set<std::pair<int, int>> survivors;
+  std::set<int>
+      sure_duplicates;  // These have not come back since, and no erasure or restore has touched the pair.
+  bool has_dismissed_survivor_case = false;
   std::set<int> kept_in_conflict;  // A clerk has chosen these entries' values over those of a source.
   std::set<int> disowned;          // A clerk may have said that these entries are not the deceased's.
   std::set<int> released;          // the entries of which the home state may be told
