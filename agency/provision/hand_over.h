@@ -1,6 +1,7 @@
 #pragma once
-// Copies an old node's settings, status lists and seed (the secret from which look-up keys derive) to its
-// replacement. Also archives the old node's journal, which logs who made look-ups.
+// Copies an old node's settings, status lists (the signed statuses of credentials) and seed to its replacement. The
+// seed is the secret behind the keys for look-ups, which are queries whether an issuer has a record of a person. Also
+// archives the old node's journal, which logs who made look-ups.
 
 #include <absl/status/statusor.h>
 
@@ -26,7 +27,7 @@ bool HasWebPort(const NodePlace& node);
 // Gives the new node's configuration all settings of the old one except its identity, and copies the files that they
 // name. It may be repeated. With `leaves_web_port` the web port stays with the old node.
 absl::Status CarrySettings(const NodePlace& old, const NodePlace& next, bool leaves_web_port);
-// The first of these files that exists becomes the new node's seed. Returns false if none does.
+// Copies the first file in `seeds` that exists to the new node, as its seed. Returns false if no such file exists.
 absl::StatusOr<bool> CarrySeed(const std::vector<Path>& seeds, const NodePlace& next);
 
 // Copies the status lists from the old node's data folder, or else from the node itself. Skips a list if the new node
@@ -34,7 +35,8 @@ absl::StatusOr<bool> CarrySeed(const std::vector<Path>& seeds, const NodePlace& 
 absl::StatusOr<size_t> CarryStatusLists(const NodePlace& old, const NodePlace& next,
                                         const ClientProfile& own_operator);
 
-// Copies the revoked document signers from all other nodes.
+// Asks all other nodes which document signers (the offices' keys for signing credentials) are revoked, and stores the
+// revocations on the new node. `own_operator` is the client profile of this agency's operator.
 absl::Status CarryRevokedSigners(const NodePlace& next, const ClientProfile& own_operator,
                                  const ledger::Trust& trust);
 

@@ -1,6 +1,7 @@
 #pragma once
 // Renews an agency's TLS certificates that expire soon. It covers the certificates in the agency's folder, and the
-// renewal requests of its nodes, mirrors and clients (api/renewals.h). Only admitted keys get a certificate.
+// renewal requests of its nodes, mirrors (read-only replicas) and clients (api/renewals.h). A key gets a certificate
+// only if it belongs to a registered node or client, or to a mirror in the agency's folder.
 
 #include <absl/status/statusor.h>
 

@@ -21,7 +21,8 @@ class TableWarnings {
   // `positions` must give the index of every column that the mapping reads.
   TableWarnings(const Mapping& mapping, const std::unordered_map<std::string, size_t>& positions);
 
-  // Appends the warnings about one row, without line numbers. Thread-safe.
+  // Appends the warnings about one row, without line numbers. The type Refusal serves for warnings as well as for
+  // rejected rows. Thread-safe.
   void OfRow(const TableRow& row, std::vector<Refusal>& warnings) const;
 
   // Call it for each row without a problem, in order.

@@ -33,8 +33,9 @@ class Call {
   void Explain(office::Why why) { options_.why = std::move(why); }
 
   // Calls `work`, which fills `reply`. If `method` has already answered a request with the same idempotency key, the
-  // stored reply is used instead. Errors of StoredReplies::Once are passed on. Idempotency keys are separate for each
-  // named API token, unless `shares_keys` is true.
+  // stored reply is used instead. Fails with FailedPrecondition if the key was used for a different request, and with
+  // Aborted if the first request is still running. Idempotency keys are separate for each named API token, unless
+  // `shares_keys` is true.
   absl::Status Once(std::string_view method, const Message& request, Message& reply,
                     absl::FunctionRef<absl::Status()> work, bool shares_keys = false);
   // Moves the warnings so far into the reply's field `call_warnings`, if it has one.

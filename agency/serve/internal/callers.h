@@ -1,5 +1,6 @@
 #pragma once
-// Authenticates the callers of the service, and limits their call rate.
+// Authenticates the callers of the service, and limits their call rate. A "named token" is a personal API token with
+// its own office and rights. Named tokens are stored in the vault, the encrypted database of an office's records.
 
 #include <absl/base/thread_annotations.h>
 #include <absl/status/statusor.h>
@@ -65,7 +66,8 @@ class Callers {
   std::set<Digest> tokens_;  // hashed, so that lookup timing reveals nothing about the tokens
   const uint32_t calls_per_second_;
   absl::Mutex mutex_;
-  // The rate limiter's state. Each call advances its caller's time, which may be at most one second in the future.
+  // The rate limiter's state, a timestamp for each caller. Each call advances the timestamp by 1/`calls_per_second_`
+  // seconds. The timestamp may be at most one second in the future.
   std::map<Digest, std::chrono::steady_clock::time_point> paid_until_ ABSL_GUARDED_BY(mutex_);
   std::map<Bytes, std::shared_ptr<const app::ServiceToken>> named_
       ABSL_GUARDED_BY(mutex_);  // by the token's hash
@@ -74,8 +76,11 @@ class Callers {
   absl::Status vault_unread_ ABSL_GUARDED_BY(mutex_);
   // Only the thread that reads the vault uses the next three.
   bool has_read_ = false;
-  std::string verifiers_file_;  // It is empty unless the vault is on a server.
-  Bytes verifiers_;             // what that file holds: the hashes of the named tokens that may verify
+  // The path of the file that caches `verifiers_` for the next run. It is empty unless the vault is on a server.
+  std::string verifiers_file_;
+  // The hashes of the named tokens that may verify documents.
+  Bytes verifiers_;
+  // Tells the thread `reader_` to stop.
   absl::Notification ends_;
   std::thread reader_;
 };

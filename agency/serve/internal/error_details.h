@@ -9,7 +9,7 @@
 
 namespace symbolon::serve::internal {
 
-// Attaches the problems in `details` to the error.
+// Attaches the field `problems` of `details`, which lists what is wrong with a record, to the error.
 absl::Status WithProblems(absl::Status error, const pb::Error& details);
 // Adds to `out` what WithProblems has attached.
 void AddProblems(const absl::Status& error, pb::Error& out);

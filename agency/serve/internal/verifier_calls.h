@@ -29,7 +29,7 @@ class VerifierCalls {
   absl::Status VerifyWallet(Call& call, const pb::WalletTicket& request, pb::VerifyWalletReply& reply);
   absl::Status GetState(pb::State& reply);
 
-  // These return the object that syncs with the node in the background, and its current state.
+  // post_link() returns the object that syncs with the node in the background. link() returns that object's state.
   const offline::PostLink& post_link() const { return link_; }
   offline::LinkState link() const { return link_.state(); }
 

@@ -20,11 +20,11 @@ ColumnCodes CodesOfText(const std::string& text);
 // Whether `known` includes all of `codes`, directly or by wildcard, so that the user's earlier answer still applies.
 bool CoversCodes(const ColumnCodes& known, const ColumnCodes& codes);
 
-// Whether the user must be asked about this unused column despite any earlier answers. Without earlier answers, the
-// result is true only if the column contains a word for "not valid".
+// Whether this unused column may hold a status that the user's earlier answers do not cover, so that the user must be
+// asked about it. Without earlier answers, the result is true only if the column contains a word for "not valid".
 bool HasUnansweredStatus(const SampleColumn& column, size_t rows, const ProposalOptions& options);
-// Sets Proposal::known_columns. Call it after all questions were added. `as_read` holds the columns before placeholders
-// such as "N/A" were cleared.
+// Stores the columns' names and codes in Proposal::known_columns, for comparison with later tables. Call it after all
+// questions were added. `as_read` holds the columns before placeholders such as "N/A" were cleared.
 void DescribeColumns(const std::vector<SampleColumn>& as_read, const ProposalOptions& options,
                      Proposal& proposal);
 

@@ -22,7 +22,8 @@ absl::Status AddAnswer(const std::string& said, Answers& answers);
 std::vector<std::string> AnswersTo(const std::string& id, const Answers& answers);
 
 struct Question {
-  // Each comment gives the form of the question's id, what is asked, and the possible answers.
+  // Each comment gives the form of the question's id, what is asked, and the possible answers. The answer "wrong" means
+  // that the text is not a valid value.
   enum class Kind : uint8_t {
     // "sheet": which sheet has the records?
     kSheet,
@@ -39,13 +40,15 @@ struct Question {
     kJoin,
     // "type": which type do the records have?
     kType,
-    // "unused": does an unused column matter? "none", "status:COLUMN" or "event:COLUMN"
+    // "unused": does an unused column hold the row's status, or the date of the registered event? "none",
+    // "status:COLUMN" or "event:COLUMN"
     kUnused,
     // "status:COLUMN:TEXT": which status does the text mean? "valid", "suspended", "leave_out" or "revoked"
     kStatus,
     // "heading:TEXT": whom do the columns below this heading describe? "self", "mother", ..., or "other"
     kHeading,
-    // "zone:COLUMN": at which UTC offset are the column's times midnight? "+00:00" if they are not shifted midnights
+    // "zone:COLUMN": were local dates converted to UTC timestamps, and from which time zone? That zone's UTC offset, or
+    // "+00:00" if the dates were not converted
     kZone,
     // "attribute:NAME": which column has the attribute? A column, "all:VALUE" for a constant, or "none"
     kAttribute,
@@ -77,7 +80,7 @@ struct Question {
   std::vector<Choice> choices{};
   std::string answer{};  // the user's answer, or else a guess; empty if there is neither
   bool open = true;      // true until the user answers
-  // If true, nothing is published from any source until the question is answered.
+  // If true, the proposed mapping cannot be used to publish any record until the question is answered.
   bool is_required = false;
 
   // Applies this question's answer from `answers`, if any. Fails with InvalidArgument if the answer is not a choice.

@@ -20,8 +20,8 @@ bool MayBeStatus(const SampleColumn& column, const ColumnFacts& facts, size_t ro
 
 using CountedTexts = std::vector<std::pair<std::string, size_t>>;
 
-// Returns the texts of a status column whose meaning the user must give, each with its row count. The texts have the
-// form that StatusMapping uses.
+// Returns the texts of a status column whose meaning the user must give, each with its row count. The texts are
+// patterns, as in StatusMapping: "#" stands for a number, and a lone "*" for any other text.
 CountedTexts StatusTextsOf(const SampleColumn& column, const ColumnFacts& facts, size_t rows);
 // Guesses the status that a text means, from the built-in word lists.
 std::optional<RowStatus> KnownStatus(const std::string& text);

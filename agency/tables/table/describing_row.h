@@ -11,8 +11,8 @@ namespace symbolon::office {
 // record.
 bool IsRowOfHints(const std::vector<std::string>& cells);
 
-// Whether the row holds such hints, or explains or repeats the headings `names`. Other rows with a number or a
-// date never match, so a malformed data row is reported instead of being skipped.
+// Whether IsRowOfHints is true for the row, or the row explains or repeats the headings `names`. Apart from rows of
+// hints, a row with a number or a date never matches, so a malformed data row is reported instead of being skipped.
 bool DescribesColumns(const std::vector<std::string>& cells, const std::vector<std::string>& names);
 
 }  // namespace symbolon::office

@@ -56,9 +56,9 @@ class Table {
     size_t score = 0;
   };
 
-  // Reads up to the header, which is the first of the top rows with the highest score, alone or joined with the row
-  // above. If no header is found, header().problem says why. Fails only if `file.read` fails, or with InvalidArgument
-  // for an unknown encoding.
+  // Reads up to the header. Each of the top rows is rated by `score`, both alone and joined with the row above, and the
+  // first row with the highest score is the header. If no header is found, header().problem says why. Fails only if
+  // `file.read` fails, or with InvalidArgument for an unknown encoding.
   static absl::StatusOr<std::unique_ptr<Table>> Open(const TableFile& file, const TableSettings& settings,
                                                      const HeaderScore& score);
   ~Table();
@@ -99,6 +99,7 @@ class Table {
   const std::vector<std::string>& filled_sheets() const { return filled_sheets_; }
 
  private:
+  // The first rows of a table, and the header that was found among them.
   struct Top;
   Table();
   absl::Status OpenText(const TableFile& file, std::string start, const TableSettings& settings,

@@ -29,7 +29,9 @@ class ExpiryColumn {
 
  private:
   SampleColumn column_;
+  // The date formats that the column may have.
   std::vector<DateReading> readings_;
+  // The format for cells that hold a spreadsheet's serial day number.
   DateReading day_numbers_;
   bool is_answered_ = false;
 };

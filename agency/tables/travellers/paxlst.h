@@ -45,7 +45,8 @@ class PaxlstReader {
   TravellerList& list_;
   const int current_year_;
   std::map<std::string, Parts> parts_;
-  std::set<std::string> seen_;  // the content of numbered parts
+  // The content of each numbered part that was read, so that duplicates are skipped.
+  std::set<std::string> seen_;
   // The first two flags mean that fewer messages, or fewer bookings, were read than the file states. `doubts_bookings_`
   // means that a message has all its bookings, but fewer segments than it states.
   bool lacks_messages_ = false, lacks_bookings_ = false, doubts_bookings_ = false;

@@ -1,6 +1,6 @@
 #pragma once
-// The bookings in one PNRGOV message, in which an airline tells a government who has booked a flight. Of each traveller
-// only the name, the date of birth, the nationality and the documents (SSR DOCS) are kept.
+// Reads the bookings in one PNRGOV message, in which an airline tells a government who has booked a flight. Only each
+// traveller's name, date of birth, nationality and documents (the SSR DOCS segments) are extracted.
 
 #include <absl/status/status.h>
 
