@@ -12,7 +12,7 @@ namespace symbolon::api {
 // A time interval during which a node's condition did not change. The condition between spans is unknown.
 struct NodeSpan {
   std::string node;
-  std::string condition;  // "answering", "leading", "lagging", "away"
+  std::string condition;  // "answering", "leading", "lagging" or "away" (not answering)
   uint64_t from_ms = 0;
   uint64_t until_ms = 0;
   bool operator==(const NodeSpan&) const = default;

@@ -30,7 +30,7 @@ inline Bytes ListFingerprint(ByteView token) {
   return Bytes(View(Sha256(token)).substr(0, kListFingerprintBytes));
 }
 
-// Names the files in a node's data folder that hold the status lists from registrars (proto/publishing.proto).
+// The name prefix of the files in which a node stores the status lists that offices upload (proto/publishing.proto).
 inline constexpr std::string_view kStatusListFilePrefix = "STATUS_LIST-";
 inline std::string StatusListFile(uint64_t list) {
   return std::string(kStatusListFilePrefix) + std::to_string(list);

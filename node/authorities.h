@@ -46,9 +46,10 @@ class Authorities {
   uint64_t AskAfter(uint64_t node) const;
   absl::Status Learn(uint64_t node, std::span<const Bytes> headers);
 
-  // Returns the CAs as this node has applied them. A new pointer means a change, or that a former CA has expired.
+  // Returns all agencies' CAs according to the ledger entries that this node has applied. The pointer changes when the
+  // CAs change or a former CA expires.
   std::shared_ptr<const api::AgencyAuthorities> known() const { return known_.Get(); }
-  // Returns the CAs of this node's agency. As with known(), a new pointer means a change.
+  // Returns the CAs of this node's agency. The pointer changes when these CAs change.
   std::shared_ptr<const Own> own() const { return own_.Get(); }
   // Returns the CAs by which the gRPC port verifies its callers.
   const LiveAuthorities& of_callers() const { return of_callers_; }

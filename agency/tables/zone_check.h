@@ -9,6 +9,7 @@
 namespace symbolon::office {
 
 struct ZoneDifferences {
+  // The attributes whose values clearly conflict with the MRZ.
   std::vector<const identity::Slot*> contradicted;
   // The family name or the given name, if only that name does not match the MRZ. It may just be spelt differently.
   std::vector<const identity::Slot*> doubtful;

@@ -68,7 +68,8 @@ inline Position PositionOf(const CertificatePtr& certificate) {
 // the tail of the log is lost.
 struct Locks {
   Position lock;
-  // The highest position that the log ever reached. All that the node signed in that term is a prefix of that log.
+  // The highest position that the log ever reached. Every position that the node signed in the term `end.term` lies in
+  // the log that leads up to `end`.
   Position end;
   // The certificate for `lock`. It is null if the lock comes from a commit proof, or if the disk has lost the
   // certificate.

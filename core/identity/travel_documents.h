@@ -32,8 +32,9 @@ inline constexpr char kNoExpiry[] = "2099-12-31";
 bool LacksExpiry(ByteView zone);
 // Whether the zone of a card or visa has the expiry date 991231 or 990101, which some states use for "never expires".
 bool MayBeLifelong(ByteView zone);
-// Returns the expiry date in a canonical zone, kNoExpiry, or an empty string if the field is not a date. If a look-up
-// of the zone found a record, pass that record's `trait` (see below).
+// Returns the expiry date in a canonical zone, kNoExpiry if the document never expires, or an empty string if the field
+// is not a date. If a look-up of the zone found a record, pass the `trait` that the look-up returned: it says whether
+// the year 99 means "never expires".
 Bytes ExpiryOfZone(ByteView zone, int this_year, std::string_view trait = "");
 
 // A trait is a fact about a record that is revealed only to a caller whose look-up finds the record
@@ -41,7 +42,8 @@ Bytes ExpiryOfZone(ByteView zone, int this_year, std::string_view trait = "");
 // date.
 inline constexpr std::string_view kLifelongTrait = "lifelong", kDatedTrait = "dated";
 inline constexpr std::string_view kTraits[] = {kPassportKind, kCardKind, kLifelongTrait, kDatedTrait};
-// Returns the record's trait under a look-up profile, or an empty text.
+// Returns the trait that a look-up by `profile` (a set of attributes to search by) reveals about the record, or an
+// empty string if there is no trait.
 std::string_view TraitOf(const LookupProfile& profile, const Record& record);
 
 }  // namespace symbolon::identity

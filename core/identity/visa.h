@@ -16,7 +16,8 @@ namespace symbolon::identity {
 // organisation.
 std::string StateOfAgency(std::string_view agency);
 
-// Returns what is wrong with this term of an eVisa, if anything is. The slot must have a canonical value.
+// Validates one of the eVisa's terms, the attribute `slot`, whose value must be in canonical form. Returns the error,
+// or nullopt if the term is valid.
 std::optional<RejectCode> FaultOfVisaTerm(const Record& visa, const Slot& slot);
 
 // Returns how often an eVisa's holder may enter. As in ICAO's seals, 0 means any number.

@@ -32,7 +32,9 @@ class Snapshots {
             const Digest& network)
       : state_(state), store_(store), runtime_(runtime), network_(network) {}
 
+  // Returns one encoded segment of the snapshot, or an encoded update with the changes since a given ledger size.
   absl::StatusOr<Bytes> Part(api::SnapshotPart part);
+  // Returns the complete encoded snapshot.
   absl::StatusOr<Bytes> Whole();
 
  private:

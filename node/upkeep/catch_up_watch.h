@@ -2,8 +2,8 @@
 // Detects nodes that are catching up with the ledger. Such a node answers, but signs no new heads (a head is the
 // ledger's size and Merkle root), so it cannot make up for a voter that fails.
 //
-// A node is catching up while its newest final (majority-signed) head lacks entries that were final ten calls of Look
-// ago. Every node can tell this about every other node, because nodes exchange their heads (HeadComparer).
+// A node is catching up while its newest final (majority-signed) head lacks entries that were already final about ten
+// seconds (ten calls of Look) ago. Nodes exchange their heads (HeadComparer), so each node can judge all the others.
 
 #include <algorithm>
 #include <cstdint>
@@ -52,9 +52,10 @@ class CatchUpWatch {
   // A lag of up to this many entries is ignored, because it would be over before it could be reported.
   static constexpr uint64_t kFew = 16;
 
+  // Whether a head of this size is more than kFew entries behind the oldest sample in `looks_`.
   bool Lacks(uint64_t size) const { return size < looks_.front() && looks_.front() - size > kFew; }
   bool LacksForLong(uint64_t size) const { return looks_.size() == kLooks && Lacks(size); }
-  // For a node whose head has not moved, a single missing entry counts.
+  // Whether the head has not grown since `before`, and is behind the oldest of kLooks samples, even by one entry.
   bool StandsStill(uint64_t size, uint64_t before) const {
     return looks_.size() == kLooks && size == before && size < looks_.front();
   }

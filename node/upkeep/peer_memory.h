@@ -28,7 +28,8 @@ class PeerMemory {
 
  private:
   struct Known {
-    // How often the peer had written its storage::DurableMark file at its last start, and at its last report.
+    // The peer's disk write counter at its last start (`incarnation`) and in its last report (`mark_writes`). The
+    // counter says how often the peer has written its storage::DurableMark file.
     uint64_t incarnation = 0, mark_writes = 0;
     bool is_rolled_back = false;
   };

@@ -20,8 +20,10 @@ struct ListFile {
 struct ListOptions {
   // The user's answers to questions about ambiguous parts of the list.
   Answers answers{};
-  bool accept_incomplete = false;  // parts of a PAXLST may be missing; a cut-off file is still refused
-  std::string today{};             // as YYYY-MM-DD
+  // Whether to accept a multi-part UN/EDIFACT passenger list (PAXLST) that lacks some parts. A truncated file is still
+  // refused.
+  bool accept_incomplete = false;
+  std::string today{};  // as YYYY-MM-DD
 };
 
 // Reads the files as one list. A bad list fails with InvalidArgument and a reason code from traveller.h. An entry of

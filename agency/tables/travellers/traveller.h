@@ -30,6 +30,8 @@ inline constexpr char kListEmpty[] = "list_empty";
 
 absl::Status ListRefused(std::string_view reason, const std::string& message);
 
+// A travel document in the list. The `written_` members hold the values as the list gives them. A list is a table or an
+// airline message, such as the UN/EDIFACT passenger list PAXLST.
 struct ListedDocument {
   enum class Kind : uint8_t { kPassport, kVisa, kOther };  // kPassport if the list states no kind
 
@@ -52,7 +54,7 @@ struct ColumnsOfDocument {
   size_t source = 0;  // an index into TravellerList::sources
   uint64_t line = 0;  // the line of the table's header
   ListedDocument::Kind kind = ListedDocument::Kind::kPassport;
-  // `state` may instead be a state's code that the user gave.
+  // If the user gave a country code instead of choosing a column, `state` holds that code.
   std::string number{}, state{}, expiry{};
   // The ids of the questions with which the user can pick other columns from `choices`. An id is empty if there is
   // nothing to choose.
@@ -87,8 +89,9 @@ struct TravellerList {
   std::vector<Traveller> travellers;
   std::vector<ListRemark> remarks;
   std::vector<ColumnsOfDocument> columns;
-  // Questions for the user. No traveller is checked while any question has `open` set. A question without `open` either
-  // shows a default, or leaves some documents unchecked until it is answered.
+  // Questions for the user about ambiguous parts of the list. Questions with `open` set must be answered before any
+  // traveller is checked. The other questions are optional: without an answer, either a default applies or some
+  // documents stay unchecked.
   std::vector<Question> questions;
 
   bool HasOpenQuestions() const;

@@ -19,8 +19,8 @@ struct Url {
 // Fails with InvalidArgument unless the text begins with https:// or http:// and has only visible ASCII characters.
 absl::Status CheckUrlText(const std::string& text);
 
-// Fails as CheckUrlText does, and for a malformed URL or a user name. Errors never quote the text. libcurl must be
-// loaded.
+// Fails if CheckUrlText rejects the text, or if the URL is malformed or contains a user name. Errors never quote the
+// text. libcurl must be loaded.
 absl::StatusOr<Url> ParseUrl(const std::string& text);
 
 }  // namespace symbolon::http::internal

@@ -9,11 +9,13 @@
 
 namespace symbolon::identity {
 
-// Returns the family names without particles: PENA<CRUZ for PENA<DE<LA<CRUZ. A name without given names stays as it is.
+// Returns the family names without particles: PENA<DE<LA<CRUZ becomes PENA<CRUZ. As in passports, '<' separates words.
+// If `given_latin` is empty, `family_latin` is returned unchanged.
 Bytes FamilyNames(ByteView family_latin, ByteView given_latin);
 
 // Returns the values, at most three, under which an issuer publishes a record. If there are several family names, the
-// first and the last come first, each with a suffix that marks it as partial. The final value is FamilyNames().
+// result starts with the first and the last of these names, each with a suffix that marks it as partial. The result
+// always ends with FamilyNames(). For example, PENA<CRUZ gives PENA<*, CRUZ<* and PENA<CRUZ.
 std::vector<Bytes> PublishedFamilyNames(ByteView family_latin, ByteView given_latin);
 
 // Returns the values, at most three, that a look-up tries in order. With them, PENA and PENA<CRUZ match each other, but

@@ -11,8 +11,9 @@ namespace symbolon::identity {
 
 inline constexpr size_t kMaxFurtherQuestions = 8;
 
-// Returns further distinct queries, the likeliest first, to try when the queries of LookupQuestions() found nobody. The
-// Latin names of `person` must have been derived from its original names, except under the profile `certificate`.
+// Returns further distinct queries, the likeliest first, to try when the initial queries (LookupQuestions) found
+// nobody. `profile` is the set of attributes to search by. The Latin names of `person` must have been derived from the
+// names in the original script, except under the profile `certificate`.
 std::vector<Bytes> FurtherQuestions(const LookupProfile& profile, const Record& person);
 
 // Returns the Latin names that a look-up by `profile` uses, such as "PETRENKO, OLGA". The result is empty unless a name

@@ -32,8 +32,9 @@ struct SnapshotSegment {
   Bytes runs;                 // encoded by WriteRuns, relative to the segment's first attestation number
 };
 
-// The status of each attestation number that a ledger entry after `since` has changed or made void. The update applies
-// to segments from any ledger size between `since` and the size of `head`.
+// The statuses that ledger entries after index `since` have changed. This includes the attestation numbers of rejected
+// batches, whose status is "void". The update applies to segments from any ledger size between `since` and the size of
+// `head`.
 struct SnapshotUpdate {
   SignedHead head;
   uint64_t since = 0;
