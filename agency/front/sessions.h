@@ -17,8 +17,8 @@ namespace symbolon::front {
 inline constexpr size_t kMostSessions = 10'000;
 inline constexpr int kMostWaitingWallets = 48;
 
-// Thread-safe. `owner` identifies the issuing office or verifying post that opened a session, by the index of its token
-// in the front's token file.
+// Thread-safe. A session is opened by an office that issues credentials, or by a post (a place that checks them, such
+// as a border crossing). `owner` identifies that office or post by the index of its token in the server's token file.
 class Sessions {
  public:
   // Each owner may have at most `most_of_owner` sessions.
@@ -49,6 +49,7 @@ class Sessions {
   absl::StatusOr<std::string> TypeOf(const std::string& access_token);
   // Waits up to 20 seconds for the office to supply the credential.
   absl::StatusOr<std::string> AwaitCredential(const std::string& access_token, std::string holder_key);
+  // Returns the signed presentation request of the session `id`.
   absl::StatusOr<std::string> RequestOf(const std::string& id);
   absl::Status Respond(const std::string& id, std::string response);
 

@@ -16,8 +16,8 @@ absl::Status FollowFilings(Vault& vault, const identity::Record& row, ByteView n
                            std::vector<Candidate>& candidates);
 
 // Classifies a row whose number matches no record. The result is kUndecided if the row may repeat an erased or revoked
-// record of a former office, or a record whose number has more or fewer parts. Otherwise it is kNew. The revoked
-// version that the row would continue (`by_number.returning`) does not count as a match.
+// record of a former office, or a record whose number has more or fewer parts. Otherwise it is kNew. If the row would
+// republish a revoked version (`by_number.returning`), that version does not count as a match.
 absl::StatusOr<Comparison> CompareWithFormerNumbers(Vault& vault, const identity::Record& row,
                                                     ByteView number, const Comparison& by_number);
 

@@ -26,9 +26,9 @@ class PeopleCheck {
 
   // Prefetches the index keys that Of() will read (Database::Expect).
   void Expect(const identity::Record& record);
-  // Returns the conflicts between `record` and the person's other records, except the records in `settled`. `known` has
-  // the version that `record` corrects or republishes. A correction is held only for conflicts that this version did
-  // not have.
+  // Returns the conflicts between `record` and the person's other records, except the records in `settled`. `known`
+  // names the stored version that `record` corrects or republishes. A correction is held only for conflicts that the
+  // stored version did not have.
   absl::StatusOr<RecordFacts> Of(const identity::Record& record, const Comparison& known,
                                  const std::set<RecordId>& settled = {});
   // Like Of(), but faster for the rows of a table. After a hundred or more rows, it builds a filter of the people with
@@ -66,6 +66,7 @@ class PeopleCheck {
     bool is_visible = true;
   };
 
+  // Returns the person's records that affect `record`. It skips `own`, the version that `record` would replace.
   absl::StatusOr<std::vector<Related>> RelatedTo(const identity::Record& record, std::optional<RecordId> own);
   absl::Status AddFraudulentBirths(const NamedPerson& holder, const std::vector<PersonMatch>& matches,
                                    std::vector<Related>& all);

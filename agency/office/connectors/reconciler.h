@@ -66,11 +66,12 @@ class Reconciler {
   absl::StatusOr<RegistrationState> ReadState(RegisteredEvent& found);
   absl::StatusOr<uint64_t> SetStatus(const std::vector<AttestationNumber>& attestations,
                                      ledger::Status status, ChangePlan& plan);
+  // Queues the record in `work` for publication, or reports a problem if another queued event has the same number.
   void Gather(Waiting waiting, Work& work);
   // Returns the record version to publish, or nullopt if the record must wait for a clerk.
   absl::StatusOr<std::optional<HeldRecord>> VersionOf(const Waiting& waiting, Reconciled& done);
-  // Restricts access to a record that OpenCRVS has sealed. If a restricted record is unsealed, it asks a clerk to
-  // decide.
+  // Hides a record from other offices if OpenCRVS has sealed it (marked it as confidential). If a hidden record is
+  // unsealed, it asks a clerk to decide.
   absl::Status FollowSeal(bool is_sealed, const StoredVersion& stored);
   absl::Status Publish(const std::vector<Waiting>& batch, std::optional<OfficeId> office,
                        const ApplyStep& step);

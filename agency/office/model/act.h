@@ -126,6 +126,7 @@ struct Author {
   std::string approver{};
   uint64_t publication = 0;  // the table import that the changes belong to, unless 0 or kUndoing
   std::string source{};      // the export or connector that the records come from, if any
+  // The value of `publication` for changes that undo an import.
   static constexpr uint64_t kUndoing = UINT64_MAX;
 
   bool operator==(const Author&) const = default;

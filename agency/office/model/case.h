@@ -10,8 +10,17 @@
 
 namespace symbolon::office {
 
-// Values of Case::reason. The case of a held row instead uses the reason of the first admission rule that objected
-// (office/rules/admit.h).
+// Values of Case::reason:
+// - other_source: A table lists records as valid that a table from another source has suspended.
+// - birth_was_fraud: The birth record of a valid document's holder was revoked or suspended for fraud.
+// - ended_in_other_register: Another office's table lists the record as revoked or suspended.
+// - sealed_but_found: The civil registry OpenCRVS has made the record confidential, but other agencies still find it.
+// - unsealed: The record is no longer confidential in OpenCRVS, but is still hidden from other offices.
+// - holder_died: The record is valid, but a clerk has confirmed its holder's death for another record.
+// - revived: The record seems to repeat a revoked, suspended, erased or corrected record.
+// - duplicate: Two records seem to be about the same person.
+// - duplicate_ended: The record was kept in place of a duplicate, which a table now lists as suspended or revoked.
+// The case of a held row instead uses the reason of the first admission rule that objected (office/rules/admit.h).
 inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[] = "birth_was_fraud",
                       kCaseEndedElsewhere[] = "ended_in_other_register",
                       kCaseSealedButFound[] = "sealed_but_found", kCaseUnsealed[] = "unsealed",

@@ -13,7 +13,7 @@
 namespace symbolon::office {
 
 inline constexpr uint64_t kNeverDue = INT64_MAX;  // a value of `due_ms` that means "never"
-// By default, a notice key works for this many days after it is replaced.
+// By default, the key that decrypts an office's incoming notices works for this many days after it is replaced.
 inline constexpr uint64_t kNoticeKeyOverlapDays = 30;
 // Restoring a backup sets Dispatch::answer to this value for each notice that was being sent when the backup was made.
 inline constexpr char kVaultRestored[] = "vault_restored";
@@ -47,7 +47,9 @@ struct StoredNotice {
   std::string network{};
   AttestationNumber attestation{};
   uint64_t keep_until_ms = 0;
-  std::string presentation{};  // This and `passport` are personal data, and empty once destroyed.
+  // The record's disclosed attributes with their proofs. This field and `passport` (a passport number) are personal
+  // data, and are empty once the notice's content is destroyed.
+  std::string presentation{};
   std::string passport{};
 
   // Tells whether the reported event is still in force.

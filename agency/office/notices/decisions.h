@@ -46,7 +46,7 @@ class NoticeDecisions {
   // matches weakly or not at all. office/rules/death.h lists the error reasons.
   absl::Status Confirm(Registrar& registrar, uint64_t id, const std::vector<RecordId>& versions,
                        bool by_hand);
-  // Takes a confirmation back for these versions, or for all if none is named.
+  // Reverses Confirm: lifts this death's suspension from `versions`, or from all records if `versions` is empty.
   absl::StatusOr<Undone> Undo(Registrar& registrar, uint64_t id, const std::vector<RecordId>& versions);
   // Closes the office's task for this notice, and changes no record.
   absl::Status Dismiss(uint64_t id);
@@ -54,6 +54,7 @@ class NoticeDecisions {
   absl::Status Erase(uint64_t id);
 
  private:
+  // Returns the office that the actor works for, or nullopt if the actor has access to the whole vault.
   std::optional<OfficeId> OwnOffice() const;
   absl::StatusOr<ShownNotice> Read(uint64_t id);
   absl::Status AddMatches(ShownNotice& shown);

@@ -46,6 +46,8 @@ class Inbox {
   absl::Status FollowOwn(StoredNotice& notice);
   // Reopens the notice as a task for each office that has confirmed the death for one of the office's records.
   absl::Status AskThoseWhoConfirmed(uint64_t id);
+  // Stores the status of a partner's record, unless a newer message has arrived since the notice `seen` was read.
+  // `is_of_predecessor` means that the record was published on an earlier network, so its status is not checked again.
   absl::Status SetStatus(const StoredNotice& seen, const std::string& status, bool is_of_predecessor);
   // Whether the message has the same attribute values as the stored notice.
   absl::StatusOr<bool> SaysTheSame(const StoredNotice& known, const NoticeMessage& message);

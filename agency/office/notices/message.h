@@ -51,6 +51,7 @@ absl::StatusOr<NoticeAddress> ReadAddress(const documents::Json& payload, const 
 documents::Json ToPayload(const NoticeMessage& message, const Digest& network);
 absl::StatusOr<NoticeMessage> ReadMessage(const documents::Json& payload, const Digest& network);
 
+// Derives from `seed` the public key with which partners encrypt notices (NoticeAddress::key).
 Digest NoticeKeyOf(const Secret<32>& seed);
 // Encrypts the token for the holder of the address's key. Padding makes nearly all envelopes equally long.
 absl::StatusOr<std::string> SealEnvelope(std::string token, const NoticeAddress& to);

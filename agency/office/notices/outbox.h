@@ -17,6 +17,7 @@
 
 namespace symbolon::office {
 
+// The error reason if the vault lacks published records of refugees or other protected people.
 inline constexpr char kStatusesLost[] = "statuses_lost";
 
 // The clerk's statements on releasing a notice. They are logged.

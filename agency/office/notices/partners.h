@@ -14,6 +14,7 @@
 namespace symbolon::office {
 
 inline constexpr size_t kMostPartners = 1000;
+// An entry of PartnerTerms::countries that matches every country.
 inline constexpr char kAllCountries[] = "all";
 
 struct Partner : PartnerTerms {

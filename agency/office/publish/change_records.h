@@ -68,8 +68,9 @@ absl::StatusOr<ChangeOutcome> EndDuplicates(Registrar& registrar, Vault& vault,
                                             const std::vector<RecordId>& ids, AttestationNumber survivor,
                                             const AskAboutChange& ask);
 
-// Sends one transaction, whether or not the vault has the records. The ledger takes all changes or none. After a crash,
-// the same call updates the vault from the ledger, even if the ledger refuses the repeated transaction.
+// Sends the status changes to the ledger in one transaction, whether or not the vault has the records. The ledger
+// accepts all changes or none. Repeating the call after a crash updates the vault from the ledger, even if the ledger
+// refuses the repeated transaction.
 absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
                                          const std::vector<ledger::StatusChange>& changes);
 
