@@ -1,6 +1,6 @@
 #pragma once
-// Prefetches what a step is about to read, so that PostgreSQL answers it in one round trip (Database::Expect).
-// Use it within a ReadScope. On SQLite it does nothing.
+// Prefetches the vault's data that an operation is about to read, so that PostgreSQL answers all the queries in one
+// round trip (Database::Expect). Use it within a ReadScope. On SQLite it does nothing.
 
 #include <span>
 
@@ -43,7 +43,8 @@ class ReadAhead {
   void OfficeWith(const std::string& code);
   // Prefetches whether a record with this number key was revoked or erased.
   void EndedNumber(uint64_t key);
-  // Prefetches what may block publishing a row with this number key: holds after a data loss, and cases for a clerk.
+  // Prefetches what may keep an imported row with this number key from being published: the blocks that were set
+  // after a data loss, and the questions that a clerk must decide.
   void Obstacles(uint64_t key);
   // Prefetches the state, the owner and the receipt of a version.
   void Report(RecordId id);

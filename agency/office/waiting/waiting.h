@@ -42,8 +42,8 @@ struct Unpublished {
   RecordChoices choices{};
 };
 
-// Two valid records that seem to be about one person. A restricted record (hidden from other offices) may also be
-// revoked or suspended.
+// Two records that seem to be about one person. Both are valid, except that a restricted record (hidden from other
+// offices) may be revoked or suspended.
 struct PossibleDuplicate {
   uint64_t id = 0;
   uint64_t time_ms = 0;

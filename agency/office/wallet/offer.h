@@ -1,7 +1,8 @@
 #pragma once
-// Offers a record to a wallet by OpenID4VCI 1.0 (docs/specification/wallets.md#issuing). The front (the agency's
-// public server) learns only the record's type, and cannot choose which record is issued, because the ticket that the
-// office creates for the offer determines the record. An abandoned offer issues nothing.
+// Offers a record to a wallet by OpenID4VCI 1.0 (docs/specification/wallets.md#issuing). The wallet talks to the
+// agency's public server, called the "front". The office creates a ticket for each offer, and that ticket determines
+// the record. So the front cannot choose which record is issued, and it learns only the record's type. An abandoned
+// offer issues nothing.
 
 #include <absl/status/statusor.h>
 

@@ -16,8 +16,8 @@
 
 namespace symbolon::office {
 
-// The name of the scan that checks whether new records are about deceased people. When the scan is at its start, all
-// deaths are compared with the records again.
+// The name of the scan that checks whether new records are about deceased people. Resetting its position to the first
+// record (SetPosition) causes all deaths to be compared with the records again.
 inline constexpr char kRecordsWalk[] = "records";
 
 // The class is not thread-safe.
@@ -83,9 +83,10 @@ class NoticeStore {
 
   absl::Status PurgeDeleted() { return database_.PurgeDeleted(); }
 
-  // NoteRestored runs in the transaction of a restore, and resets each dispatch in transit to Dispatch::kWaits.
-  // TakeOver runs in the transaction of a merge, and copies the notices of `source`.
+  // Makes each dispatch that was being sent wait for a clerk to release it again. Call it in the transaction of a
+  // restore.
   absl::Status NoteRestored();
+  // Copies the notices of `source`, a vault that is being merged into this vault. Call it in the merge's transaction.
   absl::Status TakeOver(const WritePermit& permit, Vault& source, const MergedVault& merged);
 
  private:

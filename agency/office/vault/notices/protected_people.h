@@ -39,8 +39,9 @@ class ProtectedPeople {
   // Calls Add for a batch. If the batch corrects a record that named a protected person, the people that the record
   // is about are protected under both their old and new identities.
   absl::Status AddBatch(const VaultBatch& batch);
-  // Call this before these record versions expire. If a version names a protected person, the people that it is about
-  // are stored, so that they stay protected.
+  // Call this before these record versions expire. A version that mentions a protected person, for example as a
+  // parent, may be the only link between that person and the people whom the record is about. This function stores
+  // those people's identities, so that they stay protected.
   absl::Status KeepLinksOf(const std::vector<RecordId>& ids);
   // Tells whether this may be a protected person.
   absl::StatusOr<bool> Has(const NamedPerson& person);

@@ -1,7 +1,7 @@
 #pragma once
 // Tracks the record versions whose look-up tags are limited or delayed. A look-up tag is a keyed pseudonym on the
-// ledger by which partners find a record. Also stores for which import mappings an office has confirmed that revoked
-// rows are published.
+// ledger by which partners find a record. Also stores, for each import mapping (the rules for reading a table's
+// columns), whether an office has agreed to publish the rows that the table marks as revoked.
 
 #include <absl/status/statusor.h>
 
@@ -19,10 +19,12 @@ CREATE TABLE IF NOT EXISTS confirmed_mappings (office INTEGER, mapping BLOB, PRI
 )";
 
 struct TagLimit {
+  // Says which tags the version may have: all, only the tag for its certificate or document number, or none.
   TagScope scope = TagScope::kAll;
   // True if the tags that `scope` allows are still to be published, even if the rest of the batch is tagged.
   bool is_due = false;
-  bool awaits_status = false;  // Its suspension or reinstatement has not reached the ledger yet.
+  // True if the version's suspension or reinstatement has not reached the ledger yet.
+  bool awaits_status = false;
 };
 
 // The class is cheap to make. It works within the caller's transaction, if there is one.
@@ -33,7 +35,8 @@ class TagLimits {
   absl::StatusOr<TagScope> ScopeOf(RecordId id);
   // Computes the scope for a version that is about to be stored.
   absl::StatusOr<TagScope> ScopeOfNew(const HeldRecord& next);
-  // Tells whether a version is revoked, and its batch has got tags on this network.
+  // Tells whether a look-up can find this version as revoked: the version is revoked, and its batch has tags on the
+  // current network.
   absl::StatusOr<bool> FindsAsRevoked(RecordId id);
   // Returns the limits of the versions in a batch. Versions without a limit are omitted.
   absl::StatusOr<std::map<RecordId, TagLimit>> Of(const AttestedBatch& batch);
@@ -53,7 +56,7 @@ class TagLimits {
   // too. Confirm is logged. A confirmation by the whole agency applies to all its offices.
   absl::StatusOr<bool> IsConfirmed(const Digest& mapping);
   absl::Status Confirm(const Digest& mapping);
-  // Copies the confirmations of the merged vault `source` to `office`. Call it when that vault's limits are copied.
+  // Copies the confirmations of the merged vault `source` to `office`. Call it after copying that vault's tag limits.
   absl::Status FinishMerge(Vault& source, OfficeId office);
 
  private:

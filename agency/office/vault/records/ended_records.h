@@ -21,8 +21,8 @@ absl::Status NoteLateDecisions(Vault& vault, Act act, const std::vector<RecordId
 absl::Status RepeatLateDecisions(Vault& vault, RecordWriter& writer, const std::set<std::string>& lines,
                                  const DueChange& version, const RecoveryNotes::Kept& kept);
 
-// Queues each conflict of the merge in which one record is valid, and the other is revoked, suspended or erased. Call
-// it within the merge's transaction.
+// Two merged vaults may each have a copy of the same record. This function queues each pair in which one copy is
+// valid, and the other is revoked, suspended or erased. Call it within the merge's transaction.
 absl::Status QueueCopiesOfEnded(Vault& vault, const MergeResult& merge);
 // Returns how many pairs an interrupted merge has left in that queue.
 absl::StatusOr<uint64_t> CountCopiesOfEnded(Vault& vault);

@@ -1,6 +1,6 @@
-// Tells under which numbers and offices a vault files its records. HeldRecord::number is the attested and printed
-// number. A renumbering files the record under another number, and its former numbers go on finding it. Refiler makes
-// such changes.
+// Tells under which register numbers and offices a vault files its records. HeldRecord::number is the number that was
+// published and printed. A renumbering files the record under another number, but a search for a former number still
+// finds the record. A hand-over transfers records to another office. The class Refiler makes both changes.
 #pragma once
 
 #include <absl/status/statusor.h>

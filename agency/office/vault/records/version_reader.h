@@ -52,8 +52,8 @@ class VersionReader {
   // Fails with NotFound if the actor may not see the version, and with `other_office` if the version belongs neither
   // to the actor's office nor to an office below it.
   absl::Status CheckMayChange(RecordId id);
-  // Fails with NotFound if the actor may not see the version, and with `needs_decision` if the record may have been
-  // erased since a restored backup.
+  // Fails with NotFound if the actor may not see the version. Fails with `needs_decision` if the vault was restored
+  // from a backup, and the record may have been erased after that backup was made.
   absl::Status CheckMayShow(RecordId id);
 
   // Tells whether the office itself has suspended the attestation. A version without an attestation is not suspended.

@@ -13,7 +13,8 @@
 
 namespace symbolon::office {
 
-// Returns Unavailable with the reason `vault_behind`, this cause and the remedy.
+// Returns the error for a vault that was rolled back: Unavailable with the reason `vault_behind`. Its message states
+// `cause` and the remedy.
 absl::Status VaultBehind(std::string_view cause);
 
 struct FallbackState {
@@ -72,8 +73,9 @@ class Fallback {
   // them in its transactions. They do nothing for a vault in a file.
   absl::Status NoteRemoved(const std::string& name);
   absl::Status NoteAdded(const std::string& name);
-  // Returns a pseudo-name that no person can have. Pass it to NoteRemoved and NoteAdded to track the passphrase of the
-  // person `name`.
+  // Returns a key that stands for the passphrase of the person `name`, and differs from every person's name. Pass the
+  // key to NoteRemoved when the passphrase is replaced, so that a rollback cannot make the old passphrase valid
+  // again. Pass it to NoteAdded when the person is added.
   static std::string PassphraseOf(const std::string& name) { return name + "\npassphrase"; }
   // Tells whether a removal of this name is still pending because the vault lacked the name during the replay. Clears
   // the pending removal.

@@ -24,6 +24,7 @@ absl::Status AddErasures(std::set<std::string> marks, const std::string& file);
 // Adds the lines of one erasures file to another. Either may be missing.
 absl::Status MergeErasures(const std::string& from, const std::string& into);
 
+// The name of the setting that stores how far the comparison with the ledger has come.
 inline constexpr char kRestoreProgress[] = "restore progress";
 
 class RecoveryNotes {
@@ -78,19 +79,24 @@ class RecoveryNotes {
 
   // Returns the lines of the ErasuresFile.
   absl::StatusOr<std::set<std::string>> Erasures();
-  // A "mark" is a line of the ErasuresFile, or the prefix of a line. Vaults may share the file, so each vault begins
-  // its lines about register numbers with a unique prefix, the NumbersMark.
+  // Returns the prefix of this vault's lines about register numbers in the ErasuresFile. The prefix is unique,
+  // because several vaults may share the file.
   std::string NumbersMark() const;
+  // These two return the line of the ErasuresFile which says that a record version was erased, or was restricted
+  // (hidden from other offices).
   std::string ErasureMark(AttestationNumber attestation) const;
   std::string RestrictionMark(AttestationNumber attestation) const {
     return "restricted " + ErasureMark(attestation);
   }
 
+  // Returns the line which says that the record with this type, register number and date of birth is restricted.
   std::string RestrictedNumberMark(const identity::Record& record, ByteView number) const;
-  // Returns each RestrictedNumberMark in the file if the vault has lost a batch, and otherwise none.
+  // Returns the file's lines about restricted register numbers. The result is empty unless the vault has lost a
+  // batch.
   absl::StatusOr<std::set<std::string>> LostRestrictions();
 
-  // Returns the first id and the signed header of each lost batch that an earlier release has revoked.
+  // Returns the first id and the signed header of each lost batch that has no RowHold (a block on publishing its
+  // rows), because an earlier software release revoked the batch.
   absl::StatusOr<std::vector<VaultBatch>> LostWithoutHolds();
 
  private:

@@ -15,9 +15,9 @@ namespace symbolon::office {
 class Vault;
 class VaultKey;
 
-// `repeats` has the pairs of possible duplicates (table `twins`) whose older record was hidden and not valid.
-// `unswept` lists the erased versions whose keys may still be in the index. A trigger fills it, because older
-// releases erase a version without removing these keys.
+// `repeats` lists the pairs of possible duplicates (table `twins`) whose older record, when the pair was found, was
+// hidden from other offices and was also revoked or suspended. `unswept` lists the erased versions whose keys may
+// still be in the index. A trigger fills `unswept`, because older releases erase a version without removing its keys.
 inline constexpr char kPeopleSchema[] = R"(
 CREATE INDEX IF NOT EXISTS revoked_records ON records (id) WHERE standing <> 0 AND sealed IS NOT NULL;
 CREATE TABLE IF NOT EXISTS unswept (id INTEGER PRIMARY KEY);
@@ -48,8 +48,9 @@ std::vector<Bytes> PeopleKeysOf(const HeldRecord& held);
 // The class is cheap to make, and not thread-safe.
 class PeopleIndex {
  public:
-  // If more than kManyNamesakes records have similar names and birthdays, kWithHistory leaves out those that share no
-  // number with the person, unless they were revoked, erased, suspended or corrected, or are confirmed deaths.
+  // Selects what a search returns if more than kManyNamesakes records have similar names and birthdays. kAll returns
+  // all of these records. kWithHistory returns only the records that share a number with the person, that were
+  // revoked, erased, suspended or corrected, or that are confirmed deaths.
   enum Namesakes : uint8_t { kAll, kWithHistory };
   static constexpr size_t kManyNamesakes = 32;
   explicit PeopleIndex(Vault& vault, Namesakes namesakes = kAll) : vault_(vault), namesakes_(namesakes) {}

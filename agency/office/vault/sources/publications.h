@@ -43,10 +43,11 @@ class Publications {
   absl::StatusOr<std::vector<Publication>> List(uint64_t before, size_t most);
   // Counts the publication's records by kind of event, except those that are hidden from the actor.
   absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> CountsOf(uint64_t number);
-  // Stores that the actor has undone every change that the actor may see. The other records are restricted, and the
-  // offices that own them see the undo as unfinished.
+  // Stores that the actor has undone this publication for all records that the actor may see. Its remaining records
+  // are hidden from the actor, and the offices that own them see the undo as unfinished.
   absl::Status NoteVisibleUndone(const Publication& one);
-  // Lists the partly undone publications (NoteVisibleUndone) that the actor can finish.
+  // Lists the publications whose undo the actor can finish. Another user began the undo, but could not see all of the
+  // records.
   absl::StatusOr<std::vector<uint64_t>> LeftToOwners();
   // Returns the versions that the publication has made or changed, in ascending order.
   absl::StatusOr<std::vector<RecordId>> VersionsOf(uint64_t number);

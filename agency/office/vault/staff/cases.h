@@ -62,7 +62,8 @@ class Cases {
   Database& database_;
 };
 
-// For each birth among these records, opens a case for every valid document that states its number or personal number.
+// Call this for records that are suspected of fraud. For each birth record among them, it opens a case for every
+// valid document that states the birth's register number or the child's personal number.
 absl::Status OpenCasesForFraud(Vault& vault, const std::vector<RecordId>& ids);
 
 // Call this when a source suspends a revoked record, and the vault has no link to a survivor (the record kept
