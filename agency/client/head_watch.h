@@ -44,7 +44,7 @@ class HeadWatch {
   absl::Status Check(api::Client& node, const std::optional<ledger::TrustDate>& head);
   // Returns the head that is recorded for this node, if any.
   std::optional<ledger::TrustDate> ShownBy(const std::string& node) const;
-  // Returns what the last Check of this node has found.
+  // Returns the error kNodeStalled if the last Check found this node stalled, and OK otherwise.
   absl::Status StallOf(const std::string& node) const;
 
   struct Newest {

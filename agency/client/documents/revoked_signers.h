@@ -13,6 +13,7 @@
 namespace symbolon::documents {
 
 inline constexpr char kSignerRevoked[] = "signer_revoked";  // an error reason (base/error_reason.h)
+// The file name extension of a stored revocation.
 inline constexpr char kRevokedEnding[] = ".revoked";
 
 // Not thread-safe. Several programs may share the folder.
@@ -25,7 +26,8 @@ class RevokedSigners {
   // be written.
   absl::Status Take(const Bytes& entry, const Issuers& issuers);
 
-  // Whether it is time to ask the nodes for revocations again. The interval is the `ttl` of a status list.
+  // Whether it is time to ask the nodes for revocations again. The interval is the time for which a
+  // credential status list may be cached (its `ttl`).
   bool IsDue() const;
   // Records that the nodes have just been asked.
   void NoteAsked();

@@ -41,7 +41,7 @@ absl::StatusOr<std::string> SignFounder(const Founder& founder, const SigningKey
 // Reads a .founder file. Fails with InvalidArgument, naming the file, if it has another format or was altered.
 absl::StatusOr<Founder> ReadFounderFile(const std::string& file);
 
-// Returns an agency's part of a registry as its .founder file would state it, except for the time. Fails with
+// Returns an agency's part of a registry as its .founder file would state it, except for `created_ms`. Fails with
 // InvalidArgument if the agency has something that such a file cannot state.
 absl::StatusOr<Founder> FounderIn(const ledger::Registry& registry, const ledger::Agency& agency);
 

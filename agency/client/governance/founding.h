@@ -24,8 +24,7 @@ struct FoundingTerms {
 absl::StatusOr<std::vector<Founder>> ReadFounderFiles(const std::vector<std::string>& files);
 
 // The same founders give the same genesis, in any order: nodes are numbered by their agencies' ids, and the time is
-// that of the oldest file. Fails with InvalidArgument when the founders do not fit together, or the terms do not fit
-// them.
+// that of the oldest file. Fails with InvalidArgument when the founders conflict with each other or with `terms`.
 absl::StatusOr<ledger::Genesis> AssembleGenesis(std::vector<Founder> founders, const FoundingTerms& terms);
 
 // Checks that AssembleGenesis could have made the genesis from `own` and any other founders. Only comparing the digest

@@ -30,7 +30,8 @@ class ListsAtNodes {
 
   // Sends the list to all nodes, and fills in `result.nodes` and `result.at_majority`.
   void Send(const Bytes& list, ClientsResult& result);
-  // Fills in `result` as Send does, but sends nothing: a node is OK if it has every list of counting().
+  // Fills in `result` as Send does, but sends nothing: a node is OK if it has every list that current
+  // stewards have signed.
   void Compare(ClientsResult& result) const;
 
  private:

@@ -52,7 +52,8 @@ class OfficeAdmin {
   // Fails with NotFound for an unknown name, and for the office with which the agency was founded.
   absl::StatusOr<ListedOffice> Find(const std::string& name) const;
 
-  // Whether offices of these names can get a key each. With `replace` they must exist, else they must not.
+  // Checks that each named office can get a new key. The offices must exist if `replace` is true, and must not
+  // exist otherwise.
   absl::Status CheckNames(const std::vector<std::string>& names, bool replace) const;
   // Reads and checks the requests, and chooses an id for each key, without changing anything. A request that is already
   // awaiting a decision keeps its id. If the CA's private key is unavailable, each NAME.request needs its certificate
@@ -80,6 +81,7 @@ class OfficeAdmin {
   absl::Status ShutOut(const std::vector<std::string>& clients, std::vector<std::string>& warnings);
   // Deletes the key's request and certificate from the roster.
   absl::Status Unlist(uint32_t key_id);
+  // Gives the offices a quota for creating look-up tags, the pseudonyms by which records are found.
   absl::Status AllowOfficesTagging(std::vector<std::string>& warnings);
   // Has the available stewards sign the action that `make` returns, and submits the decision. If more signatures are
   // needed, it writes `proposal_file` instead.

@@ -23,7 +23,7 @@ absl::StatusOr<Roster> ReadRoster(const Path& folder, const Digest& network, con
 
 // Returns nullptr if the agency never had this key.
 const ledger::BatchKey* FindKeyOnLedger(const ledger::Agency& agency, const PublicKey& key);
-// The name of the client that was admitted with this batch key.
+// Returns the name of the TLS client that was admitted along with this batch key (an office's key for publishing).
 std::string ClientNameOf(const PublicKey& batch_key);
 
 struct ListedOffice {
@@ -35,7 +35,7 @@ struct ListedOffice {
   State state = State::kWaiting;
   uint32_t key_id = 0;  // the id of the office's newest key
   PublicKey key{};
-  std::vector<std::string> clients = {};  // names that its clients may have
+  std::vector<std::string> clients = {};  // the TLS client name for each of the office's keys
 };
 const char* StateName(ListedOffice::State state);
 

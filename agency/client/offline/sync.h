@@ -38,7 +38,7 @@ struct Synced {
   uint64_t size = 0;     // the ledger's size at the snapshot's head
   uint64_t time_ms = 0;  // the time of that head
   uint64_t attestations = 0;
-  uint64_t received_bytes = 0;  // counts segments and updates
+  uint64_t received_bytes = 0;  // the bytes of snapshot segments and incremental updates
   bool is_first = false;        // neither a profile nor a bundle named the network before
   // Only SyncFromNodes sets `stall` and `is_cut_off`.
   absl::Status stall = {};  // an error if the profile's first node lags behind the others
@@ -73,7 +73,8 @@ absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, 
 // Runs SyncFrom over gRPC. The post must have a profile.
 absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer,
                                      CheckedSnapshot* checked = nullptr);
-// Runs SyncFrom against the HTTP port of a node or mirror, or a cache in front of it. The post must know its network.
+// Runs SyncFrom against the HTTP port of a node or mirror, or a cache in front of it. The post must already
+// have a profile or a bundle, which identifies the network.
 absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, const Observer& observer);
 
 // Imports the bundle and the snapshot that another post has synced.

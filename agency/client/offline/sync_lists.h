@@ -25,7 +25,7 @@ struct ListSources {
   // lists at `addresses`.
   bool web = false;
   std::vector<std::string> addresses = {};
-  std::string web_port = {};  // the URL of a node or mirror, for revoked signers
+  std::string web_port = {};  // the URL of a node or mirror to ask for revoked document signers
 };
 
 // Signed status lists, keyed by their api::ListFingerprint.
@@ -55,6 +55,7 @@ absl::Status ExportLists(const std::map<uint64_t, Bytes>& tokens, const std::str
 // Like ExportLists, with the lists of all nodes that answer. Reports the other nodes to `note`.
 absl::Status ExportListsOfNodes(const ClientProfile& profile, const std::string& folder, const Note& note);
 
+// Downloads the status lists from `sources`, and stores them next to the post's trust bundle.
 absl::Status SyncLists(const Post& post, const ListSources& sources);
 // Imports the lists stored next to another trust bundle. `is_archive` means that their network has shut down, so they
 // do not expire.

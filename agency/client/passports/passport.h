@@ -15,7 +15,8 @@
 
 namespace symbolon::passports {
 
-// The library never falls back to another purpose, because the issuer's log must show the real reason for a look-up.
+// The default reason for a look-up, which is stated to the issuer. If the issuer does not permit a purpose, the
+// library never tries another purpose, because the issuer's log must show the real reason for a look-up.
 inline constexpr char kDefaultPurpose[] = "border";
 
 // The passport to check. It is personal data.

@@ -22,7 +22,9 @@ namespace symbolon::passports {
 struct AskOptions {
   std::string purpose = kDefaultPurpose;
   identity::VerifyOptions limits = {};  // the time in `limits` is ignored in favour of this machine's clock
+  // If true, the node first catches up with all acknowledged writes.
   bool linearizable = false;
+  // Called before an issuer is queried. Returning an error cancels the queries.
   BeforeAsking before_asking = {};
   // Called once for each passport, when its finding is final, in any order. Calls come from any thread, one at a time.
   std::function<void(size_t index, const Finding&)> on_finding = [](size_t, const Finding&) {};
@@ -43,8 +45,8 @@ class PassportChecker {
                                              const std::string& purpose, const ledger::Trust& trust) const;
 
   // Returns one finding for each passport, in order. All states are asked in parallel, and the connections stay open.
-  // If the daily quota is too small, the first passports use it up. A null `finder` means offline. The call fails only
-  // for a problem with the client profile.
+  // If the daily quota is too small, the first passports use it up. `finder` searches the ledger for the matching
+  // records, and is null when offline. The call fails only for a problem with the client profile.
   absl::StatusOr<std::vector<Finding>> Check(const std::vector<Passport>& passports,
                                              const AskOptions& options, const ledger::Trust& trust,
                                              const TagFinder* finder);

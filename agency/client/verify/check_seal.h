@@ -12,7 +12,7 @@
 
 namespace symbolon::seals {
 
-// A verdict has this `part` if its reason concerns the passport, and not the visa.
+// The value of PresentationResult::part when the verdict concerns the passport, and not the visa.
 inline constexpr char kAboutPassport[] = "the passport";
 
 // Optional inputs for checking a seal.

@@ -38,7 +38,8 @@ Json ToJson(const std::vector<LookupFinding>& findings);
 
 ExitCode ExitCodeOf(Found found);
 
-// `said` holds NAME=VALUE pairs. Returns the names that a look-up with the profile `certificate` does not compare.
+// `said` holds the attributes that the user has entered, as NAME=VALUE. Returns the names of the non-empty attributes
+// that are not compared in a search by a certificate's printed data (the look-up profile `certificate`).
 std::set<std::string> UncheckedLines(const identity::RecordType& type, const std::vector<std::string>& said);
 
 }  // namespace symbolon

@@ -28,8 +28,9 @@ absl::StatusOr<identity::PresentationResult> JudgeAnswer(identity::Presentation 
 inline bool MayBeNewer(const api::Verified& answer) {
   return answer.status == api::AttestationStatus::kUnknown && answer.proof.empty();
 }
-// Judges a presentation when MayBeNewer is true and no linearizable answer is available. It relies on the status in the
-// presentation, as an offline check does, unless that status is dated before the node's last entry.
+// Judges a presentation whose record may be newer than the node's last entry, when the node cannot catch up. It
+// relies on the status in the presentation, as an offline check does, unless that status is dated before the
+// node's last entry.
 identity::PresentationResult VerifyNewerPaper(const identity::Presentation& presentation,
                                               const ledger::Trust& trust, uint64_t node_time_ms,
                                               const identity::VerifyOptions& options);

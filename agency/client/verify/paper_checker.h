@@ -153,6 +153,7 @@ class PaperChecker {
   absl::Status Take(absl::StatusOr<ReachedNodes> reached);
   // Runs Reach in the background, and falls back to the trust bundle if connecting takes too long.
   absl::Status RefreshInTime();
+  // Whether a background connection attempt is pending, and no outage is known.
   bool IsStillReaching() const {
     return reaching_.valid() && (sources_.link == nullptr || !sources_.link->state().offline);
   }
@@ -170,10 +171,12 @@ class PaperChecker {
   // Checks a seal's content against the machine-readable zones and the chip in `options`, and updates the verdict.
   absl::StatusOr<CheckedPaper> JoinWithZones(CheckedPaper paper, seals::CheckedSeal seal,
                                              CheckOptions options);
+  // Looks up the sealed document's machine-readable zone with its issuing state, and updates the verdict.
   void LookUpSealedZone(const seals::CheckedSeal& seal, const CheckOptions& options, CheckedPaper& paper);
   // Verifies the paper against the networks that this network has replaced.
   absl::Status AskPredecessors(std::string_view text, const CheckOptions& options, const Prepared& prepared,
                                CheckedPaper& paper);
+  // Sets `paper.validity` and `paper.is_training`, and rejects an expired paper unless `options` accepts it.
   void AddValidity(const CheckOptions& options, CheckedPaper& paper, bool is_zone = false) const;
   absl::Status ReadBundle();
   // Whether checks query a node.
@@ -184,8 +187,10 @@ class PaperChecker {
                                                      const identity::VerifyOptions& limits) const;
   absl::Status AskNode(const Prepared& prepared, const identity::VerifyOptions& limits, bool linearizable,
                        CheckedPaper& paper);
+  // Verifies an SD-JWT credential or a seal.
   identity::PresentationResult JudgeDocument(std::string_view text, const identity::VerifyOptions& limits,
                                              bool linearizable, const documents::KeyBinding* binding);
+  // Verifies a presentation, such as a certificate's QR code.
   absl::Status JudgeCode(const CheckOptions& options, const identity::VerifyOptions& limits,
                          Prepared& prepared, CheckedPaper& paper);
   absl::StatusOr<CheckedPaper> Judge(std::string_view text, const CheckOptions& options, Prepared& prepared);

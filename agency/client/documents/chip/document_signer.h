@@ -9,7 +9,7 @@ namespace symbolon::documents {
 
 struct SignerCheck {
   enum class State : uint8_t {
-    kNotRead,        // there is no security object
+    kNotRead,        // there is no security object (a chip's signed list of file hashes)
     kNotChecked,     // the security object's signature is valid, but no CscaStore was given
     kTrusted,        // a CSCA has signed the signer's certificate, and both are valid now
     kBadSignature,   // the object was altered
