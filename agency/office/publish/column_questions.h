@@ -13,7 +13,8 @@ absl::StatusOr<Mapping> LoadMappingWithAnswers(const PublishOptions& options, Va
 // Adds the office's later answers and open questions to a mapping that is loaded already.
 absl::Status AddLaterAnswers(Vault& vault, Mapping& mapping);
 bool HasOpenQuestion(const Mapping& mapping);
-// Tells whether a table is the first since release 0.3.0 stored a mapping under this name. Call AddLaterAnswers first.
+// Tells whether release 0.3.0 stored a mapping called `name`, and no table has been checked against that mapping since
+// the upgrade. Returns false while a question is open. Call AddLaterAnswers first.
 absl::StatusOr<bool> IsFirstSinceUpgrade(Vault& vault, const Mapping& mapping, const std::string& name);
 
 // Moves the questions that a mapping of release 0.3.0 has already answered to Survey::answered. That release stored

@@ -1,5 +1,5 @@
-// Collects the revoked and suspended rows of a table. A new row about the same person must then wait for a clerk, just
-// as if it repeated a revoked or suspended record in the vault.
+// Collects the rows that a table lists as revoked or suspended, called "ended" rows here. A new row about the same
+// person must then wait for a clerk, just as if it repeated a revoked or suspended record in the vault.
 #pragma once
 
 #include <absl/container/flat_hash_map.h>
@@ -32,7 +32,8 @@ class EndedRows {
 
   std::vector<Row> rows_;
   absl::flat_hash_map<Bytes, std::vector<uint32_t>> by_number_;
-  // Indexes into `rows_`, by the hash of a search key. A key that consists only of a period of birth has an empty list.
+  // Indexes into `rows_`, by the hash of a search key. A key that consists only of a period of birth, such as a day or
+  // a year, has an empty list.
   absl::flat_hash_map<size_t, std::vector<uint32_t>> by_key_;
 };
 

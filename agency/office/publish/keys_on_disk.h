@@ -1,6 +1,6 @@
 #pragma once
-// Keeps the fingerprints of a large table's rows in a temporary file. Each takes 16 bytes of disk and 2 bytes of
-// memory.
+// Keeps the fingerprints (hashes) of a large table's rows in a temporary file. Each fingerprint takes 16 bytes of disk
+// and 2 bytes of memory.
 
 #include <memory>
 #include <optional>

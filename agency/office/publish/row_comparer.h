@@ -49,6 +49,7 @@ class RowComparer {
     };
     RecordId first{};
     absl::flat_hash_map<uint64_t, Place> by_number;
+    // The encrypted records, concatenated. A Place gives the offset and size of one record.
     Bytes sealed;
   };
 

@@ -21,9 +21,9 @@ class RowStatuses {
   explicit RowStatuses(Vault& vault) : vault_(vault) {}
 
   // Returns the status change that the row demands and that a person must confirm, or nullopt. A record can be
-  // suspended for several causes, and a table's row is one possible cause. If other causes keep the record suspended,
-  // there are two cases. Removing the table's cause while `may_lift` is false returns Act::kReinstate. Any other
-  // addition or removal of that cause returns nullopt, and is queued for CarryOut.
+  // suspended for several causes, and a table's row is one possible cause. If other causes keep the record suspended
+  // anyway, adding or removing the table's cause needs no confirmation: the function queues that change for CarryOut,
+  // and returns nullopt. The exception is a removal while `may_lift` is false, for which it returns Act::kReinstate.
   absl::StatusOr<std::optional<Act>> ActFor(const ImportedRow& row, const Comparison& found,
                                             const RowDecision& decision, bool may_lift);
   // Warns of records past their retention period that a revoked or suspended row may refer to, but does not change.

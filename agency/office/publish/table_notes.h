@@ -39,7 +39,7 @@ class TableNotes {
   // The data source's latest values for attributes that a clerk or another source has changed.
   std::vector<LastRowPlan> last_rows_;
   std::vector<uint64_t> settled_;  // the ids of conflict cases whose rows no longer conflict
-  // This counts towards a table's limit of cases. The cases about the survivors of duplicates have no limit.
+  // The number of cases that count towards the limit per table. The cases from AddForSurvivor have no limit.
   size_t counted_cases_ = 0;
 };
 

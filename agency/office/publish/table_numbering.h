@@ -54,8 +54,8 @@ class TableNumbering {
   TableNumbering(Vault& vault, const PublishOptions& options, const Mapping& mapping)
       : vault_(vault), options_(options), mapping_(mapping) {}
 
-  // Call this for each good row. If the row has an erased record's number, `found.known` becomes kUndecided, unless the
-  // table also contains records that are published already.
+  // Call this for each good row. If the row has an erased record's number, `found.known` becomes kUndecided (a clerk
+  // must decide), unless the table also contains records that are published already.
   absl::Status Review(const ImportedRow& row, Comparison& found);
   // Refuses the whole table if it has a new numbering scheme. Reports the rows that were skipped because they have the
   // numbers of erased records.
@@ -75,8 +75,8 @@ class TableNumbering {
   // Counts the rows whose number and person are both unknown. It restarts when one of these rows turns out to be
   // renumbered.
   uint64_t strangers_ = 0;
-  // `others_` counts the rows whose number or person is known, but that matched no record in both. `read_for_others_`
-  // counts the records that were read to match these rows, and limits that search.
+  // `others_` counts the rows whose number or person is known, but for which no single record has both that number and
+  // that person. `read_for_others_` counts the records that were read to match these rows, and limits that search.
   uint64_t others_ = 0, read_for_others_ = 0;
 };
 

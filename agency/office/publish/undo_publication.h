@@ -39,8 +39,8 @@ class Undoing {
 
   // Reads an earlier table, and keeps only the rows with the values that the publication has replaced.
   absl::Status ReadEarlier(const PublishOptions& table);
-  // Returns what undoing would do, and changes nothing. Fails if the actor may not change one of the records, or if a
-  // recovery waits for decisions.
+  // Returns what undoing would do, and changes nothing. Fails if the actor may not change one of the records, or if the
+  // vault's recovery from data loss still waits for a clerk's decisions.
   absl::StatusOr<UndoPreview> Preview();
   // Carries out the undo. Call BeginPublishing before Preview. Each record is evaluated again when it is reached,
   // because other programs may change records in between.

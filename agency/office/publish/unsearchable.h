@@ -14,7 +14,7 @@ namespace symbolon::office {
 // Copies into `seen` each attribute of the row that `seen` still lacks. Start with an empty record of the same type.
 void NoteAttributes(const identity::Record& row, identity::Record& seen);
 
-// Returns the agency's rules for look-ups, which are empty if it is no member.
+// Returns the agency's rules for look-ups, which are empty if the agency is not a member of the network.
 ledger::LookupRules LookupRulesOf(const ledger::Trust& trust, const std::string& agency);
 
 // Returns the look-up profiles (sets of attributes to search by) that need an attribute which `seen` lacks. It checks

@@ -22,7 +22,7 @@ struct CheckedRecord {
   RecordOutcome outcome = {};
   std::optional<identity::Record> record = {};  // unset if the given values are refused
   std::optional<Bytes> same_person = {};        // the number of a valid record that seems to be this person's
-  // The stored record that has supplied `same_person`, or corrected values in `record`.
+  // The stored record whose data this result reveals, either in `same_person` or as corrected values in `record`.
   RecordId quoted = kNoRecord;
   std::optional<Case> held = {};  // the question for a clerk, if the record must wait for a decision
 };
@@ -61,6 +61,7 @@ class PublishMutation final : public Mutation {
   const uint64_t keep_years_;
   std::vector<RecordOutcome> outcomes_;
   std::vector<std::pair<size_t, HeldRecord>> new_;  // each with its index in `records_`
+  // The questions for a clerk about the records that must wait for a decision.
   std::vector<Case> held_;
 };
 

@@ -130,17 +130,17 @@ Admission Admit(const identity::Record& record, std::span<const Refusal> warning
                 RecordFacts facts, const RowPolicy& policy);
 // Copies the admission's findings into a new version, and sets HeldRecord::admitted, which the executor requires.
 void MarkAdmitted(const Admission& admission, HeldRecord& next);
-// Works like MarkAdmitted for a row, and adds all that its new version inherits. Returns true if `next` must
-// be hashed again.
+// Calls MarkAdmitted on a row's new version `next`, and adds what `next` inherits from the stored record, such as a
+// clerk's corrections. Returns true if `next` must be hashed again.
 bool CompleteVersion(const Comparison& found, const Admission& admission, HeldRecord& next);
 // Admits `next`, a successor of `old` with values that the record has had before. If `old` is revoked, `next` is not
 // admitted.
 void AdmitRenewal(const StoredVersion& old, HeldRecord& next);
 // Plans to remove some causes (`lifted`) from a suspended version. Adds the change to `statuses`, and returns the other
 // causes. If no cause would remain but the person has a confirmed death, the record is suspended for that death. The
-// removal is admitted only if `one` was read with ReadToMakeValid, which looks for deaths.
-// A record that stays revoked is not suspended for a death, because it is compared with the deaths when it returns. A
-// caller that also revokes the record, or brings it back, passes its new standing as `afterwards`.
+// removal is admitted only if `one` was read with ReadToMakeValid, which looks for deaths. A record that stays revoked
+// is not suspended for a death, because it is compared with the deaths if it is published again. A caller that also
+// revokes or republishes the record passes the resulting state (valid or revoked) as `afterwards`.
 Causes AdmitLifting(const StoredVersion& one, const Causes& lifted, StatusDecisions& statuses,
                     std::optional<Standing> afterwards = {});
 // Adds to `intent` the objections that the requesting clerk overrides, so that the approver sees them.

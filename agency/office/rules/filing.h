@@ -17,8 +17,8 @@ enum class Resemblance : uint8_t {
 };
 Resemblance ResemblanceOf(const HeldRecord& held, identity::Record row);
 
-// Returns false if the record was added only by a table import that was later undone, and nobody has made a decision
-// about the record.
+// Returns true unless the record is a mere leftover of an undone table import. A leftover was revoked by the undo, and
+// is not suspended, corrected by a clerk or hidden from other offices.
 bool HasHistory(const StoredVersion& stored);
 
 // True if one number has every part (the text between separators) of the other,

@@ -10,7 +10,8 @@
 
 namespace symbolon::office {
 
-// Tells whether the type is a document, such as a passport. Unlike a birth or a death, a person can have several.
+// Tells whether the type is a document, such as a passport. A person can have several documents, but only one birth or
+// death.
 bool IsDocument(const identity::RecordType& type);
 // Tells whether two people are alike enough that a record of this type must wait for a clerk.
 bool SufficesToHold(Likeness likeness, const identity::RecordType& type);
@@ -22,7 +23,8 @@ std::vector<Bytes> WatchedPeriods(ByteView date, bool asks);
 // Tells whether two records of one person are of one type and, if they are marriages, of the same couple and day.
 bool AreOfSameKind(const identity::Record& a, const identity::Record& b);
 
-// Tells whether the ground is fraud or a court order. Such a ground concerns the person, and not only one paper.
+// Tells whether the ground (the logged category of a change) is fraud or a court order. These two grounds concern the
+// person, and not only one document.
 bool IsGraveGround(std::string_view ground);
 // Tells whether `document` is a repetition of the document `ended`, rather than its replacement. `ended` was revoked or
 // suspended on these `grounds`.

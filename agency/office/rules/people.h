@@ -90,6 +90,7 @@ class SoughtPerson {
   Bytes born_;
   // Holds the name only if the query has a full date and three or more words. A record may then lack one of the words.
   NamedPerson whole_;
+  // Normalizes a word for comparison, either to its phonetic code or to its spelling without umlauts.
   Bytes (*form_)(ByteView);
 };
 

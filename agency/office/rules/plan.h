@@ -79,7 +79,7 @@ struct StatusDecisions {
   std::vector<RegisterNote> register_notes{};
 };
 
-// The status with which new versions begin. A plan has at most ledger::kMaxStatusChanges suspended ones.
+// The status with which new versions begin. A plan has at most ledger::kMaxStatusChanges suspended versions.
 enum class InitialStatus : uint8_t { kValid, kSuspended, kSuspendedByTable, kSuspendedByOpenCrvs };
 
 // The plan for most changes. It is stored in the vault before it is sent to the ledger. Its parts may be combined

@@ -15,7 +15,8 @@ enum class TagScope : uint8_t {
   kAll = 0,
   kPaperNumber = 1,  // The record can be found only by the number of its certificate or document.
   kNone = 2,
-  // Like kPaperNumber. It replaces kNone where a look-up of the number would otherwise find only another record.
+  // Like kPaperNumber, for a restricted record (hidden from other offices). It is used instead of kNone if another
+  // record with the same number has tags, because a look-up would otherwise find only that other record.
   kNumberWhileRestricted = 3,
   // Like kPaperNumber, for a record that was imported as revoked from OpenCRVS, which may reinstate it.
   kNumberUntilReinstated = 4,
@@ -30,7 +31,8 @@ inline bool Allows(TagScope scope, const identity::LookupProfile& profile, const
   return profile.is_certificate() || profile.name == "document" || profile.name == "zone";
 }
 
-// Says whether a new version is attested only to be revoked at once, so that look-ups find its paper as revoked.
+// Says whether a new version is attested only to be revoked at once, so that look-ups report its certificate or
+// document as revoked.
 inline bool IsBornRevoked(const HeldRecord& next) {
   return next.standing == Standing::kToRevoke;
 }

@@ -65,7 +65,8 @@ struct CheckedTraveller {
   // The destination state objects to the visa, or does not confirm a visa that the list names.
   bool has_bad_visa = false;
 
-  // An expired or shared passport that the list itself shows also counts as a problem.
+  // Tells whether the traveller needs attention. That includes problems that are evident from the list alone: a
+  // passport that has expired, or that is also listed under another name.
   bool has_problem() const;
 };
 

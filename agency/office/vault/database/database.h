@@ -100,7 +100,8 @@ struct Rows {
   Rows& AddNull() { return values.emplace_back(), *this; }
 };
 
-// Returns a copy of a composed statement at an address that never changes, as Database::Use needs. It is thread-safe.
+// Interns SQL text that was built at run time, because Database::Use needs text whose address never changes. It is
+// thread-safe.
 const char* LastingSql(std::string sql);
 
 // Names in the table `settings`. kKeyMark holds the fingerprint (VaultKey::Mark) of the key that a connection needs in
@@ -208,7 +209,7 @@ class Database {
                              std::initializer_list<size_t> counts);
 
  private:
-  // The stored number also tells whether releases before 0.4.0 may open the vault.
+  // These read and write the raw format number, which also encodes whether releases before 0.4.0 may open the vault.
   virtual absl::StatusOr<uint64_t> StoredFormat() = 0;
   virtual absl::Status StoreFormat(uint64_t number) = 0;
   virtual void ExpectQuery(const char* /*sql*/, std::vector<Rows::Value>&& /*parameters*/) {}

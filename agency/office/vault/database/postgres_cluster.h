@@ -63,6 +63,7 @@ class PostgresCluster final : private PostgresLink::Watcher {
   const std::string url_;
   const std::vector<PostgresHost> hosts_;
   std::mutex looking_;  // guards the next two members; lock it before `mutex_`
+  // The time up to which the last survey counts as fresh.
   std::chrono::steady_clock::time_point current_until_;
   std::map<std::string, std::string> newest_timelines_;  // by system id
   std::mutex mutex_;                                     // guards the members below

@@ -50,7 +50,8 @@ class PostgresLink {
     virtual ~Watcher() = default;
     // Runs on the link's own thread while an answer is overdue.
     virtual void OnSilence() = 0;
-    // Checks that the server is still usable. Returning an error closes the connection. The method must not block.
+    // Checks that the server is still usable. `is_silent` is true if the link is waiting for an answer. Returning an
+    // error closes the connection. The method must not block.
     virtual absl::Status CheckServer(const std::string& server_id, bool is_silent) = 0;
   };
 

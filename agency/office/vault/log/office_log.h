@@ -71,7 +71,7 @@ class OfficeLog {
   // Logs an event that changes nothing in the vault, in a transaction of its own. Call it before acting.
   absl::Status Note(const AuditEvent& event);
 
-  // Logs a search or a view as Note does, but only in a shared vault (vault_format.h).
+  // Logs a search or a view as Note does, but only in a shared vault, which serves several offices (vault_format.h).
   absl::Status NoteReading(Act act, const std::vector<RecordId>& ids);
 
   // Links the free-text reason or approval request of log line `line` to these records. This function and the next

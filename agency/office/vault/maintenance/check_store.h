@@ -26,8 +26,8 @@ class CheckStore {
   absl::StatusOr<std::optional<uint64_t>> Position();
   absl::Status SetPosition(RecordId next);
   absl::Status ClearPosition();
-  // These read and set a flag: the acting office has reread which registrations were sealed (restricted) earlier in
-  // OpenCRVS, the civil registration system.
+  // OpenCRVS, the civil registration system, can seal a registration as confidential. These read and set a flag that
+  // says that the acting office has rechecked its earlier registrations for seals.
   absl::StatusOr<bool> HasReadSeals();
   absl::Status NoteSealsRead();
   // These read and write the progress of the search for the vault's oldest identity card or visa. The value is the
