@@ -29,6 +29,7 @@ class Background {
 
   // Whether work was started, and Take has not been called yet.
   bool valid() const { return result_.valid(); }
+  // Waits up to `time`, and returns whether the work has finished.
   bool EndsWithin(std::chrono::milliseconds time) const {
     return result_.wait_for(time) == std::future_status::ready;
   }

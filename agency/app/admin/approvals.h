@@ -22,6 +22,8 @@ struct RequestView {
     SYMBOLON_FIELDS(id, record_type, number, attributes, number_as_registered);
   };
   uint64_t request = 0;
+  // `clerk` is the request's author, and `act` the requested action, such as "revoke". `ground` is the category of the
+  // change, such as fraud, and `reason` is the author's explanation.
   std::string time, clerk, act, ground, reason;
   std::string ids;                 // the ids of all its records, as ranges
   std::vector<std::string> shown;  // lines of text with the new values and new rows

@@ -9,6 +9,7 @@ namespace symbolon::app {
 struct ShowLog {
   static constexpr Policy kPolicy{"log show", Right::kReadLog, Audit::kNone};
   std::optional<office::RecordId> id{};  // filters by record; the id of any of its versions will do
+  // `actor` filters by who acted, and `act` by the kind of action, such as "revoke".
   std::string actor{}, act{};
   uint64_t before = 0;                    // If not 0, only lines with smaller numbers match.
   size_t most = office::LogQuery().most;  // the maximum number of lines

@@ -49,10 +49,12 @@ struct MergedOffice {
 // Merges other offices' vaults into this vault, and reports what is left to do after this and all earlier merges.
 struct MergeVaults {
   static constexpr Policy kPolicy{"records migrate", Right::kAdminister, Audit::kChange, kAddsPeople};
-  std::vector<std::string> merge{};  // CODE=PROFILE
+  // The offices to merge, each as CODE=PROFILE: the office's code, and the path of its client profile.
+  std::vector<std::string> merge{};
   // A bit mask (office::TypeBit) of the record types whose numbers are unique only within an office.
   std::optional<uint64_t> local_types{};
   bool yes = false;  // skips the confirmation prompt
+  // Asks for the vault passphrase of the office with this code.
   std::function<absl::StatusOr<std::string>(const std::string& code)> passphrase_of{};
   // Called for each merged office, even if a later merge fails.
   std::function<void(const MergedOffice&)> on_merged = [](const MergedOffice&) {};

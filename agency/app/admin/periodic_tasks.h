@@ -44,7 +44,8 @@ struct TagNewRecords {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Signs all status lists anew, and hands them to the agency's node.
+// Re-signs all status lists (the statuses of the office's wallet credentials and signed barcodes), and uploads them to
+// the agency's node.
 struct PublishStatusLists {
   static constexpr Policy kPolicy{"signer lists", Right::kAdminister, Audit::kNone};
   struct Reply {

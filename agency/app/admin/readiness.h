@@ -10,7 +10,7 @@ namespace symbolon::app {
 // locked by a passphrase, or that a new office has not created yet, does not count as a fault.
 struct CheckReadiness {
   static constexpr Policy kPolicy{"periodic readiness", Right::kVerify, Audit::kNone, kIsUrgent};
-  // `doctor` turns this off, because it has slower checks of the nodes and of the token that holds the signing key.
+  // `doctor` turns this off, because it runs slower checks of the nodes and of the hardware token with the signing key.
   bool probes_nodes_and_token = true;
   struct Reply : Done {
     Checkup checkup{};         // its urgent faults prevent changes to records

@@ -54,7 +54,7 @@ struct ImportClerks {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Makes a bearer token for the service. The vault keeps only its hash.
+// Creates a named bearer token for the API service. The vault stores only the token's hash.
 struct AddToken {
   static constexpr Policy kPolicy{"clerk token", Right::kAdminister, Audit::kChange};
   std::string name{};
@@ -174,6 +174,7 @@ struct SetOffices {
   std::optional<uint64_t> local_types{};
   std::vector<std::string> said{};  // answers to questions about the table, as QUESTION=ANSWER
   struct Reply : OfficeSettings {
+    // These fields count offices. `not_listed` counts the existing offices that the table omits, which are not deleted.
     Omittable<uint64_t> added{}, changed{}, not_listed{};
     Omittable<TableAccountView> table{};
     SYMBOLON_MORE_FIELDS(OfficeSettings, added, changed, not_listed, table);

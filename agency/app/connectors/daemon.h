@@ -15,6 +15,7 @@ inline constexpr char kOpenCrvsConnector[] = "OpenCRVS";
 // Callbacks for the daemon's output: messages for people, and JSON for scripts. The output never contains personal
 // names or record attributes.
 struct ConnectorOutput {
+  // In order, these callbacks print successes, warnings, failures and informational messages.
   Note good, doubtful, bad, note;
   std::function<void(const absl::Status&)> error;
   std::function<void(const Json&)> object;

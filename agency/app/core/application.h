@@ -38,7 +38,8 @@ struct PostOptions {
   std::vector<std::string> distrusted{};  // former voting nodes, whose signatures in a QR code are ignored
   bool by_snapshot = false;               // uses the local status snapshot even while nodes are reachable
   bool accepts_expired = false;
-  // The trust bundle for offline checks. If empty, the bundle beside the client profile is used.
+  // The trust bundle (a file with the network's members and their keys) for offline checks. If empty, the bundle beside
+  // the client profile is used.
   std::string trust_file{};
   // A folder of country signing CA certificates. If it has files, passport chips are checked against them.
   std::string csca_folder{};
@@ -94,7 +95,8 @@ class Application {
   absl::Status Authorize(const Principal& caller, Right right);
   // Opens the vault and keeps its key, so that no call needs the passphrase. With `create`, a missing vault is made.
   absl::Status Unlock(const AskPassphrase& ask_passphrase, bool create = false);
-  // Authenticates a clerk or an auditor at a terminal. Fails with Unauthenticated (`wrong_login` or `shut_out`).
+  // Authenticates a clerk or an auditor at a terminal. Fails with Unauthenticated: `wrong_login`, or `shut_out` after
+  // too many failed attempts.
   absl::StatusOr<Principal> LogIn(const std::string& name, const AskPassphrase& of_person,
                                   const AskPassphrase& of_vault);
   // Returns the session manager that authenticates a desk's users. `place` is the vault's location, or empty if the

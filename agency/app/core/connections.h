@@ -51,19 +51,21 @@ class Connections {
   // Leases a document checker that queries the profile's nodes, or uses the offline trust bundle. If both flags are
   // set, the bundle is the fallback.
   absl::StatusOr<std::shared_ptr<PaperChecker>> LeaseChecker(bool asks_nodes, bool uses_bundle);
+  // Starts updating the offline trust bundle and status snapshot in the background.
   offline::PostLink& StartSyncing() {
     return link_.emplace(offline::Post{options_.post.trust_file, options_.profile_file});
   }
   // Closes the connections that no call uses.
   void CloseIdle();
 
-  // Keeps the vault's key, so that the vault opens without a passphrase from now on.
+  // Caches the vault's key, so that the vault opens without a passphrase from now on.
   void KeepKeyOf(const office::Vault& vault);
-  // Keeps the vault's key as soon as the database answers. `passphrase` is null if a key file opens the vault.
+  // Defers unlocking the vault, and caching its key, until the database is reachable. `passphrase` is null if a key
+  // file opens the vault.
   void UnlockLater(AskPassphrase passphrase);
   // Reads the current key from the vault, so it returns the new key after a re-keying. It asks for no passphrase.
   absl::StatusOr<office::VaultKey> PresentKey();
-  // Returns the kept vault key, or null if there is none yet.
+  // Returns the cached vault key, or null if there is none yet.
   std::shared_ptr<const office::VaultKey> key();
   // Returns the write queue on a server that has the vault's key. Otherwise returns null, and each call signs by
   // itself.
@@ -75,6 +77,7 @@ class Connections {
   // separate queue and delays no other call.
   office::RecordReporter& printer() { return *printer_; }
 
+  // Returns the object that detects a rollback of the vault's database.
   office::VaultWatch& watch() { return watch_; }
   // Checks quickly, for a call that has leased no vault, that the vault was not rolled back. If it returns false, run
   // the full VaultWatch::Check.
@@ -106,6 +109,7 @@ class Connections {
   // The web interface runs up to 64 jobs at once.
   Pool<office::Vault> vaults_{"connections to the vault", {.leased = 64, .idle = 8}};
   Pool<office::Vault> reserve_{"connections to the vault", {.leased = 16, .idle = 4}};
+  // IsVaultCurrent uses the connection in `watched_`, and `watchers_` batches its concurrent calls.
   Pool<office::Vault> watched_{"connections to the vault", {.leased = 1, .idle = 1}};
   Gatherer<bool> watchers_{[this](const Gatherer<bool>::Take& take) { AnswerWatchers(take()); },
                            absl::Seconds(1)};

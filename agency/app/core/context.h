@@ -141,14 +141,15 @@ class Context {
   bool is_current_ = false;  // whether the vault has passed the rollback check during this call
 };
 
-// Fails with `vault_behind` if a vault on a database server was rolled back, or if the attestations whose records it
-// has lost are not revoked yet.
+// Fails with `vault_behind` if a vault on a database server was rolled back. Also fails that way if the vault has lost
+// records whose attestations (their hashes on the ledger) are not revoked yet.
 absl::Status CheckVaultIsCurrent(Context& context);
 
 // Warns if a restored vault still has items that a clerk must decide.
 absl::Status WarnOfRecovery(office::Vault& vault, const Note& warn);
 
-// Fails if a new file cannot be made at this path. Call it before an act that uses up an approval.
+// Fails if a new file cannot be created at this path. Call it before an action that consumes a second clerk's approval,
+// so that a bad path does not waste the approval.
 absl::Status CheckCanWrite(const std::string& file);
 
 }  // namespace symbolon::app

@@ -39,11 +39,15 @@ class RecordView {
  public:
   identity::Record record;
   std::string record_type;
+  // `number` is the record's normalized number in the office's register. `number_as_registered` is that number as the
+  // register writes it, such as D-9/2026.
   std::string number;
   std::string number_as_registered;
   Omittable<std::string> filed_as{};  // the current register number, if it differs from the printed number
   RecordId id{};
-  std::string standing;  // "published", "on its way", "about to be revoked" or "revoked"
+  // The record's state: "published", "on its way" (not yet confirmed by the ledger), "about to be revoked" or
+  // "revoked".
+  std::string standing;
   // The time of publication.
   std::string published;
   // The date on which the record will be destroyed. Unset if it is kept until somebody erases it.

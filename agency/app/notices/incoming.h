@@ -28,6 +28,8 @@ struct IncomingNotice {
 // A record to be reported to a partner. An erased record has no number, type or attributes.
 struct OutgoingNotice {
   RecordId id{};
+  // `state` is "waits" (a clerk has yet to approve sending), "on_its_way" or "withheld". `kind` is the type of the
+  // message that is waiting, or that was approved last.
   std::string partner, state, since, kind;
   bool may_have_left = false;    // whether the partner may already have a notice of the record
   std::string refusal, problem;  // why the notice was refused, and why the last attempt to send it failed

@@ -85,7 +85,7 @@ struct SuspendRecord : ChangeRequest {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Lifts one cause of a suspension. The record is valid again if no other remains.
+// Removes one of the causes for which a record is suspended. The record is valid again if no other cause remains.
 struct ReinstateRecord : ChangeRequest {
   static constexpr Policy kPolicy{"records reinstate", Right::kReinstate, Audit::kChange};
   // The cause to lift. It defaults to the cause that matches the call's ground (the category of the change), or to the
@@ -121,7 +121,7 @@ struct RestrictRecord : RecordSelector {
   struct Reply {
     bool restricted = false;
     std::optional<AttestationNumber> attestation_number;
-    // The attribute sets (look-up profiles) by which other agencies find it.
+    // The attribute sets (look-up profiles) by which other agencies can find the record.
     std::set<std::string> found_by{};
     SYMBOLON_FIELDS(restricted, attestation_number, found_by);
   };

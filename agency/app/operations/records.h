@@ -117,7 +117,8 @@ struct FormCheck {
   Omittable<std::string> objections{};
   // A stored record that contradicts the new record, or seems to duplicate it.
   Omittable<RecordView> against{};
-  // Why `against` is revoked or suspended, if it is restricted. `objections` omits that, because it enters the log.
+  // Why the record `against` is revoked or suspended, if that record is restricted (hidden from other offices). These
+  // reasons are left out of `objections`, because the text of `objections` is logged.
   Omittable<std::vector<std::string>> grounds{};
   SYMBOLON_FIELDS(attributes, refusals, warnings, objections, against, grounds);
 };

@@ -78,6 +78,7 @@ class StoredReplies {
   Gatherer<Job> gatherer_{[this](const Gatherer<Job>::Take& take) { Serve(take); }, absl::InfiniteDuration()};
   absl::Mutex mutex_;
   std::set<Digest> at_work_ ABSL_GUARDED_BY(mutex_);  // the requests in progress
+  // The number of threads that are waiting in Claim.
   int waiting_ ABSL_GUARDED_BY(mutex_) = 0;
 };
 

@@ -50,8 +50,9 @@ struct ShowCase {
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
-// Decides one case. Accepting publishes the held row, subject to the approval rules, or declares two data sources to be
-// the same. Dismissing a conflict leaves the record as it is until its source changes again.
+// Decides one case. Accepting a case about a row publishes the row, subject to the approval rules. Accepting a case
+// about two data sources declares them to be the same source. Dismissing a conflict leaves the record as it is until
+// its data source changes again.
 struct DecideCase {
   static constexpr Policy kPolicy{"records decide", Right::kDecideCases, Audit::kChange, kAddsPeople};
   uint64_t id = 0;

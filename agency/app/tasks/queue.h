@@ -23,8 +23,9 @@ struct TaskCount {
 
 struct TaskRow {
   std::string kind;
-  // An approval is "to_approve", "asked", "approved", "returned" or "lapsed". A notice is "to_compare" or "to_release".
-  // A case is "held", "duplicate" or "to_review". For the other kinds, `status` equals `kind`.
+  // An approval is "to_approve", "asked", "approved", "returned" (rejected) or "lapsed" (closed for another reason). A
+  // notice is "to_compare" (incoming) or "to_release" (outgoing). A case is "held" (a row that awaits a decision),
+  // "duplicate" or "to_review". For the other kinds, `status` equals `kind`.
   std::string status;
   uint64_t id = 0;  // the number of the request, notice, case or refusal
   std::string time;

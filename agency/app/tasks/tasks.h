@@ -91,7 +91,8 @@ RefusedInput RefusedInputOf(const office::Unpublished& one);
 
 // Describes what needs attention in the office as a whole.
 struct OfficeAlerts : RecoveryTasks {
-  // What the ledger has not confirmed: `count` new records, and `changes` to others.
+  // The work that the ledger has not confirmed yet. `count` is the number of new records, and `changes` the number of
+  // changes to existing records.
   struct Unsent {
     uint64_t count = 0, changes = 0;
     std::vector<RecordView> records;
@@ -122,7 +123,7 @@ struct OfficeAlerts : RecoveryTasks {
   SYMBOLON_MORE_FIELDS(RecoveryTasks, has_vault, on_server, unsent, lists_due, last_backup, backup_failure,
                        expiring, columns);
 };
-// Fills in the alerts. The vault must be open.
+// Fills in the alerts. `waiting` is the office's stored task list. The vault must be open.
 absl::Status ListAlerts(Context& context, office::Waiting& waiting, bool with_records, OfficeAlerts& alerts);
 
 // All pending tasks of an office, the newest first. Lists and counts are capped, and each `more` flag tells whether the
@@ -152,6 +153,7 @@ struct Tasks : OfficeAlerts {
   struct Lapsed {
     std::string item;
     uint64_t request = 0;
+    // `why` is a code such as "rejected" or "too_old". `counts` has the number of records per action, as in "revoke 2".
     std::string time, clerk, why, counts;
     Omittable<std::string> returned_by{}, reason{};
     SYMBOLON_FIELDS(item, request, time, clerk, why, returned_by, reason);

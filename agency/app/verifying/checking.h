@@ -29,8 +29,8 @@ absl::StatusOr<CheckOptions> ChipOptionsOf(Context& context, const PaperRequest&
 // longer valid.
 BeforeAsking LookUpLog(Context& context);
 
-// Makes the look-up `wish` skip the records of a shared vault that the caller may not see. If the vault fails, a match
-// at the caller's agency is reported as not answered.
+// Changes the query `wish` so that it skips the records of a shared vault that the caller may not see. If the vault
+// fails, a match at the caller's agency is reported as not answered.
 void HideRestricted(Context& context, LookupWish& wish);
 
 // Turns {"a,b", "c"} into {"a", "b", "c"}.

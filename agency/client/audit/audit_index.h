@@ -28,6 +28,7 @@ class AuditIndex : public ledger::AttestationSource {
   absl::Status Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict, const ledger::Head& head);
 
   uint64_t size() const { return entries_.count; }
+  // Returns the time at which the index was created, which is when the last full replay began.
   uint64_t started_ms() const { return started_ms_; }
   // The first error in reading or writing a row since Open.
   const absl::Status& damage() const { return damage_; }

@@ -12,7 +12,8 @@ namespace symbolon {
 
 class AuditState {
  public:
-  // A callback that runs the audit, by passing its arguments to AuditNode or AuditBundle.
+  // A callback that runs the audit, by passing its arguments to AuditNode or AuditBundle. The Chronicle collects the
+  // ledger's events for the audit's report.
   using Run = std::function<absl::StatusOr<Audited>(Chronicle*, AuditState*)>;
 
   // Runs an audit with the state in `folder`. Creates the folder if needed, and waits for other audits that use it.
