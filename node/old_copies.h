@@ -21,7 +21,7 @@ class OldCopies {
   void OnSign(uint64_t node, MonotonicTime now) {
     const std::lock_guard lock(mutex_);
     Signs& signs = signs_.try_emplace(node, Signs{now, now}).first->second;
-    if (now - signs.last > kForgotten) signs.first = now;
+    if (now - signs.last > kForgetAfter) signs.first = now;
     signs.last = now;
   }
 
@@ -30,14 +30,15 @@ class OldCopies {
     const std::lock_guard lock(mutex_);
     std::vector<uint64_t> nodes;
     for (const auto& [node, signs] : signs_) {
-      if (signs.last - signs.first >= kLasting && now - signs.last <= kForgotten) nodes.push_back(node);
+      if (signs.last - signs.first >= kSuspectAfter && now - signs.last <= kForgetAfter)
+        nodes.push_back(node);
     }
     return nodes;
   }
 
  private:
-  // Rejections must continue for kLasting. They are forgotten after a pause of kForgotten.
-  static constexpr std::chrono::seconds kLasting{3}, kForgotten{20};
+  // Rejections must continue for kSuspectAfter. They are forgotten after a pause of kForgetAfter.
+  static constexpr std::chrono::seconds kSuspectAfter{3}, kForgetAfter{20};
   struct Signs {
     MonotonicTime first, last;
   };

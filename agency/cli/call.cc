@@ -10,7 +10,7 @@ Session::Session(const Console& console, const OfficeOptions& options)
       options_(options),
       application_({.profile_file = options.profile, .note = Remark, .post = options.post}) {}
 
-app::CallOptions Session::Dialogue() const {
+app::CallOptions Session::TerminalCallOptions() const {
   app::CallOptions dialogue{.why = options_.why, .warn = Remark};
   if (options_.needs_vault || !options_.passphrase_file.empty() || !options_.clerk.empty())
     dialogue.ask_passphrase = [this] { return AskPassphrase(console_, "vault", options_.passphrase_file); };
@@ -38,7 +38,7 @@ absl::Status Session::LogIn() {
   ASSIGN_OR_RETURN(const app::Principal caller,
                    options_.clerk.empty()
                        ? app::Principal::SystemUser(app::Channel::kTerminal)
-                       : application_.LogIn(options_.clerk, of_clerk, Dialogue().ask_passphrase));
+                       : application_.LogIn(options_.clerk, of_clerk, TerminalCallOptions().ask_passphrase));
   caller_.emplace(caller.ForOffice(options_.for_office));
   return absl::OkStatus();
 }

@@ -19,12 +19,12 @@ class Session {
   template <typename Operation>
   absl::StatusOr<typename Operation::Reply> Call(const Operation& request) {
     RETURN_IF_ERROR(LogIn());
-    return application_.Call(*caller_, request, Dialogue());
+    return application_.Call(*caller_, request, TerminalCallOptions());
   }
 
   // Returns callbacks that prompt, warn and show progress at the terminal. The progress bar ends when the last copy of
   // the result is destroyed.
-  app::CallOptions Dialogue() const;
+  app::CallOptions TerminalCallOptions() const;
   app::Application& application() { return application_; }
 
  private:

@@ -59,7 +59,7 @@ std::string WithoutWebAddresses(std::string_view scanned) {
   return kept.find_first_not_of(" \t\r\n") == std::string::npos ? std::string(scanned) : kept;
 }
 
-absl::Status WebAddressIsNoPaper() {
+absl::Status OnlyWebAddressError() {
   return absl::InvalidArgumentError("this is only a web address: scan the large code of the certificate");
 }
 

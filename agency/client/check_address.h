@@ -20,6 +20,6 @@ bool IsWebAddress(std::string_view line);
 std::string WithoutWebAddresses(std::string_view scanned);
 
 // Returns the error for a scan that holds only a web address.
-absl::Status WebAddressIsNoPaper();
+absl::Status OnlyWebAddressError();
 
 }  // namespace symbolon

@@ -74,7 +74,7 @@ struct ConfigLines {
 };
 
 // A service does not run as the user who replaces it.
-absl::Status WriteForNode(const NodePlace& node, const Path& file, ByteView contents) {
+absl::Status WriteForNode(const NodePaths& node, const Path& file, ByteView contents) {
   RETURN_IF_ERROR(files::WriteFileAtomically(file, contents, 0600));
   struct stat data = {};
   if (stat(node.data.c_str(), &data) == 0 &&
@@ -83,7 +83,7 @@ absl::Status WriteForNode(const NodePlace& node, const Path& file, ByteView cont
   return files::ErrnoStatus(errno, "changing the owner of", file);
 }
 
-absl::Status CopyToNode(const Path& from, const NodePlace& node, const Path& to) {
+absl::Status CopyToNode(const Path& from, const NodePaths& node, const Path& to) {
   ASSIGN_OR_RETURN(Bytes contents, files::ReadWholeFile(from, kMaxPemBytes));
   const WipeOnExit wipe(contents);
   RETURN_IF_ERROR(files::CreateDirectories(to.parent_path()));
@@ -91,7 +91,7 @@ absl::Status CopyToNode(const Path& from, const NodePlace& node, const Path& to)
 }
 
 // The new node has a tls.crt and a tls.key of its own. A path that leads elsewhere must do on the new machine, too.
-absl::Status CopyWebCertificate(const TomlTable& http, const NodePlace& old, const NodePlace& next) {
+absl::Status CopyWebCertificate(const TomlTable& http, const NodePaths& old, const NodePaths& next) {
   for (const char* const key : {"certificate", "private_key"}) {
     ASSIGN_OR_RETURN(const Path name, http.StringOr(key, ""));
     if (name.empty() || files::FileExists(next.folder / name)) continue;
@@ -102,7 +102,7 @@ absl::Status CopyWebCertificate(const TomlTable& http, const NodePlace& old, con
 }
 
 // A node signs its head anew at each start, and keeps none. Without its key, only the heads that others have kept prove the lines.
-absl::StatusOr<Bytes> SignHeadOfDay(const NodePlace& old, const ledger::Genesis& genesis, ByteView lines) {
+absl::StatusOr<Bytes> SignHeadOfDay(const NodePaths& old, const ledger::Genesis& genesis, ByteView lines) {
   ledger::JournalReader reader;
   uint64_t time_ms = 0;
   RETURN_IF_ERROR(reader.Read(lines, [&](const ledger::JournalLine& line) { time_ms = line.time_ms; }));
@@ -116,19 +116,19 @@ absl::StatusOr<Bytes> SignHeadOfDay(const NodePlace& old, const ledger::Genesis&
 
 }  // namespace
 
-NodePlace PlaceOfNode(std::string name, const Path& folder) {
+NodePaths PathsOfNode(std::string name, const Path& folder) {
   const auto config = ReadConfig(folder);
   if (folder.empty() || !config.ok()) return {std::move(name), {}, {}};
   const Path data = (folder / config->String("data_dir").value_or("data")).lexically_normal();
   return {std::move(name), folder, files::FileExists(data) ? data : Path()};
 }
 
-bool HasWebPort(const NodePlace& node) {
+bool HasWebPort(const NodePaths& node) {
   const auto config = ReadConfig(node.folder);
   return !node.folder.empty() && config.ok() && config->Has("http");
 }
 
-absl::Status CarrySettings(const NodePlace& old, const NodePlace& next, bool leaves_web_port) {
+absl::Status CarrySettings(const NodePaths& old, const NodePaths& next, bool leaves_web_port) {
   ASSIGN_OR_RETURN(const TomlTable config, ReadConfig(old.folder));
   ASSIGN_OR_RETURN(ConfigLines own, ConfigLines::Of(next.folder));
   ASSIGN_OR_RETURN(ConfigLines lines, ConfigLines::Of(old.folder));
@@ -149,7 +149,7 @@ absl::Status CarrySettings(const NodePlace& old, const NodePlace& next, bool lea
   return lines.Write(next.folder);
 }
 
-absl::StatusOr<bool> CarrySeed(const std::vector<Path>& seeds, const NodePlace& next) {
+absl::StatusOr<bool> CarrySeed(const std::vector<Path>& seeds, const NodePaths& next) {
   const auto seed = std::ranges::find_if(seeds, [](const Path& file) { return files::FileExists(file); });
   if (seed == seeds.end()) return false;
   RETURN_IF_ERROR(CopyToNode(*seed, next, next.folder / "lookup.seed"));
@@ -174,7 +174,7 @@ std::map<uint64_t, Bytes> ListsIn(const Path& data) {
   return lists;
 }
 
-absl::StatusOr<size_t> CarryStatusLists(const NodePlace& old, const NodePlace& next,
+absl::StatusOr<size_t> CarryStatusLists(const NodePaths& old, const NodePaths& next,
                                         const ClientProfile& own_operator) {
   ASSIGN_OR_RETURN(const auto lists,
                    old.data.empty() ? offline::ListsAtNode(own_operator, old.name) : ListsIn(old.data));
@@ -190,7 +190,7 @@ absl::StatusOr<size_t> CarryStatusLists(const NodePlace& old, const NodePlace& n
   return taken;
 }
 
-absl::Status CarryRevokedSigners(const NodePlace& next, const ClientProfile& own_operator,
+absl::Status CarryRevokedSigners(const NodePaths& next, const ClientProfile& own_operator,
                                  const ledger::Trust& trust) {
   const auto entries = offline::RevokedSignersAtNodes(own_operator, trust);
   if (!entries)
@@ -200,7 +200,7 @@ absl::Status CarryRevokedSigners(const NodePlace& next, const ClientProfile& own
   return absl::OkStatus();
 }
 
-absl::Status ArchiveJournal(const NodePlace& old, const ledger::Genesis& genesis, const Path& auditor_profile,
+absl::Status ArchiveJournal(const NodePaths& old, const ledger::Genesis& genesis, const Path& auditor_profile,
                             const Path& out) {
   absl::Status has_none = absl::NotFoundError(old.name + " has answered no look-ups");
   if (old.data.empty()) {

@@ -86,7 +86,7 @@ absl::Status TakeAsFounder(Joining& joining) {
 absl::Status TakeAsNewcomer(Joining& joining) {
   const std::string& file = joining.options.proposal;
   ASSIGN_OR_RETURN(const Admission admission, ReadAdmissionFile(file));
-  const auto course = CourseOf(admission, joining.genesis);
+  const auto course = SimulateAdmission(admission, joining.genesis);
   if (!course.ok()) return Annotate(course.status(), file);
   if (course->node.agency != joining.own.agency.id) {
     return absl::InvalidArgumentError(

@@ -30,7 +30,7 @@ constexpr int kAnswerMs = 3000, kStartMs = 20'000;
 // One run. Each step looks at what is there, and does what is missing.
 class Replacement {
  public:
-  Replacement(const ReplacementObserver& observer, const Replacing& options, ClientProfile profile,
+  Replacement(const ReplacementObserver& observer, const ReplaceNodeOptions& options, ClientProfile profile,
               MembersNow now)
       : observer_(observer),
         o_(options),
@@ -98,7 +98,7 @@ class Replacement {
   absl::StatusOr<Json> TellIfDone() const {
     const std::string& file = o_.copies.front();
     ASSIGN_OR_RETURN(const Admission copy, ReadAdmissionFile(file));
-    ASSIGN_OR_RETURN(const AdmissionCourse course, CourseOf(copy, now_.trust.genesis()));
+    ASSIGN_OR_RETURN(const SimulatedAdmission course, SimulateAdmission(copy, now_.trust.genesis()));
     const auto* const removal = std::get_if<ledger::RemoveNode>(&course.proposals.back().action);
     const auto next = registry().FindNode(course.node.node.number);
     const auto old = registry().FindNode(removal == nullptr ? 0 : removal->number);
@@ -137,7 +137,7 @@ class Replacement {
   absl::Status Begin() {
     ASSIGN_OR_RETURN(const ledger::Node old, ChooseOld());
     ASSIGN_OR_RETURN(const Path folder, FolderOfOld(old.name));
-    old_ = PlaceOfNode(old.name, folder);
+    old_ = PathsOfNode(old.name, folder);
     if (!registry().FindAgency(agency_)->lookup.keys.empty() &&
         std::ranges::none_of(Seeds(), [](const Path& file) { return files::FileExists(file); })) {
       return absl::FailedPreconditionError(
@@ -184,8 +184,8 @@ class Replacement {
     request_.node.kind = old->node->IsMember() ? old->node->kind : ledger::NodeKind::kVoter;
     old_number_ = old->node->number;
     is_old_copy_ = noted.value("old_copy", Json()) == true;
-    old_ = PlaceOfNode(old->node->name, o_.old_folder.empty() ? Path(field("old_folder")) : o_.old_folder);
-    next_ = PlaceOfNode(request_.node.name, field("new_folder"));
+    old_ = PathsOfNode(old->node->name, o_.old_folder.empty() ? Path(field("old_folder")) : o_.old_folder);
+    next_ = PathsOfNode(request_.node.name, field("new_folder"));
     if (!o_.old_data.empty()) old_.data = o_.old_data;
     if (std::error_code none; std::filesystem::equivalent(old_.data, next_.data, none)) old_.data.clear();
     says_ = {{"old", old_.name},
@@ -336,11 +336,11 @@ class Replacement {
   }
 
   const ReplacementObserver& observer_;
-  const Replacing& o_;
+  const ReplaceNodeOptions& o_;
   const std::string agency_;
   const ClientProfile profile_;
   MembersNow now_;
-  NodePlace old_, next_;
+  NodePaths old_, next_;
   ledger::AddNode request_;
   uint64_t old_number_ = 0;
   bool is_old_copy_ = false;
@@ -349,7 +349,7 @@ class Replacement {
 
 }  // namespace
 
-absl::StatusOr<Json> ReplaceNode(const ReplacementObserver& observer, const Replacing& options) {
+absl::StatusOr<Json> ReplaceNode(const ReplacementObserver& observer, const ReplaceNodeOptions& options) {
   const Path profile_file = Profile(options.network, options.wanted.agency, "operator");
   ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(profile_file, observer.note));
   ASSIGN_OR_RETURN(const files::FileDescriptor lock, files::LockFolder(profile_file.parent_path()));

@@ -13,7 +13,7 @@
 
 namespace symbolon::cli {
 
-struct Replacing {
+struct ReplaceNodeOptions {
   Path network;
   NewNode wanted;
   // The old node's name or number. The default is the agency's voting node, or its only node.
@@ -37,6 +37,6 @@ struct ReplacementObserver {
 };
 
 // Returns a summary for scripts. Its field `done` is false while the replacement waits for somebody.
-absl::StatusOr<Json> ReplaceNode(const ReplacementObserver& observer, const Replacing& options);
+absl::StatusOr<Json> ReplaceNode(const ReplacementObserver& observer, const ReplaceNodeOptions& options);
 
 }  // namespace symbolon::cli

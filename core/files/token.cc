@@ -485,7 +485,7 @@ absl::StatusOr<TokenEcdsaKey> OpenTokenEcdsaKey(const std::string& key_uri) {
                        [signer](const Digest& digest) { return signer->SignOrConnect(View(digest)); }};
 }
 
-absl::Status TokenTrouble() {
+absl::Status LastTokenError() {
   TokenState& state = TokenState::Get();
   std::unique_lock lock(state.mutex);
   const auto now = std::chrono::steady_clock::now();

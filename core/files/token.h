@@ -38,7 +38,7 @@ absl::StatusOr<TokenEcdsaKey> OpenTokenEcdsaKey(const std::string& key_uri);
 
 // Returns the error of the Ed25519 key that failed most recently in this process, or OK if no key is failing. Tries to
 // reopen that key at most once a second.
-absl::Status TokenTrouble();
+absl::Status LastTokenError();
 // Whether any thread of this process is waiting for a token to sign.
 bool IsTokenSigning();
 

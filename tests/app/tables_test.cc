@@ -247,7 +247,7 @@ struct OneBirthRegister {
   office::OpenCrvsSettings settings;
 };
 
-void ExpectOnePublished(Step& step, const FollowedRegister* reply) {
+void ExpectOnePublished(Step& step, const SyncReply* reply) {
   if (!reply) return;
   EXPECT_EQ(reply->stopped, absl::OkStatus());
   EXPECT_EQ(reply->records.published, 1U);

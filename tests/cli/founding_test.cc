@@ -184,13 +184,13 @@ TEST_F(FoundingTest, AnAdmissionThatAnotherDecisionOvertookIsProposedAgainWithWh
 
 TEST_F(FoundingTest, AnAdmissionHidesNoOtherDecision) {
   Admission admission = *ProposeAdmission(later_, trust_, 0);
-  EXPECT_THAT(Why(CourseOf(admission, *AssembleGenesis({a_, b_, c_}, {"other.example"})).status()),
+  EXPECT_THAT(Why(SimulateAdmission(admission, *AssembleGenesis({a_, b_, c_}, {"other.example"})).status()),
               HasSubstr("another network's"));
   ledger::Agency other = a_.agency;
   other.nodes.clear();
   other.clients.clear();
   admission.steps[1].proposal = ledger::EncodeProposal({trust_.network(), 1, ledger::ChangeAgency{other}});
-  EXPECT_THAT(Why(CourseOf(admission, genesis_).status()), HasSubstr("do not admit one agency"));
+  EXPECT_THAT(Why(SimulateAdmission(admission, genesis_).status()), HasSubstr("do not admit one agency"));
 }
 
 }  // namespace

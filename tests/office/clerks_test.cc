@@ -381,7 +381,7 @@ TEST_F(ClerksTest, SplittingARevocationDoesNotEvadeTheRule) {
   EXPECT_EQ(Revoking({2}), "login_needed");
   As("ana");
   EXPECT_EQ(Revoking({2}), "approval_needed");
-  now_ms_ += kRuleCountsMs;
+  now_ms_ += kApprovalWindowMs;
   EXPECT_EQ(Revoking({2}), "");
   ActAs({Actor::Kind::kConnector, "OpenCRVS"});
   EXPECT_EQ(Revoking({3, 4}), "");

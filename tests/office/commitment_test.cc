@@ -9,7 +9,7 @@ namespace {
 
 TEST(Commitment, IsTheSameWithEitherLibrary) {
 #ifdef SYMBOLON_HAS_IPSEC_MB
-  EXPECT_EQ(DerivesSaltsAtOnce(), __builtin_cpu_supports("avx2") && __builtin_cpu_supports("aes"));
+  EXPECT_EQ(UsesMultiBufferHashing(), __builtin_cpu_supports("avx2") && __builtin_cpu_supports("aes"));
 #endif
   Digest seed{};
   for (const char* const type : {"birth", "death", "marriage", "travel_document"}) {

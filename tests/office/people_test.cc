@@ -54,7 +54,7 @@ TEST(People, SpellingsAreGradedAlikeInBothDirectionsAndShareAKey) {
     EXPECT_EQ(ComparePeople(b, a), likeness);
     EXPECT_TRUE(likeness == kNone || KeysMeet(NameKeys(a, {""}), NameKeys(b, {""})));
     const NamedPerson estimated = Somebody(other, {{"birth_date", "1962-XX-XX"}});
-    EXPECT_TRUE(!MayHaveFled(a, estimated) || KeysMeet(WideKeys(a), WideKeys(estimated)));
+    EXPECT_TRUE(!MayBeProtectedPerson(a, estimated) || KeysMeet(WideKeys(a), WideKeys(estimated)));
   }
 }
 

@@ -164,7 +164,7 @@ absl::StatusOr<Done> PlaceBackup::Run(Context& context) const {
 absl::StatusOr<FinishRestore::Reply> FinishRestore::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenProfile());
   if (context.profile().vault_url.empty() == database) return WrongKindOfRestore(context.profile());
-  RETURN_IF_ERROR(context.OpenVault({.any_network = true, .even_if_behind = true}));
+  RETURN_IF_ERROR(context.OpenVault({.any_network = true, .even_if_rolled_back = true}));
   office::Vault& vault = context.vault();
   ASSIGN_OR_RETURN(const bool recovers, database ? BeginDatabaseRecovery(context, *this) : false);
   Reply reply;
@@ -186,7 +186,7 @@ absl::StatusOr<FinishRestore::Reply> FinishRestore::Run(Context& context) const 
   ASSIGN_OR_RETURN(const office::Lost lost, CompareRestoredVault(context.registrar(), reply));
   if (recovers) RETURN_IF_ERROR(office::Fallback(vault).EndRecovery(lost));
   if (revoke_lost) {
-    RETURN_IF_ERROR(RevokeWhatIsLost(context, yes));
+    RETURN_IF_ERROR(RevokeMissingAttestations(context, yes));
     reply.lost_revoked = true;
   }
   ASSIGN_OR_RETURN(const std::vector<office::Partner> partners, office::PartnersOf(vault));

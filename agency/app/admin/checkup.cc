@@ -165,7 +165,7 @@ std::string MetricsOfCheckup(const Checkup& checkup, const ClientProfile& profil
 
 absl::Status CheckUndoing(office::Vault& vault, const Principal& caller, Checkup& checkup) {
   const office::OfficeLog::As as(vault.log(), {caller.actor()});
-  ASSIGN_OR_RETURN(const auto unfinished, office::Publications(vault).LeftToOwners());
+  ASSIGN_OR_RETURN(const auto unfinished, office::Publications(vault).UnfinishedUndos());
   for (const uint64_t number : unfinished)
     checkup.Later("database", "unfinished_undo",
                   fmt::format("Publication {} was undone without its restricted records.", number),

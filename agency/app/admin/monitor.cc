@@ -81,7 +81,7 @@ void Monitor::LogChanges() {
   logged_ = std::move(faults);
 }
 
-Monitor::Faults Monitor::FaultsOfActs() const {
+Monitor::Faults Monitor::FaultsOfChanges() const {
   Faults faults = has_office_ ? Faults() : FaultsOfVerifying();
   // It is not urgent, because all desks share the provider: a load balancer would only cut off the sessions that have a grace.
   if (const absl::Status outage = provider_ != nullptr ? provider_->Outage() : absl::OkStatus(); !outage.ok())
@@ -118,20 +118,20 @@ Monitor::Faults Monitor::FaultsOfVerifying() const {
 }
 
 Monitor::Faults Monitor::AllFaults() const {
-  Faults faults = FaultsOfActs();
+  Faults faults = FaultsOfChanges();
   faults.merge(FaultsOfVerifying());
   return faults;
 }
 
 bool Monitor::DoubtsDatabase() const {
-  const Faults faults = FaultsOfActs();
+  const Faults faults = FaultsOfChanges();
   return faults.contains("database_away") || faults.contains("standby_away") ||
          faults.contains(kCheckOverdue);
 }
 
 std::optional<http::Response> Monitor::Readiness(std::string_view path) const {
   if (path != "/ready" && path != "/ready/verify") return std::nullopt;
-  const Faults faults = path == "/ready" ? FaultsOfActs() : FaultsOfVerifying();
+  const Faults faults = path == "/ready" ? FaultsOfChanges() : FaultsOfVerifying();
   const std::string why_not = WhyNotReady(faults);
   Json body = {
       {"status", why_not.empty() ? "READY" : "NOT_READY"}, {"reason", why_not}, {"faults", Json::array()}};
@@ -146,7 +146,7 @@ std::string Monitor::Metrics() const {
   for (const auto& [reason, fault] : AllFaults())
     page.Add(1, {{"reason", reason}, {"urgent", fmt::to_string(fault.urgent)}});
   page.Gauge("symbolon_office_ready", "1 while the server is ready for this work.");
-  page.Add(WhyNotReady(FaultsOfActs()).empty(), {{"work", "acts"}});
+  page.Add(WhyNotReady(FaultsOfChanges()).empty(), {{"work", "acts"}});
   page.Add(WhyNotReady(FaultsOfVerifying()).empty(), {{"work", "verify"}});
   const absl::MutexLock lock(&mutex_);
   page.Counter("symbolon_office_failovers_total", "Changes of the primary database.");

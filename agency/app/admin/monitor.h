@@ -39,7 +39,7 @@ class Monitor {
   void Check();
   void LogChanges();
   // Returns the faults that affect changes to records. A server without an office reports FaultsOfVerifying instead.
-  Faults FaultsOfActs() const;
+  Faults FaultsOfChanges() const;
   Faults FaultsOfVerifying() const;
   Faults AllFaults() const;
 

@@ -26,8 +26,8 @@ template <typename Operation>
 PeriodicTask::Work Repeated(Application& application, const char* name, Operation request,
                             const CallOptions& options) {
   return [&application, name, request = std::move(request), options](const absl::Notification& ends) mutable {
-    if constexpr (requires { request.ends_within; })
-      request.ends_within = [&ends](absl::Duration time) {
+    if constexpr (requires { request.wait_for_shutdown; })
+      request.wait_for_shutdown = [&ends](absl::Duration time) {
         return ends.WaitForNotificationWithTimeout(time);
       };
     const auto reply =
@@ -91,7 +91,7 @@ absl::StatusOr<TagNewRecords::Reply> TagNewRecords::Run(Context& context) const 
   // What is published meanwhile comes first.
   const auto goes_on = [&](uint64_t, uint64_t) {
     const auto newest = vault.records().NextId().value_or(end);
-    return is_whole = !ends_within(absl::ZeroDuration()) &&
+    return is_whole = !wait_for_shutdown(absl::ZeroDuration()) &&
                       !office::IsBackgroundTaggingPaused(context.profile()) &&
                       newest < state.seen + ledger::kMaxBatchCount &&
                       (newest == end || steady_clock::now() < start + std::chrono::minutes(1));
@@ -148,7 +148,7 @@ absl::StatusOr<Done> ExchangeDueNotices::Run(Context& context) const {
   bool is_all = false;
   do {
     ASSIGN_OR_RETURN(is_all, office::Inbox(context.vault(), NowMs()).Compare(kAtOnce));
-  } while (!is_all && !ends_within(absl::Seconds(1)));  // the pause lets callers come first
+  } while (!is_all && !wait_for_shutdown(absl::Seconds(1)));  // the pause lets callers come first
   ASSIGN_OR_RETURN(const auto partners, office::PartnersOf(context.vault()));
   if (only_compares || partners.empty()) return Done();
   ASSIGN_OR_RETURN(auto courier, office::Courier::Open(context.profile(), context.vault()));

@@ -15,7 +15,7 @@
 namespace symbolon::app {
 
 // Waits up to the given duration for shutdown, and returns true if it has begun. Long-running work must then stop.
-using EndsWithin = std::function<bool(absl::Duration)>;
+using WaitForShutdown = std::function<bool(absl::Duration)>;
 
 // Makes a backup unless the backup folder has a recent backup, and deletes the oldest backups.
 struct BackUpIfDue {
@@ -40,7 +40,7 @@ struct TagNewRecords {
     std::chrono::steady_clock::time_point next_full_pass{};
   };
   Reply last{};  // the previous run's reply, which carries state between runs
-  EndsWithin ends_within = [](absl::Duration) { return false; };
+  WaitForShutdown wait_for_shutdown = [](absl::Duration) { return false; };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
@@ -68,7 +68,7 @@ struct RenewStatusLists {
 // marriages) with partner offices. Fails with Unavailable if there is a problem with a partner.
 struct ExchangeDueNotices {
   static constexpr Policy kPolicy{"periodic notices", Right::kDecideDeaths, Audit::kChange};
-  EndsWithin ends_within = [](absl::Duration) { return false; };
+  WaitForShutdown wait_for_shutdown = [](absl::Duration) { return false; };
   // If true, deaths are matched but no notices are exchanged, and a missing or locked vault is skipped.
   bool only_compares = false;
   using Reply = Done;

@@ -99,7 +99,7 @@ absl::StatusOr<CheckReadiness::Reply> CheckReadiness::Run(Context& context) cons
   };
   if (probes_nodes_and_token) {
     passes(WithReason(CheckLedgerConfirms(profile), "ledger_away"));
-    passes(WithReason(files::TokenTrouble(), files::kTokenFailed));
+    passes(WithReason(files::LastTokenError(), files::kTokenFailed));
   }
   passes(CheckSigningKey(context));
   if (!profile.vault_url.empty()) {

@@ -115,7 +115,7 @@ absl::StatusOr<ShowOverview::Reply> ShowOverview::Run(Context& context) const {
   reply.lost_attestations = ReasonOf(CheckVaultIsCurrent(context)) == "vault_behind";
   // That protection statuses were lost is itself a fact about restricted records.
   if (vault.log().office() != office::kWholeAgency) return reply;
-  ASSIGN_OR_RETURN(reply.notices_stopped, office::NoticeStore(vault).HasLostStatuses());
+  ASSIGN_OR_RETURN(reply.notices_stopped, office::NoticeStore(vault).HasLostRefugeeData());
   if (!reply.lost_attestations) return reply;
   if (const absl::StatusOr<uint64_t> count = CountLostAttestations(context); count.ok())
     reply.lost_count = *count;

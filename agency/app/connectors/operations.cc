@@ -39,7 +39,7 @@ absl::StatusOr<Done> CheckConnector::Run(Context& context) const {
 absl::StatusOr<OpenEventQueue::Reply> OpenEventQueue::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault(kConnectorsVault));
   ASSIGN_OR_RETURN(auto queue, office::EventQueue::Open(context.vault()));
-  queue->FollowKey(std::bind_front(&Connections::PresentKey, &context.connections()));
+  queue->FollowKey(std::bind_front(&Connections::CurrentVaultKey, &context.connections()));
   return Reply{{}, std::move(queue)};
 }
 
@@ -50,7 +50,7 @@ absl::StatusOr<ForgetEvent::Reply> ForgetEvent::Run(Context& context) const {
   return Reply{event};
 }
 
-absl::StatusOr<FollowedRegister> FollowEvents::Run(Context& context) const {
+absl::StatusOr<SyncReply> FollowEvents::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault(kConnectorsVault));
   Reply reply;
   const office::OpenRegistrar open_registrar = [&] { return context.NewRegistrar(); };
@@ -59,7 +59,7 @@ absl::StatusOr<FollowedRegister> FollowEvents::Run(Context& context) const {
   return reply;
 }
 
-absl::StatusOr<FollowedRegister> SyncRegister::Run(Context& context) const {
+absl::StatusOr<SyncReply> SyncRegister::Run(Context& context) const {
   ASSIGN_OR_RETURN(const auto events, office::OpenCrvsEvents::Create(settings.country));
   RETURN_IF_ERROR(context.OpenVault());
   RETURN_IF_ERROR(WarnOfRecovery(context.vault(), context.options().warn));

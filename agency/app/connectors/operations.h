@@ -51,7 +51,7 @@ struct ForgetEvent {
 };
 
 // The reply of FollowEvents and SyncRegister: a summary of the changes that were taken over from OpenCRVS.
-struct FollowedRegister : office::SyncSummary {
+struct SyncReply : office::SyncSummary {
   // The error that interrupted the work, or OK. It is part of the reply so that the caller still gets partial results.
   absl::Status stopped;
 };
@@ -60,7 +60,7 @@ struct FollowedRegister : office::SyncSummary {
 struct FollowEvents {
   static constexpr Policy kPolicy{"office events", Right::kFollowRegister, Audit::kChange, kAddsPeople};
   office::EventWorker& worker;
-  using Reply = FollowedRegister;
+  using Reply = SyncReply;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
@@ -74,7 +74,7 @@ struct SyncRegister {
   // Skips the confirmation prompt.
   bool yes = false;
   bool attest_revoked = false;  // from now on, also attest registrations that arrive revoked
-  using Reply = FollowedRegister;
+  using Reply = SyncReply;
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 

@@ -46,7 +46,7 @@ std::shared_ptr<const office::VaultKey> Connections::key() {
   return key_;
 }
 
-absl::StatusOr<office::VaultKey> Connections::PresentKey() {
+absl::StatusOr<office::VaultKey> Connections::CurrentVaultKey() {
   ASSIGN_OR_RETURN(const auto vault, OpenUnlockedVault());
   return vault->key().Clone();
 }
@@ -119,7 +119,9 @@ absl::StatusOr<std::shared_ptr<office::Vault>> Connections::LeaseVault(const Cli
 
 absl::StatusOr<std::shared_ptr<api::Client>> Connections::LeaseNodes(const ClientProfile& profile) {
   const auto now = std::chrono::steady_clock::now();
-  const auto is_usable = [&](const NodeLink& link) { return now < link.opened + office::kConnectionsLast; };
+  const auto is_usable = [&](const NodeLink& link) {
+    return now < link.opened + office::kConnectionLifetime;
+  };
   const auto open = [&]() -> absl::StatusOr<std::unique_ptr<NodeLink>> {
     ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
     return std::make_unique<NodeLink>(NodeLink{std::move(client), now});
@@ -146,7 +148,7 @@ bool Connections::IsVaultCurrent() {
 }
 
 // One check serves all who have asked before it begins.
-void Connections::AnswerWatchers(const std::vector<bool*>& answers) {
+void Connections::AnswerRollbackChecks(const std::vector<bool*>& answers) {
   const std::shared_ptr<const office::VaultKey> known = key();
   const auto has_key = [&](office::Vault& kept) { return !known || kept.key().Mark() == known->Mark(); };
   office::CatchingExceptions([&] {

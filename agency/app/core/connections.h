@@ -64,7 +64,7 @@ class Connections {
   // file opens the vault.
   void UnlockLater(AskPassphrase passphrase);
   // Reads the current key from the vault, so it returns the new key after a re-keying. It asks for no passphrase.
-  absl::StatusOr<office::VaultKey> PresentKey();
+  absl::StatusOr<office::VaultKey> CurrentVaultKey();
   // Returns the cached vault key, or null if there is none yet.
   std::shared_ptr<const office::VaultKey> key();
   // Returns the write queue on a server that has the vault's key. Otherwise returns null, and each call signs by
@@ -85,7 +85,7 @@ class Connections {
 
  private:
   // Answers a batch of concurrent IsVaultCurrent calls.
-  void AnswerWatchers(const std::vector<bool*>& answers);
+  void AnswerRollbackChecks(const std::vector<bool*>& answers);
 
   struct NodeLink {
     std::unique_ptr<api::Client> client;
@@ -111,7 +111,7 @@ class Connections {
   Pool<office::Vault> reserve_{"connections to the vault", {.leased = 16, .idle = 4}};
   // IsVaultCurrent uses the connection in `watched_`, and `watchers_` batches its concurrent calls.
   Pool<office::Vault> watched_{"connections to the vault", {.leased = 1, .idle = 1}};
-  Gatherer<bool> watchers_{[this](const Gatherer<bool>::Take& take) { AnswerWatchers(take()); },
+  Gatherer<bool> watchers_{[this](const Gatherer<bool>::Take& take) { AnswerRollbackChecks(take()); },
                            absl::Seconds(1)};
   Pool<NodeLink> nodes_{"connections to the nodes", {.leased = 64, .idle = 4}};
   std::optional<offline::PostLink> link_;

@@ -76,7 +76,7 @@ absl::Status Context::OpenVault(VaultNeeds needs) {
     ASSIGN_OR_RETURN(const Bytes genesis, files::ReadWholeFile(profile().genesis_file, kMaxGenesisBytes));
     RETURN_IF_ERROR(lease->network().CheckNetwork(ledger::NetworkId(genesis)));
   }
-  if (!is_current_ && !needs.even_if_behind) {
+  if (!is_current_ && !needs.even_if_rolled_back) {
     RETURN_IF_ERROR(connections_.watch().Check(profile(), *lease).status());
     is_current_ = true;
   }

@@ -21,7 +21,7 @@ struct VaultNeeds {
   // Accepts a vault that belongs to a former network. Set it only if the operation uses no attestation number.
   bool any_network = false;
   // Accepts a vault that was rolled back. Set it to recover the vault, or to let a server start.
-  bool even_if_behind = false;
+  bool even_if_rolled_back = false;
 };
 
 // What Context::View does with a record that is hidden from the caller, erased, or waiting for a decision after a
@@ -94,7 +94,7 @@ class Context {
   // An operation on a single record calls this first. If the operation turns out to need a second clerk's approval,
   // `request` is saved so that it can be finished later (kept_call.h).
   template <typename Operation>
-  void KeepIfAsked(const Operation& request) {
+  void SaveIfApprovalNeeded(const Operation& request) {
     if (caller_.actor().kind == office::Actor::Kind::kClerk) Keep(Encode(request));
   }
   // Lets an operation call another in the caller's name. Close the vault first.

@@ -280,7 +280,7 @@ absl::StatusOr<ShowNotice::Reply> ShowNotice::Run(Context& context) const {
 }
 
 absl::StatusOr<ConfirmDeath::Reply> ConfirmDeath::Run(Context& context) const {
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   if (attestation.empty()) return absl::InvalidArgumentError("--attestation is required");
   RETURN_IF_ERROR(OpenForNotice(context, notice));
   ASSIGN_OR_RETURN(const auto ids, SelectDeceased(context, attestation));
@@ -294,7 +294,7 @@ absl::StatusOr<ConfirmDeath::Reply> ConfirmDeath::Run(Context& context) const {
 }
 
 absl::StatusOr<UndoDeath::Reply> UndoDeath::Run(Context& context) const {
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   RETURN_IF_ERROR(OpenForNotice(context, notice));
   ASSIGN_OR_RETURN(const auto ids, SelectDeceased(context, attestation));
   RETURN_IF_ERROR(context.Confirm(

@@ -115,7 +115,7 @@ absl::StatusOr<ReleaseNotice::Reply> ReleaseNotice::Run(Context& context) const 
   ASSIGN_OR_RETURN(SelectedDispatch one, SelectDispatch(context, *this));
   ReleaseNotice by_id = *this;
   by_id.id = {one.id};
-  context.KeepIfAsked(by_id);
+  context.SaveIfApprovalNeeded(by_id);
   RETURN_IF_ERROR(context.OpenRegistrar());
   RETURN_IF_ERROR(
       one.outbox.ReleaseTo(context.registrar(), one.partner, one.id, {nobody_has_fled, requested, passport}));

@@ -173,7 +173,7 @@ absl::StatusOr<ChangeReply> ChangeSelected(Context& context, const ChangeRequest
   ASSIGN_OR_RETURN(const auto ask, QuestionBeforeChange(context, change.act, change.ids, request));
   ASSIGN_OR_RETURN(
       const office::ChangeOutcome outcome,
-      survivor ? office::EndDuplicates(context.registrar(), context.vault(), change.ids, *survivor, ask)
+      survivor ? office::RevokeAsDuplicates(context.registrar(), context.vault(), change.ids, *survivor, ask)
                : office::ChangeRecords(context.registrar(), context.vault(), change, ask));
   return ReplyToChange(context, change.act, outcome);
 }
@@ -222,7 +222,7 @@ absl::StatusOr<FormCheck> CheckCorrection::Run(Context& context) const {
 absl::StatusOr<ChangeReply> CorrectRecord::Run(Context& context) const {
   if (repeatable) return ChangeRepeatably(context, *this, Act::kCorrect, attributes);
   if (set.empty()) return absl::InvalidArgumentError("--set is required");
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   return ChangeSelected(context, *this,
                         {.act = Act::kCorrect,
                          .settings = WithGregorianYears(set),
@@ -231,37 +231,37 @@ absl::StatusOr<ChangeReply> CorrectRecord::Run(Context& context) const {
 }
 
 absl::StatusOr<ChangeReply> ReissueRecord::Run(Context& context) const {
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   return ChangeSelected(context, *this, {.act = Act::kReissue, .is_decided_valid = decide == "valid"});
 }
 
 absl::StatusOr<ChangeReply> SuspendRecord::Run(Context& context) const {
   if (repeatable) return ChangeRepeatably(context, *this, Act::kSuspend, {}, "", reference);
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   return ChangeSelected(context, *this, {.act = Act::kSuspend, .reference = reference});
 }
 
 absl::StatusOr<ChangeReply> ReinstateRecord::Run(Context& context) const {
   if (repeatable) return ChangeRepeatably(context, *this, Act::kReinstate, {}, cause, reference);
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   return ChangeSelected(context, *this, {.act = Act::kReinstate, .cause = cause, .reference = reference});
 }
 
 absl::StatusOr<ChangeReply> RevokeRecords::Run(Context& context) const {
   if (repeatable) return ChangeRepeatably(context, *this, Act::kRevoke);
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   return ChangeSelected(context, *this, {Act::kRevoke});
 }
 
 absl::StatusOr<ChangeReply> EraseRecords::Run(Context& context) const {
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   return ChangeSelected(context, *this, {Act::kErase});
 }
 
 absl::StatusOr<ChangeReply> RevokeDuplicates::Run(Context& context) const {
   if (!survivor)
     return absl::InvalidArgumentError("survivor is missing: give the attestation that stays valid");
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   return ChangeSelected(context, *this, {Act::kRevoke}, survivor);
 }
 
@@ -271,7 +271,7 @@ absl::StatusOr<RestrictRecord::Reply> RestrictRecord::Run(Context& context) cons
 
 absl::StatusOr<RestrictRecord::Reply> UnrestrictRecord::Run(Context& context) const {
   RETURN_IF_ERROR(context.Confirm(yes || !context.options().confirm, "All offices will see this record."));
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   return RestrictSelected(context, *this, false);
 }
 

@@ -277,7 +277,7 @@ void RenewStatusListsOf(Context& context, const std::vector<RecordId>& ids) {
 }
 
 absl::StatusOr<ExportRecord::Reply> ExportRecord::Run(Context& context) const {
-  if (!returns_text) context.KeepIfAsked(*this);
+  if (!returns_text) context.SaveIfApprovalNeeded(*this);
   const bool is_document = as == "sd-jwt" || as == "vds-nc";
   if (!is_document && as != "credential")
     return absl::InvalidArgumentError("a record is exported as credential, sd-jwt or vds-nc");
@@ -337,7 +337,7 @@ absl::StatusOr<AddRecord::Reply> AddRecord::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.create = true}));
   if (keep_years && record_type)
     RETURN_IF_ERROR(office::Retention(context.vault()).RememberYears(*record_type, years));
-  context.KeepIfAsked(
+  context.SaveIfApprovalNeeded(
       AddRecord{"", type, years, false, restricted, decide, true, Json(given.attributes).dump()});
   const std::vector records = {given};
   office::PublishMutation mutation(records, years);

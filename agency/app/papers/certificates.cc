@@ -118,7 +118,7 @@ absl::StatusOr<office::LetterheadChange> WantedLetterhead(const SetLetterhead& r
 }  // namespace
 
 absl::StatusOr<PrintCertificates::Reply> PrintCertificates::Run(Context& context) const {
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   if (out.empty()) return absl::InvalidArgumentError("--out is required");
   if (!words.empty() && !published.empty()) return absl::InvalidArgumentError("RECORD excludes --published");
   RETURN_IF_ERROR(CheckCanWrite(out));

@@ -107,7 +107,7 @@ absl::StatusOr<ActForOffice::Reply> ActForOffice::Run(Context& context) const {
 }
 
 absl::StatusOr<ReadServiceTokens::Reply> ReadServiceTokens::Run(Context& context) const {
-  RETURN_IF_ERROR(context.OpenVault({.any_network = any_network, .even_if_behind = true}));
+  RETURN_IF_ERROR(context.OpenVault({.any_network = any_network, .even_if_rolled_back = true}));
   ASSIGN_OR_RETURN(const auto services, office::Staff(context.vault()).Members(/*only_services=*/true));
   Reply reply{{}, {}, context.vault().log().office()};
   for (const office::StaffMember& one : services) reply.named.push_back({one.actor, one.hash, one.rights});

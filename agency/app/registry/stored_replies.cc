@@ -99,7 +99,7 @@ absl::StatusOr<std::unique_ptr<StoredReplies>> StoredReplies::In(std::shared_ptr
 absl::Status StoredReplies::FollowKey() {
   absl::Status checked = database_->CheckKey();
   if (ReasonOf(checked) != "rekeying") return checked;
-  ASSIGN_OR_RETURN(const office::VaultKey key, connections_->PresentKey());
+  ASSIGN_OR_RETURN(const office::VaultKey key, connections_->CurrentVaultKey());
   database_->BindKey(key.Mark());
   salts_ = SaltsOfReplies(key);
   return absl::OkStatus();

@@ -70,7 +70,7 @@ absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {
     return absl::InvalidArgumentError(
         "to accept a duplicate, name the attestation that stays with --survivor. No other answer has a "
         "survivor");
-  context.KeepIfAsked(*this);
+  context.SaveIfApprovalNeeded(*this);
   RETURN_IF_ERROR(context.OpenRegistrar());
   RETURN_IF_ERROR(office::BeginPublishing(context.registrar(), context.vault()).status());
   if (office::IsDuplicateCase(id)) {

@@ -173,7 +173,7 @@ absl::Status DismissLostBatch(Context& context, const std::string& item, bool ye
 absl::StatusOr<office::Waiting> OpenTasksAfter(Context& context, const TaskChanges& changes) {
   if (changes.revoke_lost) {
     RETURN_IF_ERROR(context.caller().CheckRight(Right::kSupervise));
-    RETURN_IF_ERROR(RevokeWhatIsLost(context, changes.yes));
+    RETURN_IF_ERROR(RevokeMissingAttestations(context, changes.yes));
   }
   RETURN_IF_ERROR(changes.send ? context.OpenRegistrar() : context.OpenVault());
   if (changes.send) RETURN_IF_ERROR(office::Executor(context.registrar()).FinishPending().status());
@@ -240,7 +240,7 @@ absl::Status ListAlerts(Context& context, office::Waiting& waiting, bool with_re
   return absl::OkStatus();
 }
 
-absl::Status RevokeWhatIsLost(Context& context, bool yes) {
+absl::Status RevokeMissingAttestations(Context& context, bool yes) {
   const auto ask = [&](const office::Lost&, const std::string& question) {
     if (yes) context.options().warn(question);
     return context.Confirm(yes, question);

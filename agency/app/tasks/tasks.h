@@ -56,7 +56,7 @@ struct RecoveryTasks {
 // Fills in the recovery tasks that the caller may decide. The vault must be open.
 absl::Status ListRecoveryTasks(Context& context, RecoveryTasks& tasks, bool with_records = true);
 // Revokes the attestations on the ledger whose records the vault lacks. Asks for confirmation unless `yes` is set.
-absl::Status RevokeWhatIsLost(Context& context, bool yes);
+absl::Status RevokeMissingAttestations(Context& context, bool yes);
 
 // Lists the valid records that an earlier software release may have revived after they were revoked or erased. It reads
 // all records.

@@ -74,7 +74,7 @@ absl::StatusOr<CheckOptions> ChipOptionsOf(Context& context, const PaperRequest&
   ChipFiles& chip = options.chip;
   chip = {request.chip, request.sod,          {}, {request.crl.begin(), request.crl.end()}, request.dg2,
           request.dtc,  request.with_portrait};
-  if ((!chip.sod.empty() || !chip.whole.empty()) && IsUsedFolder(post.csca_folder))
+  if ((!chip.sod.empty() || !chip.whole.empty()) && MayHoldCertificates(post.csca_folder))
     chip.csca.push_back(post.csca_folder);
   chip.csca.insert(chip.csca.end(), request.csca.begin(), request.csca.end());
   if (!chip.crl.empty() && chip.csca.empty()) return absl::InvalidArgumentError("--crl requires --csca");

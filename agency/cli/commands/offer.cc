@@ -21,7 +21,7 @@ absl::StatusOr<ExitCode> OfferAndWait(const Console& console, const OfferArgumen
   Session session(console, o.office);
   // Otherwise a person would be asked for the passphrase while the wallet waits.
   if (!o.counter.returns_at_once)
-    RETURN_IF_ERROR(session.application().Unlock(session.Dialogue().ask_passphrase));
+    RETURN_IF_ERROR(session.application().Unlock(session.TerminalCallOptions().ask_passphrase));
   const auto step = [&](const std::string& ticket) -> absl::StatusOr<std::optional<ExitCode>> {
     ASSIGN_OR_RETURN(const auto reply, session.Call(app::FinishOffer{ticket}));
     if (reply.waits) return std::nullopt;

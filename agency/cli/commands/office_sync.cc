@@ -109,7 +109,7 @@ absl::StatusOr<ExitCode> SyncRegister(const Console& console, const OfficeOption
       app::Principal::Connector(name, {app::Right::kFollowRegister}).ForOffice(office_options.for_office);
   Session session(console, office_options);
   const auto call = [&](const auto& request) {
-    return session.application().Call(caller, request, session.Dialogue());
+    return session.application().Call(caller, request, session.TerminalCallOptions());
   };
   ASSIGN_OR_RETURN(const auto summary, call(o));
   // They are signed even if nothing has changed: an earlier program may have been ended before it signed them.

@@ -9,7 +9,7 @@
 namespace symbolon::cli {
 
 void AddReplaceNode(CLI::App& network, Context& context) {
-  auto o = std::make_shared<Replacing>();
+  auto o = std::make_shared<ReplaceNodeOptions>();
   CLI::App* command = network.add_subcommand(
       "replace-node", "Replace a node, on the new one's machine. Run it again until it is done");
   command->add_option("DIR", o->network, "Network directory")->required();

@@ -133,7 +133,7 @@ absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArgument
   if (!is_site && (imports || !o.profile.empty())) {
     const std::string source =
         imports ? (Path(o.from) / "trust.json").string() : offline::PostOf(o.profile).bundle;
-    for (const offline::Synced& former : offline::CarryPredecessors(source, post, Remark)) {
+    for (const offline::Synced& former : offline::CopyPredecessors(source, post, Remark)) {
       TellPredecessor(console, former);
       told["predecessors"].push_back(ToHex(View(former.network)));
     }

@@ -108,7 +108,7 @@ absl::StatusOr<AuditIndex::EntryRow> AuditIndex::ReadEntry(uint64_t index) const
   return EntryRow{std::move(batch), in.U64("time"), in.Fixed32("head")};
 }
 
-absl::StatusOr<bool> AuditIndex::LedTo(const ledger::Head& head) const {
+absl::StatusOr<bool> AuditIndex::HadHead(const ledger::Head& head) const {
   ASSIGN_OR_RETURN(const EntryRow row, ReadEntry(head.size));
   return row.head == IndexedDigestOf(head);
 }

@@ -107,7 +107,7 @@ absl::StatusOr<ledger::Auditor> AuditState::Continue(const ledger::Genesis& gene
   if (index_.size() > end_) return absl::DataLossError(cache_file_ + ": is of a longer ledger");
   for (const ledger::Waypoint& waypoint : waypoints) {
     if (waypoint.head.size > index_.size()) continue;
-    ASSIGN_OR_RETURN(const bool agrees, waypoint.head.size == 0 ? false : index_.LedTo(waypoint.head));
+    ASSIGN_OR_RETURN(const bool agrees, waypoint.head.size == 0 ? false : index_.HadHead(waypoint.head));
     if (!agrees)
       return absl::DataLossError(waypoint.name + " is not of the entries that were audited before");
   }

@@ -123,7 +123,7 @@ std::vector<Bytes> DecidedSteps(const Admission& admission, const ledger::Trust&
 }
 
 // Why the step after the `decided` ones cannot be decided any more; empty if it can, or there is none.
-std::string WhyVoid(const AdmissionCourse& course, size_t decided, const ledger::Trust& now) {
+std::string WhyVoid(const SimulatedAdmission& course, size_t decided, const ledger::Trust& now) {
   if (decided == course.proposals.size()) return "";
   // A node that is behind knows fewer decisions, and the leader judges.
   if (now.membership().version <= course.proposals[decided].registry_version) return "";
@@ -185,12 +185,13 @@ absl::Status WriteAdmissionFile(const std::string& file, const Admission& admiss
   return files::WriteFileAtomically(file, json.dump(1) + "\n");
 }
 
-absl::StatusOr<AdmissionCourse> CourseOf(const Admission& admission, const ledger::Genesis& genesis) {
+absl::StatusOr<SimulatedAdmission> SimulateAdmission(const Admission& admission,
+                                                     const ledger::Genesis& genesis) {
   absl::Status is_other = absl::InvalidArgumentError(
       fmt::format("the steps of this proposal do not {}: let it be proposed again",
                   admission.is_replacement ? "replace one node of one agency"
                                            : "admit one agency with its steward and its node"));
-  AdmissionCourse course;
+  SimulatedAdmission course;
   for (const ProposalFile& step : admission.steps) {
     ASSIGN_OR_RETURN(course.proposals.emplace_back(), step.Decode());
   }
@@ -215,7 +216,7 @@ absl::StatusOr<AdmissionCourse> CourseOf(const Admission& admission, const ledge
 }
 
 absl::Status SignAdmission(const StewardFile& steward, Admission& admission) {
-  ASSIGN_OR_RETURN(const AdmissionCourse course, CourseOf(admission, steward.genesis));
+  ASSIGN_OR_RETURN(const SimulatedAdmission course, SimulateAdmission(admission, steward.genesis));
   const ledger::Steward& who = steward.steward;
   const bool is_new = course.before().FindSteward(who.agency, who.key_id) == nullptr;
   Admission next = admission;
@@ -240,7 +241,7 @@ absl::Status AddSignatures(const Admission& copy, Admission& admission) {
 
 absl::StatusOr<Json> DescribeAdmission(const Admission& admission, const ledger::Genesis& genesis,
                                        const ledger::Trust* now) {
-  ASSIGN_OR_RETURN(const AdmissionCourse course, CourseOf(admission, genesis));
+  ASSIGN_OR_RETURN(const SimulatedAdmission course, SimulateAdmission(admission, genesis));
   const size_t decided = now == nullptr ? 0 : DecidedSteps(admission, *now).size();
   Json steps = Json::array();
   std::vector<std::string> words;
@@ -294,7 +295,7 @@ absl::StatusOr<Json> DescribeAdmission(const Admission& admission, const ledger:
 }
 
 absl::StatusOr<std::vector<Bytes>> AssembleAdmission(const Admission& admission, const ledger::Trust& now) {
-  ASSIGN_OR_RETURN(const AdmissionCourse course, CourseOf(admission, now.genesis()));
+  ASSIGN_OR_RETURN(const SimulatedAdmission course, SimulateAdmission(admission, now.genesis()));
   std::vector<Bytes> decisions = DecidedSteps(admission, now);
   if (const std::string why = WhyVoid(course, decisions.size(), now); !why.empty()) {
     return absl::FailedPreconditionError(why);

@@ -40,7 +40,7 @@ absl::StatusOr<Admission> ReadAdmissionFile(const std::string& file);
 absl::Status WriteAdmissionFile(const std::string& file, const Admission& admission);
 
 // The decoded steps of an admission, and the membership that each step produces.
-struct AdmissionCourse {
+struct SimulatedAdmission {
   std::vector<ledger::Proposal> proposals;  // one for each step
   std::vector<ledger::Membership> members;  // before each step, and after the last
   ledger::AddNode node;                     // the node that is admitted
@@ -50,7 +50,8 @@ struct AdmissionCourse {
 };
 // Computes the result of each step, offline. Fails with InvalidArgument if the admission is for another network, or if
 // a step is unrelated to it or cannot be applied after the preceding steps.
-absl::StatusOr<AdmissionCourse> CourseOf(const Admission& admission, const ledger::Genesis& genesis);
+absl::StatusOr<SimulatedAdmission> SimulateAdmission(const Admission& admission,
+                                                     const ledger::Genesis& genesis);
 
 // Signs each step that the steward may sign. The new agency's steward skips the step that adds the agency. Fails with
 // FailedPrecondition if the signature would not count, or if a step would lock another agency out.

@@ -172,8 +172,9 @@ absl::Status CheckFitsWith(const Founder& founder, const ledger::Registry& regis
   return absl::OkStatus();
 }
 
-Tolerance ToleranceOf(size_t voters, size_t decided_liars) {
-  if (decided_liars > 0) return {voters - MajorityOf(voters + decided_liars), decided_liars};
+Tolerance ToleranceOf(size_t voters, size_t configured_byzantine) {
+  if (configured_byzantine > 0)
+    return {voters - MajorityOf(voters + configured_byzantine), configured_byzantine};
   // Two majorities of an even number share two nodes, so one of these is honest. Of two voters, a liar just stops the other.
   return {voters - MajorityOf(voters), voters >= 4 && voters % 2 == 0 ? 1U : 0U};
 }

@@ -45,8 +45,8 @@ struct Tolerance {
   size_t failed = 0;  // voters that may fail while the network keeps working
   size_t lying = 0;   // voters that may be Byzantine without forking the ledger
 };
-// `decided_liars` is the number of Byzantine voters that the network is configured to tolerate.
-Tolerance ToleranceOf(size_t voters, size_t decided_liars = 0);
+// `configured_byzantine` is the number of Byzantine voters that the network is configured to tolerate.
+Tolerance ToleranceOf(size_t voters, size_t configured_byzantine = 0);
 
 // Returns a warning sentence for each aspect of the membership that is allowed but risky.
 std::vector<std::string> WarningsOfMembers(const ledger::Registry& registry);

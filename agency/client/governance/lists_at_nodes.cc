@@ -73,7 +73,7 @@ ListsAtNodes::ListsAtNodes(const ClientProfile& profile, const ledger::Membershi
     auto list = ledger::DecodeClientList(bytes, members.network);
     if (!list.ok() || list->agency != profile.agency) continue;
     if (list->Counts(*members.registry)) {
-      counting_.push_back(*std::move(list));
+      current_lists_.push_back(*std::move(list));
       counting_bytes_.emplace_back(bytes);
     } else if (agencies.size() > 1 || agencies.contains(profile.agency)) {
       former_.push_back(*std::move(list));
@@ -82,7 +82,7 @@ ListsAtNodes::ListsAtNodes(const ClientProfile& profile, const ledger::Membershi
   // As a node drops them. One that lags behind may still show them.
   std::erase_if(former_, [&](const ledger::ClientList& old) {
     return std::ranges::any_of(
-        counting_, [&](const auto& list) { return list.registry_version > old.registry_version; });
+        current_lists_, [&](const auto& list) { return list.registry_version > old.registry_version; });
   });
 }
 
@@ -112,9 +112,9 @@ void ListsAtNodes::Compare(ClientsResult& result) const {
   std::vector<absl::Status> statuses;
   for (const Node& node : nodes_) {
     statuses.push_back(node.status);
-    for (size_t i = 0; i < counting_.size(); ++i) {
-      const bool is_covered = std::ranges::any_of(counting_, [&](const ledger::ClientList& other) {
-        return &other != &counting_[i] && other.Covers(counting_[i]);
+    for (size_t i = 0; i < current_lists_.size(); ++i) {
+      const bool is_covered = std::ranges::any_of(current_lists_, [&](const ledger::ClientList& other) {
+        return &other != &current_lists_[i] && other.Covers(current_lists_[i]);
       });
       if (is_covered || std::ranges::count(node.lists, counting_bytes_[i]) > 0) continue;
       statuses.back().Update(absl::UnavailableError("it does not have the newest list yet"));

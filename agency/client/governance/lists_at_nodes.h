@@ -21,7 +21,7 @@ class ListsAtNodes {
   ListsAtNodes(const ClientProfile& profile, const ledger::Membership& members);
 
   // Returns the lists that current stewards have signed.
-  const std::vector<ledger::ClientList>& counting() const { return counting_; }
+  const std::vector<ledger::ClientList>& current_lists() const { return current_lists_; }
   // Returns the lists that former stewards have signed. Anybody could pose as a former steward, so a list is included
   // only if a node of this agency has it, or the nodes of two other agencies do.
   const std::vector<ledger::ClientList>& former() const { return former_; }
@@ -45,7 +45,7 @@ class ListsAtNodes {
   void Report(const std::vector<absl::Status>& statuses, ClientsResult& result) const;
 
   std::vector<Node> nodes_;
-  std::vector<ledger::ClientList> counting_, former_;
+  std::vector<ledger::ClientList> current_lists_, former_;
   std::vector<Bytes> counting_bytes_;
 };
 

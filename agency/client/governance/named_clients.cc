@@ -142,7 +142,7 @@ class ClientRoll {
         client.role = std::min(client.role, role);  // as the nodes do
       }
     };
-    for (const ledger::ClientList& list : nodes_->counting()) {
+    for (const ledger::ClientList& list : nodes_->current_lists()) {
       const bool is_own = steward_ && list.signer == steward_->key.public_key();
       for (const auto& [key, role] : list.keys) take(key, role, is_own);
     }
@@ -333,7 +333,7 @@ absl::StatusOr<ClientsResult> ListClients(const ClientAdmin& admin) {
       const auto found = list.keys.find(own.key);
       return found != list.keys.end() && (!own.revoked || found->second == ledger::kRevokedKey);
     };
-    if (std::ranges::none_of(roll.nodes().counting(), has_it)) ++unsigned_for;
+    if (std::ranges::none_of(roll.nodes().current_lists(), has_it)) ++unsigned_for;
   }
   ClientsResult result = roll.Result(std::move(all));
   roll.nodes().Compare(result);

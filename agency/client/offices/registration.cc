@@ -176,8 +176,8 @@ absl::Status OfficeAdmin::Unlist(uint32_t key_id) {
 }
 
 // A request that still waits is forgotten with its client.
-absl::Status OfficeAdmin::ShutOut(const std::vector<std::string>& clients,
-                                  std::vector<std::string>& warnings) {
+absl::Status OfficeAdmin::RevokeOfficeClients(const std::vector<std::string>& clients,
+                                              std::vector<std::string>& warnings) {
   if (clients.empty()) return absl::OkStatus();
   const std::set<std::string> wanted(clients.begin(), clients.end());
   ASSIGN_OR_RETURN(const ClientsResult all, ListClients(files_.clients));
@@ -279,7 +279,7 @@ absl::StatusOr<OfficeDecision> OfficeAdmin::Register(const std::vector<NewOffice
       if (client != ClientNameOf(office.request.batch_key)) old_clients.push_back(client);
     }
   }
-  RETURN_IF_ERROR(ShutOut(old_clients, warnings));
+  RETURN_IF_ERROR(RevokeOfficeClients(old_clients, warnings));
   RETURN_IF_ERROR(AllowOfficesTagging(warnings));
   const auto add_keys = [&](const ledger::Agency& now) {
     ledger::Agency terms = TermsOf(now);
@@ -295,7 +295,7 @@ absl::StatusOr<OfficeDecision> OfficeAdmin::Register(const std::vector<NewOffice
 
 absl::StatusOr<OfficeDecision> OfficeAdmin::Stop(const ListedOffice& office) {
   std::vector<std::string> warnings;
-  RETURN_IF_ERROR(ShutOut(office.clients, warnings));
+  RETURN_IF_ERROR(RevokeOfficeClients(office.clients, warnings));
   OfficeDecision decision;
   if (office.state == ListedOffice::State::kActive) {
     const auto end_keys = [&](const ledger::Agency& now) {

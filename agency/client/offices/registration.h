@@ -78,7 +78,8 @@ class OfficeAdmin {
   // Admits the offices' TLS clients, and stores the offices' requests and certificates in the roster.
   absl::Status Admit(const std::vector<NewOffice>& offices, std::vector<std::string>& warnings);
   // Revokes these clients, and deletes their pending requests.
-  absl::Status ShutOut(const std::vector<std::string>& clients, std::vector<std::string>& warnings);
+  absl::Status RevokeOfficeClients(const std::vector<std::string>& clients,
+                                   std::vector<std::string>& warnings);
   // Deletes the key's request and certificate from the roster.
   absl::Status Unlist(uint32_t key_id);
   // Gives the offices a quota for creating look-up tags, the pseudonyms by which records are found.

@@ -79,7 +79,7 @@ void PostLink::Run() {
     const absl::MutexLock lock(&mutex_);
     if (result.ok()) state_.snapshot_ms = result->time_ms;
     state_.segments = state_.segments_done = 0;
-    state_.offline = IsAway(synced) && ReasonOf(synced) != kOnlyBundle;
+    state_.offline = IsAway(synced) && ReasonOf(synced) != kSnapshotNotRenewed;
     if (!state_.offline) state_.contact_ms = NowMs();
     state_.problem = state_.offline ? absl::OkStatus() : synced;
     state_.stall = result.ok() ? result->stall : absl::OkStatus();

@@ -84,7 +84,7 @@ absl::StatusOr<Synced> AddPredecessor(const std::string& from, const std::string
   return ImportWithLists(trust, std::move(snapshot.statuses), from, former);
 }
 
-std::vector<Synced> CarryPredecessors(const std::string& bundle, const Post& post, const Note& note) {
+std::vector<Synced> CopyPredecessors(const std::string& bundle, const Post& post, const Note& note) {
   std::vector<Synced> carried;
   std::error_code none;
   if (std::filesystem::equivalent(FolderBeside(bundle), FolderBeside(post.bundle), none)) return carried;

@@ -24,7 +24,7 @@ absl::StatusOr<Synced> AddPredecessor(const std::string& from, const std::string
 
 // Copies to `post` the predecessors stored next to `bundle`, unless `post` has newer data. Reports each rejected
 // predecessor to `note`.
-std::vector<Synced> CarryPredecessors(const std::string& bundle, const Post& post, const Note& note);
+std::vector<Synced> CopyPredecessors(const std::string& bundle, const Post& post, const Note& note);
 
 // Not thread-safe.
 class Predecessors {

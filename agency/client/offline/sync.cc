@@ -276,7 +276,7 @@ absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, 
   }
   Download download(source, post, observer, *trust);
   absl::StatusOr<ledger::StatusSnapshot> statuses = download.Get(kept, is_checked);
-  if (!statuses.ok()) return WithReason(statuses.status(), kOnlyBundle);
+  if (!statuses.ok()) return WithReason(statuses.status(), kSnapshotNotRenewed);
   ASSIGN_OR_RETURN(const ProvedSnapshot next, Prove(*std::move(statuses), *trust));
   // Another node may not have the newest signatures of the same head yet.
   const absl::Status newer = kept ? MayReplace(*kept, next) : absl::OkStatus();

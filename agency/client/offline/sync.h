@@ -23,7 +23,7 @@
 namespace symbolon::offline {
 
 // The error reason (base/error_reason.h) when a sync has updated the bundle, but not the snapshot.
-inline constexpr char kOnlyBundle[] = "snapshot_not_renewed";
+inline constexpr char kSnapshotNotRenewed[] = "snapshot_not_renewed";
 
 struct Post {
   std::string bundle;

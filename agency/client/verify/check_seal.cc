@@ -52,7 +52,7 @@ Json HeaderJson(const SealHeader& header) {
 absl::StatusOr<documents::CscaStore> ReadStoreOf(const SealOptions& options) {
   std::vector<std::string> paths = options.csca;
   std::erase(paths, "");
-  if (IsUsedFolder(options.csca_folder)) paths.push_back(options.csca_folder);
+  if (MayHoldCertificates(options.csca_folder)) paths.push_back(options.csca_folder);
   return documents::CscaStore::Read(paths, options.crl);
 }
 

@@ -68,7 +68,7 @@ bool IsDataUrl(const std::string& name) {
   return name.starts_with("data:") && name.find(kBase64Mark) != std::string::npos;
 }
 
-bool IsUsedFolder(const std::string& folder) {
+bool MayHoldCertificates(const std::string& folder) {
   std::error_code error;
   return std::filesystem::exists(folder, error) && !std::filesystem::is_empty(folder, error);
 }

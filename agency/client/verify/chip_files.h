@@ -30,7 +30,7 @@ struct ChipFiles {
 
 // Whether a folder of CA certificates exists and is not empty. Also returns true for an unreadable folder, so that the
 // check fails instead of running without those certificates.
-bool IsUsedFolder(const std::string& folder);
+bool MayHoldCertificates(const std::string& folder);
 
 // Whether the name is a "data:" URL, which must not be quoted in a message.
 bool IsDataUrl(const std::string& name);

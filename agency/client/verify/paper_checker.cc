@@ -31,7 +31,7 @@ constexpr uint64_t kOldForNodeMs = 600'000;
 absl::StatusOr<identity::Presentation> DecodeShown(std::string_view text) {
   std::string without_address;
   if (text.find("://") != std::string_view::npos) text = without_address = WithoutWebAddresses(text);
-  if (IsWebAddress(text)) return WebAddressIsNoPaper();
+  if (IsWebAddress(text)) return OnlyWebAddressError();
   absl::StatusOr<identity::Presentation> shown = identity::DecodePresentationText(text);
   if (!shown.ok() && !documents::IsDocument(text) && IsInOtherLayout(text))
     return absl::InvalidArgumentError(std::string(kOtherLayout));
@@ -353,7 +353,7 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckShown(std::string_view text, con
     return answer == identity::Answer::kNotChecked || answer == identity::Answer::kStatusUnknown;
   };
   // What cannot be settled offline is worth the wait for a slow link.
-  if (judged.ok() && is_open(judged->result.answer()) && IsStillReaching()) {
+  if (judged.ok() && is_open(judged->result.answer()) && IsStillConnecting()) {
     RETURN_IF_ERROR(Take(reaching_.Take()));
     judged = Judge(text, options, prepared);
   }

@@ -154,7 +154,7 @@ class PaperChecker {
   // Runs Reach in the background, and falls back to the trust bundle if connecting takes too long.
   absl::Status RefreshInTime();
   // Whether a background connection attempt is pending, and no outage is known.
-  bool IsStillReaching() const {
+  bool IsStillConnecting() const {
     return reaching_.valid() && (sources_.link == nullptr || !sources_.link->state().offline);
   }
   // Whether a refresh is needed.
@@ -169,8 +169,8 @@ class PaperChecker {
   absl::StatusOr<CheckedPaper> CheckIcaoSeal(std::string_view text, const CheckOptions& options);
   absl::StatusOr<CheckedPaper> CheckEvisa(CheckedPaper paper, const CheckOptions& options);
   // Checks a seal's content against the machine-readable zones and the chip in `options`, and updates the verdict.
-  absl::StatusOr<CheckedPaper> JoinWithZones(CheckedPaper paper, seals::CheckedSeal seal,
-                                             CheckOptions options);
+  absl::StatusOr<CheckedPaper> CheckSealAgainstZones(CheckedPaper paper, seals::CheckedSeal seal,
+                                                     CheckOptions options);
   // Looks up the sealed document's machine-readable zone with its issuing state, and updates the verdict.
   void LookUpSealedZone(const seals::CheckedSeal& seal, const CheckOptions& options, CheckedPaper& paper);
   // Verifies the paper against the networks that this network has replaced.

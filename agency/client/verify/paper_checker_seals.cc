@@ -32,13 +32,14 @@ bool SpeaksAgainstZone(const CheckedPaper& looked_up) {
 absl::StatusOr<CheckedPaper> PaperChecker::CheckIcaoSeal(std::string_view text, const CheckOptions& options) {
   seals::CheckedSeal seal;
   ASSIGN_OR_RETURN(PresentationResult result, AuthenticateSeal(text, options.seal, NowMs(), seal));
-  return JoinWithZones({std::move(result)}, std::move(seal), options);
+  return CheckSealAgainstZones({std::move(result)}, std::move(seal), options);
 }
 
 absl::StatusOr<CheckedPaper> PaperChecker::CheckEvisa(CheckedPaper paper, const CheckOptions& options) {
   paper.is_training = is_training_;
   const absl::StatusOr<seals::SealedDocument> visa = seals::ReadEvisa(*paper.result.facts);
-  if (visa.ok()) return JoinWithZones(std::move(paper), {.kind = "evisa", .document = *visa}, options);
+  if (visa.ok())
+    return CheckSealAgainstZones(std::move(paper), {.kind = "evisa", .document = *visa}, options);
   TakeIfWorse({Verdict::kSealNotChecked, std::string(visa.status().message()), {}}, paper.result);
   return paper;
 }
@@ -56,8 +57,8 @@ void PaperChecker::LookUpSealedZone(const seals::CheckedSeal& seal, const CheckO
   paper.is_training = is_training_;
 }
 
-absl::StatusOr<CheckedPaper> PaperChecker::JoinWithZones(CheckedPaper paper, seals::CheckedSeal seal,
-                                                         CheckOptions options) {
+absl::StatusOr<CheckedPaper> PaperChecker::CheckSealAgainstZones(CheckedPaper paper, seals::CheckedSeal seal,
+                                                                 CheckOptions options) {
   const auto shared = std::make_shared<seals::CheckedSeal>(std::move(seal));
   paper.seal = shared;
   if (!shared->document) return paper;

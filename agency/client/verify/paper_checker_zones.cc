@@ -40,7 +40,7 @@ absl::StatusOr<std::vector<passports::Finding>> PaperChecker::CheckPassports(
     RETURN_IF_ERROR(refreshed);
   }
   // No passport is settled offline, so a slow link is worth the wait.
-  if (IsStillReaching()) RETURN_IF_ERROR(Take(reaching_.Take()));
+  if (IsStillConnecting()) RETURN_IF_ERROR(Take(reaching_.Take()));
   // A command has learned the members just now.
   const bool knows_rules = sources_.link == nullptr && !options.linearizable &&
                            std::chrono::steady_clock::now() < refreshed_ + std::chrono::seconds(1);

@@ -54,7 +54,7 @@ std::vector<std::string> Query::attributes() const {
   return names;
 }
 
-// Tells whether the attribute may be absent by itself. SetsOfPeople deals with those that are absent together.
+// Tells whether the attribute may be absent by itself. BaseClaimSets deals with those that are absent together.
 bool Query::IsOptional(const identity::Slot& slot) const {
   using identity::Presence;
   const std::string name(slot.name);
@@ -72,7 +72,7 @@ bool Query::IsOptional(const identity::Slot& slot) const {
          slot.presence == Presence::kRequiredWithHash;
 }
 
-std::vector<Query::Slots> Query::SetsOfPeople(bool is_brief) const {
+std::vector<Query::Slots> Query::BaseClaimSets(bool is_brief) const {
   std::vector<Slots> sets = {slots_};
   Slots lasting = slots_;
   if (std::erase_if(lasting, IsOfDissolution) > 0 && !lasting.empty()) sets.push_back(lasting);
@@ -105,7 +105,7 @@ std::vector<Query::Slots> Query::SetsOfPeople(bool is_brief) const {
 
 // The largest first, as a wallet takes the first that it can.
 std::vector<Query::Slots> Query::AcceptedSets(bool is_brief, size_t more_sets) const {
-  std::vector<Slots> sets = SetsOfPeople(is_brief);
+  std::vector<Slots> sets = BaseClaimSets(is_brief);
   const size_t whole = sets.size();
   Slots optional = slots_;
   std::erase_if(optional, [&](const identity::Slot* slot) { return !IsOptional(*slot); });

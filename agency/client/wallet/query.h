@@ -15,7 +15,7 @@ namespace symbolon::wallet {
 inline constexpr char kQueryId[] = "record";
 inline constexpr size_t kMostAsked = 12;  // the most attributes in one query
 // The default limit on the number of claim sets that omit optional attributes.
-inline constexpr size_t kMostMoreSets = 256;
+inline constexpr size_t kMaxExtraClaimSets = 256;
 
 // A wallet shows nothing unless it has every claim that a query requires. So the query also accepts claim sets without
 // the data that a record may lack: the given or the family name, relatives, and optional attributes other than a date
@@ -29,7 +29,7 @@ class Query {
   std::vector<std::string> attributes() const;
   // Returns the query as JSON. With `is_brief`, a wallet must show either all or none of a relative's requested
   // attributes. `more_sets` limits the number of claim sets that omit optional attributes.
-  documents::Json Dcql(bool is_brief = false, size_t more_sets = kMostMoreSets) const;
+  documents::Json Dcql(bool is_brief = false, size_t more_sets = kMaxExtraClaimSets) const;
 
   // Returns the requested attributes that `facts` lacks.
   std::vector<std::string> NotShown(const identity::PresentationFacts& facts) const;
@@ -41,7 +41,7 @@ class Query {
   using Slots = std::vector<const identity::Slot*>;
   bool IsOptional(const identity::Slot& slot) const;
   // Returns the full set of requested attributes, and its variants without some names, relatives or the dissolution.
-  std::vector<Slots> SetsOfPeople(bool is_brief) const;
+  std::vector<Slots> BaseClaimSets(bool is_brief) const;
   std::vector<Slots> AcceptedSets(bool is_brief, size_t more_sets) const;
 
   const identity::RecordType* type_ = nullptr;

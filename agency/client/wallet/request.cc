@@ -76,7 +76,7 @@ std::string FitIntoCode(const std::string& start, const Query& query, Json metad
   };
   if (form(/*is_brief=*/false, kFewSets).size() > kLongestCode) metadata.erase("client_name");
   const bool is_brief = form(/*is_brief=*/false, kFewSets).size() > kLongestCode;
-  size_t more_sets = kMostMoreSets;
+  size_t more_sets = kMaxExtraClaimSets;
   while (more_sets > 0 && form(is_brief, more_sets).size() > kLongestCode) more_sets = more_sets * 3 / 4;
   return form(is_brief, more_sets);
 }

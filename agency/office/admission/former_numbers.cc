@@ -54,7 +54,7 @@ absl::Status TryFormerNumber(Vault& vault, const identity::Record& row, ByteView
   ASSIGN_OR_RETURN(const std::vector<Candidate> candidates, CandidatesFor(vault, row, number, {}, office));
   for (const Candidate& candidate : candidates) {
     if (found.returning && found.returning->version.id == candidate.stored.version.id) continue;
-    if (ResemblanceTo(candidate, row) != Resemblance::kNone && HasHistory(candidate.stored) &&
+    if (ResemblanceTo(candidate, row) != Resemblance::kNone && IsMoreThanUndoneImport(candidate.stored) &&
         !IsMereNamesake(candidate.stored, row, is_guess))
       found.with_shorter_number = candidate.stored.version.id;
     if (candidate.stored.held) continue;

@@ -18,7 +18,7 @@ absl::StatusOr<bool> PassesSuspension(Vault& vault, SurvivorLink link, const Cau
                                       const StoredVersion& survivor) {
   ASSIGN_OR_RETURN(const StoredVersion duplicate, ReadStored(vault, change.id));
   if (!duplicate.held || !survivor.held || std::ranges::includes(duplicate.causes, change.causes) ||
-      IsOtherPaper(duplicate.held->record, survivor.held->record))
+      AreDifferentDocuments(duplicate.held->record, survivor.held->record))
     return false;
   return IsStillDuplicate(vault, link);
 }

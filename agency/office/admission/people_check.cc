@@ -193,7 +193,7 @@ absl::StatusOr<RecordFacts> PeopleCheck::FactsOf(const std::vector<Related>& all
 }
 
 absl::StatusOr<RecordFacts> PeopleCheck::OfRow(const identity::Record& record, const Comparison& known) {
-  if (!watched_ && rows_++ == next_try_) RETURN_IF_ERROR(WatchNotValid(*record.type));
+  if (!watched_ && rows_++ == next_try_) RETURN_IF_ERROR(BuildPeopleFilter(*record.type));
   return watched_ && !watched_->MayHave(record) ? RecordFacts() : Of(record, known);
 }
 
@@ -342,7 +342,7 @@ absl::StatusOr<bool> PeopleCheck::MayReplace(const HeldRecord& old, const identi
 }
 
 // Reading all those records pays only once the rows so far have cost about as much.
-absl::Status PeopleCheck::WatchNotValid(const identity::RecordType& type) {
+absl::Status PeopleCheck::BuildPeopleFilter(const identity::RecordType& type) {
   const uint64_t records_per_row = vault_.is_on_server() ? 4 : 256;
   next_try_ *= 2;
   PeopleIndex index(vault_);

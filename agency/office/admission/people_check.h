@@ -79,7 +79,7 @@ class PeopleCheck {
   // Finds a visible record of the person that is affected by fraud, a court order or a death.
   absl::StatusOr<std::optional<RecordId>> CauseAgainst(const identity::Record& record);
   // Builds `watched_`, the filter that OfRow uses, unless building it would cost more than the searches made so far.
-  absl::Status WatchNotValid(const identity::RecordType& type);
+  absl::Status BuildPeopleFilter(const identity::RecordType& type);
 
   Vault& vault_;
   uint64_t undone_;

@@ -37,7 +37,7 @@ void PeopleFilter::Add(const HeldRecord& held) {
   const auto add = [&](const Bytes& key) { keys_.Add(std::hash<Bytes>()(key)); };
   has_any_ = true;
   for (const NamedPerson& person : SubjectsOf(held.record)) {
-    const std::vector<Bytes> periods = WatchedPeriods(person.birth_date, /*asks=*/false);
+    const std::vector<Bytes> periods = BirthDateKeys(person.birth_date, /*asks=*/false);
     for (const auto& keys : {periods, NameKeys(person, periods)}) std::ranges::for_each(keys, add);
   }
   for (const identity::Slot& slot : held.record.type->slots) {
@@ -64,7 +64,7 @@ bool PeopleFilter::MayHave(const identity::Record& record) const {
   if (has_former_ && std::ranges::any_of(IdentityMarks(SubjectsOf(record)[0]), has, FormerIdentityKey))
     return true;
   if (has_corrected_ && has(KeyBeforeCorrection(record))) return true;
-  const std::vector<Bytes> periods = WatchedPeriods(FirstBirthDate(record), /*asks=*/true);
+  const std::vector<Bytes> periods = BirthDateKeys(FirstBirthDate(record), /*asks=*/true);
   return std::ranges::any_of(periods, has) &&
          std::ranges::any_of(NameKeys(SubjectsOf(record)[0], periods), has);
 }

@@ -158,7 +158,7 @@ bool MayBeOfLostBatch(const std::vector<VaultBatch>& lost, RecordId first, const
   });
 }
 
-absl::StatusOr<std::set<RecordId>> LiftedUnasked(Vault& vault) {
+absl::StatusOr<std::set<RecordId>> FindWronglyReinstated(Vault& vault) {
   ASSIGN_OR_RETURN(const SuspensionsInLog logged, ReadSuspensionsInLog(vault));
   std::set<RecordId> ids;
   for (const auto& [id, suspensions] : logged) {

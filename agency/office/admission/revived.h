@@ -27,6 +27,6 @@ absl::StatusOr<Doubt> FindOriginal(Vault& vault, RecordId id, const HeldRecord& 
 bool MayBeOfLostBatch(const std::vector<VaultBatch>& lost, RecordId first, const identity::Record& record);
 // Returns the newest versions of the records for which an earlier release lifted a suspension for death, or several
 // causes of suspension at once.
-absl::StatusOr<std::set<RecordId>> LiftedUnasked(Vault& vault);
+absl::StatusOr<std::set<RecordId>> FindWronglyReinstated(Vault& vault);
 
 }  // namespace symbolon::office

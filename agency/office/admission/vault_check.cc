@@ -134,7 +134,7 @@ class VaultScan {
   absl::StatusOr<RecordId> Begin() {
     ASSIGN_OR_RETURN(const RecordId end, vault_.records().FirstUnsettled());
     ASSIGN_OR_RETURN(lost_, RecoveryNotes(vault_).LostWithoutHolds());
-    ASSIGN_OR_RETURN(lifted_, LiftedUnasked(vault_));
+    ASSIGN_OR_RETURN(lifted_, FindWronglyReinstated(vault_));
     for (const identity::RecordType* const type : identity::AllRecordTypes()) {
       ASSIGN_OR_RETURN(shapes_[type->type], vault_.shapes().NumberShapes(*type));
     }

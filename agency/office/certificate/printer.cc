@@ -146,7 +146,7 @@ absl::StatusOr<identity::Credential> CertificatePrinter::CredentialAt(size_t ind
   return credential;
 }
 
-absl::Status CertificatePrinter::NoteMissingSquares(const identity::RecordType& type) {
+absl::Status CertificatePrinter::WarnOfMissingPlaceholders(const identity::RecordType& type) {
   ASSIGN_OR_RETURN(const SvgNode* const svg, templates_.Find(type, options_.language));
   std::string lacks;
   if (has_address_code_ && !HasAddressSquare(*svg))
@@ -181,7 +181,7 @@ absl::Status CertificatePrinter::AddCode(size_t index, CertificatePage& page) {
 absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
   ASSIGN_OR_RETURN(const HeldRecord held, vault_->records().Record(ids_[index]));
   ASSIGN_OR_RETURN(const Version version, vault_->records().Get(ids_[index]));
-  RETURN_IF_ERROR(NoteMissingSquares(*held.record.type));
+  RETURN_IF_ERROR(WarnOfMissingPlaceholders(*held.record.type));
   ASSIGN_OR_RETURN(const bool is_suspended, vault_->records().IsSuspended(version.attestation));
   ASSIGN_OR_RETURN(const bool is_deceased, is_suspended ? IsDeceased(*vault_, ids_[index]) : false);
   CertificatePage page{.record = held.record,

@@ -74,7 +74,7 @@ class CertificatePrinter {
   bool IsVisa(size_t index) const { return std::ranges::binary_search(visas_, ids_.at(index)); }
   absl::Status AddCode(size_t index, CertificatePage& page);
   // Warns if the template lacks the placeholder for the emblem or for the small QR code.
-  absl::Status NoteMissingSquares(const identity::RecordType& type);
+  absl::Status WarnOfMissingPlaceholders(const identity::RecordType& type);
   absl::Status Print(size_t index, const PrintPage& print);
 
   Vault* vault_;

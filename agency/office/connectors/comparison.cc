@@ -19,7 +19,7 @@ uint64_t RefusedTriggers::count() const {
   return count_;
 }
 
-void RefusedTriggers::MadeUpFor(uint64_t count) {
+void RefusedTriggers::MarkCovered(uint64_t count) {
   const std::lock_guard lock(mutex_);
   made_up_ = count;
 }
@@ -52,7 +52,7 @@ absl::Status DailyComparison::Work(uint64_t now_ms, const Compare& compare) {
   last_ = compare(compared_ms > now_ms ? now_ms - 2 * every_hours_ * kHourMs : compared_ms - kHourMs);
   RETURN_IF_ERROR(last_);
   has_compared_ = true;
-  refused_.MadeUpFor(refused);
+  refused_.MarkCovered(refused);
   return queue_.SetComparedMs(now_ms);
 }
 

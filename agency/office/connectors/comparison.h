@@ -21,7 +21,7 @@ class RefusedTriggers {
   void Add(const absl::Status& why);
   uint64_t count() const;
   // Records that a comparison has finished. `count` is the value that count() had when the comparison began.
-  void MadeUpFor(uint64_t count);
+  void MarkCovered(uint64_t count);
   // Returns OK unless a refused trigger still waits for a comparison.
   absl::Status status() const;
 

@@ -156,7 +156,7 @@ absl::StatusOr<Digest> CommitmentOf(const identity::Record& record, const identi
   return tree.commitment();
 }
 
-bool DerivesSaltsAtOnce() {
+bool UsesMultiBufferHashing() {
   return SaltsAtOnce({}, {}).has_value();
 }
 

@@ -13,6 +13,6 @@ namespace symbolon::office {
 absl::StatusOr<Digest> CommitmentOf(const identity::Record& record, const identity::RecordSecret& secret);
 
 // Tells whether this build and this processor use intel-ipsec-mb. The commitments are the same without it.
-bool DerivesSaltsAtOnce();
+bool UsesMultiBufferHashing();
 
 }  // namespace symbolon::office

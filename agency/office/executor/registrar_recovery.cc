@@ -327,7 +327,7 @@ absl::Status Registrar::CatchUpWith(
   RecoveryNotes notes(vault_);
   ASSIGN_OR_RETURN(const std::set<std::string> erasures, notes.Erasures());
   if (!note && erasures.empty()) return absl::OkStatus();
-  RETURN_IF_ERROR(writer_->EndErasedNumbers(erasures));
+  RETURN_IF_ERROR(writer_->BlockErasedNumbers(erasures));
   ASSIGN_OR_RETURN(const bool is_restoring, notes.IsRestoring());
   for (RecordId last = after;;) {
     ASSIGN_OR_RETURN(const std::vector<DueChange> some,

@@ -163,7 +163,7 @@ absl::Status Executor::Round::Store(const Intent&, ChangePlan& plan) {
   if (vault_.log().why().ground == "fraud") RETURN_IF_ERROR(OpenCasesForFraud(vault_, to_erase));
   RETURN_IF_ERROR(writer_.NoteErasures(to_erase));
   RETURN_IF_ERROR(writer_.Erase(to_erase));
-  RETURN_IF_ERROR(writer_.EndNumbers(rows_to_end));
+  RETURN_IF_ERROR(writer_.BlockNumbers(rows_to_end));
   if (format0) RETURN_IF_ERROR(writer_.SetStatusInFormat0(*format0->type, format0->numbers, format0->status));
   must_flush_ = true;
   Entry& entry = entries_.back();

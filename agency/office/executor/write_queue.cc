@@ -22,12 +22,12 @@ absl::Status WriteQueue::Lock() {
   if (is_stale_.exchange(false)) registrar_.reset();
   const auto now = std::chrono::steady_clock::now();
   // A restore replaces the file, and a change in the former one would be lost.
-  if (registrar_ && now < opened_ + kConnectionsLast && IsStillUsable(*vault_)) {
+  if (registrar_ && now < opened_ + kConnectionLifetime && IsStillUsable(*vault_)) {
     reads_.emplace(*vault_);
     return registrar_->Relock();
   }
   const std::string former_url =
-      registrar_ && now >= opened_ + kConnectionsLast ? registrar_->profile().vault_url : "";
+      registrar_ && now >= opened_ + kConnectionLifetime ? registrar_->profile().vault_url : "";
   registrar_.reset();
   opened_ = now;
   const Note warn = [this](const std::string& text) {

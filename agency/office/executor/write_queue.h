@@ -19,7 +19,7 @@ namespace symbolon::office {
 
 // How long a server reuses its connections to nodes. It then reloads its profile and reconnects, to pick up a new
 // certificate or key.
-inline constexpr std::chrono::seconds kConnectionsLast{10};
+inline constexpr std::chrono::seconds kConnectionLifetime{10};
 inline constexpr std::chrono::seconds kMutationBeginsWithin{30};
 
 // Work that needs exclusive use of the office's signing key (the batch key). While it runs, nobody else changes a

@@ -37,9 +37,9 @@ struct Intent {
 
 // The time window of an approval rule. The rule counts the records that all clerks and system users of one office have
 // acted on without approval in this window.
-inline constexpr uint64_t kRuleCountsMs = uint64_t{24} * 60 * 60 * 1000;
+inline constexpr uint64_t kApprovalWindowMs = uint64_t{24} * 60 * 60 * 1000;
 // A request is destroyed after this time, even if it was approved.
-inline constexpr uint64_t kRequestLastsMs = 7 * kRuleCountsMs;
+inline constexpr uint64_t kRequestLastsMs = 7 * kApprovalWindowMs;
 inline constexpr size_t kMostRequestsOfAClerk = 100;
 
 struct ApprovalRequest {

@@ -65,7 +65,7 @@ absl::StatusOr<std::vector<OfficeRow>> ReadOfficeTable(const std::string& file,
     // OpenCRVS writes Location/ID, and Location/0 at the top.
     const std::string parent =
         cells[2] == "Location/0" ? "" : std::string(absl::StripPrefix(cells[2], "Location/"));
-    rows.push_back({line, cells[0], cells[1], table.has_last ? std::optional(parent) : std::nullopt});
+    rows.push_back({line, cells[0], cells[1], table.has_third_column ? std::optional(parent) : std::nullopt});
   }
   return rows;
 }

@@ -222,7 +222,7 @@ absl::Status Sessions::AskProvider(Vault& vault, std::string_view token, uint64_
   absl::Status meanwhile;
   RETURN_IF_ERROR(Change(vault, token, now_ms, [&](Session& session) {
     meanwhile = CheckGrace(session, now_ms);
-    if (now_ms >= session.vouched_ms + kProviderCountsMs) due = session, session.vouched_ms = now_ms;
+    if (now_ms >= session.vouched_ms + kProviderRecheckMs) due = session, session.vouched_ms = now_ms;
   }));
   if (!due) return meanwhile;
   absl::StatusOr<OpenIdPerson> person = LogInNeeded("this desk has no OpenID provider");
@@ -262,7 +262,7 @@ absl::StatusOr<std::optional<Actor>> Sessions::UserOf(std::string_view token, ui
   if (its_office != nullptr) {
     ASSIGN_OR_RETURN(*its_office, Offices(*vault).Get(session.actor.office));
   }
-  const bool is_due = !session.tokens.subject.empty() && now_ms >= session.vouched_ms + kProviderCountsMs;
+  const bool is_due = !session.tokens.subject.empty() && now_ms >= session.vouched_ms + kProviderRecheckMs;
   RETURN_IF_ERROR(is_due ? AskProvider(*vault, token, now_ms) : CheckGrace(session, now_ms));
   if (is_at_work && now_ms >= session.used_ms + kUseIsNotedAfterMs)
     RETURN_IF_ERROR(Change(*vault, token, now_ms, [&](Session& kept) { kept.used_ms = now_ms; }));

@@ -24,7 +24,7 @@ class VaultKey;
 inline constexpr uint64_t kSessionIdleMs = uint64_t{30} * 60 * 1000;
 inline constexpr uint64_t kSessionLastsMs = uint64_t{12} * 60 * 60 * 1000;
 // After this time, the OpenID provider is asked again whether a logged-in person still has access.
-inline constexpr uint64_t kProviderCountsMs = 30'000;
+inline constexpr uint64_t kProviderRecheckMs = 30'000;
 
 // Thread-safe.
 class Sessions {

@@ -96,8 +96,9 @@ absl::StatusOr<std::string> ApproveStaffChange(Vault& vault, uint64_t request) {
   const std::vector<std::string> content = absl::StrSplit(asked.intent.content, ' ');
   Staff staff(vault);
   const Act act = asked.intent.act;
-  ASSIGN_OR_RETURN(const bool is_unchanged,
-                   act == Act::kAddClerk ? true : staff.IsHere({Actor::Kind::kClerk, name, content.at(0)}));
+  ASSIGN_OR_RETURN(
+      const bool is_unchanged,
+      act == Act::kAddClerk ? true : staff.HasValidLogIn({Actor::Kind::kClerk, name, content.at(0)}));
   if (!is_unchanged)
     return StaffRefusal("clerk_changed",
                         "this log-in was moved, reset or removed meanwhile: reject the request");

@@ -306,11 +306,11 @@ absl::Status Courier::Send(const NoticeMessage& message, const Partner& partner,
   return posted;
 }
 
-absl::Status Courier::CheckHasAllStatuses(Outbox& outbox) {
+absl::Status Courier::CheckNoProtectionLost(Outbox& outbox) {
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile_, kNodeWithinMs));
   ASSIGN_OR_RETURN(const std::unique_ptr<Registrar> registrar,
                    Registrar::Open(profile_, *vault_, std::move(client), {.retry_for_ms = kNodeWithinMs}));
-  return outbox.CheckHasAllStatuses(*registrar);
+  return outbox.CheckNoProtectionLost(*registrar);
 }
 
 absl::Status Courier::SendDue(const std::string& folder, bool at_once, Exchanged& done) {
@@ -325,7 +325,7 @@ absl::Status Courier::SendDue(const std::string& folder, bool at_once, Exchanged
   ASSIGN_OR_RETURN(std::vector<Dispatch> all, outbox.OnTheirWay());
   absl::Status statuses;
   if (std::ranges::any_of(all, [&](const Dispatch& one) { return is_due(one) && names_people(one); })) {
-    statuses = CheckHasAllStatuses(outbox);
+    statuses = CheckNoProtectionLost(outbox);
     ASSIGN_OR_RETURN(all, outbox.OnTheirWay());  // it may have waited for others who publish
   }
   for (const Partner& partner : partners) {

@@ -55,7 +55,7 @@ class Courier {
   absl::Status Send(const NoticeMessage& message, const Partner& partner, const std::string& folder,
                     Exchanged& done);
   // Fails if the vault has lost records of protected people, such as refugees, whom a notice could then expose.
-  absl::Status CheckHasAllStatuses(Outbox& outbox);
+  absl::Status CheckNoProtectionLost(Outbox& outbox);
   absl::Status SendDue(const std::string& folder, bool at_once, Exchanged& done);
 
   ClientProfile profile_;

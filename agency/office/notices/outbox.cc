@@ -41,7 +41,7 @@ absl::StatusOr<std::optional<HeldRecord>> ValidRecord(Vault& vault, RecordId id)
 }
 
 bool MayBeTold(const Partner& partner, const std::optional<HeldRecord>& valid) {
-  return valid && partner.HearsOf(valid->record) && !ShowsFlight(valid->record);
+  return valid && partner.AgreementCovers(valid->record) && !SuggestsRefugee(valid->record);
 }
 
 // Of a notice of the dispatch's version.
@@ -67,9 +67,9 @@ absl::Status CheckLedgerHasNoOtherStatus(Registrar& registrar, Vault& vault) {
 }  // namespace
 
 // Revoking what was lost does not bring it back, and nothing shows whether a new status is one of those.
-absl::Status Outbox::CheckHasAllStatuses(Registrar& registrar) {
+absl::Status Outbox::CheckNoProtectionLost(Registrar& registrar) {
   RETURN_IF_ERROR(CheckLedgerHasNoOtherStatus(registrar, vault_));
-  ASSIGN_OR_RETURN(const bool has_lost, store_.HasLostStatuses());
+  ASSIGN_OR_RETURN(const bool has_lost, store_.HasLostRefugeeData());
   if (!has_lost) return absl::OkStatus();
   return WithReason(
       absl::FailedPreconditionError(
@@ -83,11 +83,11 @@ absl::StatusOr<bool> Outbox::Resume(Registrar& registrar) {
   RETURN_IF_ERROR(CheckIsStateWide(vault_.log().actor()));
   RETURN_IF_ERROR(vault_.log().CheckMayChange());
   RETURN_IF_ERROR(CheckLedgerHasNoOtherStatus(registrar, vault_));
-  ASSIGN_OR_RETURN(const bool has_lost, store_.HasLostStatuses());
+  ASSIGN_OR_RETURN(const bool has_lost, store_.HasLostRefugeeData());
   if (!has_lost) return false;
   RETURN_IF_ERROR(vault_.log().Note(
       {Act::kRelease, {}, "notices; stated: all lost protection statuses were entered again"}));
-  RETURN_IF_ERROR(store_.NoteStatusesAreBack());
+  RETURN_IF_ERROR(store_.NoteRefugeeDataReentered());
   return true;
 }
 
@@ -129,7 +129,7 @@ absl::Status Outbox::CollectNew(const std::vector<Partner>& partners,
   std::vector<std::pair<const Partner*, RecordId>> covered;
   for (const auto& [id, held] : records) {
     for (const Partner& partner : partners) {
-      if (!partner.HearsOf(held.record)) continue;
+      if (!partner.AgreementCovers(held.record)) continue;
       ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_.records().AllVersions(id));
       if (std::ranges::min(versions) < partner.since) continue;
       ASSIGN_OR_RETURN(const bool is_protected, NamesProtectedPerson(vault_, held.record));
@@ -244,7 +244,7 @@ absl::Status Outbox::Send(const Partner& partner, RecordId id, bool withdraws, c
 absl::Status Outbox::ReleaseTo(Registrar& registrar, const Partner& partner, RecordId id,
                                const Release& release) {
   RETURN_IF_ERROR(vault_.records().CheckMayChange(id));
-  RETURN_IF_ERROR(CheckHasAllStatuses(registrar));
+  RETURN_IF_ERROR(CheckNoProtectionLost(registrar));
   ASSIGN_OR_RETURN(const std::optional<HeldRecord> held, ValidRecord(vault_, id));
   ASSIGN_OR_RETURN(const Version version, vault_.records().Get(id));
   ASSIGN_OR_RETURN(const bool is_suspended, vault_.records().IsSuspended(version.attestation));
@@ -260,7 +260,7 @@ absl::Status Outbox::ReleaseTo(Registrar& registrar, const Partner& partner, Rec
                        "a person in this record may have sought protection, or has no state's nationality. "
                        "No notice can be made of it");
   }
-  if (!partner.HearsOf(held->record))
+  if (!partner.AgreementCovers(held->record))
     return NotReleased("not_agreed",
                        fmt::format("the agreement with {} does not cover this record", partner.name()));
   if (!release.nobody_has_fled)

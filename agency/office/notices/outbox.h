@@ -54,7 +54,7 @@ class Outbox {
 
   // Fails with kStatusesLost if the office has attested protection statuses (records of refugees and the like) that the
   // vault lacks. Then only withdrawals may be sent.
-  absl::Status CheckHasAllStatuses(Registrar& registrar);
+  absl::Status CheckNoProtectionLost(Registrar& registrar);
   // Logs the office's statement that it has entered all lost protection statuses again. Returns false if none were
   // lost.
   absl::StatusOr<bool> Resume(Registrar& registrar);

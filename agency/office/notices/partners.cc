@@ -66,7 +66,7 @@ absl::Status StorePartners(Vault& vault, const std::vector<Partner>& all, const 
 
 }  // namespace
 
-bool Partner::HearsOf(const identity::Record& record) const {
+bool Partner::AgreementCovers(const identity::Record& record) const {
   return std::ranges::count(sends, record.type->name) > 0 &&
          std::ranges::any_of(PeopleNamedIn(record), [&](const NamedPerson& one) {
            return one.role == NamedPerson::kSubject &&

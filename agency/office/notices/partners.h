@@ -27,7 +27,7 @@ struct Partner : PartnerTerms {
 
   std::string name() const { return address.Name(); }
   // Says whether the agreement covers this record.
-  bool HearsOf(const identity::Record& record) const;
+  bool AgreementCovers(const identity::Record& record) const;
 };
 
 // Describes the partner, and leaves its token out.

@@ -71,7 +71,7 @@ absl::Status CheckIsOneIdentity(const std::vector<identity::Record>& found) {
 }  // namespace
 
 absl::StatusOr<bool> NamesProtectedPerson(Vault& vault, const identity::Record& record, ByteView passport) {
-  if (ShowsFlight(record)) return true;
+  if (SuggestsRefugee(record)) return true;
   ASSIGN_OR_RETURN(const bool protects_any, ProtectedPeople(vault).HasAny());
   if (!protects_any) return false;
   const OfficeLog::As whole_vault(vault.log(), {{Actor::Kind::kConnector, "notices"}});

@@ -315,9 +315,9 @@ absl::StatusOr<api::Submitted> SetStatus(Registrar& registrar, Vault& vault,
   return applied.transaction;
 }
 
-absl::StatusOr<ChangeOutcome> EndDuplicates(Registrar& registrar, Vault& vault,
-                                            const std::vector<RecordId>& ids, AttestationNumber survivor,
-                                            const AskAboutChange& ask) {
+absl::StatusOr<ChangeOutcome> RevokeAsDuplicates(Registrar& registrar, Vault& vault,
+                                                 const std::vector<RecordId>& ids, AttestationNumber survivor,
+                                                 const AskAboutChange& ask) {
   ASSIGN_OR_RETURN(const std::optional<RecordId> own, vault.records().ByAttestation(survivor));
   ASSIGN_OR_RETURN(const Access access, own ? vault.records().AccessTo(*own) : Access::kRead);
   if (access == Access::kHidden) return NoSuchRecord();

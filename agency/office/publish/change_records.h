@@ -64,9 +64,9 @@ absl::StatusOr<ChangeOutcome> ApproveChange(Registrar& registrar, Vault& vault, 
 // Revokes the duplicates `ids`, and names `survivor`, the attestation of the record that stays, as their successor. If
 // the survivor belongs to another office, only the ledger validates it. A survivor in this vault inherits the
 // duplicates' restriction and the causes of their suspensions.
-absl::StatusOr<ChangeOutcome> EndDuplicates(Registrar& registrar, Vault& vault,
-                                            const std::vector<RecordId>& ids, AttestationNumber survivor,
-                                            const AskAboutChange& ask);
+absl::StatusOr<ChangeOutcome> RevokeAsDuplicates(Registrar& registrar, Vault& vault,
+                                                 const std::vector<RecordId>& ids, AttestationNumber survivor,
+                                                 const AskAboutChange& ask);
 
 // Sends the status changes to the ledger in one transaction, whether or not the vault has the records. The ledger
 // accepts all changes or none. Repeating the call after a crash updates the vault from the ledger, even if the ledger

@@ -95,7 +95,7 @@ void EndedRows::Add(const ImportedRow& row) {
   const identity::Record& record = *row.record;
   by_number_[WithoutSpelling(row.key)].push_back(static_cast<uint32_t>(rows_.size()));
   for (const NamedPerson& person : SubjectsOf(record)) {
-    const std::vector<Bytes> periods = WatchedPeriods(person.birth_date, /*asks=*/false);
+    const std::vector<Bytes> periods = BirthDateKeys(person.birth_date, /*asks=*/false);
     for (const Bytes& period : periods) by_key_.try_emplace(EndedRowKey(record, period));
     std::vector<Bytes> keys = NameKeys(person, periods);
     if (!person.personal_number.empty()) keys.push_back(person.personal_number);
@@ -122,7 +122,7 @@ absl::StatusOr<bool> EndedRows::Hold(const ImportedRow& row, Vault* vault) const
   if (row.status != RowStatus::kValid) return false;
   const identity::Record& record = *row.record;
   const auto has = [&](const Bytes& key) { return by_key_.contains(EndedRowKey(record, key)); };
-  std::vector<Bytes> keys = WatchedPeriods(FirstBirthDate(record), /*asks=*/true);
+  std::vector<Bytes> keys = BirthDateKeys(FirstBirthDate(record), /*asks=*/true);
   if (std::ranges::any_of(keys, has)) keys = NameKeys(SubjectsOf(record)[0], keys);  // Names cost the most.
   keys.emplace_back(record.Get("personal_number"));
   for (const Bytes& key : keys) {

@@ -25,7 +25,7 @@ absl::Status TableNotes::AddForSurvivor(const ImportedRow& row, const Comparison
   ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault_, *ended));
   if (!survivor) return absl::OkStatus();
   ASSIGN_OR_RETURN(const HeldRecord kept, vault_.records().Record(*survivor));
-  if (IsOtherPaper(*row.record, kept.record)) return absl::OkStatus();
+  if (AreDifferentDocuments(*row.record, kept.record)) return absl::OkStatus();
   std::vector<Case>& to_open = found.ended_with_number ? for_others_ : for_survivors_;
   (row.status == RowStatus::kValid ? withdrawn_ : to_open)
       .push_back({.reason = kCaseDuplicateEnded,

@@ -52,12 +52,12 @@ absl::Status TableRun::EndSurvey(const Mapping& mapping, Survey& survey) {
   });
   // Repeating the command, as after an interruption, must not bring back what it has left out.
   ASSIGN_OR_RETURN(const bool was_partial, Publications(vault_).WasPartial(publication_.source));
-  if (was_partial) weakest_ = Ending::kByTable;
-  for (const EndedRow& row : ended_) weakest_ = std::min(weakest_, row.ending);
+  if (was_partial) chosen_group_ = Ending::kByTable;
+  for (const EndedRow& row : ended_) chosen_group_ = std::min(chosen_group_, row.ending);
   std::vector<uint64_t> left;
   for (const EndedRow& row : ended_) {
-    (row.ending == weakest_ ? brought_back_ : left).push_back(row.line);
-    if (row.ending == weakest_ && row.is_expired) ++superseded_;
+    (row.ending == chosen_group_ ? brought_back_ : left).push_back(row.line);
+    if (row.ending == chosen_group_ && row.is_expired) ++superseded_;
   }
   if (left.empty()) return absl::OkStatus();
   publication_.was_partial = true;
@@ -73,8 +73,9 @@ std::string TableRun::Question() const {
   std::string question = fmt::format(
       "{} of the records were revoked or erased before, and will be attested again: {}. {}",
       brought_back_.size(), LinesText(brought_back_),
-      weakest_ == Ending::kByTable ? "A table has revoked them. They keep their suspensions and corrections."
-      : weakest_ == Ending::kByClerk
+      chosen_group_ == Ending::kByTable
+          ? "A table has revoked them. They keep their suspensions and corrections."
+      : chosen_group_ == Ending::kByClerk
           ? "This overrules a clerk's own decision, such as a revocation for fraud or an erasure."
           : "The vault cannot tell whether that was a clerk's own decision, such as a revocation for fraud.");
   if (superseded_ == 0) return question;

@@ -61,7 +61,7 @@ class TableRun {
   uint64_t superseded_ = 0;
   uint64_t suspended_rows_ = 0;
   // The group of rows that EndSurvey has chosen.
-  Ending weakest_ = Ending::kByClerk;
+  Ending chosen_group_ = Ending::kByClerk;
 };
 
 }  // namespace symbolon::office

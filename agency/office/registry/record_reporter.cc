@@ -114,7 +114,8 @@ absl::Status RecordReporter::Read(Job& job) {
 }
 
 absl::Status RecordReporter::Print(const std::vector<Job*>& jobs) {
-  if (const auto now = std::chrono::steady_clock::now(); !voters_ || now >= connected_ + kConnectionsLast) {
+  if (const auto now = std::chrono::steady_clock::now();
+      !voters_ || now >= connected_ + kConnectionLifetime) {
     ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(profile_file_, note_));
     if (!voters_) voters_.emplace(profile);
     voters_->Reload(std::move(profile));

@@ -29,7 +29,7 @@ Resemblance ResemblanceOf(const HeldRecord& held, identity::Record row) {
                                                                    : Resemblance::kSimilar;
 }
 
-bool HasHistory(const StoredVersion& stored) {
+bool IsMoreThanUndoneImport(const StoredVersion& stored) {
   return stored.ending != Ending::kUndone || stored.suspended || stored.held->by_hand ||
          stored.held->is_restricted;
 }

@@ -19,7 +19,7 @@ Resemblance ResemblanceOf(const HeldRecord& held, identity::Record row);
 
 // Returns true unless the record is a mere leftover of an undone table import. A leftover was revoked by the undo, and
 // is not suspended, corrected by a clerk or hidden from other offices.
-bool HasHistory(const StoredVersion& stored);
+bool IsMoreThanUndoneImport(const StoredVersion& stored);
 
 // True if one number has every part (the text between separators) of the other,
 // or is the other with a year joined to it.

@@ -15,7 +15,7 @@ bool IsIssuedAfterFlight(const identity::Record& record) {
 
 }  // namespace
 
-std::vector<NamedPerson> WhoHasFled(const identity::Record& record) {
+std::vector<NamedPerson> RefugeesNamedIn(const identity::Record& record) {
   const bool has_holder_fled = IsIssuedAfterFlight(record);
   const auto may_be_no_state = [](const auto& value) { return value && value->starts_with("XX"); };
   if (!has_holder_fled && std::ranges::none_of(record.values, may_be_no_state)) return {};
@@ -26,7 +26,7 @@ std::vector<NamedPerson> WhoHasFled(const identity::Record& record) {
 }
 
 std::vector<NamedPerson> ProtectedBy(const identity::Record& kept) {
-  std::vector<NamedPerson> people = WhoHasFled(kept);
+  std::vector<NamedPerson> people = RefugeesNamedIn(kept);
   if (IsIssuedAfterFlight(kept)) return people;
   for (NamedPerson& subject : SubjectsOf(kept)) people.push_back(std::move(subject));
   return people;

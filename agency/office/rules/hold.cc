@@ -30,7 +30,7 @@ ByteView FirstBirthDate(const identity::Record& record) {
 }
 
 // Two dates fit if the shortest period of one is a period of the other. A star marks the longer periods of a watched date.
-std::vector<Bytes> WatchedPeriods(ByteView date, bool asks) {
+std::vector<Bytes> BirthDateKeys(ByteView date, bool asks) {
   std::vector<Bytes> periods = PeriodsOf(date);
   if (asks) periods.push_back(periods[0] + '*');
   for (size_t i = 1; !asks && i < periods.size(); ++i) periods[i] += '*';

@@ -19,7 +19,7 @@ bool SufficesToHold(Likeness likeness, const identity::RecordType& type);
 ByteView FirstBirthDate(const identity::Record& record);
 // Returns index keys for a date of birth, which may be partial. If `asks` is true, they are the keys to search for, and
 // otherwise the keys to store. A searched date shares a key with every compatible stored date.
-std::vector<Bytes> WatchedPeriods(ByteView date, bool asks);
+std::vector<Bytes> BirthDateKeys(ByteView date, bool asks);
 // Tells whether two records of one person are of one type and, if they are marriages, of the same couple and day.
 bool AreOfSameKind(const identity::Record& a, const identity::Record& b);
 

@@ -351,7 +351,7 @@ bool SexesDiffer(const NamedPerson& a, const NamedPerson& b) {
   return (a.sex == "F" && b.sex == "M") || (a.sex == "M" && b.sex == "F");
 }
 
-bool MayHaveFled(const NamedPerson& named, const NamedPerson& protected_person) {
+bool MayBeProtectedPerson(const NamedPerson& named, const NamedPerson& protected_person) {
   constexpr int kYearsOfEstimate = 2;
   if (ShareANumber(named, protected_person)) return true;
   const auto one = identity::ParseCanonicalDate(named.birth_date),
@@ -370,7 +370,7 @@ bool MayHaveFled(const NamedPerson& named, const NamedPerson& protected_person) 
 }
 
 // XXA is stateless, XXB and XXC are refugees, and XXX is not determined (ICAO Doc 9303-3).
-bool ShowsFlight(const identity::Record& record) {
+bool SuggestsRefugee(const identity::Record& record) {
   return record.type->name == "protection_status" ||
          std::ranges::any_of(PeopleNamedIn(record), [](const NamedPerson& one) {
            return one.nationality.starts_with("XX") ||

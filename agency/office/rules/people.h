@@ -51,10 +51,10 @@ bool HaveOnlyNamesInCommon(const NamedPerson& a, const NamedPerson& b);
 bool SexesDiffer(const NamedPerson& a, const NamedPerson& b);
 // Tells whether `named` may be `protected_person`. It matches much more loosely than ComparePeople, because refugees'
 // names and dates are often written down by ear, or estimated.
-bool MayHaveFled(const NamedPerson& named, const NamedPerson& protected_person);
+bool MayBeProtectedPerson(const NamedPerson& named, const NamedPerson& protected_person);
 // True if the record itself suggests a refugee: by its type, or by a nationality that is missing or is not that of a
 // state.
-bool ShowsFlight(const identity::Record& record);
+bool SuggestsRefugee(const identity::Record& record);
 
 // The index keys below are personal data: store only their keyed hashes. They are part of the vault's format.
 
@@ -68,7 +68,7 @@ std::set<uint64_t> IdentityMarks(const NamedPerson& person);
 std::vector<Bytes> PeriodsOf(ByteView date);
 // Returns the person's numbers, without leading zeros.
 std::vector<Bytes> NumbersOf(const NamedPerson& person);
-// Returns index keys such that two people share a key if MayHaveFled is true for them. The keys suit only a small set
+// Returns index keys such that two people share a key if MayBeProtectedPerson is true for them. The keys suit only a small set
 // of people, because namesakes share a key, too.
 std::vector<Bytes> WideKeys(const NamedPerson& person);
 

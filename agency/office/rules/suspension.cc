@@ -141,7 +141,7 @@ Cause AsInherited(Cause cause, AttestationNumber duplicate) {
   return cause;
 }
 
-bool IsOtherPaper(const identity::Record& one, const identity::Record& other) {
+bool AreDifferentDocuments(const identity::Record& one, const identity::Record& other) {
   const size_t key = one.type->key_slot;
   return (one.type->name.ends_with("_document") || IsEvisa(*one.type)) &&
          one.values[key] != other.values[key];
@@ -149,7 +149,7 @@ bool IsOtherPaper(const identity::Record& one, const identity::Record& other) {
 
 // What concerns only the duplicate's registration or paper ends with it. OpenCRVS could never lift its cause from another number.
 Causes CausesForSurvivor(const StoredVersion& duplicate, const StoredVersion& survivor) {
-  const bool is_other_paper = IsOtherPaper(duplicate.held->record, survivor.held->record);
+  const bool is_other_paper = AreDifferentDocuments(duplicate.held->record, survivor.held->record);
   Causes causes;
   for (const Cause& own : duplicate.causes) {
     if (own.kind == Cause::kDuplicate || own.kind == Cause::kOpenCrvs) continue;

@@ -34,7 +34,7 @@ absl::StatusOr<Causes> CausesToLift(const StoredVersion& one, std::string_view g
 Cause AsInherited(Cause cause, AttestationNumber duplicate);
 // Tells whether two records are documents with different numbers, so that the holder can lose one and still have the
 // other.
-bool IsOtherPaper(const identity::Record& one, const identity::Record& other);
+bool AreDifferentDocuments(const identity::Record& one, const identity::Record& other);
 // Returns the causes that `survivor` inherits when `duplicate` is revoked. Neither version may be an erased version.
 Causes CausesForSurvivor(const StoredVersion& duplicate, const StoredVersion& survivor);
 

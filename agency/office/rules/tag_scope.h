@@ -33,23 +33,23 @@ inline bool Allows(TagScope scope, const identity::LookupProfile& profile, const
 
 // Says whether a new version is attested only to be revoked at once, so that look-ups report its certificate or
 // document as revoked.
-inline bool IsBornRevoked(const HeldRecord& next) {
+inline bool IsRevokedAtOnce(const HeldRecord& next) {
   return next.standing == Standing::kToRevoke;
 }
 
 // Tells whether the version's tags must wait, because no look-up may find it before the ledger has its status.
 inline bool IsTaggedAfterStatus(const HeldRecord& next) {
-  return IsBornRevoked(next) || next.is_revoked_in_register;
+  return IsRevokedAtOnce(next) || next.is_revoked_in_register;
 }
 
 // Returns the scope of `next`. `before` is the scope of the version that `next` replaces, and `changes_network` is true
 // during a move to a successor network. A record that was restricted (hidden from other offices) after its publication
 // keeps getting tags. Otherwise a look-up of its valid document would find only a replaced version.
 inline TagScope ScopeOfNewVersion(const HeldRecord& next, TagScope before, bool changes_network) {
-  if (before >= TagScope::kNone || (changes_network && IsBornRevoked(next))) return before;
+  if (before >= TagScope::kNone || (changes_network && IsRevokedAtOnce(next))) return before;
   if (!next.replaces && next.is_restricted && next.record.type->name == "birth") return TagScope::kNone;
   if (next.is_revoked_in_register) return TagScope::kNumberUntilReinstated;
-  return IsBornRevoked(next) ? TagScope::kPaperNumber : TagScope::kAll;
+  return IsRevokedAtOnce(next) ? TagScope::kPaperNumber : TagScope::kAll;
 }
 
 }  // namespace symbolon::office

@@ -64,8 +64,8 @@ absl::Status AnswerDuplicateCase(Registrar& registrar, Vault& vault, uint64_t id
     if (kept != one.record && kept != one.against)
       return absl::InvalidArgumentError("the survivor must be one of the " + one.evidence);
     const auto is_confirmed = [](const ChangeOutcome&, const identity::Record*) { return absl::OkStatus(); };
-    RETURN_IF_ERROR(EndDuplicates(registrar, vault, {kept == one.record ? one.against : one.record},
-                                  *survivor, is_confirmed)
+    RETURN_IF_ERROR(RevokeAsDuplicates(registrar, vault, {kept == one.record ? one.against : one.record},
+                                       *survivor, is_confirmed)
                         .status());
   }
   RETURN_IF_ERROR(vault.log().Note({Act::kSettle, IdRanges::Span(one.record, 1),

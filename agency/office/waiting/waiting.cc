@@ -118,7 +118,7 @@ absl::StatusOr<std::vector<uint64_t>> Waiting::Own(Kind kind, uint64_t most, std
                                     "item {} AND office BETWEEN ?4 AND ?4 AND item + 0 BETWEEN ?1 AND ?2 "
                                     "AND {} ORDER BY office DESC, kind DESC,",
                                     assigned, fmt::format(fmt::runtime(condition), "item"));
-  const char* const sql = LastingSql(fmt::format("SELECT {} 1 DESC LIMIT ?3", ids));
+  const char* const sql = InternSql(fmt::format("SELECT {} 1 DESC LIMIT ?3", ids));
   return database_->Integers(sql, only.value_or(0), only.value_or(last_id), most, actor.office);
 }
 
@@ -385,7 +385,7 @@ absl::StatusOr<std::vector<Version>> Waiting::ToPrint(size_t most) {
       "WHERE name = 'suspended ' || (attestation + own.id - first)) "
       "FROM ({}) AS own CROSS JOIN records CROSS JOIN batches WHERE records.id = own.id "
       "AND first = (SELECT max(first) FROM batches WHERE first <= own.id) ORDER BY 1 DESC";
-  const char* const sql = LastingSql(fmt::format(kVersions, ids));
+  const char* const sql = InternSql(fmt::format(kVersions, ids));
   std::vector<Version> all;
   // Nearly always, few of the newest ones are suspended.
   for (const uint64_t limit : {most + most / 8, most + kMostClosedAtOnce}) {

@@ -69,7 +69,7 @@ absl::Status Callers::ReadVault(app::Application& application, const std::string
   if (!has_read_) {
     has_read_ = tokens.ok();
     const absl::MutexLock lock(&mutex_);
-    vault_unread_ = tokens.status();
+    vault_error_ = tokens.status();
     if (tokens.ok()) unnamed_ = UnnamedTokenOf(tokens->office);
   }
   return tokens.status();
@@ -92,16 +92,16 @@ absl::StatusOr<Caller> Callers::Identify(std::string_view authorization, ByteVie
   constexpr char kScheme[] = "Bearer ";
   const std::string said(authorization);
   const absl::MutexLock lock(&mutex_);
-  if (!certificate.empty()) return Caller{Sha256(certificate), unnamed_, vault_unread_};
+  if (!certificate.empty()) return Caller{Sha256(certificate), unnamed_, vault_error_};
   if (!absl::StartsWithIgnoreCase(said, kScheme))
     return absl::UnauthenticatedError(
         "send the header `Authorization: Bearer TOKEN`, or show a client certificate");
   const Digest id = Sha256(std::string(absl::StripAsciiWhitespace(said.substr(sizeof(kScheme) - 1))));
-  if (tokens_.contains(id)) return Caller{id, unnamed_, vault_unread_};
+  if (tokens_.contains(id)) return Caller{id, unnamed_, vault_error_};
   if (const auto named = named_.find(Bytes(View(id))); named != named_.end())
-    return Caller{id, named->second, vault_unread_};
+    return Caller{id, named->second, vault_error_};
   // The cause names the database, which is nothing for a stranger.
-  if (!vault_unread_.ok())
+  if (!vault_error_.ok())
     return WithReason(absl::UnavailableError("the service has not read its tokens yet: try again"),
                       "database_unavailable");
   return absl::UnauthenticatedError("the service does not know this token");

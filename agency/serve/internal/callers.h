@@ -36,7 +36,7 @@ struct Caller {
   std::shared_ptr<const app::ServiceToken> token{};
   // The error, if the vault could not be read. The caller's office and rights are then unknown, and it may only
   // verify.
-  absl::Status vault_unread{};
+  absl::Status vault_error{};
 };
 
 // Thread-safe.
@@ -73,7 +73,7 @@ class Callers {
       ABSL_GUARDED_BY(mutex_);  // by the token's hash
   // The office and the rights of all callers without a named token.
   std::shared_ptr<const app::ServiceToken> unnamed_ ABSL_GUARDED_BY(mutex_);
-  absl::Status vault_unread_ ABSL_GUARDED_BY(mutex_);
+  absl::Status vault_error_ ABSL_GUARDED_BY(mutex_);
   // Only the thread that reads the vault uses the next three.
   bool has_read_ = false;
   // The path of the file that caches `verifiers_` for the next run. It is empty unless the vault is on a server.

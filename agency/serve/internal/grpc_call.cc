@@ -84,7 +84,7 @@ absl::Status GrpcCall::Write(const std::string& reply, bool more) {
   if (!std::exchange(has_replied_, true)) more = false;
   stream_.Write(BufferOf(reply), more ? grpc::WriteOptions().set_buffer_hint() : grpc::WriteOptions(),
                 Begin(writing_));
-  if (!Await(writing_, kMessageWithin))
+  if (!Await(writing_, kMessageTimeout))
     return absl::DeadlineExceededError("the caller does not take its replies");
   return writing_.ok ? absl::OkStatus() : absl::CancelledError("the caller has gone");
 }
@@ -101,12 +101,12 @@ void GrpcCall::Finish(const absl::Status& status) {
   std::string details = status.ok() ? "" : RpcStatusOf(status, message);
   if (message.size() + 2 * escaped + details.size() * 4 / 3 > kMostTrailerBytes) details.clear();
   stream_.Finish({static_cast<grpc::StatusCode>(status.code()), message, details}, Begin(writing_));
-  is_open_ = !Await(writing_, kMessageWithin);
+  is_open_ = !Await(writing_, kMessageTimeout);
 }
 
 void GrpcCall::FinishWith(const std::string& reply) {
   stream_.WriteAndFinish(BufferOf(reply), {}, grpc::Status::OK, Begin(writing_));
-  is_open_ = !Await(writing_, kMessageWithin);
+  is_open_ = !Await(writing_, kMessageTimeout);
 }
 
 }  // namespace symbolon::serve::internal

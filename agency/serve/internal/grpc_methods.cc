@@ -50,8 +50,8 @@ absl::Status WhyNoRequest(Next next, std::chrono::seconds waited) {
 }
 
 absl::Status ReadOne(GrpcCall& call, google::protobuf::Message& request) {
-  const Next next = call.Read(request, kMessageWithin);
-  return next == Next::kRequest ? absl::OkStatus() : WhyNoRequest(next, kMessageWithin);
+  const Next next = call.Read(request, kMessageTimeout);
+  return next == Next::kRequest ? absl::OkStatus() : WhyNoRequest(next, kMessageTimeout);
 }
 
 absl::StatusOr<std::string> AnswerUnary(GrpcCall& call, const Caller& caller, Methods& methods) {

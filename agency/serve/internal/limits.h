@@ -15,10 +15,10 @@ inline constexpr int kMaxPdfs = 50;
 inline constexpr int kMaxNames = 64;  // attributes, answers, files, issuers or profiles of one request
 
 // How long a caller may take to send a request or to read a reply.
-inline constexpr std::chrono::seconds kMessageWithin{10};
+inline constexpr std::chrono::seconds kMessageTimeout{10};
 inline constexpr std::chrono::minutes kStreamIdle{10};  // how long a stream or connection may be idle
 // How long a call may wait under a concurrency limit.
-inline constexpr std::chrono::seconds kTurnWithin{30};
+inline constexpr std::chrono::seconds kQueueTimeout{30};
 inline constexpr std::chrono::seconds kNamedTokensReadEvery{2};
 
 inline constexpr int kMaxGrpcCalls = 512;
@@ -27,9 +27,9 @@ inline constexpr int kMaxGrpcCallsOfCaller = 128;
 // therefore always remain for verifying QR codes.
 inline constexpr int kHttpThreads = 192;
 inline constexpr int kMaxOfficeCalls = 128;
-inline constexpr int kMaxSlowWaiting = 16;  // queued calls for each kind of slow work
-inline constexpr int kFindsAtOnce = 8;      // concurrent searches by number, each with a vault connection
-inline constexpr int kAskingAtOnce = 4;     // concurrent queries to other states
+inline constexpr int kMaxSlowWaiting = 16;     // queued calls for each kind of slow work
+inline constexpr int kFindsAtOnce = 8;         // concurrent searches by number, each with a vault connection
+inline constexpr int kStateQueriesAtOnce = 4;  // concurrent queries to other states
 inline constexpr int kWalletCallsAtOnce = 8;
 
 }  // namespace symbolon::serve::internal

@@ -208,7 +208,7 @@ void Methods::CountVerdicts(const Message& reply) {
 
 absl::Status Methods::Run(const Method& method, const Caller& caller, const Message& request,
                           Message& reply) {
-  if (method.uses_office || method.right == app::Right::kLookUp) RETURN_IF_ERROR(caller.vault_unread);
+  if (method.uses_office || method.right == app::Right::kLookUp) RETURN_IF_ERROR(caller.vault_error);
   RETURN_IF_ERROR(Call(application_, caller, *replies_).Authorize(method.right));
   if (method.uses_office && !has_office_)
     return absl::PermissionDeniedError("this service only verifies: its profile is not a registrar's");
@@ -254,7 +254,7 @@ void Methods::CountRefusal(absl::StatusCode code) {
 }
 
 absl::Status Methods::Health() const {
-  if (const absl::Status token = files::TokenTrouble(); !token.ok()) return TokenIsAway(token);
+  if (const absl::Status token = files::LastTokenError(); !token.ok()) return TokenIsAway(token);
   const offline::LinkState link = verifier_.link();
   return link.snapshot_ms || (link.contact_ms && !link.offline) ? absl::OkStatus() : NoTrustDataError();
 }

@@ -36,7 +36,7 @@ class Turns {
       return absl::ResourceExhaustedError("too many " + work_ + " wait: try again");
     --seats_;
     const bool has_turn =
-        mutex_.AwaitWithTimeout(absl::Condition(this, &Turns::IsFree), absl::FromChrono(kTurnWithin));
+        mutex_.AwaitWithTimeout(absl::Condition(this, &Turns::IsFree), absl::FromChrono(kQueueTimeout));
     ++seats_;
     if (!has_turn) return absl::UnavailableError("earlier " + work_ + " are still at work: try again");
     --free_;

@@ -131,7 +131,7 @@ VerifierCalls::VerifierCalls(ServiceOptions options, pb::State fixed, app::Appli
       trust_file_(application.options().post.trust_file),
       link_(application.StartSyncing()),
       for_codes_("checks of codes", CodeCheckers(), kMaxGrpcCalls),
-      for_asking_("passports, lists and look-ups", kAskingAtOnce, kMaxSlowWaiting) {}
+      for_other_states_("passports, lists and look-ups", kStateQueriesAtOnce, kMaxSlowWaiting) {}
 
 template <typename Operation>
 absl::StatusOr<typename Operation::Reply> VerifierCalls::Check(Call& call, Turns& turns,
@@ -167,7 +167,8 @@ absl::Status VerifierCalls::Verify(Call& call, const pb::VerifyRequest& request,
   reply.set_id(request.id());
   const auto check = [&]() -> absl::Status {
     const app::VerifyPaper paper{PaperOf(request), {}, ShownIn(request)};
-    ASSIGN_OR_RETURN(const auto checked, Check(call, IsPassport(request) ? for_asking_ : for_codes_, paper));
+    ASSIGN_OR_RETURN(const auto checked,
+                     Check(call, IsPassport(request) ? for_other_states_ : for_codes_, paper));
     return Fill(checked.paper, reply);
   };
   return AsksAnOffice(request) ? call.Once("Verify", request, reply, check, /*shares_keys=*/true) : check();
@@ -215,7 +216,7 @@ absl::Status VerifierCalls::CheckList(Call& call, const pb::CheckListRequest& re
   travellers.on = request.on();
   travellers.yes = !travellers.count;
   const auto check = [&]() -> absl::Status {
-    ASSIGN_OR_RETURN(const auto report, Check(call, for_asking_, travellers));
+    ASSIGN_OR_RETURN(const auto report, Check(call, for_other_states_, travellers));
     RETURN_IF_ERROR(FillFromJson(report.json(), reply));
     reply.set_checked(report.checked.has_value());
     return absl::OkStatus();
@@ -226,7 +227,7 @@ absl::Status VerifierCalls::CheckList(Call& call, const pb::CheckListRequest& re
 absl::Status VerifierCalls::LookUp(Call& call, const pb::LookUpRequest& request, pb::LookUpReply& reply) {
   ASSIGN_OR_RETURN(const app::LookUpPerson person, ReadGivenPerson(request));
   const auto look = [&]() -> absl::Status {
-    ASSIGN_OR_RETURN(const auto found, Check(call, for_asking_, person));
+    ASSIGN_OR_RETURN(const auto found, Check(call, for_other_states_, person));
     return FillFindings(found.findings, reply);
   };
   return call.Once("LookUp", request, reply, look, /*shares_keys=*/true);

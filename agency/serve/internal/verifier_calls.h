@@ -46,7 +46,7 @@ class VerifierCalls {
   // The concurrency limit for checks of QR codes.
   Turns for_codes_;
   // Passports, traveller lists and look-ups have a separate limit, because other states may be slow to answer.
-  Turns for_asking_;
+  Turns for_other_states_;
   // Wallet calls have a separate limit too, because the agency's public wallet server may be slow.
   Turns for_wallets_{"calls about wallets", kWalletCallsAtOnce, kWalletCallsAtOnce};
 };

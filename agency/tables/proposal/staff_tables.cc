@@ -77,7 +77,7 @@ class ListReader {
   }
 
   absl::StatusOr<StaffTable> Read(size_t most_rows) {
-    StaffTable table{.has_last = places.size() > 2};
+    StaffTable table{.has_third_column = places.size() > 2};
     for (CheckedRow read;;) {
       ASSIGN_OR_RETURN(const bool more, reader.Next(read));
       if (!more) break;

@@ -15,8 +15,8 @@ struct ListRow {
 
 struct StaffTable {
   std::vector<ListRow> rows{};
-  bool has_last = false;   // whether the table has the optional third column
-  TableAccount account{};  // the unused columns and the warnings, to show to the user
+  bool has_third_column = false;  // whether the table has the optional third column
+  TableAccount account{};         // the unused columns and the warnings, to show to the user
 };
 
 // Each row's cells are the office's code, name and parent office. OpenCRVS's columns id and partOf are accepted too.

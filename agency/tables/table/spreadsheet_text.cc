@@ -32,7 +32,7 @@ std::string SpreadsheetLine(const std::vector<std::string>& cells, char delimite
   return line + "\r\n";
 }
 
-void RemoveTextMark(std::string& cell) {
+void RemoveFormulaEscape(std::string& cell) {
   if (cell.starts_with('\'') && LooksLikeFormula(std::string_view(cell).substr(1))) cell.erase(0, 1);
 }
 

@@ -11,6 +11,6 @@ namespace symbolon::office {
 std::string SpreadsheetLine(const std::vector<std::string>& cells, char delimiter);
 
 // Removes a leading apostrophe if it is such an escape. A name such as "'t Hart" keeps its apostrophe.
-void RemoveTextMark(std::string& cell);
+void RemoveFormulaEscape(std::string& cell);
 
 }  // namespace symbolon::office

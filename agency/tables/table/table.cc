@@ -52,7 +52,7 @@ absl::StatusOr<bool> NextFilled(RowSource& rows, TableRow& row) {
     ASSIGN_OR_RETURN(const bool more, rows.Next(row));
     if (!more) return false;
   } while (!row.problem && std::ranges::all_of(row.fields, is_empty));
-  std::ranges::for_each(row.fields, RemoveTextMark);
+  std::ranges::for_each(row.fields, RemoveFormulaEscape);
   return true;
 }
 

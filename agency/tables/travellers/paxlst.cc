@@ -212,7 +212,8 @@ absl::Status PaxlstReader::Add(Message& message) {
   parts.stated = std::max(parts.stated, message.stated);
   // Senders miscount. But a message with all its bookings can still lack a traveller.
   const bool has_all_bookings = message.bookings && message.bookings->are_all();
-  (has_all_bookings ? doubts_bookings_ : parts.lacks_segments) |= message.stated_segments > message.segments;
+  (has_all_bookings ? lacks_booking_segments_ : parts.lacks_segments) |=
+      message.stated_segments > message.segments;
   lacks_bookings_ |= message.bookings && message.bookings->lack_some();
   if (message.not_travelling) not_travelling_ += message.travellers.size();
   const std::string journey =
@@ -253,7 +254,7 @@ absl::Status PaxlstReader::Finish(bool accept_incomplete) {
   }
   if (!missing.empty() && !accept_incomplete)
     return ListRefused(kListIncomplete, "the list is incomplete: " + missing);
-  if (missing.empty() && doubts_bookings_) missing = "UNT counts more segments than there are";
+  if (missing.empty() && lacks_booking_segments_) missing = "UNT counts more segments than there are";
   if (!missing.empty()) {
     list_.remarks.push_back({"incomplete", fmt::format("The list is incomplete: {}.", missing)});
   } else if (is_miscounted) {

@@ -47,9 +47,9 @@ class PaxlstReader {
   std::map<std::string, Parts> parts_;
   // The content of each numbered part that was read, so that duplicates are skipped.
   std::set<std::string> seen_;
-  // The first two flags mean that fewer messages, or fewer bookings, were read than the file states. `doubts_bookings_`
+  // The first two flags mean that fewer messages, or fewer bookings, were read than the file states. `lacks_booking_segments_`
   // means that a message has all its bookings, but fewer segments than it states.
-  bool lacks_messages_ = false, lacks_bookings_ = false, doubts_bookings_ = false;
+  bool lacks_messages_ = false, lacks_bookings_ = false, lacks_booking_segments_ = false;
   uint64_t not_travelling_ = 0;  // the number of people reported as cancelled or not on board
 };
 

@@ -177,7 +177,7 @@ void Restrict(World& world, Entry& entry) {
 void Unrestrict(World& world, Entry& entry) {
   const auto outcome = world.Do(About(entry), RequestFor<app::UnrestrictRecord>(world, entry));
   // A sign of flight is always restricted.
-  const Effect effect = entry.ShowsFlight() ? outcome.effect : Granted(world, entry, outcome);
+  const Effect effect = entry.SuggestsRefugee() ? outcome.effect : Granted(world, entry, outcome);
   world.judge.Note(entry, effect, [](Fate& fate) { fate.is_restricted = false; });
 }
 

@@ -61,11 +61,11 @@ std::string ZoneOf(const Values& row) {
 }
 
 void AddDocument(const Entry& entry, Values& row) {
-  if (entry.ShowsFlight()) row["nationality"] = "XXB";
+  if (entry.SuggestsRefugee()) row["nationality"] = "XXB";
   row["document_number"].insert(0, "C74210");
   row.insert({{"mrz_format", "td3"},
               {"document_code", "P"},
-              {"issuing_state", entry.ShowsFlight() ? "THA" : "VNM"},
+              {"issuing_state", entry.SuggestsRefugee() ? "THA" : "VNM"},
               {"birth_place", "Hue"},
               {"issue_date", entry.kind == Kind::kLatePassport ? "2024-09-02" : "2023-01-02"},
               {"expiry_date", "2033-01-01"}});

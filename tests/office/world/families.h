@@ -51,7 +51,7 @@ struct Entry {
   bool IsDeath() const { return Type() == "death"; }
   bool IsDocument() const { return Type() == "travel_document" || kind == Kind::kVisa; }
   std::string TypeOnLedger() const { return IsDocument() ? "travel_document" : Type(); }
-  bool ShowsFlight() const { return kind == Kind::kStatus || kind == Kind::kRefugeeDocument; }
+  bool SuggestsRefugee() const { return kind == Kind::kStatus || kind == Kind::kRefugeeDocument; }
   // Everybody whom it names.
   std::vector<Who> Named() const;
   // All rows of a type have the same columns. `with_year`: the numbers of births begin with their year.

@@ -42,7 +42,7 @@ bool IsProtected(World& world, const Entry& entry) {
 // A relative's or a namesake's flight is reason enough to keep a notice back.
 bool MayBeProtected(World& world, const Entry& entry) {
   return std::ranges::any_of(world.entries, [&](const Entry& other) {
-    return other.ShowsFlight() && world.given.contains(other.id) &&
+    return other.SuggestsRefugee() && world.given.contains(other.id) &&
            (other.person == kStranger) == (entry.person == kStranger);
   });
 }
@@ -273,7 +273,7 @@ void EraseReceived(World& world) {
 
 // A stored record goes on protecting whom it names.
 void EraseIdentity(World& world) {
-  Entry& entry = *world.Draw(&Entry::ShowsFlight);
+  Entry& entry = *world.Draw(&Entry::SuggestsRefugee);
   if (!world.given.contains(entry.id)) PublishRow(world, entry, "faulty");
   const Effect effect =
       world.Do({entry.site, "", {&entry}}, app::EraseProtection{{world.RowOf(entry).at(entry.Key())}}).effect;
@@ -283,7 +283,7 @@ void EraseIdentity(World& world) {
 // The administrator first enters again what a restore may have lost.
 void Resume(World& world) {
   const auto may_be_lost = [&](const Entry& entry) {
-    return entry.ShowsFlight() && world.judge.Possibly(entry, &Fate::is_in_doubt);
+    return entry.SuggestsRefugee() && world.judge.Possibly(entry, &Fate::is_in_doubt);
   };
   PublishRegisters(world, world.Where(may_be_lost));
   world.Do(world.WholeVault(kHost), app::ResumeNotices());

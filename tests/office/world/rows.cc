@@ -120,7 +120,7 @@ void ExpectedRow::NoteStatus(Effect effect, bool is_refused) const {
 
 void ExpectedRow::Settle(Effect effect, const std::string& refusal) const {
   Judge& judge = world_.judge;
-  if (entry_.ShowsFlight())
+  if (entry_.SuggestsRefugee())
     judge.Note(entry_, effect, [](Fate& fate) { fate.protects |= fate.life != Life::kErased; });
   if (status_ == "faulty") return;
   // If both sources have changed a value, a clerk decides.

@@ -188,7 +188,7 @@ void UndoExport(World& world) {
   if (!result.reply->ok) return;
   // Only its present office can see a restricted record, so that office undoes it.
   for (const Entry* const entry : scene.entries) {
-    const bool may_be_hidden = entry->ShowsFlight() || world.judge.Possibly(*entry, &Fate::is_restricted);
+    const bool may_be_hidden = entry->SuggestsRefugee() || world.judge.Possibly(*entry, &Fate::is_restricted);
     if (!may_be_hidden || entry->office == scene.office) continue;
     Scene of_owner = scene;
     of_owner.office = entry->office;
@@ -322,8 +322,7 @@ office::OpenCrvsSettings ServeEvent(World& world, const Entry& entry, bool is_re
   return settings;
 }
 
-Result<app::FollowedRegister> Trigger(World& world, const Scene& scene,
-                                      const office::OpenCrvsSettings& settings) {
+Result<app::SyncReply> Trigger(World& world, const Scene& scene, const office::OpenCrvsSettings& settings) {
   const auto events = Must(office::OpenCrvsEvents::Create(settings.country));
   const auto queue = Must(world.sites[scene.site].Ask(app::OpenEventQueue(), scene.office)).queue;
   Must(queue->Add("e", world.federation->ledger().now_ms()));

@@ -84,7 +84,8 @@ bool World::IsLive(const Entry& entry) const {
 
 // A name that two births of one family have had may be a twin's, so after a renaming only a personal number is sure to link those.
 bool World::AreLinked(const Entry& entry, const Entry& other) {
-  if (other.office != entry.office && (other.ShowsFlight() || judge.Possibly(other, &Fate::is_restricted)))
+  if (other.office != entry.office &&
+      (other.SuggestsRefugee() || judge.Possibly(other, &Fate::is_restricted)))
     return false;
   if (entry.has_personal_number && other.has_personal_number) return true;
   if (!judge.Possibly(entry, &Fate::IsRenamed) && !judge.Possibly(other, &Fate::IsRenamed)) return true;

@@ -18,7 +18,7 @@ std::optional<uint64_t> Statement::MaybeInteger(int column) const {
   return prepared_->IsNull(column) ? std::nullopt : std::optional(Integer(column));
 }
 
-const char* LastingSql(std::string sql) {
+const char* InternSql(std::string sql) {
   static std::mutex mutex;
   static auto& all = *new std::set<std::string>;
   const std::lock_guard lock(mutex);
@@ -33,8 +33,7 @@ absl::Status Database::InsertInParts(const char* verb, const char* table, const 
     if (rest.size() < size) continue;
     const std::vector<std::string> row(count,
                                        fmt::format("({})", fmt::join(std::string(rows.columns, '?'), ", ")));
-    const char* const sql =
-        LastingSql(fmt::format("{} INTO {} VALUES {}", verb, table, fmt::join(row, ", ")));
+    const char* const sql = InternSql(fmt::format("{} INTO {} VALUES {}", verb, table, fmt::join(row, ", ")));
     for (; rest.size() >= size; rest = rest.subspan(size)) {
       ASSIGN_OR_RETURN(Statement add, Use(sql));
       for (int i = 0; std::cmp_less(i, size); ++i) {

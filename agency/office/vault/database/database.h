@@ -102,7 +102,7 @@ struct Rows {
 
 // Interns SQL text that was built at run time, because Database::Use needs text whose address never changes. It is
 // thread-safe.
-const char* LastingSql(std::string sql);
+const char* InternSql(std::string sql);
 
 // Names in the table `settings`. kKeyMark holds the fingerprint (VaultKey::Mark) of the key that a connection needs in
 // order to write. kRekeying exists while the vault is being re-keyed.

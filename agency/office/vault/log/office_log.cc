@@ -31,10 +31,10 @@ constexpr size_t kReasonSaltBytes = 32;
 
 // Completes a statement with the lines that are tied to any id from ?1 to ?2. A short range must begin nearby, and long ones are few.
 const char* WithTiedLines(const std::string& start) {
-  return LastingSql(start +
-                    " WHERE line IN (SELECT line FROM ties WHERE last - first < 1024 AND last >= ?1 AND "
-                    "first BETWEEN ?1 - 1024 AND ?2 UNION ALL SELECT line FROM ties WHERE "
-                    "last - first >= 1024 AND last >= ?1 AND first + 0 <= ?2)");
+  return InternSql(start +
+                   " WHERE line IN (SELECT line FROM ties WHERE last - first < 1024 AND last >= ?1 AND "
+                   "first BETWEEN ?1 - 1024 AND ?2 UNION ALL SELECT line FROM ties WHERE "
+                   "last - first >= 1024 AND last >= ?1 AND first + 0 <= ?2)");
 }
 
 // In the order of the encoding.

@@ -242,7 +242,7 @@ absl::StatusOr<std::vector<Dispatch>> NoticeStore::ReadDispatches(const std::str
                                                                   const std::vector<uint64_t>& parameters) {
   ASSIGN_OR_RETURN(
       Statement get,
-      database_.Use(LastingSql(
+      database_.Use(InternSql(
           "SELECT id, record, office, state, head, hint, is_stale FROM dispatches WHERE " + where)));
   for (size_t i = 0; i < parameters.size(); ++i) get.Bind(static_cast<int>(i), parameters[i]);
   for (std::vector<Dispatch> all;;) {
@@ -332,7 +332,7 @@ absl::StatusOr<uint64_t> NoticeStore::LostStatusBatches() {
   return entries.size();
 }
 
-absl::StatusOr<bool> NoticeStore::HasLostStatuses() {
+absl::StatusOr<bool> NoticeStore::HasLostRefugeeData() {
   ASSIGN_OR_RETURN(const uint64_t lost, LostStatusBatches());
   ASSIGN_OR_RETURN(const std::optional<uint64_t> back, Settings(database_).Number(kStatusBatchesBack));
   if (lost > back.value_or(0)) return true;
@@ -342,7 +342,7 @@ absl::StatusOr<bool> NoticeStore::HasLostStatuses() {
   return !additions.empty();
 }
 
-absl::Status NoticeStore::NoteStatusesAreBack() {
+absl::Status NoticeStore::NoteRefugeeDataReentered() {
   ASSIGN_OR_RETURN(const uint64_t lost, LostStatusBatches());
   RETURN_IF_ERROR(ProtectedPeople(vault_).NoteAdditionsAreBack());
   return Settings(database_).Set(kStatusBatchesBack, lost);

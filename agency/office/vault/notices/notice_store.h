@@ -76,10 +76,10 @@ class NoticeStore {
   // Tells whether the record came from a restored backup. Any partner may then have a notice of it.
   absl::StatusOr<bool> IsFromBackup(RecordId record);
   // Tells whether the vault has lost records or other data that identify refugees, since the last call of
-  // NoteStatusesAreBack.
-  absl::StatusOr<bool> HasLostStatuses();
+  // NoteRefugeeDataReentered.
+  absl::StatusOr<bool> HasLostRefugeeData();
   // Records that the lost data about refugees was entered again.
-  absl::Status NoteStatusesAreBack();
+  absl::Status NoteRefugeeDataReentered();
 
   absl::Status PurgeDeleted() { return database_.PurgeDeleted(); }
 

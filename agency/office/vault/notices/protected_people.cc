@@ -96,8 +96,8 @@ absl::StatusOr<bool> ProtectedPeople::Store(const Seen& seen, Rows& keys) {
 }
 
 absl::Status ProtectedPeople::Add(std::vector<Seen> all) {
-  std::erase_if(all,
-                [](const Seen& one) { return one.record == nullptr || WhoHasFled(*one.record).empty(); });
+  std::erase_if(
+      all, [](const Seen& one) { return one.record == nullptr || RefugeesNamedIn(*one.record).empty(); });
   return all.empty() ? absl::OkStatus() : StoreAll(all);
 }
 
@@ -168,7 +168,7 @@ absl::StatusOr<std::vector<identity::Record>> ProtectedPeople::Matching(const Na
   for (const uint64_t mark : marks) {
     ASSIGN_OR_RETURN(identity::Record kept, Get(mark));
     if (std::ranges::any_of(ProtectedBy(kept),
-                            [&](const NamedPerson& one) { return MayHaveFled(person, one); }))
+                            [&](const NamedPerson& one) { return MayBeProtectedPerson(person, one); }))
       found.push_back(std::move(kept));
   }
   return found;

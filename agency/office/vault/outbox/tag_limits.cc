@@ -19,7 +19,7 @@ absl::StatusOr<TagScope> TagLimits::ScopeOf(RecordId id) {
 absl::StatusOr<TagScope> TagLimits::ScopeOfNew(const HeldRecord& next) {
   ASSIGN_OR_RETURN(const TagScope before, next.replaces ? ScopeOf(*next.replaces) : TagScope::kAll);
   ASSIGN_OR_RETURN(const Version old,
-                   next.replaces&& IsBornRevoked(next) ? vault_.records().Get(*next.replaces) : Version());
+                   next.replaces&& IsRevokedAtOnce(next) ? vault_.records().Get(*next.replaces) : Version());
   const TagScope scope =
       ScopeOfNewVersion(next, before, old.attestation >= AttestationNumber(kOfPredecessor));
   if (scope != TagScope::kNone) return scope;
@@ -61,7 +61,7 @@ absl::StatusOr<std::vector<RecordId>> TagLimits::Add(const VaultBatch& batch) {
   Rows rows{3};
   for (size_t i = 0; i < batch.records.size(); ++i) {
     ASSIGN_OR_RETURN(const TagScope scope, ScopeOfNew(batch.records[i]));
-    const bool is_revoked = IsBornRevoked(batch.records[i]);
+    const bool is_revoked = IsRevokedAtOnce(batch.records[i]);
     if (is_revoked) revoked.push_back(batch.first + i);
     if (is_revoked || scope != TagScope::kAll)
       rows.Add(batch.first + i)

@@ -43,7 +43,7 @@ class TagLimits {
   // Returns the first id of the oldest batch whose delayed tags are queued for publication.
   absl::StatusOr<std::optional<RecordId>> FirstDueBatch();
 
-  // Stores the limits of a new batch, and returns its versions that are revoked at once (IsBornRevoked).
+  // Stores the limits of a new batch, and returns its versions that are revoked at once (IsRevokedAtOnce).
   absl::StatusOr<std::vector<RecordId>> Add(const VaultBatch& batch);
   // Queues the tags that were withheld because the version was restricted.
   absl::Status Lift(RecordId id);

@@ -120,7 +120,7 @@ absl::Status QueueStatus(Database& database, AttestationNumber attestation, bool
   return database.Run("INSERT INTO due_suspensions VALUES (?) ON CONFLICT DO NOTHING", attestation);
 }
 
-absl::Status DoubtCauses(Database& database) {
+absl::Status AddRestoreCause(Database& database) {
   ASSIGN_OR_RETURN(
       const auto doubted,
       database.Integers("INSERT INTO causes SELECT DISTINCT record, CAST(? AS BIGINT), 0, 0 FROM causes "

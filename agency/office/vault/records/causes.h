@@ -40,7 +40,7 @@ absl::Status TakeOverCauseSources(Vault& vault, Vault& source, uint64_t offset);
 absl::Status QueueStatus(Database& database, AttestationNumber attestation, bool suspended);
 // Adds Cause::kRestore to every record that has a cause. A restore may have lost further causes, so only a clerk may
 // reinstate these records.
-absl::Status DoubtCauses(Database& database);
+absl::Status AddRestoreCause(Database& database);
 // Deletes the causes stored in the format of releases before 0.4.0, and locks those releases out of the vault. Call it
 // with any change that those releases would misread.
 absl::Status RetireFormerCauses(Database& database);

@@ -72,7 +72,7 @@ absl::StatusOr<std::vector<RecordId>> Filings::OwnedBy(OfficeId office, RecordId
                                 ? "records AS own LEFT JOIN owners USING (id) WHERE coalesce(office, 0) = ?"
                                 : "owners AS own WHERE office = ?";
   return database_.Integers<RecordId>(
-      LastingSql(
+      InternSql(
           "SELECT id FROM " + owned +
           " AND id > ? AND NOT EXISTS (SELECT 1 FROM records WHERE replaces = own.id) ORDER BY id LIMIT ?"),
       office, after, most);

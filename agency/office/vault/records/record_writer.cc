@@ -44,7 +44,8 @@ absl::Status EndCasesOfReplaced(Vault& vault, const VaultBatch& batch,
       ASSIGN_OR_RETURN(held_numbers, Cases(vault).HeldNumbers());
     }
     if (!held_numbers || std::ranges::binary_search(*held_numbers, *keys.number))
-      RETURN_IF_ERROR(Cases(vault).EndRowsBehind(*keys.number, held.author ? held.author->source : "", held));
+      RETURN_IF_ERROR(
+          Cases(vault).DeleteSupersededRows(*keys.number, held.author ? held.author->source : "", held));
   }
   return absl::OkStatus();
 }
@@ -186,7 +187,7 @@ absl::Status RecordWriter::NoteLastRow(RecordId id, const std::string& source,
       database_.Run("INSERT INTO written_numbers VALUES (?, ?)", id,
                     vault_.key().Seal(VaultKey::Sealed::kWrittenNumber, id.value(), held.AsRegistered())));
   ASSIGN_OR_RETURN(const Bytes filed, Filings(vault_).FiledNumber(id, held.number));
-  RETURN_IF_ERROR(Cases(vault_).EndRowsBehind(
+  RETURN_IF_ERROR(Cases(vault_).DeleteSupersededRows(
       vault_.search().NumberKey(*held.record.type, filed, held.office), source, held));
   return transaction.Commit();
 }
@@ -290,7 +291,7 @@ absl::Status RecordWriter::AddRecords(VaultBatch& batch) {
                      vault_.search().FindDuplicate(held.record, held.number, keys,
                                                    earlier == id ? std::nullopt : std::optional(earlier),
                                                    Standing::kValid, /*as_actor=*/false));
-    if (twin && !IsBornRevoked(held))
+    if (twin && !IsRevokedAtOnce(held))
       RETURN_IF_ERROR(vault_.storage().NoteDuplicates(*keys.number, *held.office, *twin));
   }
   batch.keys.clear();

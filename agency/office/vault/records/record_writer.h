@@ -83,12 +83,12 @@ class RecordWriter {
   absl::Status ReleaseHold(uint64_t entry_index);
   // Permanently blocks the register numbers of these rows from publication, because a person has said that the rows'
   // records, which the vault lacks, were revoked or erased.
-  absl::Status EndNumbers(const std::vector<HeldRecord>& rows);
+  absl::Status BlockNumbers(const std::vector<HeldRecord>& rows);
   // Adds records to the erasures file, which survives a restore. Call it before they are destroyed.
   absl::Status NoteErasures(const std::vector<RecordId>& ids);
   // Permanently blocks from publication each register number that is listed in `erasures` (lines of the erasures file)
   // and has no record in the vault.
-  absl::Status EndErasedNumbers(const std::set<std::string>& erasures);
+  absl::Status BlockErasedNumbers(const std::set<std::string>& erasures);
   // Finishes a restore, by recording that the vault has been compared with the ledger.
   absl::Status EndRestoring();
   // Starts moving the vault to a successor network (a network founded to replace the old one), where the records are
@@ -130,7 +130,7 @@ class RecordWriter {
   // its entries in the list of protected people, such as refugees.
   absl::Status EraseWhatOutlastsExpiry(const std::vector<RecordId>& ids);
   // Permanently blocks the register number with this hash from publication.
-  absl::Status EndNumber(uint64_t key);
+  absl::Status BlockNumber(uint64_t key);
   absl::Status WriteMoves(const NetworkMoves& moves);
 
   Vault& vault_;

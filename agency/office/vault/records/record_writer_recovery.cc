@@ -73,11 +73,11 @@ absl::Status RecordWriter::ReleaseHold(uint64_t entry_index) {
   return transaction.Commit();
 }
 
-absl::Status RecordWriter::EndNumbers(const std::vector<HeldRecord>& rows) {
+absl::Status RecordWriter::BlockNumbers(const std::vector<HeldRecord>& rows) {
   if (rows.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   for (const HeldRecord& row : rows) {
-    RETURN_IF_ERROR(EndNumber(vault_.search().EndedKey(row.record, row.number)));
+    RETURN_IF_ERROR(BlockNumber(vault_.search().EndedKey(row.record, row.number)));
     if (identity::TravelKindOf(row.record) == identity::kPassportKind) {
       // This second key says that the number stays free for cards and visas.
       RETURN_IF_ERROR(
@@ -112,7 +112,7 @@ absl::Status RecordWriter::NoteErasures(const std::vector<RecordId>& ids) {
   return AddErasures(std::move(marks), vault_.erasures_file());
 }
 
-absl::Status RecordWriter::EndErasedNumbers(const std::set<std::string>& erasures) {
+absl::Status RecordWriter::BlockErasedNumbers(const std::set<std::string>& erasures) {
   RecoveryNotes notes(vault_);
   std::set<uint64_t> keys;
   std::set<std::pair<uint64_t, Bytes>> shapes;
@@ -130,7 +130,7 @@ absl::Status RecordWriter::EndErasedNumbers(const std::set<std::string>& erasure
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   for (const uint64_t key : keys) {
     ASSIGN_OR_RETURN(const std::vector<RecordId> known, vault_.search().WithNumberKey(key));
-    if (known.empty()) RETURN_IF_ERROR(EndNumber(key));
+    if (known.empty()) RETURN_IF_ERROR(BlockNumber(key));
   }
   for (const auto& [type, shape] : shapes) RETURN_IF_ERROR(vault_.shapes().NoteShape(type, shape));
   return transaction.Commit();
@@ -196,7 +196,7 @@ absl::Status RecordWriter::NoteRestrictedNumbers(std::span<const HeldRecord> rec
   return marks.empty() ? absl::OkStatus() : AddErasures(std::move(marks), vault_.erasures_file());
 }
 
-absl::Status RecordWriter::EndNumber(uint64_t key) {
+absl::Status RecordWriter::BlockNumber(uint64_t key) {
   for (const char* const sql :
        {"INSERT INTO ended_numbers VALUES (?) ON CONFLICT DO NOTHING", "DELETE FROM refused WHERE number = ?",
         "DELETE FROM cases WHERE number = ?"}) {

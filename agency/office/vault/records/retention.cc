@@ -102,7 +102,7 @@ absl::StatusOr<uint64_t> Retention::PausedUntil() {
 absl::StatusOr<std::vector<KeptRecord>> Retention::Expired(uint64_t time_ms, std::optional<OfficeId> office,
                                                            uint64_t most) {
   // Each half is limited by itself, so that it follows its index and ends early. With NOT EXISTS, a server sorts all.
-  static const char* const sql = LastingSql(fmt::format(
+  static const char* const sql = InternSql(fmt::format(
       "SELECT * FROM (SELECT id, keep_until AS until FROM batches JOIN records AS due ON id >= first AND "
       "id < first + count WHERE keep_until <= ?1 AND receipt IS NOT NULL AND sealed IS NOT NULL AND "
       "(SELECT 1 FROM retention WHERE retention.id = due.id) IS NULL {0}) AS by_batch "

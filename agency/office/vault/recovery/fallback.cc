@@ -246,20 +246,20 @@ absl::Status Fallback::RepeatRemovals() {
     for (const char* const word : {"removed ", "barred "})
       RETURN_IF_ERROR(settings_.Set(word + words[1], time_ms));
   }
-  RETURN_IF_ERROR(ShutOutBarred());
+  RETURN_IF_ERROR(ApplyPendingRemovals());
   return transaction.Commit();
 }
 
-absl::Status Fallback::ShutOutBarred() {
+absl::Status Fallback::ApplyPendingRemovals() {
   ASSIGN_OR_RETURN(const auto numbers, settings_.Numbers("barred"));
   const std::map<std::string, uint64_t> barred(numbers.begin(), numbers.end());
   ASSIGN_OR_RETURN(const std::vector<StaffMember> members, Staff(vault_).Members());
   for (const StaffMember& one : members) {
     // The old passphrase may have been stolen, and the new one is lost.
-    ASSIGN_OR_RETURN(const uint64_t of_passphrase, Hash(PassphraseOf(one.actor.name)));
+    ASSIGN_OR_RETURN(const uint64_t of_passphrase, Hash(PassphraseTrackingKey(one.actor.name)));
     const bool has_passphrase = one.actor.kind != Actor::Kind::kService && one.subject.empty();
     if (has_passphrase && barred.contains(fmt::to_string(of_passphrase))) {
-      RETURN_IF_ERROR(TakeRemoval(PassphraseOf(one.actor.name)).status());
+      RETURN_IF_ERROR(TakeRemoval(PassphraseTrackingKey(one.actor.name)).status());
       RETURN_IF_ERROR(Staff(vault_).SetPassphrase(one.actor.name, ToHex(Secret<16>::Random().view())));
     }
     ASSIGN_OR_RETURN(const uint64_t hash, Hash(one.actor.name));

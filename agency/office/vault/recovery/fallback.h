@@ -76,7 +76,7 @@ class Fallback {
   // Returns a key that stands for the passphrase of the person `name`, and differs from every person's name. Pass the
   // key to NoteRemoved when the passphrase is replaced, so that a rollback cannot make the old passphrase valid
   // again. Pass it to NoteAdded when the person is added.
-  static std::string PassphraseOf(const std::string& name) { return name + "\npassphrase"; }
+  static std::string PassphraseTrackingKey(const std::string& name) { return name + "\npassphrase"; }
   // Tells whether a removal of this name is still pending because the vault lacked the name during the replay. Clears
   // the pending removal.
   absl::StatusOr<bool> TakeRemoval(const std::string& name);
@@ -98,7 +98,7 @@ class Fallback {
   // Replays the removals of staff that the rollback has undone.
   absl::Status RepeatRemovals();
   // Removes the staff whose removal is pending, and disables the old passphrases that the rollback has brought back.
-  absl::Status ShutOutBarred();
+  absl::Status ApplyPendingRemovals();
   // Copies the traces of lost records from this server's file to the vault.
   absl::Status GiveTraces();
 

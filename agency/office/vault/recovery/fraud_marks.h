@@ -14,9 +14,10 @@ namespace symbolon::office {
 // Notes that these records are revoked or suspended for fraud. With Act::kReinstate, it notes that their suspension for
 // fraud is over, if they had one.
 absl::Status NoteFraud(Vault& vault, Act act, const std::vector<RecordId>& ids);
-// Tells whether lifting these causes removes the last one that can stand for fraud: a clerk's finding, or a table's row.
+// Tells whether the record, once these causes of its suspension are removed, can no longer be suspended for fraud. Two
+// kinds of cause can mean fraud: a clerk's finding, and a suspension by an imported table.
 absl::StatusOr<bool> LiftsLastPossibleFraud(Vault& vault, const CauseChange& lifted);
-// Gives one version of a restored vault the findings that it lacks. `lines` is the content of the file.
+// Copies a record's findings of fraud from the erasures file back into a restored vault. `lines` is that file's content.
 absl::Status RepeatFraud(Vault& vault, const std::set<std::string>& lines, const DueChange& version);
 
 }  // namespace symbolon::office

@@ -84,7 +84,7 @@ absl::Status VaultBackups::NoteRestored() {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   RETURN_IF_ERROR(RecoveryNotes(vault_).BeginRestoring(kNoRecord));
   // A suspension may have got another cause since the backup.
-  RETURN_IF_ERROR(DoubtCauses(database_));
+  RETURN_IF_ERROR(AddRestoreCause(database_));
   RETURN_IF_ERROR(Retention(vault_).PauseExpiry(NowMs()));
   RETURN_IF_ERROR(database_.Execute("DELETE FROM sessions; DELETE FROM drafts"));
   RETURN_IF_ERROR(NoticeStore(vault_).NoteRestored());

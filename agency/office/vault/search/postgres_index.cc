@@ -16,7 +16,7 @@ std::string OwnerCondition(std::optional<OfficeId> office) {
 }
 
 const char* QueryOfWords(std::optional<OfficeId> office) {
-  return LastingSql(
+  return InternSql(
       "SELECT record, count(*) OVER () FROM (SELECT record FROM record_keys "
       "WHERE words @> ?1 AND record + 0 < ?3 AND " +
       OwnerCondition(office) + " LIMIT ?5) AS found ORDER BY record + 0 DESC LIMIT ?2");
@@ -60,8 +60,8 @@ absl::StatusOr<std::vector<RecordId>> PostgresIndex::FindWords(std::span<const u
     if (get.Integer(1) == kVeryMany) break;
   }
   return database_.Integers<RecordId>(
-      LastingSql("SELECT record FROM record_keys WHERE words[:] @> ?1 AND record < ?3 AND " +
-                 OwnerCondition(office) + " ORDER BY record DESC LIMIT ?2"),
+      InternSql("SELECT record FROM record_keys WHERE words[:] @> ?1 AND record < ?3 AND " +
+                OwnerCondition(office) + " ORDER BY record DESC LIMIT ?2"),
       array, limit, below, office);
 }
 

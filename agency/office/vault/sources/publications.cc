@@ -96,7 +96,7 @@ absl::StatusOr<std::vector<RecordId>> Publications::RestrictedVersionsOf(uint64_
   std::vector<RecordId> found;
   if (HasWholeVault(vault_.log().actor())) return found;
   // Protection statuses are restricted without a mark. Only those that have left the publishing office matter here.
-  const char* const sql = LastingSql(fmt::format(
+  const char* const sql = InternSql(fmt::format(
       "SELECT id FROM publication_batches JOIN owners ON id >= first AND id < first + count WHERE {0} "
       "UNION SELECT id FROM publication_events JOIN owners USING (id) WHERE {0}",
       "publication = ?1 AND (is_restricted = 1 OR "
@@ -117,7 +117,7 @@ absl::Status Publications::NoteVisibleUndone(const Publication& one) {
       office.value());
 }
 
-absl::StatusOr<std::vector<uint64_t>> Publications::LeftToOwners() {
+absl::StatusOr<std::vector<uint64_t>> Publications::UnfinishedUndos() {
   ASSIGN_OR_RETURN(const auto noted, Settings(database_).Numbers(kVisibleUndone));
   std::vector<uint64_t> numbers;
   for (const auto& [number, office] : noted) {

@@ -48,7 +48,7 @@ class Publications {
   absl::Status NoteVisibleUndone(const Publication& one);
   // Lists the publications whose undo the actor can finish. Another user began the undo, but could not see all of the
   // records.
-  absl::StatusOr<std::vector<uint64_t>> LeftToOwners();
+  absl::StatusOr<std::vector<uint64_t>> UnfinishedUndos();
   // Returns the versions that the publication has made or changed, in ascending order.
   absl::StatusOr<std::vector<RecordId>> VersionsOf(uint64_t number);
   // Tells whether an earlier run of the table with the hash `source` has republished only some of the table's revoked

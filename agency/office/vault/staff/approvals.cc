@@ -181,10 +181,10 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::LoadFirst(size_t most) {
                                (office != actor.office || actor.is_visiting) && !HasWholeVault(actor)))
       continue;
     ASSIGN_OR_RETURN(const bool has_approver,
-                     request.approver.name.empty() ? false : Staff(vault_).IsHere(request.approver));
+                     request.approver.name.empty() ? false : Staff(vault_).HasValidLogIn(request.approver));
     if (!has_approver) request.approver = {};
     RETURN_IF_ERROR(FollowVersions(vault_, request));
-    ASSIGN_OR_RETURN(const bool has_asker, Staff(vault_).IsHere(request.asker));
+    ASSIGN_OR_RETURN(const bool has_asker, Staff(vault_).HasValidLogIn(request.asker));
     if (has_asker) {
       all.push_back(std::move(request));
     } else {
@@ -262,8 +262,8 @@ absl::Status Approvals::Count(const Intent& intent) {
   RETURN_IF_ERROR(database_.Run("DELETE FROM tally WHERE until <= ?", now_ms_));
   for (const auto& [act, count] : intent.counts) {
     if (count == 0 || !rules.contains(act)) continue;
-    RETURN_IF_ERROR(
-        database_.Run("INSERT INTO tally VALUES (?, ?, ?)", TallyName(act), now_ms_ + kRuleCountsMs, count));
+    RETURN_IF_ERROR(database_.Run("INSERT INTO tally VALUES (?, ?, ?)", TallyName(act),
+                                  now_ms_ + kApprovalWindowMs, count));
   }
   return absl::OkStatus();
 }

@@ -266,7 +266,7 @@ absl::Status Cases::Withdraw(const Case& one) {
 }
 
 // The row of a case must not keep the names from before an adoption.
-absl::Status Cases::EndRowsBehind(uint64_t key, const std::string& source, const HeldRecord& now) {
+absl::Status Cases::DeleteSupersededRows(uint64_t key, const std::string& source, const HeldRecord& now) {
   ASSIGN_OR_RETURN(const std::vector<Case> all, WithNumber(key));
   for (const Case& one : all) {
     if (one.row && one.state == Case::kOpen && one.reason == kConflict && one.record != kNoRecord &&

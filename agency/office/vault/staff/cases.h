@@ -42,7 +42,7 @@ class Cases {
 
   // Destroys the held rows whose number has this hash, because `source` has supplied the newer record `now`. A row of
   // another source stays if it still conflicts with `now`.
-  absl::Status EndRowsBehind(uint64_t key, const std::string& source, const HeldRecord& now);
+  absl::Status DeleteSupersededRows(uint64_t key, const std::string& source, const HeldRecord& now);
   // Destroys the open cases of the rows of a publication that is undone.
   absl::Status EndRowsOf(uint64_t publication);
   // Destroys the cases that name these versions or their numbers.

@@ -17,12 +17,12 @@ absl::Status CountVersions(Vault& vault, const std::string& ids, uint64_t since_
                            const std::function<void(Workload&, uint64_t time_ms, uint64_t count)>& add) {
   const Actor& actor = vault.log().actor();
   const char* const sql =
-      LastingSql(fmt::format("SELECT owner, is_marked, time, signed, own FROM (SELECT coalesce(office, 0) AS "
-                             "owner, coalesce(is_restricted, 0) AS is_marked, "
-                             "(SELECT max(first) FROM batches WHERE first <= id) AS batch, count(*) AS own "
-                             "FROM ({}) AS chosen LEFT JOIN owners USING (id) "
-                             "GROUP BY 1, 2, 3) AS found JOIN batches ON first = batch WHERE time + 0 >= ?1",
-                             ids));
+      InternSql(fmt::format("SELECT owner, is_marked, time, signed, own FROM (SELECT coalesce(office, 0) AS "
+                            "owner, coalesce(is_restricted, 0) AS is_marked, "
+                            "(SELECT max(first) FROM batches WHERE first <= id) AS batch, count(*) AS own "
+                            "FROM ({}) AS chosen LEFT JOIN owners USING (id) "
+                            "GROUP BY 1, 2, 3) AS found JOIN batches ON first = batch WHERE time + 0 >= ?1",
+                            ids));
   ASSIGN_OR_RETURN(Statement get, vault.storage().database().UseWith(sql, since_ms));
   const uint16_t always_restricted = identity::FindRecordType("protection_status")->type;
   while (true) {

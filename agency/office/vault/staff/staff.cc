@@ -258,7 +258,7 @@ absl::Status Staff::Insert(StaffMember member) {
   }
   actor.stamp = NewStamp();
   if (member.subject.empty()) RETURN_IF_ERROR(Fallback(vault_).NoteAdded(actor.name));
-  RETURN_IF_ERROR(Fallback(vault_).NoteAdded(Fallback::PassphraseOf(actor.name)));
+  RETURN_IF_ERROR(Fallback(vault_).NoteAdded(Fallback::PassphraseTrackingKey(actor.name)));
   RETURN_IF_ERROR(Store(member));
   RETURN_IF_ERROR(RaiseFormat(database_, kFormatWithClerks));
   ASSIGN_OR_RETURN(const bool has_table, HasTable());
@@ -361,7 +361,7 @@ absl::Status Staff::Move(const std::string& name, OfficeId to) {
     }
     if (one.actor.office == to) return absl::OkStatus();
     // A restored database would let the clerk into the former office again.
-    RETURN_IF_ERROR(Fallback(vault_).NoteRemoved(Fallback::PassphraseOf(one.actor.name)));
+    RETURN_IF_ERROR(Fallback(vault_).NoteRemoved(Fallback::PassphraseTrackingKey(one.actor.name)));
     RETURN_IF_ERROR(Drafts(vault_, one.actor).RemoveAll());
     one.actor.office = to;
     one.actor.stamp = NewStamp();
@@ -382,7 +382,7 @@ absl::Status Staff::SetPassphrase(const std::string& name, std::string_view pass
   ASSIGN_OR_RETURN(const std::string hash, HashOfPassphrase(passphrase));
   return Change(name, [&](StaffMember& one) -> absl::Status {
     RETURN_IF_ERROR(CheckHasPassphrase(one));
-    RETURN_IF_ERROR(Fallback(vault_).NoteRemoved(Fallback::PassphraseOf(one.actor.name)));
+    RETURN_IF_ERROR(Fallback(vault_).NoteRemoved(Fallback::PassphraseTrackingKey(one.actor.name)));
     one = {one.actor, hash};
     one.actor.stamp = NewStamp();
     return vault_.log().Add({Act::kSetPassphrase, {}, one.actor.name});
@@ -481,13 +481,13 @@ absl::StatusOr<std::string> Staff::OfficeCodeOf(const std::string& name) {
   return office.code;
 }
 
-absl::StatusOr<bool> Staff::IsHere(const Actor& actor) {
+absl::StatusOr<bool> Staff::HasValidLogIn(const Actor& actor) {
   ASSIGN_OR_RETURN(const std::optional<StaffMember> found, Find(actor.name));
   return found && found->actor.stamp == actor.stamp && !found->is_removed;
 }
 
 absl::Status Staff::CheckLogIn(const Actor& actor) {
-  ASSIGN_OR_RETURN(const bool is_here, actor.stamp.empty() ? true : IsHere(actor));
+  ASSIGN_OR_RETURN(const bool is_here, actor.stamp.empty() ? true : HasValidLogIn(actor));
   return is_here ? absl::OkStatus() : LogInNeeded("this log-in has ended");
 }
 

@@ -87,7 +87,7 @@ class Staff {
   // Fails with `login_needed` after a removal or a new passphrase. An actor without a log-in always passes.
   absl::Status CheckLogIn(const Actor& actor);
   // Tells whether the actor's account still exists, and the actor's log-in is still valid.
-  absl::StatusOr<bool> IsHere(const Actor& actor);
+  absl::StatusOr<bool> HasValidLogIn(const Actor& actor);
 
   // Insert copies in a member of another vault. MoveToTable moves the staff from a setting into the table that shared
   // vaults use. Merges and migrations use these within their transactions.
