@@ -203,7 +203,7 @@ class MixedVersions(unittest.TestCase):
     def test_the_old_verifier_is_amber_about_an_evisa(self):
         net = self.enterContext(Network(ONE_NODE.replace('"birth"', '"travel_document"')))
         office, post, seal = net.profile(THA, 'registrar'), net.profile(THA, 'verifier'), net.folder / 'seal'
-        office.write_text('status_lists = "https://visas.invalid/statuslists"\n' + office.read_text())
+        office.write_text('status_lists = "http://127.0.0.1:9/statuslists"\n' + office.read_text())
         net.must('signer', 'new', '--country', 'TH', '--profile', office)
         net.publish_sample(THA, 'visas_vnm')
         net.must('records', 'export', 'EV2600001', '--as', 'vds-nc', '--out', seal, '--profile', office)

@@ -9,7 +9,7 @@ import { serve } from './web_server.mjs';
 const network = startNetwork('VNM-XNC');
 const office = network.profile('VNM-XNC', 'registrar');
 // Nothing serves this address, so posts get the list from the issuer's node.
-writeFileSync(office, `status_lists = "https://visas.invalid/statuslists"\n${readFileSync(office, 'utf8')}`);
+writeFileSync(office, `status_lists = "http://127.0.0.1:9/statuslists"\n${readFileSync(office, 'utf8')}`);
 symbolon('signer', 'new', '--country', 'VN', '--profile', office);
 const [atOffice, atPost] = await Promise.all([startDesk(office), startDesk(network.profile('VNM-XNC', 'verifier'))]);
 

@@ -16,7 +16,7 @@ class Visas(unittest.TestCase):
     def setUp(self):
         self.net = self.enterContext(Network(ONE_NODE.replace('"birth"', '"travel_document"')))
         self.office, self.post = self.net.profile(THA, 'registrar'), self.net.profile(THA, 'verifier')
-        self.office.write_text('status_lists = "https://visas.invalid/statuslists"\n' + self.office.read_text())
+        self.office.write_text('status_lists = "http://127.0.0.1:9/statuslists"\n' + self.office.read_text())
         self.must('signer', 'new', '--country', 'TH')
         self.net.publish_sample(THA, 'visas_vnm')
         self.token = self.must('clerk', 'token', 'Airline', '--may', 'visas', '--quota', 5)['token']

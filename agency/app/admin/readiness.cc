@@ -39,7 +39,7 @@ constexpr KnownFault kKnownFaults[] = {
     {"two_primaries", "database", "Stop the old primary, and let it rejoin as a standby", false},
     {"transaction_pooler", "database", "Connect directly, or set the pooler to session mode"},
     {"turn_held", "database", "Wait for that program, or end it"},
-    {"vault_behind", "database", "Recover it: docs/operating/national.md#backups"},
+    {"vault_behind", "database", "Recover it: docs/operating/vault-recovery.md"},
     {"rekeying", "database",
      "Give this server the new key. Repeat `symbolon records rekey` only if it was interrupted"},
     {"other_network", "database", "symbolon records reattest --predecessor EXPORT --agreement FILE"},
@@ -79,6 +79,7 @@ Fault FaultOfOffice(const ClientProfile& profile, const absl::Status& error) {
           ? "Give its passphrase, or bring back its key file. If it is lost or "
             "damaged: symbolon records restore BACKUP"
           : fmt::format(
+                "If the database has lost its vault, follow docs/operating/vault-recovery.md. If it has one: "
                 "Copy {}.key from a server that works, or give the passphrase. A database that has fallen "
                 "back to before a re-keying needs the old key. If the "
                 "key is right, tell the database's administrator",

@@ -82,8 +82,9 @@ absl::Status Context::OpenVault(VaultNeeds needs) {
   }
   ASSIGN_OR_RETURN(office::Actor actor, CurrentActor(*lease, caller_));
   vault_.emplace(std::move(lease), office::Author{std::move(actor), options_.why});
-  // The desk shows this on its start page.
-  return caller_.channel() == Channel::kTerminal ? WarnOfRecovery(vault(), options_.warn) : absl::OkStatus();
+  // The desk shows this on its start page, and `records waiting` lists it.
+  const bool warns = caller_.channel() == Channel::kTerminal && policy_.name != "records waiting";
+  return warns ? WarnOfRecovery(vault(), options_.warn) : absl::OkStatus();
 }
 
 absl::Status Context::OpenRegistrar(bool moves_vault) {

@@ -38,6 +38,8 @@ std::string RuleText(std::string_view act, uint64_t above) {
 
 void PrintStaff(const Console& console, const app::ListStaff::Reply& staff) {
   if (!staff.needs_login) console.Line("no clerks: the desk asks for no log-in");
+  if (staff.needs_login && staff.clerks.empty())
+    console.Line("no clerks yet: add one with `symbolon clerk add NAME`");
   for (const app::ListStaff::Member& one : staff.clerks) {
     std::string text = fmt::format("  {:<8} {}", one.role, one.name);
     if (one.supervisor) text += "; supervisor";

@@ -23,8 +23,8 @@ absl::StatusOr<std::string> IssueSampleVisas(const Stage& stage) {
   // Nothing serves this address, so the post gets the status list from the issuer's node.
   const Path profile = Profile(stage.network, kVisaOffice, "registrar");
   ASSIGN_OR_RETURN(const Bytes settings, files::ReadWholeFile(profile, 1 << 16));
-  RETURN_IF_ERROR(files::WriteFileAtomically(
-      profile, "status_lists = \"https://visas.invalid/statuslists\"\n" + settings));
+  RETURN_IF_ERROR(
+      files::WriteFileAtomically(profile, "status_lists = \"http://127.0.0.1:9/statuslists\"\n" + settings));
   const std::string table = stage.samples / "visas_vnm";
   const app::PublishTable publish{{.file = table + ".csv", .mapping = table + ".mapping.toml", .yes = true}};
   RETURN_IF_ERROR(stage.Call(kVisaOffice, publish).status());
