@@ -47,9 +47,9 @@ enum class Act : uint8_t {
   kApprove,
   kReject,
   kSetLetterhead,
-  kLapse,    // An approval request is closed without being carried out or rejected.
-  kHold,     // A change on the ledger that this vault has not made awaits a clerk's decision.
-  kRelease,  // The rows of a published batch that the vault lacks may be published again.
+  kLapse,  // An approval request is closed without being carried out or rejected.
+  kHold,   // A change on the ledger that this vault has not made awaits a clerk's decision.
+  kRelease,  // A clerk has unblocked the publishing or the notices that were stopped because a restore had lost records.
   kSearch,
   kView,
   kRestrict,
@@ -81,7 +81,7 @@ inline bool MayNeedApproval(Act act) {
 struct Actor {
   enum class Kind : uint8_t {
     kSystemUser,
-    kConnector,
+    kConnector,  // an automatic import, such as from OpenCRVS or a watched folder
     kClerk,
     kAuditor,
     kService,  // a caller with a named token
@@ -125,7 +125,7 @@ struct Author {
   Why why{};
   std::string approver{};
   uint64_t publication = 0;  // the table import that the changes belong to, unless 0 or kUndoing
-  std::string source{};      // the export or connector that the records come from, if any
+  std::string source{};      // the name of the register that the records were imported from, if any
   // The value of `publication` for changes that undo an import.
   static constexpr uint64_t kUndoing = UINT64_MAX;
 

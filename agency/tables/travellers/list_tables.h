@@ -1,5 +1,5 @@
 #pragma once
-// Finds the tables of a passenger or crew list in a CSV file or a workbook. A form may have several on one sheet.
+// Finds the tables of a passenger or crew list in a CSV file or a workbook. One sheet may have several tables.
 
 #include <absl/status/status.h>
 
@@ -25,7 +25,8 @@ struct ListTable {
 
   // Returns the columns that have one of these headings, in the order of the headings.
   std::vector<size_t> With(std::initializer_list<Heading> wanted) const;
-  // Returns the column's name for use in the user's answers. A duplicate name gets its position, as in "Expiry (5)".
+  // Returns the name by which the user chooses this column when asked about an ambiguous heading. A duplicate name gets
+  // its position, as in "Expiry (5)".
   std::string NameOf(size_t column) const;
 };
 

@@ -1,6 +1,7 @@
 #pragma once
 // Stores drafts, the forms that a user has begun to fill in but not submitted. A draft is encrypted, only its author
-// can read it, and nothing is logged.
+// can read it, and nothing is logged. A request for approval can have a draft too. That draft holds the call which
+// the author repeats once a second clerk has approved it.
 
 #include <absl/status/statusor.h>
 
@@ -54,7 +55,7 @@ class Drafts {
   absl::StatusOr<std::vector<Draft>> List(uint64_t now_ms);
   // Returns the newest drafts that do not belong to a request for approval.
   absl::StatusOr<std::vector<Draft>> Forms(uint64_t now_ms, size_t most);
-  // Returns the draft of this request for approval. Its text is empty if there is nothing yet.
+  // Returns the draft of this request for approval. Its text is empty if no call has been saved for the request.
   absl::StatusOr<Draft> OfRequest(uint64_t request);
 
  private:
