@@ -200,10 +200,10 @@ void Bequeath(World& world, const Entry& duplicate, const Entry& survivor, Effec
   world.judge.Note(duplicate, effect,
                    [&](Fate& fate) { causes.insert(fate.causes.begin(), fate.causes.end()); });
   for (const std::string& cause : causes) {
-    const bool must_pass = (cause == "court_order" || cause.starts_with("death")) &&
-                           world.judge.Surely(duplicate, [&](const Fate& fate) {
-                             return fate.causes.contains(cause) && !fate.is_in_doubt;
-                           });
+    const bool must_pass =
+        (cause == "court_order" || cause == "fraud" || cause == "table" || cause.starts_with("death")) &&
+        world.judge.Surely(
+            duplicate, [&](const Fate& fate) { return fate.causes.contains(cause) && !fate.is_in_doubt; });
     world.judge.Note(survivor, must_pass ? effect : Effect::kMaybe, [&](Fate& fate) {
       fate.causes.insert(cause == "table" ? "table of duplicate" : cause);
     });

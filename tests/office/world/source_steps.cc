@@ -253,7 +253,9 @@ void AnswerCase(World& world) {
     if (mark.entry != drawn.id || mark.edition != drawn.edition || one.record ||
         one.origin.starts_with("table.csv")) {
       if (one.reason == "conflict") world.kept_in_conflict.insert(mark.entry);
-      world.has_dismissed_survivor_case |= one.reason == "duplicate_ended";
+      if (one.reason == "duplicate_ended" && one.record)
+        world.dismissed_survivors.insert(
+            MarkIn({one.record->attributes.begin(), one.record->attributes.end()}).entry);
       world.Do(About(drawn, "dismiss " + one.reason), app::DecideCase{one.id, "dismiss"});
       continue;
     }
@@ -461,7 +463,6 @@ void ExportDuplicates(World& world) {
     Publish(world, {&world.entries[id]}, {"suspended"}, {.has_statuses = true});
     if (world.OneIn(2)) UndoExport(world);
     Publish(world, {&world.entries[id]}, {"valid"}, {.has_statuses = true});
-    world.CheckAll();
   }
 }
 

@@ -272,12 +272,16 @@ void World::PassToSurvivor(const Entry& entry, bool suspends, Effect effect) {
   });
   const auto has_case = [&](const Entry& survivor) {
     const auto cases = Must(sites[survivor.site].Ask(app::ListCases(), survivor.office)).cases;
-    return has_dismissed_survivor_case ||
-           std::ranges::count(cases, "duplicate_ended", &app::ShownCase::reason) > 0;
+    return dismissed_survivors.contains(survivor.id) ||
+           std::ranges::any_of(cases, [&](const app::ShownCase& one) {
+             return one.reason == "duplicate_ended" && one.record &&
+                    one.record->attestation_number == AttestationOf(survivor);
+           });
   };
   for (const auto& [duplicate, survivor] : survivors) {
     if (duplicate != entry.id) continue;
     const Entry& kept = entries[survivor];
+    to_judge_.insert(survivor);
     const bool must_follow = is_news && sure_duplicates.contains(duplicate) && kept.site == entry.site &&
                              IsLive(kept) && (kept.office == entry.office || (suspends && !has_case(kept)));
     if (must_follow && effect == Effect::kYes) Trace("    the survivor must follow: " + kept.Title());

@@ -127,10 +127,10 @@ class World {
   std::set<std::pair<int, int>> survivors;
   std::set<int>
       sure_duplicates;  // These have not come back since, and no erasure or restore has touched the pair.
-  bool has_dismissed_survivor_case = false;
-  std::set<int> kept_in_conflict;  // A clerk has chosen these entries' values over those of a source.
-  std::set<int> disowned;          // A clerk may have said that these entries are not the deceased's.
-  std::set<int> released;          // the entries of which the home state may be told
+  std::set<int> dismissed_survivors;  // A clerk has dismissed a case about these entries' duplicates.
+  std::set<int> kept_in_conflict;     // A clerk has chosen these entries' values over those of a source.
+  std::set<int> disowned;             // A clerk may have said that these entries are not the deceased's.
+  std::set<int> released;             // the entries of which the home state may be told
   std::string last_operation;
 
  private:
