@@ -40,7 +40,8 @@ constexpr int kClientConnectTimeoutMs = 5000;
 constexpr auto kClientReconnectTime = std::chrono::seconds(2);
 constexpr int kClientKeepaliveTimeMs = 10'000;
 constexpr int kClientKeepaliveTimeoutMs = 10'000;
-constexpr auto kClientRepeatPause = std::chrono::milliseconds(10);
+constexpr auto kClientRepeatPause = std::chrono::milliseconds(100);
+constexpr int kClientRepeats = 20;
 
 bool IsUnansweredPing(const grpc::Status& status) {
   return status.error_code() == grpc::StatusCode::UNAVAILABLE &&
@@ -349,7 +350,7 @@ class GrpcClient final : public Client, public NodeHistory {
     if (status.error_code() == grpc::StatusCode::UNAVAILABLE && was_connected && !IsConnected())
       status = attempt();
     // gRPC fails the calls of a silent connection before it drops that connection, so a quick repetition can meet it again.
-    while (IsUnansweredPing(status)) {
+    for (int left = kClientRepeats; left > 0 && IsUnansweredPing(status); --left) {
       std::this_thread::sleep_for(kClientRepeatPause);
       status = attempt();
     }
