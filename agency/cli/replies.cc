@@ -7,6 +7,7 @@
 
 #include "cli/office.h"
 #include "client/files.h"
+#include "office/rules/suspension.h"
 
 namespace symbolon::cli {
 namespace {
@@ -70,27 +71,9 @@ app::PreviewChange ChangePreview(const Console& console) {
   };
 }
 
-std::string CausesInWords(const std::vector<std::string>& names) {
-  static const std::map<std::string, std::string> kWords = {
-      {"unknown", "an unknown cause"},
-      {"restore", "a cause that the restored backup may lack"},
-      {"table", "its status in a table"},
-      {"opencrvs", "its status in OpenCRVS"},
-      {"no_ground", "a clerk's decision without a ground"},
-      {"error", "an error"},
-      {"duplicate", "a duplicate registration"},
-      {"lost", "a lost paper"},
-      {"court_order", "a court order"},
-      {"holder_request", "the holder's request"}};
-  std::string text;
-  for (const std::string& name : names)
-    text += (text.empty() ? "" : ", ") + (kWords.contains(name) ? kWords.at(name) : name);
-  return text;
-}
-
 void PrintCauseSources(const Console& console, const std::vector<app::CauseSource>& sources) {
   for (const auto& [cause, reference] : sources)
-    console.Line(fmt::format("  {}, {}", CausesInWords({cause}),
+    console.Line(fmt::format("  {}, {}", office::CausesInWords({cause}),
                              reference.empty() ? "without a reference" : "reference \"" + reference + "\""));
 }
 
@@ -110,11 +93,12 @@ void PrintChange(const Console& console, const app::ChangeReply& reply) {
   }
   if (reply.causes)
     console.Doubtful(fmt::format("{} is suspended for: {}", reply.status ? "it" : "the survivor",
-                                 CausesInWords(*reply.causes)));
+                                 office::CausesInWords(*reply.causes)));
   if (reply.sources) PrintCauseSources(console, *reply.sources);
   if (reply.stood_already)
     console.Doubtful(
-        "this cause stood already. If this is another case, repeat the command with its own --reference");
+        "it was already suspended for this cause. If this is another case, repeat the command with its own "
+        "--reference");
 }
 
 void PrintRecoveryTasks(const Console& console, const app::RecoveryTasks& tasks) {

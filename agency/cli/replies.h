@@ -16,8 +16,7 @@ void PrintProblems(const Console& console, const std::vector<office::RecordProbl
 // Returns a callback that previews a change: it prints the people concerned, the differences and the warnings.
 // `console` must outlive the callback.
 app::PreviewChange ChangePreview(const Console& console);
-// Describes causes of a suspension in words, such as "fraud, a court order". `names` are their names in JSON.
-std::string CausesInWords(const std::vector<std::string>& names);
+
 void PrintCauseSources(const Console& console, const std::vector<app::CauseSource>& sources);
 void PrintChange(const Console& console, const app::ChangeReply& reply);
 

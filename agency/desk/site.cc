@@ -28,7 +28,7 @@
 namespace symbolon::desk {
 namespace {
 
-// It also marks a folder as a site.
+// The service worker's file name. A folder with this file counts as a generated site.
 constexpr char kSiteWorker[] = "symbolon-worker.js";
 constexpr char kSiteAssets[] = "assets";
 constexpr char kSiteBundle[] = "trust.json";

@@ -117,7 +117,7 @@ class Replacement {
                 {"name", next->node->name}};
   }
 
-  // Of a run that was killed while it made the node. Nobody has seen these keys, so all begins anew.
+  // An earlier run may have been killed while it made the node. Nobody has seen its keys, so they can be deleted.
   void DropUnfinishedNode() const {
     const Json noted = ParseJson(files::ReadWholeFile(StateFile(), kMaxProfileBytes).value_or(""));
     if (!noted.is_object() || !noted.value("making", Json()).is_number_unsigned()) return;

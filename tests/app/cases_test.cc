@@ -40,6 +40,7 @@ TEST_F(Life, ANumberThatEndsInTheYearIsNobodyElses) {
   TableRequest table = Table({birth_.With({{"registration_number", "1"}}),
                               birth_.With({{"registration_number", "12024"}, {"family_name", "Unlike"}})});
   table.batch_size = 1;
+  EXPECT_TRUE(Do(CheckTable{table}).refusals.empty());
   EXPECT_EQ(Do(PublishTable{table}).attested, 2U);
 }
 

@@ -3,6 +3,7 @@
 #include "tests/app/life.h"
 
 #include "office/admission/vault_check.h"
+#include "office/publish/publisher.h"
 
 namespace symbolon::app::walk {
 namespace {
@@ -99,6 +100,23 @@ TEST_F(Life, AStaleSourceThatRunsForTheFirstTimeDoesNotHaveTheLastWord) {
     Export(stale, "valid", "status", "Archive");
   }
   EXPECT_EQ(Value(birth_, "birth_place"), "Tak");
+}
+
+TEST_F(Life, ThePreviewOfAnUndoNamesARevivedRecordAfterManyCorrections) {
+  std::vector<Paper> papers(office::kMaxShown + 1);
+  for (Paper& paper : papers) paper.values["birth_place"] = "Nan";
+  Do(PublishTable{Table(papers)});
+  for (Paper& paper : papers) paper.values["birth_place"] = "Tak";
+  const auto revived = Show(papers.back()).attestation_number;
+  const TableRequest wrong = Table(papers);
+  std::string rows = Contents(vault_->PathOf("status.csv"));
+  vault_->Write("status.csv", rows.replace(rows.rfind("\nvalid,"), 7, "\nrevoked,"));
+  const auto preview =
+      Do(UndoPublication{.publication = Do(PublishTable{wrong}).publication.value(), .check = true});
+  EXPECT_EQ(preview.records.size(), papers.size());
+  EXPECT_TRUE(std::ranges::any_of(preview.records, [&](const auto& one) {
+    return one.act == "restore" && one.attestation_number == revived;
+  }));
 }
 
 TEST_F(Life, ADuplicateIsACase) {

@@ -117,7 +117,11 @@ absl::StatusOr<Publication> PublishBirths(const SymbolonNetwork& network, const 
   done.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
   done.rows_per_second = static_cast<double>(births) / done.seconds;
   ASSIGN_OR_RETURN(const Bytes said, files::ReadWholeFile(log, 1 << 26));
-  if (status == 0 && said.find(fmt::format(" {} attested now,", attested)) != Bytes::npos) return done;
+  // The second form is that of the releases which the benchmark compares with.
+  for (const std::string& result :
+       {fmt::format(" Published {} record", attested), fmt::format(" {} attested now,", attested)}) {
+    if (status == 0 && said.find(result) != Bytes::npos) return done;
+  }
   return absl::InternalError("symbolon publish: " +
                              said.substr(said.size() - std::min<size_t>(said.size(), 500)));
 }

@@ -29,6 +29,6 @@ test('the guide works as it is written', async () => {
   }
   assert.deepEqual(await ended, [0, null]);
   rmSync(cwd, { recursive: true });
-  const isSaid = (line) => said.some((one) => line.split('…').every((part) => one.includes(part)));
+  const isSaid = (line) => said.some((one) => line.trim().split('…').every((part) => one.includes(part)));
   assert.deepEqual(blocks('text').split('\n').filter((line) => !isSaid(line)), []);
 });

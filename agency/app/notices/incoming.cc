@@ -69,7 +69,7 @@ absl::StatusOr<IncomingNotice> DescribeNotice(Context& context, const office::Sh
                         .waits = shown.waits,
                         .attributes = event == nullptr ? std::nullopt : std::optional(AttributesOf(*event)),
                         .passport = stored.passport,
-                        .person = event == nullptr ? "" : office::WhoseIs(*event),
+                        .person = event == nullptr ? "" : office::NamesAndDates(*event),
                         .matched = shown.is_matched,
                         .waits_at = std::move(waits_at)};
 }
@@ -142,7 +142,7 @@ absl::Status ListOutgoing(Context& context, office::Dispatch::State state, const
       one.record_type = view.record_type;
       one.restricted = view.restricted;
       one.attributes.emplace(view.attributes);
-      one.person = office::WhoseIs(view.record);
+      one.person = office::NamesAndDates(view.record);
     }
     reply.dispatches.push_back(std::move(one));
   }

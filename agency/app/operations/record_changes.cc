@@ -23,7 +23,8 @@ std::string WhatWillHappen(Act act, const office::ChangeOutcome& outcome) {
   const size_t count = outcome.attestations.size();
   const std::string certificates = count == 1 ? "The certificate of this record"
                                               : fmt::format("The certificates of these {} records", count);
-  const std::string causes = CausesText(outcome.causes), changed = CausesText(outcome.changed_causes);
+  const std::string causes = office::CausesInWords(CauseNames(outcome.causes)),
+                    changed = office::CausesInWords(CauseNames(outcome.changed_causes));
   const std::string stays = causes.empty() ? "" : " The record stays suspended for: " + causes + ".";
   switch (act) {
     case Act::kErase:

@@ -52,7 +52,8 @@ struct UndoPublication {
     bool ok = false;  // false if former values are missing, in which case nothing was changed
     bool checked_only = false;
     uint64_t publication = 0;
-    std::vector<Record> records{};  // the first hundred records for each value of `act`
+    // The first hundred records for each value of `act`. "restore" counts undone corrections and revocations separately.
+    std::vector<Record> records{};
     SYMBOLON_MORE_FIELDS(office::UndoOutcome, ok, checked_only, publication, records);
     ExitCode exit_code() const { return ok ? kOk : kBadInput; }
   };

@@ -8,6 +8,7 @@
 #include "app/notices/partners.h"
 #include "cli/commands/command.h"
 #include "cli/replies.h"
+#include "office/rules/suspension.h"
 
 namespace symbolon::cli {
 namespace {
@@ -25,7 +26,7 @@ void PrintUndone(const Console& console, const app::UndoDeath::Reply& reply) {
   if (!reply.causes) return;
   console.Doubtful(
       fmt::format("attestation {} stays suspended for: {}. To lift that: symbolon records reinstate",
-                  fmt::join(reply.still_suspended, ", "), CausesInWords(*reply.causes)));
+                  fmt::join(reply.still_suspended, ", "), office::CausesInWords(*reply.causes)));
 }
 
 auto PrintClosed(const char* how) {

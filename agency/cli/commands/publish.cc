@@ -103,7 +103,8 @@ void PrintResult(const Console& console, const app::TableReport& s) {
   }
   if (s.ended > 0) {
     console.Line(
-        fmt::format("  {} left out: revoked or erased before (--again attests them anew, unless OpenCRVS has "
+        fmt::format("  {} left out: revoked or erased before, or past the retention period (--again attests "
+                    "them anew, unless OpenCRVS has "
                     "revoked them). After a wrong table, use `symbolon records undo` instead",
                     Rows(s.ended, "row was", "rows were")));
   }
@@ -112,7 +113,9 @@ void PrintResult(const Console& console, const app::TableReport& s) {
   if (s.publication)
     console.Line(fmt::format("  if this table was wrong: symbolon records undo {}", *s.publication));
   const std::string corrected = s.corrected == 0 ? "" : fmt::format(" ({} corrected)", s.corrected);
-  console.Good(fmt::format("{} attested now{}, {} before", s.attested, corrected, s.unchanged));
+  const std::string unchanged =
+      s.unchanged == 0 ? "" : fmt::format(" {} already published.", Rows(s.unchanged, "was", "were"));
+  console.Good(fmt::format("Published {}{}.{}", Rows(s.attested, "record", "records"), corrected, unchanged));
   if (s.attested > 0)
     console.Line("  To print a certificate: symbolon records certificate NUMBER --out certificate.pdf");
   if (s.refused == 0) return;

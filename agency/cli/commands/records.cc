@@ -7,6 +7,7 @@
 #include "app/operations/retention.h"
 #include "cli/commands/command.h"
 #include "cli/replies.h"
+#include "office/rules/suspension.h"
 
 namespace symbolon::cli {
 namespace {
@@ -33,7 +34,7 @@ void PrintShownRecord(const Console& console, const app::ShowRecord::Reply& show
                                  : shown.standing;
   console.Line(fmt::format("{}, published {}; id {} in the vault", status, shown.published, shown.id));
   console.Line("kept until " + shown.keep_until.value_or("it is erased"));
-  if (shown.causes) console.Line("suspended for: " + CausesInWords(*shown.causes));
+  if (shown.causes) console.Line("suspended for: " + office::CausesInWords(*shown.causes));
   if (shown.sources) PrintCauseSources(console, *shown.sources);
   if (shown.causes && shown.may_change)
     console.Line(fmt::format("  To lift a cause, use `symbolon records reinstate` with --cause {}",

@@ -14,8 +14,9 @@ using ImportArguments = OperationCommand<app::ImportCredentials>;
 
 absl::StatusOr<ExitCode> RunImport(const Console& console, const ImportArguments& o) {
   ASSIGN_OR_RETURN(const office::Format0Imported done, Session(console, o.office).Call(o.request));
-  console.Good(fmt::format("{} attested now, {} before; {} suspended; {} left out as revoked", done.attested,
-                           done.before, done.suspended, done.revoked));
+  console.Good(
+      fmt::format("records published: {}; already published: {}; suspended: {}; left out as revoked: {}",
+                  done.attested, done.before, done.suspended, done.revoked));
   if (done.revoked_attested > 0)
     console.Line(fmt::format("  {} were attested as revoked", done.revoked_attested));
   if (done.revoked_unconfirmed > 0)

@@ -30,6 +30,7 @@ inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[
 // A held row is destroyed after this time. Importing the row again reopens its case.
 inline constexpr uint64_t kHeldRowLastsMs = uint64_t{30} * 86'400'000;
 // The most cases that one import of a table opens. Once they are decided, the next import opens further cases.
+// Cases about the record that a clerk has kept instead of a duplicate do not count.
 inline constexpr size_t kMostCasesOfTable = 1000;
 
 struct Case {

@@ -221,16 +221,9 @@ std::string NamesAndDates(const identity::Record& record) {
   return (names + (is_plain ? "" : latin_names) + dates).erase(0, 2);
 }
 
-std::string WhoseIs(const identity::Record& record) {
-  std::string out;
-  for (const Slot& slot : SlotsAboutThePerson(*record.type)) {
-    const bool tells = slot.type == ValueType::kName || slot.type == ValueType::kLatinName ||
-                       slot.type == ValueType::kDate || slot.type == ValueType::kBirthDate ||
-                       slot.number == record.type->key_slot;
-    const std::optional<Bytes>& value = record.values[slot.number];
-    if (tells && value) out += (out.empty() ? "" : ", ") + *value;
-  }
-  return out;
+std::string WhoseIs(const identity::Record& record, ByteView number) {
+  const std::string person = NamesAndDates(record);
+  return person + (person.empty() ? "" : ", ") + std::string(number);
 }
 
 }  // namespace symbolon::office

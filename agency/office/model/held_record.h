@@ -96,8 +96,8 @@ std::vector<Bytes> SearchWords(const identity::Record& record, ByteView number);
 // What somebody looks for, in the same form.
 std::vector<Bytes> SearchWords(std::string_view typed);
 
-// "JAIDEE, KAN, 2024-01-12, 910256700002": whose record it is. Personal data.
-std::string WhoseIs(const identity::Record& record);
+// "JAIDEE, KAN, 2024-01-12, 910-2567-00002": whose record it is. Personal data.
+std::string WhoseIs(const identity::Record& record, ByteView number);
 // Returns the person's names and dates for a message, such as "Santos, Maria Clara, 2026-02-03". The passport spelling
 // of the names is added only if they are not in plain Latin letters. The result is personal data.
 std::string NamesAndDates(const identity::Record& record);

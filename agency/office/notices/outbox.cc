@@ -44,7 +44,6 @@ bool MayBeTold(const Partner& partner, const std::optional<HeldRecord>& valid) {
   return valid && partner.AgreementCovers(valid->record) && !SuggestsRefugee(valid->record);
 }
 
-// Of a notice of the dispatch's version.
 std::string KindOfNotice(const Dispatch& dispatch) {
   if (dispatch.left != kNoRecord && dispatch.left != dispatch.record) return kNoticeCorrected;
   return dispatch.left == kNoRecord || dispatch.kind == kNoticeWithdrawn ? kNoticeNew : dispatch.kind;

@@ -31,7 +31,7 @@ HeldRecord RowOfCase(const Case& one) {
 
 Intent IntentOfCase(const Case& one, const Comparison& found, const HeldRecord& next) {
   TableIntent table;
-  if (found.before) table.AddCorrection(*found.newest, found.before->record, next.record);
+  if (found.before) table.AddCorrection(*found.newest, *found.before, next.record);
   if (!found.before) table.AddNew(next.record, next.AsRegistered());
   Intent intent = table.Finish({}, 0, one.keep_years);
   if (one.reason != kConflict || one.evidence.find("; ") != std::string::npos)

@@ -22,11 +22,11 @@
 #include "office/executor/lookup_tags.h"
 #include "office/model/by_hand.h"
 #include "office/publish/column_questions.h"
+#include "office/publish/concurrent_changes.h"
 #include "office/publish/credential_folder.h"
 #include "office/publish/ended_rows.h"
 #include "office/publish/file_source.h"
 #include "office/publish/judge_row.h"
-#include "office/publish/meanwhile.h"
 #include "office/publish/retention_warnings.h"
 #include "office/publish/revoked_rows.h"
 #include "office/publish/row_comparer.h"
@@ -165,7 +165,7 @@ class Publisher {
     if (row.status == RowStatus::kSuspended && decision.attests() && !found.before)
       ++new_not_valid_[Act::kSuspend];
     if (!decision.attests()) return "";
-    if (intent_ && found.before) intent_->AddCorrection(*found.newest, found.before->record, *row.record);
+    if (intent_ && found.before) intent_->AddCorrection(*found.newest, *found.before, *row.record);
     if (intent_ && !found.before) intent_->AddNew(*row.record, row.written.empty() ? row.key : row.written);
     return "";
   }
@@ -455,7 +455,7 @@ class Publisher {
   RowStatuses statuses_;
   RevokedRows revoked_rows_;
   TableRun run_;
-  Meanwhile meanwhile_;
+  ConcurrentChanges meanwhile_;
   TableNotes notes_;
   std::map<uint64_t, RecordFacts> facts_;  // by line, where they matter for the new version
   Intent overrides_;                       // only its lines

@@ -138,7 +138,8 @@ void RowStatuses::Add(Act act, const ImportedRow& row, const Comparison& found, 
   ++summary.status_counts[act];
   if (summary.status_changes.size() == kMaxShown) return;
   summary.status_changes.push_back({row.line, changes_[act].ids.back(), act, {row.key, *row.record}});
-  shown_.push_back(fmt::format("{}: {}", ActName(act), WhoseIs(*row.record)));
+  shown_.push_back(
+      fmt::format("{}: {}", ActName(act), WhoseIs(*row.record, row.written.empty() ? row.key : row.written)));
 }
 
 std::string RowStatuses::Question() const {
@@ -187,7 +188,8 @@ void RowStatuses::WarnOfOtherCauses(PublishSummary& summary) const {
   summary.warnings.push_back(
       {"", "other_cause",
        fmt::format("The table no longer suspends some records ({}), but they stay suspended for: {}.",
-                   LinesText(with_other_causes_.at(Act::kReinstate).lines), CausesText(remaining_))});
+                   LinesText(with_other_causes_.at(Act::kReinstate).lines),
+                   CausesInWords(CauseNames(remaining_)))});
 }
 
 std::vector<RecordId> RowStatuses::IdsFor(Act act) const {
@@ -221,19 +223,19 @@ absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, StatusDecisions& s
 }
 
 // Two rows may be one record. Then the one that is not valid counts. And others may have a reason of their own by now.
-absl::Status RowStatuses::CarryOut(Act act, const ApplyStep& step, Meanwhile& meanwhile) {
+absl::Status RowStatuses::CarryOut(Act act, const ApplyStep& step, ConcurrentChanges& concurrent) {
   const std::vector<RecordId> all = IdsFor(act);
   for (size_t next = 0; next < all.size(); next += ledger::kMaxStatusChanges) {
     StatusDecisions statuses;
     for (const RecordId id :
          std::span(all).subspan(next, std::min<size_t>(all.size() - next, ledger::kMaxStatusChanges))) {
       ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(id));
-      const bool has_changed = meanwhile.HasChanged(id) || meanwhile.HasChanged(newest);
+      const bool has_changed = concurrent.HasChanged(id) || concurrent.HasChanged(newest);
       if (act == Act::kReinstate && (has_changed || not_valid_.contains(id))) continue;
       RETURN_IF_ERROR(AddToPlan(act, newest, statuses));
     }
     RETURN_IF_ERROR(step(ChangePlan{std::move(statuses)}).status());
-    RETURN_IF_ERROR(meanwhile.LetOthersWork());
+    RETURN_IF_ERROR(concurrent.LetOthersWork());
   }
   return absl::OkStatus();
 }

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "office/executor/executor.h"
-#include "office/publish/meanwhile.h"
+#include "office/publish/concurrent_changes.h"
 #include "office/publish/publisher.h"
 #include "office/publish/table_source.h"
 
@@ -40,7 +40,7 @@ class RowStatuses {
   void AddTo(Intent& intent) const;
   // Applies the collected changes of the kind `act`. Call it to revoke and suspend before the table's rows are
   // attested, and to reinstate afterwards, so that no outdated version is valid in between.
-  absl::Status CarryOut(Act act, const ApplyStep& step, Meanwhile& meanwhile);
+  absl::Status CarryOut(Act act, const ApplyStep& step, ConcurrentChanges& concurrent);
   // Warns of records that stay suspended although their rows are valid.
   void WarnOfOtherCauses(PublishSummary& summary) const;
   // Returns the table's source, which is the system that has exported the table.

@@ -33,14 +33,15 @@ void TableIntent::AddNew(const identity::Record& record, ByteView number) {
                                      : slot.type == identity::ValueType::kBytes ? ToHex(*value)
                                                                                 : *value;
   }
-  shown_.push_back("+ " + WhoseIs(record));
+  shown_.push_back("+ " + WhoseIs(record, number));
   shown_.push_back(std::string(kValuesLine) + values.dump(-1, ' ', false, Json::error_handler_t::replace));
 }
 
-void TableIntent::AddCorrection(RecordId id, const identity::Record& before, const identity::Record& after) {
+void TableIntent::AddCorrection(RecordId id, const HeldRecord& before, const identity::Record& after) {
   Cover(after);
   corrected_.push_back(id);
-  if (corrected_.size() <= kMaxShown) shown_.push_back(WhoseIs(before) + ChangedValuesText(before, after));
+  if (corrected_.size() <= kMaxShown)
+    shown_.push_back(WhoseIs(before.record, before.AsRegistered()) + ChangedValuesText(before.record, after));
 }
 
 Intent TableIntent::Finish(const Digest& file, uint64_t exported, uint64_t keep_years) const {

@@ -8,6 +8,7 @@
 #include "base/bytes.h"
 #include "identity/record.h"
 #include "office/model/given_record.h"
+#include "office/model/held_record.h"
 #include "office/vault/staff/approvals.h"
 
 namespace symbolon::office {
@@ -18,7 +19,7 @@ class TableIntent {
  public:
   // `number` is the register number as it was written.
   void AddNew(const identity::Record& record, ByteView number);
-  void AddCorrection(RecordId id, const identity::Record& before, const identity::Record& after);
+  void AddCorrection(RecordId id, const HeldRecord& before, const identity::Record& after);
   // Returns the intent. `file` is the table's digest, and `exported` the number of credentials to be written.
   Intent Finish(const Digest& file, uint64_t exported, uint64_t keep_years) const;
 

@@ -41,12 +41,14 @@ void AddToPreview(const StoredVersion& stored, const UndoDecision& decision, Und
   const auto add = [&](uint64_t& count, std::string_view word, std::optional<Act> act,
                        const std::string& changes = "") {
     is_listed = true;
-    if (act) ++preview.intent.counts[*act];
-    if (++count > kMaxShown) return;
+    ++count;
+    // Each act has its own limit, so that many undone corrections cannot hide a record that comes back.
+    const uint64_t of_act = act ? ++preview.intent.counts[*act] : count;
+    if (std::min(count, of_act) > kMaxShown) return;
     preview.examples.push_back({stored.version.id, word});
     preview.intent.shown.push_back(
         fmt::format("{}: {}{}", word,
-                    stored.held ? WhoseIs(stored.held->record)
+                    stored.held ? WhoseIs(stored.held->record, stored.held->AsRegistered())
                                 : "the expired record with attestation " + AttestationText(stored.version),
                     changes));
   };

@@ -97,7 +97,7 @@ absl::Status PlanValidStatus(const StoredVersion& one, std::string_view ground, 
   return NotAllowed("other_cause",
                     fmt::format("nothing was changed: attestation {} would stay suspended for: {}. Lift "
                                 "single causes with `symbolon records reinstate`",
-                                AttestationText(one.version), CausesText(remaining)));
+                                AttestationText(one.version), CausesInWords(CauseNames(remaining))));
 }
 
 HeldRecord NextVersion(const StoredVersion& one) {

@@ -4,6 +4,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <map>
+
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 
@@ -43,8 +45,8 @@ absl::StatusOr<CauseKinds> KindsMeantBy(Cause::Kind ground, const CauseKinds& pr
     return WithReason(
         absl::FailedPreconditionError(fmt::format(
             "nothing was changed: attestation {} is suspended for several causes: {}. Which one has ended? "
-            "Name it with `symbolon records reinstate --cause`",
-            AttestationText(one.version), CausesText(one.causes))),
+            "Name it with `symbolon records reinstate --cause`, as one of: {}",
+            AttestationText(one.version), CausesInWords(CauseNames(one.causes)), CausesText(one.causes))),
         "several_causes");
   }
   // That a paper was found says nothing about a death, a fraud or a court order.
@@ -89,6 +91,24 @@ absl::Status KeepOneSource(const StoredVersion& one, Cause::Kind kind, Causes& l
 }
 
 }  // namespace
+
+std::string CausesInWords(const std::vector<std::string>& names) {
+  static const std::map<std::string, std::string> kWords = {
+      {"unknown", "an unknown cause"},
+      {"restore", "a cause that the restored backup may lack"},
+      {"table", "its status in a table"},
+      {"opencrvs", "its status in OpenCRVS"},
+      {"no_ground", "a clerk's decision without a ground"},
+      {"error", "an error"},
+      {"duplicate", "a duplicate registration"},
+      {"lost", "a lost paper"},
+      {"court_order", "a court order"},
+      {"holder_request", "the holder's request"}};
+  std::string text;
+  for (const std::string& name : names)
+    text += (text.empty() ? "" : ", ") + (kWords.contains(name) ? kWords.at(name) : name);
+  return text;
+}
 
 std::string CausesText(const Causes& causes) {
   return fmt::to_string(fmt::join(CauseNames(causes), ", "));

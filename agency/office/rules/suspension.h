@@ -13,6 +13,8 @@ namespace symbolon::office {
 
 // Returns a text such as "lost, death".
 std::string CausesText(const Causes& causes);
+// Describes causes of a suspension for a person, such as "fraud, a court order". `names` are their names in JSON.
+std::string CausesInWords(const std::vector<std::string>& names);
 
 // Fails unless the version is on the ledger and not revoked. A version whose retention period is over may be suspended.
 absl::Status CheckMaySuspend(const StoredVersion& one);

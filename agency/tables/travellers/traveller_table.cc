@@ -64,7 +64,7 @@ size_t StartOfNumber(const std::string& text) {
   return is_series ? before : start;
 }
 
-// Of "No. X1234567". A series has capital letters only.
+// Recognises a label such as the "No." in "No. X1234567". A document's series has capital letters only.
 bool IsLabelOfNumber(const std::string& before, const std::string& number) {
   constexpr std::string_view kLabels[] = {"NO", "NR", "NRO", "N", "NUM", "NUMBER", "NUMERO", "SO"};
   const bool may_be_series = absl::ascii_isdigit(number[0]) &&

@@ -14,11 +14,11 @@
 namespace symbolon::office {
 
 // Remembers which versions other programs change while a table is being published. Not thread-safe.
-class Meanwhile {
+class ConcurrentChanges {
  public:
   // If `watches` is false, nothing is tracked. Pass false for a table that only adds rows, because it cannot overwrite
   // another program's changes.
-  Meanwhile(Registrar& registrar, Vault& vault, bool watches)
+  ConcurrentChanges(Registrar& registrar, Vault& vault, bool watches)
       : registrar_(registrar), vault_(vault), watches_(watches) {}
 
   // Releases the signing lock while `work` runs, and records which versions other programs have changed in that time.

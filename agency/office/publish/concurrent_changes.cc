@@ -1,4 +1,4 @@
-#include "office/publish/meanwhile.h"
+#include "office/publish/concurrent_changes.h"
 
 #include <algorithm>
 #include <iterator>
@@ -9,7 +9,7 @@
 namespace symbolon::office {
 
 // The log has every change.
-absl::Status Meanwhile::LetOthersWork(const std::function<absl::Status()>& work) {
+absl::Status ConcurrentChanges::LetOthersWork(const std::function<absl::Status()>& work) {
   constexpr uint64_t kLinesAtOnce = 1000;
   if (!watches_) return registrar_.WithoutKey(work);
   ASSIGN_OR_RETURN(const LogHead before, vault_.log().Head());
@@ -35,7 +35,7 @@ absl::Status Meanwhile::LetOthersWork(const std::function<absl::Status()>& work)
   return absl::OkStatus();
 }
 
-bool Meanwhile::HasChanged(RecordId id) const {
+bool ConcurrentChanges::HasChanged(RecordId id) const {
   const auto after = changed_.upper_bound(id);
   return after != changed_.begin() && std::prev(after)->second >= id;
 }
