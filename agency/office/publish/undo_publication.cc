@@ -36,6 +36,24 @@ absl::StatusOr<bool> HasNewerRecord(Vault& vault, const StoredVersion& stored) {
   });
 }
 
+// A survivor that cannot follow its duplicate gets a case, as it does when a table says the same.
+absl::Status UpdateCaseOfSurvivor(Vault& vault, const StoredVersion& duplicate, bool suspends,
+                                  const std::string& source) {
+  ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault, duplicate.version.id));
+  if (!survivor) return absl::OkStatus();
+  const Case one{
+      .reason = kCaseDuplicateEnded, .record = *survivor, .evidence = "suspended", .source = source};
+  if (!suspends) return Cases(vault).Withdraw(one);
+  StatusDecisions unused;
+  ASSIGN_OR_RETURN(
+      const bool follows,
+      PassToSurvivor(vault, Act::kSuspend, {duplicate.version.id, {Cause::OfTable(source)}}, unused));
+  ASSIGN_OR_RETURN(const HeldRecord kept, vault.records().Record(*survivor));
+  if (follows || (duplicate.held && AreDifferentDocuments(duplicate.held->record, kept.record)))
+    return absl::OkStatus();
+  return Cases(vault).Open(one);
+}
+
 void AddToPreview(const StoredVersion& stored, const UndoDecision& decision, UndoPreview& preview) {
   bool is_listed = false;
   const auto add = [&](uint64_t& count, std::string_view word, std::optional<Act> act,
@@ -212,6 +230,8 @@ absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& s
     if (!one) continue;
     auto& [stored, decision] = *one;
     is_complete_ &= !decision.lacks_values;
+    if (decision.table_cause && stored.version.standing != Standing::kValid)
+      RETURN_IF_ERROR(UpdateCaseOfSurvivor(vault_, stored, *decision.table_cause, publication_.source_name));
     RETURN_IF_ERROR(PassOn(*one, decision.table_cause == true ? plan.statuses : last));
     if (decision.revokes) plan.statuses.to_revoke.push_back(stored.version.id);
     if (decision.table_cause == true)
