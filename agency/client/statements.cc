@@ -237,8 +237,8 @@ absl::StatusOr<std::vector<ledger::SignedStatement>> StatementSource::Get(
                       node));
     }
     if (statements.ok() && (is_all || std::ranges::none_of(*statements, HasOldSignature))) return statements;
-    if (is_all &&
-        (!absl::IsUnavailable(statements.status()) || std::chrono::steady_clock::now() > deadline)) {
+    // A record is acknowledged as soon as one node has applied it, so even "not found" may only be a moment old.
+    if (is_all && std::chrono::steady_clock::now() > deadline) {
       trust_.reset();
       return statements;
     }

@@ -43,6 +43,7 @@ std::optional<int> Border::Collect(Site& site, uint64_t attestation, const std::
   if (ReasonOf(exported.status()) == "only_as_seal") return CollectVisa(site, attestation);
   if (!exported.ok()) return std::nullopt;
   const identity::Credential credential = Must(identity::ReadCredential(*exported->text));
+  Demand(!credential.statement.signatures.empty(), "a paper needs a network, although all voters answer");
   const app::Attributes attributes = app::AttributesOf(credential.record);
   Paper paper{attestation, {attributes.begin(), attributes.end()}};
   const Entry& entry = entries.at(MarkIn(paper.values).entry);

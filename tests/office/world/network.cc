@@ -22,6 +22,7 @@ struct Federation::Shared {
     node::UntaggedBatches untagged;
     ledger::MemoryTree journal{};
     std::map<uint64_t, Bytes> lists{};
+    bool has_lagged = false;
   };
 
   // Indexes the entry that was appended last.
@@ -172,6 +173,10 @@ class ProvingNode final : public office::simulation::Node {
 
   absl::StatusOr<std::vector<Bytes>> SignStatements(const std::vector<uint64_t>& numbers) override {
     const std::lock_guard lock(shared_.signing);
+    // Once in a longer history, both voters are a moment behind the node that has acknowledged a record.
+    constexpr uint64_t kLateAttestation = 10;
+    if (numbers == std::vector{kLateAttestation} && !std::exchange(own_.has_lagged, true))
+      return std::vector{Bytes()};
     std::vector<Bytes> all;
     for (const uint64_t number : numbers) {
       const uint64_t index = Must(book_.attestations().BatchOf(number))->entry_index;
