@@ -39,6 +39,8 @@ struct ImportedRow {
   RowReading reading{};
 
   bool ok() const { return refusals.empty(); }
+  // Returns the record's number as the register writes it.
+  const Bytes& AsRegistered() const { return written.empty() ? key : written; }
   // Returns the record, complete or not. It is null if the row could not be split into cells.
   const identity::Record* AsRead() const { return record ? &*record : incomplete.get(); }
   bool IsLeftOut() const { return status >= RowStatus::kLeaveOut; }

@@ -30,7 +30,7 @@ class Entrances : public Life {
   }
 
   std::string ByService(const Paper& paper) {
-    const auto reply = Do(PublishRecords{{{"birth", paper.values}}, 100}).outcomes.at(0);
+    const auto reply = Do(PublishRecords{{{paper.type, paper.values}}, 100}).outcomes.at(0);
     return ReasonsIn(reply.refusals, reply.warnings);
   }
 
@@ -87,10 +87,12 @@ class Entrances : public Life {
 
   // `next` makes the situation anew, and returns the record that arrives in it.
   void ExpectEverywhere(const std::string& expected, const std::function<Paper()>& next) {
-    const std::vector<std::string> said = {
-        ByForm(next(), true),          ByForm(next(), false),    ByTable<CheckTable>(next()),
-        ByTable<PublishTable>(next()), ByFolder(next()),         ByService(next()),
-        ByOpenCrvs(next(), true),      ByOpenCrvs(next(), false)};
+    const Paper first = next();
+    std::vector<std::string> said = {
+        ByForm(first, true),           ByForm(next(), false), ByTable<CheckTable>(next()),
+        ByTable<PublishTable>(next()), ByFolder(next()),      ByService(next())};
+    // OpenCRVS issues no passports.
+    if (first.type == "birth") said.insert(said.end(), {ByOpenCrvs(next(), true), ByOpenCrvs(next(), false)});
     EXPECT_EQ(said, std::vector<std::string>(said.size(), expected));
   }
 
@@ -110,6 +112,40 @@ TEST_F(Entrances, AllGiveTheSameDecisionsAndWarnings) {
   ExpectEverywhere("warned: person_was_revoked", [&] {
     return AgainAfter<RevokeRecords>("fraud").With({{"birth_date", "2024-02-08"}});
   });
+}
+
+TEST_F(Entrances, AllHoldAPassportAfterADeathOrAFraud) {
+  SharedVault own;  // A table would warn of the short retention that another test has set.
+  vault_ = &own;
+  ExpectEverywhere("", [&] { return Add({}).Passport(); });
+  ExpectEverywhere("refused: needs_decision", [&] {
+    const Paper birth = Add({});
+    Confirm(NoticeOf(Add(birth.Death())), birth);
+    return birth.Passport("2024-08-25");
+  });
+  ExpectEverywhere("refused: needs_decision", [&] {
+    const Paper birth = Add({});
+    Do(RevokeRecords{The(birth)}, "fraud");
+    return birth.Passport().With({{"birth_registration_number", birth.number()}});
+  });
+  vault_ = &Shared();
+}
+
+TEST_F(Entrances, APassportFromAfterADeathReturnsSuspendedByTableAndByHand) {
+  for (const bool by_table : {false, true}) {
+    const Paper birth = Add({}), passport = Add(birth.Passport("2024-08-25"));
+    Do(RevokeRecords{The(passport)}, "error");
+    Confirm(NoticeOf(Add(birth.Death())), birth);
+    if (by_table) {
+      TableRequest table = Table({passport});
+      table.again = true;
+      table.decide = "valid";
+      Do(PublishTable{table});
+    } else {
+      Do(ReissueRecord{The(passport), "valid"});
+    }
+    EXPECT_EQ(Status(passport), "suspended") << by_table;
+  }
 }
 
 }  // namespace

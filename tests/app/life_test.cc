@@ -303,6 +303,15 @@ TEST_F(Life, ALostPassportIsSuspendedAndNotIssuedAgain) {
 TEST_F(Life, ARestoreExposesNoRestrictedBirth) {
   SharedVault own;
   vault_ = &own;
+  own.Shell(
+      "cd net/THA-DOPA/registrar; symbolon member lookup-keys --steward ../steward/steward.toml --budget "
+      "THA-DOPA:birth:no_place:registration:99");
+  const auto is_found = [&](const Paper& paper) {
+    LookUpPerson question{{{kAgency}, "birth", {"no_place"}, "registration"}};
+    for (const char* const name : {"family_name", "given_name", "birth_date", "sex"})
+      question.words.push_back(fmt::format("{}={}", name, paper.values.at(name)));
+    return Do(question).json()["found"] == "one";
+  };
   Add({});
   const std::string backup = own.Do(BackUpVault{own.PathOf("backup"), Passphrase}).backup;
   AddRecord form = Form(birth_);
@@ -313,8 +322,12 @@ TEST_F(Life, ARestoreExposesNoRestrictedBirth) {
   own.Do(PlaceBackup{backup, Passphrase});
   own.Do(FinishRestore{});
   own.Do(ListTasks{{.yes = true, .revoke_lost = true}});
-  Export(birth_);
+  const Paper ordinary;
+  Do(PublishTable{Table({birth_, ordinary})});
+  own.Do(TagRecords());
   EXPECT_TRUE(Show(birth_).restricted);
+  EXPECT_FALSE(is_found(birth_));
+  EXPECT_TRUE(is_found(ordinary));
   vault_ = &Shared();
 }
 

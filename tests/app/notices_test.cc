@@ -1,4 +1,5 @@
 // The cases of the operations on deaths, notices and partners.
+#include "base/error_reason.h"
 #include "tests/app/at_desk.h"
 #include "tests/app/walk.h"
 
@@ -167,6 +168,31 @@ WALK(WithdrawNotice, kDecideDeaths, Reach::kOwner, kUsesUp) {
   step.Once([&] { return step.vault.Do(ReleaseNotice{DeathForPartner(step), true}).id; });
   if (step.Call({DeathForPartner(step)}))
     step.Expect({{"id", step.record().id}, {"withdrawal", "not_needed"}});
+}
+
+TEST(Notices, NoneIsReleasedThatGivesARefugeesMarriedName) {
+  SharedVault& vault = SharedVault::Common();
+  const std::string& partner = PartnerOffice::Get().name();
+  const Entry fled = vault.Publish({.nationality = "XXB"}), child{.type = "death", .nationality = "VNM"};
+  const office::GivenAttributes marriage = {{"registration_number", NewNumber()},
+                                            {"registration_date", "2024-08-20"},
+                                            {"marriage_date", "2024-08-20"},
+                                            {"party_1_family_name", fled.family},
+                                            {"party_1_given_name", fled.given},
+                                            {"party_1_family_name_after", child.family},
+                                            {"party_1_sex", "F"},
+                                            {"party_2_family_name", child.family},
+                                            {"party_2_given_name", "Tom"},
+                                            {"party_2_sex", "M"}};
+  office::GivenAttributes birth = child.Twin().Values();
+  birth.insert({{"mother_family_name", child.family}, {"mother_given_name", fled.given}});
+  vault.Do(PublishRecords{{{"marriage", marriage}}, 100});
+  vault.Do(PublishRecords{{{"birth", birth}}, 100});
+  vault.Publish(child);
+  const auto released =
+      vault.command().Call(Principal::SystemUser(Channel::kTerminal),
+                           ReleaseNotice{{{.words = {child.number}}, partner}, /*nobody_has_fled=*/true});
+  EXPECT_EQ(ReasonOf(released.status()), "protected_person") << released.status();
 }
 
 TEST(Review, FinishesDecisionsAboutADeath) {

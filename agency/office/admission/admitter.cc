@@ -80,7 +80,7 @@ absl::StatusOr<RecordFacts> Admitter::Gather(const identity::Record& record, Byt
   }
   ASSIGN_OR_RETURN(facts.revoked, RevocationByOtherSource(found));
   facts.may_be_erased = found.known == Known::kNew && MayBeErasedUnseen(vault_, record, number);
-  if (found.returning && !facts.death) {
+  if (found.returning) {
     ASSIGN_OR_RETURN(StoredVersion returning, ReadToMakeValid(vault_, found.returning->version.id));
     facts.causes = std::move(returning.deaths);
   }

@@ -64,4 +64,14 @@ absl::StatusOr<bool> PassToSurvivor(Vault& vault, Act act, const CauseChange& ch
   return has_added;
 }
 
+absl::StatusOr<std::optional<Case>> CaseForSurvivor(Vault& vault, RecordId duplicate,
+                                                    const identity::Record* values,
+                                                    const std::string& source) {
+  ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault, duplicate));
+  if (!survivor) return std::nullopt;
+  ASSIGN_OR_RETURN(const HeldRecord kept, vault.records().Record(*survivor));
+  if (values != nullptr && AreDifferentDocuments(*values, kept.record)) return std::nullopt;
+  return Case{.reason = kCaseDuplicateEnded, .record = *survivor, .evidence = "suspended", .source = source};
+}
+
 }  // namespace symbolon::office

@@ -52,9 +52,8 @@ std::string WhyNotPublished(const std::vector<Refusal>& refusals, const identity
 
 GivenRecord AsGiven(const ImportedRow& row) {
   const identity::RecordType& type = *row.record->type;
-  GivenRecord given{
-      std::string(type.name),
-      {{std::string(type.slots[type.key_slot].name), row.written.empty() ? row.key : row.written}}};
+  GivenRecord given{std::string(type.name),
+                    {{std::string(type.slots[type.key_slot].name), row.AsRegistered()}}};
   for (const identity::Slot& slot : type.slots) {
     Bytes value = row.record->values[slot.number].value_or("");
     if (slot.type == identity::ValueType::kLatinName) std::ranges::replace(value, '<', ' ');

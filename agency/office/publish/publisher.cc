@@ -166,7 +166,7 @@ class Publisher {
       ++new_not_valid_[Act::kSuspend];
     if (!decision.attests()) return "";
     if (intent_ && found.before) intent_->AddCorrection(*found.newest, *found.before, *row.record);
-    if (intent_ && !found.before) intent_->AddNew(*row.record, row.written.empty() ? row.key : row.written);
+    if (intent_ && !found.before) intent_->AddNew(*row.record, row.AsRegistered());
     return "";
   }
 

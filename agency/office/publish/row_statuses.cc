@@ -138,8 +138,7 @@ void RowStatuses::Add(Act act, const ImportedRow& row, const Comparison& found, 
   ++summary.status_counts[act];
   if (summary.status_changes.size() == kMaxShown) return;
   summary.status_changes.push_back({row.line, changes_[act].ids.back(), act, {row.key, *row.record}});
-  shown_.push_back(
-      fmt::format("{}: {}", ActName(act), WhoseIs(*row.record, row.written.empty() ? row.key : row.written)));
+  shown_.push_back(fmt::format("{}: {}", ActName(act), WhoseIs(*row.record, row.AsRegistered())));
 }
 
 std::string RowStatuses::Question() const {

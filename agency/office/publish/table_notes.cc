@@ -6,11 +6,11 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "office/admission/inheritance.h"
 #include "office/executor/executor.h"
 #include "office/rules/hold.h"
 #include "office/rules/suspension.h"
 #include "office/vault/records/causes.h"
-#include "office/vault/records/survivors.h"
 #include "office/vault/staff/cases.h"
 #include "office/vault/staff/offices.h"
 
@@ -22,16 +22,12 @@ absl::Status TableNotes::AddForSurvivor(const ImportedRow& row, const Comparison
   const auto ended = found.known == Known::kEnded || found.is_erased ? found.newest : found.ended_with_number;
   if (!ended || (!revokes && row.status != RowStatus::kSuspended && row.status != RowStatus::kValid))
     return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault_, *ended));
-  if (!survivor) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const HeldRecord kept, vault_.records().Record(*survivor));
-  if (AreDifferentDocuments(*row.record, kept.record)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(std::optional<Case> one,
+                   CaseForSurvivor(vault_, *ended, &*row.record, vault_.log().author().source));
+  if (!one) return absl::OkStatus();
+  if (revokes) one->evidence = "revoked";
   std::vector<Case>& to_open = found.ended_with_number ? for_others_ : for_survivors_;
-  (row.status == RowStatus::kValid ? withdrawn_ : to_open)
-      .push_back({.reason = kCaseDuplicateEnded,
-                  .record = *survivor,
-                  .evidence = revokes ? "revoked" : "suspended",
-                  .source = vault_.log().author().source});
+  (row.status == RowStatus::kValid ? withdrawn_ : to_open).push_back(*std::move(one));
   return absl::OkStatus();
 }
 

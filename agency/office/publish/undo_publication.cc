@@ -37,21 +37,15 @@ absl::StatusOr<bool> HasNewerRecord(Vault& vault, const StoredVersion& stored) {
 }
 
 // A survivor that cannot follow its duplicate gets a case, as it does when a table says the same.
-absl::Status UpdateCaseOfSurvivor(Vault& vault, const StoredVersion& duplicate, bool suspends,
+absl::Status UpdateCaseOfSurvivor(Vault& vault, const StoredVersion& duplicate, bool suspends, bool follows,
                                   const std::string& source) {
-  ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault, duplicate.version.id));
-  if (!survivor) return absl::OkStatus();
-  const Case one{
-      .reason = kCaseDuplicateEnded, .record = *survivor, .evidence = "suspended", .source = source};
-  if (!suspends) return Cases(vault).Withdraw(one);
-  StatusDecisions unused;
-  ASSIGN_OR_RETURN(
-      const bool follows,
-      PassToSurvivor(vault, Act::kSuspend, {duplicate.version.id, {Cause::OfTable(source)}}, unused));
-  ASSIGN_OR_RETURN(const HeldRecord kept, vault.records().Record(*survivor));
-  if (follows || (duplicate.held && AreDifferentDocuments(duplicate.held->record, kept.record)))
-    return absl::OkStatus();
-  return Cases(vault).Open(one);
+  ASSIGN_OR_RETURN(std::optional<Case> one,
+                   CaseForSurvivor(vault, duplicate.version.id,
+                                   duplicate.held ? &duplicate.held->record : nullptr, source));
+  if (!one) return absl::OkStatus();
+  if (!suspends) return Cases(vault).Withdraw(*one);
+  if (follows) one->state = Case::kAccepted;
+  return Cases(vault).Open(*one);
 }
 
 void AddToPreview(const StoredVersion& stored, const UndoDecision& decision, UndoPreview& preview) {
@@ -163,11 +157,10 @@ absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, Admitte
   return Case{std::move(stored), std::move(decision)};
 }
 
-absl::Status Undoing::PassOn(const Case& one, StatusDecisions& statuses) {
-  if (!one.decision.table_cause) return absl::OkStatus();
+absl::StatusOr<bool> Undoing::PassOn(const Case& one, StatusDecisions& statuses) {
+  if (!one.decision.table_cause) return false;
   return PassToSurvivor(vault_, *one.decision.table_cause ? Act::kSuspend : Act::kReinstate,
-                        {one.stored.version.id, {Cause::OfTable(publication_.source_name)}}, statuses)
-      .status();
+                        {one.stored.version.id, {Cause::OfTable(publication_.source_name)}}, statuses);
 }
 
 absl::Status Undoing::ReadEarlier(const PublishOptions& table) {
@@ -205,7 +198,7 @@ absl::StatusOr<UndoPreview> Undoing::Preview() {
     if (!one) continue;
     AddToPreview(one->stored, one->decision, preview);
     if (one->decision.revokes) revoked.push_back(one->stored.version.id);
-    RETURN_IF_ERROR(PassOn(*one, of_survivors));
+    RETURN_IF_ERROR(PassOn(*one, of_survivors).status());
     if (one->stored.held || IsExpired(one->stored.version)) records.push_back(one->stored.version.id);
   }
   RETURN_IF_ERROR(AddSurvivorsToPreview(vault_, of_survivors, preview));
@@ -230,9 +223,11 @@ absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& s
     if (!one) continue;
     auto& [stored, decision] = *one;
     is_complete_ &= !decision.lacks_values;
+    ASSIGN_OR_RETURN(const bool survivor_follows,
+                     PassOn(*one, decision.table_cause == true ? plan.statuses : last));
     if (decision.table_cause && stored.version.standing != Standing::kValid)
-      RETURN_IF_ERROR(UpdateCaseOfSurvivor(vault_, stored, *decision.table_cause, publication_.source_name));
-    RETURN_IF_ERROR(PassOn(*one, decision.table_cause == true ? plan.statuses : last));
+      RETURN_IF_ERROR(UpdateCaseOfSurvivor(vault_, stored, *decision.table_cause, survivor_follows,
+                                           publication_.source_name));
     if (decision.revokes) plan.statuses.to_revoke.push_back(stored.version.id);
     if (decision.table_cause == true)
       plan.statuses.to_suspend.push_back({stored.version.id, {Cause::OfTable(publication_.source_name)}});

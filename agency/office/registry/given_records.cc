@@ -368,7 +368,7 @@ absl::StatusOr<Decided> PublishMutation::Prepare(Registrar& registrar, Vault& va
           {"", "duplicate_key", "An earlier record of this request has the same number."});
       continue;
     }
-    intent.AddNew(record, row.written.empty() ? row.key : row.written);
+    intent.AddNew(record, row.AsRegistered());
     ShowOverrides(admitted.admission, overrides);
     HeldRecord& next = plan.to_attest.emplace_back(std::move(admitted.next));
     CompleteVersion(admitted.found, admitted.admission, next);

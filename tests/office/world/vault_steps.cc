@@ -169,6 +169,7 @@ void Restore(World& world) {
   world.Do(scene, app::FinishRestore{!site.database.empty()});
   site.settings = backup.settings;
   site.was_restored = true;
+  std::erase_if(world.sure_duplicates, [&](int id) { return world.entries[id].site == scene.site; });
   if (site.was_rekeyed) world.sites[1 - scene.site].has_partner = false;
   std::erase_if(world.publications,
                 [&](const auto& one) { return one.site == scene.site && !one.is_backed_up; });

@@ -242,8 +242,7 @@ void World::Check() {
     return fate.life == Life::kRevoked && fate.is_ended_by_clerk;
   };
   for (const auto& [duplicate, survivor] : survivors) {
-    if (!judge.Surely(entries[duplicate], is_duplicate) || !IsLive(entries[survivor]) ||
-        sites[entries[duplicate].site].was_restored)
+    if (!judge.Surely(entries[duplicate], is_duplicate) || !IsLive(entries[survivor]))
       sure_duplicates.erase(duplicate);
   }
 }
@@ -270,6 +269,8 @@ void World::PassToSurvivor(const Entry& entry, bool suspends, Effect effect) {
   const bool is_news = judge.Surely(entry, [&](const Fate& fate) {
     return fate.life == Life::kRevoked && fate.causes.contains("table") != suspends;
   });
+  const bool repeats_suspension =
+      suspends && judge.Surely(entry, [](const Fate& fate) { return fate.causes.contains("table"); });
   const auto has_case = [&](const Entry& survivor) {
     const auto cases = Must(sites[survivor.site].Ask(app::ListCases(), survivor.office)).cases;
     return dismissed_survivors.contains(survivor.id) ||
@@ -282,6 +283,7 @@ void World::PassToSurvivor(const Entry& entry, bool suspends, Effect effect) {
     if (duplicate != entry.id) continue;
     const Entry& kept = entries[survivor];
     to_judge_.insert(survivor);
+    if (repeats_suspension && sure_duplicates.contains(duplicate)) continue;
     const bool must_follow = is_news && sure_duplicates.contains(duplicate) && kept.site == entry.site &&
                              IsLive(kept) && (kept.office == entry.office || (suspends && !has_case(kept)));
     if (must_follow && effect == Effect::kYes) Trace("    the survivor must follow: " + kept.Title());
