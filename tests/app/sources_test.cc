@@ -46,6 +46,18 @@ TEST_F(LifeWithSources, EachSourceOfAnotherOfficeBringsASurvivorBeforeItsClerk) 
   }
 }
 
+TEST_F(LifeWithSources, AnUndoTellsAnotherOfficeAtTheEndOfAChainOfDuplicates) {
+  const Paper middle = Add(Add(birth_).Again()), last = Add(birth_.Again());
+  Keep(middle);
+  Do(RevokeDuplicates{The(middle), Show(last).attestation_number});
+  From("Police", birth_, "suspended");
+  const uint64_t lifted = From("Police", birth_);
+  vault_->Do(HandOverRecords{.to = kSouth, .records = {.words = {last.number()}}, .yes = true});
+  Undo(lifted);
+  office_ = kSouth;
+  EXPECT_EQ(OnlyCase("duplicate_ended").record.value().number, last.number());
+}
+
 TEST_F(LifeWithSources, ATableThatRevokesADuplicateConcernsItsSurvivorOnlyForFraud) {
   Keep(Add(Add(birth_).Again()));
   From("Town", birth_, "revoked");

@@ -37,14 +37,18 @@ absl::StatusOr<bool> HasNewerRecord(Vault& vault, const StoredVersion& stored) {
 }
 
 // A survivor that cannot follow its duplicate gets a case, as it does when a table says the same.
-absl::Status UpdateCaseOfSurvivor(Vault& vault, const StoredVersion& duplicate, bool suspends, bool follows,
-                                  const std::string& source) {
+absl::Status UpdateCaseOfSurvivor(Vault& vault, const StoredVersion& duplicate, bool suspends,
+                                  const StatusDecisions& planned, const std::string& source) {
   ASSIGN_OR_RETURN(std::optional<Case> one,
                    CaseForSurvivor(vault, duplicate.version.id,
                                    duplicate.held ? &duplicate.held->record : nullptr, source));
   if (!one) return absl::OkStatus();
   if (!suspends) return Cases(vault).Withdraw(*one);
-  if (follows) one->state = Case::kAccepted;
+  const auto is_from_source = [&](const Cause& cause) { return IsInheritedFrom(cause, source); };
+  for (const CauseChange& change : planned.to_suspend) {
+    if (change.id == one->record && std::ranges::any_of(change.causes, is_from_source))
+      one->state = Case::kAccepted;
+  }
   return Cases(vault).Open(*one);
 }
 
@@ -157,10 +161,11 @@ absl::StatusOr<std::optional<Undoing::Case>> Undoing::Judge(RecordId id, Admitte
   return Case{std::move(stored), std::move(decision)};
 }
 
-absl::StatusOr<bool> Undoing::PassOn(const Case& one, StatusDecisions& statuses) {
-  if (!one.decision.table_cause) return false;
+absl::Status Undoing::PassOn(const Case& one, StatusDecisions& statuses) {
+  if (!one.decision.table_cause) return absl::OkStatus();
   return PassToSurvivor(vault_, *one.decision.table_cause ? Act::kSuspend : Act::kReinstate,
-                        {one.stored.version.id, {Cause::OfTable(publication_.source_name)}}, statuses);
+                        {one.stored.version.id, {Cause::OfTable(publication_.source_name)}}, statuses)
+      .status();
 }
 
 absl::Status Undoing::ReadEarlier(const PublishOptions& table) {
@@ -198,7 +203,7 @@ absl::StatusOr<UndoPreview> Undoing::Preview() {
     if (!one) continue;
     AddToPreview(one->stored, one->decision, preview);
     if (one->decision.revokes) revoked.push_back(one->stored.version.id);
-    RETURN_IF_ERROR(PassOn(*one, of_survivors).status());
+    RETURN_IF_ERROR(PassOn(*one, of_survivors));
     if (one->stored.held || IsExpired(one->stored.version)) records.push_back(one->stored.version.id);
   }
   RETURN_IF_ERROR(AddSurvivorsToPreview(vault_, of_survivors, preview));
@@ -223,10 +228,9 @@ absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& s
     if (!one) continue;
     auto& [stored, decision] = *one;
     is_complete_ &= !decision.lacks_values;
-    ASSIGN_OR_RETURN(const bool survivor_follows,
-                     PassOn(*one, decision.table_cause == true ? plan.statuses : last));
+    RETURN_IF_ERROR(PassOn(*one, decision.table_cause == true ? plan.statuses : last));
     if (decision.table_cause && stored.version.standing != Standing::kValid)
-      RETURN_IF_ERROR(UpdateCaseOfSurvivor(vault_, stored, *decision.table_cause, survivor_follows,
+      RETURN_IF_ERROR(UpdateCaseOfSurvivor(vault_, stored, *decision.table_cause, plan.statuses,
                                            publication_.source_name));
     if (decision.revokes) plan.statuses.to_revoke.push_back(stored.version.id);
     if (decision.table_cause == true)
