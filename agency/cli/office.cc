@@ -51,6 +51,18 @@ std::string Shown(const identity::Slot& slot, const std::optional<Bytes>& value)
   return text;
 }
 
+app::Attributes ShownAttributes(const std::string& record_type, const std::string& number,
+                                app::Attributes attributes) {
+  const identity::RecordType& type = *identity::FindRecordType(record_type);
+  for (auto& [name, value] : attributes) {
+    const identity::Slot* const slot = identity::FindSlot(type, name);
+    if (slot == nullptr) continue;
+    if (slot->number == type.key_slot) value = number;
+    if (slot->type == identity::ValueType::kLatinName) value = Shown(*slot, value);
+  }
+  return attributes;
+}
+
 void PrintDifferences(const Console& console, const identity::Record& before, const identity::Record& after) {
   for (const identity::Slot& slot : before.type->slots) {
     const std::optional<Bytes>& old_value = before.values[slot.number];

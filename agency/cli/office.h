@@ -4,6 +4,7 @@
 #include <string>
 
 #include "app/core/application.h"
+#include "app/core/record_view.h"
 #include "cli/console.h"
 #include "client/profile.h"
 #include "identity/record.h"
@@ -37,5 +38,8 @@ void AddReasonOptions(CLI::App& command, OfficeOptions& options);
 // The value as people read it, and which values differ between two versions of a record, on standard error.
 std::string Shown(const identity::Slot& slot, const std::optional<Bytes>& value);
 void PrintDifferences(const Console& console, const identity::Record& before, const identity::Record& after);
+// Returns the attributes of a record as people read them: Latin names have spaces, and its number is `number`.
+app::Attributes ShownAttributes(const std::string& record_type, const std::string& number,
+                                app::Attributes attributes);
 
 }  // namespace symbolon::cli

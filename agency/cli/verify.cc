@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "cli/office.h"
 #include "client/files.h"
 #include "client/validity.h"
 #include "client/verify/unconfirmed.h"
@@ -98,8 +99,8 @@ void Print(const Console& console, const PresentationResult& result, bool is_pap
   };
   for (const auto& a : f.attributes) {
     const bool is_visa = a.slot->name == "document_code" && a.value && a.value->starts_with('V');
-    line(a.slot->name,
-         TextOf(a).value_or("(none in the record)") + (is_visa ? " (a visa, not a passport)" : ""));
+    line(a.slot->name, (a.value ? Shown(*a.slot, a.value) : "(none in the record)") +
+                           (is_visa ? " (a visa, not a passport)" : ""));
   }
   for (const auto& [name, value] : f.other_claims) line(name, value);
   line("issuer", fmt::format("{} ({})", f.issuer, f.issuer_name));

@@ -20,6 +20,7 @@ namespace symbolon {
 // (0: a majority). All voters are asked at once, and the slowest are not waited for.
 // NotFound when the ledger has no such attestation; Unavailable when too few
 // voters answer. The profile's note names a voter whose signature is false.
+// Both errors take five seconds or more, because voters that lag are asked again.
 absl::StatusOr<std::vector<ledger::SignedStatement>> GetStatements(const ClientProfile& profile,
                                                                    const std::vector<uint64_t>& numbers,
                                                                    size_t signatures = 0);

@@ -72,7 +72,7 @@ TABLE = [
     Row('erased', 'print', BORN, '', 'NOT_FOUND', IS_REVOKED),
 ]
 # The connectors give their reasons in sentences.
-SENTENCES = {'in_future': 'is still to come', 'changed': 'is different now', 'needs_decision': 'the vault cannot tell'}
+SENTENCES = {'in_future': 'is still to come', 'changed': 'is different now', 'needs_decision': 'waits for a clerk'}
 
 
 def attributes(number, born):

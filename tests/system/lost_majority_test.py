@@ -71,8 +71,8 @@ class LostMajority(unittest.TestCase):
         (net.path / 'PHL-PSA' / 'node' / 'data').rename(folder / 'old-disk' / 'data')
         self.lose('PHL-PSA')
         self.lose('UNHCR-REG')
-        bring_back, export, agree, found, move, verifiers = COMMANDS
-        self.run_page(bring_back)
+        restore, start, export, agree, found, move, verifiers = COMMANDS
+        self.run_page(restore, start)
         self.assertEqual(net.publish(THA, *write_births(folder, 1, 6)).code, 0)
         late = net.present(THA, number(6)).rename(folder / 'late')
 

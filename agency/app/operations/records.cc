@@ -39,8 +39,9 @@ absl::StatusOr<std::string> CredentialText(Context& context, RecordId id) {
   if (statements.ok()) {
     credential.statement = std::move(statements->front());
   } else {
-    context.options().warn("without the network the credential says nothing to desks that have none: " +
-                           std::string(statements.status().message()));
+    context.options().warn(
+        "this credential cannot be checked offline. Export it again when the nodes answer: " +
+        std::string(statements.status().message()));
   }
   return identity::WriteCredential(credential);
 }

@@ -9,6 +9,7 @@
 #include "cli/office.h"
 #include "cli/propose.h"
 #include "office/model/held_record.h"
+#include "office/rules/admit.h"
 
 namespace symbolon::cli {
 namespace {
@@ -23,17 +24,31 @@ std::string Rows(uint64_t count, const char* one, const char* many) {
   return fmt::format("{} {}", count, count == 1 ? one : many);
 }
 
-// "Born: bad_date in 200 rows (lines 2, 3, 5, ...)", and what to do about it.
+// Prints "Born, in 200 rows (lines 2, 3, 5, ...):", and then what is wrong.
 void PrintSums(const Console& console, const std::vector<office::ReasonSum>& sums) {
   for (const office::ReasonSum& sum : sums) {
     if (sum.rows == 0) {
       console.Line("  " + sum.sentence);
       continue;
     }
-    console.Line(fmt::format("  {}{}{} in {} ({} {})", sum.column, sum.column.empty() ? "" : ": ", sum.reason,
+    console.Line(fmt::format("  {}{} ({} {}):", sum.column.empty() ? "" : sum.column + ", in ",
                              Rows(sum.rows, "row", "rows"), sum.rows == 1 ? "line" : "lines", sum.lines));
     console.Line("    " + sum.sentence);
   }
+}
+
+uint64_t HeldRows(const app::TableReport& s) {
+  uint64_t held = 0;
+  for (const office::ReasonSum& sum : s.sums) held += sum.reason == office::kNeedsDecision ? sum.rows : 0;
+  return held;
+}
+
+// Returns a text such as "2 rows are bad and 1 row waits for a clerk".
+std::string RefusedRowsText(const app::TableReport& s) {
+  const uint64_t held = HeldRows(s);
+  std::string bad = Rows(s.refused - held, "row is bad", "rows are bad");
+  if (held == 0) return bad;
+  return (s.refused > held ? bad + " and " : "") + Rows(held, "row waits", "rows wait") + " for a clerk";
 }
 
 void PrintWarnings(const Console& console, const app::TableReport& s) {
@@ -120,8 +135,9 @@ void PrintResult(const Console& console, const app::TableReport& s) {
     console.Line("  To print a certificate: symbolon records certificate NUMBER --out certificate.pdf");
   if (s.refused == 0) return;
   PrintSums(console, s.sums);
-  console.Bad(fmt::format("{} left out: correct {} and publish it with the same mapping",
-                          Rows(s.refused, "bad row was", "bad rows were"), s.refused_file));
+  console.Bad(RefusedRowsText(s));
+  if (s.refused > HeldRows(s))
+    console.Line(fmt::format("  Correct {}, and publish it with the same mapping.", s.refused_file));
 }
 
 ExitCode PrintBadTable(const Console& console, const std::string& file, const app::TableReport& s) {
@@ -129,8 +145,7 @@ ExitCode PrintBadTable(const Console& console, const std::string& file, const ap
     console.Line(fmt::format("  {} attested, {} revoked, {} suspended and {} reinstated", s.attested,
                              s.statuses.revoked, s.statuses.suspended, s.statuses.reinstated));
   PrintSums(console, s.sums);
-  console.Bad(fmt::format("{} in {}; {} of this file was published",
-                          Rows(s.refused, "row is bad", "rows are bad"), file,
+  console.Bad(fmt::format("{}: {}; {} of this file was published", file, RefusedRowsText(s),
                           s.applied ? "the rest" : "nothing"));
   PrintWarnings(console, s);
   return s.exit_code();

@@ -25,7 +25,9 @@ void PrintFoundRecords(const Console& console, const app::FindRecords::Reply& re
 
 void PrintShownRecord(const Console& console, const app::ShowRecord::Reply& shown) {
   console.Line(shown.Title());
-  for (const auto& [name, value] : shown.attributes) console.Line(fmt::format("  {:<26} {}", name, value));
+  for (const auto& [name, value] :
+       ShownAttributes(shown.record_type, shown.number_as_registered, shown.attributes))
+    console.Line(fmt::format("  {:<26} {}", name, value));
   if (shown.office)
     console.Line(fmt::format("of office {}, {}{}", shown.office->code, shown.office->name,
                              shown.restricted ? "; restricted" : ""));

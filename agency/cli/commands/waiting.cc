@@ -11,6 +11,7 @@
 #include "cli/commands/command.h"
 #include "cli/replies.h"
 #include "files/atomic_file.h"
+#include "office/rules/admit.h"
 #include "office/waiting/mended_table.h"
 
 namespace symbolon::cli {
@@ -87,8 +88,9 @@ absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions
 
 void PrintHeldRow(const Console& console, const app::ShownCase& one) {
   console.Line(fmt::format("  held row: {} {}", one.row->record_type, one.row->number));
-  app::Attributes before = one.record ? one.record->attributes : app::Attributes(),
-                  after = one.row->attributes;
+  app::Attributes before, after = ShownAttributes(one.row->record_type, one.row->number, one.row->attributes);
+  if (const auto& record = one.record)
+    before = ShownAttributes(record->record_type, record->number_as_registered, record->attributes);
   for (const auto& [name, value] : before) after.emplace(name, "(none)");
   for (const auto& [name, value] : after) {
     if (before[name] != value)
@@ -101,8 +103,8 @@ void PrintCases(const Console& console, const app::ListCases::Reply& reply) {
   if (reply.cases.empty()) console.Good("no case waits");
   for (const app::ShownCase& one : reply.cases) {
     console.Doubtful(fmt::format("case {}  {}  {}", one.id, one.time, one.origin));
-    console.Line("  " + one.sentence);
-    if (!one.evidence.empty()) console.Line("  details: " + one.evidence);
+    console.Line("  " + (one.row ? office::ObjectionsInWords(one.evidence) : one.sentence));
+    if (!one.row && !one.evidence.empty()) console.Line("  details: " + one.evidence);
     if (one.record) console.Line("  record: " + one.record->Title());
     if (one.against) console.Line("  contradicted by: " + one.against->Title());
     if (one.row) PrintHeldRow(console, one);

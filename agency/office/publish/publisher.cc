@@ -81,8 +81,8 @@ class Publisher {
         statuses_(vault),
         revoked_rows_(&vault, options),
         run_(vault, options),
-        meanwhile_(registrar, vault,
-                   options.correct || options.again || options.decision || !mapping.statuses.empty()),
+        concurrent_(registrar, vault,
+                    options.correct || options.again || options.decision || !mapping.statuses.empty()),
         notes_(vault, mapping.keep_years) {}
 
   PublishSummary& summary() { return summary_; }
@@ -120,7 +120,7 @@ class Publisher {
       options_.on_checking(rows, total);
       if (rows - at_last_turn < options_.batch_size) return absl::OkStatus();
       at_last_turn = rows;
-      return meanwhile_.LetOthersWork();
+      return concurrent_.LetOthersWork();
     };
     const auto check = [&](SurveyedRow& row) -> absl::StatusOr<std::string> {
       ASSIGN_OR_RETURN(Comparison found,
@@ -174,7 +174,7 @@ class Publisher {
   absl::Status Ask() {
     const bool asks = !run_.brought_back().empty() || !decided_.empty() || !statuses_.Question().empty() ||
                       summary_.corrected > 0 || revoked_rows_.HasQuestion();
-    return asks ? meanwhile_.LetOthersWork([this] { return AskAll(); }) : absl::OkStatus();
+    return asks ? concurrent_.LetOthersWork([this] { return AskAll(); }) : absl::OkStatus();
   }
 
   absl::Status AskAll() {
@@ -197,15 +197,15 @@ class Publisher {
       step_ = step;
       RETURN_IF_ERROR(NoteSourceOfRows(vault_, SourceOf(mapping), mapping));
       for (const Act act : {Act::kRevoke, Act::kSuspend})
-        RETURN_IF_ERROR(statuses_.CarryOut(act, step, meanwhile_));
+        RETURN_IF_ERROR(statuses_.CarryOut(act, step, concurrent_));
       if (planned_ > 0) RETURN_IF_ERROR(PublishPlanned(mapping, survey));
       const auto attest = [&](std::vector<HeldRecord> rows) {
         RETURN_IF_ERROR(
             step(ChangePlan{.to_attest = std::move(rows), .keep_until_ms = keep_until_ms_}).status());
-        return meanwhile_.LetOthersWork();
+        return concurrent_.LetOthersWork();
       };
       RETURN_IF_ERROR(revoked_rows_.Publish(mapping, survey, attest));
-      return statuses_.CarryOut(Act::kReinstate, step, meanwhile_);
+      return statuses_.CarryOut(Act::kReinstate, step, concurrent_);
     };
     RETURN_IF_ERROR(
         Executor(registrar_)
@@ -366,7 +366,7 @@ class Publisher {
     const std::optional<RowStatus> status = policy.status;
     ASSIGN_OR_RETURN(Comparison found,
                      comparer_.Compare(ready.held->record, ready.held->number, ready.keys, {}, status));
-    if (found.is_erased && found.may_be_another && policy.decision && !meanwhile_.HasChanged(*found.newest))
+    if (found.is_erased && found.may_be_another && policy.decision && !concurrent_.HasChanged(*found.newest))
       found = DoubtOfErased();
     Admission decision = Admit(ready.held->record, warnings, found,
                                facts_.contains(line) ? facts_.at(line) : RecordFacts(), policy);
@@ -381,7 +381,7 @@ class Publisher {
       waiting_.push_back(line);
       return absl::OkStatus();
     }
-    if (found.newest && meanwhile_.HasChanged(*found.newest) && (decision.attests() || decision.version))
+    if (found.newest && concurrent_.HasChanged(*found.newest) && (decision.attests() || decision.version))
       return LeaveOut(std::move(*ready.held), found, {RowDecision::kRefuse, kChangedMeanwhile});
     // An earlier row of the table has published this record, and the survey could not know that.
     if (status > RowStatus::kValid && (found.known == Known::kUnchanged || found.known == Known::kChanged) &&
@@ -430,20 +430,20 @@ class Publisher {
     replaced_.clear();
     if (plan_.ready.empty() && plan_.rows_to_end.empty() && plan_.statuses.to_revoke.empty()) {
       rows_in_turn_ = 0;
-      return meanwhile_.LetOthersWork();
+      return concurrent_.LetOthersWork();
     }
     plan_.keep_until_ms = keep_until_ms_;
     ASSIGN_OR_RETURN(const Applied applied, step_(std::exchange(plan_, {})));
     const PublishedBatch& batch = applied.batch;
     rows_in_turn_ = 0;
-    if (batch.count == 0) return meanwhile_.LetOthersWork();
+    if (batch.count == 0) return concurrent_.LetOthersWork();
     summary_.attested += batch.count;
     summary_.batches.push_back(batch);
     if (!options_.out.empty()) {
       ASSIGN_OR_RETURN(const RecordId end, vault_.records().NextId());  // nobody else has had the key since
       for (RecordId id = end - batch.count; id < end; ++id) ids_.push_back(id);
     }
-    return meanwhile_.LetOthersWork();
+    return concurrent_.LetOthersWork();
   }
 
   Registrar& registrar_;
@@ -455,7 +455,7 @@ class Publisher {
   RowStatuses statuses_;
   RevokedRows revoked_rows_;
   TableRun run_;
-  ConcurrentChanges meanwhile_;
+  ConcurrentChanges concurrent_;
   TableNotes notes_;
   std::map<uint64_t, RecordFacts> facts_;  // by line, where they matter for the new version
   Intent overrides_;                       // only its lines

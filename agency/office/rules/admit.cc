@@ -1,5 +1,6 @@
 #include "office/rules/admit.h"
 
+#include <absl/strings/str_split.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -171,6 +172,9 @@ std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const Record
   if (HasCause(facts.causes, Cause::kTable))
     warnings.push_back({"", "other_cause",
                         "Another source has called this record suspended, so it is published as suspended."});
+  if (HasCause(facts.causes, Cause::kDeath))
+    warnings.push_back(
+        {"", "other_cause", "The holder's death is confirmed, so this record returns suspended."});
   if (facts.was_restricted)
     warnings.push_back({"", "restricted_again",
                         "A former record with this number was restricted, so this one is restricted too."});
@@ -208,12 +212,19 @@ std::string Admission::ObjectionsText() const {
   return text;
 }
 
-std::string Admission::Explanation() const {
+std::string ObjectionsInWords(const std::string& objections) {
+  const std::vector<std::string> all = absl::StrSplit(objections, "; ", absl::SkipEmpty());
   std::string text;
-  for (const Objection& one : objections)
-    text += Objection{CaseSentence(one.reason), one.evidence}.Text() + ". ";
-  return text +
-         "If this record is right, a clerk accepts it in `symbolon records cases`, or gives it again with "
+  for (const std::string& one : all) {
+    const std::string reason = one.substr(0, one.find(' '));
+    text += fmt::format("{}{}{}.", text.empty() ? "" : " ", CaseSentence(reason), one.substr(reason.size()));
+  }
+  return text;
+}
+
+std::string Admission::Explanation() const {
+  return ObjectionsInWords(ObjectionsText()) +
+         " If this record is right, a clerk accepts it in `symbolon records cases`, or gives it again with "
          "--decide valid.";
 }
 
@@ -381,11 +392,9 @@ std::string_view RowSentence(std::string_view reason) {
            "replaces it.";
   }
   if (reason == kNeedsDecision) {
-    return "This may be a record that was revoked, suspended or corrected, and the vault cannot tell. "
-           "It may have had another number, or its holder may have died. Or the row states something that "
-           "its "
-           "mapping has not foreseen. `symbolon records cases` has the reasons. Decide there, or "
-           "publish it with --decide valid, suspended or revoked (docs/guides/recovery.md).";
+    return "This row waits for a clerk, because another record or its mapping contradicts it. "
+           "`symbolon records cases` shows why. Decide there, or publish the row with --decide valid, "
+           "suspended or revoked (docs/reference/life.md#held-records).";
   }
   for (const auto code : {identity::RejectCode::kChangedNumber, identity::RejectCode::kAfterRegistration,
                           identity::RejectCode::kNoLatinFamilyName}) {

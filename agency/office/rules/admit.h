@@ -149,6 +149,8 @@ void ShowOverrides(const Admission& admission, Intent& intent);
 Case CaseOfRow(HeldRecord row, const Comparison& found, const Admission& admission, const RowPolicy& policy);
 // Explains the reason of an objection or a case in a sentence.
 std::string_view CaseSentence(std::string_view reason);
+// Turns the result of Admission::ObjectionsText, which the case of a held row stores, into sentences.
+std::string ObjectionsInWords(const std::string& objections);
 
 // Tells whether the revoked record with the row's number and date of birth has different names, and so may be about
 // another person.
