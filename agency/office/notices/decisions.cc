@@ -92,8 +92,10 @@ absl::StatusOr<ShownNotice> NoticeDecisions::Read(uint64_t id) {
   for (const DeathMark& mark : marks)
     is_concerned = is_concerned || vault_.records().CheckMayChange(mark.id).ok();
   if (!is_concerned && !shown.notice.record)
-    return WithReason(absl::NotFoundError(fmt::format("notice {} is for other offices", id)),
-                      "no_such_notice");
+    return WithReason(
+        absl::NotFoundError(fmt::format(
+            "notice {} does not wait here: it is for other offices, or the partner has taken it back", id)),
+        "no_such_notice");
   absl::Status may_show =
       shown.notice.record ? vault_.records().CheckMayShow(*shown.notice.record) : absl::OkStatus();
   if (!may_show.ok() && (marks.empty() || !is_concerned)) return may_show;
