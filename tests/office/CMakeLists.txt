@@ -45,6 +45,8 @@ symbolon_test(office.simulation_of_return_without_tags symbolon-world-sim 112196
 symbolon_test(office.simulation_of_undone_death symbolon-world-sim 1115590025)
 # In this one, an undo brings back a duplicate's suspension, and the survivor's office must get a case.
 symbolon_test(office.simulation_of_undo_for_survivor symbolon-world-sim 1766748899)
+# In this one, a clerk opens a waiting notice whose record the partner has just revoked, and must still see it.
+symbolon_test(office.simulation_of_revoked_notice symbolon-world-sim 1435643880)
 symbolon_test(office.simulation_of_world_on_postgres ${world_on_postgres} 0 6)
 symbolon_exhaustive(office.simulation_on_postgres office.simulation_of_world_on_postgres)
 symbolon_long_test(seeds world symbolon-world-sim --seconds 3600)

@@ -239,8 +239,11 @@ absl::StatusOr<ShowNotice::Reply> ShowNotice::Run(Context& context) const {
   RETURN_IF_ERROR(inbox.Compare(kMostComparedInPassing).status());
   RETURN_IF_ERROR(inbox.Refresh(number));
   ASSIGN_OR_RETURN(const office::StoredNotice stored, office::NoticeStore(vault).Get(number));
+  // The partner's revocation ends the task that the clerk has just opened. The clerk should see why.
+  office::NoticeDecisions decisions(vault, NowMs());
+  const bool could_read = !stored.record && decisions.MayRead(number);
   const bool is_followed = stored.record || FollowPartners(context, number);
-  ASSIGN_OR_RETURN(const auto shown, office::NoticeDecisions(vault, NowMs()).Show(number, search));
+  ASSIGN_OR_RETURN(const auto shown, decisions.Show(number, search, could_read));
   std::vector<RecordId> ids;
   if (shown.notice.record) ids.push_back(*shown.notice.record);
   for (const office::ComparedRecord& one : shown.records) {

@@ -81,14 +81,14 @@ absl::Status NoticeDecisions::ReadTasks(ShownNotice& shown) {
   return absl::OkStatus();
 }
 
-absl::StatusOr<ShownNotice> NoticeDecisions::Read(uint64_t id) {
+absl::StatusOr<ShownNotice> NoticeDecisions::Read(uint64_t id, bool could_read) {
   ShownNotice shown;
   ASSIGN_OR_RETURN(shown.notice, store_.Get(id));
   RETURN_IF_ERROR(ReadTasks(shown));
   ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, store_.MarksBy(id));
   const std::optional<OfficeId> own = OwnOffice();
   // Every clerk may read the vault's own deaths. A partner's notice is for the agency, and for those whom it concerns.
-  bool is_concerned = shown.waits || !own || *own == kWholeAgency;
+  bool is_concerned = could_read || shown.waits || !own || *own == kWholeAgency;
   for (const DeathMark& mark : marks)
     is_concerned = is_concerned || vault_.records().CheckMayChange(mark.id).ok();
   if (!is_concerned && !shown.notice.record)
@@ -133,8 +133,8 @@ absl::StatusOr<ComparedRecord*> NoticeDecisions::AddRecord(ShownNotice& shown, R
   return &shown.records.emplace_back(ComparedRecord{std::move(stored)});
 }
 
-absl::StatusOr<ShownNotice> NoticeDecisions::Show(uint64_t id, const std::string& search) {
-  ASSIGN_OR_RETURN(ShownNotice shown, Read(id));
+absl::StatusOr<ShownNotice> NoticeDecisions::Show(uint64_t id, const std::string& search, bool could_read) {
+  ASSIGN_OR_RETURN(ShownNotice shown, Read(id, could_read));
   if (shown.notice.type != "death") return shown;
   ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, store_.MarksBy(id));
   for (const DeathMark& mark : marks) {

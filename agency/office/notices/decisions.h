@@ -39,7 +39,9 @@ class NoticeDecisions {
   // Lists the waiting notices, oldest first, or the others, newest first. Their `records` stay empty.
   absl::StatusOr<NoticePage<ShownNotice>> List(bool waiting, size_t most, uint64_t after = 0);
   // Returns a notice with the records that match it, were suspended for it, or are found by the words in `search`.
-  absl::StatusOr<ShownNotice> Show(uint64_t id, const std::string& search = "");
+  // With `could_read`, it is shown even if it has ceased to concern the actor's office since MayRead returned true.
+  absl::StatusOr<ShownNotice> Show(uint64_t id, const std::string& search = "", bool could_read = false);
+  bool MayRead(uint64_t id) { return Read(id).ok(); }
 
   // Confirms the death in notice `id`: suspends these record versions with the ground `death`, and closes the office's
   // task. A second clerk may have to approve. Fails if the death is not valid or, without `by_hand`, if a record
@@ -56,7 +58,7 @@ class NoticeDecisions {
  private:
   // Returns the office that the actor works for, or nullopt if the actor has access to the whole vault.
   std::optional<OfficeId> OwnOffice() const;
-  absl::StatusOr<ShownNotice> Read(uint64_t id);
+  absl::StatusOr<ShownNotice> Read(uint64_t id, bool could_read = false);
   absl::Status AddMatches(ShownNotice& shown);
   // Fails unless the reported death is still valid. `by_hand` also allows a death that the partner has attested anew.
   absl::Status CheckStands(Registrar& registrar, const ShownNotice& shown, bool by_hand);

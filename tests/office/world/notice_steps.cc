@@ -176,9 +176,8 @@ void DemandOffer(World& world, Case& one) {
       world.IsLive(*one.record) && world.judge.Surely(*one.record, [&](const Fate& fate) {
         return fate.causes.contains(CauseOf(*one.death));
       });
-  // A death that its office has lost in a restore is revoked with the lost attestations.
-  const bool stands = world.IsLive(*one.death) && world.judge.Surely(*one.death, &Fate::IsGood);
-  if (absl::IsNotFound(reply.status()) && !has_suspended && !stands) return;
+  if (absl::IsNotFound(reply.status()) && !has_suspended && !world.judge.Surely(*one.death, &Fate::IsGood))
+    return;
   const auto shown = Must(reply);
   bool is_offered = false;
   for (const app::DeathCandidate& candidate : shown.records) {

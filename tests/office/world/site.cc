@@ -77,14 +77,15 @@ std::string Site::Write(const std::string& name, const std::string& text) const 
 }
 
 app::Principal Site::Clerk(const std::string& name, const std::string& office) {
-  const absl::Status hired = Ask(app::AddClerk{name + office, "clerk", Passphrase},
+  // A merged vault brings its own clerks, who must not be taken for this site's.
+  const std::string login = name + office + folder.filename().string();
+  const absl::Status hired = Ask(app::AddClerk{login, "clerk", Passphrase},
                                  office.empty() && settings.offices_made > 0 ? "*" : office)
                                  .status();
   app::Connections& connections = application().connections();
   const auto vault = Must(connections.LeaseVault(Must(connections.Profile()), Passphrase));
   for (const auto& member : Must(office::Staff(*vault).Members())) {
-    if (member.actor.name == name + office)
-      return app::Principal::Person(member.actor, app::Channel::kTerminal);
+    if (member.actor.name == login) return app::Principal::Person(member.actor, app::Channel::kTerminal);
   }
   throw std::runtime_error("no clerk can be hired; " + hired.ToString());
 }
