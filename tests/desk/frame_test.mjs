@@ -105,6 +105,6 @@ test('a credential that is saved without the network comes with a warning', asyn
   network.kill('THA-DOPA');
   await Promise.all([page.waitForEvent('download'), save.click()]);
   const warnings = page.getByRole('region', { name: 'Warnings' });
-  assert.match(await warnings.innerText(), /without the network the credential says nothing/);
+  assert.match(await warnings.innerText(), /this credential cannot be checked offline/);
   assert((await warnings.boundingBox()).y > -1, 'the warning is above the window');
 });
