@@ -242,6 +242,13 @@ class GrpcPeer final : public Peer {
   void Ask(Async* service, AsyncMethod<Async, Request, Reply> method, int timeout_ms, Request request,
            T (*read)(Reply&&), Done<T> done);
 
+  // A context keeps its channel alive, and gRPC crashes if one of its own threads destroys the last channel (its issue
+  // 37858). So a finished call gives up its context before the destructor may go on.
+  void Release(std::optional<grpc::ClientContext>& context) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
+    running_.erase(&*context);
+    context.reset();
+  }
+
   void Ended(const grpc::Status& status);
   void Introduce() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   void ReconnectLater() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
@@ -377,22 +384,22 @@ void GrpcPeer::Ended(const grpc::Status& status) {
 // answer.
 void GrpcPeer::Introduce() {
   struct Call {
-    grpc::ClientContext context;
+    std::optional<grpc::ClientContext> context{std::in_place};
     v1::IntroduceRequest request;
     v1::IntroduceReply reply;
   };
   const auto call = std::make_shared<Call>();
   for (Bytes& header : options_.introduction()) call->request.add_headers(std::move(header));
-  call->context.set_deadline(std::chrono::system_clock::now() +
-                             std::chrono::milliseconds(options_.forward_timeout_ms));
-  running_.insert(&call->context);
-  stubs_->transport->async()->Introduce(&call->context, &call->request, &call->reply,
+  call->context->set_deadline(std::chrono::system_clock::now() +
+                              std::chrono::milliseconds(options_.forward_timeout_ms));
+  running_.insert(&*call->context);
+  stubs_->transport->async()->Introduce(&*call->context, &call->request, &call->reply,
                                         [this, call](const grpc::Status& status) {
                                           const std::lock_guard lock(mutex_);
                                           if (!status.ok()) {
                                             link_status_ = internal::Explain(status, options_.connection);
                                           }
-                                          running_.erase(&call->context);
+                                          Release(call->context);
                                           ReconnectLater();
                                           idle_.notify_all();
                                         });
@@ -419,7 +426,7 @@ template <typename Async, typename Request, typename Reply, typename T>
 void GrpcPeer::Ask(Async* service, AsyncMethod<Async, Request, Reply> method, int timeout_ms, Request request,
                    T (*read)(Reply&&), Done<T> done) {
   struct Call {
-    grpc::ClientContext context;
+    std::optional<grpc::ClientContext> context{std::in_place};
     Request request;
     Reply reply;
     Done<T> done;
@@ -427,13 +434,13 @@ void GrpcPeer::Ask(Async* service, AsyncMethod<Async, Request, Reply> method, in
   const auto call = std::make_shared<Call>();
   call->request = std::move(request);
   call->done = std::move(done);
-  call->context.set_deadline(std::chrono::system_clock::now() + std::chrono::milliseconds(timeout_ms));
+  call->context->set_deadline(std::chrono::system_clock::now() + std::chrono::milliseconds(timeout_ms));
   {
     const std::lock_guard lock(mutex_);
-    running_.insert(&call->context);
+    running_.insert(&*call->context);
   }
   (service->*method)(
-      &call->context, &call->request, &call->reply, [this, call, read](const grpc::Status& status) {
+      &*call->context, &call->request, &call->reply, [this, call, read](const grpc::Status& status) {
         if (status.ok()) {
           call->done(read(std::move(call->reply)));
         } else {
@@ -441,7 +448,7 @@ void GrpcPeer::Ask(Async* service, AsyncMethod<Async, Request, Reply> method, in
           call->done(absl::IsDeadlineExceeded(reason) ? absl::UnavailableError(reason.message()) : reason);
         }
         const std::lock_guard lock(mutex_);
-        running_.erase(&call->context);
+        Release(call->context);
         idle_.notify_all();
       });
 }

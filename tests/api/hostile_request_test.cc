@@ -80,8 +80,10 @@ class HostileCall final : public grpc::ClientBidiReactor<grpc::ByteBuffer, grpc:
     StartRead(&reply_);
   }
   void OnDone(const grpc::Status& status) override {
-    calls_->End(replies_ >= enough_ ? grpc::Status::OK : status);
-    delete this;
+    Calls* const calls = calls_;
+    const grpc::Status result = replies_ >= enough_ ? grpc::Status::OK : status;
+    delete this;  // The test must be the last owner of the channel: see GrpcPeer::Release.
+    calls->End(result);
   }
 
  private:

@@ -212,6 +212,22 @@ TEST(PeerTest, APeerThatIsDestroyedAnswersItsForwardsFirst) {
   network.backend().ReleaseSubmissions();
 }
 
+// gRPC waits for its threads when its last user ends. That user must not be a finished call on one of those threads.
+TEST(PeerTest, NoCallOutlivesItsPeerAndTheServer) {
+  const auto has_ended = std::make_shared<std::atomic<bool>>(false);
+  {
+    TestNetwork network;
+    const auto peer = network.PeerAsKenya();
+    ASSERT_TRUE(Eventually([&] { return peer->Reachable(); }));
+    std::shared_ptr<void> slow_end(nullptr, [has_ended](void*) {
+      std::this_thread::sleep_for(std::chrono::milliseconds(300));
+      *has_ended = true;
+    });
+    peer->FetchHead([kept = std::move(slow_end)](const absl::StatusOr<NewestHead>&) {});
+  }
+  EXPECT_TRUE(*has_ended);
+}
+
 std::future<absl::StatusOr<Forwarded>> StartForward(Peer& peer, const Bytes& body = "body") {
   const auto promise = std::make_shared<std::promise<absl::StatusOr<Forwarded>>>();
   peer.Forward({Transaction::Kind::kBatch, "signed", body},
