@@ -131,6 +131,24 @@ TEST_F(Entrances, AllHoldAPassportAfterADeathOrAFraud) {
   vault_ = &Shared();
 }
 
+TEST_F(Entrances, ARowThatArrivedRevokedDoesNotReturnPastAFraud) {
+  Do(RevokeRecords{The(Add(birth_))}, "fraud");
+  for (const Paper& paper :
+       {birth_.Again(), birth_.Passport().With({{"birth_registration_number", birth_.number()}})}) {
+    PublishTable revoked{Table({paper}, "revoked")};
+    revoked.attest_revoked = true;
+    Do(revoked);
+    PublishTable again{Table({paper})};
+    again.again = true;
+    EXPECT_EQ(Do(again).refused, 1U);
+    EXPECT_EQ(Status(paper), "revoked");
+  }
+  const std::vector<ShownCase> cases = Do(ListCases()).cases;
+  ASSERT_EQ(cases.size(), 2U);
+  Do(DecideCase{cases[0].id, "accept"});
+  EXPECT_EQ(Status(birth_.With({{"registration_number", cases[0].row.value().number}})), "valid");
+}
+
 TEST_F(Entrances, APassportFromAfterADeathReturnsSuspendedByTableAndByHand) {
   for (const bool by_table : {false, true}) {
     const Paper birth = Add({}), passport = Add(birth.Passport("2024-08-25"));

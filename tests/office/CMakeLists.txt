@@ -47,6 +47,8 @@ symbolon_test(office.simulation_of_undone_death symbolon-world-sim 1115590025)
 symbolon_test(office.simulation_of_undo_for_survivor symbolon-world-sim 1766748899)
 # In this one, a clerk opens a waiting notice whose record the partner has just revoked, and must still see it.
 symbolon_test(office.simulation_of_revoked_notice symbolon-world-sim 1435643880)
+# In this one, `publish --again` must bring back neither a fraudulent birth nor its second registration.
+symbolon_test(office.simulation_of_return_after_fraud symbolon-world-sim 2040354163)
 symbolon_test(office.simulation_of_world_on_postgres ${world_on_postgres} 0 6)
 symbolon_exhaustive(office.simulation_on_postgres office.simulation_of_world_on_postgres)
 symbolon_long_test(seeds world symbolon-world-sim --seconds 3600)

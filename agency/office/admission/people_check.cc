@@ -155,11 +155,13 @@ absl::StatusOr<RecordFacts> PeopleCheck::Of(const identity::Record& record, cons
   if (own && !all.empty()) {
     ASSIGN_OR_RETURN(const StoredVersion old, ReadStored(vault_, *own));
     ASSIGN_OR_RETURN(const auto before, old.held ? RelatedTo(old.held->record, own) : std::vector<Related>());
-    std::erase_if(all, [&](const Related& now) {
-      if (now.bearing == Bearing::kAfterDeath && old.version.standing != Standing::kValid) return false;
-      return std::ranges::any_of(
-          before, [&](const Related& then) { return then.id == now.id && then.bearing == now.bearing; });
-    });
+    for (const Related& then : before) {
+      ASSIGN_OR_RETURN(const bool still_holds,
+                       old.version.standing == Standing::kValid ? false : HoldsReturn(then));
+      if (still_holds) continue;
+      std::erase_if(all,
+                    [&](const Related& now) { return then.id == now.id && then.bearing == now.bearing; });
+    }
   }
   // It returns suspended. But if its addition was undone, it is a new document, and waits like one.
   if (known.returning && known.returning->ending != Ending::kUndone &&
@@ -167,6 +169,18 @@ absl::StatusOr<RecordFacts> PeopleCheck::Of(const identity::Record& record, cons
     std::erase_if(all, [](const Related& one) { return one.bearing == Bearing::kAfterDeath; });
   std::erase_if(all, [&](const Related& one) { return settled.contains(one.id); });
   return FactsOf(all);
+}
+
+// A revoked record may never have been admitted, so what holds a new one also holds its return. But records that a table
+// has merely cancelled must be able to return together.
+absl::StatusOr<bool> PeopleCheck::HoldsReturn(const Related& other) {
+  if (other.bearing != Bearing::kRepeats) return other.bearing > Bearing::kRepeats;
+  ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault_, other.id));
+  if (stored.version.standing == Standing::kValid || stored.ending != Ending::kByTable ||
+      !stored.causes.empty())
+    return true;
+  ASSIGN_OR_RETURN(const std::set<std::string> grounds, GroundsOf(stored));
+  return std::ranges::any_of(grounds, IsGraveGround);
 }
 
 absl::StatusOr<RecordFacts> PeopleCheck::FactsOf(const std::vector<Related>& all) {

@@ -28,7 +28,7 @@ class PeopleCheck {
   void Expect(const identity::Record& record);
   // Returns the conflicts between `record` and the person's other records, except the records in `settled`. `known`
   // names the stored version that `record` corrects or republishes. A correction is held only for conflicts that the
-  // stored version did not have.
+  // stored version did not have. A revoked record that returns is also held for earlier ones.
   absl::StatusOr<RecordFacts> Of(const identity::Record& record, const Comparison& known,
                                  const std::set<RecordId>& settled = {});
   // Like Of(), but faster for the rows of a table. After a hundred or more rows, it builds a filter of the people with
@@ -71,6 +71,8 @@ class PeopleCheck {
   absl::Status AddFraudulentBirths(const NamedPerson& holder, const std::vector<PersonMatch>& matches,
                                    std::vector<Related>& all);
   absl::StatusOr<RecordFacts> FactsOf(const std::vector<Related>& all);
+  // Tells whether this record stands against the return of a revoked record of the same person.
+  absl::StatusOr<bool> HoldsReturn(const Related& other);
   absl::StatusOr<Bearing> BearingOf(const PersonMatch& match, const identity::Record& record);
   absl::StatusOr<bool> IsAfterDeath(const identity::Record& document, const PersonMatch& holder);
   absl::StatusOr<std::set<std::string>> GroundsOf(const StoredVersion& stored);

@@ -60,6 +60,8 @@ void UndoLife(const Fate& before, const Fate& after, Fate& fate) {
   if ((fate.life != after.life && !was_attested_later) || fate.is_ended_by_clerk || before.life == after.life)
     return;
   fate.life = before.life;
+  // Undoing a record's return leaves it with whoever had revoked it.
+  if (before.life == Life::kRevoked) fate.is_ended_by_clerk = before.is_ended_by_clerk;
 }
 
 // A revoked record has values, too. They show again if its revocation is undone.

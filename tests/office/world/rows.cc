@@ -10,6 +10,14 @@ Entries OthersOfPerson(World& world, const Entry& entry) {
   });
 }
 
+// Records that a table has merely cancelled may return together.
+Entries CancelledByTable(World& world) {
+  return world.Where([&](const Entry& entry) {
+    return world.judge.Possibly(
+        entry, [](const Fate& fate) { return fate.life == Life::kRevoked && !fate.is_ended_by_clerk; });
+  });
+}
+
 }  // namespace
 
 ExpectedRow::ExpectedRow(World& world, Entry& entry, std::string status, Wish wish)
@@ -18,6 +26,8 @@ ExpectedRow::ExpectedRow(World& world, Entry& entry, std::string status, Wish wi
       status_(std::move(status)),
       wish_(wish),
       must_wait_(!wish.decides_valid && status_ == "valid" && MustWait(world, entry)),
+      return_must_wait_(must_wait_ && entry.Type() == "birth" &&
+                        MustWait(world, entry, CancelledByTable(world))),
       may_wait_(MayWait(world, entry)) {
   world.given.insert(entry.id);
   ++entry.times_given;
@@ -79,6 +89,7 @@ void ExpectedRow::Return(Fate& fate) const {
   const bool is_unknown = fate.life == Life::kErased || fate.life == Life::kBarred || fate.is_in_doubt;
   if (!(wish_.again && (is_unknown || fate.life == Life::kRevoked)) && !(wish_.decides_valid && is_unknown))
     return;
+  if (return_must_wait_ && !is_unknown) return;
   if (fate.is_in_doubt) fate = {.protects = fate.protects, .is_in_doubt = fate.is_in_doubt};
   if (fate.life == Life::kErased) fate = {.protects = fate.protects, .was_deceased = fate.was_deceased};
   Admit(fate);
