@@ -134,6 +134,9 @@ void ExpectedRow::Settle(Effect effect, const std::string& refusal) const {
   if (entry_.SuggestsRefugee())
     judge.Note(entry_, effect, [](Fate& fate) { fate.protects |= fate.life != Life::kErased; });
   if (status_ == "faulty") return;
+  // A held form keeps its restriction for whoever publishes the record, unless its case is dismissed or lapses.
+  if (wish_.restricts && may_wait_ && (!refusal.empty() || effect == Effect::kMaybe))
+    judge.Note(entry_, Effect::kMaybe, [](Fate& fate) { fate.is_restricted = fate.may_lack_tags = true; });
   // If both sources have changed a value, a clerk decides.
   const bool may_conflict =
       wish_.is_of_opencrvs ? entry_.was_corrected_in_table : entry_.was_corrected_in_opencrvs;
