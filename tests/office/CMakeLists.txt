@@ -49,6 +49,8 @@ symbolon_test(office.simulation_of_undo_for_survivor symbolon-world-sim 17667488
 symbolon_test(office.simulation_of_revoked_notice symbolon-world-sim 1435643880)
 # In this one, `publish --again` must bring back neither a fraudulent birth nor its second registration.
 symbolon_test(office.simulation_of_return_after_fraud symbolon-world-sim 2040354163)
+# In this one, a second clerk must approve that a revoked birth was a fraud.
+symbolon_test(office.simulation_of_approved_fraud symbolon-world-sim 1345195413)
 symbolon_test(office.simulation_of_world_on_postgres ${world_on_postgres} 0 6)
 symbolon_exhaustive(office.simulation_on_postgres office.simulation_of_world_on_postgres)
 symbolon_long_test(seeds world symbolon-world-sim --seconds 3600)

@@ -177,13 +177,14 @@ absl::Status EndRevokedDuplicate(Registrar& registrar, Vault& vault, RecordId id
 }
 
 // Fraud in a birth concerns its holder's documents, so it is a new decision also after a clerk's own revocation.
-absl::Status AllowLateFraud(Registrar& registrar, Vault& vault, StoredVersion& birth) {
-  if (birth.version.undecided && vault.log().why().ground.empty())
+absl::Status AllowLateFraud(Registrar& registrar, Vault& vault, std::string_view ground,
+                            StoredVersion& birth) {
+  if (birth.version.undecided && ground.empty())
     registrar.profile().note(
         "warning: the restore may have lost why this birth was revoked. If it was for fraud, revoke it with "
         "--ground fraud, so that its holder's documents come before a clerk");
   ASSIGN_OR_RETURN(const bool is_new,
-                   birth.ending == Ending::kByClerk ? IsFraudNew(vault, birth.version.id) : false);
+                   birth.ending == Ending::kByClerk ? IsFraudNew(vault, birth.version.id, ground) : false);
   if (is_new) birth.ending = Ending::kUnknown;
   return absl::OkStatus();
 }
@@ -243,7 +244,7 @@ absl::StatusOr<Decided> RecordMutation::Prepare(Registrar& registrar, Vault& vau
   for (StoredVersion& one : state.named) {
     if (!one.held || change_.act == Act::kReinstate) continue;
     if (change_.act == Act::kRevoke && one.held->record.type->name == "birth")
-      RETURN_IF_ERROR(AllowLateFraud(registrar, vault, one));
+      RETURN_IF_ERROR(AllowLateFraud(registrar, vault, *change_.ground, one));
     const uint64_t key = vault.search().NumberKey(*one.held->record.type, one.held->number, one.held->office);
     ASSIGN_OR_RETURN(const std::vector<Version> expired, FindExpired(vault, {key}));
     for (const Version& version : expired) registrar.profile().note("warning: " + ExpiredWarning(version));

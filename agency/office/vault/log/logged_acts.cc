@@ -18,8 +18,8 @@ absl::StatusOr<LoggedActs::Lines> LoggedActs::About(RecordId id) {
   return own;
 }
 
-absl::StatusOr<bool> IsFraudNew(Vault& vault, RecordId id) {
-  if (vault.log().why().ground != "fraud") return false;
+absl::StatusOr<bool> IsFraudNew(Vault& vault, RecordId id, std::string_view ground) {
+  if (ground != "fraud") return false;
   ASSIGN_OR_RETURN(const LoggedActs::Lines revocations, LoggedActs(vault, Act::kRevoke).About(id));
   return revocations.empty() || revocations[0].second != "fraud";
 }

@@ -25,8 +25,7 @@ class LoggedActs {
   std::optional<Lines> read_;
 };
 
-// Tells whether the current change gives `fraud` as its ground (its logged category), while the record's last
-// revocation, if any, did not.
-absl::StatusOr<bool> IsFraudNew(Vault& vault, RecordId id);
+// Tells whether `ground` is fraud, while the record's last revocation had another ground.
+absl::StatusOr<bool> IsFraudNew(Vault& vault, RecordId id, std::string_view ground);
 
 }  // namespace symbolon::office

@@ -30,7 +30,8 @@ absl::Status RecordWriter::SetStanding(const std::vector<RecordId>& ids, Standin
     ASSIGN_OR_RETURN(const Ending before,
                      !is_set && gives_ground ? Publications(vault_).EndingOf(id) : Ending::kByClerk);
     // Only the log keeps a ground, and fraud may be found after the revocation.
-    ASSIGN_OR_RETURN(const bool adds_fraud, !is_set && gives_ground ? IsFraudNew(vault_, id) : false);
+    ASSIGN_OR_RETURN(const bool adds_fraud,
+                     !is_set && gives_ground ? IsFraudNew(vault_, id, vault_.log().why().ground) : false);
     if (is_set || before != Ending::kByClerk || adds_fraud) decided.push_back(id);
   }
   // Also one that a table has revoked already: undoing that table must not bring it back.
