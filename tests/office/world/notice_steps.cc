@@ -252,6 +252,15 @@ void Undo(World& world) {
                                app::UndoDeath{one.notice, {world.AttestationOf(*one.record)}});
   world.disowned.insert(one.record->id);
   world.judge.Note(*one.record, result.effect, [&](Fate& fate) { fate.causes.erase(CauseOf(*one.death)); });
+  if (world.IsLive(*one.death) && world.judge.Surely(*one.death, &Fate::IsGood)) return;
+  // When one registration of a death has ended, another one in this vault may take its place.
+  for (const Entry& other : world.entries) {
+    if (&other == one.death || !other.IsDeath() || other.person != one.record->person ||
+        other.site != one.record->site || !world.judge.Possibly(other, &Fate::IsGood))
+      continue;
+    world.judge.Note(*one.record, std::min(result.effect, Effect::kMaybe),
+                     [&](Fate& fate) { fate.causes.insert(CauseOf(other)); });
+  }
 }
 
 void Dismiss(World& world) {
