@@ -149,6 +149,20 @@ TEST_F(Entrances, ARowThatArrivedRevokedDoesNotReturnPastAFraud) {
   EXPECT_EQ(Status(birth_.With({{"registration_number", cases[0].row.value().number}})), "valid");
 }
 
+TEST_F(Entrances, ARowThatArrivedRevokedWaitsLikeANewOneBesideARecordThatATableHasRevoked) {
+  const Paper first = Add(birth_), second = birth_.Again();
+  PublishTable revoked{Table({first, second}, "revoked")};
+  revoked.attest_revoked = true;
+  Do(revoked);
+  for (const Paper& paper : {second, first}) {
+    PublishTable again{Table({paper})};
+    again.again = true;
+    Do(again);
+  }
+  EXPECT_EQ(Status(second), "revoked");
+  EXPECT_EQ(Status(first), "valid");
+}
+
 TEST_F(Entrances, APassportFromAfterADeathReturnsSuspendedByTableAndByHand) {
   for (const bool by_table : {false, true}) {
     const Paper birth = Add({}), passport = Add(birth.Passport("2024-08-25"));

@@ -152,17 +152,7 @@ absl::StatusOr<RecordFacts> PeopleCheck::Of(const identity::Record& record, cons
   const std::optional<RecordId> own = known.newest;
   ASSIGN_OR_RETURN(std::vector<Related> all,
                    RelatedTo(record, known.returning ? known.returning->version.id : own));
-  if (own && !all.empty()) {
-    ASSIGN_OR_RETURN(const StoredVersion old, ReadStored(vault_, *own));
-    ASSIGN_OR_RETURN(const auto before, old.held ? RelatedTo(old.held->record, own) : std::vector<Related>());
-    for (const Related& then : before) {
-      ASSIGN_OR_RETURN(const bool still_holds,
-                       old.version.standing == Standing::kValid ? false : HoldsReturn(then));
-      if (still_holds) continue;
-      std::erase_if(all,
-                    [&](const Related& now) { return then.id == now.id && then.bearing == now.bearing; });
-    }
-  }
+  if (own && !all.empty()) RETURN_IF_ERROR(RemoveEarlierConflicts(*own, all));
   // It returns suspended. But if its addition was undone, it is a new document, and waits like one.
   if (known.returning && known.returning->ending != Ending::kUndone &&
       HasCause(known.returning->causes, Cause::kDeath))
@@ -171,8 +161,22 @@ absl::StatusOr<RecordFacts> PeopleCheck::Of(const identity::Record& record, cons
   return FactsOf(all);
 }
 
-// A revoked record may never have been admitted, so what holds a new one also holds its return. But records that a table
-// has merely cancelled must be able to return together.
+absl::Status PeopleCheck::RemoveEarlierConflicts(RecordId own, std::vector<Related>& all) {
+  ASSIGN_OR_RETURN(const StoredVersion old, ReadStored(vault_, own));
+  const bool returns = old.version.standing != Standing::kValid;
+  ASSIGN_OR_RETURN(const auto history, returns ? Publications(vault_).HistoryOf(own) : RecordHistory());
+  // A row that arrived revoked was never admitted, so all of its conflicts are new.
+  if (!old.held || ArrivedRevoked(history)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<Related> before, RelatedTo(old.held->record, own));
+  for (const Related& then : before) {
+    ASSIGN_OR_RETURN(const bool still_holds, returns ? HoldsReturn(then) : false);
+    if (still_holds) continue;
+    std::erase_if(all, [&](const Related& now) { return then.id == now.id && then.bearing == now.bearing; });
+  }
+  return absl::OkStatus();
+}
+
+// Records that were valid side by side until a table merely cancelled them must be able to return.
 absl::StatusOr<bool> PeopleCheck::HoldsReturn(const Related& other) {
   if (other.bearing != Bearing::kRepeats) return other.bearing > Bearing::kRepeats;
   ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault_, other.id));

@@ -71,6 +71,8 @@ class PeopleCheck {
   absl::Status AddFraudulentBirths(const NamedPerson& holder, const std::vector<PersonMatch>& matches,
                                    std::vector<Related>& all);
   absl::StatusOr<RecordFacts> FactsOf(const std::vector<Related>& all);
+  // Removes from `all` the conflicts that the stored version `own` already had, unless they prevent its return.
+  absl::Status RemoveEarlierConflicts(RecordId own, std::vector<Related>& all);
   // Tells whether this record stands against the return of a revoked record of the same person.
   absl::StatusOr<bool> HoldsReturn(const Related& other);
   absl::StatusOr<Bearing> BearingOf(const PersonMatch& match, const identity::Record& record);

@@ -183,8 +183,9 @@ absl::Status AllowLateFraud(Registrar& registrar, Vault& vault, std::string_view
     registrar.profile().note(
         "warning: the restore may have lost why this birth was revoked. If it was for fraud, revoke it with "
         "--ground fraud, so that its holder's documents come before a clerk");
-  ASSIGN_OR_RETURN(const bool is_new,
-                   birth.ending == Ending::kByClerk ? IsFraudNew(vault, birth.version.id, ground) : false);
+  ASSIGN_OR_RETURN(const bool is_new, birth.ending == Ending::kByClerk
+                                          ? AddsFraudToBirth(vault, birth.version.id, ground)
+                                          : false);
   if (is_new) birth.ending = Ending::kUnknown;
   return absl::OkStatus();
 }

@@ -103,6 +103,16 @@ UndoDecision DecideRestoring(const StoredVersion& stored, const RecordHistory& h
 
 }  // namespace
 
+bool ArrivedRevoked(const RecordHistory& history) {
+  if (history.empty() || history[0].kind != RecordEvent::kAdded) return false;
+  bool was_revoked = false;
+  for (const RecordEvent& event : history) {
+    if (event.kind == RecordEvent::kReturned && !event.is_undone) return false;
+    was_revoked |= event.kind == RecordEvent::kRevoked && event.publication == history[0].publication;
+  }
+  return was_revoked;
+}
+
 std::optional<Ending> EndingBy(const RecordHistory& history) {
   std::optional<Ending> ending;
   bool is_revocation_noted = false;

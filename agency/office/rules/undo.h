@@ -12,6 +12,9 @@ namespace symbolon::office {
 // Replays `history` without its undone events. Returns why the record is then revoked, or nullopt if it is not revoked.
 std::optional<Ending> EndingBy(const RecordHistory& history);
 
+// Tells whether a table has added the record as revoked, and the record has not returned since.
+bool ArrivedRevoked(const RecordHistory& history);
+
 // Returns the data that must be stored to undo a table's correction, keyed by the attributes' slot numbers.
 std::map<uint8_t, ChangedValue> ChangedValues(const HeldRecord& before, const identity::Record& after);
 

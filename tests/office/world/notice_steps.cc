@@ -243,6 +243,29 @@ void Confirm(World& world) {
   world.judge.Note(*one.record, result.effect, [&](Fate& fate) { fate.causes.insert(CauseOf(*one.death)); });
 }
 
+// When the confirmed registration of a death has ended, another valid one in this vault takes its place.
+void ExpectOtherDeaths(World& world, const Case& one, Effect effect, bool was_confirmed) {
+  Judge& judge = world.judge;
+  if (world.IsLive(*one.death) && judge.Surely(*one.death, &Fate::IsGood)) return;
+  const Entries others = world.Where([&](const Entry& other) {
+    return &other != one.death && other.IsDeath() && other.person == one.record->person &&
+           other.site == one.record->site && judge.Possibly(other, &Fate::IsGood);
+  });
+  for (Entry* const other : others) {
+    judge.Note(*one.record, std::min(effect, Effect::kMaybe),
+               [&](Fate& fate) { fate.causes.insert(CauseOf(*other)); });
+    const bool is_sure =
+        was_confirmed && !judge.Possibly(*one.death, &Fate::IsGood) && world.IsLive(*other) &&
+        judge.Surely(*other, &Fate::IsGood) && AreLinked(world, {one.record, other}) &&
+        !judge.Possibly(*other, &Fate::is_restricted) && !world.disowned.contains(one.record->id);
+    if (!is_sure) continue;
+    world.Trace("    a second registration of the death must keep it red");
+    judge.Note(*one.record, effect, [&](Fate& fate) {
+      if (fate.IsGood()) fate.causes.insert(CauseOf(*other));
+    });
+  }
+}
+
 void Undo(World& world) {
   if (DrawMortal(world, &Fate::IsDeceased) == nullptr) Confirm(world);
   world.Check();
@@ -250,17 +273,12 @@ void Undo(World& world) {
   if (one.notice == 0) return;
   const auto result = world.Do(About(*one.record, one.death->Title()),
                                app::UndoDeath{one.notice, {world.AttestationOf(*one.record)}});
+  const std::string cause = CauseOf(*one.death);
+  const bool was_confirmed =
+      world.judge.Surely(*one.record, [&](const Fate& fate) { return fate.causes.contains(cause); });
+  world.judge.Note(*one.record, result.effect, [&](Fate& fate) { fate.causes.erase(cause); });
+  ExpectOtherDeaths(world, one, result.effect, was_confirmed);
   world.disowned.insert(one.record->id);
-  world.judge.Note(*one.record, result.effect, [&](Fate& fate) { fate.causes.erase(CauseOf(*one.death)); });
-  if (world.IsLive(*one.death) && world.judge.Surely(*one.death, &Fate::IsGood)) return;
-  // When one registration of a death has ended, another one in this vault may take its place.
-  for (const Entry& other : world.entries) {
-    if (&other == one.death || !other.IsDeath() || other.person != one.record->person ||
-        other.site != one.record->site || !world.judge.Possibly(other, &Fate::IsGood))
-      continue;
-    world.judge.Note(*one.record, std::min(result.effect, Effect::kMaybe),
-                     [&](Fate& fate) { fate.causes.insert(CauseOf(other)); });
-  }
 }
 
 void Dismiss(World& world) {

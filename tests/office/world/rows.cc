@@ -1,5 +1,7 @@
 #include "tests/office/world/rows.h"
 
+#include "app/tasks/cases.h"
+
 namespace symbolon::world {
 namespace {
 
@@ -10,12 +12,29 @@ Entries OthersOfPerson(World& world, const Entry& entry) {
   });
 }
 
-// Records that a table has merely cancelled may return together.
-Entries CancelledByTable(World& world) {
-  return world.Where([&](const Entry& entry) {
+// A record that was once valid may return beside one that a table has merely cancelled.
+Entries HarmlessToReturn(World& world, const Entry& entry) {
+  const auto arrived_revoked = [](const Fate& fate) { return fate.paper_has_year.has_value(); };
+  if (world.judge.Surely(entry, arrived_revoked) && world.border.Newest(entry) == nullptr) return {};
+  return world.Where([&](const Entry& other) {
     return world.judge.Possibly(
-        entry, [](const Fate& fate) { return fate.life == Life::kRevoked && !fate.is_ended_by_clerk; });
+        other, [](const Fate& fate) { return fate.life == Life::kRevoked && !fate.is_ended_by_clerk; });
   });
+}
+
+std::optional<uint64_t> OpenCaseOf(World& world, const Entry& entry) {
+  for (const app::ShownCase& one : Must(world.sites[entry.site].Ask(app::ListCases(), entry.office)).cases) {
+    if (one.row && MarkIn({one.row->attributes.begin(), one.row->attributes.end()}).entry == entry.id)
+      return one.id;
+  }
+  return std::nullopt;
+}
+
+// After a restore, another case may have the same number.
+bool WaitsAsRestricted(World& world, const Entry& entry) {
+  const auto form = world.restricted_forms.find(entry.id);
+  return form != world.restricted_forms.end() && !world.sites[entry.site].was_restored &&
+         OpenCaseOf(world, entry) == form->second;
 }
 
 }  // namespace
@@ -27,8 +46,9 @@ ExpectedRow::ExpectedRow(World& world, Entry& entry, std::string status, Wish wi
       wish_(wish),
       must_wait_(!wish.decides_valid && status_ == "valid" && MustWait(world, entry)),
       return_must_wait_(must_wait_ && entry.Type() == "birth" &&
-                        MustWait(world, entry, CancelledByTable(world))),
-      may_wait_(MayWait(world, entry)) {
+                        MustWait(world, entry, HarmlessToReturn(world, entry))),
+      may_wait_(MayWait(world, entry)),
+      waits_as_restricted_(WaitsAsRestricted(world, entry)) {
   world.given.insert(entry.id);
   ++entry.times_given;
   // A passport that was issued after a death waits. Whoever accepts it says that its holder is somebody else.
@@ -81,7 +101,7 @@ void ExpectedRow::Admit(Fate& fate) const {
   fate.is_ended_by_clerk = false;
   fate.edition = entry_.edition;
   if (status_ == "suspended") fate.causes.insert("table");
-  if (wish_.restricts) fate.is_restricted = fate.may_lack_tags = true;
+  if (wish_.restricts || waits_as_restricted_) fate.is_restricted = fate.may_lack_tags = true;
 }
 
 // A record that a person brings back keeps its suspensions and corrections, unless these were erased or lost.
@@ -135,8 +155,10 @@ void ExpectedRow::Settle(Effect effect, const std::string& refusal) const {
     judge.Note(entry_, effect, [](Fate& fate) { fate.protects |= fate.life != Life::kErased; });
   if (status_ == "faulty") return;
   // A held form keeps its restriction for whoever publishes the record, unless its case is dismissed or lapses.
-  if (wish_.restricts && may_wait_ && (!refusal.empty() || effect == Effect::kMaybe))
+  if (wish_.restricts && may_wait_ && (!refusal.empty() || effect == Effect::kMaybe)) {
     judge.Note(entry_, Effect::kMaybe, [](Fate& fate) { fate.is_restricted = fate.may_lack_tags = true; });
+    if (const auto id = OpenCaseOf(world_, entry_)) world_.restricted_forms[entry_.id] = *id;
+  }
   // If both sources have changed a value, a clerk decides.
   const bool may_conflict =
       wish_.is_of_opencrvs ? entry_.was_corrected_in_table : entry_.was_corrected_in_opencrvs;

@@ -35,7 +35,7 @@ class ExpectedRow {
   Entry& entry_;
   const std::string status_;
   const Wish wish_;
-  const bool must_wait_, return_must_wait_, may_wait_;
+  const bool must_wait_, return_must_wait_, may_wait_, waits_as_restricted_;
 };
 
 }  // namespace symbolon::world

@@ -127,6 +127,8 @@ class World {
   std::set<std::pair<int, int>> survivors;
   std::set<int>
       sure_duplicates;  // These have not come back since, and no erasure or restore has touched the pair.
+  std::map<int, uint64_t>
+      restricted_forms;               // These cases were opened for entries that came as restricted forms.
   std::set<int> dismissed_survivors;  // A clerk has dismissed a case about these entries' duplicates.
   std::set<int> kept_in_conflict;     // A clerk has chosen these entries' values over those of a source.
   std::set<int> disowned;             // A clerk may have said that these entries are not the deceased's.

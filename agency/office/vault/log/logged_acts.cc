@@ -24,4 +24,9 @@ absl::StatusOr<bool> IsFraudNew(Vault& vault, RecordId id, std::string_view grou
   return revocations.empty() || revocations[0].second != "fraud";
 }
 
+absl::StatusOr<bool> AddsFraudToBirth(Vault& vault, RecordId id, std::string_view ground) {
+  ASSIGN_OR_RETURN(const HeldRecord held, vault.records().Record(id));
+  return held.record.type->name == "birth" ? IsFraudNew(vault, id, ground) : false;
+}
+
 }  // namespace symbolon::office

@@ -27,5 +27,8 @@ class LoggedActs {
 
 // Tells whether `ground` is fraud, while the record's last revocation had another ground.
 absl::StatusOr<bool> IsFraudNew(Vault& vault, RecordId id, std::string_view ground);
+// Tells whether a record that a clerk has already revoked can be revoked again on this ground. Only a newly found fraud
+// in a birth allows that, because it concerns the holder's documents.
+absl::StatusOr<bool> AddsFraudToBirth(Vault& vault, RecordId id, std::string_view ground);
 
 }  // namespace symbolon::office

@@ -90,13 +90,6 @@ absl::StatusOr<ApprovalRequest> DecodeRequest(uint64_t number, ByteView bytes) {
   return request;
 }
 
-// A birth can still be revoked for fraud after a clerk has revoked it on another ground.
-absl::StatusOr<bool> AddsFraudToBirth(Vault& vault, const ApprovalRequest& request, RecordId id) {
-  ASSIGN_OR_RETURN(const HeldRecord held, vault.records().Record(id));
-  if (request.intent.act != Act::kRevoke || held.record.type->name != "birth") return false;
-  return IsFraudNew(vault, id, request.why.ground);
-}
-
 // Whether one of its records has ended since, so that it can no longer be done as it was asked.
 absl::StatusOr<bool> IsStale(Vault& vault, const ApprovalRequest& request) {
   constexpr size_t kMostLookedAt = 100;
@@ -117,8 +110,9 @@ absl::StatusOr<bool> IsStale(Vault& vault, const ApprovalRequest& request) {
     if (version->standing != Standing::kEnded || version->undecided || takes_ended) continue;
     ASSIGN_OR_RETURN(const Ending ending, Publications(vault).EndingOf(id));
     if (!outlasts_tables) return true;
+    if (ending != Ending::kByClerk) continue;
     ASSIGN_OR_RETURN(const bool counts,
-                     ending == Ending::kByClerk ? AddsFraudToBirth(vault, request, id) : true);
+                     intent.act == Act::kRevoke ? AddsFraudToBirth(vault, id, request.why.ground) : false);
     if (!counts) return true;
   }
   return false;
