@@ -92,20 +92,22 @@ void PrintDoubts(const Console& console, const office::Proposal& proposal, bool 
 
 }  // namespace
 
-void PrintRecords(const Console& console, const std::vector<identity::Record>& records) {
+void PrintRecords(const Console& console, const std::vector<office::NumberedRecord>& records) {
   if (records.empty()) return;
   if (!IsPersonThere(console)) {
     console.Line("The first records are personal data: they are shown at a terminal, or with --json");
     return;
   }
   console.Note(records.size() == 1
-                   ? "A verifier will see this record:"
-                   : fmt::format("A verifier will see the first {} records so:", records.size()));
-  for (const identity::Record& record : records) {
-    if (&record != records.data()) console.Note("");
+                   ? "The table's record was read as follows:"
+                   : fmt::format("The first {} records were read as follows:", records.size()));
+  for (const auto& [number, record] : records) {
+    if (&record != &records[0].record) console.Note("");
     for (const identity::Slot& slot : record.type->slots) {
       const std::optional<Bytes>& value = record.values[slot.number];
-      if (value) console.Note(fmt::format("  {:<26} {}", slot.name, Shown(slot, value)));
+      if (value)
+        console.Note(fmt::format("  {:<26} {}", slot.name,
+                                 slot.number == record.type->key_slot ? number : Shown(slot, value)));
     }
   }
 }

@@ -18,7 +18,7 @@ absl::Status ProposeMappingFile(const Console& console, const OfficeOptions& cal
                                 const app::TableRequest& options);
 
 // Shows a person at a terminal how the columns were understood.
-void PrintRecords(const Console& console, const std::vector<identity::Record>& records);
+void PrintRecords(const Console& console, const std::vector<office::NumberedRecord>& records);
 
 // Names the unused columns of a table, and prints the warnings about it.
 void PrintAccount(const Console& console, const office::TableAccount& account);

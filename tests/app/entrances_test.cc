@@ -7,6 +7,9 @@
 namespace symbolon::app::walk {
 namespace {
 
+// Forms, tables and folders report a duplicate in fields of their own.
+constexpr char kTwice[] = "warned: same_person";
+
 std::string ReasonsIn(const auto& refusals, const auto& warnings) {
   std::string all;
   for (const auto& one : refusals) all += "refused: " + one.reason;
@@ -20,13 +23,13 @@ class Entrances : public Life {
     AddRecord form = Form(paper);
     form.check = is_preview;
     const auto reply = Do(form);
-    return ReasonsIn(reply.refusals, reply.warnings);
+    return reply.same_person ? kTwice : ReasonsIn(reply.refusals, reply.warnings);
   }
 
   template <typename Operation>
   std::string ByTable(const Paper& paper) {
     const auto reply = Do(Operation{Table({paper})});
-    return ReasonsIn(reply.refusals, reply.warnings);
+    return ReasonsIn(reply.refusals, reply.warnings) + (reply.twice.empty() ? "" : kTwice);
   }
 
   std::string ByService(const Paper& paper) {
@@ -40,6 +43,7 @@ class Entrances : public Life {
     const std::string file = vault_->PathOf("watched/publishing/table.csv");
     std::filesystem::rename(vault_->PathOf("status.csv"), file);
     const auto reply = Do(PublishWatchedFile{*folder, file});
+    if (!reply.twice_file.empty()) return kTwice;
     const std::string said = (reply.refused > 0 ? Contents(reply.refused_file) : "") +
                              (reply.warnings_file.empty() ? "" : Contents(reply.warnings_file));
     if (said.find("--decide valid") != std::string::npos) return "refused: needs_decision";
@@ -106,6 +110,7 @@ class Entrances : public Life {
 
 TEST_F(Entrances, AllGiveTheSameDecisionsAndWarnings) {
   ExpectEverywhere("", [] { return Paper(); });
+  ExpectEverywhere(kTwice, [&] { return Add({}).Again(); });
   ExpectEverywhere("refused: needs_decision", [&] { return AgainAfter<RevokeRecords>("fraud"); });
   ExpectEverywhere("refused: needs_decision", [&] { return AgainAfter<SuspendRecord>("court_order"); });
   ExpectEverywhere("warned: person_was_revoked", [&] { return AgainAfter<RevokeRecords>("error"); });

@@ -92,6 +92,31 @@ TEST_F(Life, APassportIsKeptUntilItExpiresSoThatADeathReachesIt) {
   EXPECT_EQ(Status(passport), "suspended");
 }
 
+TEST_F(Life, PassportsThatOutlastTheRetentionPeriodAreFoundAfterAKeyRotation) {
+  SharedVault own;
+  vault_ = &own;
+  const std::string keys =
+      "cd net/THA-DOPA/registrar; symbolon member lookup-keys --steward ../steward/steward.toml ";
+  own.Shell(keys + "--budget all:travel_document:all:border:99");
+  const Paper good = Add(birth_.Passport()), stolen = Add(Paper().Passport());
+  Do(SuspendRecord{The(stolen)}, "lost");
+  Sql("UPDATE retention SET until = 1; DELETE FROM settings WHERE name = 'expiry paused until'");
+  Add({});
+  own.Shell(keys + "--next-epoch --end-old");
+  own.Shell(
+      "symbolon network down net; cp net/THA-DOPA/registrar/lookup.seed net/THA-DOPA/node; symbolon network "
+      "up net");
+  own.UseProfile(own.profile());
+  own.Do(TagRecords());
+  const auto verdict = [&](const Paper& paper) {
+    const std::string zone = paper.values.at("mrz");
+    return Do(VerifyPaper{{}, {}, zone.substr(0, 44) + "\n" + zone.substr(44)}).json();
+  };
+  EXPECT_EQ(verdict(good)["ok"], true) << verdict(good);
+  EXPECT_EQ(verdict(stolen)["reason"], "suspended") << verdict(stolen);
+  vault_ = &Shared();
+}
+
 TEST_F(Life, AStaleSourceThatRunsForTheFirstTimeDoesNotHaveTheLastWord) {
   const Paper stale = birth_.With({{"birth_place", "Nan"}}), right = birth_.With({{"birth_place", "Tak"}});
   Export(stale);

@@ -43,6 +43,15 @@ TEST_F(BackOffice, AnOverrideIsOneTaskAndItsApproverSeesTheForgedRecord) {
   EXPECT_TRUE(check.objections.value().ends_with("fraud)"));
 }
 
+TEST_F(BackOffice, AnApproverSeesThatThePersonMayBeRegisteredTwice) {
+  Add(birth_);
+  own_.Do(SetApprovalRule{"publish"});
+  EXPECT_EQ(ReasonOf(As("asker", Form(birth_.Again())).status()), "approval_needed");
+  const FormCheck check =
+      As("clerk-N", ShowRequest{As("clerk-N", ListQueue())->rows.at(0).id})->check.value();
+  EXPECT_EQ(check.against.value().number_as_registered, birth_.number());
+}
+
 TEST_F(BackOffice, ARestrictedRecordIsInNoOtherOfficesRowsOrCounts) {
   AddHead();
   const auto seen_by_others = [&] {

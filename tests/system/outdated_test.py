@@ -113,7 +113,9 @@ class Outdated(Office):
         self.must('records', 'suspend', '980000000002', '--ground=lost', '--yes')
         self.go_to(400)
         table, mapping = write_births(self.net.folder, 2)
-        self.assertIn('old certificates will be refused', self.run_('publish', table, '--mapping', mapping, '--again').out)
+        question = self.run_('publish', table, '--mapping', mapping, '--again').out
+        self.assertIn('old certificates will be refused', question)
+        self.assertNotIn('revoked or erased', question)
         self.publish(1, '--again', rows=2)
         self.publish(1, rows=2)
         self.assertEqual(self.years(1, 2), [2, 2])

@@ -91,7 +91,8 @@ absl::StatusOr<std::vector<Selected>> FindMatching(Context& context, const Recor
     return absl::NotFoundError(
         "name a record: give its number in the register, the person's name, or --attestation");
   return absl::NotFoundError(
-      "no record has all of these words: try the number of the record, or one name only");
+      "no record has this number or these names. Check the spelling, or try one name only. A row that waits "
+      "for a clerk is in `symbolon records cases`");
 }
 
 absl::StatusOr<Selected> FindOne(Context& context, const RecordSelector& choice) {

@@ -338,7 +338,7 @@ void to_json(Json& json, const ProposeMapping::Reply& reply) {
   json = office::ToJson(reply.proposal);
   json["problem"] = reply.mapping.ok() ? Json() : Json(std::string(reply.mapping.status().message()));
   json["examples"] = Json::array();
-  for (const identity::Record& record : reply.examples) json["examples"].push_back(AttributesOf(record));
+  for (const auto& [number, record] : reply.examples) json["examples"].push_back(AttributesOf(record));
 }
 
 absl::StatusOr<CheckTable::Reply> CheckTable::Run(Context& context) const {
@@ -366,7 +366,7 @@ absl::StatusOr<CheckTable::Reply> CheckTable::Run(Context& context) const {
   for (const office::NumberedRecord& example : summary.examples) {
     reply.record_type = example.record.type->name;
     reply.examples.push_back(NumberedAttributes(example));
-    if (reply.first_records.size() < office::kRecordsShown) reply.first_records.push_back(example.record);
+    if (reply.first_records.size() < office::kRecordsShown) reply.first_records.push_back(example);
   }
   return reply;
 }

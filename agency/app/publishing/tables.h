@@ -105,7 +105,7 @@ struct ProposeMapping : TableRequest {
     office::Proposal proposal;
     office::Answers answers;
     absl::StatusOr<office::Mapping> mapping;  // the parsed mapping, or the reason why it is not usable yet
-    std::vector<identity::Record> examples{};
+    std::vector<office::NumberedRecord> examples{};
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -118,7 +118,7 @@ struct CheckTable : TableRequest {
   struct Reply : TableReport {
     std::optional<std::string> record_type;
     std::vector<Attributes> examples;
-    std::vector<identity::Record> first_records;  // as many of the examples as a terminal shows
+    std::vector<office::NumberedRecord> first_records;  // as many of the examples as a terminal shows
     SYMBOLON_MORE_FIELDS(TableReport, record_type, examples, corrections, status_changes, kept, odd);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

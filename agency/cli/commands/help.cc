@@ -81,11 +81,9 @@ constexpr std::string_view kHelpExamples[] = {
 };
 
 // What people type, and the command that they mean.
-constexpr std::pair<std::string_view, std::string_view> kCommandSynonyms[] = {{"search", "find"},
-                                                                              {"delete", "erase"},
-                                                                              {"delete", "remove"},
-                                                                              {"print", "certificate"},
-                                                                              {"edit", "correct"}};
+constexpr std::pair<std::string_view, std::string_view> kCommandSynonyms[] = {
+    {"search", "find"},   {"list", "find"},         {"delete", "erase"},
+    {"delete", "remove"}, {"print", "certificate"}, {"edit", "correct"}};
 
 // These options take a file or a folder in every command, as do all whose names end in "-file".
 constexpr std::string_view kPathOptions[] = {

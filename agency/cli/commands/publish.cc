@@ -146,7 +146,7 @@ ExitCode PrintBadTable(const Console& console, const std::string& file, const ap
                              s.statuses.revoked, s.statuses.suspended, s.statuses.reinstated));
   PrintSums(console, s.sums);
   console.Bad(fmt::format("{}: {}; {} of this file was published", file, RefusedRowsText(s),
-                          s.applied ? "the rest" : "nothing"));
+                          s.applied && s.rows > 0 ? "the rest" : "nothing"));
   PrintWarnings(console, s);
   return s.exit_code();
 }

@@ -35,6 +35,8 @@ void PrintShownRecord(const Console& console, const app::ShowRecord::Reply& show
                                  ? fmt::format("attestation {}, {}", *shown.attestation_number, *shown.status)
                                  : shown.standing;
   console.Line(fmt::format("{}, published {}; id {} in the vault", status, shown.published, shown.id));
+  if (shown.status && *shown.status == "revoked" && !shown.history)
+    console.Line("  To see when and why it was revoked, add --history.");
   console.Line("kept until " + shown.keep_until.value_or("it is erased"));
   if (shown.causes) console.Line("suspended for: " + office::CausesInWords(*shown.causes));
   if (shown.sources) PrintCauseSources(console, *shown.sources);

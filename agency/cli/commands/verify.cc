@@ -199,6 +199,13 @@ absl::StatusOr<ExitCode> VerifyPictureFile(const Console& console, const VerifyA
   }
   console.Doubtful(fmt::format("Not everything in this file is verified. See {} {}.",
                                failed_pages.size() == 1 ? "page" : "pages", fmt::join(failed_pages, ", ")));
+  const auto has_several = [&](size_t page) {
+    return std::ranges::count(*codes, page, &office::CodeOnPage::page) > 1;
+  };
+  if (std::ranges::any_of(failed_pages, has_several))
+    console.Line(
+        "The verdicts of one page are in no particular order. To learn which is whose, scan each paper by "
+        "itself.");
   // The lowest is kNotVerified, so an unreadable page never hides a refusal.
   return *failures.begin();
 }

@@ -56,8 +56,9 @@ void PrintTasks(const Console& console, const app::Tasks& tasks) {
         fmt::format("not confirmed by the ledger: records: {}, changes: {}{}; --send sends them again",
                     unsent->count, unsent->changes, unsent->more ? " and more" : ""));
   if (tasks.case_count > 0)
-    console.Doubtful(fmt::format("cases to decide: {}{}; see `symbolon records cases`", tasks.case_count,
-                                 tasks.more_cases ? " and more" : ""));
+    console.Doubtful(fmt::format("cases to decide: {}{}{}; see `symbolon records cases`", tasks.case_count,
+                                 tasks.more_cases ? " and more" : "",
+                                 tasks.duplicates.empty() ? "" : ", besides the duplicates below"));
   for (const app::RefusedInput& one : tasks.refused)
     console.Line(fmt::format("{}  {}  {}{}, by {}: {}", one.item, one.time, one.name,
                              one.restricted ? " (restricted)" : "", one.by,
@@ -99,20 +100,39 @@ void PrintHeldRow(const Console& console, const app::ShownCase& one) {
   }
 }
 
+std::string TitleWithAttestation(const app::RecordView& record) {
+  return record.attestation_number
+             ? fmt::format("{} (attestation {})", record.Title(), *record.attestation_number)
+             : record.Title();
+}
+
+void PrintAnswersTo(const Console& console, const app::ShownCase& one) {
+  const auto offer = [&](std::string_view when, std::string_view answer) {
+    console.Line(fmt::format("  {}: symbolon records decide {} {}", when, one.id, answer));
+  };
+  if (one.row) {
+    offer("To publish this row all the same", "accept");
+  } else if (one.reason == "duplicate") {
+    offer("To keep one record and revoke the other", "accept --survivor ATTESTATION");
+  } else if (one.can_accept) {
+    offer("If both are the same source", "accept");
+  } else {
+    console.Line("  If the record is wrong, correct, suspend or revoke it.");
+  }
+  offer("To close the case and change nothing", "dismiss");
+}
+
 void PrintCases(const Console& console, const app::ListCases::Reply& reply) {
   if (reply.cases.empty()) console.Good("no case waits");
   for (const app::ShownCase& one : reply.cases) {
     console.Doubtful(fmt::format("case {}  {}  {}", one.id, one.time, one.origin));
     console.Line("  " + (one.row ? office::ObjectionsInWords(one.evidence) : one.sentence));
-    if (!one.row && !one.evidence.empty()) console.Line("  details: " + one.evidence);
-    if (one.record) console.Line("  record: " + one.record->Title());
-    if (one.against) console.Line("  contradicted by: " + one.against->Title());
+    if (!one.row && !one.evidence.empty())
+      console.Line("  details: " + office::EvidenceInWords(one.evidence));
+    if (one.record) console.Line("  record: " + TitleWithAttestation(*one.record));
+    if (one.against) console.Line("  contradicted by: " + TitleWithAttestation(*one.against));
     if (one.row) PrintHeldRow(console, one);
-    console.Line(
-        one.can_accept
-            ? fmt::format("  next: symbolon records decide {} accept{}, or dismiss", one.id,
-                          one.reason == "duplicate" ? " --survivor ATTESTATION" : "")
-            : fmt::format("  next: change the record, or symbolon records decide {} dismiss", one.id));
+    PrintAnswersTo(console, one);
   }
   if (reply.next) console.Line(fmt::format("there are more: add --after {}", *reply.next));
 }
@@ -131,7 +151,9 @@ void AddCases(CLI::App& records, Context& context) {
   const auto print = [](const Console& console, const app::DecideCase::Reply& reply) {
     console.Good(fmt::format("case {} is closed", reply.id));
     if (reply.attestation_number)
-      console.Line(fmt::format("the record has attestation {}", *reply.attestation_number));
+      console.Line(fmt::format(
+          "The record is published as attestation {}. Its certificate is valid, unless a suspension remains.",
+          *reply.attestation_number));
   };
   auto& decide = AddOperation<app::DecideCase>(records, context, "decide", "Answer one case", print);
   decide.command->add_option("CASE", decide.request.id, "Its number in `records cases`")->required();

@@ -296,6 +296,8 @@ absl::StatusOr<std::optional<HeldRecord>> Reconciler::VersionOf(const Waiting& w
                    Admitter(vault_).Judge(held.record, held.number, known, policy));
   if (admission.attests()) {
     for (const RecordProblem& warning : admission.warnings) ++done.warnings[warning.reason];
+    if (admission.facts.duplicate && found.state == RegisteredEvent::State::kRegistered)
+      ++done.warnings["same_person"];
     done.restricted += held.is_restricted && !known.newest ? 1 : 0;
     if (found.state == RegisteredEvent::State::kEnded) held.standing = Standing::kToRevoke;
     held.is_revoked_in_register = found.state == RegisteredEvent::State::kRevoked;

@@ -24,7 +24,8 @@ absl::StatusOr<GreyPicture> WhitePicture(uint32_t width, uint32_t height) {
 }
 
 absl::Status UndecodablePicture(const char* why) {
-  return absl::InvalidArgumentError(fmt::format("the picture cannot be decoded ({})", why));
+  return absl::InvalidArgumentError(
+      fmt::format("the picture cannot be decoded ({}): copy or scan it again", why));
 }
 
 bool EndsAfterLastScan(ByteView jpeg) {

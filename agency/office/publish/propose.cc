@@ -82,16 +82,16 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
   return ProposeMapping(std::move(table), options);
 }
 
-absl::StatusOr<std::vector<identity::Record>> FirstRecords(const std::string& file, const Mapping& mapping) {
+absl::StatusOr<std::vector<NumberedRecord>> FirstRecords(const std::string& file, const Mapping& mapping) {
   constexpr size_t kMostRows = 1000;
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
   ASSIGN_OR_RETURN(const std::unique_ptr<RecordReader> reader, OpenRecords(*source, mapping));
-  std::vector<identity::Record> records;
+  std::vector<NumberedRecord> records;
   ImportedRow row;
   for (size_t rows = 0; rows < kMostRows && records.size() < kRecordsShown; ++rows) {
     ASSIGN_OR_RETURN(const bool more, reader->Next(row));
     if (!more) break;
-    if (row.record && !row.IsLeftOut()) records.push_back(*std::move(row.record));
+    if (row.record && !row.IsLeftOut()) records.push_back({row.AsRegistered(), *std::move(row.record)});
   }
   return records;
 }

@@ -7,6 +7,7 @@
 
 #include "client/json.h"
 #include "office/model/stored_mapping.h"
+#include "office/model/table_outcome.h"
 #include "tables/proposal/proposal.h"
 
 namespace symbolon::office {
@@ -16,8 +17,8 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
                                         const StoredMappings& remembered = {}, class Vault* vault = nullptr);
 
 inline constexpr size_t kRecordsShown = 3;
-// So many records, of the first thousand rows.
-absl::StatusOr<std::vector<identity::Record>> FirstRecords(const std::string& file, const Mapping& mapping);
+// Returns the first kRecordsShown records of the table. It reads at most a thousand rows.
+absl::StatusOr<std::vector<NumberedRecord>> FirstRecords(const std::string& file, const Mapping& mapping);
 
 Json ToJson(const Question& question);
 // All that a page needs to show the proposal. It has cells of the table, which are personal data: only for the person who has

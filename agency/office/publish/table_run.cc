@@ -70,14 +70,18 @@ absl::Status TableRun::EndSurvey(const Mapping& mapping, Survey& survey) {
 }
 
 std::string TableRun::Question() const {
-  std::string question = fmt::format(
-      "{} of the records were revoked or erased before, and will be attested again: {}. {}",
-      brought_back_.size(), LinesText(brought_back_),
-      chosen_group_ == Ending::kByTable
-          ? "A table has revoked them. They keep their suspensions and corrections."
-      : chosen_group_ == Ending::kByClerk
-          ? "This overrules a clerk's own decision, such as a revocation for fraud or an erasure."
-          : "The vault cannot tell whether that was a clerk's own decision, such as a revocation for fraud.");
+  std::string question = fmt::format("{} of the records will be attested again: {}.", brought_back_.size(),
+                                     LinesText(brought_back_));
+  if (brought_back_.size() > superseded_) {
+    question += fmt::format(
+        " {} of them were revoked or erased before. {}", brought_back_.size() - superseded_,
+        chosen_group_ == Ending::kByTable
+            ? "A table has revoked them. They keep their suspensions and corrections."
+        : chosen_group_ == Ending::kByClerk
+            ? "This overrules a clerk's own decision, such as a revocation for fraud or an erasure."
+            : "The vault cannot tell whether that was a clerk's own decision, such as a revocation for "
+              "fraud.");
+  }
   if (superseded_ == 0) return question;
   return fmt::format(
       "{} The retention has ended for {} of them: their old certificates will be refused from now on, and "

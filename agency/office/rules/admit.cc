@@ -8,6 +8,7 @@
 
 #include "office/rules/hold.h"
 #include "office/rules/jurisdiction.h"
+#include "office/rules/suspension.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -212,12 +213,22 @@ std::string Admission::ObjectionsText() const {
   return text;
 }
 
+std::string EvidenceInWords(const std::string& evidence) {
+  const size_t colon = evidence.find(": ");
+  if (!evidence.starts_with("attestation ") || colon == std::string::npos) return evidence;
+  const std::string grounds = evidence.substr(colon + 2);
+  return evidence.substr(0, colon + 2) + CausesInWords(absl::StrSplit(grounds, ", "));
+}
+
 std::string ObjectionsInWords(const std::string& objections) {
   const std::vector<std::string> all = absl::StrSplit(objections, "; ", absl::SkipEmpty());
   std::string text;
   for (const std::string& one : all) {
-    const std::string reason = one.substr(0, one.find(' '));
-    text += fmt::format("{}{}{}.", text.empty() ? "" : " ", CaseSentence(reason), one.substr(reason.size()));
+    const size_t open = one.find(" (");
+    text += fmt::format("{}{}", text.empty() ? "" : " ", CaseSentence(one.substr(0, open)));
+    if (open != std::string::npos)
+      text += " (" + EvidenceInWords(one.substr(open + 2, one.size() - open - 3)) + ")";
+    text += ".";
   }
   return text;
 }
@@ -393,7 +404,8 @@ std::string_view RowSentence(std::string_view reason) {
   }
   if (reason == kNeedsDecision) {
     return "This row waits for a clerk, because another record or its mapping contradicts it. "
-           "`symbolon records cases` shows why. Decide there, or publish the row with --decide valid, "
+           "Publishing the table opens a case, and `symbolon records cases` then shows why. "
+           "Decide there, or publish the row with --decide valid, "
            "suspended or revoked (docs/reference/life.md#held-records).";
   }
   for (const auto code : {identity::RejectCode::kChangedNumber, identity::RejectCode::kAfterRegistration,

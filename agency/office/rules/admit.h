@@ -149,6 +149,8 @@ void ShowOverrides(const Admission& admission, Intent& intent);
 Case CaseOfRow(HeldRecord row, const Comparison& found, const Admission& admission, const RowPolicy& policy);
 // Explains the reason of an objection or a case in a sentence.
 std::string_view CaseSentence(std::string_view reason);
+// Replaces the codes in an Evidence::text such as "attestation 9: court_order" by words.
+std::string EvidenceInWords(const std::string& evidence);
 // Turns the result of Admission::ObjectionsText, which the case of a held row stores, into sentences.
 std::string ObjectionsInWords(const std::string& objections);
 
