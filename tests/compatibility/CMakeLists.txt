@@ -31,6 +31,9 @@ foreach(release IN LISTS releases)
 
   if(NOT release MATCHES "d1e6dca|d161357")
     symbolon_compatibility_test(jobs.${release} jobs ${release})
+    if(release IN_LIST older_releases)
+      symbolon_exhaustive(compatibility.jobs.${release})
+    endif()
   endif()
 
   # It builds the release.
