@@ -5,10 +5,11 @@ execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executab
 
 # These tests hash passphrases at the real cost, and all others cheaply (support/cheap_passphrases.c).
 set(real_passphrases "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding)_test$|^unit\\.cli$")
-function(symbolon_cheap_passphrases test)
+set(derived_keys ${CMAKE_BINARY_DIR}/Testing/derived-keys)
+function(symbolon_preload test library)
   # The library would bring a sanitizer into every other program, too.
   if(NOT SYMBOLON_SANITIZE)
-    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:cheap_passphrases>)
+    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:${library}>)
   endif()
 endfunction()
 
@@ -23,7 +24,7 @@ function(symbolon_test name program)
   endif()
   add_test(NAME ${name} COMMAND ${processor_time} ${name} ${program} ${ARGN})
   if(NOT name MATCHES "${real_passphrases}")
-    symbolon_cheap_passphrases(${name})
+    symbolon_preload(${name} cheap_passphrases)
   endif()
   if(NOT name MATCHES "^long\\." AND NOT SYMBOLON_SANITIZE)
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT_MODIFICATION
@@ -32,7 +33,7 @@ function(symbolon_test name program)
 endfunction()
 list(JOIN processor_time "' '" print_times)
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/CTestCustom.cmake CONTENT [[
-set(CTEST_CUSTOM_PRE_TEST "rm -rf '@times@' '@postgres_template@'")
+set(CTEST_CUSTOM_PRE_TEST "rm -rf '@times@' '@postgres_template@' '@derived_keys@'")
 set(CTEST_CUSTOM_POST_TEST "'@print_times@'")
 ]])
 
@@ -41,6 +42,12 @@ set(CTEST_CUSTOM_POST_TEST "'@print_times@'")
 # symbolon_exhaustive(tests...): only for scripts/test --all.
 function(symbolon_exhaustive)
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS exhaustive)
+endfunction()
+# symbolon_exhaustive_targets(targets...): only exhaustive or long tests need them, so a plain scripts/test does not build them.
+add_custom_target(exhaustive)
+function(symbolon_exhaustive_targets)
+  set_target_properties(${ARGN} PROPERTIES EXCLUDE_FROM_ALL ON)
+  add_dependencies(exhaustive ${ARGN})
 endfunction()
 # symbolon_check(name command...): for .ci/run.
 function(symbolon_check name)
@@ -75,11 +82,9 @@ if(NOT SYMBOLON_SANITIZE)
 endif()
 
 # Optimising the tests' own code takes longer than it saves, unless it simulates.
-symbolon_precompiled(symbolon_test_headers <gmock/gmock.h> <gtest/gtest.h>)
+symbolon_precompiled(symbolon_test_headers support/precompiled.h)
 target_link_libraries(symbolon_test_headers PRIVATE GTest::gmock)
 target_compile_options(symbolon_test_headers PRIVATE -O0)
-# clang-tidy reads the precompiled headers, too.
-add_dependencies(generated_headers symbolon_cold_headers symbolon_test_headers)
 function(symbolon_unoptimised target)
   target_compile_options(${target} PRIVATE -O0)
   target_precompile_headers(${target} REUSE_FROM symbolon_test_headers)

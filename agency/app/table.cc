@@ -25,11 +25,11 @@ namespace {
 
 template <typename Operation>
 absl::StatusOr<DecodedCall> DecodeCall(const Json& json, const ResolveFile& resolve) {
-  const auto request = std::make_shared<Operation>();
-  RETURN_IF_ERROR(Decode(json, resolve, *request));
-  return [request](Application& application, const Principal& caller,
-                   const CallOptions& options) -> absl::StatusOr<ExitCode> {
-    ASSIGN_OR_RETURN(const auto reply, application.Call(caller, *request, options));
+  Operation request{};
+  RETURN_IF_ERROR(Decode(json, resolve, request));
+  return [request = std::move(request)](Application& application, const Principal& caller,
+                                        const CallOptions& options) -> absl::StatusOr<ExitCode> {
+    ASSIGN_OR_RETURN(const auto reply, application.Call(caller, request, options));
     if constexpr (!std::is_base_of_v<Streamed, typename Operation::Reply>) options.emit(ReplyJson(reply));
     return ExitCodeOfReply(reply);
   };

@@ -48,7 +48,7 @@ std::string LogLineText(const office::LogLine& line, const std::vector<Bytes>& n
   add(" → id ", line.successors);
   add(": ", line.detail);
   add("; approved by ", line.approver);
-  add("; ground: ", line.ground);
+  add("; ground: ", office::CausesInWords({line.ground}));
   add("; reason: ", line.salt.empty() && !line.commitment.empty() ? "(destroyed)" : line.reason);
   add("; in the former log of ", line.merged_from);
   add("; number: ", fmt::format("{}", fmt::join(numbers, ", ")));

@@ -6,6 +6,7 @@
 #include <chrono>
 #include <deque>
 #include <fstream>
+#include <map>
 #include <optional>
 #include <thread>
 
@@ -45,12 +46,21 @@ std::vector<NodeFolder> FoundingNodes(const Path& network, const std::vector<std
   return nodes;
 }
 
-// What a node says of itself, as its own operator asks.
+// What a node says of itself, as its own operator asks. `client` keeps the connection for as long as the node answers.
+absl::StatusOr<api::NodeState> StateOf(const NodeFolder& node, std::unique_ptr<api::Client>& client) {
+  if (!client) {
+    const Path profile_file = Profile(node.dir.parent_path().parent_path(), node.agency, "operator");
+    ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
+    ASSIGN_OR_RETURN(client, ConnectToNode(profile, node.node, kCallTimeoutMs));
+  }
+  absl::StatusOr<api::NodeState> state = client->State();
+  if (!state.ok()) client.reset();
+  return state;
+}
+
 absl::StatusOr<api::NodeState> StateOf(const NodeFolder& node) {
-  const Path profile_file = Profile(node.dir.parent_path().parent_path(), node.agency, "operator");
-  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
-  ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, ConnectToNode(profile, node.node, kCallTimeoutMs));
-  return client->State();
+  std::unique_ptr<api::Client> client;
+  return StateOf(node, client);
 }
 
 // A node answers those whom the members have let in. Before they admit a new agency, and after one has left, its own node tells it
@@ -105,11 +115,12 @@ absl::StatusOr<std::string> WaitForLeaderOf(const std::vector<NodeFolder>& nodes
   std::string leader;
   const Clock::time_point began = Clock::now();
   std::optional<Clock::time_point> first_answer;
+  std::map<Path, std::unique_ptr<api::Client>> clients;
   RETURN_IF_ERROR(Poll(nodes, timeout_ms, [&]() -> absl::Status {
     leader.clear();
     std::string leader_name;
     for (const NodeFolder& node : nodes) {
-      const auto answer = StateOf(node);
+      const auto answer = StateOf(node, clients[node.dir]);
       // Such a node could not even be asked. If it cannot start, it ends within moments.
       if (absl::IsNotFound(answer.status()) && Clock::now() < began + kReachOthers) return answer.status();
       if (IsOfNoMember(node, answer.status())) continue;

@@ -39,6 +39,21 @@ X509Ptr ParseOnce(ByteView encoding, ByteView bytes, const Parse& parse) {
   return X509Ptr(shared && X509_up_ref(shared.get()) == 1 ? shared.get() : nullptr);
 }
 
+X509Ptr ReadNextCertificate(BIO* pem) {
+  unsigned char* der = nullptr;
+  long size = 0;
+  if (PEM_bytes_read_bio(&der, &size, nullptr, PEM_STRING_X509, pem, NoPassword, nullptr) != 1) {
+    ERR_clear_error();
+    return nullptr;
+  }
+  X509Ptr certificate = ParseOnce("PEM", ByteView(reinterpret_cast<const char*>(der), size), [&] {
+    const unsigned char* at = der;
+    return X509Ptr(d2i_X509(nullptr, &at, size));
+  });
+  OPENSSL_free(der);
+  return certificate;
+}
+
 }  // namespace
 
 absl::StatusOr<X509Ptr> ReadDer(ByteView der) {
@@ -57,10 +72,8 @@ absl::StatusOr<X509Ptr> ReadDer(ByteView der) {
 }
 
 absl::StatusOr<X509Ptr> ReadCertificate(const std::string& pem) {
-  X509Ptr certificate = ParseOnce("PEM", pem, [&] {
-    const BioPtr bio = ReadOnly(pem);
-    return X509Ptr(bio ? PEM_read_bio_X509(bio.get(), nullptr, NoPassword, nullptr) : nullptr);
-  });
+  const BioPtr bio = ReadOnly(pem);
+  X509Ptr certificate = bio ? ReadNextCertificate(bio.get()) : nullptr;
   if (!certificate) {
     return absl::InvalidArgumentError(
         "no X.509 certificate in PEM form found; expected a block that begins with -----BEGIN "
@@ -73,7 +86,7 @@ absl::StatusOr<ChainPtr> ReadChain(const std::string& pem) {
   const BioPtr bio = ReadOnly(pem);
   ChainPtr chain(sk_X509_new_null());
   if (!bio || !chain) return OpenSslError("reading certificates");
-  while (X509* certificate = PEM_read_bio_X509(bio.get(), nullptr, NoPassword, nullptr)) {
+  while (X509* certificate = ReadNextCertificate(bio.get()).release()) {
     if (sk_X509_push(chain.get(), certificate) == 0) {
       X509_free(certificate);
       return OpenSslError("reading certificates");

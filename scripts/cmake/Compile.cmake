@@ -63,6 +63,10 @@ else()
     # Later versions name some of Abseil's templates differently from the g++ that has built the system's libraries.
     $<$<VERSION_GREATER_EQUAL:$<CXX_COMPILER_VERSION>,18>:-fclang-abi-compat=17>)
 endif()
+# Optimising for size inlines less, which saves clang a sixth of its time.
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  add_compile_options($<$<CONFIG:Release>:-Os>)
+endif()
 if(SYMBOLON_SANITIZE)
   add_compile_options(-fsanitize=${SYMBOLON_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
   add_link_options(-fsanitize=${SYMBOLON_SANITIZE})

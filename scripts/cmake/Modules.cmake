@@ -7,12 +7,17 @@ if(MOLD AND CMAKE_BUILD_TYPE STREQUAL Release)
   set(SYMBOLON_HAS_COLD_CODE ON)
 endif()
 
+# With SYMBOLON_WERROR, clang also checks locks. It needs an annotated std::mutex, which the precompiled headers bring.
+if(SYMBOLON_WERROR AND CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  set(SYMBOLON_ANNOTATED_MUTEX ${CMAKE_CURRENT_LIST_DIR}/annotated_mutex.h)
+endif()
+
 # symbolon_precompiled(name headers...): a precompiled header with what many files include, and these.
 function(symbolon_precompiled name)
   file(CONFIGURE OUTPUT ${name}.cc CONTENT "")
   add_library(${name} OBJECT EXCLUDE_FROM_ALL ${CMAKE_CURRENT_BINARY_DIR}/${name}.cc)
   target_link_libraries(${name} PRIVATE symbolon_flags absl::statusor fmt::fmt)
-  target_precompile_headers(${name} PRIVATE ${CMAKE_SOURCE_DIR}/scripts/cmake/precompiled.h ${ARGN})
+  target_precompile_headers(${name} PRIVATE ${SYMBOLON_ANNOTATED_MUTEX} ${CMAKE_SOURCE_DIR}/scripts/cmake/precompiled.h ${ARGN})
 endfunction()
 symbolon_precompiled(symbolon_headers)
 symbolon_precompiled(symbolon_cold_headers)

@@ -10,6 +10,7 @@
 #include <absl/strings/str_split.h>
 #include <absl/time/time.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <sodium.h>
 
 #include <algorithm>
@@ -32,8 +33,16 @@
 #include <variant>
 #include <vector>
 
-// Nothing calls this. It makes clang instantiate the most used templates once, in the precompiled header.
+// Nothing calls these functions. They make clang instantiate the most used templates once, in the precompiled header.
 #ifdef __clang__
+// String literals of different lengths have different types.
+template <size_t Size>
+void InstantiateForLiterals(nlohmann::ordered_json& json) {
+  const char literal[Size] = {};
+  json[literal] = {literal, json.contains(literal), json.at(literal)};
+  if constexpr (Size > 1) InstantiateForLiterals<Size - 1>(json);
+}
+
 inline absl::StatusOr<std::string> InstantiateCommonTemplates(const std::string& text) {
   auto json = nlohmann::ordered_json::parse(text);
   const std::vector<std::string> words = absl::StrSplit(text, ' ');
@@ -43,6 +52,7 @@ inline absl::StatusOr<std::string> InstantiateCommonTemplates(const std::string&
   names.insert(json.at("name").get<std::string>());
   json[text].push_back({{"words", words}, {"size", text.size()}, {"empty", json == text}});
   json.erase(text);
+  InstantiateForLiterals<20>(json);
   return fmt::format("{} {} {}", json.dump(), json["size"].get<uint64_t>(), absl::StrJoin(words, " "));
 }
 #endif

@@ -1,44 +1,38 @@
-"""What a mutex guards (ABSL_GUARDED_BY) is only touched with that mutex held. clang's lock analysis checks it."""
-import concurrent.futures
-import functools
-import os
+"""With SYMBOLON_WERROR, the build refuses code that touches an ABSL_GUARDED_BY member without its mutex.
+
+This plants such a fault under the compiler flags of each of the product's targets. The argument is the build folder.
+"""
+import json
 import pathlib
 import re
+import shlex
 import subprocess
 import sys
 
-ROOT = pathlib.Path(__file__).resolve().parents[2]
-sys.path.insert(0, str(ROOT / 'tests' / 'lint'))
-
-import clang_tidy  # noqa: E402
-
-ROOTS = [ROOT, ROOT / 'core', ROOT / 'agency']
-# Each is parsed as one translation unit, because most of the time goes into the same headers.
-UNITS = [('agency',), ('core', 'consensus', 'storage', 'api', 'node')]
-# -w would silence the analysis, too.
-CLANG = [f'clang++-{clang_tidy.VERSION}', '-std=c++20', '-fsyntax-only', '-ferror-limit=0', '-Wno-everything',
-         '-Werror=thread-safety', '-DSYMBOLON_LOCK_ANALYSIS', '-include', ROOT / 'tests/architecture/annotated_mutex.h',
-         *(f'-I{root}' for root in ROOTS)]
-
-
-@functools.cache
-def sees_annotations(file):
-    text = file.read_text(encoding='utf-8')
-    headers = (root / name for name in re.findall(r'^#include "(.+)"', text, re.M) for root in ROOTS)
-    return bool(re.search('GUARDED_BY|_LOCKS_', text)) or any(map(sees_annotations, filter(os.path.exists, headers)))
-
-
-def check(folders, flags):
-    sources = [source for folder in folders for source in sorted((ROOT / folder).rglob('*.cc'))]
-    together = ''.join(f'#include "{source}"\n' for source in sources if sees_annotations(source))
-    return together and subprocess.run([*CLANG, *flags, '-xc++', '-'], input=together, text=True, check=False,
-                                       env=clang_tidy.ENVIRONMENT).returncode
+UNGUARDED_WRITE = '''#include <absl/base/thread_annotations.h>
+#include <mutex>
+struct Counter {
+  void Good() { const std::lock_guard lock(mutex); locked = 1; }
+  void Bad() { unlocked = 1; }
+  std::mutex mutex;
+  int locked ABSL_GUARDED_BY(mutex), unlocked ABSL_GUARDED_BY(mutex);
+};
+'''
+# Tests, generated messages, the tables of record types, and what runs before main() are not analysed.
+NOT_ANALYSED = re.compile(r'^tests/|^proto/|\.pb\.cc|/catalogue/|cmake_pch|/symbolon_(process|version)\.dir/')
 
 
 def main(build):
-    flags = clang_tidy.flags_of_build(pathlib.Path(build))
-    with concurrent.futures.ThreadPoolExecutor(os.cpu_count()) as threads:
-        return any(list(threads.map(lambda folders: check(folders, flags), UNITS)))
+    missed = []
+    for entry in json.loads(pathlib.Path(build, 'compile_commands.json').read_text(encoding='utf-8')):
+        *compiler, _, output, _, _ = shlex.split(entry['command'])  # It ends with -o OUTPUT -c SOURCE.
+        if NOT_ANALYSED.search(output):
+            continue
+        done = subprocess.run([*compiler, '-fsyntax-only', '-xc++', '-'], cwd=build, input=UNGUARDED_WRITE,
+                              text=True, capture_output=True, check=False)
+        if re.findall(r"error: writing variable '(\w+)'", done.stderr) != ['unlocked']:
+            missed.append(f'{output} is built without the lock analysis, which needs clang and SYMBOLON_WERROR.\n{done.stderr}')
+    return ''.join(missed) or None
 
 
 if __name__ == '__main__':

@@ -1,4 +1,5 @@
 """Each check of this folder can fail: it names a fault that is planted in a copy of the tree."""
+import json
 import pathlib
 import shutil
 import subprocess
@@ -8,15 +9,6 @@ import unittest
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 LEFT_OUT = shutil.ignore_patterns('.git', '.cache', 'build', 'node_modules', '__pycache__')
-UNGUARDED_WRITE = '''#include <absl/base/thread_annotations.h>
-#include <mutex>
-struct Counter {
-  void Good() { const std::lock_guard lock(mutex); locked = 1; }
-  void Bad() { unlocked = 1; }
-  std::mutex mutex;
-  int locked ABSL_GUARDED_BY(mutex), unlocked ABSL_GUARDED_BY(mutex);
-};
-'''
 
 
 class Planted(unittest.TestCase):
@@ -53,16 +45,8 @@ class Planted(unittest.TestCase):
         self.assertEqual([check for check in checks if not hasattr(self, f'test_{check}')], [])
 
     def test_locks(self):
-        self.empty_sources()
-        files = ['node/planted.cc', 'core/base/planted.cc', 'agency/serve/internal/planted.cc']
-        for i, file in enumerate(files):
-            self.append(file, UNGUARDED_WRITE.replace('Counter', f'Counter{i}'))
-        self.append('storage/planted.h', UNGUARDED_WRITE.replace('{ unlocked = 1; }', ';'))
-        self.append('api/planted.cc', '#include "storage/planted.h"\nvoid Counter::Bad() { unlocked = 1; }')
-        self.append('compile_commands.json', '[]')
-        findings = [f"{file}.*writing variable 'unlocked'" for file in [*files, 'api/planted.cc']]
-        output = self.assert_finds('locks', findings, self.root)
-        self.assertNotIn("'locked'", output)
+        self.append('compile_commands.json', json.dumps([{'command': 'c++ -std=c++20 -o node/planted.o -c node/planted.cc'}]))
+        self.assert_finds('locks', ['node/planted.o is built without the lock analysis'], self.root)
 
     @unittest.skipUnless(shutil.which('clang-format-14'), 'the check needs this version')
     def test_format(self):

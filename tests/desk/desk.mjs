@@ -8,7 +8,7 @@ import { createInterface } from 'node:readline';
 import { after } from 'node:test';
 import { fileURLToPath } from 'node:url';
 
-export { checkAccess, longTest, open } from './browser.mjs';
+export { checkAccess, longTest, open, QUICK } from './browser.mjs';
 
 export const samples = fileURLToPath(new URL('../../samples/', import.meta.url));
 const programs = process.env.SYMBOLON_BIN;

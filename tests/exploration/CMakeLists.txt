@@ -12,6 +12,7 @@ target_link_libraries(exploration_test PRIVATE symbolon_exploration GTest::gtest
 symbolon_unit_tests(exploration)
 set_property(TEST unit.exploration PROPERTY COST 50)
 symbolon_exhaustive(unit.exploration)
+symbolon_exhaustive_targets(symbolon_exploration symbolon-explore exploration_test)
 symbolon_hot(symbolon_exploration)
 symbolon_unoptimised(symbolon-explore)
 symbolon_unoptimised(exploration_test)

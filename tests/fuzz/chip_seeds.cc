@@ -7,7 +7,7 @@
 namespace symbolon::documents::passports {
 namespace {
 
-int WriteSeeds(const std::string& directory) {
+int WriteChipSeeds(const std::string& directory) {
   const Party csca = Certify(EcKey(), CscaTraits());
   const Party renamed = Certify(RsaKey(), CscaTraits("C=VN,CN=New CSCA"), &csca);
   const Party signer = Certify(EcKey(), {}, &csca), rsa = Certify(RsaKey(), {.pss = true}, &renamed);
@@ -42,5 +42,5 @@ int WriteSeeds(const std::string& directory) {
 }  // namespace symbolon::documents::passports
 
 int main(int argc, char** argv) {
-  return argc == 2 ? symbolon::documents::passports::WriteSeeds(argv[1]) : 2;
+  return argc == 2 ? symbolon::documents::passports::WriteChipSeeds(argv[1]) : 2;
 }

@@ -8,7 +8,7 @@
 namespace symbolon::documents::passports {
 namespace {
 
-int WriteSeeds(const std::string& directory) {
+int WriteDtcSeeds(const std::string& directory) {
   const Bytes dg1 = DataGroup1(kSpecimenMrz), sod = Tlv('\x77', "not read by this target");
   const Bytes signature = Tlv('\xa0', Tlv('\x30', "")) + Tlv('\xa1', Tlv('\x30', ""));
   std::vector<Bytes> seeds = {dg1, sod, Tlv('\x6b', Tlv('\x5c', "\x5f\x0e")) + "\xff\xff"};
@@ -32,5 +32,5 @@ int WriteSeeds(const std::string& directory) {
 }  // namespace symbolon::documents::passports
 
 int main(int argc, char** argv) {
-  return argc == 2 ? symbolon::documents::passports::WriteSeeds(argv[1]) : 2;
+  return argc == 2 ? symbolon::documents::passports::WriteDtcSeeds(argv[1]) : 2;
 }

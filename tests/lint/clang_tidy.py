@@ -1,7 +1,7 @@
 """Runs clang-tidy on many files cheaply.
 
-Most of its time goes into the headers of libraries. So it reads the build's precompiled headers, and the files of a module are
-joined into one translation unit, as are small modules. A unit's findings are kept until a file that it includes changes.
+Most of its time goes into the headers of libraries. So the files of neighbouring modules are joined into a few large
+translation units. A unit's findings are kept until a file that it includes changes.
 All checkouts of a user share them.
 """
 import collections
@@ -23,12 +23,14 @@ VERSION = 22
 PROGRAM = f'clang-tidy-{VERSION}'
 # This allocator and its huge pages save clang time, as in the build.
 ENVIRONMENT = {**os.environ, 'LD_PRELOAD': 'libjemalloc.so.2', 'MALLOC_CONF': 'thp:always,dirty_decay_ms:-1'}
-# The analyzer gives up on a function after this many steps. Its default is 225,000, which most tests exhaust.
-ANALYZER_NODES = 10000
+# The analyzer has a budget of steps for each function. In its deep mode it spends them inside libraries, and seldom reaches the
+# end of our function. So it follows only calls of small functions. In tests it does not follow methods, such as GoogleTest's.
+ANALYZER = 'mode=shallow,max-nodes=2000'
+ANALYZER_OF_TESTS = ANALYZER + ',ipa=basic-inlining'
 FINDING = re.compile(r'^(?:(\S[^:\n]*):\d+:\d+: )?(?:warning|error): ', re.M)
 COMPILE_ERROR = '[clang-diagnostic-error]'
-MAIN = re.compile(rb'\bint main\(')
-SMALL_MODULE_BYTES = 80_000
+# A file belongs to the first unit whose pattern matches its path.
+UNITS = ['tests/(office/(world|simulation)|app|bench|cli)/', 'tests/', 'agency/office/', 'agency/(?!client/|tables/)', '']
 
 
 def flags_of_build(build):
@@ -47,31 +49,14 @@ def flags_of_build(build):
     return sorted(includes) + sorted(macros.values())
 
 
-def precompiled_header(build, target):
-    """The flags with which clang-tidy reads this precompiled header of the build. There are none if another compiler made it."""
-    for entry in json.loads((build / 'compile_commands.json').read_text(encoding='utf-8')):
-        compiler, *words = shlex.split(entry['command'])
-        if compiler.endswith(f'clang++-{VERSION}') and f'/{target}.dir/cmake_pch' in words[-1]:
-            language = [word for word in words if word.startswith(('-fPIC', '-pthread', '-fclang-abi'))]
-            return [*language, '-include-pch', build / words[words.index('-o') + 1]]
-    return []
-
-
 def units(root, files):
     """The files that are checked together, the largest unit first."""
     def size(unit):
         return sum((root / file).stat().st_size for file in unit)
 
-    modules, joined = collections.defaultdict(list), collections.defaultdict(list)
+    joined = collections.defaultdict(list)
     for file in files:
-        parts = tuple(file.split('/'))
-        if file.endswith('.c') or MAIN.search((root / file).read_bytes()):
-            joined[file].append(file)
-        else:
-            modules[parts[:2 if parts[0] in ('tests', 'core', 'agency') else 1]].append(file)
-    for module, members in modules.items():
-        small_ones = module[0] if module[0] in ('tests', 'agency') else 'others'
-        joined[small_ones if size(members) < SMALL_MODULE_BYTES else module] += members
+        joined[file if file.endswith('.c') else next(unit for unit in UNITS if re.match(unit, file))].append(file)
     return sorted(joined.values(), key=size, reverse=True)
 
 
@@ -89,8 +74,6 @@ class ClangTidy:
         for folder in self.work, CACHE:
             folder.mkdir(parents=True, exist_ok=True)
         self.flags = flags_of_build(build)
-        self.headers = precompiled_header(build, 'symbolon_cold_headers')
-        self.test_headers = precompiled_header(build, 'symbolon_test_headers')
         self.version = subprocess.run([PROGRAM, '--version'], check=True, capture_output=True, text=True).stdout
         self.checked = {str(root / file) for file in files}
         self.digests = {}
@@ -108,7 +91,7 @@ class ClangTidy:
     def output(self, unit):
         is_c = unit[0].endswith('.c')
         flags = [*self.flags, '-w', '-std=gnu17' if is_c else '-std=c++20',
-                 '-Xclang', '-analyzer-config', '-Xclang', f'max-nodes={ANALYZER_NODES}']
+                 '-Xclang', '-analyzer-config', '-Xclang', ANALYZER_OF_TESTS if unit[0].startswith('tests/') else ANALYZER]
         settings = (unit, sorted(map(self.portable, flags)), self.version, self.digest(str(CONFIG)))
         key = hashlib.sha256(repr(settings).encode()).hexdigest()[:20]
         # The analyzer looks into included source files only if the main file has this name.
@@ -119,11 +102,9 @@ class ClangTidy:
             if all(self.digest(path.replace(ANY_ROOT, str(self.root))) == digest for path, digest in kept['inputs'].items()):
                 return kept['output'].replace(ANY_ROOT, str(self.root))
 
-        source.write_text(''.join(f'#define LLVMFuzzerTestOneInput Fuzzer{i}\n#include "{self.root / file}"\n'
+        source.write_text(''.join(f'#define LLVMFuzzerTestOneInput Fuzzer{i}\n#define main Main{i}\n#include "{self.root / file}"\n'
                                   for i, file in enumerate(unit)), encoding='utf-8')
         depfile.unlink(missing_ok=True)
-        if not is_c:
-            flags += self.test_headers if unit[0].startswith('tests/') else self.headers
         done = subprocess.run([PROGRAM, '--quiet', f'--config-file={CONFIG}', source, '--', *flags, f'-Wp,-MD,{depfile}'],
                               check=False, capture_output=True, text=True, errors='replace', env=ENVIRONMENT)
         if done.returncode != 0 and COMPILE_ERROR not in done.stdout:

@@ -52,7 +52,10 @@ symbolon_test(office.simulation_of_return_after_fraud symbolon-world-sim 2040354
 # In this one, a second clerk must approve that a revoked birth was a fraud.
 symbolon_test(office.simulation_of_approved_fraud symbolon-world-sim 1345195413)
 symbolon_test(office.simulation_of_world_on_postgres ${world_on_postgres} 0 6)
-symbolon_exhaustive(office.simulation office.simulation_of_world office.simulation_on_postgres office.simulation_of_world_on_postgres)
+get_directory_property(simulations TESTS)
+list(FILTER simulations INCLUDE REGEX ^office.simulation)
+symbolon_exhaustive(${simulations})
+symbolon_exhaustive_targets(symbolon-office-sim symbolon-world-sim)
 symbolon_long_test(seeds world symbolon-world-sim --seconds 3600)
 symbolon_long_test(seeds world_on_postgres ${world_on_postgres} --seconds 600)
 set_property(TEST long.world PROPERTY TIMEOUT 4000)

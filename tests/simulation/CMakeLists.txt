@@ -34,3 +34,8 @@ symbolon_long_test(seeds one_liar symbolon-sim --liars 1 --seeds 0..300)
 symbolon_test(simulation.one_seed_is_one_history
   bash -c "diff <('$<TARGET_FILE:symbolon-sim>' --seeds 0..40 --digests | grep -v core-hour) <('$<TARGET_FILE:symbolon-sim>' --seeds 0..40 --digests | grep -v core-hour)")
 set_tests_properties(simulation.one_seed_is_one_history PROPERTIES LABELS simulation COST 20 TIMEOUT 300)
+
+get_directory_property(simulations TESTS)
+list(FILTER simulations EXCLUDE REGEX ^long)
+symbolon_exhaustive(${simulations})
+symbolon_exhaustive_targets(symbolon_simulation symbolon-sim simulation_test)

@@ -8,7 +8,7 @@ import sys
 import time
 import unittest
 
-from network import BIN, LONG, ROOT, Network, start, symbolon, wait_until, write_births
+from network import BIN, LONG, ROOT, Network, exhaustive, start, symbolon, wait_until, write_births
 from postgres import Postgres
 
 sys.path.append(str(ROOT / 'tests/service'))
@@ -153,6 +153,7 @@ class AtHome(Offices):
         for period in periods:
             self.assertEqual(pages('--published', period), sum(one.startswith(period) for one in times) or None, period)
 
+    @exhaustive
     def test_a_list_is_logged_and_hides_a_restricted_death(self):
         def viewed_by(*command):
             before = self.must(VNM, 'log', 'show', '--act=view')['lines']
@@ -177,6 +178,7 @@ class AtHome(Offices):
         self.assertIsNone(self.must(VNM, 'notices', 'show', 1, '--office=N')['attributes'])
         self.assertEqual(self.must(VNM, 'notices', 'undo', 1, '--yes', '--office=N')['reinstated'], [birth])
 
+    @exhaustive
     def test_each_office_of_a_state_decides_about_its_own_records(self):
         self.agree(THA, VNM, '--send=death', '--country=VNM')
         self.agree(VNM, THA, '--receive=death')
@@ -314,6 +316,7 @@ class Abroad(Offices):
             self.assertEqual(self.release(f'D{number}', STATEMENT).json.get('error', {}).get('reason'),
                              None if more else 'protected_person')
 
+    @exhaustive
     def test_a_release_that_has_not_left_is_dropped(self):
         for number in range(4):
             self.add(THA, 'death', f'D{number}', birth_date=f'19{5 + number}0-01-02')
@@ -330,6 +333,7 @@ class Abroad(Offices):
         shutil.copytree(self.folder(THA, 'outbox', VNM), self.folder(VNM, 'inbox') / VNM)
         self.assertEqual([one['outcome'] for one in self.must(VNM, 'notices', 'exchange')['in']], ['received'])
 
+    @exhaustive
     def test_a_restored_vault_does_not_claim_to_know(self):
         self.add(THA, 'death', 'D1')
         self.add(THA, 'death', 'D2', given_name='Van Hung', birth_date='1960-01-01')
@@ -373,6 +377,7 @@ class Abroad(Offices):
         self.add(THA, 'death', 'D3', given_name='Thu', birth_date='1950-01-02')
         self.assertEqual(self.release('D3', STATEMENT).code, 0)
 
+    @exhaustive
     def test_a_kill_at_either_end_loses_none(self):
         count = 40 if LONG else 6
         for number in range(count):

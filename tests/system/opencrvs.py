@@ -7,6 +7,7 @@ left out.
 import base64
 import copy
 import datetime
+import functools
 import http.server
 import itertools
 import json
@@ -129,8 +130,14 @@ def post(url, token, body):
         return 0, ''
 
 
+@functools.cache
+def key_of(_country):
+    """Making an RSA key takes a while, so the tests of a file share them."""
+    return subprocess.run(['openssl', 'genpkey', '-algorithm', 'RSA', '-pkeyopt', 'rsa_keygen_bits:2048'], check=True, capture_output=True).stdout
+
+
 class OpenCrvs:
-    def __init__(self, folder, office):
+    def __init__(self, folder, office, country='ours'):
         """`office` is the address to which the country's configuration passes triggers on."""
         self.office, self.events = office, {}
         self.scopes = SCOPES  # of the client; a token has those of the time when it was given
@@ -139,7 +146,7 @@ class OpenCrvs:
         self.names_event = itertools.cycle([True, False])
         self.paths = itertools.cycle(PATHS)
         self.key = folder / 'auth.key'
-        subprocess.run(['openssl', 'genpkey', '-algorithm', 'RSA', '-pkeyopt', 'rsa_keygen_bits:2048', '-out', self.key], check=True, capture_output=True)
+        self.key.write_bytes(key_of(country))
         self.public_key = subprocess.run(['openssl', 'pkey', '-in', self.key, '-pubout'], check=True, capture_output=True).stdout
         crvs = self
 

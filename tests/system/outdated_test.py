@@ -3,7 +3,7 @@ import json
 import sys
 import unittest
 
-from network import ROOT, write_births
+from network import ROOT, exhaustive, write_births
 from postgres import Postgres
 from retention_test import Office
 
@@ -59,6 +59,7 @@ class Outdated(Office):
         self.must('clerk', 'approve', self.ask('records', 'revoke', '980000000008', '--yes', *ana), '--yes', *ben)
         self.assertEqual(self.statuses([*numbers, 8]), 'rrvsrsrrr')
 
+    @exhaustive
     def test_a_found_paper_does_not_lift_a_suspension_that_a_restore_has_lost(self):
         self.publish(100)
         backup = self.net.folder / 'backup', '--backup-passphrase-file', self.file('words', 'the words of a backup')
@@ -74,6 +75,7 @@ class Outdated(Office):
     def attestations(self, count):
         return [self.must('records', 'show', f'98000000000{row + 1}')['attestation_number'] for row in range(count)]
 
+    @exhaustive
     def test_an_undo_reaches_expired_records(self):
         ana, ben = self.clerks()
         self.publish(1, '--office=N', rows=4)
@@ -90,6 +92,7 @@ class Outdated(Office):
         self.assertEqual(self.must('records', 'undo', 1, '--yes', *ana)['revoked'], 3)
         self.assertEqual(self.statuses(papers), 'rrrr')
 
+    @exhaustive
     def test_a_death_reaches_the_expired_birth_whose_number_it_states(self):
         ana, _ = self.clerks()
         paper = self.add('B-1', 'Ada', '--keep-years=1', *ana).json['attestation_number']
@@ -107,6 +110,7 @@ class Outdated(Office):
         self.must('notices', 'undo', notice, '--yes', *ana)
         self.assertEqual(self.statuses([paper]), 'v')
 
+    @exhaustive
     def test_a_returning_row_supersedes_its_expired_record(self):
         self.publish(1, rows=2)
         old = self.attestations(2)
@@ -142,6 +146,7 @@ class Outdated(Office):
         self.must('records', 'restrict', record[0])
         self.ask('records', 'unrestrict', record[0], *ben)
 
+    @exhaustive
     def test_an_approved_return_does_not_outlast_the_next_revocation(self):
         ana, ben = self.clerks('reinstate')
         self.rows('v', '--office=N')
@@ -153,6 +158,7 @@ class Outdated(Office):
         self.rows('r')
         self.assertEqual(self.rows('v', '--again', *ben).json['error']['reason'], 'approval_needed')
 
+    @exhaustive
     def test_the_longer_period_counts_on_a_server(self):
         self.publish(1, rows=2)
         self.must('records', 'migrate', '--to', Postgres(self).database(), '--yes')

@@ -106,6 +106,10 @@ class Records(unittest.TestCase):
                                 (('records', 'suspend', '980000000007', '--yes'), "a clerk's decision without a ground")):
             self.assertIn(advice, at_terminal('', *command, '--profile', self.registrar)[1])
 
+    def test_a_check_shows_numbers_as_the_register_writes_them(self):
+        self.csv.write_text(self.csv.read_text().replace('980000000001', '1/2026'))
+        self.assertIn('1/2026', at_terminal('', 'publish', self.csv, '--mapping', self.mapping, '--check', '--profile', self.registrar)[1])
+
     def test_a_corrected_export_replaces_what_was_published(self):
         old = self.net.present(ISSUER, '980000000001')
         table = self.csv.read_text()

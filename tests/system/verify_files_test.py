@@ -52,6 +52,10 @@ class VerifyFiles(unittest.TestCase):
         done = self.verify('cut.pdf')
         self.assertEqual((done.code, done.json['answer']), (5, 'unreadable'))
         self.assertEqual(self.verify('cut.pdf', '--require-status').code, 1)
+        pathlib.Path(self.net.folder, 'empty.pdf').touch()
+        done = self.verify('empty.pdf')
+        self.assertEqual(done.code, 5)
+        self.assertIn('the file is empty', done.out)
 
     def test_the_program_starts_without_the_decoders(self) -> None:
         self.assertNotRegex(subprocess.check_output(['ldd', BIN / 'symbolon'], text=True), 'zbar|png|jpeg|poppler')

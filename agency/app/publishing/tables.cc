@@ -366,7 +366,8 @@ absl::StatusOr<CheckTable::Reply> CheckTable::Run(Context& context) const {
   for (const office::NumberedRecord& example : summary.examples) {
     reply.record_type = example.record.type->name;
     reply.examples.push_back(NumberedAttributes(example));
-    if (reply.first_records.size() < office::kRecordsShown) reply.first_records.push_back(example);
+    if (const size_t i = reply.first_records.size(); i < office::kRecordsShown)
+      reply.first_records.push_back({summary.example_numbers[i], example.record});
   }
   return reply;
 }

@@ -8,6 +8,7 @@
 #include "cli/commands/command.h"
 #include "cli/confirm.h"
 #include "cli/replies.h"
+#include "office/rules/suspension.h"
 
 namespace symbolon::cli {
 namespace {
@@ -64,7 +65,7 @@ std::vector<std::string> RequestLines(const app::RequestView& request) {
   std::vector<std::string> lines = {fmt::format("request {} of {}, {}: {}", request.request, request.clerk,
                                                 request.time, request.counts_text)};
   if (!request.approver.empty()) lines.push_back("  approved by " + request.approver);
-  if (!request.ground.empty()) lines.push_back("  ground: " + request.ground);
+  if (!request.ground.empty()) lines.push_back("  ground: " + office::CausesInWords({request.ground}));
   if (!request.reason.empty()) lines.push_back("  reason: " + request.reason);
   for (const std::string& shown : request.shown) lines.push_back("  " + shown);
   if (request.unlinked) lines.emplace_back("  unlinked: the old certificate will not lead to the new one");

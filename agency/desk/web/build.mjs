@@ -31,7 +31,8 @@ await build({
   jsx: 'automatic',
   jsxImportSource: 'preact',
   loader: { '.json': 'json' },
-  define: { ALL_WORDS: JSON.stringify(words) },
+  // Each language is one string, so that a browser parses only those that it shows.
+  define: { ALL_WORDS: JSON.stringify(words, (language, texts) => (language ? JSON.stringify(texts) : texts)) },
   logLevel: 'warning',
 });
 copyFileSync('src/index.html', join(folder, 'index.html'));

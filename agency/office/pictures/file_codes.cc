@@ -1,5 +1,6 @@
 #include "office/pictures/file_codes.h"
 
+#include <absl/strings/ascii.h>
 #include <fmt/format.h>
 
 #include <filesystem>
@@ -94,6 +95,10 @@ absl::StatusOr<CodesOnPages> ReadCodesInPdf(const std::string& file, const Obser
 
 bool IsPictureFile(const std::string& file) {
   if (std::error_code ignored; !std::filesystem::is_regular_file(file, ignored)) return false;
+  if (std::error_code ignored; std::filesystem::is_empty(file, ignored)) {
+    const std::string ending = absl::AsciiStrToLower(std::filesystem::path(file).extension().string());
+    return ending == ".pdf" || ending == ".png" || ending == ".jpg" || ending == ".jpeg";
+  }
   constexpr size_t kBytesOfStart = 64;
   Bytes start(kBytesOfStart, '\0');
   std::ifstream(file, std::ios::binary).read(start.data(), std::ssize(start));
@@ -107,6 +112,7 @@ absl::StatusOr<CodesOnPages> ReadCodesInFile(const std::string& file, const Obse
     return absl::InvalidArgumentError(
         fmt::format("the file is larger than the limit of {} MiB", kMaxPictureFileBytes >> 20));
   RETURN_IF_ERROR(bytes.status());
+  if (bytes->empty()) return absl::InvalidArgumentError("the file is empty: scan or copy it again");
   if (HasStartOfTiff(*bytes))
     return absl::InvalidArgumentError("TIFF files are not read: save the scan as PDF, PNG or JPEG");
   if (HasStartOfPdf(*bytes)) {

@@ -493,6 +493,7 @@ absl::Status Report(Vault* vault, Survey& survey, const Mapping& mapping, const 
   summary.odd = std::move(survey.odd);
   summary.warnings.insert(summary.warnings.begin(), survey.warnings.begin(), survey.warnings.end());
   summary.examples = std::move(survey.examples);
+  summary.example_numbers = std::move(survey.example_numbers);
   return WarnOfRetention(vault, mapping, summary);
 }
 

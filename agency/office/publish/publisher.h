@@ -86,6 +86,7 @@ struct PublishSummary : TableOutcome {
   std::vector<Kept> kept;                   // likewise
   std::vector<Twice> twice;                 // likewise
   std::vector<NumberedRecord> examples;     // the first kMostExamples good rows, as they are attested
+  std::vector<Bytes> example_numbers;       // their numbers, as the register writes them
   std::string twice_file;                   // of a watched folder, if somebody seems to be registered twice
   std::string warnings_file;                // of a watched folder, if there are other warnings
 

@@ -114,7 +114,9 @@ void NoteGoodRow(const RecordReader& records, const Mapping& mapping, SurveyedRo
   }
   if (!survey.seen) survey.seen.emplace(*mapping.type);
   NoteAttributes(*row.record, *survey.seen);
-  if (++survey.good <= kMostExamples) survey.examples.push_back({std::move(row.key), *std::move(row.record)});
+  if (++survey.good > kMostExamples) return;
+  survey.example_numbers.push_back(row.AsRegistered());
+  survey.examples.push_back({std::move(row.key), *std::move(row.record)});
 }
 
 // What most rows lack is no mistake. And a few people have several names, none of which is a family name.
@@ -161,6 +163,7 @@ void NoteDoubts(const RecordReader& records, Survey& survey) {
     survey.unreadable = true;
     survey.bad += std::exchange(survey.good, 0);
     survey.examples.clear();
+    survey.example_numbers.clear();
   }
 }
 

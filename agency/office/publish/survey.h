@@ -36,6 +36,7 @@ struct Survey {
   std::vector<ReasonSum> warnings;  // of all these
   std::vector<BadRow> bad_rows;     // all
   std::vector<NumberedRecord> examples;  // the first good ones
+  std::vector<Bytes> example_numbers;    // their numbers, as the register writes them
   std::optional<identity::Record> seen;  // of the good rows, as NoteAttributes gathers it
   std::vector<std::string>
       columns;  // as DistinctNames gives them, up to the last that is named or in question

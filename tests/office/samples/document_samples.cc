@@ -75,10 +75,10 @@ int main(int argc, char** argv) {
   const int64_t now_s = std::time(nullptr);
   const ledger::Trust trust =
       documents::Must(ledger::Trust::FromGenesis(documents::Must(files::ReadWholeFile(argv[1], 4 << 20))));
-  const Json samples = MakeSamples(trust, argv, now_s);
+  const auto samples = MakeSamples(trust, argv, now_s);
   if (!WriteCodePicture(std::string(argv[2]) + "/seal.svg", samples["seals"][0]).ok()) return 2;
   std::cout << samples.dump() << std::endl;
   for (std::string line; std::getline(std::cin, line);) {
-    std::cout << Judge(Json::parse(line), samples["lists"], trust.registry(), now_s) << std::endl;
+    std::cout << Judge(documents::Json::parse(line), samples["lists"], trust.registry(), now_s) << std::endl;
   }
 }

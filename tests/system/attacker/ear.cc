@@ -65,6 +65,8 @@ grpc::Status Ear::Forward(grpc::ServerContext*, const v1::ForwardRequest*, v1::F
   return grpc::Status::OK;
 }
 
+// The lock analysis does not know std::unique_lock.
+ABSL_NO_THREAD_SAFETY_ANALYSIS
 std::optional<consensus::Message> Ear::Next(std::chrono::steady_clock::time_point until) {
   std::unique_lock lock(mutex_);
   while (messages_.empty()) {

@@ -3,8 +3,9 @@ import { inWords, labelsIn } from './desk';
 import { setHost } from './parts/host';
 import { language, speak, type Words } from './words';
 
-declare const ALL_WORDS: Record<string, Words>; // by language, from build.mjs
-speak({ ...ALL_WORDS.en, ...ALL_WORDS[language] });
+declare const ALL_WORDS: Record<string, string>; // JSON by language, from build.mjs
+const wordsIn = (code: string): Words => JSON.parse(ALL_WORDS[code] ?? '{}');
+speak({ ...wordsIn('en'), ...wordsIn(language) });
 
 setHost({
   inWords: (type, attributes) => inWords(type, attributes, language),
