@@ -23,7 +23,7 @@
 #include "app/publishing/publications.h"
 #include "app/publishing/tables.h"
 #include "app/publishing/whole_vault.h"
-#include "app/registry/registry.h"
+#include "app/registering/operations.h"
 #include "app/tasks/cases.h"
 #include "app/tasks/drafts.h"
 #include "app/tasks/queue.h"

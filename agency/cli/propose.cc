@@ -55,8 +55,8 @@ void PrintQuestions(const Console& console, const office::Proposal& proposal,
   }
   if (std::ranges::none_of(proposal.questions, &office::Question::open)) return;
   console.Doubtful(
-      "The table does not show this, so the file has a guess. Check it there, or delete the file and propose "
-      "again with your answers:");
+      "These questions are still open, so the mapping contains guesses. Check them there, or delete the file "
+      "and propose again with your answers:");
   for (const office::Question& question : proposal.questions) {
     if (!question.open) continue;
     for (const std::string& line : QuestionLines(console, question)) console.Line(line);

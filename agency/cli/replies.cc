@@ -1,5 +1,6 @@
 #include "cli/replies.h"
 
+#include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -40,7 +41,7 @@ void PrintNumbers(const Console& console, const app::RecordNumbers& record, cons
 std::string LogLineText(const office::LogLine& line, const std::vector<Bytes>& numbers) {
   if (line.is_damaged) return fmt::format("{:>6}  CHANGED OR REMOVED IN THE VAULT", line.number);
   std::string text = fmt::format("{:>6}  {}  {} ({})  {}", line.number, TimeText(line.time_ms), line.actor,
-                                 line.actor_kind, line.act);
+                                 absl::StrReplaceAll(line.actor_kind, {{"_", " "}}), line.act);
   const auto add = [&](const char* before, const std::string& value) {
     if (!value.empty()) text += before + value;
   };
@@ -78,6 +79,7 @@ void PrintCauseSources(const Console& console, const std::vector<app::CauseSourc
 }
 
 void PrintChange(const Console& console, const app::ChangeReply& reply) {
+  if (!reply.record.empty()) console.Line(reply.record + ":");
   if (reply.replaces) {
     console.Good(
         fmt::format("attestation {} takes the place of {}", *reply.attestation_number, *reply.replaces));

@@ -52,7 +52,7 @@ void PrintUnconfirmed(const Console& console, const identity::PresentationFacts&
   console.Line("  A paper does not prove who holds it, nor that the person is alive.");
   PrintLines(console, "Not confirmed, if the paper has these lines:", others);
   PrintLines(console, "Confirmed only in Latin letters:", latin);
-  console.Line("  Confirmed (in numbers, spaces and punctuation do not count):");
+  console.Line("  Confirmed (spaces and punctuation within a number are ignored):");
 }
 
 }  // namespace
@@ -106,8 +106,8 @@ void Print(const Console& console, const PresentationResult& result, bool is_pap
   line("issuer", fmt::format("{} ({})", f.issuer, f.issuer_name));
   const std::string_view type = f.record_type->name;
   if (f.attestation_number) {
-    line("attestation", fmt::format("{}, number {}, taken into the ledger {}", type, *f.attestation_number,
-                                    TimeText(f.attested_at_ms)));
+    line("attestation",
+         fmt::format("{} ({}), published {}", *f.attestation_number, type, TimeText(f.attested_at_ms)));
   } else {
     line("document", std::string(type));
   }

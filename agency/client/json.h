@@ -9,6 +9,7 @@
 
 namespace symbolon {
 
+// This type keeps the keys of an object in the order of insertion. documents::Json sorts them.
 using Json = nlohmann::ordered_json;
 
 // Parses untrusted text. The result is_discarded() if the text is not JSON. Values that are nested deeper than any

@@ -2,7 +2,7 @@ symbolon_room(office COLD "^(connectors|national|notices|waiting|wallet)/"
               "^certificate/(drawing|emblem|fill|letterhead|master_page|open_fonts|p|render|s|t|.*words)"
               "^executor/(registrar_move|registrar_recovery|vault_watch)"
               "^publish/(answer_case|change_records|column_questions|format0|propose|reissue|remembered|renumbering|undo)"
-              "^registry/record_reporter" "^rules/undo" "^pictures/(file_codes|pdf_pages)" "^vault/recovery/fallback"
+              "^registering/record_reporter" "^rules/undo" "^pictures/(file_codes|pdf_pages)" "^vault/recovery/fallback"
               "^vault/.*/(activity|approvals|drafts|log_export|mapping_store|merge|migration|notice|rekey|.*backups|.*upgrade)"
               DEPENDS PkgConfig::systemd symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})
 # These are loaded when they are needed (certificate/drawing_libraries.h, vault/database/postgres_link.h).

@@ -9,7 +9,7 @@
 #include <set>
 #include <string>
 
-#include "app/registry/stored_replies.h"
+#include "app/registering/stored_replies.h"
 #include "client/json.h"
 #include "identity/catalogue/catalogue.h"
 #include "office/model/act.h"

@@ -65,7 +65,7 @@ else()
 endif()
 # Optimising for size inlines less, which saves clang a sixth of its time.
 if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-  add_compile_options($<$<CONFIG:Release>:-Os>)
+  string(REPLACE -O2 -Os CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
 endif()
 if(SYMBOLON_SANITIZE)
   add_compile_options(-fsanitize=${SYMBOLON_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)

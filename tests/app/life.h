@@ -4,7 +4,7 @@
 #include "base/error_reason.h"
 #include "identity/canonical/mrz.h"
 #include "office/notices/protection.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "tests/app/walk.h"
 
 namespace symbolon::app::walk {

@@ -6,13 +6,13 @@
 #include <cmath>
 
 #include "app/core/connections.h"
-#include "app/registry/registry.h"
+#include "app/registering/operations.h"
 #include "app/table.h"
 #include "base/status_macros.h"
 #include "client/connect.h"
 #include "files/atomic_file.h"
 #include "office/notices/decisions.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "tests/bench/office_table.h"
 #include "tests/bench/program.h"
 #include "tests/bench/test_batches.h"

@@ -15,7 +15,7 @@
 #include "files/atomic_file.h"
 #include "ledger/entries/batch_limits.h"
 #include "office/certificate/printer.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "provision/process.h"
 #include "tests/bench/load.h"
 #include "tests/bench/program.h"

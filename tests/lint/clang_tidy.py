@@ -29,6 +29,9 @@ ANALYZER = 'mode=shallow,max-nodes=2000'
 ANALYZER_OF_TESTS = ANALYZER + ',ipa=basic-inlining'
 FINDING = re.compile(r'^(?:(\S[^:\n]*):\d+:\d+: )?(?:warning|error): ', re.M)
 COMPILE_ERROR = '[clang-diagnostic-error]'
+INCLUDE = '#include "{file}"\n'
+# A unit has several programs. With noexcept, a renamed main is still checked for exceptions that escape.
+RENAMED_ENTRIES = '#define LLVMFuzzerTestOneInput Fuzzer{i}\n#define main(...) Main{i}(__VA_ARGS__) noexcept\n'
 # A file belongs to the first unit whose pattern matches its path.
 UNITS = ['tests/(office/(world|simulation)|app|bench|cli)/', 'tests/', 'agency/office/', 'agency/(?!client/|tables/)', '']
 
@@ -102,8 +105,8 @@ class ClangTidy:
             if all(self.digest(path.replace(ANY_ROOT, str(self.root))) == digest for path, digest in kept['inputs'].items()):
                 return kept['output'].replace(ANY_ROOT, str(self.root))
 
-        source.write_text(''.join(f'#define LLVMFuzzerTestOneInput Fuzzer{i}\n#define main Main{i}\n#include "{self.root / file}"\n'
-                                  for i, file in enumerate(unit)), encoding='utf-8')
+        include = INCLUDE if is_c else RENAMED_ENTRIES + INCLUDE
+        source.write_text(''.join(include.format(i=i, file=self.root / file) for i, file in enumerate(unit)), encoding='utf-8')
         depfile.unlink(missing_ok=True)
         done = subprocess.run([PROGRAM, '--quiet', f'--config-file={CONFIG}', source, '--', *flags, f'-Wp,-MD,{depfile}'],
                               check=False, capture_output=True, text=True, errors='replace', env=ENVIRONMENT)

@@ -46,6 +46,7 @@ class Gate(unittest.TestCase):
         })
         errors = {
             'room/a.cc': ('#include "room/exempt.h"\nint Divide() {\n  int zero = 0;\n  return 1 / zero;\n}\n', 'DivideZero'),
+            'room/main.cc': ('int main() { throw 1; }\n', 'exception-escape'),
             'room/unused.h': ('inline int* None() { return 0; }\n', 'modernize-use-nullptr'),
             'tests/room/a_test.cc': (OLD_NULL, 'modernize-use-nullptr'),
             'tests/room/tap.c': ('int Get(int unused) { int* none = 0; return *none; }\n', 'NullDereference'),

@@ -12,7 +12,7 @@
 #include "files/file_descriptor.h"
 #include "office/admission/known.h"
 #include "office/admission/vault_check.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "office/rules/death.h"
 #include "office/rules/decide.h"
 #include "office/rules/recovery.h"

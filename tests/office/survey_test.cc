@@ -70,7 +70,7 @@ TEST(Survey, RefusalsAreSummedByColumnAndReason) {
   for (const ReasonSum& s : survey.sums)
     sums.push_back(s.column + " " + s.reason + " " + std::to_string(s.rows) + ": " + s.lines);
   EXPECT_EQ(sums, (std::vector<std::string>{"Day bad_date 200: 2, 3, 4, 5, 6, ...", "Sex bad_sex 1: 10",
-                                            "Número duplicate_key 1: 203 as 202"}));
+                                            "Número duplicate_key 1: 203 (like line 202)"}));
   std::filesystem::remove(file);
 }
 

@@ -610,7 +610,6 @@ class BulkLoad(State):
             after = ['--after', page['next']] if page['more'] else None
         self.assertEqual(reached, list(range(25_000, 0, -1)))
 
-    @exhaustive
     def test_a_revocation_does_not_wait_for_its_end_on_sqlite(self):
         def count_rows():
             file, = self.profile.parent.glob('*.vault')

@@ -178,7 +178,6 @@ class AtHome(Offices):
         self.assertIsNone(self.must(VNM, 'notices', 'show', 1, '--office=N')['attributes'])
         self.assertEqual(self.must(VNM, 'notices', 'undo', 1, '--yes', '--office=N')['reinstated'], [birth])
 
-    @exhaustive
     def test_each_office_of_a_state_decides_about_its_own_records(self):
         self.agree(THA, VNM, '--send=death', '--country=VNM')
         self.agree(VNM, THA, '--receive=death')

@@ -103,7 +103,9 @@ class Records(unittest.TestCase):
 
     def test_messages_say_what_to_do_next(self):
         for command, advice in ((('status', '1/2026'), 'records show 1/2026'), (('records', 'find'), 'say whom to find'),
-                                (('records', 'suspend', '980000000007', '--yes'), "a clerk's decision without a ground")):
+                                (('records', 'suspend', '980000000007', '--yes'), "a clerk's decision without a ground"),
+                                (('records', 'suspend', '980000000007', '--yes', '--ground=court_order'), 'birth 980000000007:'),
+                                (('records', 'show', '980000000007', '--history'), 'ground: a court order')):
             self.assertIn(advice, at_terminal('', *command, '--profile', self.registrar)[1])
 
     def test_a_check_shows_numbers_as_the_register_writes_them(self):

@@ -10,7 +10,7 @@
 #include "office/national/supervision.h"
 #include "office/publish/publisher.h"
 #include "office/publish/table_intent.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "office/vault/staff/approvals.h"
 #include "office/vault/staff/staff.h"
 

@@ -4,7 +4,7 @@
 #include "client/connect.h"
 #include "client/verify/paper_checker.h"
 #include "office/publish/remembered.h"
-#include "office/registry/record_reporter.h"
+#include "office/registering/record_reporter.h"
 
 namespace symbolon::app {
 

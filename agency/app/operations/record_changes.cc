@@ -10,7 +10,7 @@
 #include "office/publish/change_records.h"
 #include "office/publish/tag_published.h"
 #include "office/publish/unsearchable.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "office/rules/suspension.h"
 #include "office/vault/staff/offices.h"
 
@@ -116,6 +116,13 @@ absl::StatusOr<ChangeReply> ChangeRepeatably(Context& context, const ChangeReque
   return reply;
 }
 
+// An expired record has no number left, and an erased one should leave none in a job's output.
+std::string TypeAndNumber(office::Vault& vault, const office::RecordChange& change) {
+  if (change.ids.size() != 1 || change.act == Act::kErase) return "";
+  const absl::StatusOr<office::HeldRecord> held = vault.records().Record(change.ids[0]);
+  return held.ok() ? fmt::format("{} {}", held->record.type->name, held->AsRegistered()) : "";
+}
+
 // An expired record has no words left. It is named alone, by its attestation or its whole number.
 absl::StatusOr<std::vector<office::Version>> SelectExpired(office::Vault& vault,
                                                            const RecordSelector& choice) {
@@ -171,12 +178,15 @@ absl::StatusOr<ChangeReply> ChangeSelected(Context& context, const ChangeRequest
     RETURN_IF_ERROR(context.Submit(mutation));
     return ReplyToChange(context, change.act, mutation.outcome());
   }
+  const std::string named = request.preview ? TypeAndNumber(context.vault(), change) : "";
   ASSIGN_OR_RETURN(const auto ask, QuestionBeforeChange(context, change.act, change.ids, request));
   ASSIGN_OR_RETURN(
       const office::ChangeOutcome outcome,
       survivor ? office::RevokeAsDuplicates(context.registrar(), context.vault(), change.ids, *survivor, ask)
                : office::ChangeRecords(context.registrar(), context.vault(), change, ask));
-  return ReplyToChange(context, change.act, outcome);
+  ChangeReply reply = ReplyToChange(context, change.act, outcome);
+  reply.record = named;
+  return reply;
 }
 
 absl::StatusOr<RestrictRecord::Reply> RestrictSelected(Context& context, const RecordSelector& selector,

@@ -12,7 +12,7 @@
 #include "identity/canonical/register_number.h"
 #include "identity/travel_documents.h"
 #include "office/admission/expired.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/records/filings.h"
 

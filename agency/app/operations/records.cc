@@ -16,7 +16,7 @@
 #include "identity/canonical/date.h"
 #include "office/certificate/code_path.h"
 #include "office/executor/publish_lists.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/logged_acts.h"
 #include "office/vault/records/causes.h"

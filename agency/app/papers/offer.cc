@@ -2,7 +2,7 @@
 
 #include "app/core/context.h"
 #include "client/files.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "office/wallet/offer.h"
 
 namespace symbolon::app {

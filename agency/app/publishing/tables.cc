@@ -222,8 +222,10 @@ absl::StatusOr<bool> ReportGuesses(const TableRequest& request, TableReport& rep
   const std::vector<size_t> lines = office::LinesWith(text, office::kOpenQuestion);
   report.unchecked_guesses = lines.size();
   if (lines.empty()) return false;
-  request.on_guesses(fmt::format("{} still has guesses, in {} {}. Check each, and then delete its comment",
-                                 file, lines.size() == 1 ? "line" : "lines", fmt::join(lines, ", ")));
+  request.on_guesses(
+      fmt::format("{} still has guesses, in {} {}. Check each, and then delete its comment. Also check "
+                  "keep_years, and every other line that is marked \"please check\"",
+                  file, lines.size() == 1 ? "line" : "lines", fmt::join(lines, ", ")));
   return text.find(office::kRequiredQuestion) != Bytes::npos;
 }
 

@@ -4,7 +4,7 @@
 #include "client/files.h"
 #include "identity/canonical/register_number.h"
 #include "identity/catalogue/catalogue.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "office/vault/staff/drafts.h"
 
 namespace symbolon::app {

@@ -118,9 +118,9 @@ void PrintResult(const Console& console, const app::TableReport& s) {
   }
   if (s.ended > 0) {
     console.Line(
-        fmt::format("  {} left out: revoked or erased before, or past the retention period (--again attests "
-                    "them anew, unless OpenCRVS has "
-                    "revoked them). After a wrong table, use `symbolon records undo` instead",
+        fmt::format("  {} left out: revoked or erased before, or past the retention period. To "
+                    "publish one that has ended by mistake, add --again. After a wrong table, use `symbolon "
+                    "records undo` instead",
                     Rows(s.ended, "row was", "rows were")));
   }
   PrintStatuses(console, s);

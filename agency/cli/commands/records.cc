@@ -35,12 +35,14 @@ void PrintShownRecord(const Console& console, const app::ShowRecord::Reply& show
                                  ? fmt::format("attestation {}, {}", *shown.attestation_number, *shown.status)
                                  : shown.standing;
   console.Line(fmt::format("{}, published {}; id {} in the vault", status, shown.published, shown.id));
-  if (shown.status && *shown.status == "revoked" && !shown.history)
-    console.Line("  To see when and why it was revoked, add --history.");
+  const bool is_revoked = shown.status && *shown.status == "revoked";
+  if (is_revoked && !shown.history) console.Line("  To see when and why it was revoked, add --history.");
   console.Line("kept until " + shown.keep_until.value_or("it is erased"));
-  if (shown.causes) console.Line("suspended for: " + office::CausesInWords(*shown.causes));
+  if (shown.causes)
+    console.Line((is_revoked ? "it was also suspended for: " : "suspended for: ") +
+                 office::CausesInWords(*shown.causes));
   if (shown.sources) PrintCauseSources(console, *shown.sources);
-  if (shown.causes && shown.may_change)
+  if (shown.causes && shown.may_change && !is_revoked)
     console.Line(fmt::format("  To lift a cause, use `symbolon records reinstate` with --cause {}",
                              fmt::join(*shown.causes, " or --cause ")));
   if (shown.deceased) console.Line("the person has died: certificates are printed with that mark");

@@ -12,7 +12,7 @@
 
 #include "client/documents/json.h"
 #include "office/connectors/opencrvs_form.h"
-#include "office/registry/json_records.h"
+#include "office/registering/json_records.h"
 #include "office/rules/registration.h"
 
 namespace symbolon::office {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "client/documents/json.h"
-#include "office/registry/json_records.h"
+#include "office/registering/json_records.h"
 
 namespace symbolon::office {
 

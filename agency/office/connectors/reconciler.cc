@@ -16,7 +16,7 @@
 #include "office/publish/change_records.h"
 #include "office/publish/table_source.h"
 #include "office/publish/tag_published.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/outbox/tag_limits.h"
 #include "office/vault/records/filings.h"

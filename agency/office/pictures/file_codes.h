@@ -21,7 +21,7 @@ struct CodeOnPage {
 };
 
 // Tells by its first bytes whether this is a PDF, PNG or JPEG file. For a pipe it returns false without reading.
-// A TIFF file counts too, because scanners make them, and ReadCodesInFile refuses it with advice.
+// A TIFF file counts too, because scanners make them, and ReadCodesInFile refuses it with advice. An empty file goes by its name.
 bool IsPictureFile(const std::string& file);
 
 // Returns the codes in the order of the pages, with at least one entry for every page. Web addresses are left out,

@@ -50,7 +50,7 @@ void Note(const RecordReader& records, const RowInWork* row, Refused refused, st
   if (sum == sums.end()) sum = sums.insert(sum, {refused.column, refused.reason, refused.why});
   if (++sum->rows <= kLinesInSum) {
     sum->lines += fmt::format("{}{}", sum->lines.empty() ? "" : ", ", refused.line);
-    if (refused.earlier_line > 0) sum->lines += fmt::format(" as {}", refused.earlier_line);
+    if (refused.earlier_line > 0) sum->lines += fmt::format(" (like line {})", refused.earlier_line);
   } else if (sum->rows == kLinesInSum + 1) {
     sum->lines += ", ...";
   }

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "app/registry/stored_replies.h"
+#include "app/registering/stored_replies.h"
 #include "serve/internal/callers.h"
 
 namespace symbolon::serve::internal {

@@ -18,7 +18,7 @@
 #include <vector>
 
 #include "app/core/application.h"
-#include "app/registry/registry.h"
+#include "app/registering/operations.h"
 #include "base/bytes.h"
 #include "base/tls_identity.h"
 #include "serve/internal/options.h"

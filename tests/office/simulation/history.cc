@@ -16,7 +16,7 @@
 #include "office/publish/change_records.h"
 #include "office/publish/publisher.h"
 #include "office/publish/reissue.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "office/vault/database/postgres.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/maintenance/migration.h"

@@ -13,7 +13,7 @@
 #include "office/notices/decisions.h"
 #include "office/notices/outbox.h"
 #include "office/publish/change_records.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "tests/office/simulation/history.h"
 #include "tests/office/simulation/model.h"
 #include "tests/office/simulation/node.h"

@@ -106,6 +106,7 @@ def search(build, folder, file, pattern, fault, violation):
 
 
 def main(build):
+    subprocess.run(['ninja', 'symbolon-office-sim'], cwd=build, check=True)
     missed = False
     for name, fault in FAULTS.items():
         with tempfile.TemporaryDirectory() as folder:

@@ -8,7 +8,7 @@
 
 #include "identity/canonical/mrz.h"
 #include "office/model/held_record.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "tests/office/simulation/model.h"
 #include "tests/office/simulation/people.h"
 

@@ -4,7 +4,6 @@ file(GLOB sources CONFIGURE_DEPENDS client/*.cc)
 add_executable(symbolon-history-client ${sources})
 target_link_libraries(symbolon-history-client PRIVATE symbolon_cli)
 symbolon_unoptimised(symbolon-history-client)
-symbolon_exhaustive_targets(symbolon-history-client)
 
 file(GLOB scripts CONFIGURE_DEPENDS *_test.py)
 foreach(script ${scripts})

@@ -1,4 +1,4 @@
-#include "office/registry/json_records.h"
+#include "office/registering/json_records.h"
 
 #include <fmt/format.h>
 #include <sodium.h>

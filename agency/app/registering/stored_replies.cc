@@ -1,4 +1,4 @@
-#include "app/registry/stored_replies.h"
+#include "app/registering/stored_replies.h"
 
 #include <absl/cleanup/cleanup.h>
 #include <fmt/format.h>
@@ -159,7 +159,7 @@ void StoredReplies::Serve(const Gatherer<Job>::Take& take) {
   for (Job* const job : to_read) job->status = has_key.ok() ? Read(*job) : has_key;
 }
 
-// A crash may come between the work and its note. So all that the office does can be repeated (office/registry/given_records.h).
+// A crash may come between the work and its note. So all that the office does can be repeated (office/registering/given_records.h).
 absl::StatusOr<std::optional<Bytes>> StoredReplies::Once(const Request& request,
                                                          absl::FunctionRef<absl::StatusOr<Bytes>()> work,
                                                          const Note& warn) {

@@ -1,4 +1,4 @@
-#include "app/registry/registry.h"
+#include "app/registering/operations.h"
 
 #include <algorithm>
 #include <optional>
@@ -8,8 +8,8 @@
 #include "base/error_reason.h"
 #include "identity/canonical/register_number.h"
 #include "office/connectors/reconciler.h"
-#include "office/registry/given_records.h"
-#include "office/registry/record_reporter.h"
+#include "office/registering/given_records.h"
+#include "office/registering/record_reporter.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::app {

@@ -1,4 +1,4 @@
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 
 #include <fmt/format.h>
 
@@ -20,7 +20,7 @@
 #include "office/publish/change_records.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
-#include "office/registry/json_records.h"
+#include "office/registering/json_records.h"
 #include "office/rules/correct.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/protected_people.h"

@@ -1,10 +1,10 @@
-#include "office/registry/record_reporter.h"
+#include "office/registering/record_reporter.h"
 
 #include <algorithm>
 #include <utility>
 
 #include "base/status_macros.h"
-#include "office/registry/given_records.h"
+#include "office/registering/given_records.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/read_ahead.h"
