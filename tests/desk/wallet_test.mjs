@@ -93,7 +93,8 @@ test('an offer works once, for one record that is still valid, and three wrong c
   };
   office('records', 'suspend', '957-2565-00005', '--yes');
   const refused = assert.rejects(new Wallet().receive(late.url, late.tx_code), /office has refused/);
-  assert.match((await goOn(late.ticket.replace(/\.\d+\./, '.1.'))).error.message, /ticket was altered/);
+  const forAnotherRecord = late.ticket.replace(/\.(\d+)\./, (_, id) => (id === '1' ? '.2.' : '.1.')); // Rows get their ids in random order.
+  assert.match((await goOn(forAnotherRecord)).error.message, /ticket was altered/);
   assert.equal((await goOn(late.ticket)).error.reason, 'record_not_valid');
   await refused;
 });
