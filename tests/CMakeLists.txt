@@ -5,11 +5,10 @@ execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executab
 
 # These tests hash passphrases at the real cost, and all others cheaply (support/cheap_passphrases.c).
 set(real_passphrases "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding)_test$|^unit\\.cli$")
-set(derived_keys ${CMAKE_BINARY_DIR}/Testing/derived-keys)
-function(symbolon_preload test library)
+function(symbolon_cheap_passphrases test)
   # The library would bring a sanitizer into every other program, too.
   if(NOT SYMBOLON_SANITIZE)
-    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:${library}>)
+    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:cheap_passphrases>)
   endif()
 endfunction()
 
@@ -24,7 +23,7 @@ function(symbolon_test name program)
   endif()
   add_test(NAME ${name} COMMAND ${processor_time} ${name} ${program} ${ARGN})
   if(NOT name MATCHES "${real_passphrases}")
-    symbolon_preload(${name} cheap_passphrases)
+    symbolon_cheap_passphrases(${name})
   endif()
   if(NOT name MATCHES "^long\\." AND NOT SYMBOLON_SANITIZE)
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT_MODIFICATION
@@ -33,7 +32,7 @@ function(symbolon_test name program)
 endfunction()
 list(JOIN processor_time "' '" print_times)
 file(CONFIGURE OUTPUT ${CMAKE_BINARY_DIR}/CTestCustom.cmake CONTENT [[
-set(CTEST_CUSTOM_PRE_TEST "rm -rf '@times@' '@postgres_template@' '@derived_keys@'")
+set(CTEST_CUSTOM_PRE_TEST "rm -rf '@times@' '@postgres_template@'")
 set(CTEST_CUSTOM_POST_TEST "'@print_times@'")
 ]])
 

@@ -15,14 +15,13 @@ endfunction()
 
 # One tour serves all releases. It opens nothing that a release has stored, so it may hash passphrases cheaply.
 symbolon_compatibility_test(interface interface "")
-symbolon_preload(compatibility.interface cheap_passphrases)
+symbolon_cheap_passphrases(compatibility.interface)
 symbolon_exhaustive(compatibility.interface)
 symbolon_compatibility_test(before_vaults before_vaults "")
 
 foreach(release IN LISTS releases)
   foreach(script stored_data killed_upgrade)
     symbolon_compatibility_test(${script}.${release} ${script} ${release})
-    symbolon_preload(compatibility.${script}.${release} remembered_passphrases)
     # Both need the addresses of the release's nodes.
     set_property(TEST compatibility.${script}.${release} PROPERTY RESOURCE_LOCK ${release})
     if(release IN_LIST older_releases)

@@ -16,7 +16,7 @@ import time
 from wallet import Wallet
 from workplace import DUMP, SHARED_PROFILE, TOKEN, Workplace, fetch, read, write
 
-from network import BIN, Result, preloading, wait_until
+from network import BIN, Result, wait_until
 from opencrvs import OpenCrvs
 
 WALL_CLOCK = BIN.parent / 'lib' / 'libwall_clock.so'  # tests/system/nemesis/wall_clock.c
@@ -61,7 +61,7 @@ class Stored(Workplace):
         self.began = datetime.datetime.fromtimestamp(start, datetime.UTC).strftime('%Y-%m-%d %H:%M:%S UTC')
         self.ahead_ns = start * 10**9 - time.time_ns()
         pathlib.Path('clock').write_bytes(struct.pack('q', self.ahead_ns))
-        self.env = {**preloading(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(pathlib.Path('clock').resolve())}
+        self.env = {'LD_PRELOAD': str(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(pathlib.Path('clock').resolve())}
 
     def start_servers(self):
         # No trigger comes and no search works, so the office knows of an event only by its queue.
