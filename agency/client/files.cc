@@ -8,7 +8,9 @@
 #include <utility>
 
 #include "base/format0.h"
+#include "base/memo.h"
 #include "base/secret.h"
+#include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/json.h"
@@ -54,6 +56,25 @@ absl::StatusOr<Bytes> BytesIn(const Json& json) {
 bool IsFormat0Configuration(const Json& item) {
   const auto entry = ledger::DecodeEntryHeader(BytesIn(item).value_or(""));
   return entry.ok() && entry->rules == 0 && entry->kind == ledger::Kind::kTags;
+}
+
+absl::StatusOr<ledger::Trust> TrustWithoutHead(const Json& json, const std::string& file) {
+  const absl::StatusOr<Bytes> genesis = BytesIn(json.value("genesis", Json()));
+  auto trust = genesis.ok() ? ledger::Trust::FromGenesis(*genesis) : genesis.status();
+  if (!trust.ok()) return Annotate(trust.status(), file + ": field genesis");
+  const Json membership = json.value("membership", Json::array());
+  if (!membership.is_array()) return absl::InvalidArgumentError(file + ": field membership: is not a list");
+  if (std::any_of(membership.begin(), membership.end(), IsFormat0Configuration)) {
+    return absl::InvalidArgumentError(
+        file + ": " +
+        Format0Message("a trust bundle", "get that of the new network (symbolon member trust)"));
+  }
+  for (const Json& item : membership) {
+    const absl::StatusOr<Bytes> header = BytesIn(item);
+    const absl::Status followed = header.ok() ? trust->Follow(*header) : header.status();
+    if (!followed.ok()) return Annotate(followed, file + ": field membership");
+  }
+  return trust;
 }
 
 bool IsNewer(const ledger::Trust& a, const ledger::Trust& b) {
@@ -102,21 +123,13 @@ absl::StatusOr<ledger::Trust> ReadTrustFile(const std::string& file) {
   ASSIGN_OR_RETURN(Bytes text, files::ReadWholeFile(file, kMaxTrustBytes));
   const absl::StatusOr<Json> json = ParseTrust(text);
   if (!json.ok()) return Annotate(json.status(), file);
-  const absl::StatusOr<Bytes> genesis = BytesIn(json->value("genesis", Json()));
-  auto trust = genesis.ok() ? ledger::Trust::FromGenesis(*genesis) : genesis.status();
-  if (!trust.ok()) return Annotate(trust.status(), file + ": field genesis");
-  const Json membership = json->value("membership", Json::array());
-  if (!membership.is_array()) return absl::InvalidArgumentError(file + ": field membership: is not a list");
-  if (std::any_of(membership.begin(), membership.end(), IsFormat0Configuration)) {
-    return absl::InvalidArgumentError(
-        file + ": " +
-        Format0Message("a trust bundle", "get that of the new network (symbolon member trust)"));
-  }
-  for (const Json& item : membership) {
-    const absl::StatusOr<Bytes> header = BytesIn(item);
-    const absl::Status followed = header.ok() ? trust->Follow(*header) : header.status();
-    if (!followed.ok()) return Annotate(followed, file + ": field membership");
-  }
+  // A command reads its bundle for each connection, and usually only the head has changed.
+  constexpr size_t kRememberedBundles = 4;
+  static auto* const checked = new Memo<absl::StatusOr<ledger::Trust>>(kRememberedBundles);
+  Json members = *json;
+  members.erase("head");
+  auto trust = checked->Get(Sha256(members.dump()), [&] { return TrustWithoutHead(members, file); });
+  RETURN_IF_ERROR(trust.status());
   if (json->contains("head")) {
     const absl::StatusOr<Bytes> bytes = BytesIn((*json)["head"]);
     if (!bytes.ok()) return Annotate(bytes.status(), file + ": field head");

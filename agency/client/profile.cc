@@ -5,6 +5,8 @@
 #include <filesystem>
 
 #include "base/format0.h"
+#include "base/memo.h"
+#include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/toml_table.h"
 #include "client/check_address.h"
@@ -31,7 +33,11 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   if (std::error_code ignored; !text.ok() && std::filesystem::is_directory(file, ignored))
     return Annotate(text.status(), "the profile is a folder (give the client.toml in it)");
   RETURN_IF_ERROR(text.status());
-  ASSIGN_OR_RETURN(TomlTable top, TomlTable::Parse(*text, file));
+  // Each operation reads the profile, and parsing it takes longer than many operations do.
+  constexpr size_t kRememberedProfiles = 16;
+  static auto* const parsed = new Memo<absl::StatusOr<TomlTable>>(kRememberedProfiles);
+  ASSIGN_OR_RETURN(TomlTable top, parsed->Get(Sha256({View(Sha256(file)), *text}),
+                                              [&] { return TomlTable::Parse(*text, file); }));
   RETURN_IF_ERROR(top.OnlyThese({"agency", "role", "node", "mirror", "genesis", "tls", "batch_key", "vault",
                                  "status_lists", "check_at", "check_at_code", "tag_later", "wallets",
                                  "single_database", "visas"}));

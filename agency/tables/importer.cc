@@ -15,14 +15,16 @@ namespace symbolon::office {
 namespace {
 
 // The name itself counts more than one in another letter case.
-std::vector<size_t> PositionsOf(const std::string& column, const std::vector<std::string>& names) {
+// `keys` has the ColumnKey of each name.
+std::vector<size_t> PositionsOf(const std::string& column, const std::vector<std::string>& names,
+                                const std::vector<std::string>& keys) {
   std::vector<size_t> exact, alike;
   const std::string key = ColumnKey(column);
   for (size_t i = 0; i < names.size(); ++i) {
     if (names[i] == column) exact.push_back(i);
   }
   for (size_t i = 0; i < names.size() && exact.empty(); ++i) {
-    if (!names[i].empty() && ColumnKey(names[i]) == key) alike.push_back(i);
+    if (!names[i].empty() && keys[i] == key) alike.push_back(i);
   }
   if (!exact.empty() || !alike.empty()) return exact.empty() ? alike : exact;
   if (!column.ends_with(')') && NumberOfUnnamed(column) == 0) return {};
@@ -30,6 +32,11 @@ std::vector<size_t> PositionsOf(const std::string& column, const std::vector<std
   const auto found = std::ranges::find(distinct, key, ColumnKey);
   return found == distinct.end() ? std::vector<size_t>()
                                  : std::vector<size_t>{static_cast<size_t>(found - distinct.begin())};
+}
+
+std::vector<std::string> ColumnKeysOf(std::vector<std::string> names) {
+  for (std::string& name : names) name = ColumnKey(name);
+  return names;
 }
 
 bool ExpectsYearFirst(const FieldMapping& field) {
@@ -45,9 +52,10 @@ absl::StatusOr<std::unique_ptr<Table>> OpenTableFor(const Mapping& mapping, cons
     settings.columns = std::max(settings.columns, NumberOfUnnamed(column));
   return Table::Open(file, settings, [&](std::vector<std::string> names) -> size_t {
     names.resize(std::max(names.size(), settings.columns));
+    const std::vector<std::string> keys = ColumnKeysOf(names);
     size_t found = 0, named = 0;
     for (const std::string& column : needed) {
-      const std::vector<size_t> positions = PositionsOf(column, names);
+      const std::vector<size_t> positions = PositionsOf(column, names, keys);
       found += !positions.empty();
       named += !positions.empty() && !names[positions[0]].empty();
     }
@@ -153,8 +161,9 @@ absl::Status RecordReader::ReadHeader(ImportedRow& row) {
 }
 
 void RecordReader::FindColumns(ImportedRow& row) {
+  const std::vector<std::string> keys = ColumnKeysOf(table_->header().fields);
   for (const std::string& column : mapping_.Columns()) {
-    const std::vector<size_t> found = PositionsOf(column, table_->header().fields);
+    const std::vector<size_t> found = PositionsOf(column, table_->header().fields, keys);
     if (!found.empty()) positions_[column] = found.front();
     if (found.size() != 1) {
       row.refusals.push_back(

@@ -16,7 +16,7 @@ class Memo {
  public:
   explicit Memo(size_t capacity) : capacity_(capacity) {}
 
-  // Returns the cached result, or else calls `compute`. A result that converts to false is not cached.
+  // Returns the cached result, or else calls `compute`. An error, or a result that converts to false, is not cached.
   template <typename Compute>
   Result Get(const Digest& key, const Compute& compute) {
     {
@@ -24,7 +24,7 @@ class Memo {
       if (const auto known = results_.find(key); known != results_.end()) return known->second;
     }
     Result result = compute();
-    if (!result) return result;
+    if (!IsSuccess(result)) return result;
     const std::lock_guard lock(mutex_);
     if (results_.size() >= capacity_) results_.clear();
     results_.emplace(key, result);
@@ -32,6 +32,14 @@ class Memo {
   }
 
  private:
+  static bool IsSuccess(const Result& result) {
+    if constexpr (requires { result.ok(); }) {
+      return result.ok();
+    } else {
+      return static_cast<bool>(result);
+    }
+  }
+
   const size_t capacity_;
   std::mutex mutex_;
   std::map<Digest, Result> results_ ABSL_GUARDED_BY(mutex_);

@@ -1,5 +1,6 @@
 #include "base/memo.h"
 
+#include <absl/status/statusor.h>
 #include <gtest/gtest.h>
 
 namespace symbolon {
@@ -14,6 +15,13 @@ TEST(Memo, RemembersSuccessesUntilItIsFull) {
   EXPECT_EQ(get(1, 11), 10);
   EXPECT_EQ(get(3, 30), 30);
   EXPECT_EQ(get(1, 12), 12) << "it has made room";
+}
+
+TEST(Memo, DoesNotRememberAnError) {
+  Memo<absl::StatusOr<int>> memo(2);
+  EXPECT_FALSE(memo.Get(Digest{}, [] { return absl::NotFoundError("none"); }).ok());
+  EXPECT_EQ(memo.Get(Digest{}, [] { return 1; }).value(), 1);
+  EXPECT_EQ(memo.Get(Digest{}, [] { return 2; }).value(), 1);
 }
 
 }  // namespace

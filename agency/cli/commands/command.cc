@@ -56,6 +56,7 @@ void AddCommands(CLI::App& app, Context& context, const std::vector<std::string>
       std::ranges::find_if(arguments, [](const std::string& word) { return word != "--json"; });
   const bool needs_all = named == arguments.end() || *named == "help" ||
                          std::ranges::count(kTopLevelCommands, *named, &TopLevelCommand::name) == 0;
+  if (!needs_all && named + 1 != arguments.end()) context.subcommand = named[1];
   for (const auto& [name, users, add] : kTopLevelCommands) {
     if (!needs_all && name != *named) continue;
     add(app, context);
@@ -69,9 +70,11 @@ void AddCommands(CLI::App& app, Context& context, const std::vector<std::string>
 // A test refuses a long list of commands without headings.
 void GroupLongLists(CLI::App& app) {
   std::string_view parent = "records";
-  const auto group = [&](const std::string& purpose, std::initializer_list<const char*> names) {
+  const auto group = [&](const std::string& purpose, std::initializer_list<std::string_view> names) {
     for (CLI::App* command : app.get_subcommands([&](CLI::App* one) { return one->get_name() == parent; })) {
-      for (const char* name : names) command->get_subcommand(name)->group("Commands for " + purpose);
+      for (CLI::App* below : command->get_subcommands({})) {
+        if (std::ranges::count(names, below->get_name()) > 0) below->group("Commands for " + purpose);
+      }
     }
   };
   group("finding records", {"find", "show", "waiting"});

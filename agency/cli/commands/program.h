@@ -17,6 +17,7 @@ struct Context {
   std::function<void(const Json&)> take = {};  // if set, receives the JSON objects, which are not printed
   Note note = NoNote;                          // receives informational messages if `take` is set
   int exit_code = kOk;
+  std::string subcommand = {};  // the word after the command's name, which RunProgram fills in
 };
 
 // Runs the program with these arguments, which do not begin with its name. Returns the exit code. Thread-safe if

@@ -249,20 +249,16 @@ void AddRecordChanges(CLI::App& records, Context& context) {
   change("erase", "Revoke certificates and destroy their records", Act::kErase);
 }
 
-}  // namespace
-
-void AddRecords(CLI::App& app, Context& context) {
-  CLI::App* records = app.add_subcommand("records", "Find, correct, revoke and erase what was published");
-  records->require_subcommand(1);
+void AddFindAndShow(CLI::App& records, Context& context) {
   auto& find = AddForRecord<app::FindRecords>(
-      *records, context, "find", "Find records by number, name, date of birth or parent", PrintFoundRecords);
+      records, context, "find", "Find records by number, name, date of birth or parent", PrintFoundRecords);
   find.command->add_option("--born", find.request.born, "YYYY-MM-DD, YYYY-MM or YYYY; implies --similar");
   find.command->add_option("--parent", find.request.parent, "Names of the mother or the father");
   find.command->add_option("--in-office", find.request.in_office,
                            "Code of the office that owns the record, without those below it");
   find.command->add_flag("--similar", find.request.similar, "Also find names that sound alike");
   find.command->add_option("--after", find.request.after, "Go on where the previous page has ended");
-  auto& show = AddForRecord<app::ShowRecord>(*records, context, "show", "Show one record and its status",
+  auto& show = AddForRecord<app::ShowRecord>(records, context, "show", "Show one record and its status",
                                              PrintShownRecord);
   show.command->add_flag("--history", show.request.history, "Also what the office's log says of it");
   show.command->add_flag("--newest", show.request.newest,
@@ -270,23 +266,29 @@ void AddRecords(CLI::App& app, Context& context) {
   show.request.without_status = [&context](const auto& shown) {
     PrintShownRecord(Console(context.json), shown);
   };
-  AddExportRecord(*records, context);
-  AddRecordChanges(*records, context);
-  AddForRecord<app::RestrictRecord>(*records, context, "restrict",
+}
+
+void AddRestrictions(CLI::App& records, Context& context) {
+  AddForRecord<app::RestrictRecord>(records, context, "restrict",
                                     "Hide a record from the vault's other offices", PrintRestriction);
-  auto& unrestrict = AddForRecord<app::UnrestrictRecord>(*records, context, "unrestrict",
+  auto& unrestrict = AddForRecord<app::UnrestrictRecord>(records, context, "unrestrict",
                                                          "Let them see it again", PrintRestriction);
   unrestrict.command->add_flag("--yes", unrestrict.request.yes, "Do not ask at a terminal");
-  AddRetention(*records, context);
-  AddKeep(*records, context);
-  AddAddRecord(*records, context);
-  AddWaiting(*records, context);
-  AddPublications(*records, context);
-  AddCertificate(*records, context);
-  AddOffer(*records, context);
-  AddVault(*records, context);
-  AddMigrate(*records, context);
-  AddWholeVault(*records, context);
+}
+
+}  // namespace
+
+void AddRecords(CLI::App& app, Context& context) {
+  CLI::App* records = app.add_subcommand("records", "Find, correct, revoke and erase what was published");
+  records->require_subcommand(1);
+  // Declaring options is slow, so this stops at the command that is to run.
+  const auto is_named = [&](CLI::App* command) { return command->get_name() == context.subcommand; };
+  for (const auto add : {AddFindAndShow, AddExportRecord, AddRecordChanges, AddRestrictions, AddRetention,
+                         AddKeep, AddAddRecord, AddWaiting, AddPublications, AddCertificate, AddOffer,
+                         AddVault, AddMigrate, AddWholeVault}) {
+    add(*records, context);
+    if (!records->get_subcommands(is_named).empty()) return;
+  }
 }
 
 }  // namespace symbolon::cli

@@ -7,6 +7,7 @@
 #include <set>
 #include <tuple>
 
+#include "base/memo.h"
 #include "base/status_macros.h"
 #include "ledger/entries/record_types.h"
 #include "ledger/members/registry.h"
@@ -38,7 +39,11 @@ bool IsPurpose(std::string_view purpose) {
 bool IsElement(const Digest& key) {
   Digest point = key;
   point.back() &= 0x7f;
-  return key != Digest{} && crypto_core_ristretto255_is_valid_point(point.data()) == 1;
+  // Each decision checks the keys of all agencies again.
+  constexpr size_t kRememberedKeys = 8192;
+  static auto* const valid = new Memo<bool>(kRememberedKeys);
+  return key != Digest{} &&
+         valid->Get(point, [&] { return crypto_core_ristretto255_is_valid_point(point.data()) == 1; });
 }
 
 const char* FaultOf(const LookupKey& key) {
