@@ -23,16 +23,6 @@ namespace {
 constexpr auto kExitPoll = std::chrono::milliseconds(10);
 constexpr int kKillGraceMs = 10000;
 
-// Whether the process is there and not just a zombie.
-bool IsRunningProcess(pid_t pid) {
-  if (kill(pid, 0) != 0) return false;
-  std::ifstream stat(fmt::format("/proc/{}/stat", pid));
-  std::string line;
-  std::getline(stat, line);
-  const size_t name_end = line.rfind(')');
-  return name_end != std::string::npos && name_end + 2 < line.size() && line[name_end + 2] != 'Z';
-}
-
 // As IsRunningProcess, but it reaps the process when that is our child.
 bool Alive(pid_t pid) {
   waitpid(pid, nullptr, WNOHANG);
@@ -71,6 +61,15 @@ Path ConfigOfNodeProcess(const Path& process) {
 }
 
 }  // namespace
+
+bool IsRunningProcess(pid_t pid) {
+  if (kill(pid, 0) != 0) return false;
+  std::ifstream stat(fmt::format("/proc/{}/stat", pid));
+  std::string line;
+  std::getline(stat, line);
+  const size_t name_end = line.rfind(')');
+  return name_end != std::string::npos && name_end + 2 < line.size() && line[name_end + 2] != 'Z';
+}
 
 absl::StatusOr<Path> Sibling(const std::string& program) {
   std::error_code error;

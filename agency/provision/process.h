@@ -11,6 +11,9 @@
 
 namespace symbolon::cli {
 
+// Whether the process is there and not just a zombie.
+bool IsRunningProcess(pid_t pid);
+
 // A program beside this one or else on the PATH, e.g. Sibling("symbolond").
 absl::StatusOr<Path> Sibling(const std::string& program);
 

@@ -16,6 +16,7 @@
 #include "client/governance/proposal_file.h"
 #include "client/governance/propose.h"
 #include "client/governance/submit.h"
+#include "client/json.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "provision/node_folder.h"
@@ -26,6 +27,7 @@ namespace symbolon::cli {
 namespace {
 
 using Clock = std::chrono::steady_clock;
+using NodeClients = std::map<Path, std::unique_ptr<api::Client>>;  // by the node's folder
 
 constexpr int kStopGraceMs = 20000;
 constexpr int kReadyTimeoutMs = 60000;
@@ -58,11 +60,6 @@ absl::StatusOr<api::NodeState> StateOf(const NodeFolder& node, std::unique_ptr<a
   return state;
 }
 
-absl::StatusOr<api::NodeState> StateOf(const NodeFolder& node) {
-  std::unique_ptr<api::Client> client;
-  return StateOf(node, client);
-}
-
 // A node answers those whom the members have let in. Before they admit a new agency, and after one has left, its own node tells it
 // nothing.
 bool IsOfNoMember(const NodeFolder& node, const absl::Status& status) {
@@ -70,17 +67,29 @@ bool IsOfNoMember(const NodeFolder& node, const absl::Status& status) {
   return absl::IsPermissionDenied(status) || (was_added && absl::IsNotFound(status));
 }
 
+// A node that cannot start says why in the last line of its log. Earlier lines may be those of earlier starts.
+absl::Status NodeHasEnded(const NodeFolder& node) {
+  const Json last = Json::parse(LogTail(node.dir, 1), nullptr, /*allow_exceptions=*/false);
+  const bool has_reason = last.contains("reason") && last["reason"].is_string();
+  return absl::UnavailableError(fmt::format(
+      "the node of {} in {} has ended. Correct the cause, and repeat the command; other nodes keep running. "
+      "Its log says: {}",
+      node.agency, node.dir.string(), has_reason ? last["reason"].get<std::string>() : LogTail(node.dir, 3)));
+}
+
 // Calls `attempt` until it is OK, the time is over, or a node that should run has ended.
 absl::Status Poll(const std::vector<NodeFolder>& nodes, int timeout_ms,
                   const std::function<absl::Status()>& attempt) {
   const auto deadline = Clock::now() + std::chrono::milliseconds(timeout_ms);
+  std::map<Path, std::vector<pid_t>> processes;  // Finding them reads all of /proc.
   while (true) {
     const absl::Status status = attempt();
     if (status.ok()) return status;
     for (const NodeFolder& node : nodes) {
-      if (RunsIn(node.dir)) continue;
-      return absl::UnavailableError(fmt::format("the node of {} in {} has ended; its log says:\n{}",
-                                                node.agency, node.dir.string(), LogTail(node.dir, 3)));
+      std::vector<pid_t>& found = processes[node.dir];
+      if (std::ranges::none_of(found, IsRunningProcess)) found = NodeProcesses(ConfigIn(node.dir));
+      if (!found.empty()) continue;
+      return NodeHasEnded(node);
     }
     if (Clock::now() > deadline) {
       return absl::UnavailableError(
@@ -111,11 +120,10 @@ std::vector<std::string> AwaitedBy(const api::NodeState& state, const std::vecto
 // The agency whose node leads; empty when that node is not one of these. Nodes that are no members yet, or no longer, know no leader
 // and need none. Unless `leader_is_here`, neither does one that waits for other states.
 absl::StatusOr<std::string> WaitForLeaderOf(const std::vector<NodeFolder>& nodes, int timeout_ms,
-                                            bool leader_is_here) {
+                                            bool leader_is_here, NodeClients& clients) {
   std::string leader;
   const Clock::time_point began = Clock::now();
   std::optional<Clock::time_point> first_answer;
-  std::map<Path, std::unique_ptr<api::Client>> clients;
   RETURN_IF_ERROR(Poll(nodes, timeout_ms, [&]() -> absl::Status {
     leader.clear();
     std::string leader_name;
@@ -250,13 +258,15 @@ absl::Status KillNode(const Path& network, const std::string& agency) {
 
 absl::StatusOr<std::string> WaitForLeader(const Path& network, const std::vector<std::string>& agencies,
                                           int timeout_ms) {
-  return WaitForLeaderOf(FoundingNodes(network, agencies), timeout_ms, /*leader_is_here=*/true);
+  NodeClients clients;
+  return WaitForLeaderOf(FoundingNodes(network, agencies), timeout_ms, /*leader_is_here=*/true, clients);
 }
 
 absl::Status WaitForApplied(const Path& network, const std::string& agency, uint64_t index, int timeout_ms) {
   const NodeFolder node = FoundingNode(network, agency);
+  std::unique_ptr<api::Client> client;
   return Poll({node}, timeout_ms, [&]() -> absl::Status {
-    ASSIGN_OR_RETURN(api::NodeState state, StateOf(node));
+    ASSIGN_OR_RETURN(api::NodeState state, StateOf(node, client));
     if (state.head_size >= index) return absl::OkStatus();
     return absl::UnavailableError(
         fmt::format("the node of {} can prove {} of {} entries", agency, state.head_size, index));
@@ -273,11 +283,13 @@ absl::StatusOr<std::vector<NodeFolder>> NetworkUp(const Path& network) {
   }
   for (const NodeFolder& node : nodes) RETURN_IF_ERROR(storage::CheckFormat((node.dir / "data").string()));
   for (const NodeFolder& node : nodes) RETURN_IF_ERROR(StartIn(node.dir));
-  RETURN_IF_ERROR(WaitForLeaderOf(nodes, kReadyTimeoutMs, /*leader_is_here=*/false).status());
+  NodeClients clients;
+  RETURN_IF_ERROR(WaitForLeaderOf(nodes, kReadyTimeoutMs, /*leader_is_here=*/false, clients).status());
   RETURN_IF_ERROR(SubmitFirstDecision(network, nodes.front().agency));
   std::vector<NodeFolder> out;
   for (const NodeFolder& node : nodes) {
-    const auto state = StateOf(node);  // it has answered a moment ago, and may be busy now
+    // It has answered a moment ago, and may be busy now.
+    const auto state = StateOf(node, clients[node.dir]);
     if (state.ok() && state->kind == "removed") continue;
     out.push_back(node);
     if (state.ok() && state->leader_name.empty() && state->kind != "joining")

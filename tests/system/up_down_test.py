@@ -24,6 +24,15 @@ class UpDown(unittest.TestCase):
             net.must('network', 'down', net.path)
             self.assertEqual(net.pids('THA-DOPA'), [])
 
+    def test_up_says_why_a_node_has_not_started_this_time(self):
+        with Network(ONE_NODE, up=False) as net:
+            config = net.path / 'THA-DOPA/node/node.toml'
+            good = config.read_text()
+            for misspelt in ('lisen', 'dta'):
+                config.write_text(f'{misspelt} = 1\n{good}')
+                self.assertRegex(symbolon('network', 'up', net.path).json['error']['message'],
+                                 rf'log says: \S+, line 1, field {misspelt}: is not known here$')
+
     def test_down_does_not_say_that_a_node_has_ended_while_its_store_is_in_use(self):
         with Network(ONE_NODE) as net:
             net.must('network', 'down', net.path)
