@@ -18,15 +18,18 @@ using identity::PresentationResult;
 // The age of older knowledge is said in the first line. A node's own proof is younger.
 constexpr uint64_t kFreshMs = 20'000;
 
+// A revoked record may have been a fraud, so the terminal does not call it genuine.
+std::string_view ReasonInWords(const PresentationResult& result) {
+  if (result.reason != ledger::Verdict::kRevoked) return ledger::VerdictSentence(result.reason);
+  // Only a node can tell whether there is a successor.
+  return result.facts && !result.facts->revoked_at_ms ? "The record's issuer has revoked or replaced it."
+                                                      : "The record's issuer has revoked it.";
+}
+
 // "The sentence. (reason: what it is about)"
 std::string Why(const PresentationResult& result) {
-  // Only a node can tell whether there is a successor.
-  const bool may_be_replaced =
-      result.reason == ledger::Verdict::kRevoked && result.facts && !result.facts->revoked_at_ms;
-  return fmt::format("{} ({}{}{})",
-                     may_be_replaced ? "The record is genuine, but its issuer has revoked or replaced it."
-                                     : ledger::VerdictSentence(result.reason),
-                     ledger::VerdictName(result.reason), result.part.empty() ? "" : ": ", result.part);
+  return fmt::format("{} ({}{}{})", ReasonInWords(result), ledger::VerdictName(result.reason),
+                     result.part.empty() ? "" : ": ", result.part);
 }
 
 // One line for each section of the certificate that has such lines.

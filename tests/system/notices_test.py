@@ -146,6 +146,10 @@ class AtHome(Offices):
         self.must(VNM, 'notices', 'confirm', 1, '--attestation', deceased, '--yes')
         self.must(VNM, 'records', 'suspend', 'B2', '--yes')
         self.assertEqual(pages('B2'), 1)
+        printing = ('records', 'certificate', '--out', self.net.folder / 'all.pdf', 'B1', 'B2', 'D1')
+        self.assertIn('2 certificates are marked as suspended or deceased', self.said(VNM, *printing))
+        self.assertIn('were left out: 1', self.said(VNM, *printing, '--withhold-suspended'))
+        self.assertIn('the number at position 4', self.said(VNM, *printing, 'B9'))
         self.assertEqual([pages(number, '--withhold-suspended') for number in ('B1', 'B2', 'D1')], [1, None, 1])
 
         times = [self.must(VNM, 'records', 'show', number)['published'] for number in ('B1', 'B2', 'D1')]

@@ -87,14 +87,19 @@ absl::StatusOr<std::vector<RecordId>> SelectToPrint(office::Vault& vault, const 
   std::vector<RecordId> ids;
   for (const std::string& number : request.words) {
     ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault.search().FindValid(number));
-    if (!id)
-      return absl::NotFoundError(
-          "no valid record has this number, or several have: try `symbolon records find`");
+    if (!id) {
+      // The error may be logged, so it gives the number's position instead.
+      const std::string which = request.words.size() == 1
+                                    ? "this number"
+                                    : fmt::format("the number at position {}", ids.size() + 1);
+      return absl::NotFoundError("no valid record has " + which +
+                                 ", or several have: try `symbolon records find`");
+    }
     ids.push_back(*id);
   }
   for (const std::string& range : request.attestation) RETURN_IF_ERROR(AddValidInRange(vault, range, ids));
   if (!request.published.empty()) RETURN_IF_ERROR(AddPublishedIn(vault, request.published, ids));
-  return request.withhold_suspended ? WithoutSuspended(vault, ids) : ids;
+  return ids;
 }
 
 absl::StatusOr<office::LetterheadChange> WantedLetterhead(const SetLetterhead& request) {
@@ -123,8 +128,11 @@ absl::StatusOr<PrintCertificates::Reply> PrintCertificates::Run(Context& context
   if (!words.empty() && !published.empty()) return absl::InvalidArgumentError("RECORD excludes --published");
   RETURN_IF_ERROR(CheckCanWrite(out));
   RETURN_IF_ERROR(context.OpenVault());
-  ASSIGN_OR_RETURN(const std::vector<RecordId> ids, SelectToPrint(context.vault(), *this));
-  if (ids.empty()) return absl::NotFoundError("there is nothing to print: no such record is valid");
+  ASSIGN_OR_RETURN(const std::vector<RecordId> selected, SelectToPrint(context.vault(), *this));
+  if (selected.empty()) return absl::NotFoundError("there is nothing to print: no such record is valid");
+  ASSIGN_OR_RETURN(const std::vector<RecordId> ids,
+                   withhold_suspended ? WithoutSuspended(context.vault(), selected) : selected);
+  if (ids.empty()) return absl::NotFoundError("there is nothing to print: all these records are suspended");
   const bool is_picture = out.ends_with(".png");
   if (is_picture && ids.size() > 1)
     return absl::InvalidArgumentError("a PNG file has one page: write a PDF file");
@@ -148,7 +156,8 @@ absl::StatusOr<PrintCertificates::Reply> PrintCertificates::Run(Context& context
     RETURN_IF_ERROR(printer.WritePdf(out, {options.note, std::bind_front(options.progress, "printing")}));
   }
   if (!printer.visas().empty()) RenewStatusListsOf(context, printer.visas());
-  return Reply{ids.size(), printer.signed_status().ok(), out};
+  return Reply{ids.size(), printer.signed_status().ok(), out, printer.suspended_count(),
+               selected.size() - ids.size()};
 }
 
 absl::StatusOr<SetLetterhead::Reply> SetLetterhead::Run(Context& context) const {

@@ -27,6 +27,8 @@ struct PrintCertificates {
     // Whether the QR codes can be verified offline. If not, a warning gives the reason.
     bool offline = false;
     std::string file;
+    uint64_t suspended = 0;  // how many of the pages are marked as suspended or deceased
+    uint64_t withheld = 0;   // how many records `withhold_suspended` has left out
     SYMBOLON_FIELDS(pages, offline, file);
   };
   absl::StatusOr<Reply> Run(Context& context) const;

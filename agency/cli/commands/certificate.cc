@@ -15,6 +15,12 @@ constexpr char kCertificateLanguages[] = "en, th, bn, ar, vi, fil, fr, es or pt"
 
 void ShowPrinted(const Console& console, const app::PrintCertificates::Reply& reply) {
   console.Good(fmt::format("{} certificate{} in {}", reply.pages, reply.pages == 1 ? "" : "s", reply.file));
+  if (reply.withheld > 0)
+    console.Line(fmt::format("  suspended records that were left out: {}", reply.withheld));
+  if (reply.suspended == 0) return;
+  console.Doubtful(fmt::format(
+      "{} marked as suspended or deceased, and will not verify. `symbolon records show` says why",
+      reply.suspended == 1 ? "1 certificate is" : fmt::format("{} certificates are", reply.suspended)));
 }
 
 struct TemplateOptions {

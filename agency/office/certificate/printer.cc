@@ -196,6 +196,7 @@ absl::Status CertificatePrinter::Print(size_t index, const PrintPage& print) {
                        .is_suspended = is_suspended,
                        .is_deceased = is_deceased};
   RETURN_IF_ERROR(AddCode(index, page));
+  if (page.is_suspended) ++suspended_count_;
   return print(page);
 }
 

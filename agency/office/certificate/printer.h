@@ -67,6 +67,9 @@ class CertificatePrinter {
   // Writes all certificates into one file that only its owner may read, in constant memory. Progress counts sheets.
   absl::Status WritePdf(const std::string& file, const Observer& observer = {});
 
+  // Counts the certificates printed so far that are marked as suspended or deceased.
+  uint64_t suspended_count() const { return suspended_count_; }
+
  private:
   CertificatePrinter(Vault& vault, std::vector<RecordId> ids, PrinterOptions options);
   absl::StatusOr<identity::Credential> CredentialAt(size_t index);
@@ -88,6 +91,7 @@ class CertificatePrinter {
   bool has_address_code_ = false;                    // whether a second QR code holds the check page's URL
   std::vector<ledger::SignedStatement> statements_;  // one for each version, or none
   absl::Status signed_status_;
+  uint64_t suspended_count_ = 0;
   std::vector<RecordId> visas_;                      // ascending
   std::optional<documents::DocumentSigner> signer_;  // set only if there are visas
   OfficeLists lists_;
