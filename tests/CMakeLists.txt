@@ -1,14 +1,15 @@
 find_package(GTest REQUIRED)
-find_package(Python3 REQUIRED COMPONENTS Interpreter)
-# A version manager's wrapper takes longer to start than Python itself.
-execute_process(COMMAND ${Python3_EXECUTABLE} -c "import sys; print(sys.executable, end='')" OUTPUT_VARIABLE Python3_EXECUTABLE)
+# The Python that set-up installs comes first. A version manager's own build is usually much slower.
+set(Python3_ROOT_DIR /usr)
+find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
-# These tests hash passphrases at the real cost, and all others cheaply (support/cheap_passphrases.c).
-set(real_passphrases "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding)_test$|^unit\\.cli$")
-function(symbolon_cheap_passphrases test)
+# These tests hash passphrases at the real cost, and sync their files. All others preload support/cheap_passphrases.c and
+# support/no_syncs.c.
+set(without_shortcuts "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding)_test$|^unit\\.(base|cli|storage)$")
+function(symbolon_shortcuts test)
   # The library would bring a sanitizer into every other program, too.
   if(NOT SYMBOLON_SANITIZE)
-    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:cheap_passphrases>)
+    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:shortcuts>)
   endif()
 endfunction()
 
@@ -22,8 +23,8 @@ function(symbolon_test name program)
     set(program $<TARGET_FILE:${program}>)
   endif()
   add_test(NAME ${name} COMMAND ${processor_time} ${name} ${program} ${ARGN})
-  if(NOT name MATCHES "${real_passphrases}")
-    symbolon_cheap_passphrases(${name})
+  if(NOT name MATCHES "${without_shortcuts}")
+    symbolon_shortcuts(${name})
   endif()
   if(NOT name MATCHES "^long\\." AND NOT SYMBOLON_SANITIZE)
     set_property(TEST ${name} APPEND PROPERTY ENVIRONMENT_MODIFICATION

@@ -18,7 +18,7 @@ struct Counter {
   int locked ABSL_GUARDED_BY(mutex), unlocked ABSL_GUARDED_BY(mutex);
 };
 '''
-# Tests, generated messages, the tables of record types, and what runs before main() are not analysed.
+# The analysis is not required of tests, generated messages, the tables of record types, and what runs before main().
 NOT_ANALYSED = re.compile(r'^tests/|^proto/|\.pb\.cc|/catalogue/|cmake_pch|/symbolon_(process|version)\.dir/')
 
 

@@ -15,7 +15,7 @@ endfunction()
 
 # One tour serves all releases. It opens nothing that a release has stored, so it may hash passphrases cheaply.
 symbolon_compatibility_test(interface interface "")
-symbolon_cheap_passphrases(compatibility.interface)
+symbolon_shortcuts(compatibility.interface)
 symbolon_exhaustive(compatibility.interface)
 symbolon_compatibility_test(before_vaults before_vaults "")
 

@@ -7,6 +7,7 @@
 #include <dlfcn.h>
 #include <openssl/decoder.h>
 #include <openssl/ssl.h>
+#include <stdio.h>
 #include <stdlib.h>
 #include <string.h>
 #include <sys/wait.h>
@@ -57,7 +58,10 @@ static int Serve(int count, char** arguments, char** environment) {
     const pid_t child = fork();
     if (child == 0) {
       close(socket);
-      return RunRequest(request, request + size);
+      const int code = RunRequest(request, request + size);
+      // The destructors of the libraries would copy many of the parent's pages, only to free them.
+      (void)fflush(NULL);
+      _exit(code);
     }
     int status = 0;
     if (child < 0 || waitpid(child, &status, 0) < 0 || write(socket, &status, sizeof status) < 0) return 1;

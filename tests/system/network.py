@@ -93,11 +93,12 @@ def has_ended(pid):
 def running_nodes():
     """{process: the file of its configuration}, by whatever path it was started."""
     found = {}
-    for process in pathlib.Path('/proc').glob('[0-9]*'):
+    for pid in filter(str.isdigit, os.listdir('/proc')):
         try:
-            command = (process / 'cmdline').read_bytes().decode(errors='replace').split('\0')
-            if pathlib.Path(command[0]).name == 'symbolond':
-                found[int(process.name)] = (process / 'cwd' / command[2]).resolve()
+            with open(f'/proc/{pid}/cmdline', 'rb', buffering=0) as file:
+                command = file.read().decode(errors='replace').split('\0')
+            if os.path.basename(command[0]) == 'symbolond':
+                found[int(pid)] = pathlib.Path('/proc', pid, 'cwd', command[2]).resolve()
         except (OSError, IndexError):  # it has ended, or is another user's
             pass
     return found
