@@ -5,7 +5,7 @@ find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 
 # These tests hash passphrases at the real cost, and sync their files. All others preload support/cheap_passphrases.c and
 # support/no_syncs.c.
-set(without_shortcuts "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding)_test$|^unit\\.(base|cli|storage)$")
+set(without_shortcuts "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding)_test$|^unit\\.(base|cli|storage)(\\.matrices)?$")
 function(symbolon_shortcuts test)
   # The library would bring a sanitizer into every other program, too.
   if(NOT SYMBOLON_SANITIZE)
