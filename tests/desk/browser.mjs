@@ -5,6 +5,7 @@ import { createRequire } from 'node:module';
 import { after, afterEach, test } from 'node:test';
 import { chromium } from 'playwright-core';
 import { findBrowser } from './find_browser.mjs';
+import { endHandlers, listen } from './handlers.mjs';
 
 const WAIT_MS = 120_000; // a bound for a broken product, not a measurement
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
@@ -63,7 +64,7 @@ function defineRest() {
 }
 
 /** The page has a heading, has drawn all answers, and waits for no more. */
-const rest = (page) => page.evaluate((limitMs) => globalThis.rest(limitMs), WAIT_MS);
+export const rest = (page) => page.evaluate((limitMs) => globalThis.rest(limitMs), WAIT_MS);
 
 function beginAtRest(owner, names, pageOf) {
   for (const name of names) {
@@ -77,7 +78,7 @@ function beginAtRest(owner, names, pageOf) {
 
 const patient = new WeakSet();
 function makePatient(page) {
-  beginAtRest(page, ['setInputFiles', 'fill', 'title'], () => page);
+  beginAtRest(page, ['setInputFiles', 'fill', 'selectOption', 'title'], () => page);
   beginAtRest(page.keyboard, ['type', 'press'], () => page);
   const locator = Object.getPrototypeOf(page.locator('html'));
   if (patient.has(locator)) return;
@@ -88,7 +89,7 @@ function makePatient(page) {
 
 const browsers = new Map(); // by their arguments
 const contexts = [];
-afterEach(() => Promise.all(contexts.splice(0).map((context) => context.close())));
+afterEach(() => endHandlers(() => Promise.all(contexts.splice(0).map((context) => context.close()))));
 after(() => Promise.all([...browsers.values()].map(async (browser) => (await browser).close())));
 
 /** A page at this address, until the test is over. Errors in its scripts, and requests to others, fail the test. */
@@ -101,8 +102,8 @@ export async function open(address, { args = [], alsoAsks = address, ...settings
   await context.addInitScript(defineRest);
   const page = await context.newPage();
   makePatient(page);
-  page.on('pageerror', (error) => assert.fail(`the page has failed: ${error.stack}`));
-  page.on('request', (request) => {
+  listen(page, 'pageerror', (error) => assert.fail(`the page has failed: ${error.stack}`));
+  listen(page, 'request', (request) => {
     const { protocol, host } = new URL(request.url());
     const isKnown = [address, alsoAsks].some((one) => new URL(one).host === host);
     assert(['blob:', 'data:', 'about:'].includes(protocol) || isKnown, `the page asks ${request.url()}`);

@@ -3,11 +3,12 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { film, withCamera } from './camera.mjs';
-import { checkAccess, longTest, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, rest, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { intercept, listen } from './handlers.mjs';
+import { startServer } from './web_server.mjs';
 
 const network = startNetwork(); // what fits into a code depends on the number of voters
 network.publish('THA-DOPA', 'births_tha');
@@ -183,8 +184,8 @@ test('a Digital Travel Credential is checked with the state and the ledger, and 
   mkdirSync(memory);
   const desk = await startDesk(network.profile('VNM-XNC', 'verifier'), { XDG_RUNTIME_DIR: memory });
   const page = await open(desk.address);
-  const answers = [];
-  page.on('response', (response) => response.url().includes('/api/') && answers.push(response.text()));
+  const said = [];
+  const stopReading = listen(page, 'response', async (response) => response.url().includes('/api/') && said.push(await response.text()));
   const choose = async (...buffers) => {
     await page.getByLabel('Choose chip files or a DTC').setInputFiles(buffers.map((buffer, i) => ({ name: `${i}`, mimeType: '', buffer })));
   };
@@ -201,7 +202,7 @@ test('a Digital Travel Credential is checked with the state and the ledger, and 
   await checkAccess(page);
   const kept = readdirSync(memory, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   assert.deepEqual(kept.map(({ name }) => name), ['.door.html']);
-  const said = await Promise.all(answers);
+  await stopReading();
   assert(said.some((text) => text.includes('"picture"')) && !said.some((text) => text.includes(JPEG_2000.toString('base64').slice(0, 40))));
 
   await next();
@@ -237,7 +238,7 @@ longTest('a file that is empty or cut is not taken for a bad picture', async () 
 longTest('a long sync shows how far it has come', async () => {
   const page = await open(officer.address);
   // This network's snapshot has one segment.
-  await page.route('**/api/about', async (route) => {
+  await intercept(page, '**/api/about', async (route) => {
     const about = await (await route.fetch()).json();
     assert.deepEqual([typeof about.link.segments, typeof about.link.segments_done], ['number', 'number']);
     await route.fulfill({ json: { ...about, link: { ...about.link, segments: 40, segments_done: 12 } } });
@@ -255,16 +256,14 @@ test('pages of others, and other users of the machine, get nothing', async () =>
   assert.equal((await ask('/api/about', { Authorization: 'Bearer ' + hash.slice(1) })).status, 200);
 
   // A page of another site may not even ask with a key: the browser wants the desk's permission for the header first.
-  const other = createServer((_, response) => response.end('<!doctype html><title>other</title>')).listen(0, '127.0.0.1');
-  await new Promise((resolve) => other.once('listening', resolve));
-  const page = await open(`http://127.0.0.1:${other.address().port}/`);
-  page.removeAllListeners('request');
+  const other = await startServer();
+  other.answerWith((_, response) => response.end('<!doctype html><title>other</title>'));
+  const page = await open(other.origin, { alsoAsks: origin });
   const outcome = await page.evaluate(
     ([url, key]) => fetch(url + '/api/about', { method: 'POST', headers: { Authorization: 'Bearer ' + key } }).then(() => 'answered', () => 'refused'),
     [origin, hash.slice(1)],
   );
   assert.equal(outcome, 'refused');
-  other.close();
 });
 
 test('without the address there is a sentence that says what to do', async () => {
@@ -291,20 +290,19 @@ test('who takes the place of a desk that has ended gets nothing, and cannot call
   const desk = await startDesk(network.profile('VNM-XNC', 'verifier'));
   const page = await open(desk.address);
   await page.locator('#code').waitFor();
-  desk.process.kill('SIGKILL');
-  await new Promise((resolve) => desk.process.once('exit', resolve));
+  await rest(page);
+  await desk.process.stop('SIGKILL');
   const asked = [];
   const { hostname, port } = new URL(desk.address);
-  const taker = createServer((request, response) => {
+  const taker = await startServer(port, hostname);
+  taker.answerWith((request, response) => {
     asked.push(request.url, JSON.stringify(request.headers));
     response.end('{"file":"a.txt","job":1,"done":true,"objects":[{"answer":"verified"}]}');
-  }).listen(port, hostname);
-  await new Promise((resolve) => taker.once('listening', resolve));
+  });
   await page.fill('#code', 'a paper');
   await page.keyboard.press('Enter');
   await page.getByRole('alert').getByText('The desk program has stopped').waitFor();
   assert(asked.every((text) => !text.includes('/api/') && !text.includes('Bearer')), String(asked));
-  taker.close();
 });
 
 // The last one: the network does not come back.

@@ -1,27 +1,24 @@
 // A Thai office and a post in the Philippines, each with its agency's wallet front.
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
 import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { after } from 'node:test';
 import { startNetwork, symbolon, withClock } from './desk.mjs';
+import { firstLine, startProcess } from './processes.mjs';
 
 export const [THA, PHL] = ['THA-DOPA', 'PHL-PSA'];
 const programs = process.env.SYMBOLON_BIN;
-const started = [];
-after(() => started.forEach((child) => child.kill()));
 
 /** The first object that the command prints, with `process`. `end` gives its last one, with `exit`. */
 export async function start(args, env = {}) {
-  const child = spawn(join(programs, 'symbolon'), ['--json', ...args], { stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...env } });
-  started.push(child);
+  const child = startProcess(join(programs, 'symbolon'), ['--json', ...args], { stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...env } });
   const lines = createInterface(child.stdout);
   let last;
   lines.on('line', (line) => (last = JSON.parse(line)));
-  const end = once(child, 'close').then(([exit]) => ({ ...last, exit }));
-  return { ...JSON.parse((await once(lines, 'line'))[0]), process: child, end };
+  const end = child.ended.then((exit) => ({ ...last, exit }));
+  return { ...JSON.parse(await firstLine(lines)), process: child, end };
 }
 
 export const startFront = (tokens, more = [], env = {}) => start(['wallet-front', '--listen', '127.0.0.1:0', '--token-file', tokens, ...more], env);

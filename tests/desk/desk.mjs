@@ -1,14 +1,15 @@
 // What the tests of the pages share: a network, desks, and a browser.
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
 import { after } from 'node:test';
 import { fileURLToPath } from 'node:url';
+import { firstLine, startProcess } from './processes.mjs';
 
-export { checkAccess, longTest, open, QUICK } from './browser.mjs';
+export { checkAccess, longTest, open, QUICK, rest } from './browser.mjs';
 
 export const samples = fileURLToPath(new URL('../../samples/', import.meta.url));
 const programs = process.env.SYMBOLON_BIN;
@@ -55,16 +56,29 @@ function commandOf(pid) {
   }
 }
 
-/** Ends at once the nodes whose configuration is in this folder. */
+/** With all its threads, so that its locks and ports are free. */
+function hasEnded(pid) {
+  try {
+    return readdirSync(`/proc/${pid}/task`).length <= 1 && readFileSync(`/proc/${pid}/status`, 'utf8').includes('State:\tZ');
+  } catch {
+    return true;
+  }
+}
+
+const sleepSync = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+
+/** Signals the nodes whose configuration is in this folder. After SIGKILL, it waits until they have ended. */
 function killIn(folder, signal = 'SIGKILL') {
   const isNode = (pid) => commandOf(pid).some((word) => word.startsWith(folder + '/') && word.endsWith('/node.toml'));
-  for (const pid of readdirSync('/proc').filter((name) => /^\d+$/.test(name) && isNode(name))) {
+  const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name) && isNode(name));
+  for (const pid of pids) {
     try {
       process.kill(Number(pid), signal);
     } catch (error) {
       if (error.code !== 'ESRCH') throw error; // Otherwise it has ended since the listing.
     }
   }
+  while (signal === 'SIGKILL' && !pids.every(hasEnded)) sleepSync(10);
 }
 
 /** Writes the training network's plan with only these agencies, and returns its file. */
@@ -86,7 +100,7 @@ export function startEditedNetwork(agencies, edit) {
   symbolon('network', 'init', '--out', net, ...(agencies.length > 0 ? ['--config', planOf(agencies, join(folder, 'plan'), edit)] : []));
   after(() => killIn(net));
   // Desks write into the folder until later hooks have ended them.
-  process.once('exit', () => rmSync(folder, { recursive: true, maxRetries: 10 }));
+  process.once('exit', () => rmSync(folder, { recursive: true }));
   symbolon('network', 'up', net);
   return {
     folder,
@@ -102,14 +116,12 @@ export function startEditedNetwork(agencies, edit) {
 }
 
 export async function startDesk(profile, env = {}, ...more) {
-  const desk = spawn(join(programs, 'symbolon'), ['--json', 'desk', '--no-browser', '--profile', profile, ...more], {
+  const desk = startProcess(join(programs, 'symbolon'), ['--json', 'desk', '--no-browser', '--profile', profile, ...more], {
     stdio: ['ignore', 'pipe', 'pipe'],
     env: { ...process.env, ...env },
   });
   desk.stderr.on('data', (text) => process.stderr.write(text));
-  after(() => desk.kill());
-  const [line] = await new Promise((resolve) => createInterface(desk.stdout).once('line', (text) => resolve([text])));
-  const { ok, address, error } = JSON.parse(line);
+  const { ok, address, error } = JSON.parse(await firstLine(createInterface(desk.stdout)));
   assert(ok, error?.message);
   return { address, process: desk };
 }

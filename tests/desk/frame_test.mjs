@@ -4,7 +4,8 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, open, rest, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { intercept, listen } from './handlers.mjs';
 import { checkLayout } from './layout.mjs';
 
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -46,7 +47,10 @@ async function checkLooks(page) {
 }
 
 /** The page's next call of an operation gets this job instead of the desk's. */
-const answerOnce = (page, job) => page.route('**/api/call', (route) => route.fulfill({ json: { done: true, ...job } }), { times: 1 });
+async function answerOnce(page, job) {
+  await rest(page);
+  await intercept(page, '**/api/call', (route) => route.fulfill({ json: { done: true, ...job } }), { times: 1 });
+}
 
 test('names in the work queue are one logged view, and the counts in the menu are none', async () => {
   const before = loggedViews();
@@ -62,7 +66,8 @@ test('names in the work queue are one logged view, and the counts in the menu ar
 test('an exception in a page leaves a message, and a menu that works', async () => {
   const page = await logIn();
   const reported = [];
-  page.removeAllListeners('pageerror').on('pageerror', (error) => reported.push(error.name));
+  page.removeAllListeners('pageerror');
+  listen(page, 'pageerror', (error) => reported.push(error.name));
   const breakPage = async () => {
     await answerOnce(page, { objects: [{ ok: true }] });
     await button(page, 'Refresh').click();

@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, longTest, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { intercept } from './handlers.mjs';
 import { checkLayout } from './layout.mjs';
 
 const THAILAND = 'Department of Provincial Administration';
@@ -23,10 +24,9 @@ test('an auditor checks everything, finds who did what, and compares with last m
   await page.getByRole('button', { name: 'Search' }).click();
   await page.getByText(`suspended by ${THAILAND}`).waitFor();
 
-  const saved = page.waitForEvent('download');
-  await page.getByRole('button', { name: 'Save the report' }).click();
+  const [saved] = await Promise.all([page.waitForEvent('download'), page.getByRole('button', { name: 'Save the report' }).click()]);
   const report = join(network.folder, 'report.json');
-  await (await saved).saveAs(report);
+  await saved.saveAs(report);
   symbolon('records', 'revoke', '910-2567-00002', '--yes', '--profile', registrar);
   await page.setInputFiles('input[type=file]', report);
   await page.getByText('nothing from that period was changed').waitFor();
@@ -43,7 +43,7 @@ test('an auditor checks everything, finds who did what, and compares with last m
   await page.getByRole('alert').waitFor();
 
   // The page is told that its node is behind the kept head.
-  await page.route(/\/api\/(run|job)$/, async (route) => {
+  await intercept(page, /\/api\/(run|job)$/, async (route) => {
     const objects = [{ error: { code: 'FAILED_PRECONDITION', reason: 'behind_last_audit', message: '' } }];
     await route.fulfill({ json: { ...(await (await route.fetch()).json()), objects } });
   });
@@ -71,7 +71,7 @@ longTest('an auditor reads each entry as a sentence, page by page, and sees an u
   const page = await open(desk.address);
   await page.getByRole('heading', { name: 'No unusual days' }).waitFor(); // it is the agency's first
   // The network is new, so the page is told of a quiet day before.
-  await page.route(/\/api\/(run|job)$/, async (route) => {
+  await intercept(page, /\/api\/(run|job)$/, async (route) => {
     const json = await (await route.fetch()).json();
     for (const { days } of json.objects ?? []) {
       const day = days && new Date(Date.parse(days[0].day) - 86_400_000).toISOString().slice(0, 10);

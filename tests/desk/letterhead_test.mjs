@@ -13,7 +13,7 @@ const folder = mkdtempSync(join(tmpdir(), 'symbolon-desk-'));
 symbolon('network', 'init', '--out', join(folder, 'net'));
 const profile = join(folder, 'net', 'THA-DOPA', 'registrar', 'client.toml');
 const desk = await startDesk(profile);
-after(() => rmSync(folder, { recursive: true, maxRetries: 10 }));
+after(() => rmSync(folder, { recursive: true }));
 
 const STATE = 'Kingdom of <b>Utopia</b> & {issuer}';
 const kept = () => JSON.parse(execFileSync(join(process.env.SYMBOLON_BIN, 'symbolon'), ['--json', 'records', 'letterhead', '--profile', profile]));

@@ -1,13 +1,13 @@
 // Log-in by OpenID Connect: with oidc-provider in a browser, and with imitations of Keycloak, Entra ID and AD FS.
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
 import { writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
 import { join } from 'node:path';
 import { text as bodyOf } from 'node:stream/consumers';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import Provider from 'oidc-provider';
 import { open, startDesk, startNetwork, symbolon, withClock } from './desk.mjs';
+import { intercept, listen } from './handlers.mjs';
+import { startServer } from './web_server.mjs';
 
 const network = startNetwork('THA-DOPA');
 const profile = network.profile('THA-DOPA', 'registrar');
@@ -18,11 +18,8 @@ const button = (page, name) => page.getByRole('button', { name, exact: true });
 
 /** Starts a desk with a clock of its own, and a server for its provider. */
 async function startBoth(settings) {
-  const web = createServer().listen(0, '127.0.0.1').unref();
-  await once(web, 'listening');
-  after(() => (web.closeAllConnections(), web.close()));
-  const { port } = web.address();
-  const issuer = `http://127.0.0.1:${port}`;
+  const web = await startServer();
+  const { port, origin: issuer } = web;
   const env = withClock(file(`${port}`, BigInt64Array.of(0n)));
   const desk = await startDesk(profile, env, '--listen', '127.0.0.1:0', '--openid', file('openid.toml', `issuer = "${issuer}"\nclient_id = "desk"\n${settings}`));
   const address = desk.address.split('#')[0];
@@ -47,7 +44,7 @@ async function startBoth(settings) {
 async function imitate(sub, settings, { metadata, backdates = 0, ...changing }) {
   const it = Object.assign(await startBoth(settings), { refresh_token: 'refresh', ...changing });
   let ofLogIn;
-  it.web.on('request', async (request, response) => {
+  it.web.answerWith(async (request, response) => {
     const form = new URLSearchParams(await bodyOf(request));
     if (it.secretHasExpired && request.url === '/token') return response.writeHead(401).end('{"error":"invalid_client"}');
     if (it.forgetsScope && form.has('refresh_token') && !form.get('scope')?.includes('openid')) return response.writeHead(400).end('{}');
@@ -89,8 +86,9 @@ test('credentials must be given after the log-in began, and open one session', a
   assert.deepEqual([early.prompt, early.max_age], ['login', '0']);
   assert.match((await logIn({ auth_time: undefined })).error, /no auth_time/);
   assert.match((await logIn({ auth_time: now() - 20 })).error, /not asked for the credentials/);
+  const begun = await begin();
   const auth_time = now() + 1;
-  assert((await logIn({ auth_time })).token);
+  assert((await logIn({ auth_time }, begun)).token);
   assert.match((await logIn({ auth_time }, early)).error, /not asked for the credentials/);
   assert.match((await logIn({}, { ...early, verifier: `0${early.verifier}` })).error, /begun too long ago, or elsewhere/);
   assert((await logIn({ auth_time: now() - 120, iat: now() - 120 })).token, 'the clock of the provider may be slow');
@@ -176,8 +174,8 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
     if (typeof context.body === 'string') context.body = context.body.replace(/@import [^)]*\);/g, '');
   });
   const events = new Set();
-  for (const name of ['refresh_token.saved', 'end_session.success']) provider.on(name, () => events.add(name));
-  web.on('request', provider.callback());
+  for (const name of ['refresh_token.saved', 'end_session.success']) listen(provider, name, () => events.add(name));
+  web.answerWith(provider.callback());
 
   const page = await open(address, { alsoAsks: issuer });
   const press = async (name) => (await button(page, name).waitFor(), button(page, name).click());
@@ -196,7 +194,7 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
     const token = await page.evaluate(() => sessionStorage.getItem('session'));
     await page.locator('h1').click(); // This saves the draft.
     await page.locator('h1').count();
-    await page.route(/api\/call/, (route) => ask('logout', {}, token).then(() => route.continue()), { times: 1 });
+    await intercept(page, /api\/call/, (route) => ask('logout', {}, token).then(() => route.continue()), { times: 1 });
     await goOn();
     await button(page, 'Log in with your work account').waitFor();
     assert.doesNotMatch(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage])), /Jaidee|Lund/);

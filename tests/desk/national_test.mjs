@@ -1,13 +1,12 @@
 // A state's offices at two servers that share one vault.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { once } from 'node:events';
 import { readFileSync, writeFileSync } from 'node:fs';
-import { createServer } from 'node:http';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import Provider from 'oidc-provider';
 import { checkAccess, longTest, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { startServer } from './web_server.mjs';
 
 const OFFICES = 2500;
 const CLERKS = 10_000;
@@ -29,10 +28,8 @@ office('clerk', 'import', table('clerks.csv', 'name,office', CLERKS, (i) => `cle
 const passphrases = new Map([...readFileSync(handout, 'utf8').matchAll(/^"(.*)",.*,(.*)/gm)].map((row) => row.slice(1)));
 
 const accounts = { 'id-1': { preferred_username: 'malee', role: 'clerk', office: 'O100' }, 'id-2': { preferred_username: 'cook' } };
-const web = createServer().listen(0, '127.0.0.1');
-await once(web, 'listening');
-after(() => (web.closeAllConnections(), web.close()));
-const issuer = `http://127.0.0.1:${web.address().port}`;
+const web = await startServer();
+const issuer = web.origin;
 file('secret', 'a secret of the desk');
 const settings = file('openid.toml', `issuer = "${issuer}"\nclient_id = "desk"\nclient_secret_file = "secret"\n`);
 
@@ -50,7 +47,7 @@ provider.use(async (context, next) => {
   await next();
   if (typeof context.body === 'string') context.body = context.body.replace(/@import [^)]*\);/g, '');
 });
-web.on('request', provider.callback());
+web.answerWith(provider.callback());
 
 async function logIn(name) {
   const page = await open(first);

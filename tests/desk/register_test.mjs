@@ -1,12 +1,13 @@
 // A clerk's work in the browser: from an export that nobody has described to printed certificates, and what comes later.
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, rest, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { intercept, listen } from './handlers.mjs';
 import { checkLayout } from './layout.mjs';
+import { startProcess } from './processes.mjs';
 
 const network = startNetwork();
 const profile = network.profile('THA-DOPA', 'registrar');
@@ -121,6 +122,8 @@ test('nothing is published before each question is answered', async () => {
 
 longTest('a question goes when its cells are corrected, and another language does not discard that unasked', async () => {
   const page = await start();
+  // The page asks only while its draft is not saved.
+  await intercept(page, '**/api/call', (route) => (route.request().postData().includes('save-draft') ? route.abort() : route.continue()));
   const rows = [['F', 'TH-10'], ['zz', 'TH-10'], ['M', 'XX-57'], ['M', 'TH-10']].map(([sex, province], i) => `C${i},2024-04-25,Roa,Kim,${sex},2024-04-1${i},${province}`);
   const text = ['registration_number,registration_date,family_name,given_name,sex,birth_date,birth_subdivision', ...rows, ''].join('\n');
   await choose(page, { name: 'cells.csv', mimeType: 'text/csv', buffer: Buffer.from(text) });
@@ -130,10 +133,9 @@ longTest('a question goes when its cells are corrected, and another language doe
     await page.keyboard.press('Enter');
     assert.equal(await page.getByLabel(`“${wrong}” means`).count(), 0);
   }
-  const asked = [];
-  page.once('dialog', (dialog) => (asked.push(dialog.message()), dialog.dismiss()));
-  await page.getByLabel('Language', { exact: true }).selectOption('fr');
-  assert.match(asked[0], /discards what you have entered/);
+  listen(page, 'dialog', (dialog) => dialog.dismiss());
+  const [asked] = await Promise.all([page.waitForEvent('dialog'), page.getByLabel('Language', { exact: true }).selectOption('fr')]);
+  assert.match(asked.message(), /discards what you have entered/);
   await button(page, 'Publish 4 records').click();
   await heading(page, '4 records are attested').waitFor();
 });
@@ -166,18 +168,20 @@ longTest('a page that is loaded anew shows the publication again', async () => {
   const page = await start();
   const many = Array.from({ length: 8_000 }, (_, i) => `M${i}/24;03.02.2024;Flores;Ana;Mujer;14.01.2024;Ibarra`);
   await choose(page, table(many, 'many.csv'));
-  const started = page.waitForResponse((response) => response.url().endsWith('/api/call') && response.request().postData().includes('many.csv'));
-  await button(page, 'Publish 8,000 records').click();
-  await started;
+  const isStart = (response) => response.url().endsWith('/api/call') && response.request().postData().includes('many.csv');
+  await Promise.all([page.waitForResponse(isStart), button(page, 'Publish 8,000 records').click()]);
   // However fast the machine is, the page hears of the end only when it has been looked at.
   let goOn;
   const lookedAt = new Promise((resolve) => (goOn = resolve));
-  await page.route('**/api/job', (route) => lookedAt.then(() => route.continue()).catch(() => {})); // the old page may be gone
-  await page.reload();
-  await heading(page, 'Publishing …').waitFor();
-  await checkAccess(page, { working: true });
-  await page.getByText('many.csv').waitFor();
-  goOn();
+  await intercept(page, '**/api/job', (route) => lookedAt.then(() => route.continue()).catch(() => {})); // the old page may be gone
+  try {
+    await page.reload();
+    await heading(page, 'Publishing …').waitFor();
+    await checkAccess(page, { working: true });
+    await page.getByText('many.csv').waitFor();
+  } finally {
+    goOn();
+  }
   await heading(page, '8,000 records are attested').waitFor();
 });
 
@@ -305,6 +309,7 @@ test('a clerk undoes what a thief has revoked', async () => {
   await button(page, 'No: Reissue').click();
   await button(page, 'Issue a new certificate').click();
   await page.getByText('hidden until you decide').waitFor({ state: 'detached' });
+  await rest(page);
   assert.equal(JSON.parse(symbolon('--json', 'records', 'show', number, ...own)).status, 'valid');
 });
 
@@ -348,9 +353,9 @@ test('one form and one confirmation register a birth and print its certificate',
   await wellMade(page);
   const offersStateless = async (label) => /Stateless/.test(await page.getByLabel(label, { exact: true }).textContent());
   assert.deepEqual([await offersStateless('Country of birth'), await offersStateless('Nationality')], [false, true]);
-  const asked = page.waitForEvent('dialog').then((dialog) => dialog.dismiss().then(() => dialog.type()));
-  await page.evaluate(() => void setTimeout(() => location.reload()));
-  assert.equal(await asked, 'beforeunload');
+  listen(page, 'dialog', (dialog) => dialog.dismiss());
+  const [asked] = await Promise.all([page.waitForEvent('dialog'), page.evaluate(() => void setTimeout(() => location.reload()))]);
+  assert.equal(asked.type(), 'beforeunload');
   await typeBirth('2024/1', '9');
   await page.getByText('2024/1', { exact: true }).waitFor();
   await page.getByText('9 February 2024').waitFor();
@@ -492,6 +497,7 @@ longTest('a column that may have become a status waits on the start page until t
   await page.getByLabel(/empty cell/).selectOption('valid');
   await page.locator('button.danger').click();
   await page.locator('button.danger, progress').waitFor({ state: 'detached' });
+  await rest(page);
   const records = (...args) => JSON.parse(symbolon('--json', 'records', ...args, '--profile', sylhet));
   assert.deepEqual([records('show', '0002/24').status, records('waiting').columns], ['revoked', []]);
 });
@@ -510,11 +516,9 @@ longTest('a birth that an outage has left half registered waits on the start pag
   records(...add('1'));
   const others = ['THA-DOPA', 'PHL-PSA', 'VNM-XNC'];
   for (const agency of others) network.kill(agency, 'SIGSTOP');
-  const adding = spawn(program, ['records', ...add('2'), '--profile', dhaka], { stdio: 'ignore' });
-  const ended = once(adding, 'exit');
+  const adding = startProcess(program, ['records', ...add('2'), '--profile', dhaka], { stdio: 'ignore' });
   while (!waiting().unsent && adding.exitCode === null) await new Promise((resolve) => setTimeout(resolve, 100));
-  adding.kill('SIGKILL');
-  await ended;
+  await adding.stop('SIGKILL');
   for (const agency of others) network.kill(agency, 'SIGCONT');
 
   const page = await open((await startDesk(dhaka)).address);

@@ -7,6 +7,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { film, withCamera } from './camera.mjs';
 import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { listen } from './handlers.mjs';
 import { checkLayout } from './layout.mjs';
 import { serve } from './web_server.mjs';
 
@@ -293,7 +294,7 @@ test('a holder keeps a certificate only on request, shows a part offline, and re
   assert.match(await check(await open(desk.address, PHONE), file('part.png')), /^Valid/);
 
   await page.getByRole('button', { name: 'Close' }).click();
-  page.once('dialog', (dialog) => dialog.accept());
+  listen(page, 'dialog', (dialog) => dialog.accept());
   await kept.getByRole('button', { name: 'Remove' }).click();
   await kept.waitFor({ state: 'detached' });
   await page.reload();

@@ -46,6 +46,7 @@ const browser = await chromium.launch({ executablePath: findBrowser(), args: ['-
 // The auditor comes last, because an audit goes on in the background.
 for (const [role, user] of [['verifier'], ['operator'], ['registrar', 'clerk'], ['registrar', 'auditor'], ['auditor']]) {
   const desk = spawn(join(SYMBOLON_BIN, 'symbolon'), ['--json', 'desk', '--no-browser', '--profile', join(SYMBOLON_AGENCY, role, 'client.toml')]);
+  const ended = once(desk, 'exit');
   try {
     const [line] = await once(createInterface(desk.stdout), 'line');
     const context = await browser.newContext({ locale: 'en-GB' });
@@ -69,6 +70,7 @@ for (const [role, user] of [['verifier'], ['operator'], ['registrar', 'clerk'], 
     await context.close();
   } finally {
     desk.kill('SIGKILL');
+    await ended;
   }
 }
 await browser.close();

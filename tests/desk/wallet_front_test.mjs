@@ -7,11 +7,11 @@ import { request } from 'node:http';
 import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { after, test } from 'node:test';
+import { test } from 'node:test';
 import { startFront } from './counters.mjs';
 
 const folder = mkdtempSync(join(tmpdir(), 'symbolon-front-'));
-after(() => rmSync(folder, { recursive: true }));
+process.once('exit', () => rmSync(folder, { recursive: true }));
 const [tokens, clock] = [join(folder, 'tokens'), join(folder, 'clock')];
 const [OFFICE, POST] = ['o'.repeat(16), 'p'.repeat(16)];
 writeFileSync(tokens, `${OFFICE}\n${POST}\n`);

@@ -1,7 +1,6 @@
 // The commands of docs/guides/wallets.md, with the wallet program that it names.
 import assert from 'node:assert/strict';
-import { execFileSync, spawn } from 'node:child_process';
-import { once } from 'node:events';
+import { execFileSync } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -9,6 +8,7 @@ import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { freePort } from './counters.mjs';
+import { startProcess } from './processes.mjs';
 
 const root = fileURLToPath(new URL('../..', import.meta.url));
 
@@ -18,8 +18,7 @@ test('the guide works as it is written', async () => {
   const cwd = mkdtempSync(join(tmpdir(), 'symbolon-guide-'));
   for (const name of ['samples', 'tests']) symlinkSync(join(root, name), join(cwd, name));
   const env = { ...process.env, PATH: `${process.env.SYMBOLON_BIN}:${process.env.PATH}` };
-  const shell = spawn('bash', ['-ec', `trap 'kill %1; symbolon network down net' EXIT\n${blocks('sh')}`], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
-  const ended = once(shell, 'close');
+  const shell = startProcess('bash', ['-ec', `trap 'kill %1; symbolon network down net; wait' EXIT\n${blocks('sh')}`], { cwd, env, stdio: ['ignore', 'pipe', 'inherit'] });
   const wallet = (...args) => execFileSync('tests/desk/run', ['--script', 'wallet.mjs', ...args], { cwd });
   const said = [];
   for await (const line of createInterface(shell.stdout)) {
@@ -27,8 +26,9 @@ test('the guide works as it is written', async () => {
     if (line.startsWith('  openid4vp:')) wallet('show', 'phone.json', line.trim());
     said.push(line);
   }
-  assert.deepEqual(await ended, [0, null]);
+  assert.equal(await shell.ended, 0);
   rmSync(cwd, { recursive: true });
+  assert(blocks('text'), 'the guide shows no output');
   const isSaid = (line) => said.some((one) => line.trim().split('…').every((part) => one.includes(part)));
   assert.deepEqual(blocks('text').split('\n').filter((line) => !isSaid(line)), []);
 });

@@ -169,13 +169,13 @@ test('with a request certificate, the front sees only ciphertext; a document sig
 
 test('the service offers and checks', async () => {
   const serve = async (profile) => {
-    const { http, process } = await start(['serve', '--http', '127.0.0.1:0', '--token-file', file('tokens'), '--profile', profile]);
+    const { http } = await start(['serve', '--http', '127.0.0.1:0', '--token-file', file('tokens'), '--profile', profile]);
     const headers = { Authorization: `Bearer ${readFileSync(file('tokens'), 'utf8').trim()}` };
     const call = async (route, body) => (await fetch(`${http}/v1/${route}`, { method: 'POST', headers, body: JSON.stringify(body) })).json();
     const finish = async (route, ticket) => {
       for (let reply; ; await sleep(50)) if (!(reply = await call(route, { ticket })).waits) return reply;
     };
-    return { call, finish, process };
+    return { call, finish };
   };
   const [home, abroad] = [await serve(registrar), await serve(verifier)];
   const { attestationNumber } = await home.call('find', { record_type: 'birth', number: KAN });
@@ -189,7 +189,6 @@ test('the service offers and checks', async () => {
   const { verdict } = await abroad.finish('verify-wallet', ticket);
   assert.deepEqual([verdict.verified, verdict.holderSigned, verdict.attributes], [true, true, { birth_date: '2024-01-12' }]);
   assert.equal((await abroad.call('verify-wallet', { ticket })).reason, 'session_used');
-  for (const { process } of [home, abroad]) process.kill();
 });
 
 test('both counters in a browser', async () => {
@@ -237,9 +236,8 @@ test('a desk signs status lists anew before verifiers find them too old', async 
   const before = await signedAt();
   execFileSync('python3', ['-c', 'import sqlite3, sys\nwith sqlite3.connect(sys.argv[1]) as vault: vault.execute("UPDATE status_lists SET time = time - 13 * 3600000")', join(dirname(registrar), 'records.vault')]);
   await sleep(1000);
-  const desk = await startDesk(registrar);
+  await startDesk(registrar);
   while ((await signedAt()) === before) await sleep(50);
-  desk.process.kill();
 });
 
 test('a stolen signer is refused online, after a sync and on a USB stick, also with a certificate from before its renewal', async () => {
