@@ -30,6 +30,7 @@ class RulesTest(unittest.TestCase):
         told += re.findall(r'"(symbolon_doctor_\w+)', read(ROOT / 'agency/app/admin/checkup.cc'))
         told += re.findall(r'"(symbolon_\w+)',
                            read(ROOT / 'agency/app/admin/monitor.cc', ROOT / 'agency/serve/internal/methods.cc'))
+        self.assertTrue(asked)
         self.assertLessEqual(set(asked), set(told))
 
     def test_the_guide_says_what_to_do_about_each(self):

@@ -48,8 +48,12 @@ def main(paths):
     if not paths:
         print(__doc__.strip(), file=sys.stderr)
         return 2
+    files = list(files_of(paths))
+    if not files:
+        print("no .jsonl file in %s" % ", ".join(paths), file=sys.stderr)
+        return 2
     refused = 0
-    for path in files_of(paths):
+    for path in files:
         with open(path, encoding="utf-8") as lines:
             count, broken = replay(lines)
         if broken:

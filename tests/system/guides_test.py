@@ -15,7 +15,9 @@ NO_COMMANDS = {'text', 'toml', 'ini', 'ts', 'csv', 'json', 'mermaid'}
 
 class Coverage(unittest.TestCase):
     def test_a_test_runs_the_commands_of_every_guide(self):
-        for guide in GUIDES.glob('*.md'):
+        guides = list(GUIDES.glob('*.md'))
+        self.assertTrue(guides)
+        for guide in guides:
             with self.subTest(guide.name):
                 self.assertEqual({language for language, _ in fenced(guide)} - NO_COMMANDS, {'sh'})
                 if guide.stem in ELSEWHERE:

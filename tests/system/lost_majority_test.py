@@ -19,8 +19,8 @@ class LostMajority(unittest.TestCase):
     def run_page(self, *blocks):
         for commands in blocks:
             with open(self.net.folder / 'said', 'w+') as said:  # no pipe: a node may go on
-                done = subprocess.run(['bash', '-ec', commands], cwd=self.net.folder, stdout=said, stderr=said, check=False,
-                                      env={**os.environ, 'PATH': f'{BIN}:{os.environ["PATH"]}'})
+                done = subprocess.run(['bash', '-eo', 'pipefail', '-c', commands], cwd=self.net.folder, stdout=said, stderr=said,
+                                      check=False, env={**os.environ, 'PATH': f'{BIN}:{os.environ["PATH"]}'})
                 said.seek(0)
                 self.assertEqual(done.returncode, 0, commands + said.read())
 

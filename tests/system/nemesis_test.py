@@ -4,6 +4,8 @@ import subprocess
 import sys
 import unittest
 
+from network import BIN
+
 NEMESIS = pathlib.Path(__file__).resolve().parent / 'nemesis' / 'nemesis.py'
 SEED = 5
 LENGTH = ('--minutes', '2', '--longest', '2.5')
@@ -12,6 +14,8 @@ SKIPPED = 77  # as ctest is told
 
 class Nemesis(unittest.TestCase):
     def test_nothing_is_wrong_after_every_fault(self):
+        clock = BIN.parent / 'lib/libwall_clock.so'
+        self.assertTrue(clock.exists(), f'without {clock}, the nemesis leaves out the faults of clocks')
         done = subprocess.run([sys.executable, NEMESIS, *LENGTH, '--seed', str(SEED), '--plain-if-needed'],
                               stdout=subprocess.PIPE, stderr=subprocess.STDOUT, text=True, check=False)
         print(done.stdout)

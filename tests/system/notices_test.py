@@ -8,7 +8,7 @@ import sys
 import time
 import unittest
 
-from network import BIN, LONG, ROOT, Network, exhaustive, start, symbolon, wait_until, write_births
+from network import BIN, LONG, ROOT, Network, contents, exhaustive, start, symbolon, wait_until, write_births
 from postgres import Postgres
 
 sys.path.append(str(ROOT / 'tests/service'))
@@ -280,8 +280,9 @@ class Abroad(Offices):
         self.assertEqual(self.carry(THA, VNM), ['received'])
         self.must(VNM, 'notices', 'show', 2, '--out', self.net.folder / 'birth')
         self.net.must('verify', self.net.folder / 'birth', '--profile', self.net.profile(VNM, 'verifier'))
-        for file in self.net.path.glob('*/node/**/*'):
-            self.assertIsNone(file.is_file() and re.search(rb'symbolon-notice|MINH<ANH', file.read_bytes()) or None, file)
+        kept = {file: data for node in self.net.path.glob('*/node') for file, data in contents(node).items()}
+        self.assertTrue(kept)
+        self.assertEqual([file for file, data in kept.items() if re.search(rb'symbolon-notice|MINH<ANH', data)], [])
 
     def test_nothing_leaves_about_people_who_have_fled(self):
         self.add(THA, 'protection_status', 'R1', given_name='Minhanh', birth_date='1993-01-01')

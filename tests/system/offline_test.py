@@ -14,6 +14,7 @@ THREE_YEARS = 3 * 365 * 86400
 
 class OfflineTest(unittest.TestCase):
     def test_papers_of_former_voters_after_three_years(self):
+        self.assertTrue(WALL_CLOCK.exists(), f'time cannot pass without {WALL_CLOCK}: build it')
         net = Network(ONE_NODE)
         self.addCleanup(net.__exit__)
         registrar, operator = net.profile(AGENCY, 'registrar'), net.profile(AGENCY, 'operator')

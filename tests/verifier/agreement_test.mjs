@@ -9,6 +9,7 @@ import { scenesOf } from './scenes.mjs';
 
 const FULL = 12; // seeds that reach every reason
 const [FIRST, END] = (process.env.SYMBOLON_SEEDS ?? `0..${process.env.SYMBOLON_LONG_TESTS ? FULL : 1}`).split('..').map(Number);
+assert(FIRST < END, 'SYMBOLON_SEEDS names no seed: write FIRST..END, where END is left out');
 
 function attempt(action) {
   try {

@@ -84,7 +84,9 @@ class PackageTest(unittest.TestCase):
         def essence(result):
             return [result.get(field) for field in ('answer', 'reason', 'attributes', 'issuer', 'issuer_has_left')]
 
-        for archive in ROOT.glob('tests/compatibility/releases/*/data.tar.xz'):
+        archives = list(ROOT.glob('tests/compatibility/releases/*/data.tar.xz'))
+        self.assertTrue(archives)
+        for archive in archives:
             old = self.folder / archive.parent.name
             with tarfile.open(archive) as data:
                 data.extractall(old, [member for member in data if re.match(r'\./(papers/|trust\.json)', member.name)])
