@@ -2,7 +2,7 @@ add_library(kill_at_commit MODULE kill_at_commit.c)
 
 file(GLOB releases RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/releases CONFIGURE_DEPENDS releases/*)
 # Only scripts/test --all opens the data of these releases.
-set(older_releases d1e6dca d161357 4322e32)
+set(older_releases d1e6dca d161357 4322e32 7c40383)
 
 # symbolon_compatibility_test(name script releases): without releases, the script takes all.
 function(symbolon_compatibility_test name script releases)

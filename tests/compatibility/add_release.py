@@ -8,6 +8,7 @@ import tempfile
 import interface
 import questions
 import replay
+import tour_cases
 import tour_decisions
 import tour_federation
 import tour_national
@@ -44,6 +45,7 @@ def keep(source, folder):
             sys.exit('add steps to tests/compatibility/tour_*.py for:\n  ' + '\n  '.join(gaps))
         (folder / 'interface.txt').write_text('\n'.join(interface.listed(tour.facts)) + '\n', encoding='utf-8')
         tour_decisions.on_a_server(tour)
+        tour_cases.on_a_server(tour)
         tour_national.dump(tour)
         tour_federation.fill(tour)
         pack(folder / 'data.tar.xz', tour.addresses[0].partition(':')[0])
@@ -56,8 +58,8 @@ def keep(source, folder):
     replay.record(folder)
     # Programs that use the installed headers must go on compiling.
     for examples in (source / 'samples/examples', source / 'examples'):  # the second until release 0.2.0
-        if examples.is_dir():
-            shutil.copytree(examples, folder / 'examples', ignore=shutil.ignore_patterns('*.md'))
+        for project in (file.parent for file in examples.glob('*/CMakeLists.txt')):
+            shutil.copytree(project, folder / 'examples' / project.name, ignore=shutil.ignore_patterns('*.md'))
 
 
 if __name__ == '__main__':

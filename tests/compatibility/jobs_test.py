@@ -10,7 +10,7 @@ from workplace import read
 
 from network import BIN, ROOT
 
-VERSIONS = {'0.3.0': '4322e32', '0.4.0': '7c40383'}
+VERSIONS = {'0.3.0': '4322e32', '0.4.0': '7c40383', '0.5.0': 'e2e476b'}
 
 
 def listed_differences():

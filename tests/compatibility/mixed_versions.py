@@ -20,6 +20,7 @@ from network import BIN, FOUR_NODES, ONE_NODE, SAMPLES, Network, decide, symbolo
 
 RELEASE = pathlib.Path(os.environ['SYMBOLON_RELEASE'])
 OLD, NEW = pathlib.Path(os.environ['SYMBOLON_RELEASED_BIN']).resolve(), BIN.resolve()
+KNOWS_EVISAS = RELEASE.name not in ('d1e6dca', 'd161357', '4322e32', '7c40383')
 
 
 class MixedVersions(unittest.TestCase):
@@ -200,7 +201,7 @@ class MixedVersions(unittest.TestCase):
         for paper in ('short', *with_proof):
             same(paper, online, code=1)
 
-    def test_the_old_verifier_is_amber_about_an_evisa(self):
+    def test_the_old_verifier_accepts_an_evisa_or_is_amber_if_it_knows_none(self):
         net = self.enterContext(Network(ONE_NODE.replace('"birth"', '"travel_document"')))
         office, post, seal = net.profile(THA, 'registrar'), net.profile(THA, 'verifier'), net.folder / 'seal'
         office.write_text('status_lists = "http://127.0.0.1:9/statuslists"\n' + office.read_text())
@@ -208,10 +209,14 @@ class MixedVersions(unittest.TestCase):
         net.publish_sample(THA, 'visas_vnm')
         net.must('records', 'export', 'EV2600001', '--as', 'vds-nc', '--out', seal, '--profile', office)
         net.must('sync', '--out', net.folder / 'post', '--profile', post)
+        with_passport = ['--passport', SAMPLES / 'seals' / 'passport-other.txt', '--on', '2030-01-01']
         for how in ['--profile', post], ['--offline', '--trust', net.folder / 'post' / 'trust.json']:
-            net.must('verify', seal, '--passport', SAMPLES / 'seals' / 'passport-other.txt', '--on', '2030-01-01', *how)
-            verdict = symbolon('verify', seal, *how, programs=OLD).json
-            self.assertEqual((verdict['answer'], verdict['reason']), ('not_checked', 'unknown_record_type'))
+            net.must('verify', seal, *with_passport, *how)
+            if KNOWS_EVISAS:
+                net.must('verify', seal, *with_passport, *how, programs=OLD)
+            else:
+                verdict = symbolon('verify', seal, *how, programs=OLD).json
+                self.assertEqual((verdict['answer'], verdict['reason']), ('not_checked', 'unknown_record_type'))
         # An old office cannot turn the record into a paper of a kind that old verifiers know.
         old = symbolon('records', 'export', '--attestation', 0, '--out', net.folder / 'old', '--profile', office, programs=OLD)
         self.assertNotEqual(old.code, 0)

@@ -35,10 +35,13 @@ class Interview:
         return {key: self.stable(inner, left_out) for key, inner in value.items()
                 if key not in left_out and not (TIME.fullmatch(str(inner)) and inner >= self.stored.began)}
 
-    def ask(self, question, codes=(0,), without=(), also=()):
+    def ask(self, question, codes=(0,), without=(), also=(), only=None):
+        """Keeps the answer `without` some fields, `also` with some that are usually left out, or `only` some of the top level."""
         result = self.stored.ask(question)
         assert result.code in codes, f'{question}: exit {result.code}\n{result.out}{result.err}'
         said = self.stable(result.objects, self.left_out.union(without).difference(also))
+        if only is not None:
+            said = [{key: one[key] for key in only if key in one} for one in said]
         self.lines.append(json.dumps({'ask': question, 'exit': result.code, 'said': said},
                                      ensure_ascii=False, separators=(',', ':')))
         return result.json if result.objects else None

@@ -3,7 +3,9 @@ import json
 import os
 import shlex
 
+import questions_cases
 import questions_decisions
+import questions_visas
 from tour_national import ASK_WALLET, BORDER, PARTNER, SERVE_STATE, STATE, clerk, notice_about
 from workplace import NATIONAL, PHL, THA, profile
 
@@ -15,7 +17,8 @@ def offices(ask):
     ask(f'log show --lines 1000 {STATE}')
     ask(f'clerk offices {STATE}')
     ask(f'clerk list {STATE}')
-    ask(f'clerk overview {clerk("chief")}')
+    # Release 0.5.0 counts too few of these.
+    ask(f'clerk overview {clerk("chief")}', without=['refused', 'duplicates', 'to_print'])
     for office in ('N1', 'N', 'S'):
         numbers = [one['number'] for one in ask(f'records find Rakthai --type birth --office {office} {STATE}')['records']]
         assert ('B1-HIDDEN' in map(str.upper, numbers)) == (office == 'N1'), numbers
@@ -55,7 +58,7 @@ def tokens(ask):
     def post(token, route, body, codes):
         return ask(f'post /v1/{route} {shlex.quote(json.dumps(body))} state/tokens/{token}', codes)
 
-    (waiting,) = ask(f'clerk requests {STATE}')['requests']
+    (waiting,) = [one for one in ask(f'clerk requests {STATE}', without=['shown'])['requests'] if one['act'] == 'revoke']
     ask(f'clerk approve {waiting["request"]} --yes {clerk("ben")}')
     ask(f'start {SERVE_STATE}')
     for token in sorted(os.listdir('state/tokens')):
@@ -72,7 +75,8 @@ def tokens(ask):
 
 def ask_all(ask):
     ask(f'network up {NATIONAL}')
-    for step in (offices, notices, wallet, tokens, questions_decisions.ask_all):
+    for step in (offices, notices, wallet, tokens, questions_cases.finish_requests, questions_decisions.ask_all,
+                 questions_visas.ask_all, questions_cases.ask_all):
         step(ask)
     ask(f'log export --out new/state.jsonl {STATE}', without=['lines'])
     ask('log check new/state.jsonl --since state/log.jsonl', without=['lines'])

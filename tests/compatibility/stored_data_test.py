@@ -18,7 +18,7 @@ class StoredData(unittest.TestCase):
         for release in RELEASES:
             differences = []
             with self.subTest(release.name), Stored(BIN, release) as stored:
-                large_version = 103 if vault_version(VAULT_FOLDER) > 100 else 3
+                large_version = vault_version(VAULT_FOLDER) // 100 * 100 + 3
                 try:
                     differences.extend(stored.differences(join=True))
                 except AssertionError as error:

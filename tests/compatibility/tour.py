@@ -11,6 +11,7 @@ import socket
 import tempfile
 
 import interface
+import tour_cases
 import tour_decisions
 import tour_desk
 import tour_federation
@@ -21,6 +22,7 @@ import tour_records
 import tour_rights
 import tour_servers
 import tour_service
+import tour_visas
 from workplace import Workplace, read
 
 PORTS = 23
@@ -32,7 +34,8 @@ STEPS = (tour_members.found, tour_servers.two_ledgers, tour_records.publish, tou
 # These need none of the steps above.
 NATIONAL_STEPS = (tour_national.found, tour_national.share, tour_national.notices, tour_national.wallets, tour_national.service,
                   tour_desk.registrar, tour_desk.clerks, tour_desk.verifier, tour_desk.auditor, tour_desk.operator,
-                  tour_rights.supervisor, tour_rights.service, tour_decisions.in_a_file)
+                  tour_rights.supervisor, tour_rights.service, tour_decisions.in_a_file, tour_cases.in_a_file,
+                  tour_visas.issue, tour_visas.check, tour_visas.service, tour_national.doctor)
 
 
 def own_addresses():

@@ -241,6 +241,8 @@ def clerks(t):
     ana, ben, sam, eva = map(page.logged_in, STAFF)
     page.port.ask('/api/about', {}, ana.key, case='of an office')
     page.port.ask('/api/types', {}, ana.key)
+    status, kind, text = page.port.fetch('/api/countries', {}, ana.key)  # Its keys are data, so one stands for all.
+    t.facts.add(f'route desk POST /api/countries: {status} {kind} THA={json.loads(text).get("THA")}')
     status, kind, _ = page.port.fetch('/api/call', {'operation': 'records drafts'}, ana.key)  # Its job may not have ended yet.
     t.facts.add(f'route desk POST /api/call: {status} {kind}')
     jurisdiction(t, ana, sam)

@@ -7,6 +7,7 @@ import shutil
 import subprocess
 import time
 
+import interface
 from tour_offices import birth
 from tour_servers import Port
 from wallet import Wallet, openssl, query_of
@@ -217,6 +218,17 @@ def service(t):
     call('may-notice', 'notice', {'notice': read('scratch/notice')})
     call('may-revoke', 'revoke', plain, 'approval needed')
     server.end()
+
+
+def doctor(t):
+    """The missing snapshot is always a fault. Other faults depend on the machine, so only the metrics are noted."""
+    file = pathlib.Path(SHARED_PROFILE).with_name('single.toml')
+    write(file, 'single_database = true\n' + read(SHARED_PROFILE))
+    t.run(['doctor', '--profile', file, '--trust', 'scratch/none/trust.json', '--prometheus', 'scratch/doctor.prom'])
+    t.facts.update(interface.of_metrics(read('scratch/doctor.prom')))
+    t.must(f'clerk offices --profile {file}')
+    t.accepted('client.toml', file)
+    file.unlink()
 
 
 def dump(t):

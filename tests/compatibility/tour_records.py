@@ -45,8 +45,9 @@ def publish(t):
     # The settings that no sample has.
     rare = [line for line in read('tables/travel_documents_vnm.mapping.toml').splitlines() if 'hash' not in line]
     mapping = 'ef_sod = "chip"\nsheet = "Passports"\n' + '\n'.join(rare)
-    mapping = mapping.replace('"ngay_sinh",', '"ngay_sinh", drop_below_year_if = ["noi_sinh", "?"],')
-    mapping = mapping.replace('"ho" }', '"ho", lang = "vi", placeholders = ["?"] }').replace('const = "td3"', 'from = "mrz"')
+    mapping = mapping.replace('"ngay_sinh",', '"ngay_sinh", drop_below_year_if = ["noi_sinh", "?"], keep_day_if = ["*"],')
+    mapping = mapping.replace('"ho" }', '"ho", lang = "vi", placeholders = ["?"], remove_titles = true }')
+    mapping = mapping.replace('const = "td3"', 'from = "mrz"')
     write('tables/chips.mapping.toml', mapping)
     with open('tables/travel_documents_vnm.csv', encoding='utf-8', newline='') as source:
         header, first, *_ = csv.reader(source)

@@ -23,6 +23,8 @@ STANDARD_METHODS = ['/grpc.health.v1.Health/Check', '/grpc.reflection.v1.ServerR
                     '/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo']
 FORMS = '''suspend_actions = ["REVOKE_REGISTRATION"]
 reinstate_actions = ["REINSTATE_REVOKE_REGISTRATION"]
+restrict_actions = ["SEAL"]
+unrestrict_actions = ["UNSEAL"]
 [opencrvs.birth]
 event = "birth"
 place_kind = "child.placeOfBirth"

@@ -42,7 +42,7 @@ def read(file):
 
 
 def vault_version(folder):
-    """A large vault has 3. One that releases before 0.4.0 must refuse has 100 more."""
+    """A large vault has 3. One that releases before 0.4.0 must refuse has 100 more, or 200 if 0.4.0 must refuse it too."""
     with contextlib.closing(sqlite3.connect(f'{folder}/records.vault')) as vault:
         return vault.execute('PRAGMA user_version').fetchone()[0]
 
