@@ -7,6 +7,7 @@
 #include "api/client.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "client/json.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 #include "provision/tls_key.h"

@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "base/encoding.h"
+#include "base/error_reason.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "office/admission/admitter.h"

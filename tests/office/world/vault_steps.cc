@@ -7,6 +7,7 @@
 #include "app/operations/filing.h"
 #include "app/publishing/tables.h"
 #include "app/publishing/whole_vault.h"
+#include "app/tasks/cases.h"
 #include "app/tasks/tasks.h"
 #include "client/audit/export.h"
 #include "client/offline/predecessors.h"

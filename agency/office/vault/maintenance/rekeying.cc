@@ -8,6 +8,7 @@
 #include "base/encoding.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "base/text_encoding.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/vault/database/fence.h"

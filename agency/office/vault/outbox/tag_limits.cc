@@ -1,6 +1,7 @@
 #include "office/vault/outbox/tag_limits.h"
 
 #include "base/status_macros.h"
+#include "base/text_encoding.h"
 #include "identity/canonical/number.h"
 #include "ledger/entries/batch.h"
 #include "office/vault/search/people_index.h"

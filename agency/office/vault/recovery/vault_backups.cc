@@ -7,6 +7,7 @@
 
 #include "base/sha256.h"
 #include "base/status_macros.h"
+#include "base/text_encoding.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/vault/database/sqlite.h"

@@ -2,6 +2,7 @@
 
 #include "identity/canonical/register_number.h"
 #include "identity/catalogue/catalogue.h"
+#include "office/rules/hold.h"
 #include "office/rules/people.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/read_ahead.h"

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/encoding.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "identity/catalogue/catalogue.h"
 #include "office/rules/undo.h"
