@@ -4,6 +4,7 @@
 #include <rocksdb/cache.h>
 #include <rocksdb/convenience.h>
 #include <rocksdb/table.h>
+#include <rocksdb/version.h>
 #include <rocksdb/write_buffer_manager.h>
 #include <sys/resource.h>
 #if __has_include(<rocksdb/advanced_cache.h>)
@@ -165,7 +166,11 @@ absl::StatusOr<std::unique_ptr<Database>> RocksDatabase::Open(const Options& opt
     numbers.push_back(i);
   }
   std::vector<rocksdb::ColumnFamilyHandle*> handles;
+#if ROCKSDB_MAJOR >= 11
+  std::unique_ptr<rocksdb::DB> db;
+#else
   rocksdb::DB* db = nullptr;
+#endif
   const rocksdb::Status status = read_only
                                      ? rocksdb::DB::OpenForReadOnly(db_options, dir, families, &handles, &db)
                                      : rocksdb::DB::Open(db_options, dir, families, &handles, &db);
@@ -176,7 +181,7 @@ absl::StatusOr<std::unique_ptr<Database>> RocksDatabase::Open(const Options& opt
     }
     return database->Convert(status, "opening the database");
   }
-  database->db_.reset(db);
+  database->db_ = std::unique_ptr<rocksdb::DB>(std::move(db));
   for (size_t i = 0; i < handles.size(); ++i) database->handles_[numbers[i]] = handles[i];
   return database;
 }
