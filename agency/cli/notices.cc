@@ -28,7 +28,7 @@ std::string WhyItWaits(const app::OutgoingNotice& one) {
 // Prints what both records have. A missing date of birth or sex weakens a match, so these two are always there.
 void PrintComparedRows(const Console& console, const Json& event, const app::DeathCandidate& record) {
   const Json attributes = record.attributes;
-  for (const identity::Slot& slot : identity::FindIssuedType(record.record_type)->slots) {
+  for (const identity::Slot& slot : identity::FindRecordType(record.record_type)->slots) {
     const std::string name(slot.name);
     const bool have_both = event.contains(name) && attributes.contains(name);
     if ((!have_both && name != "birth_date" && name != "sex") || name.starts_with("registration_")) continue;

@@ -69,7 +69,7 @@ std::set<std::string> VisaStates(const ClientProfile& profile) {
 
 // {"record_type": "birth", "attributes": {...}, "language": "th"}, as a certificate says it.
 absl::StatusOr<Json> Words(const Json& asked) {
-  const identity::RecordType* const type = identity::FindIssuedType(asked.value("record_type", ""));
+  const identity::RecordType* const type = identity::FindRecordType(asked.value("record_type", ""));
   const std::string language = asked.value("language", "");
   if (type == nullptr || office::FindLanguage(language) == nullptr)
     return absl::InvalidArgumentError("there is no such record type or language");

@@ -203,7 +203,8 @@ class RunningFront final : public Front {
       return Refused("invalid_request", "the profile must name it as wallets do: " + url_);
     const std::string id = TextIn(asked, "id"), type = TextIn(asked, "type"),
                       digits = TextIn(asked, "tx_code");
-    if (call == "offer" && digits.size() == 6 && identity::FindRecordType(type) != nullptr)
+    const identity::RecordType* const offered = identity::FindRecordType(type);
+    if (call == "offer" && digits.size() == 6 && offered != nullptr && !identity::IsEvisa(*offered))
       return Done(sessions_.OpenOffer(owner, id, type, digits));
     if (call == "request") return Done(sessions_.OpenRequest(owner, id, TextIn(asked, "request")));
     if (call == "give") return Done(sessions_.Give(owner, id, TextIn(asked, "credential")));

@@ -33,7 +33,7 @@ absl::Status ReadType(const TomlTable& file, Mapping& mapping) {
   RETURN_IF_ERROR(file.Integer("version", 1, 1).status());
   ASSIGN_OR_RETURN(const std::string name, file.String("record_type"));
   ASSIGN_OR_RETURN(const int64_t version, file.IntegerOr("record_version", 1, 255, 1));
-  const identity::RecordType* newest = identity::FindIssuedType(name);
+  const identity::RecordType* newest = identity::FindRecordType(name);
   if (newest == nullptr) {
     std::string known;
     for (const identity::RecordType* t : identity::AllIssuedTypes())

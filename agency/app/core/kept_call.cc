@@ -23,7 +23,7 @@ absl::Status KeptCall::Store(office::Vault& vault, const office::ApprovalRequest
   draft.time_ms = NowMs();
   if (asked.intent.records.count() == 1) draft.record = asked.intent.records.First(1)[0];
   if (const std::vector<office::GivenRecord> added = office::NewRecordsIn(asked.intent); added.size() == 1) {
-    const identity::RecordType& type = *identity::FindIssuedType(added[0].type);
+    const identity::RecordType& type = *identity::FindRecordType(added[0].type);
     const auto number =
         identity::RegisterNumberInParts(added[0].attributes.at(std::string(type.slots[type.key_slot].name)));
     if (number.ok()) draft.number = vault.search().NumberKey(type, *number, asked.asker.office);

@@ -109,7 +109,7 @@ absl::StatusOr<office::RecordQuery> PrepareQuery(Context& context, const FindRec
                             {},
                             request.similar,
                             request.after};
-  if (!request.type.empty() && identity::FindIssuedType(request.type) == nullptr)
+  if (!request.type.empty() && identity::FindRecordType(request.type) == nullptr)
     return absl::InvalidArgumentError("there is no record type " + request.type +
                                       ": try birth or travel_document");
   if (!request.born.empty()) {
@@ -310,7 +310,7 @@ absl::StatusOr<AddRecord::Reply> AddRecord::Run(Context& context) const {
   const bool has_vault = HasVault(context.profile());
   if (has_vault) RETURN_IF_ERROR(context.OpenVault());
   office::Vault* const vault = has_vault ? &context.vault() : nullptr;
-  const identity::RecordType* const record_type = identity::FindIssuedType(type);
+  const identity::RecordType* const record_type = identity::FindRecordType(type);
   ASSIGN_OR_RETURN(const uint64_t years,
                    keep_years || !record_type
                        ? keep_years.value_or(0)

@@ -18,7 +18,7 @@ absl::Status CheckPeriod(uint64_t years) {
 }
 
 absl::StatusOr<const identity::RecordType*> TypeOfPeriod(const std::string& name) {
-  if (const identity::RecordType* const type = identity::FindIssuedType(name)) return type;
+  if (const identity::RecordType* const type = identity::FindRecordType(name)) return type;
   return absl::InvalidArgumentError("--type: name a record type, such as birth");
 }
 

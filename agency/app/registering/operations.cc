@@ -54,7 +54,7 @@ absl::StatusOr<PublishRecords::Reply> PublishRecords::Run(Context& context) cons
 }
 
 absl::StatusOr<FindNumber::Reply> FindNumber::Run(Context& context) const {
-  const identity::RecordType* const record_type = identity::FindIssuedType(type);
+  const identity::RecordType* const record_type = identity::FindRecordType(type);
   const auto parts = identity::RegisterNumberInParts(number);
   if (record_type == nullptr || !parts.ok() || parts->empty())
     return absl::InvalidArgumentError("give a record_type, such as birth, and the record's number");

@@ -26,7 +26,7 @@ absl::StatusOr<Done> SaveDraft::Run(Context& context) const {
     RETURN_IF_ERROR(vault.records().CheckMayChange(*draft.record));
     RETURN_IF_ERROR(vault.records().Record(*draft.record).status());
   }
-  const identity::RecordType* const record_type = identity::FindIssuedType(type);
+  const identity::RecordType* const record_type = identity::FindRecordType(type);
   if (const auto parts = identity::RegisterNumberInParts(number); record_type != nullptr && parts.ok())
     draft.number = vault.search().NumberKey(*record_type, *parts);
   RETURN_IF_ERROR(drafts.Put(draft));

@@ -22,7 +22,7 @@ using TaskRows = std::vector<TaskRow>;
 
 // A row carries only what the queue shows.
 void NameTask(std::string_view type_name, const auto& attributes, TaskRow& row) {
-  const identity::RecordType* const type = identity::FindIssuedType(type_name);
+  const identity::RecordType* const type = identity::FindRecordType(type_name);
   if (type == nullptr) return;
   row.record_type = type_name;
   for (const auto& [name, value] : attributes) {

@@ -29,7 +29,7 @@ bool HoldsVisasOf(const ClientProfile& profile, const std::string& state) {
   const absl::StatusOr<ledger::Trust> trust = LoadTrust(profile);
   const ledger::Agency* const agency = trust.ok() ? trust->registry().FindAgency(profile.agency) : nullptr;
   return agency == nullptr ||
-         std::ranges::count(agency->record_types, identity::FindIssuedType("visa")->type) > 0;
+         std::ranges::count(agency->record_types, identity::FindRecordType("visa")->type) > 0;
 }
 
 absl::Status CountAndLogQueries(Context& context, size_t count) {

@@ -28,7 +28,7 @@ struct TemplateOptions {
 };
 
 absl::StatusOr<ExitCode> Template(const Console& console, const TemplateOptions& o) {
-  const identity::RecordType* const type = identity::FindIssuedType(o.type);
+  const identity::RecordType* const type = identity::FindRecordType(o.type);
   if (type == nullptr) return absl::InvalidArgumentError("no record type has this name: try birth");
   ASSIGN_OR_RETURN(const std::string file, office::WriteTemplate(o.templates, *type, o.language));
   console.Good(fmt::format("{} is yours to change; print with --templates {}", file, o.templates));

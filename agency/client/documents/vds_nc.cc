@@ -123,7 +123,7 @@ const identity::RecordType* TypeIn(const Json& header) {
   const std::string* type = FindString(header, "t");
   const std::optional<int64_t> version = FindInteger(header, "v");
   if (type == nullptr || !version || !type->starts_with(kPrivateType)) return nullptr;
-  if (*type == "symbolon.visa" && *version == 1) return identity::FindIssuedType("visa");
+  if (*type == "symbolon.visa" && *version == 1) return identity::FindRecordType("visa");
   return FindCredentialType(fmt::format("urn:symbolon:{}:{}", type->substr(kPrivateType.size()), *version));
 }
 

@@ -59,7 +59,7 @@ absl::StatusOr<std::vector<uint16_t>> RecordTypesNamed(const std::vector<std::st
   std::set<uint16_t> types;
   for (const std::string& name : names) {
     const identity::RecordType* const type = identity::FindRecordType(name);
-    if (type == nullptr) {
+    if (type == nullptr || identity::IsEvisa(*type)) {
       return absl::InvalidArgumentError(fmt::format("there is no record type \"{}\"", name));
     }
     types.insert(type->type);

@@ -28,7 +28,7 @@ absl::Status TooLittle(const LookupWish& wish) {
 absl::StatusOr<LookupWish> WishFor(const std::string& type, const std::vector<std::string>& by) {
   LookupWish wish;
   wish.type = identity::FindRecordType(type);
-  if (wish.type == nullptr)
+  if (wish.type == nullptr || identity::IsEvisa(*wish.type))
     return absl::InvalidArgumentError(fmt::format("there is no record type \"{}\"", type));
   for (const std::string& name : by) {
     wish.profiles.push_back(identity::FindLookupProfile(name));

@@ -29,7 +29,7 @@ bool Shows(const identity::PresentationFacts& facts, const identity::Slot* slot)
 absl::StatusOr<Query> Query::Of(const std::string& type, const std::vector<std::string>& attributes) {
   Query query;
   query.type_ = identity::FindRecordType(type);
-  if (query.type_ == nullptr)
+  if (query.type_ == nullptr || identity::IsEvisa(*query.type_))
     return absl::InvalidArgumentError("name a record type to ask for, such as birth");
   if (attributes.empty() || attributes.size() - std::ranges::count(attributes, kEndOfMarriage) > kMostAsked)
     return absl::InvalidArgumentError(

@@ -73,7 +73,7 @@ std::optional<RecordProblem> WhyNotGiven(const identity::RecordType& type, const
 // By the rules for a table's row, so that a record is the same whichever way it comes.
 ImportedRow ReadGiven(const GivenRecord& given, RecordOutcome& outcome) {
   Mapping mapping;
-  mapping.type = identity::FindIssuedType(given.type);
+  mapping.type = identity::FindRecordType(given.type);
   if (mapping.type == nullptr) {
     outcome.refusals.push_back({"", "unknown_record_type", "There is no such record type."});
     return {};
@@ -216,7 +216,7 @@ absl::StatusOr<bool> HasSettings(Vault& vault, RecordId id, const GivenAttribute
 absl::Status KeepGiven(Waiting& waiting, const GivenRecord& given, const std::string& reason,
                        uint64_t keep_years) {
   constexpr size_t kLongestKeptValue = 1000;
-  const identity::RecordType* const type = identity::FindIssuedType(given.type);
+  const identity::RecordType* const type = identity::FindRecordType(given.type);
   if (type == nullptr) return absl::OkStatus();
   GivenAttributes kept = given.attributes;
   std::erase_if(kept, [&](const auto& one) {
@@ -274,7 +274,7 @@ absl::Status KeepForClerk(Vault& vault, const GivenRecord& given, uint64_t keep_
 }
 
 absl::Status ProtectGiven(Vault& vault, GivenRecord given) {
-  const identity::RecordType* const type = identity::FindIssuedType(given.type);
+  const identity::RecordType* const type = identity::FindRecordType(given.type);
   std::erase_if(given.attributes,
                 [&](const auto& one) { return type == nullptr || WhyNotGiven(*type, one.first); });
   RecordOutcome ignored;

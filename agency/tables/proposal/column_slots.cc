@@ -130,7 +130,7 @@ const identity::RecordType& BestType(const std::vector<ColumnFacts>& columns) {
     });
   };
   // A visa with a zone of its own is a sticker, which is published as a travel document.
-  if (has("visa_number") && has("passport_number") && !has("mrz")) return *identity::FindIssuedType("visa");
+  if (has("visa_number") && has("passport_number") && !has("mrz")) return *identity::FindRecordType("visa");
   const identity::RecordType* best = identity::AllRecordTypes().front();
   int most = -1000;
   for (const identity::RecordType* type : identity::AllRecordTypes()) {

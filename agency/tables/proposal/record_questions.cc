@@ -123,7 +123,7 @@ absl::Status AskAboutType(const std::vector<ColumnFacts>& columns, const Proposa
                     .open = options.record_type.empty(),
                     .is_required = true};
   for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
-    if (type == identity::FindIssuedType(type->name)) question.choices.push_back({std::string(type->name)});
+    if (type == identity::FindRecordType(type->name)) question.choices.push_back({std::string(type->name)});
   }
   if (question.open) RETURN_IF_ERROR(question.Take(options.answers));
   proposal.questions.push_back(std::move(question));
@@ -191,7 +191,7 @@ absl::Status ChooseType(const ProposalOptions& options, std::vector<ColumnFacts>
   const std::string& named =
       options.record_type.empty() && said != options.answers.end() ? said->second : options.record_type;
   const std::string event = EventColumn(options.answers);
-  proposal.type = !named.empty()              ? identity::FindIssuedType(named)
+  proposal.type = !named.empty()              ? identity::FindRecordType(named)
                   : options.before != nullptr ? options.before->type
                                               : &BestType(columns);
   if (proposal.type == nullptr) return absl::InvalidArgumentError("there is no such type of record");

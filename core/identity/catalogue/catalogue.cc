@@ -27,7 +27,7 @@ const RecordType* FindRecordType(uint16_t type, uint8_t version) {
 
 const RecordType* FindRecordType(std::string_view name) {
   const RecordType* found = nullptr;
-  for (const RecordType* t : kAll) {
+  for (const RecordType* t : kIssued) {
     if (t->name == name && (found == nullptr || t->version > found->version)) found = t;
   }
   return found;
@@ -39,10 +39,6 @@ std::span<const RecordType* const> AllRecordTypes() {
 
 std::span<const RecordType* const> AllIssuedTypes() {
   return kIssued;
-}
-
-const RecordType* FindIssuedType(std::string_view name) {
-  return name == catalogue::kVisa.name ? &catalogue::kVisa : FindRecordType(name);
 }
 
 bool IsEvisa(const RecordType& type) {

@@ -74,14 +74,13 @@ struct RecordType {
 
 // nullptr when the catalogue has no such type.
 const RecordType* FindRecordType(uint16_t type, uint8_t version);
-// The newest version of the type called `name`; nullptr when there is none.
+// The newest version of the type called `name`, which may be "visa"; nullptr when there is none.
 const RecordType* FindRecordType(std::string_view name);
 // In order of type number.
 std::span<const RecordType* const> AllRecordTypes();
 
 // Offices issue the ledger's types, and eVisas. The type "visa" has the number of travel documents (identity/visa.h).
 std::span<const RecordType* const> AllIssuedTypes();
-const RecordType* FindIssuedType(std::string_view name);
 bool IsEvisa(const RecordType& type);
 // A vault stores a type under this number, which tells eVisas from travel documents.
 uint16_t StoredNumberOf(const RecordType& type);

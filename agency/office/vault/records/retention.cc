@@ -159,7 +159,7 @@ absl::StatusOr<std::vector<KeptRecord>> Retention::ShorterThan(const identity::R
             "AND standing + 0 <= ? ORDER BY id",
             first, after, least_ms, static_cast<uint64_t>(up_to)));
     // The header of a batch does not tell eVisas from other travel documents.
-    if (!candidates.empty() && type.type == identity::FindIssuedType("visa")->type) {
+    if (!candidates.empty() && type.type == identity::FindRecordType("visa")->type) {
       ASSIGN_OR_RETURN(const HeldRecord held, vault_.records().Record(candidates[0].id));
       if (held.record.type != &type) continue;
     }
