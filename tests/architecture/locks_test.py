@@ -23,15 +23,18 @@ NOT_ANALYSED = re.compile(r'^tests/|^proto/|\.pb\.cc|/catalogue/|cmake_pch|/symb
 
 
 def main(build):
-    missed = []
+    missed, analysed = [], 0
     for entry in json.loads(pathlib.Path(build, 'compile_commands.json').read_text(encoding='utf-8')):
         *compiler, _, output, _, _ = shlex.split(entry['command'])  # It ends with -o OUTPUT -c SOURCE.
         if NOT_ANALYSED.search(output):
             continue
+        analysed += 1
         done = subprocess.run([*compiler, '-fsyntax-only', '-xc++', '-'], cwd=build, input=UNGUARDED_WRITE,
                               text=True, capture_output=True, check=False)
         if re.findall(r"error: writing variable '(\w+)'", done.stderr) != ['unlocked']:
             missed.append(f'{output} is built without the lock analysis, which needs clang and SYMBOLON_WERROR.\n{done.stderr}')
+    if not analysed:
+        return f'{build} compiles nothing of the product.'
     return ''.join(missed) or None
 
 

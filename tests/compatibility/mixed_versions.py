@@ -219,7 +219,7 @@ class MixedVersions(unittest.TestCase):
                 self.assertEqual((verdict['answer'], verdict['reason']), ('not_checked', 'unknown_record_type'))
         # An old office cannot turn the record into a paper of a kind that old verifiers know.
         old = symbolon('records', 'export', '--attestation', 0, '--out', net.folder / 'old', '--profile', office, programs=OLD)
-        self.assertNotEqual(old.code, 0)
+        self.assertGreater(old.code, 0)
 
 
 if __name__ == '__main__':

@@ -66,6 +66,8 @@ def check():
         raise ValueError("two planted bugs have one id")
     for bug in bugs:
         bug.changed_files()
+    if not bugs:
+        raise ValueError("there are no planted bugs")
     print(f"{len(bugs)} planted bugs fit the code")
 
 

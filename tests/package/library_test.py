@@ -30,7 +30,8 @@ class LibraryTest(unittest.TestCase):
         cls.programs = folder / 'usr/bin'
         # The examples of releases are programs that were written against them.
         current = ROOT / 'samples/examples/verify'
-        released = ROOT.glob('tests/compatibility/releases/*/examples/*')
+        released = list(ROOT.glob('tests/compatibility/releases/*/examples/*'))
+        assert released, 'no release has an example'
         for example in [*(one for one in released if contents(one) != contents(current)), current]:
             for old in ('source', 'build'):
                 shutil.rmtree(folder / old, ignore_errors=True)

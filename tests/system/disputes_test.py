@@ -54,14 +54,14 @@ class DisputesTest(unittest.TestCase):
             wait_until(is_longer_after_a_start, 'the other ledger is the longer one')
 
             refused = symbolon('member', 'trust', '--profile', desk, '--out', trust)
-            self.assertNotEqual(refused.code, 0)
+            self.assertGreater(refused.code, 0)
             self.assertIn('another ledger', refused.out)
             (evidence,) = desk.parent.glob('client.toml.evidence-*')
             proved = symbolon('evidence', 'verify', evidence, '--trust', trust)
             self.assertEqual((proved.code, proved.json['liars']), (0, ['THA-DOPA-1']))
 
             evidence.write_bytes(evidence.read_bytes()[:-1])
-            self.assertNotEqual(symbolon('evidence', 'verify', evidence, '--trust', trust).code, 0)
+            self.assertGreater(symbolon('evidence', 'verify', evidence, '--trust', trust).code, 0)
 
     def test_one_network_is_a_witness_of_another(self):
         with Network(ONE_NODE, up=False) as log, Network(ONE_NODE.replace('one.', 'two.'), up=False) as witness:

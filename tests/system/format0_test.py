@@ -276,7 +276,7 @@ class Import(WithOldFolder):
         for moment in ['UPDATE ON batches', "INSERT ON settings WHEN NEW.name GLOB 'suspended *'"]:
             with vault_of(self.net) as vault:
                 vault.executescript(f"CREATE TRIGGER cut BEFORE {moment} BEGIN SELECT RAISE(ABORT, 'cut'); END")
-                self.assertNotEqual(self.take().code, 0)
+                self.assertGreater(self.take().code, 0)
                 vault.executescript('DROP TRIGGER cut')
             self.assertEqual(self.statuses(), ['valid', 'valid'])
         # A batch is confirmed together with its suspensions, so the next run finishes it.

@@ -238,7 +238,7 @@ class Founding(unittest.TestCase):
         bgd.refused(f'add --yes.*{digest[:4]} {digest[4:8]}', *join(bgd, 'genesis'))
         bgd.run('touch', bgd.own / 'node/data')  # the store cannot be made, when the genesis is written already
         before = bgd.files()
-        self.assertNotEqual(bgd.symbolon(*join(bgd, 'genesis', '--yes')).code, 0)
+        self.assertGreater(bgd.symbolon(*join(bgd, 'genesis', '--yes')).code, 0)
         self.assertEqual(bgd.files(), before)
         (bgd.own / 'node/data').unlink()
         bgd.must(*join(bgd, 'genesis', '--yes', '--digest', digest))

@@ -114,7 +114,7 @@ class Members(unittest.TestCase):
             self.assertIn(f'"iss": "{agency}"', pathlib.Path(f'{issuers}.json').read_text(encoding='utf-8'))
         self.assertEqual(symbolon('audit', '--bundle', seen, '--trust', trust).code, 0)
         (seen / 'membership').unlink()
-        self.assertNotEqual(symbolon('audit', '--bundle', seen, '--trust', net.path / 'trust.json').code, 0)
+        self.assertGreater(symbolon('audit', '--bundle', seen, '--trust', net.path / 'trust.json').code, 0)
 
     def test_what_waits_is_withdrawn(self):
         net = self.network
@@ -214,7 +214,7 @@ class Members(unittest.TestCase):
         def standing():
             return {a['id']: a['standing'] for a in self.members()[1]['agencies']}['KEN-CRS']
 
-        self.assertNotEqual(publish().code, 0)  # nobody knows it yet
+        self.assertGreater(publish().code, 0)  # nobody knows it yet
         self.decide('agency', 'KEN-CRS', '--request', made['request'])
         self.assertEqual(publish().code, 0)
         presentation = kenya.present('KEN-CRS', f'98{published:010}')
@@ -231,7 +231,7 @@ class Members(unittest.TestCase):
 
         self.decide('agency', 'KEN-CRS', '--suspend')
         self.assertEqual(standing(), 'suspended')
-        self.assertNotEqual(publish().code, 0)
+        self.assertGreater(publish().code, 0)
         self.decide('agency', 'KEN-CRS', '--reinstate')
         self.assertEqual(publish().code, 0)
 
@@ -253,7 +253,7 @@ class Members(unittest.TestCase):
         self.decide('remove', 'KEN-CRS-1')
         self.decide('remove-agency', 'KEN-CRS')
         self.assertEqual(standing(), 'former')
-        self.assertNotEqual(publish().code, 0)
+        self.assertGreater(publish().code, 0)
         verified = net.must('verify', presentation, '--profile', net.profile('PHL-PSA', 'verifier'))
         self.assertTrue(verified['verified'] and verified['issuer_has_left'])
 

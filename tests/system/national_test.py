@@ -51,7 +51,7 @@ class State(unittest.TestCase):
 
     def refusal(self, *arguments, **keywords):
         done = self.run_(*arguments, **keywords)
-        self.assertNotEqual(done.code, 0, done.out)
+        self.assertGreater(done.code, 0, done.out)
         return done.out + done.err
 
     def file(self, name, text):
@@ -299,7 +299,7 @@ class Offices(State):
         for act, *more in ['revoke'], ['erase'], ['suspend'], ['reissue'], ['correct', '--set=given_name=Eve']:
             self.assertIn('another office', self.refusal('records', act, 'B-1', *more, '--yes', '--office=N2'))
         self.assertIn('another office', self.refusal('status', 'set', 'revoked', '0', '--office=N2'))
-        self.assertNotEqual(self.add(birth('B-1', 'Eve'), '--office=S1').code, 0)
+        self.assertGreater(self.add(birth('B-1', 'Eve'), '--office=S1').code, 0)
         self.must('records', 'suspend', 'B-1', '--yes', '--office=N')
         self.must('records', 'reinstate', 'B-1', '--yes', '--office=N1')
         self.must('clerk', 'offices', '--print=jurisdiction')

@@ -59,7 +59,7 @@ class Offices(unittest.TestCase):
 
     def refused(self, words, *arguments):
         done = symbolon(*arguments)
-        self.assertNotEqual(done.code, 0, done.out)
+        self.assertGreater(done.code, 0, done.out)
         self.assertIn(words, done.json['error']['message'])
 
     @long_test

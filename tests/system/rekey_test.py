@@ -188,7 +188,7 @@ class Rekeying(unittest.TestCase):
             change(act, key)
         self.must('clerk', 'add', 'ida', '--new-passphrase-file', words := self.path('ida', 'the words of ida'))
         as_clerk = '--clerk=ida', '--clerk-passphrase-file'
-        self.assertNotEqual(self.call('records', 'rekey', '--yes', *as_clerk, self.path('wrong', 'not her words')).code, 0)
+        self.assertGreater(self.call('records', 'rekey', '--yes', *as_clerk, self.path('wrong', 'not her words')).code, 0)
         shown, stolen, before = state(), self.key.read_text(), database.run('pg_dump')
         # Every second commit breaks the connection, beginning with the first.
         database.sql("""CREATE SEQUENCE commits; GRANT USAGE ON commits TO PUBLIC;

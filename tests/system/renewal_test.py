@@ -64,7 +64,7 @@ class Renewal(unittest.TestCase):
         self.assertEqual(sorted(one['whose'] for one in done.json['renewed'] if '/' not in one['whose']),
                          ['THA-DOPA-1', 'mae-sot'])
         self.assertIn('is renewed for 82', self.contact('mae-sot').err)
-        self.assertNotEqual(self.contact('stolen').code, 0)
+        self.assertGreater(self.contact('stolen').code, 0)
         self.assertEqual((self.posts['stolen'] / 'tls.crt').read_text(), before)
         listed = {client['name']: client for client in net.must('client', 'list', self.authority, '--agency', THA)['clients']}
         self.assertGreater(listed['mae-sot']['expires'], listed['stolen']['expires'])

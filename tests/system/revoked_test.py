@@ -127,7 +127,7 @@ class Revoked(unittest.TestCase):
         office = self.office
         office.births({'Hoa': 'good'})
         office.sql("CREATE TRIGGER fault BEFORE UPDATE OF receipt ON batches BEGIN SELECT RAISE(ABORT, 'full'); END")
-        self.assertNotEqual(office.births({'Ida': 'stolen'}, '--attest-revoked').code, 0)
+        self.assertGreater(office.births({'Ida': 'stolen'}, '--attest-revoked').code, 0)
         office.sql('DROP TRIGGER fault')
         self.assertEqual(office.found('Ida'), ['not yet', 'not yet'])
         self.assertEqual(office.births({'Ida': 'stolen'}).code, 0)

@@ -207,7 +207,8 @@ def _make_folder(options):
 def _run(make, options, isolated, folder):
     """The problems that were found."""
     announcer = Announcer(folder / 'faults.jsonl')
-    with beds.Bed(folder, options.nodes, isolated, make.own_clocks and beds.WALL_CLOCK.exists()) as bed:
+    assert not make.own_clocks or beds.WALL_CLOCK.exists(), f'faults of the clock need {beds.WALL_CLOCK}'
+    with beds.Bed(folder, options.nodes, isolated, make.own_clocks) as bed:
         bed.keep = True  # until all has gone well
         announcer.say(f'{options.nodes} nodes; {"namespaces; disks: " + bed.disks if isolated else "plain loopback"}; {folder}')
         session = make(options, bed, announcer)
