@@ -1,10 +1,20 @@
 # One image for the nodes and their clients. The build's context is a clone, or a folder of packages that scripts/package made.
 ARG BASE=debian:12-slim
 
+# The build's dependencies are installed from these two files alone, so that an edit of the sources does not install them again.
+# A folder of packages has neither file, and needs nothing.
+FROM ${BASE} AS setup
+COPY . /context
+RUN mkdir /setup && cd /context && if [ -e scripts/setup ]; then cp --parents scripts/setup debian/libsodium-version /setup; fi
+
 FROM ${BASE} AS packages
 WORKDIR /source
+COPY --from=setup /setup .
+RUN if [ -e scripts/setup ]; then scripts/setup packages; fi
 COPY . .
-RUN mkdir /packages && if [ -e scripts/package ]; then scripts/package && cd build/packages; fi && \
+# The training desk sets this to --quick.
+ARG PACKAGE_OPTIONS=
+RUN mkdir /packages && if [ -e scripts/package ]; then scripts/package $PACKAGE_OPTIONS && cd build/packages; fi && \
     cp symbolon_*.deb symbolon-node_*.deb /packages
 
 FROM ${BASE}

@@ -22,7 +22,7 @@ set_target_properties(symbolon_proto PROPERTIES UNITY_BUILD_UNIQUE_ID PROTO_FILE
 #define PROTO_NAME(name, file) PROTO_JOIN(name, file)
 #define schemas PROTO_NAME(schemas_, PROTO_FILE)
 #define file_default_instances PROTO_NAME(instances_, PROTO_FILE)]])
-target_compile_options(symbolon_proto PRIVATE $<$<CONFIG:Release>:-O1>)
+target_compile_options(symbolon_proto PRIVATE $<$<BOOL:${SYMBOLON_QUICK_BUILD}>:-O1>)
 symbolon_link_first(symbolon_proto)
 target_include_directories(symbolon_proto SYSTEM PUBLIC ${generated})
 target_link_libraries(symbolon_proto PUBLIC protobuf::libprotobuf gRPC::grpc++)

@@ -1,5 +1,5 @@
 symbolon_room(storage DEPENDS symbolon_files symbolon_ledger symbolon_consensus RocksDB::rocksdb absl::flat_hash_map)
-if(SYMBOLON_HAS_COLD_CODE)
-  # RocksDB is a static library, so it too must stand before the cold code.
+if(MOLD)
+  # RocksDB is a static library, so it too must stand before unoptimised code.
   target_link_options(symbolon_storage INTERFACE $<TARGET_FILE:RocksDB::rocksdb>)
 endif()

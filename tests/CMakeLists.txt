@@ -7,10 +7,7 @@ find_package(Python3 3.11 REQUIRED COMPONENTS Interpreter)
 # support/no_syncs.c.
 set(without_shortcuts "^(compatibility|long|sanitized)\\.|^system\\.(clerks|founding)_test$|^unit\\.(base|cli|storage)(\\.matrices)?$")
 function(symbolon_shortcuts test)
-  # The library would bring a sanitizer into every other program, too.
-  if(NOT SYMBOLON_SANITIZE)
-    set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:shortcuts>)
-  endif()
+  set_property(TEST ${test} APPEND PROPERTY ENVIRONMENT_MODIFICATION LD_PRELOAD=set:$<TARGET_FILE:shortcuts>)
 endfunction()
 
 # symbolon_test(name program arguments... [CONFIGURATIONS tier]): a test whose processor time ctest prints before its summary.
@@ -22,7 +19,12 @@ function(symbolon_test name program)
   if(TARGET ${program})
     set(program $<TARGET_FILE:${program}>)
   endif()
+  if(SYMBOLON_SANITIZE)
+    list(PREPEND program ${CMAKE_SOURCE_DIR}/tests/sanitized/run)
+  endif()
   add_test(NAME ${name} COMMAND ${processor_time} ${name} ${program} ${ARGN})
+  # GoogleTest and unittest succeed when a filter matches no case.
+  set_property(TEST ${name} PROPERTY FAIL_REGULAR_EXPRESSION " 0 tests from 0 test suites" "Ran 0 tests")
   if(NOT name MATCHES "${without_shortcuts}")
     symbolon_shortcuts(${name})
   endif()
@@ -44,11 +46,26 @@ function(symbolon_exhaustive)
   set_property(TEST ${ARGN} APPEND PROPERTY LABELS exhaustive)
 endfunction()
 # symbolon_exhaustive_targets(targets...): only exhaustive or long tests need them, so a plain scripts/test does not build them.
-add_custom_target(exhaustive)
 function(symbolon_exhaustive_targets)
-  set_target_properties(${ARGN} PROPERTIES EXCLUDE_FROM_ALL ON)
-  add_dependencies(exhaustive ${ARGN})
+  set_target_properties(${ARGN} PROPERTIES SYMBOLON_EXHAUSTIVE ON)
 endfunction()
+# The target `suite` is `all` without them.
+add_custom_target(suite)
+function(symbolon_add_to_suite folder)
+  get_directory_property(targets DIRECTORY ${folder} BUILDSYSTEM_TARGETS)
+  foreach(target IN LISTS targets)
+    get_target_property(excluded ${target} EXCLUDE_FROM_ALL)
+    get_target_property(exhaustive ${target} SYMBOLON_EXHAUSTIVE)
+    if(NOT excluded AND NOT exhaustive)
+      add_dependencies(suite ${target})
+    endif()
+  endforeach()
+  get_directory_property(subfolders DIRECTORY ${folder} SUBDIRECTORIES)
+  foreach(subfolder IN LISTS subfolders)
+    symbolon_add_to_suite(${subfolder})
+  endforeach()
+endfunction()
+cmake_language(DEFER DIRECTORY ${CMAKE_SOURCE_DIR} CALL symbolon_add_to_suite ${CMAKE_SOURCE_DIR})
 # symbolon_check(name command...): for .ci/run.
 function(symbolon_check name)
   symbolon_test(${name} ${ARGN} CONFIGURATIONS checks)
@@ -60,10 +77,15 @@ function(symbolon_long_test part name)
   set_tests_properties(long.${name} PROPERTIES LABELS long.${part} TIMEOUT 3600
     ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY};SYMBOLON_LONG_TESTS=1")
 endfunction()
-# symbolon_unit_tests(name labels...): runs <name>_test as unit.<name>. One process for each case would cost more than most cases.
+# symbolon_long_script(part name line): a long test that runs a shell line in the checkout. It builds, so it runs alone.
+function(symbolon_long_script part name line)
+  symbolon_test(long.${name} sh -c "${line}" CONFIGURATIONS long)
+  set_tests_properties(long.${name} PROPERTIES LABELS long.${part} TIMEOUT 10000 WORKING_DIRECTORY ${CMAKE_SOURCE_DIR} RUN_SERIAL ON)
+endfunction()
+# symbolon_unit_tests(name): runs <name>_test as unit.<name>. One process for each case would cost more than most cases.
 function(symbolon_unit_tests name)
   symbolon_test(unit.${name} ${name}_test)
-  set_tests_properties(unit.${name} PROPERTIES LABELS "unit;${ARGN}" TIMEOUT 3000)
+  set_tests_properties(unit.${name} PROPERTIES LABELS unit TIMEOUT 3000)
   symbolon_long_test(seeds unit.${name} ${name}_test)
 endfunction()
 
@@ -83,6 +105,15 @@ endif()
 
 # Optimising the tests' own code takes longer than it saves, unless it simulates.
 symbolon_precompiled(symbolon_test_headers support/precompiled.h)
+# Without a unity build, an edit of one of these headers should not rebuild every test.
+if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  target_precompile_headers(symbolon_test_headers PRIVATE
+    <api/peer.h> <consensus/raft.h> <ledger/proofs/evidence.h> <ledger/proofs/receipt.h> <ledger/state/state.h>)
+  if(NOT SYMBOLON_NODE_ONLY)
+    target_precompile_headers(symbolon_test_headers PRIVATE
+      <client/verify/paper_checker.h> <office/model/given_record.h> <office/model/table_outcome.h>)
+  endif()
+endif()
 target_link_libraries(symbolon_test_headers PRIVATE GTest::gmock)
 target_compile_options(symbolon_test_headers PRIVATE -O0)
 function(symbolon_unoptimised target)
@@ -91,10 +122,10 @@ function(symbolon_unoptimised target)
   target_link_libraries(${target} PRIVATE symbolon_flags GTest::gmock)
 endfunction()
 
-# symbolon_tests(name [SIMULATES regex] [DEPENDS targets...] [LABELS labels...]): one executable of every *.cc in the
+# symbolon_tests(name [SIMULATES regex] [DEPENDS targets...]): one executable of every *.cc in the
 # current folder. The files that match the regex are optimised.
 function(symbolon_tests name)
-  cmake_parse_arguments(T "" "SIMULATES" "DEPENDS;LABELS" ${ARGN})
+  cmake_parse_arguments(T "" "SIMULATES" "DEPENDS" ${ARGN})
   file(GLOB sources CONFIGURE_DEPENDS *.cc)
   add_executable(${name}_test)
   if(T_SIMULATES)
@@ -112,13 +143,19 @@ function(symbolon_tests name)
   endif()
   target_sources(${name}_test PRIVATE ${sources})
   target_link_libraries(${name}_test PRIVATE ${T_DEPENDS} GTest::gmock GTest::gtest_main)
-  symbolon_unit_tests(${name} ${T_LABELS})
+  symbolon_unit_tests(${name})
 endfunction()
 
-foreach(room support base consensus scenarios exploration conformance/etcd ledger identity lookup storage api http node simulation client office app app/typescript cli desk service verifier system fronts package compatibility bench lint)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${room}/CMakeLists.txt)
-    add_subdirectory(${room})
-  endif()
+foreach(folder support base consensus scenarios exploration conformance/etcd ledger lookup storage api http node simulation)
+  add_subdirectory(${folder})
+endforeach()
+
+if(SYMBOLON_NODE_ONLY)
+  return()
+endif()
+
+foreach(folder identity client office app app/typescript cli desk service verifier system fronts package building compatibility bench lint)
+  add_subdirectory(${folder})
 endforeach()
 if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT SYMBOLON_SANITIZE)
   add_subdirectory(sanitized)
@@ -139,8 +176,11 @@ symbolon_check(architecture.format ${architecture}/format_test.py)
 set_property(TEST architecture.format PROPERTY SKIP_RETURN_CODE 77)
 symbolon_check(architecture.planted ${architecture}/planted_test.py)
 symbolon_test(mutants.fit_the_code ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/plant.py --check)
-symbolon_test(mutants.leave_no_trace ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/no_trace.py
-  ${CMAKE_BINARY_DIR}/build.ninja bin/symbolond bin/symbolon)
+# scripts/mutants builds with Ninja, and this test reads Ninja's graph.
+if(CMAKE_GENERATOR STREQUAL Ninja)
+  symbolon_test(mutants.leave_no_trace ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/mutants/no_trace.py
+    ${CMAKE_BINARY_DIR}/build.ninja bin/symbolond bin/symbolon)
+endif()
 symbolon_test(alerts.rules ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/alerts/rules_test.py)
 
 # The second opinion: a model of Raft that shares no code with the core replays its traces.

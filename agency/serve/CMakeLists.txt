@@ -11,7 +11,7 @@ add_custom_command(
   DEPENDS ${proto})
 symbolon_room(serve DEPENDS symbolon_app prometheus-cpp::core)
 target_sources(symbolon_serve PRIVATE ${out}.pb.cc)
-set_source_files_properties(${out}.pb.cc PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O1> SKIP_PRECOMPILE_HEADERS ON)
+set_source_files_properties(${out}.pb.cc PROPERTIES COMPILE_OPTIONS $<$<BOOL:${SYMBOLON_QUICK_BUILD}>:-O1> SKIP_PRECOMPILE_HEADERS ON)
 set_source_files_properties(internal/descriptors.cc PROPERTIES OBJECT_DEPENDS ${out}.descriptors
   COMPILE_DEFINITIONS SYMBOLON_DESCRIPTORS="${out}.descriptors")
 symbolon_generates(symbolon_serve ${out}.pb.cc)

@@ -1,22 +1,29 @@
 # One place for compiler and linker flags.
 
-# Huge pages save the compiler some of its page faults. Clang also gains a twentieth from the node's allocator.
-if(CMAKE_CXX_COMPILER_ID STREQUAL GNU OR CMAKE_CROSSCOMPILING)
-  set(CMAKE_CXX_COMPILER_LAUNCHER env GLIBC_TUNABLES=glibc.malloc.hugetlb=1)
-else()
-  list(GET jemalloc_LINK_LIBRARIES 0 allocator)
-  set(CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${allocator} MALLOC_CONF=thp:always,dirty_decay_ms:-1)
-endif()
-find_program(CCACHE ccache)
-if(CCACHE)
-  # In its depend mode a miss costs no second run of the preprocessor. The rest lets it cache precompiled headers.
-  list(APPEND CMAKE_CXX_COMPILER_LAUNCHER CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+if(NOT CMAKE_CXX_COMPILER_LAUNCHER)
+  # Huge pages save the compiler some of its page faults. Clang also gains a twentieth from the node's allocator.
+  if(CMAKE_CXX_COMPILER_ID STREQUAL GNU OR CMAKE_CROSSCOMPILING)
+    set(CMAKE_CXX_COMPILER_LAUNCHER env GLIBC_TUNABLES=glibc.malloc.hugetlb=1)
+  else()
+    list(GET jemalloc_LINK_LIBRARIES 0 allocator)
+    set(CMAKE_CXX_COMPILER_LAUNCHER env LD_PRELOAD=${allocator} MALLOC_CONF=thp:always,dirty_decay_ms:-1)
+  endif()
+  find_program(CCACHE ccache)
+  if(CCACHE)
+    # In its depend mode a miss costs no second run of the preprocessor. The rest lets it cache precompiled headers.
+    list(APPEND CMAKE_CXX_COMPILER_LAUNCHER CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros ${CCACHE})
+  endif()
 endif()
 find_program(MOLD mold)
 if(MOLD)
   add_link_options(-fuse-ld=mold)
 endif()
 add_link_options(LINKER:--as-needed)
+
+# Every build has stack canaries, full RELRO, our assertions and those of the standard library. So the tests meet each check
+# that could stop a packaged program. scripts/package adds the distribution's flags.
+add_compile_options(-fstack-protector-strong -UNDEBUG -D_GLIBCXX_ASSERTIONS)
+add_link_options(LINKER:-z,relro,-z,now)
 
 # One compiler runs on each core, as far as each finds 3 GiB. A container may have less memory than its machine.
 cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
@@ -63,13 +70,10 @@ else()
     # Later versions name some of Abseil's templates differently from the g++ that has built the system's libraries.
     $<$<VERSION_GREATER_EQUAL:$<CXX_COMPILER_VERSION>,18>:-fclang-abi-compat=17>)
 endif()
-# Optimising for size inlines less, which saves clang a sixth of its time.
-if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
-  string(REPLACE -O2 -Os CMAKE_CXX_FLAGS_RELEASE "${CMAKE_CXX_FLAGS_RELEASE}")
-endif()
 if(SYMBOLON_SANITIZE)
-  add_compile_options(-fsanitize=${SYMBOLON_SANITIZE} -fno-omit-frame-pointer -fno-sanitize-recover=all)
-  add_link_options(-fsanitize=${SYMBOLON_SANITIZE})
+  # The C files are libraries that tests preload, also into programs that have no sanitizer.
+  add_compile_options("$<$<COMPILE_LANGUAGE:CXX>:-fsanitize=${SYMBOLON_SANITIZE};-fno-omit-frame-pointer;-fno-sanitize-recover=all>")
+  add_link_options("$<$<LINK_LANGUAGE:CXX>:-fsanitize=${SYMBOLON_SANITIZE}>")
 endif()
 
 function(symbolon_uses_asio target)

@@ -1,9 +1,9 @@
 # The functions with which a module declares itself.
 #
-# Optimising takes most of a compiler's time, so a release build optimises only the hot code, which the benchmark's profiles
-# show. The rest is cold. The linker keeps the first copy of each inline function for all callers, so the hot libraries must
-# stand before all cold code. Only mold allows that order. Without it, all of the product is optimised.
-if(MOLD AND CMAKE_BUILD_TYPE STREQUAL Release)
+# Optimising takes most of a compiler's time, so SYMBOLON_QUICK_BUILD optimises only the hot code, which the benchmark's
+# profiles show. The rest is cold. The linker keeps the first copy of each inline function for all callers, so the hot libraries
+# must stand before all cold code. Only mold allows that order. Without it, all of the product is optimised.
+if(MOLD AND SYMBOLON_QUICK_BUILD)
   set(SYMBOLON_HAS_COLD_CODE ON)
 endif()
 
@@ -23,9 +23,10 @@ symbolon_precompiled(symbolon_headers)
 symbolon_precompiled(symbolon_cold_headers)
 target_compile_options(symbolon_cold_headers PRIVATE -O0)
 
-# symbolon_link_first(library): whatever links this optimised library prefers its copies of inline functions.
+# symbolon_link_first(library): whatever links this optimised library prefers its copies of inline functions to those of
+# cold code and of tests.
 function(symbolon_link_first library)
-  if(SYMBOLON_HAS_COLD_CODE)
+  if(MOLD)
     target_link_options(${library} INTERFACE $<TARGET_FILE:${library}>)
   endif()
 endfunction()
@@ -53,21 +54,28 @@ function(symbolon_generates target)
   add_dependencies(generated_headers ${target}_generated)
 endfunction()
 
-# symbolon_room(name [COLD regexes...] [DEPENDS targets...]): a static library of every .cc below the current folder (main.cc
-# excepted). The files that match a regex are cold. In a unity build the hot files are one translation unit and the cold files
-# another. The files of a unit must not define the same name twice.
+# symbolon_room(name [COLD paths...] [DEPENDS targets...]): a static library of every .cc below the current folder (main.cc
+# excepted). COLD lists folders and files, relative to it. In a unity build the hot files are one translation unit and the cold
+# files another. The files of a unit must not define the same name twice.
 function(symbolon_room name)
   cmake_parse_arguments(ROOM "" "" "COLD;DEPENDS" ${ARGN})
   set(room symbolon_${name})
   file(GLOB_RECURSE hot RELATIVE ${CMAKE_CURRENT_SOURCE_DIR} CONFIGURE_DEPENDS *.cc)
   list(FILTER hot EXCLUDE REGEX "(^|/)main\\.cc$|/node_modules/")
   set(cold)
-  if(ROOM_COLD)
-    list(JOIN ROOM_COLD | regex)
-    set(cold ${hot})
-    list(FILTER cold INCLUDE REGEX "${regex}")
-    list(FILTER hot EXCLUDE REGEX "${regex}")
-  endif()
+  foreach(path IN LISTS ROOM_COLD)
+    if(NOT EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${path})
+      message(FATAL_ERROR "COLD lists ${path}, which does not exist.")
+    endif()
+    foreach(source IN LISTS hot)
+      cmake_path(IS_PREFIX path ${source} is_listed)
+      if(is_listed OR path STREQUAL .)
+        list(APPEND cold ${source})
+      endif()
+    endforeach()
+  endforeach()
+  list(SORT cold)
+  list(REMOVE_ITEM hot ${cold})
   foreach(unit hot cold)
     list(TRANSFORM ${unit} PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
     set_property(SOURCE ${${unit}} PROPERTY UNITY_GROUP ${unit})

@@ -18,5 +18,6 @@ set(version_file ${CMAKE_BINARY_DIR}/generated/version.cc)
 add_custom_target(symbolon_commit BYPRODUCTS ${version_file} VERBATIM
   COMMAND ${CMAKE_COMMAND} -DSOURCE=${CMAKE_SOURCE_DIR} -DVERSION=${PROJECT_VERSION} -DOUT=${version_file} -P ${CMAKE_CURRENT_LIST_FILE})
 add_library(symbolon_version STATIC ${version_file})
+add_dependencies(symbolon_version symbolon_commit)
 target_link_libraries(symbolon_version PRIVATE symbolon_flags)
 set_target_properties(symbolon_version PROPERTIES UNITY_BUILD OFF)

@@ -1,6 +1,10 @@
 symbolon_tests(lookup DEPENDS symbolon_lookup)
 target_compile_definitions(lookup_test PRIVATE SYMBOLON_SOURCE_DIR="${CMAKE_SOURCE_DIR}")
 
+if(SYMBOLON_NODE_ONLY)
+  return()
+endif()
+
 # Another implementation takes the other role.
 add_executable(voprf_peer peer/voprf_peer.cc)
 target_link_libraries(voprf_peer PRIVATE symbolon_lookup)

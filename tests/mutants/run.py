@@ -62,7 +62,7 @@ def build(bugs, chosen):
     """Only the programs."""
     ids = ";".join(bug.id for bug in plant.all_bugs())
     configured = subprocess.run(["cmake", "-S", plant.ROOT, "-B", BUILD, "-G", "Ninja", "-DCMAKE_BUILD_TYPE=Release",
-                                 "-DCMAKE_CXX_FLAGS_RELEASE=-O1", "-DCMAKE_UNITY_BUILD=ON",
+                                 "-DCMAKE_CXX_FLAGS_RELEASE=-O1", "-DSYMBOLON_NODE_ONLY=ON", "-DSYMBOLON_PREFER_CLANG=ON",
                                  f"-DSYMBOLON_MUTANTS={ids}"], capture_output=True, text=True)
     if configured.returncode != 0:
         raise RuntimeError(f"cannot be configured:\n{configured.stdout}{configured.stderr}")

@@ -61,3 +61,5 @@ symbolon_long_test(seeds world_on_postgres ${world_on_postgres} --seconds 600)
 set_property(TEST long.world PROPERTY TIMEOUT 4000)
 
 symbolon_test(office.postgres_test ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:office_test> --gtest_filter=PostgresPipeline.*)
+# Its cases skip themselves without a server.
+set_property(TEST office.postgres_test APPEND PROPERTY FAIL_REGULAR_EXPRESSION SKIPPED)

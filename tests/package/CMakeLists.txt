@@ -7,8 +7,6 @@ if(NOT SYMBOLON_SANITIZE)
 endif()
 symbolon_test(package.setup ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/setup_test.py)
 
-symbolon_long_test(packages packages sh -c "scripts/package && tests/package/try_packages")
-symbolon_long_test(packages boot sh -c "scripts/package && tests/package/boot_packages build/packages")
-symbolon_long_test(packages gcc sh -c "scripts/build gcc symbolon symbolond symbolon_sdk && build/gcc/bin/symbolon demo")
-# They build, so nothing may run the programs meanwhile.
-set_tests_properties(long.packages long.boot long.gcc PROPERTIES WORKING_DIRECTORY ${CMAKE_SOURCE_DIR} RUN_SERIAL ON)
+symbolon_long_script(packages hardening "scripts/package && python3 tests/building/hardening_test.py build/packages")
+symbolon_long_script(packages packages "scripts/package && tests/package/try_packages")
+symbolon_long_script(packages boot "scripts/package && tests/package/boot_packages build/packages")

@@ -73,13 +73,20 @@ class Machine(unittest.TestCase):
 class DebianAndUbuntu(Machine):
     def test_ubuntu_differs_only_in_clang_and_the_browser(self):
         ubuntu, debian = self.installs(UBUNTU, 'all'), self.installs(DEBIAN_12, 'all')
-        self.assertEqual(ubuntu - debian, {'clang-18', 'libclang-rt-18-dev'})
-        self.assertEqual(debian - ubuntu, {'clang-22', 'libclang-rt-22-dev', 'clang-tidy-22', 'chromium-headless-shell'})
+        self.assertEqual(ubuntu - debian, {'clang-18', 'clangd-18', 'llvm-18', 'libclang-rt-18-dev'})
+        self.assertEqual(debian - ubuntu,
+                         {'clang-22', 'clangd-22', 'llvm-22', 'libclang-rt-22-dev', 'clang-tidy-22', 'chromium-headless-shell'})
 
     def test_the_demo_gets_its_libraries_and_no_tool_of_the_tests(self):
         for_demo = self.installs(UBUNTU)
         self.assertLessEqual({'clang-18', 'g++', 'libgrpc++-dev', 'librocksdb-dev', 'poppler-utils'}, for_demo)
         self.assertLessEqual({'postgresql', 'libgtest-dev', 'etcd-server'}, self.installs(UBUNTU, 'all') - for_demo)
+
+    def test_the_node_gets_nothing_of_the_office(self):
+        for_node = self.installs(DEBIAN_12, 'node')
+        self.assertLessEqual({'libgrpc++-dev', 'librocksdb-dev', 'libgtest-dev'}, for_node)
+        self.assertLessEqual({'postgresql', 'libpq-dev', 'librsvg2-dev', 'chromium-headless-shell'},
+                             self.installs(DEBIAN_12, 'tests') - for_node)
 
     def test_only_a_libsodium_without_the_fix_is_replaced(self):
         others = dict.fromkeys(self.installs(UBUNTU) | self.installs(DEBIAN_12), '1')

@@ -30,12 +30,13 @@ foreach(seeds 0..1000 1000..2000)
   symbolon_long_test(seeds seeds_${seeds} symbolon-sim --seeds ${seeds})
 endforeach()
 symbolon_long_test(seeds one_liar symbolon-sim --liars 1 --seeds 0..300)
-# Two processes: addresses, and with them hash orders, differ between them.
-symbolon_test(simulation.one_seed_is_one_history
-  bash -c "diff <('$<TARGET_FILE:symbolon-sim>' --seeds 0..40 --digests | grep -v core-hour) <('$<TARGET_FILE:symbolon-sim>' --seeds 0..40 --digests | grep -v core-hour)")
+symbolon_test(simulation.one_seed_is_one_history ${CMAKE_CURRENT_SOURCE_DIR}/same_twice $<TARGET_FILE:symbolon-sim> 40)
 set_tests_properties(simulation.one_seed_is_one_history PROPERTIES LABELS simulation COST 20 TIMEOUT 300)
 
-get_directory_property(simulations TESTS)
-list(FILTER simulations EXCLUDE REGEX ^long)
-symbolon_exhaustive(${simulations})
-symbolon_exhaustive_targets(symbolon_simulation symbolon-sim simulation_test)
+# `scripts/test node` always runs the simulator.
+if(NOT SYMBOLON_NODE_ONLY)
+  get_directory_property(simulations TESTS)
+  list(FILTER simulations EXCLUDE REGEX ^long)
+  symbolon_exhaustive(${simulations})
+  symbolon_exhaustive_targets(symbolon_simulation symbolon-sim simulation_test)
+endif()

@@ -5,14 +5,9 @@
 #include <gtest/gtest.h>
 
 #ifdef __clang__
-#include "api/peer.h"
-#include "client/verify/paper_checker.h"
-#include "consensus/raft.h"
-#include "ledger/proofs/evidence.h"
-#include "ledger/proofs/receipt.h"
-#include "ledger/state/state.h"
-#include "office/model/given_record.h"
-#include "office/model/table_outcome.h"
+#include <nlohmann/json.hpp>
+#include <string>
+#include <vector>
 
 // Nothing calls this. It makes clang instantiate the most used assertions once, in the precompiled header.
 inline void InstantiateCommonAssertions(const std::vector<std::string>& words,

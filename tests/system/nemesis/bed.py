@@ -12,6 +12,7 @@ import links
 
 ROOT = pathlib.Path(__file__).resolve().parents[3]
 BIN = pathlib.Path(os.environ.get('SYMBOLON_BIN', ROOT / 'build' / 'release' / 'bin'))
+NODE = pathlib.Path(os.environ.get('SYMBOLON_NEMESIS_NODE', BIN / 'symbolond'))
 WALL_CLOCK = BIN.parent / 'lib' / 'libwall_clock.so'  # wall_clock.c
 ELECTION_TIMEOUT = 1.0  # seconds: the default configuration's election_ticks * tick_ms
 DISK_MIB = 384
@@ -75,7 +76,7 @@ class Node:
         return self.disk / 'data'
 
     def start(self, *arguments):
-        command = [BIN / 'symbolond', '--config', self.folder / 'node.toml', *arguments]
+        command = [NODE, '--config', self.folder / 'node.toml', *arguments]
         if self.bed.own_clocks:
             command = ['env', f'LD_PRELOAD={WALL_CLOCK}', f'SYMBOLON_TEST_WALL_CLOCK={self.clock}', *command]
         if self.bed.links:

@@ -1,0 +1,14 @@
+# Tests of the build itself.
+set(here ${CMAKE_CURRENT_SOURCE_DIR})
+if(NOT SYMBOLON_SANITIZE)
+  symbolon_test(building.hardening ${Python3_EXECUTABLE} ${here}/hardening_test.py ${CMAKE_BINARY_DIR})
+endif()
+
+# A file takes about four processor seconds.
+symbolon_check(building.newest_alone ${Python3_EXECUTABLE} ${here}/compile_alone.py ${CMAKE_BINARY_DIR} --newest 40)
+
+symbolon_long_script(building all_alone "scripts/build release generated_headers && tests/building/compile_alone.py build/release")
+symbolon_long_script(building plain_cmake "CXX=g++ tests/building/in_fresh_clone docs/reference/building.md 'Plain CMake'")
+symbolon_long_script(building contributing "tests/building/in_fresh_clone CONTRIBUTING.md 'Edit and test'")
+symbolon_long_script(building presets "scripts/build dev && scripts/build gcc")
+symbolon_long_script(building node_alone tests/building/node_on_minimal_debian)
