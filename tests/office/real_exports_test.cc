@@ -194,6 +194,12 @@ TEST_F(RealExport, OrderCalendarAndDayNumbersAreAskedAbout) {
   EXPECT_THAT(Values("birth_date"), ElementsAre("2024-02-01", "2023-09-09"));
 }
 
+TEST_F(RealExport, AColumnOfPlaceholdersBesideAThirtiethOfFebruaryIsNoDate) {
+  EXPECT_THAT(Propose(absl::StrReplaceAll(kBirthHeader, {{"\n", ",Remark\n"}}) +
+                      "1,20/09/2016,Bekele,Hana,F,13/06/2008,-\n2,20/09/2016,Alemu,Abel,M,30/02/2006,-\n"),
+              ElementsAre("date:Date of birth=DD/MM/YYYY", "date:Registered on=DD/MM/YYYY"));
+}
+
 TEST_F(RealExport, ARegisterHasOneCalendarAndItsHeaderMayNameTheOrder) {
   const std::string rows = "1,20/09/2016,Bekele,Hana,F,13/06/2008\n";
   const Lines both = {"date:Date of birth=DD/MM/YYYY ethiopian", "date:Registered on=DD/MM/YYYY ethiopian"};

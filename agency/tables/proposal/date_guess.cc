@@ -145,6 +145,7 @@ class DateGuesser {
 
   DateGuess Of(const SampleColumn& column) const {
     const Texts texts = DateTextsOf(column);
+    if (texts.empty()) return {};
     std::vector<DateTrial> trials;
     const Texts formats = FormatsFor(texts);
     for (const identity::Calendar calendar :
