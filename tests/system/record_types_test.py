@@ -137,7 +137,7 @@ class RecordTypes(unittest.TestCase):
         self.office('publish', *table)
         self.records('renumber', *table, '--check')
         self.records('publications')
-        self.records('undo', self.result('publications')['publications'][0]['id'], '--yes')
+        self.records('undo', self.result('publications')['publications'][0]['publication'], '--yes')
         self.assert_status(other, 'revoked')
 
     def decide_a_case(self, record):
@@ -146,7 +146,7 @@ class RecordTypes(unittest.TestCase):
         self.office('publish', *record.table(self.folder), '--correct', '--yes', code=2)
         self.assertIn(record.number, self.records('cases'))
         (case,) = self.result('cases')['cases']
-        self.records('decide', case['id'], 'accept', '--yes')
+        self.records('decide', case['id'], 'accept')
         self.assertRegex(self.records('show', record.number), f'{record.day_of_issue} +2024-05-08')
 
     def move_between_offices(self, record):

@@ -93,7 +93,7 @@ std::optional<Evidence> UnforeseenAttributes(const Applicant& row) {
 }
 
 bool HasOnlyNewReading(const identity::Record& record, const Comparison& found, const RowReading& reading) {
-  return found.known == Known::kChanged && reading.Explains(found.before->record, record);
+  return found.known == Known::kChanged && found.before && reading.Explains(found.before->record, record);
 }
 
 std::optional<Evidence> RemovedDissolution(const Applicant& row) {
