@@ -4,6 +4,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <atomic>
 #include <chrono>
 #include <functional>
 #include <memory>
@@ -62,7 +63,7 @@ class TestNetwork {
   ~TestNetwork();
 
   // ---- nodes, counted from 0
-  int size() const { return static_cast<int>(agencies_.size()); }
+  int size() const { return size_; }
   absl::Status StartNode(int i);
   absl::Status StartAll();
   // How node `i` is started.
@@ -153,6 +154,7 @@ class TestNetwork {
   // Never moved: other threads publish while a node is added.
   static constexpr size_t kMostNodes = 16;
   std::vector<Agency> agencies_;
+  std::atomic<int> size_ = 0;  // how many of them are in use
   ledger::Genesis genesis_;
   Bytes genesis_bytes_;
   Digest network_{};

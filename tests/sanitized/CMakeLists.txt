@@ -1,4 +1,12 @@
-# The pure modules and the parsers, compiled once more under AddressSanitizer and UBSan. Only the target `sanitized` builds them.
+# The long tests use the presets asan and tsan.
+set(node_tests "^unit[.](base|consensus|ledger|lookup|storage|api|http|node)$")
+foreach(preset asan tsan)
+  symbolon_long_script(sanitizers ${preset}.node "scripts/test ${preset} -R '${node_tests}'")
+  symbolon_long_script(sanitizers ${preset}.nemesis "tests/sanitized/nemesis ${preset} --minutes 5")
+endforeach()
+symbolon_long_script(sanitizers asan.office "scripts/test asan -R '^unit[.]office$|^office[.]postgres|^app[.]cases|^service[.]|record_types'")
+
+# For CI, the pure modules and the parsers are compiled once more under AddressSanitizer and UBSan. Only the target `sanitized` builds them.
 
 add_custom_target(sanitized)
 add_library(sanitizers INTERFACE)

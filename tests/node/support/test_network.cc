@@ -98,8 +98,8 @@ struct TestNetwork::LogSink {
 
 TestNetwork::TestNetwork(Options options)
     : options_(options), dir_(MakeTemporaryDir()), log_sink_(std::make_shared<LogSink>()) {
-  agencies_.reserve(kMostNodes);
-  agencies_.resize(options.nodes);
+  agencies_.resize(kMostNodes);
+  size_ = options.nodes;
   const std::vector<int> ports = FreePorts(options.nodes);
   genesis_.origin = "test.symbolon/log";
   genesis_.created_ms = 1'700'000'000'000;
@@ -230,8 +230,8 @@ int TestNetwork::MakeNode(int of) {
   next.batch_key = agencies_[of].batch_key;
   next.clients = agencies_[of].clients;
   next.port = FreePorts(1).front();
-  if (agencies_.size() == kMostNodes) std::abort();
-  agencies_.push_back(std::move(next));
+  agencies_.at(i) = std::move(next);
+  ++size_;
   MakeNodeFiles(i);
   WriteConfig(i);
   return i;
