@@ -1,7 +1,7 @@
 symbolon_room(office
               COLD certificate connectors national notices waiting wallet
                    publish/answer_case.cc publish/change_records.cc publish/format0_files.cc publish/format0_import.cc
-                   publish/propose.cc publish/remembered.cc publish/undo_publication.cc
+                   publish/propose.cc publish/remembered.cc publish/undo_publication.cc registering/record_reporter.cc
                    vault/maintenance/merge.cc vault/maintenance/migration.cc vault/maintenance/rekeying.cc
                    vault/notices/notice_store.cc vault/staff/approvals.cc
               DEPENDS PkgConfig::systemd symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})
