@@ -150,6 +150,11 @@ foreach(folder support base consensus scenarios exploration conformance/etcd led
   add_subdirectory(${folder})
 endforeach()
 
+set(SYMBOLON_MUTANTS "" CACHE STRING "Programs with one planted bug each, by the bugs' ids (empty: none)")
+if(SYMBOLON_MUTANTS)
+  add_subdirectory(mutants)
+endif()
+
 if(SYMBOLON_NODE_ONLY)
   return()
 endif()
@@ -159,11 +164,6 @@ foreach(folder identity client office app app/typescript cli desk service verifi
 endforeach()
 if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT SYMBOLON_SANITIZE)
   add_subdirectory(sanitized)
-endif()
-
-set(SYMBOLON_MUTANTS "" CACHE STRING "Programs with one planted bug each, by the bugs' ids (empty: none)")
-if(SYMBOLON_MUTANTS)
-  add_subdirectory(mutants)
 endif()
 
 set(architecture ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture)

@@ -119,12 +119,16 @@ TEST_F(Life, LinkedRecordsShowNoAdoptionToAnotherOffice) {
 }
 
 WALK(CountQueue, kManageOffice, Reach::kAll) {
-  if (step.Call({})) EXPECT_TRUE(step.lines().empty()) << "pages poll this";
+  if (step.Call({})) {
+    EXPECT_TRUE(step.lines().empty()) << "pages poll this";
+  }
 }
 
 WALK(ListQueue, kManageOffice, Reach::kAll, kOwnVault) {
   const std::string number = step.record().number;
-  if (step.Call({"print"}) && !step.caller.code.empty()) EXPECT_EQ(step.Shows(number), step.owns());
+  if (step.Call({"print"}) && !step.caller.code.empty()) {
+    EXPECT_EQ(step.Shows(number), step.owns());
+  }
 }
 
 WALK(CheckCorrection, kManageOffice, Reach::kOwner) {
