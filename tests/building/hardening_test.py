@@ -42,7 +42,8 @@ def check_packaged(root, program):
     symbols = root / f'usr/lib/debug/.build-id/{build_id[:2]}/{build_id[2:]}.debug'
     check_program(program, symbols)
     # Clang records the command line of each translation unit in its debug information, as g++ does.
-    units = [line for line in output('readelf', '--decompress', '--string-dump=.debug_str', symbols).splitlines() if '-std=c++20' in line]
+    strings = output('readelf', '--decompress', '--string-dump=.debug_str', symbols)
+    units = [line for line in strings.splitlines() if '-std=c++20' in line]
     assert units, f'{symbols} has no debug information'
     for flags in units:
         assert re.findall(r' -O\w*', flags)[-1] == ' -O2', f'a part of {program} is not optimised: {flags}'

@@ -44,7 +44,8 @@ class Record:
             'identity_document': person | {'document_kind': 'national_id', 'document_number': self.number,
                                            'issuing_country': 'THA', 'issue_date': '2024-05-06'},
             'travel_document': person | {'document_code': 'P', 'issuing_state': 'THA', 'document_number': self.number,
-                                         'issue_date': '2024-05-06', 'expiry_date': '2045-05-06', 'mrz': zone, 'mrz_format': 'td3'},
+                                         'issue_date': '2024-05-06', 'expiry_date': '2045-05-06',
+                                         'mrz': zone, 'mrz_format': 'td3'},
             'protection_status': person | {'status_kind': 'refugee', 'individual_number': self.number,
                                            'granting_country': 'THA', 'granted_date': '2024-05-06'},
             'visa': person | {'visa_number': self.number, 'passport_state': 'PHL', 'passport_number': f'P123456{serial}',
@@ -203,7 +204,8 @@ class RecordTypes(unittest.TestCase):
         self.move_to_a_successor_and_share()
         self.for_each_type(lambda record: self.assert_status(record, 'valid'))
         self.for_each_type(self.move_between_offices, self.revoke_and_erase)
-        listed = re.findall(r'^  ([a-z][a-z-]+)  ', subprocess.check_output([BIN / 'symbolon', 'records', '--help'], text=True), re.M)
+        help_text = subprocess.check_output([BIN / 'symbolon', 'records', '--help'], text=True)
+        listed = re.findall(r'^  ([a-z][a-z-]+)  ', help_text, re.M)
         self.assertEqual(self.commands | TESTED_ELSEWHERE, set(listed))
 
 
