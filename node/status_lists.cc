@@ -22,7 +22,7 @@ absl::StatusOr<std::set<uint64_t>> ListNumbersFrom(const Context& context, uint6
   std::set<uint64_t> numbers;
   for (const std::string& name : names) {
     uint64_t number = 0;
-    std::from_chars(name.data() + name.find('-') + 1, name.data() + name.size(), number);
+    std::from_chars(name.data() + (name.find('-') + 1), name.data() + name.size(), number);
     if (number >= first && name == api::StatusListFile(number)) numbers.insert(number);
   }
   return numbers;

@@ -15,7 +15,7 @@ BUILT = ('bin/symbolond', 'bin/symbolon', 'agency/sdk/libsymbolon.so')
 
 
 def output(*command):
-    return subprocess.check_output(command, text=True)
+    return subprocess.check_output(command, stderr=subprocess.STDOUT, text=True)
 
 
 def check_program(program, symbols):
