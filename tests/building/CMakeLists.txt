@@ -4,7 +4,7 @@ if(NOT SYMBOLON_SANITIZE)
   symbolon_test(building.hardening ${Python3_EXECUTABLE} ${here}/hardening_test.py ${CMAKE_BINARY_DIR})
 endif()
 
-# A file takes about four processor seconds.
+# A file takes about five processor seconds.
 symbolon_check(building.newest_alone ${Python3_EXECUTABLE} ${here}/compile_alone.py ${CMAKE_BINARY_DIR} --newest 40)
 
 symbolon_long_script(building all_alone "scripts/build release generated_headers && tests/building/compile_alone.py build/release")
