@@ -20,8 +20,8 @@ if(MOLD)
 endif()
 add_link_options(LINKER:--as-needed)
 
-# Every build has stack canaries, full RELRO, our assertions and those of the standard library. So the tests meet each check
-# that could stop a packaged program. scripts/package adds the distribution's flags.
+# Every build has stack canaries, full RELRO, our assertions and those of the standard library. So the tests meet the checks
+# that could stop a packaged program, except _FORTIFY_SOURCE. scripts/package adds that, with the distribution's other flags.
 add_compile_options(-fstack-protector-strong -UNDEBUG -D_GLIBCXX_ASSERTIONS)
 add_link_options(LINKER:-z,relro,-z,now)
 
