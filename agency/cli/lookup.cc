@@ -85,8 +85,13 @@ void Print(const Console& console, const std::vector<LookupFinding>& findings, b
            const std::set<std::string>& unchecked) {
   const Found found = SumUp(findings);
   const bool is_incomplete = std::ranges::any_of(findings, &LookupFinding::incomplete);
-  of_certificate ? SayOfCertificate(console, found, is_incomplete)
-                 : SayOfPerson(console, found, is_incomplete);
+  if (LeftOutSpellings(findings)) {
+    console.Doubtful("NOT FOUND IN THIS SPELLING");
+    console.Line(fmt::format("  {}", kSpellingsNotTried));
+  } else {
+    of_certificate ? SayOfCertificate(console, found, is_incomplete)
+                   : SayOfPerson(console, found, is_incomplete);
+  }
   if (!ValidityOf(findings).empty()) console.Doubtful(std::string(ValidityWords(ValidityOf(findings))));
   for (const LookupFinding& finding : findings) {
     const auto line = [&](std::string_view text) {
@@ -102,8 +107,7 @@ void Print(const Console& console, const std::vector<LookupFinding>& findings, b
     if (finding.records.empty())
       line(!finding.why.ok() ? std::string(finding.why.message()) : of_certificate ? "no match" : "nobody");
     if (finding.incomplete) line("has records that are not searchable yet: ask again later");
-    if (finding.spellings_left_out)
-      line("further spellings were left out, to save today's quota: check the accents");
+    if (finding.spellings_left_out) line("was not asked for all other spellings");
     if (finding.respelled) line("has the names in another spelling or order than you typed");
     if (finding.sibling_may_match()) line(kSiblingMayMatch);
     if (!finding.asked_as.empty()) line(AskedAsWords(finding.asked_as));

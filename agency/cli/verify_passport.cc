@@ -66,6 +66,8 @@ void PrintPassport(const Console& console, const identity::PresentationResult& r
   line("expiry_date", zone.expiry_date == identity::kNoExpiry
                           ? "does not expire"
                           : zone.expiry_date + (finding.expired ? " (EXPIRED)" : ""));
+  if (zone.expiry_date.empty())
+    line("expiry_date", "NOT CHECKED: the zone does not show it, so read it on the document");
   line("office",
        finding.office + (finding.left_today
                              ? fmt::format(", which answers {} more such queries today", *finding.left_today)

@@ -30,7 +30,8 @@ absl::StatusOr<std::string> Comparable(const TomlTable& at, const std::string& f
 }
 
 absl::Status ReadType(const TomlTable& file, Mapping& mapping) {
-  RETURN_IF_ERROR(file.Integer("version", 1, 1).status());
+  ASSIGN_OR_RETURN(const int64_t own_version, file.Integer("version", 1, kNewestMappingVersion));
+  mapping.version = static_cast<int>(own_version);
   ASSIGN_OR_RETURN(const std::string name, file.String("record_type"));
   ASSIGN_OR_RETURN(const int64_t version, file.IntegerOr("record_version", 1, 255, 1));
   const identity::RecordType* newest = identity::FindRecordType(name);

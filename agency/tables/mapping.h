@@ -19,6 +19,9 @@ namespace symbolon::office {
 
 inline constexpr size_t kMaxMappingBytes = 1 << 20;
 
+// A released mapping keeps its meaning, so a stricter reading of rows needs a new version.
+inline constexpr int kNewestMappingVersion = 2;
+
 inline bool HoldsDate(const identity::Slot& slot) {
   return slot.type == identity::ValueType::kDate || slot.type == identity::ValueType::kPartialDate ||
          slot.type == identity::ValueType::kBirthDate;
@@ -113,6 +116,7 @@ struct Mapping {
   KnownColumns known_columns{};    // of the table that it was made for
   bool lists_columns = false;      // no mapping of a release before 0.4.0 does
   std::string source{};            // names the register or list that its tables come from; may be empty
+  int version = 1;
 
   KnownColumn Known(const std::string& column) const;
   // InvalidArgument (`open_questions`) if it has open lines.

@@ -6,6 +6,7 @@
 #include <optional>
 
 #include "identity/canonical/date.h"
+#include "identity/travel_documents.h"
 #include "tables/mapping.h"
 #include "tables/zone_check.h"
 
@@ -77,6 +78,9 @@ std::vector<identity::Finding> DoubtsAbout(const identity::Record& record) {
   for (const identity::Finding& warning : identity::Validate(record).warnings) doubts.push_back(warning);
   for (const identity::Slot* slot : CompareWithZone(record).doubtful)
     doubts.push_back({slot, identity::RejectCode::kNameNotInMrz});
+  if (identity::HasExpiryOutsideZone(record))
+    doubts.push_back(
+        {identity::FindSlot(*record.type, "expiry_date"), identity::RejectCode::kMrzContradicts});
   return doubts;
 }
 

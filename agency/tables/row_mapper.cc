@@ -3,6 +3,8 @@
 #include <absl/container/inlined_vector.h>
 #include <absl/strings/ascii.h>
 
+#include <utility>
+
 #include "base/text_encoding.h"
 #include "identity/canonical/iso3166.h"
 #include "identity/canonical/latin_name.h"
@@ -201,7 +203,7 @@ class RowMapper::Row {
     if (!expiry && of_zone == identity::kNoExpiry) expiry = of_zone;
     if (!expiry || of_zone.empty() || expiry == of_zone || !expiry->ends_with(of_zone.substr(2))) return;
     if (mapper_.mapping_.Find(slot)->date_format.is_mrz()) {
-      expiry = of_zone;
+      reading_.stated_dates[slot.number] = std::exchange(*expiry, of_zone);
       reading_.may_be_new.set(slot.number);
     } else if (!identity::MayBeLifelong(zone)) {
       Warn(Reported(slot), identity::RejectCode::kOtherCentury);
@@ -224,15 +226,40 @@ class RowMapper::Row {
         continue;
       const identity::Canonical<Bytes> stated = ValueOfSlot(*field.slot, text);
       if (!stated.ok() || *stated == ValueOf(*field.slot)) continue;
+      // A code's second letter only says which kind of passport, card or visa it is.
+      if (field.slot->name == "document_code" && stated->starts_with(ValueOf(*field.slot))) {
+        reading_.has_equivalent.set(field.slot->number);
+        continue;
+      }
+      reading_.may_be_new.set(field.slot->number);
+      reading_.unforeseen[field.slot->number] =
+          IsStrict() || field.slot->name == "mrz_format" || IsContradictedByZone(*field.slot);
       record_.values[field.slot->number] = *stated;
-      NoteUnforeseen(*field.slot, field.ReportedColumn());
+      Warn(field.ReportedColumn(), identity::RejectCode::kNotForeseen);
     }
   }
 
-  void NoteUnforeseen(const identity::Slot& slot, const std::string& column) {
-    reading_.may_be_new.set(slot.number);
-    reading_.unforeseen.set(slot.number);
-    Warn(column, identity::RejectCode::kNotForeseen);
+  bool IsContradictedByZone(const identity::Slot& slot) const {
+    return std::ranges::count(CompareWithZone(record_).contradicted, &slot) > 0;
+  }
+
+  // Version 1 only warns of some doubts, because release 0.4.0 published such rows.
+  bool IsStrict() const { return mapper_.mapping_.version >= 2; }
+
+  // Reduces `date` to its year if the row's `mark` says that it is estimated, or may say so.
+  void ApplyEstimateMark(const FieldMapping& field, const Bytes& mark, Bytes& date) {
+    const EstimateColumn& marks = *field.drop_below_year_if;
+    const std::optional<bool> is_estimated = marks.IsEstimated(mark);
+    if (is_estimated == false || date.ends_with("-XX-XX")) return;
+    if (!is_estimated) Warn(marks.column, identity::RejectCode::kNotForeseen);
+    // Releases before 0.5.0 knew only one text, and took all others for exact dates.
+    if (!is_estimated && !IsStrict() && marks.estimated.size() == 1 && marks.exact.empty()) {
+      reading_.has_equivalent.set(field.slot->number);
+      return;
+    }
+    reading_.unforeseen[field.slot->number] = !is_estimated;
+    reading_.may_be_new[field.slot->number] = ColumnKey(mark) != ColumnKey(marks.estimated[0]);
+    reading_.stated_dates[field.slot->number] = std::exchange(date, date.substr(0, 4) + "-XX-XX");
   }
 
   void CheckZone() {
@@ -246,6 +273,10 @@ class RowMapper::Row {
       Refuse(*slot, column(slot), identity::RejectCode::kMrzContradicts);
     for (const identity::Slot* slot : differences.doubtful)
       Warn(column(slot), identity::RejectCode::kNameNotInMrz);
+    if (!identity::HasExpiryOutsideZone(record_)) return;
+    const identity::Slot& expiry = *identity::FindSlot(*record_.type, "expiry_date");
+    IsStrict() ? Refuse(expiry, Reported(expiry), identity::RejectCode::kMrzContradicts)
+               : Warn(Reported(expiry), identity::RejectCode::kMrzContradicts);
   }
 
   std::string Reported(const identity::Slot& slot) const {
@@ -389,14 +420,7 @@ class RowMapper::Row {
       const std::string& column = field.drop_below_year_if->column;
       const identity::Canonical<Bytes> mark = identity::CanonicalText(Cell(column));
       if (!mark.ok()) return Refuse(*field.slot, column, mark.reject());
-      const std::optional<bool> is_estimated = field.drop_below_year_if->IsEstimated(*mark);
-      if (is_estimated != false && !bytes.ends_with("-XX-XX")) {
-        bytes = bytes.substr(0, 4) + "-XX-XX";
-        if (!is_estimated) NoteUnforeseen(*field.slot, column);
-        // Releases before 0.5.0 knew only one text.
-        if (ColumnKey(*mark) != ColumnKey(field.drop_below_year_if->estimated[0]))
-          reading_.may_be_new.set(field.slot->number);
-      }
+      ApplyEstimateMark(field, *mark, bytes);
     }
     if (is_written_date && IsStandInDate(bytes))
       Warn(field.ReportedColumn(), identity::RejectCode::kStandInDate);

@@ -118,7 +118,7 @@ ZoneDifferences CompareWithZone(const identity::Record& record) {
       "document_number",
       [&](const Bytes& v) { return v.find(zone.number) == Bytes::npos && !is_visa_number(v); }, list);
   const auto has_other_end = [&](const Bytes& v) {
-    if (identity::LacksExpiry(mrz)) return v < identity::kNoExpiry;
+    if (identity::LacksExpiry(mrz) && v >= identity::kNoExpiry) return false;
     return ZoneHasOtherDate(zone.expiry, v) && !(v == identity::kNoExpiry && identity::MayBeLifelong(mrz));
   };
   check("expiry_date", has_other_end, list);

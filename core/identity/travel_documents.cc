@@ -8,6 +8,8 @@
 namespace symbolon::identity {
 namespace {
 
+constexpr size_t kOptionalDataAt = 28;  // in the second line of a visa's zone
+
 Bytes ExpiryFieldOf(ByteView zone) {
   return MrzFormatName(zone).empty() ? "" : FieldsOfMrz(zone).expiry;
 }
@@ -26,12 +28,17 @@ std::string_view TravelKindOf(const Record& record) {
 }
 
 Bytes VisaNumberIn(ByteView zone) {
-  constexpr size_t kOptionalDataAt = 28;
   if (!MrzFormatName(zone).starts_with("mrv")) return "";
   Bytes data(zone.substr(zone.find('\n') + 1 + kOptionalDataAt));
   if (data.starts_with('<')) return "";
   std::erase(data, '<');
   return data;
+}
+
+Bytes WithOptionalDataOf(ByteView zone, ByteView other) {
+  if (zone.size() != other.size() || !MrzFormatName(zone).starts_with("mrv")) return Bytes(other);
+  const size_t at = zone.find('\n') + 1 + kOptionalDataAt;
+  return Bytes(zone.substr(0, at)) + Bytes(other.substr(at));
 }
 
 Bytes SeriesOf(const Record& record) {
@@ -45,6 +52,12 @@ bool LacksExpiry(ByteView zone) {
   return field == "<<<<<<" || field == "999999" || field == "000000";
 }
 
+bool HasExpiryOutsideZone(const Record& record) {
+  if (record.type->name != "travel_document" || !LacksExpiry(record.Get("mrz"))) return false;
+  const ByteView expiry = record.Get("expiry_date");
+  return !expiry.empty() && expiry < kNoExpiry;
+}
+
 bool MayBeLifelong(ByteView zone) {
   if (TravelKindOf(zone) == kPassportKind) return false;
   const Bytes field = ExpiryFieldOf(zone);
@@ -52,7 +65,7 @@ bool MayBeLifelong(ByteView zone) {
 }
 
 Bytes ExpiryOfZone(ByteView zone, int this_year, std::string_view trait) {
-  if (LacksExpiry(zone)) return kNoExpiry;
+  if (LacksExpiry(zone)) return trait == kDatedTrait ? "" : kNoExpiry;
   // Viet Nam's cards had no zone in 1999, so they need no record to settle the century.
   const bool is_evident =
       trait.empty() && TravelKindOf(zone) == kCardKind && zone.size() > 2 && zone.substr(2, 3) == "VNM";
@@ -66,6 +79,7 @@ Bytes ExpiryOfZone(ByteView zone, int this_year, std::string_view trait) {
 
 std::string_view TraitOf(const LookupProfile& profile, const Record& record) {
   if (profile.name == "document") return TravelKindOf(record);
+  if (profile.name == "zone" && HasExpiryOutsideZone(record)) return kDatedTrait;
   if (profile.name != "zone" || !MayBeLifelong(record.Get("mrz"))) return "";
   return record.Get("expiry_date").starts_with("2099") ? kLifelongTrait : kDatedTrait;
 }

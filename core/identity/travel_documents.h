@@ -24,24 +24,29 @@ Bytes SeriesOf(const Record& record);
 // Returns the optional data after the expiry date in a visa's zone, without fillers. The result is empty if that data
 // begins with a filler.
 Bytes VisaNumberIn(ByteView zone);
+// Returns a visa's zone with the optional data of `other`. If the two have different formats, it returns `other`.
+Bytes WithOptionalDataOf(ByteView zone, ByteView other);
 
 // The expiry date of a document that never expires. Every release of Symbolon requires a date in that attribute.
 inline constexpr char kNoExpiry[] = "2099-12-31";
 
 // Tells whether the zone has fillers, zeros or nines in place of an expiry date.
 bool LacksExpiry(ByteView zone);
+// Tells whether the record has an expiry date, although its zone has none.
+bool HasExpiryOutsideZone(const Record& record);
 // Whether the zone of a card or visa has the expiry date 991231 or 990101, which some states use for "never expires".
 bool MayBeLifelong(ByteView zone);
 // Returns the expiry date in a canonical zone, kNoExpiry if the document never expires, or an empty string if the field
 // is not a date. If a look-up of the zone found a record, pass the `trait` that the look-up returned: it says whether
-// the year 99 means "never expires".
+// the year 99, or a missing date, means "never expires".
 Bytes ExpiryOfZone(ByteView zone, int this_year, std::string_view trait = "");
 
 // A trait is a fact about a record that is revealed only to a caller whose look-up finds the record
 // (docs/specification/records.md 2.9). These two traits say whether the expiry year 99 means "never expires" or a real
 // date.
 inline constexpr std::string_view kLifelongTrait = "lifelong", kDatedTrait = "dated";
-inline constexpr std::string_view kTraits[] = {kPassportKind, kCardKind, kLifelongTrait, kDatedTrait};
+inline constexpr std::string_view kTraits[] = {kPassportKind, kCardKind, kVisaKind, kLifelongTrait,
+                                               kDatedTrait};
 // Returns the trait that a look-up by `profile` (a set of attributes to search by) reveals about the record, or an
 // empty string if there is no trait.
 std::string_view TraitOf(const LookupProfile& profile, const Record& record);

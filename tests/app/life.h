@@ -1,7 +1,10 @@
 #pragma once
 // Gives tests the papers of one person, and the ways in which an office publishes them.
 
+#include <absl/strings/str_replace.h>
+
 #include "base/error_reason.h"
+#include "files/atomic_file.h"
 #include "identity/canonical/mrz.h"
 #include "office/notices/protection.h"
 #include "office/registering/given_records.h"
@@ -102,6 +105,12 @@ class Life : public testing::Test {
             .mapping = vault_->Write("map.toml", mapping),
             .correct = true,
             .yes = true};
+  }
+  // Replaces a text in the file of a table or a mapping.
+  static void Edit(const std::string& file, const std::string& from, const std::string& to) {
+    std::string text = files::ReadWholeFile(file, 1 << 20).value();
+    EXPECT_GT(absl::StrReplaceAll({{from, to}}, &text), 0) << from;
+    EXPECT_TRUE(files::WriteFileAtomically(file, text, 0600).ok());
   }
   PublishTable::Reply Export(const Paper& paper, const auto&... how) {
     return Do(PublishTable{Table({paper}, how...)});

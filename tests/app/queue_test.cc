@@ -97,6 +97,17 @@ TEST_F(BackOffice, NamesakesComeByBirthWithTheirStatusAndCountForTheWholeAgency)
   EXPECT_EQ(offices.at(1).code, kNorth);
 }
 
+TEST_F(BackOffice, TheOverviewCountsWhatItsUserFindsWaiting) {
+  Do(RevokeRecords{The(Add(birth_))}, "fraud");
+  EXPECT_FALSE(Do(Form(birth_.Again())).ok);
+  Add(Add(Paper()).Again());
+  const auto offices = own_.Do(ShowOverview()).offices;
+  ASSERT_EQ(offices.at(1).code, kNorth);
+  for (const ShowOverview::Backlog& waits : {offices[0].backlog, offices[1].backlog})
+    EXPECT_EQ((std::vector{waits.refused, waits.duplicates, waits.to_print}),
+              (std::vector<uint64_t>{1, 1, 2}));
+}
+
 TEST_F(BackOffice, NobodyApprovesTheResetOfTheirOwnPassphrase) {
   const ApproveRequest approval{As("head-N", ManageClerk{"reset", "clerk-N"})->request, true};
   EXPECT_EQ(ReasonOf(As("clerk-N", approval).status()), "own_passphrase");

@@ -1,8 +1,5 @@
 // Checks that passports, cards and visas with one number are different records, and how a mapping's constants give way.
 
-#include <absl/strings/str_replace.h>
-
-#include "files/atomic_file.h"
 #include "tests/app/life.h"
 #include "tests/identity/made_zone.h"
 
@@ -27,14 +24,27 @@ class TravelDocuments : public Life {
                            {"mrz", zone.Text("")},
                            {"mrz_format", std::string(identity::MrzFormatName(zone.Text()))}});
   }
-  // Releases before 0.5.0 proposed such a mapping if all rows had the code P.
-  PublishTable::Reply WithConstantCode(const std::vector<Paper>& papers,
+  // Releases before 0.5.0 proposed such a mapping if all rows had one code.
+  PublishTable::Reply WithConstantCode(const std::string& code, const std::vector<Paper>& papers,
                                        const std::string& status = "valid") {
-    TableRequest table = Table(papers, status);
-    table.mapping =
-        vault_->Write("map.toml", absl::StrReplaceAll(files::ReadWholeFile(table.mapping, 9999).value(),
-                                                      {{"column = 'document_code'", "const = 'P'"}}));
+    const TableRequest table = Table(papers, status);
+    Edit(table.mapping, "column = 'document_code'", "const = '" + code + "'");
     return Do(PublishTable{table});
+  }
+  Paper Visa(const std::string& optional_data, const std::string& year = "31") const {
+    return As("V", year, optional_data);
+  }
+  Paper LaterVisa(const std::string& optional_data) const {
+    return Visa(optional_data, "32").With({{"issue_date", "2024-08-12"}});
+  }
+  Paper CardWithoutEndInZone(const std::string& expiry) const {
+    const Paper card = As("ID");
+    const identity::MadeZone zone{
+        "IDTHA", card.number(), "<<<<<<", "THA", card.values.at("mrz").substr(5, 31), "240802"};
+    return card.With({{"mrz", zone.Text("")}, {"expiry_date", expiry}});
+  }
+  std::string StatusOf(AttestationNumber number) {
+    return Do(ShowRecord{{.attestation = {number}}}).status.value();
   }
   static Json Said(const PublishTable::Reply& reply, const char* what) { return Encode(reply).at(what); }
 
@@ -93,23 +103,102 @@ TEST_F(TravelDocuments, AnErasedCardStaysBlocked) {
   EXPECT_FALSE(Do(Form(As("ID"))).ok);
 }
 
+TEST_F(TravelDocuments, ACorrectionOfOptionalDataReplacesTheVisaAndAnOldExportDoesNotReviveIt) {
+  Export(Visa("M90"));
+  EXPECT_EQ(Export(Visa("S30", "30")).corrected, 1U);
+  EXPECT_EQ(Export(Visa("S30", "30"), "revoked").statuses.revoked, 1U);
+  EXPECT_EQ(Export(Visa("M90")).attested, 0U);
+  EXPECT_EQ(Status(passport_), "revoked");
+}
+
+TEST_F(TravelDocuments, AFurtherVisaReplacesNoneThatHasOtherDatesOrItsOwnRow) {
+  Export(Visa("EV101"));
+  for (const std::vector<Paper>& rows : {std::vector{Visa("EV102"), Visa("EV101")}, {LaterVisa("EV103")}}) {
+    const auto reply = Do(PublishTable{Table(rows)});
+    EXPECT_EQ(reply.attested, 1U);
+    EXPECT_EQ(reply.corrected, 0U);
+  }
+}
+
+TEST_F(TravelDocuments, ARowWithoutOptionalDataEndsTheOneVisaThatFits) {
+  const AttestationNumber first = Export(Visa("EV101")).batches.at(0).first_attestation;
+  const AttestationNumber later = Export(LaterVisa("EV102")).batches.at(0).first_attestation;
+  for (const char* const status : {"suspended", "valid", "revoked", "revoked"}) {
+    EXPECT_EQ(Export(Visa(""), status).revoked_unconfirmed, 0U);
+    EXPECT_EQ(StatusOf(first), status);
+    EXPECT_EQ(StatusOf(later), "valid");
+  }
+}
+
+TEST_F(TravelDocuments, ACancellationWithOtherDatesRevokesNoVisa) {
+  Export(LaterVisa("EV102"));
+  EXPECT_EQ(Export(Visa(""), "revoked").statuses.revoked, 0U);
+  OnlyCase("visa_may_have_ended");
+}
+
+TEST_F(TravelDocuments, ASuspensionThatOmitsOptionalDataKeepsThemInItsCorrection) {
+  Export(Visa("EV101"));
+  EXPECT_EQ(Export(Visa("").With({{"birth_place", "Trat"}}), "suspended").corrected, 1U);
+  EXPECT_NE(Value(passport_, "mrz").find("EV101"), std::string::npos);
+}
+
+TEST_F(TravelDocuments, OnlyOneRowCorrectsAVisaAndOnlyIfTheJobMakesCorrections) {
+  Export(Visa("M90"));
+  TableRequest table = Table({Visa("S30"), Visa("EV102")});
+  table.correct = false;
+  EXPECT_EQ(Do(PublishTable{table}).refused, 2U);
+  table.correct = true;
+  const auto reply = Do(PublishTable{table});
+  EXPECT_EQ(reply.attested, 2U);
+  EXPECT_EQ(reply.corrected, 1U);
+}
+
+TEST_F(TravelDocuments, ACancellationThatFitsSeveralVisasOpensACaseForEach) {
+  Do(PublishTable{Table({Visa("EV101"), Visa("EV102")})});
+  const auto reply = Export(Visa(""), "revoked");
+  EXPECT_EQ(reply.statuses.revoked, 0U);
+  EXPECT_EQ(std::ranges::count(reply.warnings, "visa_may_have_ended", &office::ReasonSum::reason), 1);
+  EXPECT_EQ(std::ranges::count(Do(ListCases()).cases, "visa_may_have_ended", &ShownCase::reason), 2);
+}
+
+TEST_F(TravelDocuments, AClerkCanAcceptAHeldCorrectionOfOptionalData) {
+  Export(Visa("M90").With({{"birth_place", "Nan"}}));
+  Do(CorrectRecord{The(passport_), {"birth_place=Loei"}});
+  Export(Visa("S30").With({{"birth_place", "Trat"}}));
+  Do(DecideCase{OnlyCase("conflict").id, "accept"});
+  EXPECT_NE(Value(passport_, "mrz").find("S30"), std::string::npos);
+}
+
+TEST_F(TravelDocuments, ACardWhoseZoneHasNoEndKeepsItsDateUnlessThatIsOver) {
+  EXPECT_TRUE(Export(CardWithoutEndInZone("2024-08-15")).applied);
+  OnlyCase("not_foreseen");
+  EXPECT_EQ(Export(CardWithoutEndInZone("2070-02-14")).warnings.at(0).reason, "mrz_contradicts_row");
+  EXPECT_EQ(Value(passport_, "expiry_date"), "2070-02-14");
+}
+
 TEST_F(TravelDocuments, OnlyTheRowThatContradictsAConstantWaits) {
-  EXPECT_EQ(Said(WithConstantCode({As("PD"), Paper().Passport()}), "attested"), 1);
+  EXPECT_EQ(WithConstantCode("P", {As("PP"), Visa("EV101")}).attested, 1U);
+  EXPECT_EQ(Value(passport_, "document_code"), "P");
   Do(DecideCase{OnlyCase("not_foreseen").id, "accept"});
-  EXPECT_EQ(Value(passport_, "document_code"), "PD");
-  EXPECT_EQ(Said(WithConstantCode({As("PD")}), "unchanged"), 1);
+  EXPECT_EQ(WithConstantCode("P", {As("PP"), Visa("EV101")}).unchanged, 2U);
+}
+
+TEST_F(TravelDocuments, AConstantLeavesAWholeCodeThatIsPublished) {
+  Add(As("PP"));
+  EXPECT_EQ(WithConstantCode("P", {As("PP")}).unchanged, 1U);
+  EXPECT_TRUE(Do(ListCases()).cases.empty());
 }
 
 TEST_F(TravelDocuments, ANewReadingOpensACaseAndStillEndsItsRecord) {
-  const auto published = Show(Add(As("PD").With({{"document_code", "P"}}))).attestation_number;
-  EXPECT_EQ(Said(WithConstantCode({As("PD")}), "ok"), true);
+  const auto published = Show(Add(As("PD").With({{"document_code", "PP"}}))).attestation_number;
+  EXPECT_EQ(Said(WithConstantCode("PP", {As("PD")}), "ok"), true);
   EXPECT_EQ(Show(passport_).attestation_number, published);
-  WithConstantCode({As("PD")}, "suspended");
+  WithConstantCode("PP", {As("PD")}, "suspended");
   EXPECT_EQ(Status(passport_), "suspended");
   Do(DecideCase{OnlyCase("new_reading").id, "accept"});
   EXPECT_EQ(Value(passport_, "document_code"), "PD");
   EXPECT_EQ(Status(passport_), "suspended");
-  WithConstantCode({As("PT")}, "revoked");
+  WithConstantCode("PP", {As("PT")}, "revoked");
   EXPECT_EQ(Status(passport_), "revoked");
 }
 

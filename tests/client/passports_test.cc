@@ -253,6 +253,18 @@ TEST_F(StateInquiryTest, AnAgencyIsSkippedOnlyIfItHasDeclaredThatItIssuesVisasAl
   EXPECT_THAT(Says("N1", "V<VNM1"), HasSubstr("office_not_asked"));
 }
 
+TEST_F(StateInquiryTest, ANumberOfUnstatedKindMayBeACardsOrAVisas) {
+  const auto outcome = [&] { return Ask({{"VNM", "X1", "", "", /*may_be_other_kind=*/true}})[0].outcome; };
+  Publish("X1", "V<VNM1", Status::kRevoked, "VNM-XNC", "visa");
+  Publish("X1", "V<VNM2", Status::kValid, "VNM-XNC", "visa");
+  EXPECT_EQ(outcome(), Outcome::kRevoked);
+  EXPECT_EQ(Says("X1", ""), "not_registered: not_registered");
+  Publish("X1", "P<VNM1", Status::kValid, "VNM-XNC", "passport");
+  EXPECT_EQ(outcome(), Outcome::kNumberOnly);
+  Publish("X1", "IDVNM1", Status::kSuspended, "VNM-XNC", "card");
+  EXPECT_EQ(outcome(), Outcome::kSuspended);
+}
+
 TEST_F(StateInquiryTest, AVisaIsNotTakenForThePassportWithItsNumber) {
   Publish("X1", "P<VNM1", Status::kRevoked);
   EXPECT_EQ(Says("X1", "V<VNM1"), "not_registered: not_registered");

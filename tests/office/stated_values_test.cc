@@ -67,10 +67,10 @@ TEST_F(StatedValues, ATravelDocumentWithoutAnEndGetsADateThatEveryReleaseReads) 
   EXPECT_THAT(Values("expiry_date"), ElementsAre("2099-12-31", "2099-12-31", "1999-12-31"));
   EXPECT_THAT(Refusals(),
               ElementsAre("5 Expiry date mrz_contradicts_row", "6 Expiry date mrz_contradicts_row"));
-  Read(Documents({{{"P<THA", "K3", "981231"}, "981231"}}),
+  Read(Documents({{{"P<THA", "K3", "981231"}, "981231"}, {{"IDTHA", "K4", "471231"}, "471231"}}),
        absl::StrReplaceAll(
            mapping_, {{R"("Expiry date", format = "YYYY-MM-DD")", R"("Expiry date", format = "MRZ")"}}));
-  EXPECT_THAT(Values("expiry_date"), ElementsAre("1998-12-31"));
+  EXPECT_THAT(Values("expiry_date"), ElementsAre("1998-12-31", "2047-12-31"));
 }
 
 TEST_F(StatedValues, EachZoneGivesItsOwnCodeAndNationality) {

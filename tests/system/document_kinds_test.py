@@ -58,6 +58,10 @@ class DocumentKinds(unittest.TestCase):
         crew = self.write('crew.csv', 'Name,Passport number,Issuing state\n' + ''.join(f'Doe,K{i},THA\n' for i in (1, 2, 3, 4)))
         answers = symbolon('travellers', crew, '--yes', *self.verifier).json['answers']
         self.assertEqual((answers['not_valid'], answers['not_found']), (1, 3))
+        crew.write_text(crew.read_text().replace('Passport number', 'Document number'))
+        people = symbolon('travellers', crew, '--yes', *self.verifier).json['people']
+        self.assertEqual([(one['answer'], one['documents'][0]['doubt']) for one in people],
+                         [('not_valid', ''), ('not_valid', 'card'), ('not_valid', 'visa'), ('number_matches', 'visa')])
         doctor = symbolon('doctor', '--profile', self.net.profile('THA-DOPA', 'registrar'))
         self.assertNotIn('cards_answer_as_passports', doctor.out)
 
@@ -66,6 +70,12 @@ class DocumentKinds(unittest.TestCase):
         expired = [document('P', 'L4', '1999-12-31'), document('I', 'L5', '1999-12-31')]
         self.publish(*lifelong, *expired)
         self.assertEqual(self.scan(*lifelong, *expired), ['valid'] * 2 + ['expired'] * 2)
+
+    def test_a_verdict_says_that_a_zone_does_not_show_the_end_of_its_card(self):
+        zone, _ = document('I', 'L6', '')
+        self.publish((zone, '2070-02-14'))
+        verdict = symbolon('verify', self.write('zone.txt', zone.replace(' ', '\n')), *self.verifier)
+        self.assertEqual((verdict.code, verdict.json['validity']), (0, 'expiry_not_disclosed'))
 
     def test_the_certificate_of_a_visa_says_that_it_is_one(self):
         self.publish(document('V', 'M1'))

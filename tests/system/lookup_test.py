@@ -254,6 +254,9 @@ class Lookup(unittest.TestCase):
                     'transliterated': [{'line': 2, 'asked_as': 'SALM, NWR'}], 'sibling_may_match': True}
         self.assertEqual({key: done.json.get(key) for key in expected}, expected, done.out)
         self.assertEqual([r['asked'] for r in self.journal('THA-DOPA').json['rows'] if r['purpose'] == 'school'], [73])
+        single = symbolon('lookup', 'family_name=Boll', 'given_name=Irene', f'birth_date={born}', 'sex=F', '--issuer=THA-DOPA',
+                          '--type=birth', '--by=no_place', '--purpose=school', '--profile', self.net.profile('BGD-ORG', 'verifier'))
+        self.assertIn('Other spellings were not tried', single.json['warnings'][0])
 
     def test_old_and_new_certificates_are_found_by_the_same_words(self):
         rahman = ('family_name=Rahman', 'birth_date=2023-08-05', 'sex=F')

@@ -41,7 +41,9 @@ absl::StatusOr<std::map<office::OfficeId, office::Workload>> TotalsOfOffices(
   std::vector<office::OfficeId> ids;
   std::map<office::OfficeId, office::OfficeId> parents;
   for (const office::OfficeEntry& one : offices) parents[ids.emplace_back(one.id)] = one.parent;
-  ASSIGN_OR_RETURN(const auto own, office::CountWorkloads(vault, ids, first_day, kOverviewDays));
+  ASSIGN_OR_RETURN(const auto own, office::CountWorkloads(vault, ids, first_day, kOverviewDays,
+                                                          adds_up ? office::TaskCounting::kOnce
+                                                                  : office::TaskCounting::kAsListed));
   std::map<office::OfficeId, office::Workload> totals = own;
   for (const auto& [id, workload] : own) {
     for (office::OfficeId above = id; above != ids[0];) {
@@ -52,6 +54,10 @@ absl::StatusOr<std::map<office::OfficeId, office::Workload>> TotalsOfOffices(
         totals[above].requests += workload.requests;  // The offices above may approve them, too.
       }
     }
+    if (adds_up || id == office::kWholeAgency || !HasWholeVault(vault.log().actor())) continue;
+    for (const auto count :
+         {&office::Workload::to_print, &office::Workload::unsent, &office::Workload::undecided})
+      totals[office::kWholeAgency].*count += workload.*count;
   }
   return totals;
 }

@@ -99,8 +99,8 @@ void SayOfSpellings(const Console& console, const app::LookUpTable::Reply& s) {
   if (!s.respelled.empty())
     console.Line(fmt::format("  lines found in another spelling or order: {}", fmt::join(s.respelled, ", ")));
   if (!s.spellings_left_out.empty())
-    console.Line(
-        fmt::format("  misses whose further spellings were left out: {}", s.spellings_left_out.size()));
+    console.Doubtful(fmt::format("Rows that were not found in their spelling: {}. {}",
+                                 s.spellings_left_out.size(), kSpellingsNotTried));
   if (s.sibling_may_match) console.Doubtful(kSiblingMayMatch);
   for (const auto& [line, latin] : s.transliterated)
     console.Line(fmt::format("  line {}: {}", line, AskedAsWords(latin)));

@@ -77,7 +77,8 @@ void PrintListReport(const Console& console, const office::TravellerList& list,
     for (const office::CheckedDocument& document : one.documents) {
       const office::ListedDocument& listed = document.document;
       const bool is_plain = document.answer == office::ListAnswer::kNumberMatches && !one.has_problem() &&
-                            !listed.state_assumed && !document.finding.is_kind_unknown();
+                            !listed.state_assumed && document.doubt.empty() &&
+                            !document.finding.is_kind_unknown();
       const std::string line =
           fmt::format("{:<14}  {:<3} {:<10}  {}{} ({}){}", name_of(document.answer),
                       listed.state.empty() ? listed.written_state : listed.state, listed.written_number,

@@ -50,14 +50,26 @@ bool IsRevoked(const PresentationResult& record) {
   return record.facts && record.facts->status == ledger::Status::kRevoked;
 }
 
-// Without a document code, a number means the passport if there is one, and otherwise the card.
 void KeepMeantKind(const identity::Record& said, std::vector<PresentationResult>& matches) {
-  std::string_view kind = identity::TravelKindOf(said);
-  const auto is_no_card = [](const PresentationResult& one) {
-    return one.facts && one.facts->trait != identity::kCardKind && one.reason != ledger::Verdict::kReplaced;
+  const std::string_view kind = identity::TravelKindOf(said);
+  KeepMatchesOfKind(kind.empty() ? LikeliestKind(matches) : kind, matches);
+}
+
+// One agency's valid visa must not vouch for the stolen passport that another agency has under this number.
+void DropVisasBesideOtherKinds(std::vector<LookupFinding>& findings) {
+  const auto has_only_visas = [](const LookupFinding& one) {
+    return LikeliestKind(one.records) == identity::kVisaKind;
   };
-  if (kind.empty() && std::ranges::any_of(matches, is_no_card)) kind = identity::kPassportKind;
-  if (!kind.empty()) KeepMatchesOfKind(kind, matches);
+  const auto has_other = [&](const LookupFinding& one) {
+    return !one.records.empty() && !has_only_visas(one);
+  };
+  if (std::ranges::none_of(findings, has_other)) return;
+  for (LookupFinding& one : findings) {
+    if (!has_only_visas(one)) continue;
+    one.records.clear();
+    one.kind = LookupFinding::Kind::kNone;
+    one.by = one.validity = "";
+  }
 }
 
 // Gives the verdict that `verify` gives on a paper. Only a zone that matches confirms an expiry date, but any that is over counts.
@@ -220,14 +232,16 @@ class OneIssuer {
     left_today_ = std::min(left_today_.value_or(UINT32_MAX), answer.left_today);
     left_by_profile_[key.profile] = answer.left_today;
     incomplete_ = incomplete_ || answer.incomplete;
-    ASSIGN_OR_RETURN(TagFinder::Found matches,
-                     finder_.Find({issuer_.id, wish_.type->type, wish_.linearizable}, answer, trust_));
+    const bool has_kinds =
+        wish_.type->name == "travel_document" && identity::FindLookupProfile(key.profile)->name == "document";
+    const TagSearch search{issuer_.id, wish_.type->type, wish_.linearizable};
+    ASSIGN_OR_RETURN(TagFinder::Found matches, has_kinds ? finder_.FindWithVisas(search, answer, trust_)
+                                                         : finder_.Find(search, answer, trust_));
     stall_.Update(matches.stall);
     auto& found = matches.records;
     for (size_t i = 0; i < found.size(); ++i) {
       RETURN_IF_ERROR(DropHidden(found[i]));
-      if (identity::FindLookupProfile(key.profile)->name == "document")
-        KeepMeantKind(wish_.people[people[i]], found[i]);
+      if (has_kinds) KeepMeantKind(wish_.people[people[i]], found[i]);
       for (PresentationResult& record : found[i]) Add(std::move(record), people_[people[i]].records);
     }
     return absl::OkStatus();
@@ -262,6 +276,8 @@ class OneIssuer {
     for (Person& person : people_) {
       using Kind = LookupFinding::Kind;
       LookupFinding& finding = findings.emplace_back(LookupFinding{issuer_.id});
+      // While the issuer replaces its key, each key may have found another kind.
+      if (person.by == "document") KeepMeantKind(wish_.people[findings.size() - 1], person.records);
       const auto standing = std::ranges::count_if(person.records, std::not_fn(IsRevoked));
       if (person.asked) person.why.Update(stall_);
       if (!person.records.empty()) {
@@ -360,6 +376,7 @@ absl::StatusOr<std::vector<std::vector<LookupFinding>>> LookUp(const ClientProfi
   for (std::vector<LookupFinding>& findings : by_issuer) {
     for (size_t i = 0; i < findings.size(); ++i) by_person[i].push_back(std::move(findings[i]));
   }
+  std::ranges::for_each(by_person, DropVisasBesideOtherKinds);
   return by_person;
 }
 

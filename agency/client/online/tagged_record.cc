@@ -130,6 +130,32 @@ absl::StatusOr<TagFinder::Found> TagFinder::Find(const TagSearch& search, const 
   return found;
 }
 
+absl::StatusOr<TagFinder::Found> TagFinder::FindWithVisas(const TagSearch& search, const LookupTags& asked,
+                                                          ledger::Trust trust) const {
+  ASSIGN_OR_RETURN(Found found, Find(search, asked, trust));
+  LookupTags of_visas = asked;
+  for (size_t i = 0; i < asked.tags.size(); ++i)
+    of_visas.tags[i].tag = lookup::TraitTag(asked.trait_keys.at(i), identity::kVisaKind);
+  ASSIGN_OR_RETURN(const Found visas, Find(search, of_visas, std::move(trust)));
+  for (size_t i = 0; i < asked.tags.size(); ++i)
+    std::ranges::copy(visas.records[i], std::back_inserter(found.records[i]));
+  found.stall.Update(visas.stall);
+  return found;
+}
+
+std::string_view LikeliestKind(const std::vector<PresentationResult>& matches) {
+  const auto of_kind = [&](std::string_view kind) {
+    std::vector<PresentationResult> kept = matches;
+    KeepMatchesOfKind(kind, kept);
+    return kept;
+  };
+  const std::vector<PresentationResult> passports = of_kind(identity::kPassportKind);
+  const bool are_replaced =
+      std::ranges::count(passports, Verdict::kReplaced, &PresentationResult::reason) == std::ssize(passports);
+  if (are_replaced && !of_kind(identity::kCardKind).empty()) return identity::kCardKind;
+  return passports.empty() && !matches.empty() ? identity::kVisaKind : identity::kPassportKind;
+}
+
 void KeepMatchesOfKind(std::string_view kind, std::vector<PresentationResult>& matches) {
   std::vector<PresentationFacts> stated;
   for (const PresentationResult& one : matches) {

@@ -40,6 +40,9 @@ struct TagFinder {
   };
   // Takes at most api::kMaxLookups tags.
   absl::StatusOr<Found> Find(const TagSearch& search, const LookupTags& asked, ledger::Trust trust) const;
+  // Works like Find for the numbers of travel documents, and also finds visas. That costs no further query.
+  absl::StatusOr<Found> FindWithVisas(const TagSearch& search, const LookupTags& asked,
+                                      ledger::Trust trust) const;
 
   api::Client& client;
   std::string name;  // of that node
@@ -49,6 +52,10 @@ struct TagFinder {
 // Removes the matches of a number that are known to be of another kind of document. Releases before 0.5.0 did not
 // state the kind, so most of their records stay.
 void KeepMatchesOfKind(std::string_view kind, std::vector<identity::PresentationResult>& matches);
+
+// Returns the kind that a bare number stands for: a passport if one may be among its matches, otherwise a card, and
+// otherwise a visa.
+std::string_view LikeliestKind(const std::vector<identity::PresentationResult>& matches);
 
 // Says whether all matches are revoked, and the newest names a successor. That one may lack its tags.
 bool EndsInReplacement(const std::vector<identity::PresentationResult>& matches);

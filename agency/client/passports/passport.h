@@ -26,6 +26,9 @@ struct Passport {
   std::string expiry_date = {};  // such as "2031-12-31", or empty if unknown
   // The zone's lines, joined by LF. If this is empty, only the number is looked up, and the outcome is never kValid.
   std::string mrz = {};
+  // Without a zone, this says that the number may also be that of a card or a visa. The trait of Finding::record then
+  // tells which kind has answered.
+  bool may_be_other_kind = false;
 };
 Passport PassportOf(const Zone& zone);
 

@@ -61,7 +61,7 @@ Finding WithoutOffice(const ledger::Registry& registry, const std::string& state
 SortedPassports SortByState(const std::vector<Passport>& passports, const std::string& asker,
                             const std::string& purpose, const ledger::Registry& registry) {
   SortedPassports sorted;
-  std::map<std::tuple<std::string, std::string, std::string>, size_t> seen;
+  std::map<std::tuple<std::string, std::string, std::string, bool>, size_t> seen;
   for (size_t i = 0; i < passports.size(); ++i) {
     const std::string state = StateCode(passports[i].issuing_state);
     const identity::Canonical<Bytes> number = identity::CanonicalNumber(passports[i].number);
@@ -80,9 +80,11 @@ SortedPassports SortByState(const std::vector<Passport>& passports, const std::s
     StateList& list =
         sorted.by_state.try_emplace(state, StateList{{asker, purpose, std::move(offices), {}}, {}})
             .first->second;
-    const auto [known, is_new] = seen.try_emplace({state, *number, passports[i].mrz}, list.places.size());
+    const auto [known, is_new] = seen.try_emplace(
+        {state, *number, passports[i].mrz, passports[i].may_be_other_kind}, list.places.size());
     if (is_new) {
-      list.inquiry.passports.push_back({state, *number, "", passports[i].mrz});
+      list.inquiry.passports.push_back(
+          {state, *number, "", passports[i].mrz, passports[i].may_be_other_kind});
       list.places.emplace_back();
     }
     list.places[known->second].push_back(i);
@@ -227,13 +229,16 @@ absl::StatusOr<std::vector<Finding>> PassportChecker::Check(const std::vector<Pa
   }
   HeadWatch& watch = finder->freshness.watch();
   const auto ask_state = [&](const StateList& list) {
+    const auto find = std::ranges::any_of(list.inquiry.passports, &Passport::may_be_other_kind)
+                          ? &TagFinder::FindWithVisas
+                          : &TagFinder::Find;
     const auto ask = [&](const ledger::Agency& office, const ledger::LookupKey& key,
                          const std::vector<Bytes>& inputs) -> absl::StatusOr<OfficeReply> {
       RETURN_IF_ERROR(watch.CheckInReach(office));
       ASSIGN_OR_RETURN(const LookupTags tags, lines_.at(office.id)->Ask(key, options.purpose, inputs));
       const TagSearch search{office.id, key.record_type, options.linearizable, options.limits};
-      return OfficeReply{std::async(std::launch::async, &TagFinder::Find, finder, search, tags, trust),
-                         tags.left_today, tags.incomplete};
+      return OfficeReply{std::async(std::launch::async, find, finder, search, tags, trust), tags.left_today,
+                         tags.incomplete};
     };
     list.inquiry.Run(ask, [&](size_t which, Finding finding) {
       finding.is_offline = watch.Look().is_cut_off;

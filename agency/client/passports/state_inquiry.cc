@@ -105,6 +105,8 @@ struct Open {
   const Passport* passport;
   Matches zone = {}, number = {};
   absl::Status stall = {};  // as in TagFinder::Found
+  std::vector<PresentationResult> of_any_kind =
+      {};  // the number's matches, if the passport may be of another kind
 };
 
 // A visa is found only by its zone, because its number may be that of its holder's passport.
@@ -227,6 +229,30 @@ Finding Conclude(const Open& open) {
   return finding;
 }
 
+// A revoked card is reported even beside a valid passport, because the traveller may hold either. A visa counts only
+// if nothing else has the number, which is often that of a foreign passport.
+Finding ConcludeForAnyKind(const Open& open) {
+  const auto is_red = [](const Finding& one) {
+    return one.outcome == Outcome::kRevoked || one.outcome == Outcome::kSuspended;
+  };
+  Finding as_passport = Conclude(open);
+  if (open.of_any_kind.empty() || is_red(as_passport)) return as_passport;
+  Open other = open;
+  other.number.records = open.of_any_kind;
+  const bool is_visa = LikeliestKind(open.of_any_kind) == identity::kVisaKind;
+  KeepMatchesOfKind(is_visa ? identity::kVisaKind : identity::kCardKind, other.number.records);
+  const auto has_ended = [](const PresentationResult& one) {
+    return one.reason == ledger::Verdict::kRevoked || one.reason == ledger::Verdict::kSuspended;
+  };
+  // Several visas may have one number, so a valid one does not vouch for the others.
+  if (is_visa && std::ranges::any_of(other.number.records, has_ended))
+    std::erase_if(other.number.records, std::not_fn(has_ended));
+  Finding as_other = Conclude(other);
+  const bool counts =
+      as_passport.outcome == Outcome::kNotRegistered || (is_red(as_other) && !as_other.is_kind_unknown());
+  return counts ? as_other : as_passport;
+}
+
 Bytes InputOf(const Way& way, const Passport& passport) {
   if (way.by->name == kByZone) return identity::LookupInput(*way.by, {passport.mrz});
   return identity::LookupInput(*way.by, {passport.issuing_state, passport.number});
@@ -246,6 +272,8 @@ void TakeReply(OfficeReply& reply, std::span<Open* const> passports, Way& way) {
       continue;
     }
     matches.records.insert(matches.records.end(), found->records[i].begin(), found->records[i].end());
+    if (passports[i]->passport->may_be_other_kind)
+      std::ranges::copy(found->records[i], std::back_inserter(passports[i]->of_any_kind));
     const std::string& zone = passports[i]->passport->mrz;
     if (way.by->name == kByNumber)
       KeepMatchesOfKind(zone.empty() ? identity::kPassportKind : identity::TravelKindOf(zone),
@@ -366,7 +394,7 @@ void StateInquiry::Run(const AskOffice& ask,
       some.push_back({&passports[i]});
     for (Way& way : ways) AskInOneWay(ask, some, way);
     for (size_t i = 0; i < some.size(); ++i) {
-      Finding finding = Conclude(some[i]);
+      Finding finding = ConcludeForAnyKind(some[i]);
       if (finding.why == Why::kNotSearchable && !some[i].stall.ok())
         finding.detail += fmt::format(" ({})", std::string(some[i].stall.message()));
       if (finding.office.empty()) finding.office = offices.front()->id;

@@ -48,6 +48,11 @@ Found SumUp(const std::vector<LookupFinding>& findings) {
   return all_answered ? Found::kNobody : Found::kNotAnswered;
 }
 
+bool LeftOutSpellings(const std::vector<LookupFinding>& findings) {
+  return SumUp(findings) == Found::kNobody &&
+         std::ranges::any_of(findings, &LookupFinding::spellings_left_out);
+}
+
 std::string_view ValidityOf(const std::vector<LookupFinding>& findings) {
   const auto first = std::ranges::find_if(findings, [](const auto& one) { return !one.validity.empty(); });
   return first == findings.end() ? "" : first->validity;
@@ -56,6 +61,7 @@ std::string_view ValidityOf(const std::vector<LookupFinding>& findings) {
 Json ToJson(const std::vector<LookupFinding>& findings) {
   const Found found = SumUp(findings);
   Json json = {{"ok", found == Found::kOne}, {"found", FoundName(found)}, {"issuers", Json::array()}};
+  if (LeftOutSpellings(findings)) json["warnings"] = {kSpellingsNotTried};
   if (found == Found::kInDoubt) json["in_doubt"] = true;
   if (!ValidityOf(findings).empty()) json["validity"] = ValidityOf(findings);
   for (const LookupFinding& finding : findings) {

@@ -29,6 +29,12 @@ enum class Found : uint8_t {
 std::string_view FoundName(Found found);  // "nobody", "one", ...
 Found SumUp(const std::vector<LookupFinding>& findings);
 
+// Tells whether nobody was found, and not all spellings were asked. The answer must then say so.
+bool LeftOutSpellings(const std::vector<LookupFinding>& findings);
+inline constexpr char kSpellingsNotTried[] =
+    "Other spellings were not tried, to save today's quota. The person may be registered with other accents "
+    "or hyphens: type those, or ask again tomorrow.";
+
 // Returns the first non-empty `validity` of the findings, such as "expired" or "expiry_not_disclosed"
 // (client/validity.h).
 std::string_view ValidityOf(const std::vector<LookupFinding>& findings);

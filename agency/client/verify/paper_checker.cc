@@ -320,7 +320,10 @@ absl::StatusOr<CheckedPaper> PaperChecker::Check(std::string_view text, const Ch
 void PaperChecker::AddValidity(const CheckOptions& options, CheckedPaper& paper, bool is_zone) const {
   paper.is_training = is_training_;
   if (paper.passport && paper.passport->expired) paper.validity = kHasExpired;
-  if (!is_zone && paper.result.facts) paper.validity = ValidityOf(*paper.result.facts, NowMs());
+  const bool zone_lacks_its_end =
+      paper.passport && paper.passport->zone_matches && paper.passport->expiry_date.empty();
+  if ((!is_zone || zone_lacks_its_end) && paper.result.facts)
+    paper.validity = ValidityOf(*paper.result.facts, NowMs());
   if (paper.validity == kHasExpired && paper.result.reason == ledger::Verdict::kAccepted &&
       !options.accepts_expired)
     paper.result.reason = ledger::Verdict::kRecordExpired;

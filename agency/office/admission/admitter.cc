@@ -1,5 +1,7 @@
 #include "office/admission/admitter.h"
 
+#include <absl/strings/match.h>
+
 #include <utility>
 
 #include "base/status_macros.h"
@@ -77,6 +79,12 @@ absl::StatusOr<RecordFacts> Admitter::Gather(const identity::Record& record, Byt
   if (found.known == Known::kNew && !found.is_stranger) {
     ASSIGN_OR_RETURN(facts.has_other_visa, HasOtherValidVisa(vault_, record, number));
     ASSIGN_OR_RETURN(facts.has_number_of_passport, IsCardWithNumberOfPassport(vault_, record, number));
+  }
+  if (found.before && found.newest && CompletesDate(found.before->record, record)) {
+    ASSIGN_OR_RETURN(const LoggedActs::Lines overridden, overrides_.About(*found.newest));
+    facts.year_was_accepted = std::ranges::any_of(overridden, [](const auto& line) {
+      return absl::StrContains(line.second, kUnforeseen) || absl::StrContains(line.second, kNewReading);
+    });
   }
   ASSIGN_OR_RETURN(facts.revoked, RevocationByOtherSource(found));
   facts.may_be_erased = found.known == Known::kNew && MayBeErasedUnseen(vault_, record, number);

@@ -43,6 +43,7 @@ class Admitter {
   const Size size_;
   PeopleCheck people_;
   LoggedActs revocations_{vault_, Act::kRevoke};
+  LoggedActs overrides_{vault_, Act::kOverride, &LogLine::detail};
   // Identifies the register numbers whose restriction was lost by restoring a backup. Loaded on first use.
   std::optional<std::set<std::string>> lost_restrictions_;
   // The sorted hashes of the register numbers of rows that wait for a clerk's decision. Loaded only for kTable.

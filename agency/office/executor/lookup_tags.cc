@@ -56,8 +56,9 @@ struct TagInputs {
 
 void AddTagWithTrait(const LookupProfile& profile, const identity::Record& record, const Digest& tag,
                      const Digest& trait_key, std::vector<LookupTag>& list) {
-  list.push_back({profile.id, tag});
   const std::string_view trait = identity::TraitOf(profile, record);
+  // Released verifiers would mistake a visa for the passport with its number, so only its trait's tag finds it.
+  if (trait != identity::kVisaKind) list.push_back({profile.id, tag});
   if (!trait.empty()) list.push_back({profile.id, lookup::TraitTag(trait_key, trait)});
 }
 

@@ -18,8 +18,10 @@ using ApprovalRules = std::map<Act, uint64_t>;
 inline constexpr std::string_view kValuesLine = "values: ";
 // The prefix of a line in Intent::shown that names an objection which the requesting clerk overrides.
 inline constexpr std::string_view kOverrideLine = "overrides: ";
+// The prefix of a line in Intent::shown that gives the retention period of new records.
+inline constexpr std::string_view kKeepYearsLine = "keep_years=";
 
-// Describes what somebody is about to do. An approval is valid only for the identical intent, clerk and reason.
+// Describes what somebody is about to do. An approval is valid only for the same Binding(), clerk and reason.
 struct Intent {
   Act act = Act::kPublish;
   std::map<Act, uint64_t> counts{};  // the number of records that count towards each act's rule
@@ -33,6 +35,10 @@ struct Intent {
   // Returns the intent to apply `act` to these record versions.
   static Intent Of(Act act, std::vector<RecordId> ids);
   std::string CountsText() const;  // An example is "revoke 2, erase 3".
+  bool HasLine(std::string_view prefix) const;
+  // Returns what an approval binds: the intent without the lines that merely describe records, and without those that
+  // begin with one of `ignored`. Waiting requests contain the other lines, so their wording must never change.
+  Intent Binding(const std::vector<std::string_view>& ignored = {}) const;
 };
 
 // The time window of an approval rule. The rule counts the records that all clerks and system users of one office have

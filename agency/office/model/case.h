@@ -20,12 +20,14 @@ namespace symbolon::office {
 // - revived: The record seems to repeat a revoked, suspended, erased or corrected record.
 // - duplicate: Two records seem to be about the same person.
 // - duplicate_ended: The record was kept in place of a duplicate, which a table now lists as suspended or revoked.
+// - visa_may_have_ended: A revoked or suspended row may be about this visa, or about another with its number.
 // The case of a held row instead uses the reason of the first admission rule that objected (office/rules/admit.h).
 inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[] = "birth_was_fraud",
                       kCaseEndedElsewhere[] = "ended_in_other_register",
                       kCaseSealedButFound[] = "sealed_but_found", kCaseUnsealed[] = "unsealed",
                       kCaseHolderDied[] = "holder_died", kCaseRevived[] = "revived",
-                      kCaseDuplicate[] = "duplicate", kCaseDuplicateEnded[] = "duplicate_ended";
+                      kCaseDuplicate[] = "duplicate", kCaseDuplicateEnded[] = "duplicate_ended",
+                      kCaseVisaMayHaveEnded[] = "visa_may_have_ended";
 
 // A held row is destroyed after this time. Importing the row again reopens its case.
 inline constexpr uint64_t kHeldRowLastsMs = uint64_t{30} * 86'400'000;

@@ -57,6 +57,15 @@ absl::StatusOr<AttestationNumber> PublishCase(Registrar& registrar, Vault& vault
     ASSIGN_OR_RETURN(HeldRecord held, vault.records().Record(one.record));
     MergeWithRecord(std::move(held), one.source, next.record, found);
   }
+  if (found.known == Known::kNew && one.record != kNoRecord) {
+    ASSIGN_OR_RETURN(StoredVersion stored, ReadStored(vault, one.record));
+    // The row corrects the optional data of a visa.
+    if (stored.held && stored.version.standing == Standing::kValid &&
+        IsOfOtherSeries(*stored.held, next.record)) {
+      found.newest = one.record;
+      MergeWithRecord(*std::move(stored.held), one.source, next.record, found);
+    }
+  }
   if (found.is_erased && found.may_be_another && !one.may_return) found = DoubtOfErased();
   ASSIGN_OR_RETURN(const Admission admission, Admitter(vault).Judge(next.record, next.number, found, policy));
   ASSIGN_OR_RETURN(const bool supersedes, MatchesExpired(vault, found));

@@ -43,6 +43,18 @@ absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, 
   return absl::OkStatus();
 }
 
+absl::Status WarnOfDoubtfulVisas(Vault& vault, const Comparison& found, SurveyedRow& row) {
+  for (const RecordId visa : found.doubtful_visas) {
+    ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(visa));
+    if (access == Access::kHidden) continue;
+    row.doubts.push_back({"", kCaseVisaMayHaveEnded,
+                          "This row may be about a visa whose zone has other optional data. That visa stays "
+                          "valid until a clerk ends it: see `symbolon records cases`."});
+    break;
+  }
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 RowPolicy PolicyOf(const PublishOptions& options, const ImportedRow& row) {
@@ -67,6 +79,7 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
   row.doubts = decision.warnings;
   row.objections = decision.objections.empty() ? "" : decision.Explanation();
   if (vault == nullptr) return decision;
+  RETURN_IF_ERROR(WarnOfDoubtfulVisas(*vault, found, row));
   ASSIGN_OR_RETURN(const bool waits, statuses->WarnOfExpired(row, found, summary));
   const bool is_decided = row.status == RowStatus::kValid ? options.decision == ledger::Status::kValid
                                                           : options.decision.has_value();

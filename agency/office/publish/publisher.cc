@@ -39,6 +39,7 @@
 #include "office/publish/table_run.h"
 #include "office/publish/tag_published.h"
 #include "office/publish/unsearchable.h"
+#include "office/publish/visa_rows.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/outbox/tag_notes.h"
@@ -78,6 +79,7 @@ class Publisher {
         vault_(vault),
         options_(options),
         comparer_(vault),
+        visas_(vault, options, mapping),
         statuses_(vault),
         revoked_rows_(&vault, options),
         run_(vault, options),
@@ -125,6 +127,7 @@ class Publisher {
     const auto check = [&](SurveyedRow& row) -> absl::StatusOr<std::string> {
       ASSIGN_OR_RETURN(Comparison found,
                        comparer_.Compare(*row.record, row.key, row.keys, row.stored, row.status));
+      RETURN_IF_ERROR(visas_.Review(*row.record, row.key, row.status, found));
       RETURN_IF_ERROR(numbering.Review(row, found));
       ASSIGN_OR_RETURN(std::string reason, Check(row, found));
       row.is_new = found.known == Known::kNew;
@@ -366,6 +369,7 @@ class Publisher {
     const std::optional<RowStatus> status = policy.status;
     ASSIGN_OR_RETURN(Comparison found,
                      comparer_.Compare(ready.held->record, ready.held->number, ready.keys, {}, status));
+    RETURN_IF_ERROR(visas_.Review(ready.held->record, ready.held->number, status, found));
     if (found.is_erased && found.may_be_another && policy.decision && !concurrent_.HasChanged(*found.newest))
       found = DoubtOfErased();
     Admission decision = Admit(ready.held->record, warnings, found,
@@ -452,6 +456,7 @@ class Publisher {
   Admitter admitter_{vault_, Admitter::kTable};
   EndedRows ended_rows_;
   RowComparer comparer_;
+  VisaRows visas_;
   RowStatuses statuses_;
   RevokedRows revoked_rows_;
   TableRun run_;
@@ -507,6 +512,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   std::optional<OfficeLog::As> from_source;
   std::optional<Admitter> admitter;
   std::optional<RowComparer> comparer;
+  std::optional<VisaRows> visas;
   std::optional<RowStatuses> statuses;
   RevokedRows revoked_rows(vault, options);
   RETURN_IF_ERROR(revoked_rows.Begin(mapping));
@@ -517,6 +523,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     from_source.emplace(vault->log(), AuthorFrom(*vault, SourceOf(mapping)));
     admitter.emplace(*vault, Admitter::kTable);
     comparer.emplace(*vault);
+    visas.emplace(*vault, options, mapping);
     statuses.emplace(*vault);
     numbering.emplace(*vault, options, mapping);
     run.emplace(*vault, options);
@@ -532,6 +539,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     ASSIGN_OR_RETURN(
         Comparison found,
         comparer ? comparer->Compare(*row.record, row.key, row.keys, row.stored, row.status) : Comparison());
+    if (visas) RETURN_IF_ERROR(visas->Review(*row.record, row.key, row.status, found));
     if (numbering) RETURN_IF_ERROR(numbering->Review(row, found));
     ASSIGN_OR_RETURN(const Admission decision,
                      JudgeRow(vault, statuses ? &*statuses : nullptr, admitter ? &*admitter : nullptr, ended,
@@ -541,7 +549,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     if (decision.action != RowDecision::kRefuse) RETURN_IF_ERROR(revoked_rows.Note(row, found));
     if (row.IsLeftOut() || decision.action == RowDecision::kRefuse) return std::string(decision.reason);
     summary.to_attest += decision.attests() ? 1 : 0;
-    summary.unchanged += found.known == Known::kUnchanged ? 1 : 0;
+    summary.unchanged += decision.action == RowDecision::kKeep && !decision.needs_case() ? 1 : 0;
     summary.ended += found.known == Known::kEnded || found.known == Known::kRevokedInRegister ? 1 : 0;
     return "";
   };
@@ -574,7 +582,7 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
       Report(&vault, survey, mapping, LookupRulesOf(registrar.trust(), registrar.profile().agency), summary));
   if (survey.bad > (options.skip_bad || survey.unreadable ? 0 : survey.held + survey.unanswered.size())) {
     if (!options.skip_bad || survey.unreadable) {
-      summary.status_counts.clear();
+      ReportStatusesNotApplied(summary);
       return std::move(summary);
     }
     summary.refused_file = BadRowsFile(options);

@@ -100,6 +100,7 @@ std::string NameOfAnsweredMapping(const std::vector<std::string>& columns) {
 void AddWhatWasSaid(const StoredMappings& stored, const Proposal& guess, ProposalOptions& options) {
   for (const auto& [mapping, is_answered] : AllRemembered(stored)) {
     if (mapping.type != guess.type) continue;
+    options.version = std::min(options.version, mapping.version);
     for (const FieldMapping& said : mapping.fields) {
       const ProposedField* now = guess.FieldFor(*said.slot);
       if (now != nullptr && now->columns == said.columns) {

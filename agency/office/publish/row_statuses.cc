@@ -33,6 +33,19 @@ std::string LinesText(std::span<const uint64_t> lines) {
   return fmt::format("lines {}{}", fmt::join(lines.first(shown), ", "), shown < lines.size() ? ", ..." : "");
 }
 
+void ReportStatusesNotApplied(PublishSummary& summary) {
+  summary.not_revoked = summary.status_counts[Act::kRevoke];
+  summary.not_suspended = summary.status_counts[Act::kSuspend];
+  summary.status_counts.clear();
+  if (summary.not_revoked + summary.not_suspended == 0) return;
+  summary.sums.push_back(
+      {"", "statuses_not_applied",
+       fmt::format(
+           "The table was refused, so {} of its revocations and {} of its suspensions were not applied. "
+           "Those papers stay valid until you mend the table, or publish it with --skip-bad.",
+           summary.not_revoked, summary.not_suspended)});
+}
+
 absl::StatusOr<Causes> RowStatuses::OwnCauses(const ImportedRow& row, RecordId id) {
   if (!by_table_) {
     ASSIGN_OR_RETURN(const std::vector<RecordId> ids, SuspendedBy(vault_, {Cause::kTable}));

@@ -81,4 +81,7 @@ class RowStatuses {
 // Returns a text such as "lines 2, 5, ...", with at most 20 numbers.
 std::string LinesText(std::span<const uint64_t> lines);
 
+// Makes the summary of a table that is refused as a whole say which of its status changes have not taken effect.
+void ReportStatusesNotApplied(PublishSummary& summary);
+
 }  // namespace symbolon::office

@@ -46,7 +46,7 @@ void TableIntent::AddCorrection(RecordId id, const HeldRecord& before, const ide
 
 Intent TableIntent::Finish(const Digest& file, uint64_t exported, uint64_t keep_years) const {
   std::vector<std::string> shown = shown_;
-  if (keep_years > 0 && !shown.empty()) shown.push_back(fmt::format("keep_years={}", keep_years));
+  if (keep_years > 0 && !shown.empty()) shown.push_back(fmt::format("{}{}", kKeepYearsLine, keep_years));
   return {Act::kPublish,
           {{Act::kPublish, fresh_}, {Act::kCorrect, corrected_.size()}, {Act::kExport, exported}},
           IdRanges::Of(corrected_),

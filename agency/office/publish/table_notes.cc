@@ -43,6 +43,12 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
     if (known) withdrawn_.push_back(std::move(over));
   }
   RETURN_IF_ERROR(AddForSurvivor(row, found));
+  for (const RecordId visa : found.doubtful_visas) {
+    for_others_.push_back({.reason = kCaseVisaMayHaveEnded,
+                           .record = visa,
+                           .evidence = std::string(kRowStatusNames[static_cast<size_t>(*row.status)]),
+                           .source = vault_.log().author().source});
+  }
   const bool is_held = admission.needs_case();
   if (!is_held && found.before && (found.before->by_hand || !found.before->behind.empty())) {
     // The source no longer gives the row that was in conflict.

@@ -186,12 +186,16 @@ class Tagger {
       if (!held || !Allows(limit.scope, *key.profile, held->record) || limit.is_due != has_due) continue;
       std::vector<Bytes> inputs = identity::LookupInputs(*key.profile, held->record, held->number);
       if (inputs.empty()) continue;
-      const auto tag = LookupTagOf(key, inputs[0]);
+      Digest trait_key{};
+      const auto tag = LookupTagOf(key, inputs[0], &trait_key);
       for (Bytes& input : inputs) sodium_memzero(input.data(), input.size());
       RETURN_IF_ERROR(tag.status());
-      ASSIGN_OR_RETURN(const std::vector<api::TagMatch> matches,
-                       registrar_.client().FindTags(header.issuer, {{key.profile->id, *tag}},
-                                                    {api::Freshness::Mode::kLinearizable, 0}));
+      std::vector<ledger::LookupTag> tags = {{key.profile->id, *tag}};
+      if (identity::TraitOf(*key.profile, held->record) == identity::kVisaKind)
+        tags.push_back({key.profile->id, lookup::TraitTag(trait_key, identity::kVisaKind)});
+      ASSIGN_OR_RETURN(
+          const std::vector<api::TagMatch> matches,
+          registrar_.client().FindTags(header.issuer, tags, {api::Freshness::Mode::kLinearizable, 0}));
       const uint64_t number = job.batch.first_attestation.value() + i;
       if (std::ranges::find(matches, number, &api::TagMatch::attestation_number) != matches.end())
         return true;

@@ -155,7 +155,7 @@ absl::StatusOr<AdmittedRecord> AdmitGiven(Vault& vault, Admitter& admitter, cons
                       .written = row.written,
                       .is_restricted = given.is_restricted}};
   ASSIGN_OR_RETURN(one.found, CompareWithVault(vault, one.next.record, row.key));
-  RowPolicy policy;
+  RowPolicy policy{.reading = row.reading};
   if (one.found.newest) {
     ASSIGN_OR_RETURN(const Version version, vault.records().Get(*one.found.newest));
     outcome.attestation = version.attestation;

@@ -14,8 +14,6 @@
 namespace symbolon::office {
 namespace {
 
-constexpr std::string_view kUnforeseen = "not_foreseen";
-
 bool HaveLostDigits(const identity::Record& before, const identity::Record& now) {
   return std::ranges::any_of(now.type->slots, [&](const identity::Slot& slot) {
     const std::optional<Bytes>&old_value = before.values[slot.number], &value = now.values[slot.number];
@@ -86,7 +84,9 @@ std::optional<Evidence> UnforeseenAttributes(const Applicant& row) {
   for (const identity::Slot& slot : row.record.type->slots) {
     const bool is_published =
         row.found.before && row.found.before->record.values[slot.number] == row.record.values[slot.number];
-    if (row.reading.unforeseen[slot.number] && !is_published)
+    // Holding back an earlier expiry would keep the old certificate valid.
+    const bool corrects_expiry = row.found.before && slot.name == "expiry_date";
+    if (row.reading.unforeseen[slot.number] && !is_published && !corrects_expiry)
       names.append(names.empty() ? "" : ", ").append(slot.name);
   }
   return EvidenceIf(!names.empty(), {kNoRecord, names});
@@ -94,6 +94,14 @@ std::optional<Evidence> UnforeseenAttributes(const Applicant& row) {
 
 bool HasOnlyNewReading(const identity::Record& record, const Comparison& found, const RowReading& reading) {
   return found.known == Known::kChanged && found.before && reading.Explains(found.before->record, record);
+}
+
+// A day that the register has found since is a correction, but must not stop a job that makes no corrections.
+bool KeepsItsPrecision(const identity::Record& record, const Comparison& found, const RecordFacts& facts,
+                       const RowPolicy& policy) {
+  return found.known == Known::kChanged && found.before &&
+         policy.reading.DiffersOnlyInPrecision(found.before->record, record) &&
+         (!policy.correct || facts.year_was_accepted || !CompletesDate(found.before->record, record));
 }
 
 std::optional<Evidence> RemovedDissolution(const Applicant& row) {
@@ -141,8 +149,8 @@ constexpr AdmissionCheck kAdmissionChecks[] = {
     {"repeats_row", "This seems to be the person of a revoked or suspended row in the same table",
      [](const Applicant& row) { return EvidenceIf(row.facts.repeats_row); }},
     {kUnforeseen,
-     "The row contradicts a constant of the mapping, or has a text that the mapping does not list. Proposing "
-     "the mapping again mends that for all rows",
+     "The row contradicts its zone or a constant of the mapping, or has a text that the mapping does not "
+     "list. If the row is right, propose the mapping again",
      UnforeseenAttributes}};
 
 std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const RecordFacts& facts) {
@@ -250,6 +258,8 @@ Admission Admit(const identity::Record& record, std::span<const Refusal> warning
   if (policy.status == RowStatus::kLeaveOut) return {{RowDecision::kLeaveOut}};
   if (found.known == Known::kOtherOffice) return {{RowDecision::kRefuse, kReasonOtherOffice}};
   if (policy.status == RowStatus::kRevoked) return {DecideRevoked(found, policy)};
+  if (KeepsItsPrecision(record, found, facts, policy))
+    return {{RowDecision::kKeep}, {}, {}, std::move(facts)};
   if (HasOnlyNewReading(record, found, policy.reading) &&
       !(policy.correct && policy.decision == ledger::Status::kValid)) {
     const std::string advice =
@@ -358,6 +368,8 @@ std::string_view CaseSentence(std::string_view reason) {
   if (reason == kCaseFraudulentBirth)
     return "This document is valid, but its holder's birth record was revoked or suspended for fraud";
   if (reason == kCaseEndedElsewhere) return "Another office's table calls this record revoked or suspended";
+  if (reason == kCaseVisaMayHaveEnded)
+    return "A table calls a visa with this number and holder revoked or suspended, and may mean this one";
   if (reason == kCaseDuplicateEnded)
     return "This record was kept in place of a duplicate, which a table now calls suspended or revoked";
   if (reason == kCaseSealedButFound)

@@ -79,6 +79,8 @@ struct RecordFacts {
   bool repeats_row = false;  // The row repeats a revoked or suspended row of its own table.
   // A record with the row's number was hidden from other offices, and is now revoked, erased or missing from the vault.
   bool was_restricted = false;
+  // The row completes a date of which a clerk has accepted only the year, in a case `not_foreseen` or `new_reading`.
+  bool year_was_accepted = false;
   // These flags cause only warnings. In order, they mean that the row resembles a revoked or suspended record; that its
   // number may be another spelling of an erased number; that it replaces a document that is still valid; that its
   // person has another valid visa with the same number; and that it is a card with the same number as a passport.
@@ -90,7 +92,7 @@ struct RecordFacts {
   // Tells whether these facts affect the row's new version, rather than only causing warnings.
   bool ShapeVersion() const {
     return death || fraud || ended || revoked || like_number.id != kNoRecord || repeats_row ||
-           was_restricted || !causes.empty() || !to_compare.empty();
+           was_restricted || year_was_accepted || !causes.empty() || !to_compare.empty();
   }
 };
 
@@ -99,6 +101,8 @@ struct RecordFacts {
 // differently than when it was published.
 inline constexpr char kConflict[] = "conflict", kDissolutionRemoved[] = "dissolution_removed",
                       kNewReading[] = "new_reading";
+// The row states something that its mapping does not provide for.
+inline constexpr char kUnforeseen[] = "not_foreseen";
 
 // A reason why a row must wait for a clerk.
 struct Objection {

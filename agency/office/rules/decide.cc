@@ -123,7 +123,8 @@ absl::Status CheckNumberIsFree(const HeldRecord& next, std::vector<Candidate> ot
 absl::Status DecideReissue(const RecordChange& change, const StoredVersion& one, ChangeOutcome& outcome) {
   outcome.keeps_document_valid = one.held->record.type->name.ends_with("_document") && !one.suspended &&
                                  one.version.standing == Standing::kValid;
-  if (!outcome.keeps_document_valid || change.ground != "lost") return absl::OkStatus();
+  const bool has_zone = !one.held->record.Get("mrz").empty();
+  if (!outcome.keeps_document_valid || !has_zone || change.ground != "lost") return absl::OkStatus();
   return NotAllowed(
       "lost_document",
       "nothing was changed: a lost document would stay valid at the border. Suspend it with `symbolon "

@@ -49,6 +49,7 @@ struct Comparison {
   RowMerge merge{};
   std::shared_ptr<const identity::Record> unmerged{};  // the row as it was given, if the merge has changed it
   std::string source{};                                // the data source that has supplied the row
+  std::vector<RecordId> doubtful_visas{};  // further visas that a revoked or suspended row may be about
 };
 
 // Returns the result for a row that a clerk must decide, because its number may be that of an erased or revoked record.

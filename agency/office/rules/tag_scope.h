@@ -25,8 +25,6 @@ enum class TagScope : uint8_t {
 inline bool Allows(TagScope scope, const identity::LookupProfile& profile, const identity::Record& record) {
   // A look-up returns only a status, so an eVisa would appear valid without a check of its passport and its dates.
   if (IsEvisa(*record.type)) return false;
-  // Verifiers before 0.5.0 would mistake a visa for the passport that has the same number.
-  if (profile.name == "document" && identity::TravelKindOf(record) == identity::kVisaKind) return false;
   if (scope == TagScope::kAll || scope == TagScope::kNone) return scope == TagScope::kAll;
   return profile.is_certificate() || profile.name == "document" || profile.name == "zone";
 }

@@ -9,6 +9,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "identity/travel_documents.h"
 #include "office/publish/file_source.h"
 #include "tables/text/vocabulary.h"
 
@@ -48,6 +49,29 @@ bool IsAskedFor(const ListedDocument& document) {
   return WhyNotAskedFor(document).empty();
 }
 
+struct AskedDocument {
+  const ListedDocument* document;
+  size_t traveller;
+};
+
+// A quota may run out, so the less likely of two readings waits until all other rows have been asked for.
+std::vector<AskedDocument> InOrderOfAsking(const TravellerList& list) {
+  std::vector<AskedDocument> certain, doubtful;
+  for (size_t i = 0; i < list.travellers.size(); ++i) {
+    const std::vector<ListedDocument>& documents = list.travellers[i].documents;
+    const std::optional<SecondReading>& second = list.travellers[i].second_reading;
+    for (const ListedDocument& document : documents) {
+      const bool is_doubted =
+          second && second->is_evident && second->has_first && &document == documents.data();
+      if (IsAskedFor(document)) (is_doubted ? doubtful : certain).push_back({&document, i});
+    }
+    if (second && IsAskedFor(second->document))
+      (second->is_evident ? certain : doubtful).push_back({&second->document, i});
+  }
+  certain.insert(certain.end(), doubtful.begin(), doubtful.end());
+  return certain;
+}
+
 CheckedDocument WithFinding(const ListedDocument& document, passports::Finding finding) {
   CheckedDocument checked{.document = document, .reason = passports::OutcomeName(finding.outcome)};
   switch (finding.outcome) {
@@ -72,8 +96,41 @@ CheckedDocument WithFinding(const ListedDocument& document, passports::Finding f
     case passports::Outcome::kNoMember:
       break;
   }
+  if (finding.record && finding.record->facts && finding.record->facts->trait != identity::kPassportKind)
+    checked.doubt = finding.record->facts->trait;
   checked.finding = std::move(finding);
   return checked;
+}
+
+// Tells whether an office that offers this check has given no usable answer.
+bool LacksAnswer(const CheckedDocument& checked) {
+  using passports::Why;
+  const Why why = checked.finding.why;
+  return checked.finding.outcome == passports::Outcome::kNotAsked && why != Why::kNone &&
+         why != Why::kNoOffice && why != Why::kNoKey && why != Why::kNotPermitted;
+}
+
+// A problem always counts, and a missing answer withholds a match. Only an evident second reading can also match, in
+// place of a first one that has led to no record.
+void JoinSecondReading(const Traveller& traveller, CheckedDocument second,
+                       std::vector<CheckedDocument>& lines) {
+  const SecondReading& reading = *traveller.second_reading;
+  const bool has_first = reading.has_first && traveller.documents[0].kind == ListedDocument::Kind::kPassport;
+  const bool has_same_number = has_first && lines[0].document.number == second.document.number;
+  const bool first_stands = has_first && (lines[0].finding.record || LacksAnswer(lines[0]) ||
+                                          (!has_same_number && lines[0].answer == ListAnswer::kNotFound));
+  second.doubt = has_same_number ? "state" : "number";
+  if (has_first && reading.is_evident) lines[0].doubt = second.doubt;
+
+  const bool is_problem = second.answer == ListAnswer::kNotValid || second.finding.contrary ||
+                          (second.finding.expired && !(has_first && lines[0].finding.expired)) ||
+                          (reading.is_evident && second.answer == ListAnswer::kNotFound);
+  const bool matches = reading.is_evident && !first_stands && second.finding.record;
+  const bool withholds = (LacksAnswer(second) || second.document.state.empty()) &&
+                         std::ranges::count(lines, ListAnswer::kNumberMatches, &CheckedDocument::answer) > 0;
+  if (!is_problem && !matches && !withholds) return;
+  if (has_first && !first_stands && (matches || has_same_number)) lines.erase(lines.begin());
+  lines.push_back(std::move(second));
 }
 
 CheckedDocument WithoutPassport(const Traveller& traveller) {
@@ -111,11 +168,8 @@ size_t ListPlan::at_most() const {
 
 std::vector<passports::Passport> PassportsToAsk(const TravellerList& list) {
   std::vector<passports::Passport> all;
-  for (const Traveller& traveller : list.travellers) {
-    for (const ListedDocument& document : traveller.documents) {
-      if (IsAskedFor(document)) all.push_back({document.state, document.number, document.expiry});
-    }
-  }
+  for (const auto& [document, traveller] : InOrderOfAsking(list))
+    all.push_back({document->state, document->number, document->expiry, "", document->may_be_other_kind});
   return all;
 }
 
@@ -140,23 +194,26 @@ bool CheckedTraveller::has_problem() const {
 std::vector<CheckedTraveller> SortFindings(const TravellerList& list,
                                            std::vector<passports::Finding> findings) {
   std::map<std::pair<std::string, std::string>, std::set<std::string>> holders;
-  for (const Traveller& traveller : list.travellers) {
-    for (const ListedDocument& document : traveller.documents) {
-      if (IsAskedFor(document)) holders[{document.state, document.number}].insert(Folded(traveller.name));
-    }
+  std::map<const ListedDocument*, size_t> places;
+  for (const auto& [document, traveller] : InOrderOfAsking(list)) {
+    holders[{document->state, document->number}].insert(Folded(list.travellers[traveller].name));
+    places.emplace(document, places.size());
   }
+  const auto line_of = [&](const ListedDocument& document) {
+    if (!IsAskedFor(document))
+      return CheckedDocument{.document = document, .reason = WhyNotAskedFor(document)};
+    CheckedDocument line = WithFinding(document, std::move(findings.at(places.at(&document))));
+    line.shared = holders[{document.state, document.number}].size() > 1;
+    return line;
+  };
   std::vector<CheckedTraveller> all;
-  size_t next = 0;
   for (const Traveller& traveller : list.travellers) {
     CheckedTraveller checked{.index = all.size()};
     for (const ListedDocument& document : traveller.documents) {
-      if (IsAskedFor(document)) {
-        checked.documents.push_back(WithFinding(document, std::move(findings.at(next++))));
-        checked.documents.back().shared = holders[{document.state, document.number}].size() > 1;
-      } else if (document.kind == ListedDocument::Kind::kPassport) {
-        checked.documents.push_back({.document = document, .reason = WhyNotAskedFor(document)});
-      }
+      if (document.kind == ListedDocument::Kind::kPassport) checked.documents.push_back(line_of(document));
     }
+    if (traveller.second_reading)
+      JoinSecondReading(traveller, line_of(traveller.second_reading->document), checked.documents);
     if (checked.documents.empty()) checked.documents.push_back(WithoutPassport(traveller));
     std::ranges::stable_sort(checked.documents, {}, &CheckedDocument::answer);
     checked.answer = checked.documents[0].answer;
@@ -187,18 +244,15 @@ absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerLis
                                                               PaperChecker& checker,
                                                               const Observer& observer) {
   RETURN_IF_ERROR(CheckNoOpenQuestions(list));
-  std::vector<size_t> holders,
-      open;  // of each passport; the passports of each traveller that have no finding yet
-  for (const Traveller& traveller : list.travellers) {
-    const auto count = static_cast<size_t>(std::ranges::count_if(traveller.documents, IsAskedFor));
-    holders.insert(holders.end(), count, open.size());
-    open.push_back(count);
-  }
+  const std::vector<AskedDocument> asked = InOrderOfAsking(list);
+  std::vector<size_t> open(
+      list.travellers.size());  // Each traveller has this many passports without a finding.
+  for (const AskedDocument& one : asked) ++open[one.traveller];
   auto done = static_cast<uint64_t>(std::ranges::count(open, 0U));
   observer.progress(done, open.size());
   options.on_finding = [&, tell = options.on_finding](size_t index, const passports::Finding& finding) {
     tell(index, finding);
-    if (--open[holders[index]] == 0) observer.progress(++done, open.size());
+    if (--open[asked[index].traveller] == 0) observer.progress(++done, open.size());
   };
   ASSIGN_OR_RETURN(std::vector<passports::Finding> findings,
                    checker.CheckPassports(PassportsToAsk(list), options));

@@ -54,6 +54,9 @@ struct CheckedDocument {
   std::string_view reason{};     // a code from docs/reference/traveller-lists.md
   passports::Finding finding{};  // empty if the list has too little data for a look-up
   bool shared = false;           // the list also has this passport under another name
+  // What the answer takes for granted, if the list can be read in another way: the "state" or the "number" of a second
+  // reading, or that the document is a "card" or a "visa".
+  std::string_view doubt{};
 };
 
 struct CheckedTraveller {
@@ -82,8 +85,8 @@ absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerLis
 void AddVisas(const TravellerList& list, const std::vector<std::optional<visas::VisaAnswer>>& answers,
               std::vector<CheckedTraveller>& checked);
 
-// The two offline steps of CheckTravellers. PassportsToAsk lists the passports to look up, and SortFindings builds the
-// report from one finding per passport.
+// The two offline steps of CheckTravellers. PassportsToAsk lists the passports to look up, the doubtful readings last,
+// and SortFindings builds the report from one finding per passport.
 std::vector<passports::Passport> PassportsToAsk(const TravellerList& list);
 std::vector<CheckedTraveller> SortFindings(const TravellerList& list,
                                            std::vector<passports::Finding> findings);

@@ -37,7 +37,8 @@ std::string ReasonOnList(const CheckedDocument& checked) {
   if (checked.finding.why == passports::Why::kStatusInDoubt ||
       checked.finding.why == passports::Why::kNotSearchable)
     return fmt::format("The office was asked: {}.", checked.finding.detail);
-  if (checked.answer == ListAnswer::kNotValid && checked.finding.is_kind_unknown())
+  if (checked.answer == ListAnswer::kNotValid &&
+      (checked.finding.is_kind_unknown() || !checked.doubt.empty()))
     return fmt::format("The issuer has {} a document with this number.", checked.reason);
   const auto found = sentences.find(checked.reason);
   return found != sentences.end() ? std::string(found->second)
@@ -95,6 +96,7 @@ Json CheckedDocumentJson(const CheckedDocument& checked) {
           {"shared", checked.shared},
           {"likely_number", LikelyNumberOf(checked)},
           {"kind_unknown", checked.finding.is_kind_unknown()},
+          {"doubt", checked.doubt},
           {"office", checked.finding.office},
           {"other_purposes", checked.finding.other_purposes}};
 }
@@ -115,6 +117,13 @@ std::string DocumentSentence(const CheckedDocument& checked) {
                             likely.size() > checked.document.number.size()
                                 ? "if a spreadsheet has dropped its leading zeros"
                                 : "if letters were typed for digits");
+  if (checked.doubt == "state" || checked.doubt == "number") {
+    sentence += fmt::format(" The list can also be read with another {}: compare it with the passport.",
+                            checked.doubt == "state" ? "issuing state" : "number");
+  } else if (!checked.doubt.empty()) {
+    sentence += fmt::format(
+        " That record is a {}, and the list does not say which kind of document it means.", checked.doubt);
+  }
   if (checked.finding.expired) sentence += " By the list, the passport has expired.";
   if (checked.shared) sentence += " The list has this passport under another name, too.";
   if (checked.document.state_assumed && !checked.document.state.empty())
@@ -142,9 +151,11 @@ UncheckedDocuments CountUnchecked(const TravellerList& list, const std::vector<C
   UncheckedDocuments counts;
   for (const CheckedTraveller& one : checked) {
     const std::vector<ListedDocument>& listed = list.travellers[one.index].documents;
-    counts.passports += std::ranges::count(listed, ListedDocument::Kind::kPassport, &ListedDocument::kind);
-    counts.passports -= one.documents.size() -
-                        std::ranges::count(one.documents, ListAnswer::kNotChecked, &CheckedDocument::answer);
+    counts.passports += std::ranges::count_if(one.documents, [](const CheckedDocument& line) {
+      return line.answer == ListAnswer::kNotChecked &&
+             line.document.kind == ListedDocument::Kind::kPassport && line.reason != "no_document" &&
+             line.reason != "bad_row";
+    });
     const size_t visas = list.travellers[one.index].visas_of_booking +
                          std::ranges::count(listed, ListedDocument::Kind::kVisa, &ListedDocument::kind);
     // A further visa may be for another state.

@@ -31,37 +31,40 @@ absl::Status CountUnsentStatuses(Vault& vault, Workloads& all) {
 }
 
 // The actor visits the office, so that the rules of its own lists hide the restricted records.
-absl::Status CountTasksIn(Vault& vault, Waiting& waiting, OfficeId office, Workload& counts) {
+absl::Status CountTasksIn(Vault& vault, Waiting& waiting, OfficeId office, TaskCounting counting,
+                          Workload& counts) {
   Actor visitor = vault.log().actor();
   visitor.is_visiting |= visitor.office != office && !HasWholeVault(visitor);
   visitor.office = office;
-  if (HasWholeVault(visitor))
+  if (HasWholeVault(visitor) && counting == TaskCounting::kOnce)
     visitor.stamp = "counting";  // Without a log-in, it would get the tasks of all offices.
   const OfficeLog::As as(vault.log(), {std::move(visitor)});
-  ASSIGN_OR_RETURN(const auto refused, waiting.RefusedWithoutOtherTask(kMostCountedTasks));
+  ASSIGN_OR_RETURN(const auto refused, counting == TaskCounting::kOnce
+                                           ? waiting.RefusedWithoutOtherTask(kMostCountedTasks)
+                                           : waiting.Refused(kMostCountedTasks));
   ASSIGN_OR_RETURN(const auto pairs, waiting.Duplicates(kMostCountedTasks));
   ASSIGN_OR_RETURN(const auto cases, Cases(vault).List(0, kMostCountedTasks));
   ASSIGN_OR_RETURN(const auto in, NoticeDecisions(vault, NowMs()).List(/*waiting=*/true, kMostCountedTasks));
   ASSIGN_OR_RETURN(const auto out, Outbox(vault, NowMs()).List(Dispatch::kWaits, kMostCountedTasks));
   counts.refused = refused.size();
   counts.duplicates = pairs.size();
-  counts.cases = cases.size();
+  counts.cases = std::ranges::count(cases, office, &Case::office);
   counts.notices = in.items.size() + out.items.size();
   counts.more =
-      std::max({counts.refused, counts.duplicates, counts.cases, counts.notices}) >= kMostCountedTasks;
+      std::max({counts.refused, counts.duplicates, cases.size(), counts.notices}) >= kMostCountedTasks;
   return absl::OkStatus();
 }
 
 }  // namespace
 
 absl::StatusOr<Workloads> CountWorkloads(Vault& vault, const std::vector<OfficeId>& offices,
-                                         uint64_t first_day, uint64_t days) {
+                                         uint64_t first_day, uint64_t days, TaskCounting counting) {
   Workloads all;
   for (const OfficeId office : offices) all[office].registrations.resize(days);
   ASSIGN_OR_RETURN(Waiting waiting, Waiting::Open(vault, NowMs()));
   ASSIGN_OR_RETURN(const auto with_tasks, OfficesThatMayHaveTasks(vault));
   for (const OfficeId office : with_tasks) {
-    if (all.contains(office)) RETURN_IF_ERROR(CountTasksIn(vault, waiting, office, all[office]));
+    if (all.contains(office)) RETURN_IF_ERROR(CountTasksIn(vault, waiting, office, counting, all[office]));
   }
   ASSIGN_OR_RETURN(const auto requests, Approvals(vault, NowMs()).Requests());
   for (const ApprovalRequest& request : requests) {

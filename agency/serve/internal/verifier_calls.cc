@@ -96,6 +96,7 @@ absl::StatusOr<app::LookUpPerson> ReadGivenPerson(const pb::LookUpRequest& reque
 absl::Status FillFindings(const std::vector<LookupFinding>& findings, pb::LookUpReply& out) {
   out.set_found(std::string(FoundName(SumUp(findings))));
   out.set_in_doubt(SumUp(findings) == Found::kInDoubt);
+  if (LeftOutSpellings(findings)) out.add_call_warnings(kSpellingsNotTried);
   for (const LookupFinding& finding : findings) {
     pb::LookUpReply::Issuer& issuer = *out.add_issuers();
     issuer.set_issuer(finding.issuer);

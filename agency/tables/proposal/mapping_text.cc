@@ -139,11 +139,12 @@ std::string MappingText(const Proposal& proposal) {
   std::string text = fmt::format(
       "# Proposed from the names and cells of the columns. Please check it: what is published can never be "
       "changed.\n"
-      "version = 1\nrecord_type = {}{}\n{}"
+      "version = {}\nrecord_type = {}{}\n{}"
       "keep_years = {}   # a guess: for how many years does your law allow you to keep these records?\n\n"
       "{}[placeholders]   # texts that mean \"none\"\nvalues = {}\n\n[fields]\n",
-      TomlString(proposal.type->name), CommentFor(proposal, Question::Kind::kType), top, proposal.keep_years,
-      (proposal.table.is_workbook ? "" : csv) + KnownColumnsTable(proposal), TomlList(proposal.placeholders));
+      proposal.version, TomlString(proposal.type->name), CommentFor(proposal, Question::Kind::kType), top,
+      proposal.keep_years, (proposal.table.is_workbook ? "" : csv) + KnownColumnsTable(proposal),
+      TomlList(proposal.placeholders));
   for (const Question& question : proposal.questions) {
     if (question.kind == Question::Kind::kHeading && question.open)
       text += CommentFor({&question}).substr(3) + "\n";

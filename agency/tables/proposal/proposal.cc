@@ -300,6 +300,7 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   RETURN_IF_ERROR(AskAboutTitles(options, result));
   RETURN_IF_ERROR(AskAboutPlaceholders(nones, options, result));
   RETURN_IF_ERROR(AskAboutRecords(columns, as_read, options, result));
+  result.version = options.before != nullptr ? options.before->version : options.version;
   if (options.keep_years > 0) result.keep_years = options.keep_years;
   RETURN_IF_ERROR(AskForWhatIsNeeded(columns, options, result));
   DescribeColumns(as_read, options, result);

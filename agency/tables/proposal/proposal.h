@@ -42,6 +42,7 @@ struct Proposal {
   const identity::RecordType* type = nullptr;
   uint64_t keep_years = 0;  // always a guess: the law of the country decides
   std::string source{};     // as the last mapping has named it
+  int version = kNewestMappingVersion;
   std::vector<std::string> placeholders;
   std::vector<ProposedField> fields;  // in slot order
   std::string ef_sod;                 // the column with the chip's security object; empty for none
@@ -74,6 +75,8 @@ struct ProposalOptions {
   // The same about texts: {attribute, text} and the value.
   std::map<std::pair<std::string, std::string>, std::string> chosen_values{};
   uint64_t keep_years = 0;  // 0: a guess
+  // Remembered mappings pass their version on, because a job may propose its mapping every night.
+  int version = kNewestMappingVersion;
   // The mapping file with which the office has published such a table before. It counts more than a guess, and less than what
   // is chosen.
   const Mapping* before = nullptr;

@@ -228,7 +228,8 @@ WrittenOrder OrderOf(ByteView text, identity::Calendar calendar) {
 
 bool SaysNoEnd(ByteView text) {
   constexpr std::string_view kLastDayOfSpreadsheets = "2958465";
-  std::string digits = WithoutTime(WithAsciiDigits(text));
+  const std::string written = WithoutTime(WithAsciiDigits(text));
+  std::string digits = written;
   std::erase_if(digits, [](char c) { return !absl::ascii_isdigit(c); });
   if (digits.empty()) return SaysCell(text, "no_end");
   if (digits == kLastDayOfSpreadsheets ||
@@ -237,6 +238,8 @@ bool SaysNoEnd(ByteView text) {
   // With another day, such a year is more likely a slip.
   for (const std::string_view year : {"9999", "9998", "2999", "2199", "3000", "4712"}) {
     if (!digits.starts_with(year) && !digits.ends_with(year)) continue;
+    // 471231 and 47-12-31 are real dates with a short year.
+    if (written.find(year) == std::string::npos || (digits == written && digits.size() == 6)) continue;
     const std::string day =
         digits.starts_with(year) ? digits.substr(year.size()) : digits.substr(0, digits.size() - year.size());
     if (day == "1231" || day == "3112" || day == "0101" || day == "11" || day == "31") return true;

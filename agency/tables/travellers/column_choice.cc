@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "identity/canonical/country.h"
 #include "tables/table/table.h"
+#include "tables/text/cell_guess.h"
 #include "tables/travellers/expiry_column.h"
 
 namespace symbolon::office {
@@ -58,8 +59,8 @@ std::vector<std::string> IdsOfQuestions(const std::vector<ListTable>& tables, co
 
 class ColumnChooser {
  public:
-  ColumnChooser(const ListTable& table, ColumnsOfDocument ids, const Answers& answers, TravellerList& list)
-      : table_(table), ids_(std::move(ids)), answers_(answers), list_(list) {
+  ColumnChooser(const ListTable& table, ColumnsOfDocument ids, Answers answers, TravellerList& list)
+      : table_(table), ids_(std::move(ids)), answers_(std::move(answers)), list_(list) {
     const ColumnIndexes named =
         table.With({Heading::kPassportNumber, Heading::kDocumentNumber, Heading::kKindAndNumber});
     for (size_t i = 0; i < table.names.size(); ++i) {
@@ -74,7 +75,11 @@ class ColumnChooser {
     }
   }
 
-  absl::StatusOr<std::vector<ChosenDocument>> Choose() {
+  absl::StatusOr<ChosenColumns> Choose() {
+    const std::vector<DocumentHeading> in_use = WithoutUnusedDocuments();
+    const std::vector<DocumentColumns> by_headings = GroupByDocument(in_use);
+    // With that answer, release 0.5.0 asked at the nationality's state, and so does the first reading.
+    if (!NationalityStandsIn()) headings_ = in_use;
     ASSIGN_OR_RETURN(const std::optional<size_t> main, ChooseMainNumber());
     std::vector<ChosenDocument> documents;
     for (DocumentColumns& columns : GroupByDocument(headings_)) {
@@ -92,10 +97,79 @@ class ColumnChooser {
       Ask(ids_.state_id, "state", *states, /*blocks=*/list_.HasOpenQuestions());
     for (ChosenDocument& document : documents)
       RETURN_IF_ERROR(ChooseParts(document, document.number == main));
-    return documents;
+    ChosenColumns chosen{std::move(documents)};
+    AddSecondReading(by_headings, main, chosen);
+    return chosen;
   }
 
  private:
+  // Release 0.4.0 always read these columns, and used an answer only where it had to ask. Jobs rely on that.
+  void AddSecondReading(const std::vector<DocumentColumns>& by_headings, std::optional<size_t> main,
+                        ChosenColumns& chosen) const {
+    const ColumnIndexes numbers = ColumnsNamedAsNumber(table_),
+                        states = table_.With({Heading::kIssuingState});
+    const std::optional<size_t> number = numbers.size() == 1 ? numbers[0] : main;
+    if (!number) return;
+    const auto unanswered = std::ranges::find(by_headings, *number, &DocumentColumns::number);
+    const bool is_named = unanswered != by_headings.end() && unanswered->heading.may_be_passport();
+    ChosenDocument second = main ? chosen.documents[0] : ChosenDocument();
+    if (number != main) {
+      const DocumentColumns own =
+          is_named ? *unanswered : DocumentColumns{{.paper = DocumentHeading::kDocument}};
+      second = {
+          {own.heading, *number, own.kind, second.state, own.expiry}, second.usual_kind, second.state_of_all};
+    }
+    if (states.size() == 1) {
+      second.state = {states[0]};
+    } else if (!main && answers_.contains(ids_.state_id)) {
+      second.state = {ColumnOfAnswer(ids_.state_id).value_or(std::nullopt)};
+      second.state_of_all = answers_.at(ids_.state_id);
+    }
+    if (number == main && second.state.column == chosen.documents[0].state.column) return;
+    chosen.is_second_evident = is_named && (states.size() != 1 || unanswered->state.column == states[0]);
+    chosen.second_reading = std::move(second);
+  }
+
+  // A job may give the same answers with every carrier's list.
+  void DropAnswerUnlessItFits(const std::string& id) {
+    if (!answers_.contains(id) || ColumnOfAnswer(id).ok() ||
+        (id.starts_with("column:state") && identity::CanonicalCountry(answers_.at(id)).ok()))
+      return;
+    list_.remarks.push_back(
+        {"unused_answer", fmt::format("{} has no column \"{}\", so the answer to \"{}\" is not used.",
+                                      list_.sources[table_.source], ListedText(answers_.at(id)), id)});
+    answers_.erase(id);
+  }
+
+  // A document whose number no row has cannot own the states and dates that the rows do have.
+  std::vector<DocumentHeading> WithoutUnusedDocuments() const {
+    const std::optional<size_t> main = EvidentMainNumber();
+    if (!main || !HasNumbers(*main)) return headings_;
+    const auto is_empty = [&](size_t column) {
+      return std::ranges::all_of(table_.rows,
+                                 [&](const TableRow& row) { return IsNone(ListedCell(row, column)); });
+    };
+    const std::vector<DocumentColumns> all = GroupByDocument(headings_);
+    const DocumentColumns& passport = *std::ranges::find(all, *main, &DocumentColumns::number);
+    if (passport.state.candidates.empty() && passport.expiry.candidates.empty()) return headings_;
+    std::vector<DocumentHeading> in_use = headings_;
+    for (const DocumentColumns& document : all) {
+      if (!is_empty(document.number)) continue;
+      in_use[document.number] = {};
+      for (const auto part : {&DocumentColumns::kind, &DocumentColumns::state, &DocumentColumns::expiry}) {
+        const std::optional<size_t> own = (document.*part).column;
+        if (own && (is_empty(*own) || std::ranges::count((passport.*part).candidates, *own) == 0))
+          in_use[*own] = {};
+      }
+    }
+    return in_use;
+  }
+
+  bool NationalityStandsIn() const {
+    return answers_.contains("nationality") && answers_.at("nationality") == "yes" &&
+           !table_.With({Heading::kNationality}).empty();
+  }
+
   bool IsPassportNumber(size_t column) const {
     return headings_[column].part == DocumentHeading::kNumber && headings_[column].may_be_passport();
   }
@@ -170,6 +244,7 @@ class ColumnChooser {
 
   absl::StatusOr<std::optional<size_t>> ChooseMainNumber() {
     const std::optional<size_t> evident = EvidentMainNumber();
+    if (evident || !ChoicesOfBlockingQuestion(table_, "number")) DropAnswerUnlessItFits(ids_.number_id);
     if (!evident) {
       const std::optional<ColumnIndexes> choices = ChoicesOfBlockingQuestion(table_, "number");
       if (choices && choices->empty() && HasPeople())
@@ -203,10 +278,9 @@ class ColumnChooser {
         is_main && answers_.contains(ids_.number_id) && ColumnsNamedAsNumber(table_).size() > 1;
     if (is_one_of_several && document.state.candidates.size() == 1)
       document.state = {document.state.candidates[0]};
-    const bool has_stand_in = is_main && answers_.contains("nationality") &&
-                              answers_.at("nationality") == "yes" &&
-                              table_.With({Heading::kIssuingState, Heading::kPerhapsState}).empty() &&
-                              !table_.With({Heading::kNationality}).empty();
+    const bool has_stand_in = is_main && NationalityStandsIn() &&
+                              table_.With({Heading::kIssuingState, Heading::kPerhapsState}).empty();
+    if (document.state.column || has_stand_in || !blocking) DropAnswerUnlessItFits(id);
     if (!document.state.column && !has_stand_in) {
       ColumnIndexes choices = blocking.value_or(
           table_.With({Heading::kIssuingState, Heading::kPerhapsState, Heading::kNationality}));
@@ -222,6 +296,7 @@ class ColumnChooser {
   }
 
   absl::Status ChooseExpiry(const std::string& id, bool is_main, ChosenDocument& document) {
+    DropAnswerUnlessItFits(id);
     if (!document.expiry.candidates.empty())
       Ask(id, "expiry", document.expiry.candidates, /*blocks=*/false, WhoseQuestion(document, is_main));
     if (!answers_.contains(id)) return absl::OkStatus();
@@ -266,29 +341,29 @@ class ColumnChooser {
 
   const ListTable& table_;
   const ColumnsOfDocument ids_;  // It has only the ids of the main passport's questions.
-  const Answers& answers_;
+  Answers answers_;              // It loses those that do not fit this table.
   TravellerList& list_;
   std::vector<DocumentHeading> headings_;
 };
 
 }  // namespace
 
-absl::StatusOr<std::vector<std::vector<ChosenDocument>>> ChooseListColumns(
-    const std::vector<ListTable>& tables, const Answers& answers, TravellerList& list) {
+absl::StatusOr<std::vector<ChosenColumns>> ChooseListColumns(const std::vector<ListTable>& tables,
+                                                             const Answers& answers, TravellerList& list) {
   const std::vector<std::string> numbers = IdsOfQuestions(tables, "number"),
                                  states = IdsOfQuestions(tables, "state"),
                                  expiries = IdsOfQuestions(tables, "expiry");
-  std::vector<std::vector<ChosenDocument>> all;
+  std::vector<ChosenColumns> all;
   for (size_t i = 0; i < tables.size(); ++i) {
-    auto documents =
+    auto chosen =
         ColumnChooser(tables[i], {.number_id = numbers[i], .state_id = states[i], .expiry_id = expiries[i]},
                       answers, list)
             .Choose();
-    RETURN_IF_ERROR(Annotate(documents.status(), list.sources[tables[i].source]));
-    if (documents->size() > kMaxDocumentsOfTable)
+    RETURN_IF_ERROR(Annotate(chosen.status(), list.sources[tables[i].source]));
+    if (chosen->documents.size() > kMaxDocumentsOfTable)
       return ListRefused(kListTooLarge,
                          fmt::format("a table has columns for more than {} documents", kMaxDocumentsOfTable));
-    all.push_back(*std::move(documents));
+    all.push_back(*std::move(chosen));
   }
   return all;
 }

@@ -19,9 +19,15 @@ struct ChosenDocument : DocumentColumns {
   std::string state_of_all{};
 };
 
-// Returns the documents of each table, with the main passport first. Adds TravellerList::columns and the questions
-// about them. Fails with InvalidArgument if an answer names a column that its table does not have.
-absl::StatusOr<std::vector<std::vector<ChosenDocument>>> ChooseListColumns(
-    const std::vector<ListTable>& tables, const Answers& answers, TravellerList& list);
+struct ChosenColumns {
+  std::vector<ChosenDocument> documents;  // The main passport comes first.
+  std::optional<ChosenDocument> second_reading{};
+  bool is_second_evident = false;  // as in SecondReading
+};
+
+// Returns the columns of each table. Adds TravellerList::columns and the questions about them. An answer that names no
+// column of its table gets a remark. It fails with InvalidArgument only if the table cannot be read without it.
+absl::StatusOr<std::vector<ChosenColumns>> ChooseListColumns(const std::vector<ListTable>& tables,
+                                                             const Answers& answers, TravellerList& list);
 
 }  // namespace symbolon::office

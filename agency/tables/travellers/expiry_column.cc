@@ -11,10 +11,29 @@ namespace {
 
 constexpr char kYearFirst[] = "YYYY/MM/DD";
 
+bool IsSixDigits(const std::string& text) {
+  return text.size() == 6 && text.find_first_not_of("0123456789") == std::string::npos;
+}
+
 // No passport on a list has expired before 2000. Returns an empty text for anything but a whole date.
-std::string ListedDay(const std::string& text, const DateReading& reading) {
+std::string ListedDay(std::string text, const DateReading& reading) {
+  if (IsSixDigits(text)) text.insert(4, "/").insert(2, "/");
   const identity::Canonical<Bytes> day = reading.Read(InThisCentury(text, reading.format.starts_with('Y')));
   return day.ok() && day->find('X') == Bytes::npos && !IsStandInDate(*day) ? *day : "";
+}
+
+// Returns the days that six digits may mean. Only a heading such as "Expiry (YYMMDD)" settles their order.
+std::set<std::string> DaysOfSixDigits(const std::string& text, const std::string& heading) {
+  std::set<std::string> days;
+  for (const auto& [order, format] :
+       {std::pair("YYMMDD", +kYearFirst), {"DDMMYY", "DD/MM/YYYY"}, {"MMDDYY", "MM/DD/YYYY"}}) {
+    const bool is_stated = ColumnKey(heading).find(order) != std::string::npos;
+    if (is_stated) days.clear();
+    days.insert(ListedDay(text, {format}));
+    if (is_stated) break;
+  }
+  days.erase("");
+  return days;
 }
 
 SampleColumn WithWholeYears(const std::string& name, const std::set<std::string>& texts) {
@@ -75,6 +94,7 @@ ExpiryColumn::ExpiryColumn(const ListTable& table, size_t column, const std::set
 
 std::set<std::string> ExpiryColumn::DaysOf(const std::string& text) const {
   if (SaysNoEnd(text)) return {identity::kNoExpiry};
+  if (IsSixDigits(text) && !is_answered_) return DaysOfSixDigits(text, column_.name);
   std::set<std::string> days;
   for (const DateReading& reading : readings_) {
     const std::string day = ListedDay(text, reading);
@@ -98,6 +118,8 @@ absl::Status ExpiryColumn::Ask(const ListOptions& options, TravellerList& list) 
   DateGuess guess;
   guess.readings =
       readings_.size() > 1 ? readings_ : std::vector<DateReading>{{"DD/MM/YYYY"}, {"MM/DD/YYYY"}};
+  if (std::ranges::any_of(column_.values, [](const auto& value) { return IsSixDigits(value.first); }))
+    guess.readings = {{"DD/MM/YYYY"}, {"MM/DD/YYYY"}, {kYearFirst}};
   ASSIGN_OR_RETURN(Question question, DateQuestion(column_, guess, options.answers));
   question.choices.pop_back();  // That is "other". The answer "none" to "column:expiry" says so here.
   RETURN_IF_ERROR(question.Take(options.answers));

@@ -126,6 +126,15 @@ StateReading ReadState(const std::string& text) {
   return first.states == second.states ? first : StateReading{{first.states[0], second.states[0]}};
 }
 
+bool AddsAReading(const SecondReading& reading, const Traveller& traveller) {
+  const ListedDocument& second = reading.document;
+  const bool has_state = !(reading.is_evident ? second.written_state : second.state).empty();
+  return second.kind == ListedDocument::Kind::kPassport && has_state &&
+         std::ranges::none_of(traveller.documents, [&](const ListedDocument& one) {
+           return one.kind == second.kind && one.state == second.state && one.number == second.number;
+         });
+}
+
 class StateTexts {
  public:
   StateTexts(const Answers& answers, TravellerList& list) : answers_(answers), list_(list) {}
@@ -150,10 +159,20 @@ class StateTexts {
     return states_[text] = state.ok() ? *state : "";
   }
 
+  // Works like StateOf, but asks no question.
+  absl::StatusOr<std::string> StateIfEvident(const std::string& text) {
+    if (unclear_.contains(text) || unclear_.size() + states_.size() >= kMaxStateTexts) return "";
+    if (states_.contains(text) || answers_.contains("state:" + text) || ReadState(text).sure)
+      return StateOf(text);
+    unclear_.insert(text);
+    return "";
+  }
+
  private:
   const Answers& answers_;
   TravellerList& list_;
   std::map<std::string, std::string> states_;
+  std::set<std::string> unclear_;
 };
 
 }  // namespace
@@ -169,17 +188,26 @@ absl::Status SettleIssuingStates(const Answers& answers, TravellerList& list) {
   RETURN_IF_ERROR(nationality.Take(answers));
   bool could_stand_in = false;
   StateTexts texts(answers, list);
-  for (Traveller& traveller : list.travellers) {
-    for (ListedDocument& document : traveller.documents) {
-      if (document.kind != ListedDocument::Kind::kPassport) continue;
-      if (IsNone(document.written_state)) document.written_state.clear();
-      if (document.written_state.empty() && !IsNone(traveller.nationality)) {
-        could_stand_in = true;
-        document.state_assumed = nationality.answer == "yes";
-        if (document.state_assumed) document.written_state = traveller.nationality;
-      }
-      ASSIGN_OR_RETURN(document.state, texts.StateOf(document.written_state));
+  const auto settle = [&](const Traveller& traveller, ListedDocument& document,
+                          bool may_ask) -> absl::Status {
+    if (document.kind != ListedDocument::Kind::kPassport) return absl::OkStatus();
+    if (IsNone(document.written_state)) document.written_state.clear();
+    if (document.written_state.empty() && !IsNone(traveller.nationality)) {
+      could_stand_in = true;
+      document.state_assumed = nationality.answer == "yes";
+      if (document.state_assumed) document.written_state = traveller.nationality;
     }
+    ASSIGN_OR_RETURN(document.state, may_ask ? texts.StateOf(document.written_state)
+                                             : texts.StateIfEvident(document.written_state));
+    return absl::OkStatus();
+  };
+  for (Traveller& traveller : list.travellers) {
+    // A question would stop the whole list, although the row can be checked under its other reading.
+    std::optional<SecondReading>& second = traveller.second_reading;
+    if (second) RETURN_IF_ERROR(settle(traveller, second->document, /*may_ask=*/false));
+    for (ListedDocument& document : traveller.documents)
+      RETURN_IF_ERROR(settle(traveller, document, !second || second->document.state.empty()));
+    if (second && !AddsAReading(*second, traveller)) second.reset();
   }
   if (could_stand_in) list.questions.push_back(std::move(nationality));
   return absl::OkStatus();

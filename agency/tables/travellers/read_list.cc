@@ -79,7 +79,7 @@ void RemarkOnOtherDocuments(TravellerList& list) {
 }
 
 // A job may give the same answers with every list. So one that has nothing to apply to gets only a remark.
-absl::Status CheckAnswersAreUsed(const Answers& answers, TravellerList& list) {
+void RemarkOnUnusedAnswers(const Answers& answers, TravellerList& list) {
   for (const auto& answer : answers) {
     const std::string& id = answer.first;
     const auto takes_it = [&](const ColumnsOfDocument& one) {
@@ -89,18 +89,11 @@ absl::Status CheckAnswersAreUsed(const Answers& answers, TravellerList& list) {
         std::ranges::count(list.questions, id, &Question::id) > 0 ||
         std::ranges::any_of(list.columns, takes_it))
       continue;
-    const bool may_be_asked =
-        std::ranges::any_of(std::initializer_list<const char*>{"state:", "date:", "column:number",
-                                                               "column:state", "column:expiry"},
-                            [&](const char* start) { return id.starts_with(start); });
-    if (!may_be_asked)
-      return absl::InvalidArgumentError(fmt::format(
-          "a list has no question \"{}\": docs/reference/traveller-lists.md has those that it may ask", id));
     if (!list.HasOpenQuestions())
       list.remarks.push_back(
-          {"unused_answer", fmt::format("This list has no question \"{}\", so its answer is not used.", id)});
+          {"unused_answer",
+           fmt::format("This list has no question \"{}\", so its answer is not used.", ListedText(id))});
   }
-  return absl::OkStatus();
 }
 
 }  // namespace
@@ -134,7 +127,7 @@ absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& fil
   RemarkOnDates(list);
   RemarkOnRepeats(list);
   RemarkOnOtherDocuments(list);
-  RETURN_IF_ERROR(CheckAnswersAreUsed(options.answers, list));
+  RemarkOnUnusedAnswers(options.answers, list);
   return list;
 }
 

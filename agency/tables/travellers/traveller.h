@@ -5,6 +5,7 @@
 #include <absl/status/status.h>
 
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -47,6 +48,16 @@ struct ListedDocument {
   bool is_state_unclear = false;
   // Whether the document has expired under one interpretation of the table, but not under another.
   bool is_expiry_unclear = false;
+  // Whether neither the heading nor the row calls it a passport, so that it may be a card or a visa.
+  bool may_be_other_kind = false;
+};
+
+// A row's main document, read from the table's only number column and its only issuing state, where the user's answer
+// or the columns of other documents have led to another reading. It is checked too.
+struct SecondReading {
+  ListedDocument document;
+  bool is_evident = false;  // The headings leave no doubt, and only an answer has overridden them.
+  bool has_first = false;   // The first of Traveller::documents is the first reading.
 };
 
 // The names of the columns from which one document of each row was read. A name is empty if there is no such column.
@@ -74,6 +85,7 @@ struct Traveller {
   std::vector<ListedDocument> documents{};
   // The number of visas in an airline booking, set on its first traveller. These visas are only counted.
   size_t visas_of_booking = 0;
+  std::optional<SecondReading> second_reading{};
 };
 
 // A message for the user about the list as a whole.

@@ -103,6 +103,7 @@ class DocumentCells {
                                         ? columns_.usual_kind
                                         : DocumentKindOf(kind)};
     if (!SetListedNumber(number, document, row.kind(columns_.number))) return std::nullopt;
+    document.may_be_other_kind = IsNone(kind) && columns_.heading.paper != DocumentHeading::kPassport;
     const std::optional<size_t> state = columns_.state.column;
     document.written_state = state ? ListedCell(row, state) : columns_.state_of_all;
     document.state_assumed = !state || table_.headings[*state] != Heading::kIssuingState;
@@ -158,12 +159,14 @@ class DocumentCells {
 // Tells the travellers of one table from the rest of the form. In doubt, a row is a traveller who is not checked.
 class TravellerRows {
  public:
-  TravellerRows(const ListTable& table, TravellerList& list)
-      : table_(table), width_(table.names.size()), list_(list) {}
+  TravellerRows(const ListTable& table, const ChosenColumns& columns, TravellerList& list)
+      : table_(table), columns_(columns), width_(table.names.size()), list_(list) {}
 
-  absl::Status Read(const std::vector<ChosenDocument>& documents, const ListOptions& options) {
-    for (const ChosenDocument& document : documents)
+  absl::Status Read(const ListOptions& options) {
+    for (const ChosenDocument& document : columns_.documents)
       RETURN_IF_ERROR(documents_.emplace_back(table_, document, options).ReadDates(list_));
+    if (columns_.second_reading)
+      RETURN_IF_ERROR(second_reading_.emplace(table_, *columns_.second_reading, options).ReadDates(list_));
     for (const TableRow& row : table_.rows) RETURN_IF_ERROR(Take(row));
     if (table_.lacks_line_end && is_short_)
       return ListRefused(kListCutOff, fmt::format("the list is cut off in line {}, which lacks cells and its "
@@ -195,13 +198,18 @@ class TravellerRows {
     traveller.name = HasNoWord(traveller.name) && traveller.name.find('?') == std::string::npos
                          ? ""
                          : ListedText(traveller.name);
+    bool has_first = false;
     for (const DocumentCells& cells : documents_) {
       std::optional<ListedDocument> document = cells.Read(row);
+      if (document && &cells == documents_.data()) has_first = true;
       // A further column may say "no" or "not needed".
       if (document && (&cells == documents_.data() || HasAnyDigit(document->written_number) ||
                        document->written_number.starts_with('#')))
         traveller.documents.push_back(*std::move(document));
     }
+    if (auto second = second_reading_ ? second_reading_->Read(row) : std::nullopt;
+        second && !second->number.empty())
+      traveller.second_reading = {*std::move(second), columns_.is_second_evident, has_first};
     return traveller;
   }
 
@@ -215,7 +223,7 @@ class TravellerRows {
     is_short_ = !is_remark && row.fields.size() < width_ && !were_short_;
     if (std::ranges::all_of(row.fields, IsSmallNumber)) return absl::OkStatus();
     after_label_ = is_remark;
-    if (is_remark || (traveller.name.empty() && traveller.documents.empty())) {
+    if (is_remark || (traveller.name.empty() && traveller.documents.empty() && !traveller.second_reading)) {
       skipped_.push_back(row.line);
       return absl::OkStatus();
     }
@@ -226,7 +234,10 @@ class TravellerRows {
     were_short_ |= row.fields.size() < width_;
     traveller.row_damaged = row.problem == identity::RejectCode::kBadCharacter ||
                             (row.problem && row.fields.size() > width_ && !row.fields.back().empty());
-    if (traveller.row_damaged) traveller.documents.clear();
+    if (traveller.row_damaged) {
+      traveller.documents.clear();
+      traveller.second_reading.reset();
+    }
     return list_.Add(std::move(traveller));
   }
 
@@ -243,9 +254,11 @@ class TravellerRows {
   }
 
   const ListTable& table_;
+  const ChosenColumns& columns_;
   const size_t width_;
   TravellerList& list_;
   std::vector<DocumentCells> documents_;
+  std::optional<DocumentCells> second_reading_;
   std::vector<uint64_t> skipped_;
   bool has_traveller_ = false, after_label_ = false, were_short_ = false;
   bool is_short_ = false;  // The last row is the first that lacks cells.
@@ -255,10 +268,10 @@ class TravellerRows {
 
 absl::Status ReadTravellerTables(const std::vector<ListTable>& tables, const ListOptions& options,
                                  TravellerList& list) {
-  ASSIGN_OR_RETURN(const auto documents, ChooseListColumns(tables, options.answers, list));
+  ASSIGN_OR_RETURN(const auto columns, ChooseListColumns(tables, options.answers, list));
   for (size_t i = 0; i < tables.size(); ++i)
     RETURN_IF_ERROR(
-        Annotate(TravellerRows(tables[i], list).Read(documents[i], options), list.sources[tables[i].source]));
+        Annotate(TravellerRows(tables[i], columns[i], list).Read(options), list.sources[tables[i].source]));
   return absl::OkStatus();
 }
 

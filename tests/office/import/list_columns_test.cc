@@ -45,8 +45,9 @@ TEST(ListColumns, TheStateOfASeamansBookIsNotThePassports) {
   const std::string text =
       "Name,Nationality,Passport no,Valid until,Seaman's book no,Issuing state,Valid "
       "until\nCruz,PHL,P5500101,2031-02-14,S77,LBR,2029-01-15\n";
-  EXPECT_THAT(AskedFor(text), ElementsAre("column:state"));
-  EXPECT_THAT(AskedFor(text, {{"column:state", "Nationality"}}), ElementsAre("PHL P5500101 2031-02-14"));
+  EXPECT_THAT(AskedFor(text), ElementsAre("LBR P5500101 2031-02-14", "column:state"));
+  EXPECT_THAT(AskedFor(text, {{"column:state", "Nationality"}}),
+              ElementsAre("PHL P5500101 2031-02-14", "LBR P5500101 2031-02-14"));
   const Json report = ReportOn(text);
   EXPECT_EQ(report["people"][0]["documents"][0]["reason"], "unclear_state");
   EXPECT_EQ(report["unchecked"], Json({{"passports", 1}, {"visas", 0}, {"others", 1}}));
@@ -54,9 +55,12 @@ TEST(ListColumns, TheStateOfASeamansBookIsNotThePassports) {
 }
 
 TEST(ListColumns, OtherNumbersAndDatesAreNotThePassports) {
+  // The only plain number is merely a second reading.
+  EXPECT_THAT(AskedFor("Name,Issuing state,Employee ID no,Passport number and "
+                       "expiry\nCruz,PHL,9917,\"P5500101\n14-Feb-2031\"\n"),
+              ElementsAre("PHL P5500101 2031-02-14", "PHL 9917 "));
   for (const char* const columns :
-       {"Employee ID no,Passport number and expiry\nCruz,PHL,9917,\"P5500101\n14-Feb-2031\"",
-        "Passport no,Medical expiry,Passport expiry\nCruz,PHL,P5500101,2020-01-15,2031-02-14",
+       {"Passport no,Medical expiry,Passport expiry\nCruz,PHL,P5500101,2020-01-15,2031-02-14",
         "Passport no,Tanker course expiry,Expiry\nCruz,PHL,P5500101,2020-01-15,2031-02-14",
         "Passport no,Valid from,Valid to\nCruz,PHL,P5500101,2021-02-15,2031-02-14"})
     EXPECT_THAT(AskedFor(fmt::format("Name,Issuing state,{}\n", columns)),
@@ -94,18 +98,69 @@ TEST(ListColumns, AnExpiryThatMayHavePassedIsNotPassedOver) {
     EXPECT_EQ(answer_to(heading, "2023-03-15"), "not_checked") << heading;
 }
 
-TEST(ListColumns, EveryAnswerIsObeyedOrRefused) {
+TEST(ListColumns, EveryAnswerIsObeyedOrRemarkedOn) {
   EXPECT_THAT(AskedFor("Name,Passport no,Nationality\nCruz,P1,PHL\n", {{"nationality", "yes"}}),
               ElementsAre("PHL P1 "));
   const std::string text =
       "Name,Passport no,Issuing state,Expiry,Ref,Land,Ends\nCruz,P1,PHL,2031-02-14,X2,THA,2020-02-14\n";
   EXPECT_THAT(AskedFor(text, {{"column:number", "Ref"}, {"column:state", "Land"}, {"column:expiry", "Ends"}}),
-              ElementsAre("THA X2 2020-02-14"));
+              ElementsAre("PHL P1 2031-02-14", "THA X2 2020-02-14"));
   EXPECT_THAT(AskedFor(text, {{"state:PHL", "VNM"}}), ElementsAre("VNM P1 2031-02-14"));
-  EXPECT_THAT(AskedFor(text, {{"column:state", "Flag"}}),
+  for (const char* const id :
+       {"column:state", "column:number", "column:expiry", "column:rank", "state:Korea"}) {
+    EXPECT_THAT(AskedFor(text, {{id, "Flag"}}), ElementsAre("PHL P1 2031-02-14")) << id;
+    EXPECT_EQ(OneList(text, {{id, "Flag"}})->remarks.at(0).code, "unused_answer") << id;
+  }
+  EXPECT_THAT(AskedFor("Name,Passport no,Nationality\nCruz,P1,PHL\n", {{"column:state", "Flag"}}),
               ElementsAre(HasSubstr("must be the code of a state")));
-  EXPECT_THAT(AskedFor(text, {{"column:rank", "Ref"}}), ElementsAre(HasSubstr("has no question")));
-  EXPECT_EQ(OneList(text, {{"state:Korea", "KOR"}})->remarks.at(0).code, "unused_answer");
+}
+
+TEST(ListColumns, ARedAnswerUnderADoubtfulReadingIsAProblem) {
+  const Json report = ReportOn("Name,Passport number,Seaman's book number,Issuing state\nCruz,P1,S77,PHL\n",
+                               passports::Outcome::kRevoked);
+  EXPECT_EQ(report["problems"], 1);
+  EXPECT_EQ(report["unchecked"]["passports"], 0);
+  EXPECT_EQ(report["people"][0]["documents"][0]["doubt"], "state");
+  EXPECT_EQ(
+      ReportOn("Name,ID card number,Issuing state\nCruz,K1,PHL\n", passports::Outcome::kRevoked)["problems"],
+      1);
+}
+
+TEST(ListColumns, AnEmptyColumnOrADateOfSixDigitsCastsNoDoubt) {
+  for (const char* const columns :
+       {"ID card number,Issuing state,Expiry\nCruz,P1,,PHL,2031-02-14",
+        "Issuing state,Expiry,Visa no,Issuing state,Expiry\nCruz,P1,PHL,2031-02-14,,,",
+        "Issuing state,Expiry date (YYMMDD)\nCruz,P1,PHL,310214"}) {
+    const std::string text = fmt::format("Name,Passport number,{}\n", columns);
+    EXPECT_THAT(AskedFor(text), ElementsAre("PHL P1 2031-02-14")) << columns;
+    EXPECT_EQ(ReportOn(text)["people"][0]["answer"], "number_matches") << columns;
+  }
+  const std::string unstated = "Name,Passport number,Issuing state,Expiry\nCruz,P1,PHL,250330\n";
+  EXPECT_EQ(ReportOn(unstated)["people"][0]["answer"], "not_checked");
+  EXPECT_THAT(AskedFor(unstated, {{"date:Expiry", "YYYY/MM/DD"}}), ElementsAre("PHL P1 2025-03-30"));
+}
+
+TEST(ListColumns, AStandingAnswerDoesNotHideTheIssuingState) {
+  using passports::Finding, passports::Outcome;
+  const std::string text =
+      "Name,Nationality,Passport number,Issuing state\nCruz,FRA,P1,PHL\nSuk,THA,P2,THA\n";
+  const Answers answers = {{"column:state", "Nationality"}};
+  ASSERT_THAT(AskedFor(text, answers), ElementsAre("PHL P1 ", "THA P2 ", "FRA P1 "));
+  EXPECT_FALSE(OneList(text + "Kim,Korea,M1,KOR\n", answers)->HasOpenQuestions());
+  const Finding valid{.outcome = Outcome::kNumberOnly, .record = identity::PresentationResult()};
+  const Finding revoked{.outcome = Outcome::kRevoked, .record = valid.record};
+  const Finding missing{.why = passports::Why::kBudgetUsedUp};
+  const auto answer = [&](const Finding& of_issuer, const Finding& of_nationality) {
+    return SortFindings(OneList(text, answers).value(), {of_issuer, valid, of_nationality})[0].answer;
+  };
+  EXPECT_EQ(answer(valid, {Outcome::kNoMember}), ListAnswer::kNumberMatches);
+  EXPECT_EQ(answer(valid, {Outcome::kNotRegistered}), ListAnswer::kNumberMatches);
+  EXPECT_EQ(answer({Outcome::kNotRegistered}, valid), ListAnswer::kNotFound);
+  for (const auto& [worse, expected] :
+       {std::pair(revoked, ListAnswer::kNotValid), {missing, ListAnswer::kNotChecked}}) {
+    EXPECT_EQ(answer(worse, valid), expected);
+    EXPECT_EQ(answer(valid, worse), expected);
+  }
 }
 
 TEST(ListColumns, VisasAreCountedInEveryFormat) {

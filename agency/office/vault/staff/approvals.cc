@@ -45,7 +45,6 @@ std::map<Act, uint64_t> ReadCounts(Reader& in) {
   return counts;
 }
 
-// All that an approval covers.
 Bytes EncodeAsked(const Actor& asker, const Why& why, const Intent& intent) {
   Writer out;
   out.Vec32(asker.name).Vec32(asker.stamp).Vec32(why.ground).Vec32(why.reason).Vec8(ActName(intent.act));
@@ -58,13 +57,11 @@ Bytes EncodeAsked(const Actor& asker, const Why& why, const Intent& intent) {
   return out.Take();
 }
 
-// A request of release 0.3.0 shows neither a retention period nor all values, and keeps the meaning that it had there.
-Intent AsReleased(Intent intent) {
-  std::erase_if(intent.shown, [](const std::string& line) {
-    return line.starts_with("keep_years=") || line.starts_with(kValuesLine) ||
-           line.starts_with(kOverrideLine);
-  });
-  return intent;
+// Release 0.4.0 counted the rows that a clerk had decided, but named no objections. Since then, only a new record
+// can count as decided without naming one, and its first line tells the releases apart.
+bool PredatesObjections(const Intent& asked, const Intent& now) {
+  if (asked.act != Act::kPublish || asked.HasLine(kOverrideLine) || now.shown.empty()) return false;
+  return !asked.HasLine(kValuesLine) || asked.shown[0] != now.shown[0];
 }
 
 absl::StatusOr<ApprovalRequest> DecodeRequest(uint64_t number, ByteView bytes) {
@@ -334,12 +331,14 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   for (const auto& [act, above] : rules) database_.Expect(sql::kTally, TallyName(act), now_ms_);
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, LoadFirst());
-  const Bytes asked = EncodeAsked(log.actor(), log.why(), intent);
   ASSIGN_OR_RETURN(const auto upgraded_at, Settings(database_).Number(kFirstUpgrade));
-  const Bytes asked_before = EncodeAsked(log.actor(), log.why(), AsReleased(intent));
   const auto same = std::ranges::find_if(all, [&](const ApprovalRequest& one) {
-    return one.number <= upgraded_at ? EncodeAsked(one.asker, one.why, AsReleased(one.intent)) == asked_before
-                                     : EncodeAsked(one.asker, one.why, one.intent) == asked;
+    // A request keeps the meaning that it had in its release. Those of 0.3.0 show neither a period nor all values.
+    std::vector<std::string_view> unknown;
+    if (one.number <= upgraded_at) unknown = {kKeepYearsLine, kValuesLine, kOverrideLine};
+    if (PredatesObjections(one.intent, intent)) unknown.push_back(kOverrideLine);
+    return EncodeAsked(one.asker, one.why, one.intent.Binding(unknown)) ==
+           EncodeAsked(log.actor(), log.why(), intent.Binding(unknown));
   });
   const std::string approver = same == all.end() ? "" : same->approver.name;
   ASSIGN_OR_RETURN(ApprovalState state, ReadState());

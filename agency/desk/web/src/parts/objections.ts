@@ -11,7 +11,7 @@ const SAID_AS: Record<string, string> = {
   recovery: 'uncertain_number',
   lifted: 'uncertain_number',
 };
-const OF_TABLES = ['other_twin', 'dissolution_removed', 'other_source', 'not_foreseen', 'new_reading'];
+const OF_TABLES = ['other_twin', 'dissolution_removed', 'other_source', 'not_foreseen', 'new_reading', 'visa_may_have_ended'];
 
 export const sentenceOf = (reason: string) => word(OF_TABLES.includes(reason) ? 'why' : 'case', SAID_AS[reason] ?? reason);
 

@@ -61,7 +61,7 @@ function Spelling({ of }: { of: NonNullable<Answer['spelling']> }) {
   return (
     <>
       {of.respelled && <p>{t('lookup.respelled')}</p>}
-      {of.spellings_left_out && <p>{t('lookup.spellings_left_out')}</p>}
+      {of.spellings_left_out && <p><strong>{t('lookup.spellings_left_out')}</strong></p>}
       {of.sibling_may_match && <p><strong>{t('lookup.sibling')}</strong></p>}
       {of.asked_as && <p>{t('lookup.asked_as', { name: of.asked_as })}</p>}
       {of.queries > 1 && <p>{t('lookup.cost', { count: number(of.queries) })}</p>}

@@ -106,6 +106,7 @@ export function PassportResult({ result, onPurpose, portrait, children }: Props)
         ))}
         {passport.kind_unknown && <p>{t('passport.kind_unknown')}</p>}
         {passport.expired && <p>{t('passport.expired_on', { day: day(zone.expiry_date) })}</p>}
+        {!zone.expiry_date && result.answer === 'verified' && <p><strong>{t('answer.expiry_not_disclosed')}</strong></p>}
         {isSigned && <p>{t('chip.signed')}</p>}
         {result.chip && ![result.reason, 'accepted'].includes(result.chip.reason) && <p>{why({ reason: result.chip.reason })}</p>}
         {result.answer === 'verified' && <p>{t(result.chip?.picture ? 'passport.beyond_chip' : 'passport.not_confirmed')}</p>}

@@ -25,6 +25,7 @@ export interface ListedDocument {
   expired: boolean;
   shared: boolean;
   likely_number: string;
+  doubt: '' | 'state' | 'number' | 'card' | 'visa';
   kind_unknown: boolean;
   office: string;
 }

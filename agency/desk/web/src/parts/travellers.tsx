@@ -31,6 +31,7 @@ function reasonOf(document: ListedDocument): string {
   return [
     hasWords(key) && t(key),
     document.kind_unknown && t('passport.kind_unknown'),
+    document.doubt && t(document.doubt === 'state' || document.doubt === 'number' ? 'travellers.other_reading' : 'travellers.other_kind'),
     document.likely_number && t('travellers.likely', { number: document.likely_number }),
     document.expired && t('travellers.expired'),
     document.shared && t('travellers.shared'),

@@ -1,0 +1,51 @@
+#include "office/rules/match_visa.h"
+
+#include <algorithm>
+
+#include "identity/travel_documents.h"
+
+namespace symbolon::office {
+namespace {
+
+enum class DatesFit : uint8_t { kNo, kIssue, kAll };
+
+// Two visas may both end with their passport, so an equal expiry does not outweigh different days of issue.
+DatesFit FitOfDates(const identity::Record& row, const OtherVisa& other) {
+  const identity::Record& visa = other.stored.held->record;
+  const bool knows_issue = !row.Get("issue_date").empty() && !visa.Get("issue_date").empty();
+  if (knows_issue && row.Get("issue_date") != visa.Get("issue_date")) return DatesFit::kNo;
+  if (row.Get("expiry_date") == visa.Get("expiry_date")) return DatesFit::kAll;
+  return knows_issue ? DatesFit::kIssue : DatesFit::kNo;
+}
+
+}  // namespace
+
+bool VisaRow::OmitsOptionalData() const {
+  return identity::VisaNumberIn(record.Get("mrz")).empty();
+}
+
+// Revoked visas count too, or repeating a cancellation would reach the next visa.
+VisaMatch MatchVisa(const VisaRow& row, const std::vector<OtherVisa>& others) {
+  const bool may_contradict_table = row.ends && !row.is_known && row.OmitsOptionalData();
+  std::vector<const OtherVisa*> fitting;
+  DatesFit best = DatesFit::kNo;
+  for (const OtherVisa& other : others) {
+    if (other.has_own_row && !may_contradict_table) continue;
+    const DatesFit fit = FitOfDates(row.record, other);
+    if (fit > best) fitting.clear();
+    best = std::max(best, fit);
+    if (fit == best) fitting.push_back(&other);
+  }
+  if (!row.is_known && best != DatesFit::kNo && fitting.size() == 1 && !fitting[0]->has_own_row)
+    return {.meant = &fitting[0]->stored};
+  if (!row.ends) return {.fits_several = best != DatesFit::kNo};
+  VisaMatch match;
+  if (row.is_known && best == DatesFit::kNo) return match;
+  for (const OtherVisa* const other : fitting) {
+    if (other->stored.version.standing == Standing::kValid)
+      match.doubtful.push_back(other->stored.version.id);
+  }
+  return match;
+}
+
+}  // namespace symbolon::office
