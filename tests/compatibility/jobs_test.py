@@ -1,27 +1,18 @@
-"""A release's unattended jobs achieve the same after an upgrade, except for what docs/reference/differences.md lists."""
-import re
+"""A release's unattended jobs achieve the same after an upgrade, except for what differences.md lists."""
 import unittest
 
 import jobs
 import replay
+from differences import VERSIONS, steps
 from interface import ALL_RELEASES, RELEASES
 from stored import missing
-from workplace import read
 
-from network import BIN, ROOT
-
-VERSIONS = {'0.3.0': '4322e32', '0.4.0': '7c40383', '0.5.0': 'e2e476b'}
-
-
-def listed_differences():
-    """{step: the version whose result holds}"""
-    rows = [line.split('|') for line in read(ROOT / 'docs/reference/differences.md').splitlines() if line.startswith('| ')]
-    return {step: version.strip() for *_, version, steps, _ in rows for step in re.findall(r'`(\w+)`', steps)}
+from network import BIN
 
 
 class Jobs(unittest.TestCase):
     longMessage = False
-    listed = listed_differences()
+    listed = steps()
     released = {version: replay.recorded(ALL_RELEASES / commit) for version, commit in VERSIONS.items()}
 
     def test_the_jobs_achieve_what_they_did(self):
@@ -29,7 +20,8 @@ class Jobs(unittest.TestCase):
             night, wanted = replay.run(release), replay.recorded(release)
             self.assertEqual(list(night.results), list(wanted), 'record the jobs again')
             for step, version in self.listed.items():
-                wanted[step] = night.expected[step] or self.released[version][step]
+                if step in wanted:
+                    wanted[step] = night.expected[step] or self.released[version][step]
             differences = list(missing(wanted, night.results, release.name))
             self.assertFalse(differences, '\n'.join(differences))
 

@@ -10,6 +10,7 @@ import shlex
 import sys
 
 import jobs
+import jobs_register
 from stored import Stored, pack
 from tour import own_addresses
 from workplace import Workplace, read, write
@@ -60,9 +61,13 @@ class Night(Stored, Commands):
         return self.step(step, shlex.join(['post', f'/v1/{route}', json.dumps(body)]))
 
 
+def has_register(release):
+    return release.name != '4322e32'
+
+
 def run(release):
     with Night(BIN, release) as night:
-        for job in jobs.JOBS:
+        for job in jobs.JOBS + (jobs_register.JOBS if has_register(release) else []):
             job(night)
     return night
 
@@ -75,6 +80,8 @@ def record(release):
     with Commands(BIN) as place:
         place.env, addresses = ON_TOKEN, own_addresses()
         jobs.prepare(place, addresses)
+        if has_register(release):
+            jobs_register.prepare(place, addresses[-1])
         pack(release / Night.ARCHIVE, addresses[0].partition(':')[0])
     write(release / 'jobs.jsonl', ''.join(json.dumps(step) + '\n' for step in run(release).results.items()))
 

@@ -51,7 +51,7 @@ def run(command, env=os.environ, timeout=600):
     """Returns what subprocess.run returns with captured output."""
     request = b''.join(os.fsencode(str(word)) + b'\0' for word in (os.getcwd(), round(timeout), *command))
     # A test may replace its own copy of a program.
-    is_built_here = os.path.dirname(command[0]) == os.environ['SYMBOLON_BIN']
+    is_built_here = os.path.dirname(command[0]) in (os.environ['SYMBOLON_BIN'], os.environ.get('SYMBOLON_RELEASED_BIN'))
     if not LIBRARY or not is_built_here or len(request) > MOST_BYTES:
         return subprocess.run(command, capture_output=True, env=env, timeout=timeout, check=False)
     idle = idle_servers[command[0], frozenset(env.items())]

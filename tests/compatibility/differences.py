@@ -1,0 +1,19 @@
+"""Reads the rows of differences.md."""
+import collections
+import pathlib
+import re
+
+VERSIONS = {'0.3.0': '4322e32', '0.4.0': '7c40383', '0.5.0': 'e2e476b'}
+Difference = collections.namedtuple('Difference', 'rule wrong_result version steps')
+
+
+def rows():
+    for line in pathlib.Path(__file__).with_suffix('.md').read_text(encoding='utf-8').splitlines():
+        if line.startswith('|') and not line.startswith(('|---', '| what a job must expect')):
+            rule, wrong_result, version, named = (cell.strip() for cell in line.split('|')[1:-1])
+            yield Difference(rule, wrong_result, version, re.findall(r'`(\w+)`', named))
+
+
+def steps():
+    """{step: the version whose result holds}"""
+    return {step: row.version for row in rows() for step in row.steps}

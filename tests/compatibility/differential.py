@@ -1,0 +1,221 @@
+"""Runs drawn jobs twice: with a release throughout, and with an upgrade to today's programs on the way. See README.md.
+
+differential.py RELEASE [--seeds COUNT] [--first SEED]. scripts/differential calls it, and sets SYMBOLON_RELEASED_BIN.
+"""
+import argparse
+import collections
+import dataclasses
+import os
+import pathlib
+import random
+import shlex
+import sys
+
+import differences
+import register
+from drawn_jobs import OTHER_NUMBERS, Plan, TravellerList
+from register import APPROVER, ASKER, NETWORK, OFFICE, POST, Row
+from replay import Commands
+from tour import own_addresses
+from workplace import write
+
+from network import BIN
+
+COLOURS = {'verified': 'green', 'not_verified': 'red', 'number_matches': 'green', 'not_valid': 'red'}
+# The results that an upgrade must keep, each with those that are as good.
+PROMISED = {'red': {'red'}, 'expired': {'expired', 'red'}, 'green': {'green'},
+            'finished': {'finished'}, 'applied': {'applied', 'finished'}}
+
+
+@dataclasses.dataclass
+class Result:
+    value: str
+    night: int
+    row: Row = None  # of the paper or the traveller
+    travellers: TravellerList = None
+    exported: list = None
+    reasons: str = ''  # the codes with which the program explains it
+
+
+class Agency(Commands):
+    """`results` has what each job has achieved, and each night's verdict on each paper that was ever issued."""
+
+    def __init__(self, programs, plan, upgrades):
+        super().__init__(programs)
+        self.plan, self.upgrades, self.night = plan, upgrades, 0
+        self.results, self.zones, self.papers = {}, {}, {}
+
+    def work(self):
+        register.found(self, own_addresses()[0])
+        for table in self.plan.tables:
+            register.write_mapping(table.name, **table.fields)
+        if self.plan.has_approvals:
+            register.demand_approvals(self)
+        for self.night, jobs in enumerate(self.plan.nights):
+            for export in jobs.exports:
+                self.publish(export)
+                self.upgrade_before(self.plan.upgrade_step)  # The job may have needed no approval.
+            self.collect_papers(jobs.current)
+            if self.night >= self.plan.upgrade_night:
+                self.check_papers()
+                for travellers in jobs.lists:
+                    self.check_list(travellers)
+        return self.results
+
+    def note(self, what, value, **about):
+        self.results[f'night {self.night}: {what}'] = Result(COLOURS.get(value, value), self.night, **about)
+
+    def upgrade_before(self, step):
+        if self.upgrades and (self.night, step) == (self.plan.upgrade_night, self.plan.upgrade_step):
+            self.kill_nodes(NETWORK)
+            self.programs, self.upgrades = BIN, False
+            self.must(f'network up {NETWORK}')
+
+    def publish(self, export):
+        line = register.export(export.table, export.rows, export.empty_columns, export.delimiter)
+        words = f'{line} {export.options} {ASKER if self.plan.has_approvals else OFFICE}'.split()
+        self.upgrade_before('start')
+        done, approvals = self.run(words), 0
+        while 'approval_needed' in done.out and approvals < 2:
+            self.upgrade_before('approve')
+            self.must(f'clerk approve {register.newest_request(self)} --yes {APPROVER}')
+            self.upgrade_before('finish')
+            done, approvals = self.run(words), approvals + 1
+        assert 'rows' in done.json, f'{line}: {done.out}{done.err}'
+        outcome = 'finished' if done.code == 0 else 'applied' if done.json.get('applied') else 'refused'
+        self.note(f'publish {export.table}', 'asked again' if approvals > 1 else outcome, exported=export.rows,
+                  reasons=' '.join(one['reason'] for one in done.json['sums'] + done.json['warnings']))
+
+    def collect_papers(self, rows):
+        """A certificate is known by the values on it, because the two copies may attest them on different nights."""
+        for row in rows:
+            if row.zone:
+                self.zones[row.zone] = row
+            elif row.state == 'ok' and row not in self.papers.values():
+                shown = self.run(f'records show {row.number} {OFFICE}'.split()).json
+                if shown.get('status') != 'valid':
+                    continue
+                file = '{number}-{given_name}-{birth_date}.paper'.format(number=row.number, **shown['attributes'])
+                if file not in self.papers:
+                    register.hand_out(self, row.number, file)
+                    self.papers[file] = row.but(given=shown['attributes']['given_name'], born=shown['attributes']['birth_date'])
+
+    def check_papers(self):
+        write('zones.txt', ''.join(f'{zone}\n' for zone in self.zones))
+        verdicts = self.run(f'verify zones.txt --lines --linearizable {POST}'.split()).objects
+        for row, verdict in zip(self.zones.values(), verdicts, strict=True):
+            self.note(row.zone.replace('\n', ' '), verdict['answer'], row=row)
+        for file, row in self.papers.items():
+            self.note(file, self.run(f'verify {file} --linearizable {POST}'.split()).json['answer'], row=row)
+
+    def check_list(self, travellers):
+        register.write_table('list.csv', travellers.columns, zip(*travellers.columns.values()))
+        done = self.run(shlex.split(f'travellers list.csv --yes {travellers.options} {POST}'))
+        what = f'list {list(travellers.columns)} {travellers.options}'
+        self.note(what, 'finished' if 'people' in done.json else 'refused', travellers=travellers)
+        for person in done.json.get('people', []):
+            row = travellers.travellers[person['line'] - 2]
+            is_expired = person['answer'] != 'not_valid' and any(one['expired'] for one in person['documents'])
+            self.note(f'{what}, line {person["line"]}, {row.number}', 'expired' if is_expired else person['answer'], row=row,
+                      travellers=travellers, reasons=' '.join(one['reason'] for one in person['documents']))
+
+
+def is_good_in_register(old, plan):
+    """Whether the register still has the paper's values, in a valid row. A list shows only a number."""
+    def has_paper(row):
+        return old.travellers or (row.zone == old.row.zone and row.given == old.row.given and old.row.born in birthdays(row))
+
+    def birthdays(row):
+        return [f'{row.born[:4]}-XX-XX' if row.basis.lower() in ('estimated', 'yes') else row.born]
+
+    rows = [row for row in plan.nights[old.night].current if row.number == old.row.number and has_paper(row)]
+    return bool(rows) and all(row.state == 'ok' for row in rows)
+
+
+def follows_register(old, new, plan):
+    """Even a listed exception may change a verdict only towards what the register says."""
+    return old.value == 'red' if is_good_in_register(old, plan) else old.value != 'red' and new.value in ('red', 'not issued')
+
+
+def misread_by_0_5_0(row):
+    """Returns the listed step that shows how that release held, refused or misread such a row."""
+    steps = {'two_letter_code': len(row.code) == 2, 'no_nationality': row.nationality != 'THA', 'no_end_in_zone': row.zone_expiry,
+             'year_47': row.expiry == '2047-12-31', 'unlisted_mark': row.basis.lower() not in ('', 'estimated', 'yes', 'no'),
+             'visa_corrected': row.optional}
+    return next((step for step, applies in steps.items() if applies), None)
+
+
+def rows_until(night, plan):
+    return [row for jobs in plan.nights[:night + 1] for export in jobs.exports for row in export.rows]
+
+
+def exception_from_0_4_0(old, new, plan):
+    if old.travellers and old.row and old.value != 'red':
+        has_other_document = any(any(old.travellers.columns.get(heading, [])) for heading in OTHER_NUMBERS)
+        is_in_doubt = any(reason in new.reasons for reason in ('unclear', 'no_member', 'unknown_state'))
+        if new.value == 'not_checked' and has_other_document and is_in_doubt:
+            return 'doubtful_state'
+        if new.value == 'expired' and old.row.expiry < '2026':
+            return 'six_digits_expired'
+    if new.value == 'asked again':
+        attested_wrong_value = 'not_foreseen' in new.reasons and any(row.nationality == 'XXX' for row in old.exported)
+        return 'approved_with_held_row' if attested_wrong_value else None
+    # A second visa replaced the first one, or stopped the whole table as a repeated number.
+    visas = [row.number for row in plan.nights[old.night].current if row.code.startswith('V')]
+    is_concerned = old.row and old.row.number in visas and len(set(visas)) < len(visas)
+    return 'second_visa' if is_concerned and follows_register(old, new, plan) else None
+
+
+def exception_from_0_5_0(old, new, plan):
+    if new.value == 'asked again':
+        was_misread = any(reason in old.reasons for reason in ('needs_decision', 'new_reading', 'not_foreseen', 'mrz_contradicts_row'))
+        changes_visa = any(row.number == other.number and row.optional != other.optional
+                           for row in old.exported for other in rows_until(old.night, plan))
+        return 'approved_with_held_row' if was_misread or changes_visa else None
+    if old.row is None or not follows_register(old, new, plan):
+        return None
+    # One refused card stopped the whole table.
+    rows = [row for row in rows_until(old.night, plan) if row.number == old.row.number or
+            (old.row.code.startswith('I') and misread_by_0_5_0(row.but(code='')) in ('no_end_in_zone', 'year_47'))]
+    return next(filter(None, map(misread_by_0_5_0, rows)), None)
+
+
+# Each returns the step of differences.md that allows a change, if there is one.
+EXCEPTIONS = {'7c40383': exception_from_0_4_0, 'e2e476b': exception_from_0_5_0}
+
+
+def compare(release, programs, seed, counts):
+    plan, runs = Plan(seed), []
+    for upgrades in False, True:
+        with Agency(programs, plan, upgrades) as agency:
+            runs.append(agency.work())
+    stayed, upgraded = runs
+    for what, old in stayed.items():
+        new = upgraded.get(what, Result('not issued', old.night))
+        is_false_green = new.value == 'green' and not is_good_in_register(new, plan)
+        if old.night < plan.upgrade_night or (old.value not in PROMISED and not is_false_green):
+            continue
+        if new.value in PROMISED.get(old.value, ()):
+            counts[f'kept {old.value}'] += 1
+        elif release in EXCEPTIONS and (step := EXCEPTIONS[release](old, new, plan)) in differences.steps():
+            counts[f'listed {step}'] += 1
+        else:
+            counts['broken'] += 1
+            print(f'seed {seed}, {what}: {old.value} became {new.value} {new.reasons}', flush=True)
+
+
+def main():
+    parser = argparse.ArgumentParser()
+    parser.add_argument('release')
+    parser.add_argument('--seeds', type=int, default=10)
+    parser.add_argument('--first', type=int, default=random.randrange(10**9))
+    options, counts = parser.parse_args(), collections.Counter()
+    print(f'{options.seeds} seeds from {options.first}', flush=True)
+    for seed in range(options.first, options.first + options.seeds):
+        compare(options.release, pathlib.Path(os.environ['SYMBOLON_RELEASED_BIN']), seed, counts)
+    print(', '.join(f'{what}: {count}' for what, count in sorted(counts.items())))
+    return 1 if counts['broken'] or not counts['kept green'] else 0
+
+
+if __name__ == '__main__':
+    sys.exit(main())
