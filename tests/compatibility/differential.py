@@ -9,6 +9,7 @@ import os
 import pathlib
 import random
 import shlex
+import shutil
 import sys
 
 import differences
@@ -17,7 +18,7 @@ from drawn_jobs import OTHER_NUMBERS, Plan, TravellerList
 from register import APPROVER, ASKER, NETWORK, OFFICE, POST, Row
 from replay import Commands
 from tour import own_addresses
-from workplace import write
+from workplace import read, write
 
 from network import BIN
 
@@ -40,18 +41,36 @@ class Result:
 class Agency(Commands):
     """`results` has what each job has achieved, and each night's verdict on each paper that was ever issued."""
 
-    def __init__(self, programs, plan, upgrades):
+    def __init__(self, programs, plan):
         super().__init__(programs)
-        self.plan, self.upgrades, self.night = plan, upgrades, 0
+        self.plan, self.upgrades, self.night = plan, False, 0
         self.results, self.zones, self.papers = {}, {}, {}
 
-    def work(self):
+    def run_both_copies(self):
+        """Returns the results with the release, and with the upgrade. The copies take turns, because they have one address."""
         register.found(self, own_addresses()[0])
         for table in self.plan.tables:
             register.write_mapping(table.name, **table.fields)
         if self.plan.has_approvals:
             register.demand_approvals(self)
-        for self.night, jobs in enumerate(self.plan.nights):
+        self.work(range(self.plan.upgrade_night))
+        self.kill_nodes(NETWORK)
+        shutil.move(NETWORK, 'original')
+        zones, papers, both = self.zones, self.papers, []
+        for self.upgrades in False, True:
+            self.results, self.zones, self.papers = {}, dict(zones), dict(papers)
+            # PLACE would tell the node that it runs on a copy.
+            shutil.copytree('original', NETWORK, ignore=shutil.ignore_patterns('PLACE'))
+            if not (self.upgrades and self.plan.upgrade_step == 'start'):
+                self.must(f'network up {NETWORK}')
+            both.append(self.work(range(self.plan.upgrade_night, len(self.plan.nights))))
+            self.kill_nodes(NETWORK)
+            shutil.rmtree(NETWORK)
+        return both
+
+    def work(self, nights):
+        for self.night in nights:
+            jobs = self.plan.nights[self.night]
             for export in jobs.exports:
                 self.publish(export)
                 self.upgrade_before(self.plan.upgrade_step)  # The job may have needed no approval.
@@ -101,12 +120,11 @@ class Agency(Commands):
                     self.papers[file] = row.but(given=shown['attributes']['given_name'], born=shown['attributes']['birth_date'])
 
     def check_papers(self):
-        write('zones.txt', ''.join(f'{zone}\n' for zone in self.zones))
-        verdicts = self.run(f'verify zones.txt --lines --linearizable {POST}'.split()).objects
-        for row, verdict in zip(self.zones.values(), verdicts, strict=True):
-            self.note(row.zone.replace('\n', ' '), verdict['answer'], row=row)
-        for file, row in self.papers.items():
-            self.note(file, self.run(f'verify {file} --linearizable {POST}'.split()).json['answer'], row=row)
+        texts = [*self.zones, *(read(file).strip() for file in self.papers)]
+        write('papers.txt', ''.join(f'{text}\n' for text in texts))
+        verdicts = self.run(f'verify papers.txt --lines --linearizable {POST}'.split()).objects
+        for (name, row), verdict in zip((self.zones | self.papers).items(), verdicts, strict=True):
+            self.note(name.replace('\n', ' '), verdict['answer'], row=row)
 
     def check_list(self, travellers):
         register.write_table('list.csv', travellers.columns, zip(*travellers.columns.values()))
@@ -145,18 +163,22 @@ def misread_by_0_5_0(row):
     return next((step for step, applies in steps.items() if applies), None)
 
 
+def reads_missed_expiry(old, new):
+    return old.value == 'green' and (new.value == 'expired' or 'unclear_expiry' in new.reasons) and old.row.expiry < '2026'
+
+
 def rows_until(night, plan):
     return [row for jobs in plan.nights[:night + 1] for export in jobs.exports for row in export.rows]
 
 
 def exception_from_0_4_0(old, new, plan):
+    if reads_missed_expiry(old, new):
+        return 'six_digits_expired'
     if old.travellers and old.row and old.value != 'red':
         has_other_document = any(any(old.travellers.columns.get(heading, [])) for heading in OTHER_NUMBERS)
-        is_in_doubt = any(reason in new.reasons for reason in ('unclear', 'no_member', 'unknown_state'))
+        is_in_doubt = any(reason in new.reasons for reason in ('unclear', 'no_member', 'unknown_state', 'no_passport'))
         if new.value == 'not_checked' and has_other_document and is_in_doubt:
             return 'doubtful_state'
-        if new.value == 'expired' and old.row.expiry < '2026':
-            return 'six_digits_expired'
     if new.value == 'asked again':
         attested_wrong_value = 'not_foreseen' in new.reasons and any(row.nationality == 'XXX' for row in old.exported)
         return 'approved_with_held_row' if attested_wrong_value else None
@@ -167,6 +189,8 @@ def exception_from_0_4_0(old, new, plan):
 
 
 def exception_from_0_5_0(old, new, plan):
+    if reads_missed_expiry(old, new):
+        return 'six_digits_expired'
     if new.value == 'asked again':
         was_misread = any(reason in old.reasons for reason in ('needs_decision', 'new_reading', 'not_foreseen', 'mrz_contradicts_row'))
         changes_visa = any(row.number == other.number and row.optional != other.optional
@@ -185,15 +209,16 @@ EXCEPTIONS = {'7c40383': exception_from_0_4_0, 'e2e476b': exception_from_0_5_0}
 
 
 def compare(release, programs, seed, counts):
-    plan, runs = Plan(seed), []
-    for upgrades in False, True:
-        with Agency(programs, plan, upgrades) as agency:
-            runs.append(agency.work())
-    stayed, upgraded = runs
+    plan = Plan(seed)
+    with Agency(programs, plan) as agency:
+        stayed, upgraded = agency.run_both_copies()
+    # A cancellation may be lost for both copies, if the release has refused the only export that had it.
+    green_papers = {(one.night, one.row.number) for one in stayed.values() if one.value == 'green' and not one.travellers}
     for what, old in stayed.items():
         new = upgraded.get(what, Result('not issued', old.night))
-        is_false_green = new.value == 'green' and not is_good_in_register(new, plan)
-        if old.night < plan.upgrade_night or (old.value not in PROMISED and not is_false_green):
+        was_green = old.travellers and old.row and (old.night, old.row.number) in green_papers
+        is_false_green = new.value == 'green' and not was_green and not is_good_in_register(new, plan)
+        if old.value not in PROMISED and not is_false_green:
             continue
         if new.value in PROMISED.get(old.value, ()):
             counts[f'kept {old.value}'] += 1

@@ -87,7 +87,6 @@ absl::Status VisaRows::Review(identity::Record& record, ByteView number, std::op
   ASSIGN_OR_RETURN(const std::vector<OtherVisa> others, OtherVisas(record, number));
   VisaMatch match = MatchVisa(row, others);
   found.doubtful_visas = std::move(match.doubtful);
-  if (match.fits_several) found.known = Known::kUndecided;
   if (match.meant == nullptr) return absl::OkStatus();
   const StoredVersion& visa = *match.meant;
   ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(visa.version.id));

@@ -38,7 +38,12 @@ VisaMatch MatchVisa(const VisaRow& row, const std::vector<OtherVisa>& others) {
   }
   if (!row.is_known && best != DatesFit::kNo && fitting.size() == 1 && !fitting[0]->has_own_row)
     return {.meant = &fitting[0]->stored};
-  if (!row.ends) return {.fits_several = best != DatesFit::kNo};
+  if (!row.ends) {
+    // A valid row that fits several visas is a further one, unless it may be an old export of a revoked visa.
+    const auto revoked = std::ranges::find_if(
+        fitting, [](const OtherVisa* other) { return other->stored.version.standing != Standing::kValid; });
+    return {.meant = best != DatesFit::kNo && revoked != fitting.end() ? &(*revoked)->stored : nullptr};
+  }
   VisaMatch match;
   if (row.is_known && best == DatesFit::kNo) return match;
   for (const OtherVisa* const other : fitting) {

@@ -27,7 +27,6 @@ struct VisaRow {
 struct VisaMatch {
   const StoredVersion* meant = nullptr;  // It points into the argument `others`.
   std::vector<RecordId> doubtful{};      // A clerk must say whether the row ends one of these visas.
-  bool fits_several = false;             // The row is valid, and may correct any of several visas.
 };
 
 VisaMatch MatchVisa(const VisaRow& row, const std::vector<OtherVisa>& others);

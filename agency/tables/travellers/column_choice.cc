@@ -125,7 +125,10 @@ class ColumnChooser {
       second.state = {ColumnOfAnswer(ids_.state_id).value_or(std::nullopt)};
       second.state_of_all = answers_.at(ids_.state_id);
     }
-    if (number == main && second.state.column == chosen.documents[0].state.column) return;
+    if (is_named && !second.expiry.candidates.empty()) second.expiry = unanswered->expiry;
+    if (number == main && second.state.column == chosen.documents[0].state.column &&
+        second.expiry.column == chosen.documents[0].expiry.column)
+      return;
     chosen.is_second_evident = is_named && (states.size() != 1 || unanswered->state.column == states[0]);
     chosen.second_reading = std::move(second);
   }

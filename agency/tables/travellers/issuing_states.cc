@@ -131,7 +131,8 @@ bool AddsAReading(const SecondReading& reading, const Traveller& traveller) {
   const bool has_state = !(reading.is_evident ? second.written_state : second.state).empty();
   return second.kind == ListedDocument::Kind::kPassport && has_state &&
          std::ranges::none_of(traveller.documents, [&](const ListedDocument& one) {
-           return one.kind == second.kind && one.state == second.state && one.number == second.number;
+           return one.kind == second.kind && one.state == second.state && one.number == second.number &&
+                  (!one.is_expiry_unclear || second.is_expiry_unclear);
          });
 }
 
