@@ -152,7 +152,11 @@ def is_good_in_register(old, plan):
 
 def follows_register(old, new, plan):
     """Even a listed exception may change a verdict only towards what the register says."""
-    return old.value == 'red' if is_good_in_register(old, plan) else old.value != 'red' and new.value in ('red', 'not issued')
+    if is_good_in_register(old, plan):
+        return old.value == 'red'
+    # The former zone of a corrected passport or card is amber, because its number still matches.
+    is_former_zone = old.row.zone not in [row.zone for row in plan.nights[old.night].current] and not old.travellers
+    return old.value != 'red' and (new.value in ('red', 'not issued') or (is_former_zone and new.value == 'not_checked'))
 
 
 def misread_by_0_5_0(row):
@@ -192,7 +196,8 @@ def exception_from_0_5_0(old, new, plan):
     if reads_missed_expiry(old, new):
         return 'six_digits_expired'
     if new.value == 'asked again':
-        was_misread = any(reason in old.reasons for reason in ('needs_decision', 'new_reading', 'not_foreseen', 'mrz_contradicts_row'))
+        was_misread = any(reason in old.reasons
+                          for reason in ('needs_decision', 'new_reading', 'not_foreseen', 'mrz_contradicts_row'))
         changes_visa = any(row.number == other.number and row.optional != other.optional
                            for row in old.exported for other in rows_until(old.night, plan))
         return 'approved_with_held_row' if was_misread or changes_visa else None

@@ -7,13 +7,14 @@ import random
 from register import NO_END, Row, estimates
 
 NIGHTS = 4
-FAMILIES = [a + b + c for a, b, c in itertools.product(('Ba', 'Ko', 'Mi', 'Ru', 'Te'), ('lan', 'dor', 'sik', 'gem'), ('ov', 'ez', 'ith'))]
+FAMILIES = [a + b + c
+            for a, b, c in itertools.product(('Ba', 'Ko', 'Mi', 'Ru', 'Te'), ('lan', 'dor', 'sik', 'gem'), ('ov', 'ez', 'ith'))]
 GIVEN = ['Ada', 'Bianca', 'Chipo', 'Dalia', 'Esther', 'Farah', 'Greta', 'Hoa']
 CODES = {'passports': ['P', 'P', 'PP', 'PO', 'PD'], 'cards': ['I', 'I', 'ID'], 'visas': ['V', 'V', 'VC']}
 MARKS = {'Estimated': ['', 'Estimated', 'ESTIMATED', 'Hospital card', 'Baptism record'], 'Yes': ['', 'Yes', 'No', 'N/A', '2']}
 OPTIONAL_DATA = ['', 'M90', 'S30', 'EV10203', 'C1<4471']
-DATE_COLUMNS = {'Expiry date': '%Y-%m-%d', 'Valid until': '%d/%m/%Y', 'Expiry date (YYMMDD)': '%y%m%d', 'Passport expiry': '%d %b %Y',
-                'Expiry (DDMMYY)': '%d%m%y', 'Expiry (YYYYMMDD)': '%Y%m%d'}
+DATE_COLUMNS = {'Expiry date': '%Y-%m-%d', 'Valid until': '%d/%m/%Y', 'Expiry date (YYMMDD)': '%y%m%d',
+                'Passport expiry': '%d %b %Y', 'Expiry (DDMMYY)': '%d%m%y', 'Expiry (YYYYMMDD)': '%Y%m%d'}
 OTHER_NUMBERS = ["Seaman's book number", 'ID card number', 'Visa number']
 STANDING_ANSWERS = ['column:state=Nationality', 'nationality=yes', 'column:number=Travel doc', 'state:Korea=KOR']
 
@@ -61,9 +62,9 @@ class Table:
 
     def new_row(self):
         dice = self.dice
-        row = Row(f'{self.name[:2].upper()}{dice.randrange(10**6, 10**7)}', next(self.families), dice.choice(CODES.get(self.name, [''])),
-                  dice.choice(GIVEN), self.day(1950, 2015), dice.choice(MARKS.get(self.mark, [''])), self.day(2016, 2020),
-                  self.day(2050, 2060))
+        row = Row(f'{self.name[:2].upper()}{dice.randrange(10**6, 10**7)}', next(self.families),
+                  dice.choice(CODES.get(self.name, [''])), dice.choice(GIVEN), self.day(1950, 2015),
+                  dice.choice(MARKS.get(self.mark, [''])), self.day(2016, 2020), self.day(2050, 2060))
         unusual = {'passports': [{'nationality': 'XXX'}, {'expiry': self.day(2021, 2025)}],
                    'cards': [{'zone_expiry': NO_END}, {'expiry': '2047-12-31'}],
                    'permits': [{'expiry': ''}, {'expiry': '2099-12-31'}, {'expiry': '2150-01-01'}]}
@@ -105,8 +106,8 @@ def draw_list(dice, rows, options):
     number = dice.choice(['Passport number', 'Passport no', 'Document number'])
     rows = [row for row in rows if row.code.startswith('P') or (row.code and number == 'Document number')]
     columns = {number: [row.number for row in rows], 'Issuing state': [dice.choice(['THA', 'TH', 'Thailand'])] * len(rows)}
-    optional = {'Nationality': [dice.choice(['THA', 'THA', 'FRA', 'Korea']) for _ in rows], 'Date of birth': [row.born for row in rows],
-                'Remarks': [''] * len(rows), 'Travel doc': [''] * len(rows)}
+    optional = {'Nationality': [dice.choice(['THA', 'THA', 'FRA', 'Korea']) for _ in rows],
+                'Date of birth': [row.born for row in rows], 'Remarks': [''] * len(rows), 'Travel doc': [''] * len(rows)}
     if dice.random() < 0.2:
         columns['Issuing state'][0] = ''
     other, is_filled = dice.choice(OTHER_NUMBERS), dice.random() < 0.5
@@ -122,7 +123,8 @@ class Plan:
     def __init__(self, seed):
         dice = random.Random(seed)
         families = iter(dice.sample(FAMILIES, len(FAMILIES)))
-        self.tables = [Table(name, dice, families) for name in ['passports', *dice.sample(['births', 'cards', 'visas', 'permits'], 2)]]
+        self.tables = [Table(name, dice, families)
+                       for name in ['passports', *dice.sample(['births', 'cards', 'visas', 'permits'], 2)]]
         self.has_approvals = dice.random() < 0.35
         answers = ' '.join(f'--answer "{answer}"' for answer in STANDING_ANSWERS if dice.random() < 0.3)
         self.nights = []

@@ -83,8 +83,8 @@ def readings(night):
     verdict(night, 'wrong_birthday', BIRTH)
     publish(night, 'two_letter_code', 'passports', Row('P1005', 'Moreau', 'PO'))
     publish(night, 'no_nationality', 'passports', Row('P1006', 'Nakamura', 'P', nationality='XXX'))
-    night.note('stated_nationality', {'value': night.ask(f'records show P1006 {OFFICE}').json.get('attributes', {}).get('nationality')},
-               expected={'value': 'XXX'})
+    attributes = night.ask(f'records show P1006 {OFFICE}').json.get('attributes', {})
+    night.note('stated_nationality', {'value': attributes.get('nationality')}, expected={'value': 'XXX'})
     publish(night, 'no_end_in_zone', 'cards', Row('K1002', 'Petrov', 'I', zone_expiry=NO_END), CARD.but(state='void'))
     publish(night, 'expired_without_end', 'cards', Row('K1003', 'Quispe', 'I', expiry='2025-01-15', zone_expiry=NO_END),
             Row('K1004', 'Rossi', 'I'), expected={'exit': 2, 'attested': 1, 'refused': 1})

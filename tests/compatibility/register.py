@@ -11,7 +11,8 @@ NO_END = '<<<<<<'
 
 PERSON = {'family_name': 'column = "family"', 'given_name': 'column = "given"', 'sex': 'const = "F"',
           'birth_date': 'column = "born"'}
-DOCUMENT = PERSON | {'document_number': 'column = "number"', 'issue_date': 'column = "issued"', 'expiry_date': 'column = "expiry"'}
+DOCUMENT = PERSON | {'document_number': 'column = "number"', 'issue_date': 'column = "issued"',
+                     'expiry_date': 'column = "expiry"'}
 WITH_ZONE = DOCUMENT | {'mrz': 'column = "zone"', 'issuing_state': 'const = "THA"', 'nationality': 'const = "THA"'}
 MAPPINGS = {
     'births': ('birth', PERSON | {'registration_number': 'column = "number"', 'registration_date': 'column = "issued"'}),

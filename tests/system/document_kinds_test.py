@@ -77,6 +77,15 @@ class DocumentKinds(unittest.TestCase):
         verdict = symbolon('verify', self.write('zone.txt', zone.replace(' ', '\n')), *self.verifier)
         self.assertEqual((verdict.code, verdict.json['validity']), (0, 'expiry_not_disclosed'))
 
+    def test_both_zones_of_a_visa_that_is_corrected_and_cancelled_at_once_are_red(self):
+        zone, expiry = document('V', 'M2')
+        first, second = ((zone[:-16] + data.ljust(16, '<'), expiry) for data in ('M90', 'S30'))
+        self.publish(first)
+        table = self.write('void.csv', f'zone,expiry,state\n{second[0]},{expiry},void\n')
+        mapping = self.write('void.toml', MAPPING + '[status.state]\nvoid = "revoked"\n')
+        self.assertEqual(self.net.publish('THA-DOPA', table, mapping, '--yes', '--attest-revoked').code, 0)
+        self.assertEqual(self.scan(first, second), ['revoked', 'revoked'])
+
     def test_the_certificate_of_a_visa_says_that_it_is_one(self):
         self.publish(document('V', 'M1'))
         paper = self.net.folder / 'visa.pdf'

@@ -48,8 +48,8 @@ absl::Status WarnOfDoubtfulVisas(Vault& vault, const Comparison& found, Surveyed
     ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(visa));
     if (access == Access::kHidden) continue;
     row.doubts.push_back({"", kCaseVisaMayHaveEnded,
-                          "This row may be about a visa whose zone has other optional data. That visa stays "
-                          "valid until a clerk ends it: see `symbolon records cases`."});
+                          "This row may be about published visas whose zones have other optional data. They "
+                          "stay valid until a clerk ends them: see `symbolon records cases`."});
     break;
   }
   return absl::OkStatus();

@@ -48,7 +48,10 @@ absl::Status RevokedRows::Begin(const Mapping& mapping) {
 }
 
 absl::Status RevokedRows::Note(SurveyedRow& row, const Comparison& found) {
-  if (row.status != RowStatus::kRevoked || found.newest) return absl::OkStatus();
+  if (row.status != RowStatus::kRevoked) return absl::OkStatus();
+  // A visa is found only by its zone, so one that is corrected and cancelled at once has a second zone to refuse.
+  const bool has_new_zone = found.before && IsOfOtherSeries(*found.before, *row.record);
+  if (found.newest && !has_new_zone) return absl::OkStatus();
   if (vault_ != nullptr) {
     ASSIGN_OR_RETURN(const auto next, RevokedVersionOf(*vault_, row, erased_numbers_));
     if (!next) return absl::OkStatus();

@@ -94,6 +94,9 @@ absl::Status VisaRows::Review(identity::Record& record, ByteView number, std::op
     if (row.ends) found.doubtful_visas = {visa.version.id};
     return absl::OkStatus();
   }
+  // RevokedRows attests such a zone as revoked.
+  const bool revokes_new_zone = status == RowStatus::kRevoked && !row.OmitsOptionalData();
+  if (revokes_new_zone && visa.version.standing != Standing::kValid) return absl::OkStatus();
   const bool is_about_status = row.ends || (row.OmitsOptionalData() && visa.suspended);
   // Only a clerk can tell a further visa from a changed one, or a replacement from an old export of the revoked one.
   if (!row.ends && (visa.version.standing != Standing::kValid || !(options_.correct || is_about_status))) {
@@ -101,7 +104,8 @@ absl::Status VisaRows::Review(identity::Record& record, ByteView number, std::op
     return absl::OkStatus();
   }
   claimed_.try_emplace(visa.version.id, identity::SeriesOf(record));
-  const bool keeps_data = is_about_status && (row.OmitsOptionalData() || !options_.correct);
+  const bool keeps_data =
+      is_about_status && !revokes_new_zone && (row.OmitsOptionalData() || !options_.correct);
   return CompareWithVisa(*visa.held, keeps_data, record, number, status, found);
 }
 
