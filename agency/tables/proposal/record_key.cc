@@ -81,7 +81,8 @@ std::optional<size_t> MostHelpful(const std::vector<ColumnFacts>& columns, const
 }
 
 // The columns that a person has chosen. If many rows have the same text in them, they are only a part of the number.
-KeyColumns ChosenColumns(const std::vector<ColumnFacts>& columns, const Proposal& proposal, size_t guessed) {
+KeyColumns ChosenKeyColumns(const std::vector<ColumnFacts>& columns, const Proposal& proposal,
+                            size_t guessed) {
   KeyColumns chosen;
   for (size_t i = 0; i < columns.size(); ++i) {
     if (columns[i].is_chosen && IsCalledNumber(columns[i], proposal)) chosen.insert(i);
@@ -99,7 +100,7 @@ void MakeKeyUnique(const std::vector<ColumnFacts>& columns, Proposal& proposal) 
   if (field == proposal.fields.end() || field->columns.empty()) return;
   const auto guessed = std::ranges::find_if(
       columns, [&](const ColumnFacts& facts) { return facts.column->name == field->columns.front(); });
-  KeyColumns key = ChosenColumns(columns, proposal, static_cast<size_t>(guessed - columns.begin()));
+  KeyColumns key = ChosenKeyColumns(columns, proposal, static_cast<size_t>(guessed - columns.begin()));
   const KeyColumns chosen = key;
   if (std::ranges::all_of(key, [&](size_t i) { return OnlyCounts(*columns[i].column); })) {
     for (size_t i = 0; i < columns.size(); ++i) {
