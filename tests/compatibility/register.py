@@ -4,6 +4,8 @@ import dataclasses
 
 from workplace import THA, profile, steward, write
 
+from check_digit import checked
+
 NETWORK = 'register'
 OFFICE, POST = profile(THA, 'registrar', NETWORK), profile(THA, 'verifier', NETWORK)
 ASKER, APPROVER = (f'{OFFICE} --clerk {name} --clerk-passphrase-file passphrase' for name in ('ana', 'ben'))
@@ -21,10 +23,6 @@ MAPPINGS = {
     'visas': ('travel_document', WITH_ZONE | {'document_code': 'const = "V"', 'mrz_format': 'const = "mrva"'}),
     'permits': ('identity_document', DOCUMENT | {'document_kind': 'const = "national_id"', 'issuing_country': 'const = "THA"'}),
 }
-
-
-def checked(field):
-    return field + str(sum(int(c.replace('<', '0'), 36) * (7, 3, 1)[i % 3] for i, c in enumerate(field)) % 10)
 
 
 def six_digits(day):

@@ -7,6 +7,7 @@ import shutil
 import sqlite3
 import unittest
 
+from check_digit import checked
 from network import Network
 from notices_test import PHL, PLAN, STATEMENT, THA, VNM, Offices
 from postgres import Postgres
@@ -22,10 +23,6 @@ def person(family, given, born, **more):
 
 def entry(number, who, **more):
     return {'registration_number': number, 'registration_date': '2024-08-20', **who, **more}
-
-
-def checked(text):
-    return text + str(sum(int(sign.replace('<', '0'), 36) * (7, 3, 1)[at % 3] for at, sign in enumerate(text)) % 10)
 
 
 class Deaths(Offices):

@@ -2,6 +2,7 @@
 import subprocess
 import unittest
 
+from check_digit import checked
 from lookup_test import permit
 from network import ONE_NODE, Network, symbolon
 
@@ -13,10 +14,6 @@ family_name = { const = "Doe" }
 sex = { const = "F" }
 expiry_date = { column = "expiry" }
 """ + ''.join(f'{name} = {{ from = "mrz" }}\n' for name in ('mrz_format', 'document_code', 'issuing_state', 'document_number'))
-
-
-def checked(field):
-    return field + str(sum(int(c.replace('<', '0'), 36) * (7, 3, 1)[i % 3] for i, c in enumerate(field)) % 10)
 
 
 def document(code, number, expiry='2060-01-01'):

@@ -8,6 +8,7 @@ import subprocess
 import unittest
 
 import forking
+from check_digit import checked
 from network import BIN, ONE_NODE, SAMPLES, Network, start
 from postgres import Postgres
 
@@ -18,11 +19,6 @@ TYPES = LEDGER_TYPES + list(CATALOGUE['office_types'])
 PLAN = ONE_NODE.replace('["birth"]', json.dumps(LEDGER_TYPES))
 # It reads the files of format 0, which only that format's programs can write. format0_test.py runs it.
 TESTED_ELSEWHERE = {'import'}
-
-
-def checked(field):
-    """The field of a machine-readable zone, with its check digit."""
-    return field + str(sum(int(letter.replace('<', '0'), 36) * (7, 3, 1)[i % 3] for i, letter in enumerate(field)) % 10)
 
 
 class Record:

@@ -376,7 +376,7 @@ absl::StatusOr<std::vector<std::vector<LookupFinding>>> LookUp(const ClientProfi
   for (std::vector<LookupFinding>& findings : by_issuer) {
     for (size_t i = 0; i < findings.size(); ++i) by_person[i].push_back(std::move(findings[i]));
   }
-  std::ranges::for_each(by_person, DropVisasBesideOtherKinds);
+  if (wish.type->name == "travel_document") std::ranges::for_each(by_person, DropVisasBesideOtherKinds);
   return by_person;
 }
 

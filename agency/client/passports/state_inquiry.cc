@@ -105,11 +105,11 @@ struct Open {
   const Passport* passport;
   Matches zone = {}, number = {};
   absl::Status stall = {};  // as in TagFinder::Found
-  std::vector<PresentationResult> of_any_kind =
-      {};  // the number's matches, if the passport may be of another kind
+  // These are all of the number's matches, if the document may be of another kind.
+  std::vector<PresentationResult> of_any_kind = {};
 };
 
-// A visa is found only by its zone, because its number may be that of its holder's passport.
+// A scanned visa is found only by its zone, because its number may be that of its holder's passport.
 bool IsVisa(const Passport& passport) {
   return identity::TravelKindOf(passport.mrz) == identity::kVisaKind;
 }

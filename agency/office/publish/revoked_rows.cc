@@ -49,7 +49,7 @@ absl::Status RevokedRows::Begin(const Mapping& mapping) {
 
 absl::Status RevokedRows::Note(SurveyedRow& row, const Comparison& found) {
   if (row.status != RowStatus::kRevoked) return absl::OkStatus();
-  // A visa is found only by its zone, so one that is corrected and cancelled at once has a second zone to refuse.
+  // A scan finds a visa only by its zone, so one that is corrected and cancelled at once has two zones to refuse.
   const bool has_new_zone = found.before && IsOfOtherSeries(*found.before, *row.record);
   if (found.newest && !has_new_zone) return absl::OkStatus();
   if (vault_ != nullptr) {

@@ -3,7 +3,6 @@
 // so the optional data of their zones keep them apart (identity::SeriesOf). But a register may also correct those data,
 // or omit them from a cancellation. The visa's dates then identify it.
 
-#include <optional>
 #include <vector>
 
 #include "office/rules/plan.h"

@@ -245,8 +245,8 @@ absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerLis
                                                               const Observer& observer) {
   RETURN_IF_ERROR(CheckNoOpenQuestions(list));
   const std::vector<AskedDocument> asked = InOrderOfAsking(list);
-  std::vector<size_t> open(
-      list.travellers.size());  // Each traveller has this many passports without a finding.
+  // Each traveller has this many passports without a finding.
+  std::vector<size_t> open(list.travellers.size());
   for (const AskedDocument& one : asked) ++open[one.traveller];
   auto done = static_cast<uint64_t>(std::ranges::count(open, 0U));
   observer.progress(done, open.size());

@@ -333,6 +333,8 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, LoadFirst());
   ASSIGN_OR_RETURN(const auto upgraded_at, Settings(database_).Number(kFirstUpgrade));
   const auto same = std::ranges::find_if(all, [&](const ApprovalRequest& one) {
+    // Most requests differ here already, which saves copying and encoding a large intent for each of them.
+    if (one.intent.act != intent.act || one.intent.content != intent.content) return false;
     // A request keeps the meaning that it had in its release. Those of 0.3.0 show neither a period nor all values.
     std::vector<std::string_view> unknown;
     if (one.number <= upgraded_at) unknown = {kKeepYearsLine, kValuesLine, kOverrideLine};
