@@ -65,6 +65,7 @@ bool MayBeLifelong(ByteView zone) {
 }
 
 Bytes ExpiryOfZone(ByteView zone, int this_year, std::string_view trait) {
+  if (LacksExpiry(zone) && ParseCanonicalDate(trait)) return Bytes(trait);
   if (LacksExpiry(zone)) return trait == kDatedTrait ? "" : kNoExpiry;
   // Viet Nam's cards had no zone in 1999, so they need no record to settle the century.
   const bool is_evident =
@@ -79,7 +80,7 @@ Bytes ExpiryOfZone(ByteView zone, int this_year, std::string_view trait) {
 
 std::string_view TraitOf(const LookupProfile& profile, const Record& record) {
   if (profile.name == "document") return TravelKindOf(record);
-  if (profile.name == "zone" && HasExpiryOutsideZone(record)) return kDatedTrait;
+  if (profile.name == "zone" && HasExpiryOutsideZone(record)) return record.Get("expiry_date");
   if (profile.name != "zone" || !MayBeLifelong(record.Get("mrz"))) return "";
   return record.Get("expiry_date").starts_with("2099") ? kLifelongTrait : kDatedTrait;
 }

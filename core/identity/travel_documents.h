@@ -43,7 +43,7 @@ Bytes ExpiryOfZone(ByteView zone, int this_year, std::string_view trait = "");
 
 // A trait is a fact about a record that is revealed only to a caller whose look-up finds the record
 // (docs/specification/records.md 2.9). These two traits say whether the expiry year 99 means "never expires" or a real
-// date.
+// date. If only the record has an expiry date, and its zone has none, that date is the trait.
 inline constexpr std::string_view kLifelongTrait = "lifelong", kDatedTrait = "dated";
 inline constexpr std::string_view kTraits[] = {kPassportKind, kCardKind, kVisaKind, kLifelongTrait,
                                                kDatedTrait};

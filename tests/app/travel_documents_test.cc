@@ -161,6 +161,13 @@ TEST_F(TravelDocuments, ACancellationThatFitsSeveralVisasOpensACaseForEach) {
   EXPECT_EQ(std::ranges::count(Do(ListCases()).cases, "visa_may_have_ended", &ShownCase::reason), 2);
 }
 
+TEST_F(TravelDocuments, TheCheckOfTheVaultFindsAVisaThatMayHaveBeenPublishedTwice) {
+  Do(PublishTable{Table({Visa("M90"), Visa("S30"), LaterVisa("EV103")})});
+  Do(CheckRecords());
+  Do(DecideCase{OnlyCase("visa_may_have_ended").id, "dismiss"});
+  EXPECT_EQ(Do(CheckRecords()).opened, 0U);
+}
+
 TEST_F(TravelDocuments, AClerkCanAcceptAHeldCorrectionOfOptionalData) {
   Export(Visa("M90").With({{"birth_place", "Nan"}}));
   Do(CorrectRecord{The(passport_), {"birth_place=Loei"}});

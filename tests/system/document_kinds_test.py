@@ -68,11 +68,11 @@ class DocumentKinds(unittest.TestCase):
         self.publish(*lifelong, *expired)
         self.assertEqual(self.scan(*lifelong, *expired), ['valid'] * 2 + ['expired'] * 2)
 
-    def test_a_verdict_says_that_a_zone_does_not_show_the_end_of_its_card(self):
+    def test_the_border_learns_the_end_of_a_card_whose_zone_has_none(self):
         zone, _ = document('I', 'L6', '')
         self.publish((zone, '2070-02-14'))
         verdict = symbolon('verify', self.write('zone.txt', zone.replace(' ', '\n')), *self.verifier)
-        self.assertEqual((verdict.code, verdict.json['validity']), (0, 'expiry_not_disclosed'))
+        self.assertEqual((verdict.code, verdict.json['passport']['zone']['expiry_date']), (0, '2070-02-14'))
 
     def test_both_zones_of_a_visa_that_is_corrected_and_cancelled_at_once_are_red(self):
         zone, expiry = document('V', 'M2')

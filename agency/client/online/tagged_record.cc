@@ -6,6 +6,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "client/online/trait_tags.h"
 #include "client/patience.h"
 #include "client/profile.h"
 #include "client/revocation.h"
@@ -88,10 +89,7 @@ absl::StatusOr<std::optional<PresentationResult>> ReadTagMatch(
   if (proved->batch.issuer != issuer || proved->batch.record_type != record_type) return std::nullopt;
   PresentationResult result = Judge(match.attestation, *std::move(proved), trust, limits);
   if (!result.facts || result.facts->record_type->name != "travel_document") return result;
-  for (const std::string_view trait : identity::kTraits) {
-    const Digest wanted = lookup::TraitTag(trait_key, trait);
-    if (std::ranges::count(tag_proof->tags, wanted, &ledger::LookupTag::tag) > 0) result.facts->trait = trait;
-  }
+  result.facts->trait = TraitInTags(trait_key, tag_proof->tags);
   return result;
 }
 

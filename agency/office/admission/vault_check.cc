@@ -3,9 +3,11 @@
 #include <absl/container/flat_hash_set.h>
 
 #include "base/status_macros.h"
+#include "identity/travel_documents.h"
 #include "office/admission/known.h"
 #include "office/admission/people_check.h"
 #include "office/rules/hold.h"
+#include "office/rules/match_visa.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/maintenance/check_store.h"
 #include "office/vault/notices/notice_matches.h"
@@ -162,6 +164,8 @@ class VaultScan {
           people_->MayHave(held->record) || lifted_.contains(first + i) ||
           MayBeOfLostBatch(lost_, first + i, held->record))
         RETURN_IF_ERROR(AddDoubts(first + i, all));
+      if (as_owners && identity::TravelKindOf(held->record) == identity::kVisaKind)
+        RETURN_IF_ERROR(AddLaterVisa(first + i, *held, all));
     }
     return all;
   }
@@ -186,6 +190,17 @@ class VaultScan {
       ASSIGN_OR_RETURN(const auto keys, CheckStore(vault_).FormerNumberKeys(version));
       numbers_.insert(keys.begin(), keys.end());
     }
+    return absl::OkStatus();
+  }
+
+  // Release 0.5.0 published a correction of the optional data as a second visa, and left the first one valid.
+  absl::Status AddLaterVisa(RecordId id, const HeldRecord& visa, std::vector<Doubt>& all) {
+    ASSIGN_OR_RETURN(const auto others, CandidatesFor(vault_, *visa.record.type, visa.number));
+    const auto later = std::ranges::find_if(others, [&](const Candidate& other) {
+      return other.stored.version.id > id && other.stored.held && other.stored.ending != Ending::kUndone &&
+             MayBeSameVisa(visa.record, other.stored.held->record);
+    });
+    if (later != others.end()) all.push_back({id, later->stored.version.id, kCaseVisaMayHaveEnded});
     return absl::OkStatus();
   }
 

@@ -7,6 +7,7 @@
 #include <thread>
 
 #include "base/status_macros.h"
+#include "client/online/trait_tags.h"
 #include "client/ownership.h"
 #include "client/patience.h"
 #include "files/seed_file.h"
@@ -59,7 +60,7 @@ void AddTagWithTrait(const LookupProfile& profile, const identity::Record& recor
   const std::string_view trait = identity::TraitOf(profile, record);
   // Released verifiers would mistake a visa for the passport with its number, so only its trait's tag finds it.
   if (trait != identity::kVisaKind) list.push_back({profile.id, tag});
-  if (!trait.empty()) list.push_back({profile.id, lookup::TraitTag(trait_key, trait)});
+  if (!trait.empty()) list.push_back({profile.id, TagOfTrait(trait_key, trait)});
 }
 
 absl::Status AddOwnTags(const std::vector<const identity::Record*>& records,

@@ -369,7 +369,8 @@ std::string_view CaseSentence(std::string_view reason) {
     return "This document is valid, but its holder's birth record was revoked or suspended for fraud";
   if (reason == kCaseEndedElsewhere) return "Another office's table calls this record revoked or suspended";
   if (reason == kCaseVisaMayHaveEnded)
-    return "A table calls a visa with this number and holder revoked or suspended, and may mean this one. "
+    return "A table has corrected, revoked or suspended a visa with this number and holder, and may mean "
+           "this one. "
            "`symbolon records show --attestation` has its zone";
   if (reason == kCaseDuplicateEnded)
     return "This record was kept in place of a duplicate, which a table now calls suspended or revoked";

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "identity/travel_documents.h"
+#include "office/rules/match.h"
 
 namespace symbolon::office {
 namespace {
@@ -10,8 +11,7 @@ namespace {
 enum class DatesFit : uint8_t { kNo, kIssue, kAll };
 
 // Two visas may both end with their passport, so an equal expiry does not outweigh different days of issue.
-DatesFit FitOfDates(const identity::Record& row, const OtherVisa& other) {
-  const identity::Record& visa = other.stored.held->record;
+DatesFit FitOfDates(const identity::Record& row, const identity::Record& visa) {
   const bool knows_issue = !row.Get("issue_date").empty() && !visa.Get("issue_date").empty();
   if (knows_issue && row.Get("issue_date") != visa.Get("issue_date")) return DatesFit::kNo;
   if (row.Get("expiry_date") == visa.Get("expiry_date")) return DatesFit::kAll;
@@ -24,6 +24,12 @@ bool VisaRow::OmitsOptionalData() const {
   return identity::VisaNumberIn(record.Get("mrz")).empty();
 }
 
+bool MayBeSameVisa(const identity::Record& a, const identity::Record& b) {
+  return identity::TravelKindOf(a) == identity::kVisaKind &&
+         identity::TravelKindOf(b) == identity::kVisaKind && identity::SeriesOf(a) != identity::SeriesOf(b) &&
+         IsSamePerson(a, b) && FitOfDates(a, b) != DatesFit::kNo;
+}
+
 // Revoked visas count too, or repeating a cancellation would reach the next visa.
 VisaMatch MatchVisa(const VisaRow& row, const std::vector<OtherVisa>& others) {
   const bool may_contradict_table = row.ends && !row.is_known && row.OmitsOptionalData();
@@ -31,7 +37,7 @@ VisaMatch MatchVisa(const VisaRow& row, const std::vector<OtherVisa>& others) {
   DatesFit best = DatesFit::kNo;
   for (const OtherVisa& other : others) {
     if (other.has_own_row && !may_contradict_table) continue;
-    const DatesFit fit = FitOfDates(row.record, other);
+    const DatesFit fit = FitOfDates(row.record, other.stored.held->record);
     if (fit > best) fitting.clear();
     best = std::max(best, fit);
     if (fit == best) fitting.push_back(&other);

@@ -28,6 +28,9 @@ struct VisaMatch {
   std::vector<RecordId> doubtful{};      // A clerk must say whether the row ends one of these visas.
 };
 
+// Tells whether two records with one number may be one visa, although their zones have different optional data.
+bool MayBeSameVisa(const identity::Record& a, const identity::Record& b);
+
 VisaMatch MatchVisa(const VisaRow& row, const std::vector<OtherVisa>& others);
 
 }  // namespace symbolon::office
