@@ -31,6 +31,7 @@ const written = (name, text) => (writeFileSync(file(name), text), file(name));
 const valid = print('00002', 'valid.png');
 const pdf = print('00002', 'valid.pdf');
 const revoked = print('00003', 'revoked.png');
+const revokedPdf = print('00003', 'revoked.pdf');
 revoke('00003');
 const credential = file('credential.json');
 symbolon('records', 'export', '910-2567-00002', '--out', credential, ...registrar);
@@ -126,6 +127,38 @@ test('the camera tells valid, revoked and altered apart, online and offline, and
   }
 });
 
+/** A PDF file of tiny empty pages. */
+function blankPdf(name, pages) {
+  const numbers = Array.from({ length: pages }, (_, i) => i + 3);
+  const tree = `/Type/Pages/Count ${pages}/Kids[${numbers.map((number) => `${number} 0 R`).join(' ')}]`;
+  const objects = ['/Type/Catalog/Pages 2 0 R', tree, ...numbers.map(() => '/Type/Page/Parent 2 0 R/MediaBox[0 0 9 9]')];
+  return written(name, `%PDF-1.4\n${objects.map((body, i) => `${i + 1} 0 obj\n<<${body}>>\nendobj\n`).join('')}trailer\n<</Root 1 0 R>>\n%%EOF\n`);
+}
+const rowsOn = async (page) => (await page.locator('.answers tbody tr').allInnerTexts()).map((row) => row.replace(/\s+/g, ' ').trim()).join('\n');
+
+test('the desk and the page account for every page of every file, and the worst counts', async () => {
+  execFileSync('pdfunite', [pdf, blankPdf('blank.pdf', 1), revokedPdf, file('family.pdf')], { stdio: 'pipe' });
+  const huge = written('huge.svg', '<svg xmlns="http://www.w3.org/2000/svg" width="20000" height="20000"/>');
+  for (const address of [(await publishSite('family')).address, desk.address]) {
+    const page = await open(address, PHONE);
+    await page.setInputFiles('.ask input[type=file]', [file('family.pdf'), huge]);
+    await page.locator('.not_verified').getByRole('heading', { name: '1 of 4 are valid' }).waitFor();
+    assert.match(await rowsOn(page), /^Not valid.*page 3.*\nNot readable.*page 2\nNot readable.*too many pixels.*huge.svg\nValid.*page 1/);
+    await checkAccess(page);
+    await page.getByRole('button', { name: 'Details: family.pdf, page 1' }).click();
+    assert.match(await page.locator('main').innerText(), /1 of 4 are valid[^]*Valid\s+Birth certificate[^]*JAIDEE/);
+    await page.getByRole('button', { name: 'Back to the results' }).click();
+    assert.match(await verdictOn(page), /^1 of 4 are valid/);
+  }
+});
+
+longTest('pages beyond the limit are amber and named', async () => {
+  const page = await open(desk.address, PHONE);
+  await page.setInputFiles('.ask input[type=file]', [pdf, blankPdf('long.pdf', 203)]);
+  await page.locator('.not_checked').getByRole('heading', { name: '1 of 204 are valid' }).waitFor();
+  assert.match(await rowsOn(page), /^Cannot be checked here Only the first 200 .*long.pdf, page 201–203\n/);
+});
+
 longTest('the desk and the page pass over the code with the address, and ask for the large one', async () => {
   await film(valid, file('turned.jpg'), 'top:-60px;width:1500px;transform:rotate(182deg)');
   await film(valid, file('small.jpg'), 'bottom:-60px;left:-700px;width:1500px');
@@ -167,8 +200,7 @@ longTest('pictures, PDF files and credential files are checked, and what cannot 
     ['empty.png', '', 'is empty'],
     ['broken.png', 'no picture', 'cannot be opened'],
   ]) {
-    await page.setInputFiles('input[type=file]', written(name, bytes));
-    assert.match(await page.getByRole('alert').innerText(), new RegExp(why), name);
+    assert.match(await check(page, written(name, bytes)), new RegExp(`^Not readable[^]*${why}`), name);
   }
 
   // Back leads to the start, and Forward does not show the paper again.

@@ -91,4 +91,12 @@ test('another state’s visa is read from its Data Matrix, and is genuine with a
   await page.locator('.result button').first().click();
   await choose(page, sample('visa-altered.bin'));
   await sees(page, 'Not valid');
+
+  // Among several papers, a passport goes to the visa that waits for it.
+  await page.getByRole('button', { name: 'Next person' }).click();
+  await choose(page, [sample('visa-altered.bin'), sample('visa.bin')]);
+  await sees(page, '0 of 2 are valid');
+  await readPassport(page, 'passport.txt');
+  await page.getByRole('button', { name: 'Back to the results' }).click();
+  assert.deepEqual(await page.locator('.answers strong').allInnerTexts(), ['Not valid', 'Genuine, but perhaps no longer valid']);
 });

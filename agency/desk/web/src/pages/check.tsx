@@ -1,13 +1,14 @@
 import { useRef, useState } from 'preact/hooks';
 import { isIcaoSeal, looksLikeZone } from '../../../../verifier/src/other_documents';
-import { call, type RequestOf } from '../call';
-import { type About, type Json } from '../desk';
-import { ADDRESS_ONLY, UNREADABLE, unreadable } from '../parts/answer';
+import type { About } from '../desk';
+import { UNREADABLE } from '../parts/answer';
 import { Attributes } from '../parts/attributes';
 import { BadFile } from '../parts/bad_file';
 import { Camera } from '../parts/camera';
-import { Chip, type ChipFiles, chipFilesIn, ChipFindings, chipOptions, ChipPortrait, sendCertificates, takeFiles } from '../parts/chip';
-import { codesInFile, isAddress, papersAmong } from '../parts/codes';
+import { check, type Checked, checkPapers, type DeskPaper } from '../parts/check_codes';
+import { Chip, type ChipFiles, chipFilesIn, ChipFindings, ChipPortrait, takeFiles } from '../parts/chip';
+import { papersInFile } from '../parts/codes';
+import { OneOfPapers, Papers } from '../parts/papers';
 import { PassportResult } from '../parts/passport';
 import { Scanned } from '../parts/scanned';
 import { awaitsZone, type SealOptions, SealResult } from '../parts/seal';
@@ -17,23 +18,31 @@ import { Unconfirmed } from '../parts/unconfirmed';
 import { Origin, Verdict } from '../parts/verdict';
 import { t } from '../words';
 
-export interface Checked {
-  answer: 'verified' | 'not_verified' | 'status_unknown' | 'not_checked' | 'unreadable';
-  offline: boolean;
-  result: Json;
-  /** What was checked, and the chip of a passport that was compared with it. */
-  code?: string;
-  chip?: ChipFiles;
-  withSeal?: SealOptions;
+const asChecked = ({ result, ...paper }: DeskPaper): Checked => ({ ...paper, result, answer: result.answer, offline: result.offline === true });
+
+/** A passport that is read in the overview belongs to this visa. By itself it could be green, with the visa never compared. */
+function firstWaitingVisa(papers: DeskPaper[]): number | undefined {
+  const at = papers.findIndex(({ result }) => result.reason === 'passport_needed');
+  return at < 0 ? undefined : at;
 }
 
-/** Asks the network, and without one the trust list that the desk has kept. Without a code, the chip is checked by itself. */
-export async function check(code: string | undefined, chip?: ChipFiles, purpose?: string, withSeal?: SealOptions): Promise<Checked> {
-  if (code && isAddress(code)) return { answer: 'unreadable', offline: false, result: ADDRESS_ONLY };
-  const options: RequestOf<'verify'> = { ...(chip ? await chipOptions(chip) : {}), ...(purpose ? { purpose } : {}), ...withSeal };
-  if (code && isIcaoSeal(code)) options.csca = await sendCertificates();
-  const result: Json = await call('verify', { ...options, text: code, or_offline: true });
-  return { answer: result.answer, offline: result.offline === true, result, code, chip, withSeal };
+/** A reader also saves files that no check needs, such as EF.COM. They begin with a tag of ICAO 9303-10, or of ASN.1. */
+async function isFromChipReader(file: File): Promise<boolean> {
+  const start = await file.slice(0, 8).text();
+  return (/^[01\x60-\x77]/.test(start) && /[^ -~\r\n]/.test(start)) || Boolean(await chipFilesIn([file]));
+}
+
+/** All files of a chip are one paper. */
+async function papersInFiles(files: File[]): Promise<DeskPaper[]> {
+  const chip = await chipFilesIn(files);
+  const ofChip: string[] = [];
+  const papers: DeskPaper[] = [];
+  for (const file of files) {
+    if (chip && (await isFromChipReader(file))) ofChip.push(file.name);
+    else if (await isTravellerList(file)) papers.push({ from: file.name, result: { ...UNREADABLE, traveller_list: true } });
+    else papers.push(...(await papersInFile(file)));
+  }
+  return chip ? [{ from: ofChip.join(t('register.comma')), chip }, ...papers] : papers;
 }
 
 interface ResultProps {
@@ -83,6 +92,8 @@ function Result({ checked, agency, onNext, onChip, onAgain, onPurpose }: ResultP
 
 export function Check({ about }: { about: About }) {
   const [checked, setChecked] = useState<Checked>();
+  // Files with several papers, and the one whose details are open.
+  const [several, setSeveral] = useState<{ papers: DeskPaper[]; at?: number }>();
   const [error, setError] = useState<Error>();
   const [busy, setBusy] = useState(false);
   const [camera, setCamera] = useState(false);
@@ -92,16 +103,37 @@ export function Check({ about }: { about: About }) {
   // The passport of a visa may be scanned before the visa's answer has come, and its first line clears the page.
   const lastCheck = useRef<Promise<Checked | undefined>>();
 
+  const leaveOverview = () =>
+    setSeveral((shown) => {
+      const at = shown && (shown.at ?? firstWaitingVisa(shown.papers));
+      return at === undefined ? undefined : { ...shown!, at };
+    });
+  const clear = () => (setSeveral(undefined), setChecked((lastCheck.current = undefined)));
+  /** A passport or chip may change the verdict of the open paper. Any other paper ends the overview. */
+  const updateOpenPaper = (found?: Checked) =>
+    setSeveral((shown) => {
+      if (shown?.at === undefined || !found?.code || found.code !== shown.papers[shown.at].code) return undefined;
+      return { ...shown, papers: shown.papers.map((paper, at) => (at === shown.at ? { ...paper, ...found } : paper)) };
+    });
+  const showPapers = (papers: DeskPaper[], at?: number) => {
+    const checkedAt = (index?: number) => (index === undefined ? undefined : asChecked(papers[index]));
+    lastCheck.current = Promise.resolve(checkedAt(at ?? firstWaitingVisa(papers)));
+    setSeveral({ papers, at });
+    setChecked(checkedAt(at));
+  };
+
   const show = async (checking: Promise<Checked | undefined>, { isSamePerson = false, mayBeSeal = false }) => {
     const turn = ++newest.current;
     lastCheck.current = mayBeSeal ? checking.catch(() => undefined) : undefined;
 
+    leaveOverview();
     setCamera(false);
     setError(undefined);
     setBusy(true);
     try {
       const found = await checking;
       if (turn !== newest.current) return;
+      updateOpenPaper(found);
       setChecked(found ?? { answer: 'unreadable', offline: false, result: UNREADABLE });
     } catch (e) {
       if (turn !== newest.current) return;
@@ -137,14 +169,21 @@ export function Check({ about }: { about: About }) {
   };
   const checkFiles = async (files: File[]) => {
     if (files.length === 0) return;
+    const turn = ++newest.current;
+    leaveOverview();
     setChecked(undefined);
+    setCamera(false);
+    setError(undefined);
     setBusy(true);
-    const chip = await chipFilesIn(files);
-    if (chip) return checkCode(undefined, chip);
-    const found = (await isTravellerList(files[0])) ? { ...UNREADABLE, traveller_list: true } : await codesInFile(files[0]).catch(unreadable);
-    if (Array.isArray(found)) return checkScan(papersAmong(found)[0]);
-    lastCheck.current = undefined;
-    setChecked({ answer: 'unreadable', offline: false, result: found });
+    const papers = await papersInFiles(files);
+    if (turn !== newest.current) return;
+    const [first] = papers;
+    if (papers.length === 1 && !first.result) return first.chip ? checkCode(undefined, first.chip) : checkScan(first.code);
+    clear();
+    await checkPapers(papers, purpose.current);
+    if (turn !== newest.current) return;
+    if (papers.length === 1) setChecked(asChecked(first));
+    else showPapers(papers);
     setBusy(false);
   };
 
@@ -158,11 +197,18 @@ export function Check({ about }: { about: About }) {
         checkFiles([...(event.dataTransfer?.files ?? [])]).catch(fail);
       }}
     >
-      {checked && !busy ? (
+      {checked && !busy && several?.at !== undefined && <OneOfPapers papers={several.papers} at={several.at} onBack={() => showPapers(several.papers)} />}
+      {several && several.at === undefined ? (
+        <Papers papers={several.papers} onOpen={(at) => showPapers(several.papers, at)}>
+          <button type="button" onClick={clear}>
+            {t('check.next')}
+          </button>
+        </Papers>
+      ) : checked && !busy ? (
         <Result
           checked={checked}
           agency={about.agency}
-          onNext={() => setChecked((lastCheck.current = undefined))}
+          onNext={clear}
           onChip={(files) => (checked.code ? checkChip(files, checked.code) : checkFiles(files)).catch(fail)}
           onAgain={(more) => checkCode(checked.code, checked.chip, { ...checked.withSeal, ...more })}
           onPurpose={checkFor}
@@ -179,7 +225,7 @@ export function Check({ about }: { about: About }) {
             </button>
             <label class="button">
               {t('check.file')}
-              <input type="file" accept="image/*,.pdf,.txt,.json,.bin,.hex" onChange={(e) => checkFiles(takeFiles(e.currentTarget)).catch(fail)} />
+              <input type="file" multiple accept="image/*,.pdf,.txt,.json,.bin,.hex" onChange={(e) => checkFiles(takeFiles(e.currentTarget)).catch(fail)} />
             </label>
             <label class="button">
               {t('chip.alone')}
@@ -190,7 +236,7 @@ export function Check({ about }: { about: About }) {
       )}
       {busy && <p role="status">{t('check.busy')}</p>}
       {error && <Trouble error={error} />}
-      <Scanned onCode={checkScan} onLine={() => (newest.current++, setChecked(undefined), setBusy(false))} busy={busy} />
+      <Scanned onCode={checkScan} onLine={() => (newest.current++, leaveOverview(), setChecked(undefined), setBusy(false))} busy={busy} />
     </div>
   );
 }

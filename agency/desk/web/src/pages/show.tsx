@@ -1,7 +1,7 @@
 import { useState } from 'preact/hooks';
 import { type About, newFile, read, run, send } from '../desk';
 import { Camera } from '../parts/camera';
-import { codesInFile, isAddress, papersAmong } from '../parts/codes';
+import { firstCode, papersInFile } from '../parts/codes';
 import { asDots, Choose, type Code, type Held, Ready } from '../parts/show_part';
 import { Trouble } from '../parts/trouble';
 import { t } from '../words';
@@ -28,9 +28,9 @@ async function makeCode(file: string, names: string[]): Promise<Code> {
   return { names, picture: await asDots(await (await read(qr)).text()), status };
 }
 
-function Open({ busy, onText }: { busy: boolean; onText: (text: Promise<string | undefined>) => void }) {
+function Open({ busy, onText }: { busy: boolean; onText: (text: Promise<string>) => void }) {
   const [camera, setCamera] = useState(false);
-  const openFile = (file: File | undefined) => file && onText(codesInFile(file).then((codes) => papersAmong(codes)[0]));
+  const openFile = (file: File | undefined) => file && onText(papersInFile(file).then(firstCode));
   return (
     <section
       onDragOver={(event) => event.preventDefault()}
@@ -69,13 +69,7 @@ export function Show(_: { about: About }) {
     await what().catch(setError);
     setBusy(false);
   };
-  const openText = (text: Promise<string | undefined>) =>
-    work(async () => {
-      const found = await text;
-      if (!found) throw new Error(t('next.unreadable'));
-      if (isAddress(found)) throw new Error(`${t('reason.address_only')} ${t('next.address_only')}`);
-      setHeld(await open(found));
-    });
+  const openText = (text: Promise<string>) => work(async () => setHeld(await open(await text)));
   const choose = (names: string[]) =>
     work(async () => {
       setBefore(names);

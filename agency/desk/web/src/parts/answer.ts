@@ -2,18 +2,16 @@
 import { OTHER_LAYOUT } from '../../../../verifier/src/scan';
 import type { Json } from '../desk';
 import { hasWords, type Key, language, t, word } from '../words';
-import { BadFile } from './bad_file';
 
 /** What the program would say of a picture without a code. */
 export const UNREADABLE = { answer: 'unreadable', reason: 'malformed_presentation' };
 /** The same of the small code of a certificate, which only leads to the public check page. */
 export const ADDRESS_ONLY = { answer: 'unreadable', reason: 'address_only' };
 
-/** The same of a file that is empty, cut or damaged. Other errors are thrown again. */
-export function unreadable(error: unknown) {
-  if (!(error instanceof BadFile)) throw error;
-  return { answer: 'unreadable', reason: error.reason, bad_file: true };
-}
+/** The same of a file that cannot be read. `trouble` says why and what to do, in the page's language. */
+export const unreadable = (trouble: string) => ({ answer: 'unreadable', reason: 'bad_file', trouble });
+/** The same of a paper that got no verdict. */
+export const unchecked = (trouble: string) => ({ answer: 'not_checked', reason: 'no_verdict', trouble });
 
 // These mean the same here.
 const SAME: Record<string, string> = {
@@ -57,9 +55,10 @@ export function headline(result: Json): string {
 export function why(result: Json): string {
   if (result.answer === 'verified') return '';
   if (result.traveller_list) return t('travellers.is_list');
+  if (result.trouble) return result.trouble;
   // Only a node can tell whether there is a successor.
   if (reasonOf(result) === 'revoked' && !result.revoked_at) return t('reason.revoked_or_replaced');
-  const key = [result.bad_file ? 'trouble' : 'reason', 'passport.means'].map((prefix) => `${prefix}.${reasonOf(result)}`).find(hasWords);
+  const key = ['reason', 'passport.means'].map((prefix) => `${prefix}.${reasonOf(result)}`).find(hasWords);
   // The other reasons are faults of a proof, which only its maker can tell apart.
   return key ? t(key) : language === 'en' && result.sentence ? result.sentence : t('reason.bad_proof');
 }
@@ -67,7 +66,7 @@ export function why(result: Json): string {
 /** What to do now. */
 export function next(result: Json): string {
   if (result.traveller_list) return t('travellers.elsewhere', { page: t('menu.list') });
-  if (result.bad_file) return '';
+  if (result.trouble) return '';
   if (result.successor && result.successor.status !== 'valid') return t(`next.successor_${result.successor.status}` as Key);
   const died = result.answer === 'verified' && result.record_type === 'death';
   const key = `next.${died ? 'death' : result.answer === 'verified' && result.holder_signed ? 'wallet' : reasonOf(result)}`;

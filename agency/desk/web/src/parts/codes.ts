@@ -1,17 +1,39 @@
 // Finds codes in pictures, PDF files and what a camera sees. Everything stays in this browser.
-import { prepareZXingModule, readBarcodes } from 'zxing-wasm/reader';
+import type { PDFPageProxy } from 'pdfjs-dist';
+import { prepareZXingModule, readBarcodes, type ReadResult } from 'zxing-wasm/reader';
 import { isIcaoSeal } from '../../../../verifier/src/other_documents';
 import { readScan } from '../../../../verifier/src/scan';
+import type { Json } from '../desk';
+import { number, t } from '../words';
+import { ADDRESS_ONLY, next, unchecked, UNREADABLE, unreadable, why } from './answer';
 import { BadFile } from './bad_file';
 import { host, MissingFile } from './host';
 import { joinZones } from './zone_lines';
 
 const PDF_PIXELS_PER_POINT = 200 / 72;
 const MOST_PIXELS = 16_000_000; // of a canvas on an iPhone
+const MOST_PICTURE_PIXELS = 80_000_000; // as in office/pictures/picture.h
 const MOST_PAGES = 200; // a large family has fewer certificates
 
 const TOO_LONG_SEAL = 4097; // The program refuses so many bytes, so more need not be sent.
 const OWN_CODE = /^(symbolon[:-]|\{)/i;
+
+/** A code that was found, or a page or file that has none to check. */
+export interface Paper {
+  /** "family.pdf, page 2" */
+  from: string;
+  code?: string;
+  /** The verdict. A paper without a code has it from the start. */
+  result?: Json;
+  /** How many pages or codes beyond a limit this entry stands for. */
+  count?: number;
+}
+
+interface Reading {
+  /** How many pages of a PDF file, or codes of a text, are read. */
+  most?: number;
+  onPage?: (done: number) => void;
+}
 
 let reader: Promise<unknown> | undefined;
 
@@ -43,7 +65,7 @@ export function loadReader(): Promise<unknown> {
 export const isAddress = (code: string) => /^\s*https?:\/\/\S+\s*$/i.test(code);
 
 /** Without addresses, unless there is nothing else. */
-export function papersAmong(codes: string[]): string[] {
+function papersAmong(codes: string[]): string[] {
   const papers = codes.filter((code) => !isAddress(code));
   return papers.length > 0 ? papers : codes.slice(0, 1);
 }
@@ -51,31 +73,58 @@ export function papersAmong(codes: string[]): string[] {
 export const hexOf = (bytes: Uint8Array) => Array.from(bytes, (byte) => byte.toString(16).padStart(2, '0')).join('');
 
 /** ICAO's seal is binary, and the program takes it in hex. Other Data Matrix codes, such as postage, are passed over. */
-async function sealsIn(picture: Blob | ImageData): Promise<string[]> {
-  const found = await readBarcodes(picture, { formats: ['DataMatrix'], tryHarder: true, maxNumberOfSymbols: 4 });
-  const texts = found.filter((code) => code.isValid).flatMap((code) => [hexOf(code.bytes), code.text]);
-  return texts.filter((text) => isIcaoSeal(text) || text.startsWith('{'));
+function textsOf(symbols: ReadResult[]): string[] {
+  const valid = symbols.filter(({ isValid }) => isValid);
+  const isPaper = (text: string) => isIcaoSeal(text) || OWN_CODE.test(text);
+  const texts = valid.map(({ bytes, text, format }) => [hexOf(bytes), text].find(isPaper) ?? (format === 'DataMatrix' ? '' : text));
+  return papersAmong([...new Set([...texts.filter(isPaper), ...texts.filter((text) => text.trim())])]);
 }
 
-/** The texts of the codes in a picture; none if there are none. An address is among them only if it is the only one. */
-export async function codesIn(picture: Blob | ImageData): Promise<string[]> {
+async function symbolsIn(picture: Blob | ImageData, returnErrors = false): Promise<ReadResult[]> {
   await loadReader();
-  const found = await readBarcodes(picture, { formats: ['QRCode'], tryHarder: true, maxNumberOfSymbols: 32 });
-  const codes = found.filter((code) => code.isValid && code.text.trim()).map((code) => code.text);
-  return papersAmong(codes.some((code) => OWN_CODE.test(code)) ? codes : [...(await sealsIn(picture)), ...codes]);
+  return readBarcodes(picture, { formats: ['QRCode', 'DataMatrix'], tryHarder: true, maxNumberOfSymbols: 255, returnErrors });
+}
+
+/** The texts of the codes in a picture, certificates and seals first. An address is among them only if it is the only one. */
+export const codesIn = async (picture: ImageData) => textsOf(await symbolsIn(picture));
+
+function overlap(one: ReadResult, other: ReadResult): boolean {
+  return (['x', 'y'] as const).every((axis) => {
+    const [a, b] = [one, other].map(({ position }) => Object.values(position).map((corner) => corner[axis]));
+    return Math.min(...a) < Math.max(...b) && Math.min(...b) < Math.max(...a);
+  });
+}
+
+/** As `codesIn`, with an empty text at the end if the page also has a damaged QR code. */
+async function codesOnPage(picture: Blob | ImageData): Promise<string[]> {
+  const seen = await symbolsIn(picture, true);
+  if (seen.every(({ isValid }) => isValid)) return textsOf(seen);
+  // A failure that the reader reports may hide its success with the same code at another scale.
+  const read = await symbolsIn(picture);
+  const isDamaged = (symbol: ReadResult) => symbol.format === 'QRCode' && !read.some((other) => overlap(symbol, other));
+  return seen.some(isDamaged) ? [...textsOf(read).filter((text) => !isAddress(text)), ''] : textsOf(read);
+}
+
+/** The browser tells a picture's size before it decodes the pixels. */
+async function loadPicture(file: File): Promise<HTMLImageElement> {
+  const [image, src] = [new Image(), URL.createObjectURL(file)];
+  await new Promise((onload, onerror) => Object.assign(image, { onload, onerror, src })).finally(() => URL.revokeObjectURL(src));
+  return image;
 }
 
 /** The reader knows JPEG and PNG. Phones also have WebP and HEIC, which their browsers know. */
 async function codesInPicture(file: File): Promise<string[]> {
-  if (['image/jpeg', 'image/png'].includes(file.type)) return codesIn(file);
-  const bitmap = await createImageBitmap(file).catch(() => undefined);
-  if (!bitmap) return codesIn(file);
-  const [width, height] = [bitmap.width, bitmap.height].map((side) => Math.floor(side * scaleToFit(bitmap)));
+  // Safari would draw only the first page of a TIFF file.
+  if (['II*\0', 'MM\0*'].includes(await file.slice(0, 4).text())) throw new BadFile('damaged_file');
+  const image = await loadPicture(file).catch(async (error) => Promise.reject((await isCut(file)) ? new BadFile('cut_file') : error));
+  if (image.width * image.height > MOST_PICTURE_PIXELS) throw new BadFile('large_picture');
+  if (['image/jpeg', 'image/png'].includes(file.type)) return codesOnPage(file);
+  const [width, height] = [image.width, image.height].map((side) => Math.floor(side * scaleToFit(image)));
   const context = Object.assign(document.createElement('canvas'), { width, height }).getContext('2d')!;
   context.fillStyle = '#fff';
   context.fillRect(0, 0, width, height);
-  context.drawImage(bitmap, 0, 0, width, height);
-  return codesIn(context.getImageData(0, 0, width, height));
+  context.drawImage(image, 0, 0, width, height);
+  return codesOnPage(context.getImageData(0, 0, width, height));
 }
 
 /** The first bytes decide. The name counts only if they say nothing. */
@@ -102,21 +151,50 @@ export async function countPages(file: File): Promise<number> {
   return count;
 }
 
-async function codesInPdf(file: Blob, onPage?: (done: number) => void): Promise<string[]> {
-  const pages = await openPdf(file);
-  const codes: string[] = [];
-  for (let i = 1; i <= (onPage ? pages.numPages : Math.min(pages.numPages, MOST_PAGES)); ++i) {
-    const page = await pages.getPage(i);
-    const viewport = page.getViewport({ scale: PDF_PIXELS_PER_POINT * scaleToFit(page.getViewport({ scale: PDF_PIXELS_PER_POINT })) });
-    const canvas = document.createElement('canvas');
-    canvas.width = viewport.width;
-    canvas.height = viewport.height;
-    const canvasContext = canvas.getContext('2d', { willReadFrequently: true })!;
-    await page.render({ canvasContext, viewport }).promise;
-    codes.push(...(await codesIn(canvasContext.getImageData(0, 0, canvas.width, canvas.height))));
-    onPage?.(i);
+/** One entry for all pages or codes beyond the limit, if there are any. */
+function beyondLimit(most: number, all: number, nameOf: (range: string) => string): Paper[] {
+  if (all <= most) return [];
+  const range = all === most + 1 ? number(all) : `${number(most + 1)}–${number(all)}`;
+  return [{ from: nameOf(range), result: unchecked(t('list.beyond_limit', { most: number(most) })), count: all - most }];
+}
+
+/** Names the codes of one page or text. Without any, the page itself is the entry. */
+export function papersOf(codes: string[], source = '', most = Infinity): Paper[] {
+  if (codes.length === 0) return [{ from: source, result: UNREADABLE }];
+  const nameOf = (line: string) => (codes.length > 1 ? t('list.from', { file: source, line }) : source);
+  const papers = codes.slice(0, most).map((code, i) => {
+    const from = nameOf(number(i + 1));
+    return code && !isAddress(code) ? { from, code } : { from, result: code ? ADDRESS_ONLY : UNREADABLE };
+  });
+  return [...papers, ...beyondLimit(most, codes.length, nameOf)];
+}
+
+async function drawPage(page: PDFPageProxy): Promise<ImageData> {
+  const viewport = page.getViewport({ scale: PDF_PIXELS_PER_POINT * scaleToFit(page.getViewport({ scale: PDF_PIXELS_PER_POINT })) });
+  const canvas = Object.assign(document.createElement('canvas'), { width: viewport.width, height: viewport.height });
+  const canvasContext = canvas.getContext('2d', { willReadFrequently: true })!;
+  await page.render({ canvasContext, viewport }).promise;
+  page.cleanup();
+  return canvasContext.getImageData(0, 0, canvas.width, canvas.height);
+}
+
+async function papersInPdf(file: File, most: number, onPage: Reading['onPage']): Promise<Paper[]> {
+  if (await isCut(file)) throw new BadFile('cut_file');
+  const pdf = await openPdf(file);
+  try {
+    if (pdf.numPages === 0) throw new BadFile('empty_file');
+    const nameOf = (page: string) => (pdf.numPages > 1 ? t('list.page', { file: file.name, page }) : file.name);
+    const papers: Paper[] = [];
+    for (let page = 1; page <= Math.min(pdf.numPages, most); ++page) {
+      // A page that cannot be drawn must not hide the verdicts of the others.
+      const picture = await pdf.getPage(page).then(drawPage).catch(() => undefined);
+      papers.push(...papersOf(picture ? await codesOnPage(picture) : [], nameOf(number(page))));
+      onPage?.(page);
+    }
+    return [...papers, ...beyondLimit(most, pdf.numPages, nameOf)];
+  } finally {
+    await pdf.destroy();
   }
-  return codes;
 }
 
 const END_BYTES = 4096;
@@ -142,27 +220,31 @@ async function codesInText(file: File): Promise<string[]> {
 }
 
 /**
- * The codes in a file that somebody dropped: a PDF, a picture, or a text with a code on each line. With `onPage`, a PDF is read to its
- * end. Throws BadFile or MissingFile.
+ * Reads a PDF, a picture, or a text with a code on each line. Every code, every page without one, and a file that cannot be read get
+ * an entry, so the list is never empty. Throws MissingFile.
  */
-export async function codesInFile(file: File, onPage?: (done: number) => void): Promise<string[]> {
-  if (file.size === 0) throw new BadFile('empty_file');
+export async function papersInFile(file: File, { most = MOST_PAGES, onPage }: Reading = {}): Promise<Paper[]> {
   try {
+    if (file.size === 0) throw new BadFile('empty_file');
     const hex = hexOf(new Uint8Array(await file.slice(0, TOO_LONG_SEAL).arrayBuffer()));
-    if (isIcaoSeal(hex)) return [hex];
+    if (isIcaoSeal(hex)) return papersOf([hex], file.name);
     const kind = await kindOf(file);
-    if (kind === 'pdf') {
-      if (await isCut(file)) throw new BadFile('cut_file');
-      return await codesInPdf(file, onPage);
-    }
-    if (kind === 'text') return await codesInText(file);
+    if (kind === 'pdf') return await papersInPdf(file, most, onPage);
+    if (kind === 'text') return papersOf(await codesInText(file), file.name, most);
     const codes = await codesInPicture(file);
-    if (codes.length > 0) return codes;
     // The reader does not tell a damaged picture from one without a code.
-    if (await isCut(file)) throw new BadFile('cut_file');
-    (await createImageBitmap(file)).close();
-    return [];
+    if (codes.length === 0 && (await isCut(file))) throw new BadFile('cut_file');
+    if (codes.length === 0) (await createImageBitmap(file)).close();
+    return papersOf(codes, file.name);
   } catch (error) {
-    throw error instanceof BadFile || error instanceof MissingFile ? error : new BadFile('damaged_file');
+    if (error instanceof MissingFile) throw error;
+    return [{ from: file.name, result: unreadable(t(`trouble.${error instanceof BadFile ? error.reason : 'damaged_file'}`)) }];
   }
+}
+
+/** For a holder, who opens one certificate. Throws what is to be shown if there is no code. */
+export function firstCode(papers: Paper[]): string {
+  const { code, result } = papers.find((paper) => paper.code) ?? papers[0];
+  if (!code) throw new Error(`${why(result)} ${next(result)}`.trim());
+  return code;
 }

@@ -1,18 +1,20 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { Attributes } from '../parts/attributes';
+import { type Paper, papersOf } from '../parts/codes';
 import { Heading } from '../parts/heading';
+import { OneOfPapers, Papers } from '../parts/papers';
 import { Scanned } from '../parts/scanned';
 import { Unconfirmed } from '../parts/unconfirmed';
 import { Origin, Verdict } from '../parts/verdict';
-import { duration, number, t } from '../words';
-import { judge } from './judge';
+import { duration, t } from '../words';
+import { judge, type Judged } from './judge';
 import { deviceDate } from './known';
 import type { Knowledge, Lists } from './lists';
 import { Open } from './open';
 import { go, HOLDER } from './place';
 
 const JUDGE_AGAIN_MS = 60_000;
-const BEGUN: string[] = []; // stands for a zone that lacks a line
+const BEGUN: Paper[] = []; // stands for a zone that lacks a line
 const BY_THE_CLOCK = ['too_old', 'trust_too_old', 'head_from_future'];
 
 /** Closing it then leads to the holder's list. */
@@ -21,14 +23,7 @@ function openAsMine(held: string): void {
   go({ held });
 }
 
-function Answer({ code, lists }: { code: string; lists?: Lists }) {
-  // An answer that stays on the screen ages.
-  const [minutes, setMinutes] = useState(0);
-  useEffect(() => {
-    const timer = setInterval(() => setMinutes((before) => before + 1), JUDGE_AGAIN_MS);
-    return () => clearInterval(timer);
-  }, []);
-  const result = useMemo(() => judge(code, lists), [code, lists, minutes]);
+function Answer({ code, result }: { code?: string; result: Judged }) {
   const { answer, status, attributes, record_type: type, not_confirmed: unconfirmed } = result;
   return (
     <section class={`result ${answer}`}>
@@ -43,7 +38,7 @@ function Answer({ code, lists }: { code: string; lists?: Lists }) {
         <button type="button" onClick={() => history.back()}>
           {t('check.next')}
         </button>
-        {attributes && answer !== 'not_verified' && (
+        {code && attributes && answer !== 'not_verified' && (
           <button type="button" class="quiet" onClick={() => openAsMine(code)}>
             {t('site.mine')}
           </button>
@@ -53,8 +48,31 @@ function Answer({ code, lists }: { code: string; lists?: Lists }) {
   );
 }
 
-function Answers({ codes, knowledge }: { codes: string[]; knowledge: Knowledge }) {
-  const [at, setAt] = useState(0);
+function Verdicts({ papers, lists }: { papers: Paper[]; lists?: Lists }) {
+  const [at, setAt] = useState<number>();
+  // An answer that stays on the screen ages.
+  const [minutes, setMinutes] = useState(0);
+  useEffect(() => {
+    const timer = setInterval(() => setMinutes((before) => before + 1), JUDGE_AGAIN_MS);
+    return () => clearInterval(timer);
+  }, []);
+  const judged = useMemo(() => papers.map((paper) => ({ ...paper, result: paper.result ?? judge(paper.code!, lists) })), [papers, lists, minutes]);
+  if (judged.length === 1) return <Answer {...judged[0]} />;
+  return at === undefined ? (
+    <Papers papers={judged} onOpen={setAt}>
+      <button type="button" onClick={() => history.back()}>
+        {t('check.next')}
+      </button>
+    </Papers>
+  ) : (
+    <>
+      <OneOfPapers papers={judged} at={at} onBack={() => setAt(undefined)} />
+      <Answer {...judged[at]} />
+    </>
+  );
+}
+
+function Answers({ papers, knowledge }: { papers: Paper[]; knowledge: Knowledge }) {
   const [waits, setWaits] = useState(true);
   useEffect(() => void (knowledge.busy || setWaits(false)), [knowledge.busy, waits]);
 
@@ -65,37 +83,24 @@ function Answers({ codes, knowledge }: { codes: string[]; knowledge: Knowledge }
       </section>
     );
   }
-  if (codes === BEGUN) return <Heading>{t('check.title')}</Heading>;
-  const code = codes[at] ?? '';
-  return (
-    <>
-      {codes.length > 1 && (
-        <div class="trouble later link">
-          <p>{t('site.several', { number: number(at + 1), count: number(codes.length) })}</p>
-          <button type="button" onClick={() => setAt((at + 1) % codes.length)}>
-            {t('site.next_one')}
-          </button>
-        </div>
-      )}
-      <Answer key={at} code={code} lists={knowledge.lists} />
-    </>
-  );
+  if (papers === BEGUN) return <Heading>{t('check.title')}</Heading>;
+  return <Verdicts papers={papers} lists={knowledge.lists} />;
 }
 
-export function Check({ codes, knowledge }: { codes?: string[]; knowledge: Knowledge }) {
+export function Check({ papers, knowledge }: { papers?: Paper[]; knowledge: Knowledge }) {
   // A scan takes the place of the last answer, so that one step back is the start.
-  const show = (found: string[]) => go({ codes: found }, location.hash, codes ? 'replaceState' : 'pushState');
+  const show = (found: Paper[]) => go({ papers: found }, location.hash, papers ? 'replaceState' : 'pushState');
   return (
     <>
-      {codes ? (
-        <Answers key={history.state} codes={codes} knowledge={knowledge} />
+      {papers ? (
+        <Answers key={history.state} papers={papers} knowledge={knowledge} />
       ) : (
-        <Open onCodes={show}>
+        <Open multiple onPapers={show}>
           <h1>{t('check.title')}</h1>
           <p>{t('check.how')}</p>
         </Open>
       )}
-      <Scanned hidden onCode={(code) => show([code])} onLine={() => show(BEGUN)} />
+      <Scanned hidden onCode={(code) => show(papersOf([code]))} onLine={() => show(BEGUN)} />
     </>
   );
 }

@@ -5,7 +5,7 @@ import { present, readHolding } from '../../../../verifier/src/index';
 import { documentOf, why } from '../parts/answer';
 import { useAttempt } from '../parts/attempt';
 import { whose } from '../parts/catalogue';
-import { isAddress, papersAmong } from '../parts/codes';
+import { firstCode, type Paper } from '../parts/codes';
 import { asDots, Choose, type Code, type Held, Ready } from '../parts/show_part';
 import { Trouble } from '../parts/trouble';
 import { t } from '../words';
@@ -132,10 +132,8 @@ export function Holder({ place: { held: text, code }, lists }: { place: Place; l
       </div>
     </>
   );
-  const open = (codes: string[]) => {
-    const [found] = papersAmong(codes);
-    if (!found) throw new Error(`${t('reason.malformed_presentation')} ${t('next.unreadable')}`);
-    if (isAddress(found)) throw new Error(`${t('reason.address_only')} ${t('next.address_only')}`);
+  const open = (papers: Paper[]) => {
+    const found = firstCode(papers);
     if (!heldIn(found)) throw new Error(t('site.no_certificate'));
     go({ held: found });
   };
@@ -159,7 +157,7 @@ export function Holder({ place: { held: text, code }, lists }: { place: Place; l
               </div>
             </section>
           ))}
-          <Open onCodes={open}>
+          <Open onPapers={open}>
             <h1>{t('show.title')}</h1>
             <p>{t('show.how')}</p>
           </Open>

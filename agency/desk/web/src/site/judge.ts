@@ -1,7 +1,5 @@
 // From what a visitor has opened to the verifier's verdict.
 import { present, readHolding, type Result, verify } from '../../../../verifier/src/index';
-import { ADDRESS_ONLY, UNREADABLE } from '../parts/answer';
-import { isAddress } from '../parts/codes';
 import type { Lists } from './lists';
 import { settings } from './settings';
 
@@ -16,10 +14,8 @@ function asPresentation(text: string): string {
   }
 }
 
-/** `text` is empty if no code was found. Without lists, nothing is valid: a fresh code could be revoked. */
+/** Without lists, nothing is valid: a fresh code could be revoked. */
 export function judge(text: string, lists?: Lists): Judged {
-  if (!text) return UNREADABLE as Judged;
-  if (isAddress(text)) return ADDRESS_ONLY as Judged;
   if (!lists) return { answer: 'not_checked', reason: 'no_lists' };
   const { trust, snapshot } = lists;
   return verify(asPresentation(text), { trust, snapshot, now: Date.now(), maxAgeSeconds: settings.max_age_seconds, acceptExpired: settings.accept_expired });

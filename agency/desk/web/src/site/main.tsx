@@ -39,7 +39,7 @@ function Site() {
   // A link to the present address would change nothing.
   const toStart = (hash: string) => (event: Event) => {
     event.preventDefault();
-    if (place.codes || place.held || isHolder !== (hash === HOLDER)) go({}, hash);
+    if (place.papers || place.held || isHolder !== (hash === HOLDER)) go({}, hash);
   };
 
   return (
@@ -60,7 +60,7 @@ function Site() {
         {(settings.training || knowledge.lists?.trust.training) && <p class="training">{t('training')}</p>}
         {error && <Trouble error={error} />}
         <Warnings knowledge={knowledge} />
-        {isHolder ? <Holder place={place} lists={knowledge.lists} /> : <Check codes={place.codes} knowledge={knowledge} />}
+        {isHolder ? <Holder place={place} lists={knowledge.lists} /> : <Check papers={place.papers} knowledge={knowledge} />}
         <Known knowledge={knowledge} worksOffline={worksOffline} onRenew={renew} />
       </main>
     </>

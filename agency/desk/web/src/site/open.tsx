@@ -1,33 +1,36 @@
 import type { ComponentChildren } from 'preact';
 import { useState } from 'preact/hooks';
+import { unreadable } from '../parts/answer';
 import { useAttempt } from '../parts/attempt';
 import { Camera } from '../parts/camera';
-import { codesInFile } from '../parts/codes';
+import { type Paper, papersInFile, papersOf } from '../parts/codes';
 import { Trouble } from '../parts/trouble';
 import { number, t } from '../words';
 
 const MOST_MEGABYTES = 50;
 
-async function codesOf(file: File): Promise<string[]> {
-  if (file.size > MOST_MEGABYTES * 1e6) throw new Error(t('site.too_large', { most: number(MOST_MEGABYTES) }));
-  return codesInFile(file);
+async function papersInFiles(files: File[]): Promise<Paper[]> {
+  const tooLarge = unreadable(t('site.too_large', { most: number(MOST_MEGABYTES) }));
+  const papers: Paper[] = [];
+  for (const file of files) papers.push(...(file.size > MOST_MEGABYTES * 1e6 ? [{ from: file.name, result: tooLarge }] : await papersInFile(file)));
+  return papers;
 }
 
-/** Takes a paper from the camera or a file. `onCodes` gets none if the file has none, and may throw what is to be shown. */
-export function Open({ children, onCodes }: { children: ComponentChildren; onCodes: (codes: string[]) => void }) {
+/** Takes papers from the camera or from files. `onPapers` gets at least one, and may throw what is to be shown. */
+export function Open({ children, multiple, onPapers }: { children: ComponentChildren; multiple?: boolean; onPapers: (papers: Paper[]) => void }) {
   const [camera, setCamera] = useState(false);
   const { busy, error, setError, attempt } = useAttempt();
-  const take = (codes: () => Promise<string[]>) => (setCamera(false), attempt(async () => onCodes(await codes())));
-  const takeFile = (file?: File) => file && take(() => codesOf(file));
+  const take = (papers: () => Promise<Paper[]>) => (setCamera(false), attempt(async () => onPapers(await papers())));
+  const takeFiles = (files?: FileList | null) => files?.length && take(() => papersInFiles([...files]));
   return (
     <section
       class="ask"
       aria-busy={busy}
       onDragOver={(event) => event.preventDefault()}
-      onDrop={(event) => (event.preventDefault(), takeFile(event.dataTransfer?.files[0]))}
+      onDrop={(event) => (event.preventDefault(), takeFiles(event.dataTransfer?.files))}
     >
       {children}
-      {camera && <Camera onCode={(code) => take(async () => [code])} />}
+      {camera && <Camera onCode={(code) => take(async () => papersOf([code]))} />}
       {error && <Trouble error={error} />}
       <div class="choices">
         {navigator.mediaDevices && (
@@ -40,8 +43,9 @@ export function Open({ children, onCodes }: { children: ComponentChildren; onCod
           <input
             type="file"
             accept="image/*,.pdf,.txt,.json"
+            multiple={multiple}
             disabled={busy}
-            onChange={({ currentTarget: input }) => (takeFile(input.files?.[0]), (input.value = ''))}
+            onChange={({ currentTarget: input }) => (takeFiles(input.files), (input.value = ''))}
           />
         </label>
       </div>

@@ -1,6 +1,7 @@
 // Where the visitor is, so that the browser's Back button goes one step back. The history, which browsers write to disk, gets
 // only numbers: papers stay in memory.
 import { useState } from 'preact/hooks';
+import type { Paper } from '../parts/codes';
 import type { Code } from '../parts/show_part';
 
 export const CHECK = '#check';
@@ -9,7 +10,7 @@ export const HOLDER = '#mine';
 /** A start screen has none of them. */
 export interface Place {
   /** What is being checked. */
-  codes?: string[];
+  papers?: Paper[];
   /** The holder's open certificate, and the code that was made of it. */
   held?: string;
   code?: Code;

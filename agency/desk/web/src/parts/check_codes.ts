@@ -1,0 +1,52 @@
+// Asks the desk's program for verdicts.
+import { isIcaoSeal } from '../../../../verifier/src/other_documents';
+import { readScan } from '../../../../verifier/src/scan';
+import { call, callAsJob, type RequestOf } from '../call';
+import { type Json, send } from '../desk';
+import { t } from '../words';
+import { ADDRESS_ONLY, unchecked } from './answer';
+import { type ChipFiles, chipOptions, sendCertificates } from './chip';
+import { isAddress, type Paper } from './codes';
+import type { Answer } from './join';
+import type { SealOptions } from './seal';
+import { explain } from './trouble';
+
+export interface Checked {
+  answer: Answer;
+  offline: boolean;
+  result: Json;
+  /** What was checked, and the chip of a passport that was compared with it. */
+  code?: string;
+  chip?: ChipFiles;
+  withSeal?: SealOptions;
+}
+
+/** Asks the network, and without one the trust list that the desk has kept. Without a code, the chip is checked by itself. */
+export async function check(code: string | undefined, chip?: ChipFiles, purpose?: string, withSeal?: SealOptions): Promise<Checked> {
+  if (code && isAddress(code)) return { answer: 'unreadable', offline: false, result: ADDRESS_ONLY };
+  const options: RequestOf<'verify'> = { ...(chip ? await chipOptions(chip) : {}), ...(purpose ? { purpose } : {}), ...withSeal };
+  if (code && isIcaoSeal(code)) options.csca = await sendCertificates();
+  const result: Json = await call('verify', { ...options, text: code, or_offline: true });
+  return { answer: result.answer, offline: result.offline === true, result, code, chip, withSeal };
+}
+
+/** The program ends a line at other control characters, too, and each line must get exactly one verdict. */
+const isOneLine = (code: string) => !/\p{Cc}/u.test(code) && readScan(code) === code;
+
+export type DeskPaper = Paper & Pick<Checked, 'chip' | 'withSeal'>;
+
+/** Gives each paper its verdict, with one request for all plain codes. A paper whose check fails is amber, and says why. */
+export async function checkPapers(papers: DeskPaper[], purpose?: string, onProgress?: (done: number, of: number) => void): Promise<void> {
+  const failed = (error: Error) => unchecked(explain(error).sentence);
+  // A seal needs the certificates that the officer has chosen.
+  const plain = papers.filter(({ code }) => code && isOneLine(code) && !isIcaoSeal(code));
+  const checkPlain = async () => {
+    const file = await send(plain.map(({ code }) => code).join('\n'), 'txt');
+    const request = { file, or_offline: true, ...(purpose ? { purpose } : {}) };
+    const { objects } = await callAsJob('verify lines', request, { onProgress: (job) => onProgress?.(job.progress, plain.length) });
+    if (objects.length !== plain.length) throw new Error(t('failure.other'));
+    plain.forEach((paper, i) => (paper.result = objects[i]));
+  };
+  if (plain.length > 0) await checkPlain().catch((error) => plain.forEach((paper) => (paper.result = failed(error))));
+  for (const paper of papers) paper.result ??= await check(paper.code, paper.chip, purpose).then(({ result }) => result, failed);
+}
