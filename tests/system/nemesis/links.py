@@ -52,6 +52,12 @@ class Links:
             run('umount', '--lazy', self._namespace(n))
             self._namespace(n).unlink()
 
+    def add_machine(self):
+        """Adds a namespace without a node, and returns its number."""
+        self._numbers = range(1, len(self._numbers) + 2)
+        self._plug_in(self._numbers[-1])
+        return self._numbers[-1]
+
     def _namespace(self, number):
         return self._folder / f'node-{number}'
 

@@ -5,6 +5,7 @@ import itertools
 import json
 import os
 import pathlib
+import re
 import shutil
 import sys
 import tempfile
@@ -12,6 +13,7 @@ import tempfile
 import bed as beds
 import isolation
 import links
+from web import Web
 
 os.environ.setdefault('SYMBOLON_BIN', str(beds.BIN))
 os.environ.pop('SYMBOLON_FORK_SERVER', None)  # Its commands would all run in one network namespace.
@@ -43,7 +45,7 @@ class States:
     def __init__(self, bed):
         self.bed, self.nodes, self.links = bed, bed.nodes, bed.links
         self._numbers, self._ports = itertools.count(1), itertools.count(links.PORT + 1)
-        self.services = {}
+        self.services, self.web = {}, Web(self.links, self.nodes)
 
     def start(self):
         for node in self.nodes:
@@ -61,8 +63,12 @@ class States:
 
     def service(self, node, role):
         if (node, role) not in self.services:
-            self.services[node, role] = Served(self.profile(node, role))
+            self.services[node, role] = Served(self.profile(node, role), *([] if role == 'verifier' else ['--keep-years', '100']))
         return self.services[node, role]
+
+    def end_service(self, node, role):
+        if service := self.services.pop((node, role), None):
+            service.end()
 
     def file(self, text):
         path = self.bed.folder / f'file-{next(self._numbers)}'
@@ -82,8 +88,17 @@ class States:
             'mrz': lines, 'mrz_format': 'td3', 'document_code': 'P', 'issuing_state': state, 'document_number': number,
             'sex': 'F', 'family_name': 'Doe', 'expiry_date': f'20{lines[66:68]}-{lines[68:70]}-{lines[70:72]}'}}
 
-    def publish(self, node, record):
-        return self.service(node, 'registrar').call('publish', {'record': record, 'certificate': {'withoutPdf': True}})
+    def visa(self):
+        """Returns the record, and the zone of its passport."""
+        number = f'{next(self._numbers):07}'
+        name = number.translate(str.maketrans('0123456789', 'ABDFKLMRST'))  # A revoked person's next visa may be held.
+        return {'type': 'visa', 'attributes': {
+            'visa_number': f'EV{number}', 'family_name': name, 'given_name': 'Jane', 'sex': 'F', 'birth_date': '1980-01-02',
+            'passport_state': 'FRA', 'passport_number': f'X{number}', 'valid_from': '2024-01-01', 'expiry_date': '2099-01-01',
+            'entries': 'multiple', 'stay_days': '30'}}, zone(f'X{number}', f'{name}<<JANE', 'FRA')
+
+    def publish(self, node, record, role='registrar'):
+        return self.service(node, role).call('publish', {'record': record, 'certificate': {'withoutPdf': True}})
 
     def status(self, node):
         return symbolon('node', 'status', '--profile', self.profile(node, 'operator')).json
@@ -113,6 +128,21 @@ class States:
         yield
         self.links.unblock(pairs)
 
+    @contextlib.contextmanager
+    def down(self, *nodes):
+        for node in nodes:
+            node.kill()
+        yield
+        for node in nodes:
+            node.start()
+
+    @contextlib.contextmanager
+    def outage(self):
+        """All nodes are down. It ends when they have a leader again."""
+        with self.down(*self.nodes):
+            yield
+        wait_until(self.leader, 'a leader')
+
     def _new_address(self, node):
         return f'{links.address(node.number)}:{next(self._ports)}'
 
@@ -121,8 +151,7 @@ class States:
         node.kill()
         network.decide(self.bed.network, 'address', name, address)
         config = node.folder / 'node.toml'
-        lines = config.read_text().splitlines()
-        config.write_text(''.join(f'listen = "{address}"\n' if line.startswith('listen') else line + '\n' for line in lines))
+        config.write_text(re.sub('(?m)^listen.*', f'listen = "{address}"', config.read_text(), count=1))
         node.start()
 
     def replace(self, node):

@@ -1,12 +1,8 @@
 #!/usr/bin/env python3
-"""Judges what officers are told while one member is unwell. Exits with 1 if a verdict is wrong, or a node cannot join."""
+"""Judges what officers are told while nodes are unwell. Exits with 1 if a verdict is wrong, or a node cannot join."""
 import argparse
-import collections
-import concurrent.futures
 import contextlib
-import dataclasses
 import itertools
-import json
 import math
 import random
 import sys
@@ -14,98 +10,42 @@ import time
 
 import damage
 import states as five
-from states import must, symbolon
+from papers import Office, revoke_during_outage
+from posts import FRONTS, Post
+from verdict_judge import Check, Judge
 
-KNOWN_WITHIN = 90  # seconds, after which every post must know of a change
-COLOURS = {'verified': 'green', 'number_matches': 'green', 'one': 'green',
-           'not_verified': 'red', 'not_valid': 'red', 'not_found': 'red', 'nobody': 'red'}
-
-
-@dataclasses.dataclass
-class Paper:
-    issuer: object
-    fate: str  # what its office does during the fault
-    attestation: str
-    attributes: dict
-    texts: dict  # by the way in which it is shown
-    changed: float = -math.inf  # when the office was told that it is done
+MEMBER_FAULTS = ('disk_full', 'replaced', 'frozen', 'cut_off')
+ISSUER_FAULTS = ('issuer_down', 'issuer_restarted', 'issuer_replaced', 'issuer_cut_off', 'outage')
+# The ways of showing a paper that may need its issuer's node. Codes and eVisas never do.
+BY_LOOKUP, BY_STATUS_LIST = ('zone', 'list', 'lookup'), ('sd-jwt', 'vds-nc')
 
 
-def wrong_with(paper, way, colour, began, all_are_well):
-    """The judge. Returns what an officer would complain of, or None."""
-    is_known = began >= paper.changed + KNOWN_WITHIN
-    if paper.fate == 'revoke':
-        if is_known and colour == 'green':
-            return 'a revoked paper is accepted'
-        return 'a revoked paper is not red' if is_known and colour != 'red' and (all_are_well or way == 'code') else None
-    # A look-up may miss a record for a moment, and a suspension may linger.
-    if not is_known and (paper.fate == 'reinstate' or (paper.fate == 'new' and way in ('list', 'lookup'))):
-        return None
-    if colour == 'red':
-        return 'a good paper is red'
-    return 'a good paper is not green' if is_known and colour != 'green' and (all_are_well or way == 'code') else None
+def checks_of(papers, posts):
+    return [Check(post, front, paper, way) for paper in papers for way in paper.texts for front in FRONTS for post in posts]
 
 
 class Run:
     def __init__(self, states, seed):
-        self.states, self.rng = states, random.Random(seed)
-        self.problems, self.counts, self.moved = collections.Counter(), collections.Counter(), set()
-        for node in states.nodes:
-            office = states.profile(node, 'registrar')
-            # No web server is there, so posts get these lists from the nodes.
-            office.write_text(f'status_lists = "http://127.0.0.1:9/{node.agency}"\n' + office.read_text())
-            must('signer', 'new', '--country', {'BGD': 'BD'}.get(node.agency[:3], node.agency[:2]), '--profile', office)
-            states.service(node, 'verifier')
+        self.states, self.rng, self.moved = states, random.Random(seed), set()
+        self.judge = Judge(random.Random(seed))  # How often it draws depends on the machine's speed.
+        *issuers, last = states.nodes
+        self.offices = {node: Office.with_lists(states, node) for node in issuers}
+        self.town = Office.added(states, self.rng.choice(issuers))
+        self.without_lists = Office(states, last)  # There, no renewal of a list can send a waiting change by chance.
+        for office in self.town, self.without_lists:
+            office.service()  # It follows the nodes' moves.
+        self.posts = {node: Post(states, node, has_web=node.number % 2 == 0) for node in states.nodes}
 
-    def issue(self, node, fate):
-        record = self.states.passport(node)
-        reply = self.states.publish(node, record)
-        attributes = record['attributes']
-        texts = {'zone': attributes['mrz'], 'list': five.crew_list([attributes]), 'lookup': ''}
-        paper = Paper(node, fate, reply['attestationNumber'], attributes, texts)
-        if fate != 'correct':  # A correction ends the certificate, but not the passport.
-            texts['code'] = reply['code']
-        for form in ('sd-jwt', 'vds-nc') if fate in ('revoke', 'keep') else ():
-            file = self.states.file('')
-            must('records', 'export', '--attestation', paper.attestation, '--as', form, '--out', file,
-                 '--profile', self.states.profile(node, 'registrar'))
-            texts[form] = file.read_text()
-        if fate == 'reinstate':
-            self.act(paper, 'suspend')
-        paper.changed = time.monotonic()
-        return paper
-
-    def act(self, paper, act):
-        more = {'attributes': {'given_name': 'Jane'}, 'certificate': {'withoutPdf': True}} if act == 'correct' else {}
-        self.states.service(paper.issuer, 'registrar').call(act, {'attestationNumber': paper.attestation, **more})
-        paper.changed = time.monotonic()
-
-    def ask(self, post, front, paper, way):
-        text, issuer = paper.texts[way], paper.issuer.agency
-        known = {name: paper.attributes[name] for name in ('issuing_state', 'document_number')}
-        if front == 'service':
-            route, request = {
-                'list': ('check-list', five.as_request(text)),
-                'lookup': ('look-up', {'issuers': [issuer], 'recordType': 'travel_document', 'by': ['document'],
-                                       'purpose': 'border', 'attributes': known})}.get(way, ('verify', {'code': text}))
-            return json.loads(self.states.service(post, 'verifier').ask(f'/v1/{route}', request)[1])
-        file = self.states.file(text)
-        command = {'list': ('travellers', file, '--yes'),
-                   'lookup': ('lookup', '--issuer', issuer, '--type', 'travel_document', '--by', 'document', '--purpose',
-                              'border', *map('='.join, known.items()))}.get(way, ('verify', file))
-        return symbolon(*command, '--profile', self.states.profile(post, 'verifier')).json
-
-    def check(self, fault, post, front, paper, way):
-        began = time.monotonic()
-        said = self.ask(post, front, paper, way)
-        answer = said.get('found') or (said.get('people') or [said])[0].get('answer', '')
-        is_in_doubt = said.get('in_doubt') or said.get('inDoubt')
-        colour = 'amber' if is_in_doubt else COLOURS.get(answer.lower().removeprefix('answer_'), 'amber')
-        if wrong := wrong_with(paper, way, colour, began, fault is None):
-            self.problems[f'{fault or "healed"}: {wrong}'] += 1
-            print(f'PROBLEM: {wrong}: {way} of {paper.issuer} ({paper.fate}), by {front} at {post}: {json.dumps(said)[:900]}',
-                  flush=True)
-        self.counts[colour] += 1
+    def round(self, fault):
+        # In an outage, an agency with several offices refuses a revocation, so none would wait.
+        nodes = [node for node in self.offices if fault != 'outage' or node != self.town.node]
+        unwell = self.town.node if fault == 'issuer_down' else self.rng.choice(nodes)
+        second, third = self.rng.sample([node for node in nodes if node != unwell], 2)
+        print(f'{fault}: {unwell}', flush=True)
+        if fault in MEMBER_FAULTS:
+            self.unwell_member(fault, unwell, self.offices[second], self.posts[third])
+        else:
+            getattr(self, fault)(self.offices[unwell], self.offices[second])
 
     @contextlib.contextmanager
     def disk_full(self, node):
@@ -134,37 +74,100 @@ class Run:
         self.moved.discard(node)
         yield
 
-    def round(self, fault):
-        unwell, issuer, third = self.rng.sample(self.states.nodes, 3)
-        print(f'{fault}: {unwell}', flush=True)
-        papers = [self.issue(issuer, fate) for fate in ('keep', 'revoke', 'correct', 'reinstate')]
-        papers.append(self.issue(unwell, 'revoke'))
-        for profile in (self.states.profile(post, 'verifier') for post in (unwell, third)):
-            symbolon('sync', '--profile', profile, '--out', profile.parent)
+    def unwell_member(self, fault, unwell, office, other_post):
+        """The unwell member's post checks the papers of `office`. Its own papers are also checked at `other_post`."""
+        foreign = [*map(office.passport, ('keep', 'revoke', 'correct', 'reinstate')), *map(office.visa, ('keep', 'revoke'))]
+        own = [self.offices[unwell].passport('revoke'), self.offices[unwell].visa('revoke')]
+        posts = self.posts[unwell], other_post
+        for post in posts:
+            post.sync()
         with getattr(self, fault)(unwell):
-            for paper in papers[1:]:
-                self.act(paper, paper.fate)
-            papers.append(self.issue(issuer, 'new'))
-            checks = [(post, front, paper, way) for paper in papers for way in paper.texts for front in ('command', 'service')
-                      for post in (unwell, third) if post == unwell or paper.issuer == unwell]
-            while time.monotonic() < papers[-1].changed + KNOWN_WITHIN:
-                self.check(fault, *self.rng.choice(checks))
-                time.sleep(1)
-            with concurrent.futures.ThreadPoolExecutor(8) as pool:
-                list(pool.map(lambda one: self.check(fault, *one), checks))
+            for paper in foreign + own:
+                if paper.fate != 'keep':
+                    paper.office.act(paper, paper.fate)
+            foreign.append(office.passport('new'))
+            self.judge.watch(fault, checks_of(foreign, posts[:1]) + checks_of(own, posts), amber=BY_LOOKUP + BY_STATUS_LIST)
         self.states.await_all_well()
+        for one in checks_of(foreign, posts[:1]):
+            self.judge.check(f'after {fault}', one)
+
+    def show_abroad(self, office, to_revoke):
+        """Returns the checks of these papers and two valid ones, at a post with the web and at one without. All were green."""
+        valid = [office.passport('keep'), office.visa('keep')]
+        abroad = [post for post in self.posts.values() if post.node != office.node]
+        posts = [self.rng.choice([post for post in abroad if post.has_web == has_web]) for has_web in (True, False)]
+        for post in posts:
+            post.sync()
+        checks = [one for one in checks_of(valid + to_revoke, posts) if one.way not in BY_LOOKUP]
+        for post, *what in checks:
+            post.await_green(*what)
+        for paper in valid:
+            paper.changed = -math.inf  # The posts know it, so it must be green from the fault's first second.
+        return checks
+
+    def issuer_down(self, office, other_office):
+        """The office changes nothing, so all its papers stay green. Other offices revoke, also one of its own agency."""
+        unrelated = other_office.visa('revoke'), self.town.birth('revoke')
+        checks = self.show_abroad(office, [])
+        with self.states.down(office.node):
+            for paper in unrelated:
+                paper.office.act(paper, 'revoke')
+            self.judge.watch('issuer_down', checks)
+        self.states.await_all_well()
+
+    @contextlib.contextmanager
+    def without_service(self, fault, office):
+        """Gives papers to revoke, and the checks. The service returns only afterwards, because its new list would hide faults."""
+        papers = [office.passport('revoke'), office.visa('revoke')]
+        checks = self.show_abroad(office, papers)
+        office.end_service()
+        yield papers, checks
+        self.states.await_all_well()
+        office.service()
+        self.judge.await_true_colours(f'after {fault}', checks)
+
+    def issuer_restarted(self, office, _):
+        with self.without_service('issuer_restarted', office) as (papers, checks):
+            with self.states.down(office.node):
+                office.revoke_by_command(papers)
+            self.judge.watch('issuer_restarted', checks, amber=BY_STATUS_LIST)
+
+    def issuer_replaced(self, office, _):
+        """The revocation is the office's first act after the replacement. All nodes are well, so nothing may be amber."""
+        with self.without_service('issuer_replaced', office) as (papers, checks):
+            self.states.replace(office.node)
+            self.moved.discard(office.node)
+            self.states.await_all_well()
+            office.revoke_by_command(papers)
+            self.judge.watch('issuer_replaced', checks)
+
+    def issuer_cut_off(self, office, other_office):
+        """Only posts reach the node. Its office works on the other side of the cut."""
+        with self.without_service('issuer_cut_off', office) as (papers, checks), self.states.cut_off(office.node):
+            with self.states.links.entered(other_office.node.number):
+                office.revoke_by_command(papers)
+            self.judge.watch('issuer_cut_off', checks, amber=BY_STATUS_LIST)
+
+    def outage(self, office, other_office):
+        """Three offices each revoke one paper while all nodes are down. Their services keep running, and get no further call."""
+        papers = [office.passport('revoke'), other_office.visa('revoke'), self.without_lists.birth('revoke')]
+        checks = self.show_abroad(office, papers)
+        revoke_during_outage(self.states, papers)
         for one in checks:
-            if one[2].issuer != unwell:
-                self.check(None, *one)
+            one.paper.changed = time.monotonic()  # The time counts from the quorum's return.
+        self.judge.watch('outage', checks)
+        self.states.await_all_well()
 
 
 def main():
     parser = argparse.ArgumentParser(prog='scripts/nemesis verdicts', description=__doc__)
     parser.add_argument('--minutes', type=float, default=0, help='default: until each fault has come once')
     parser.add_argument('--seed', type=int, default=random.randrange(1 << 32))
-    parser.add_argument('--faults', default='disk_full,replaced,frozen,cut_off')
+    parser.add_argument('--faults', default=','.join(ISSUER_FAULTS + MEMBER_FAULTS), help='default: %(default)s')
     options = parser.parse_args()
     faults = options.faults.split(',')
+    if unknown := set(faults) - {*ISSUER_FAULTS, *MEMBER_FAULTS}:
+        parser.error(f'unknown faults: {", ".join(sorted(unknown))}')
     with five.running() as states:
         print(f'seed {options.seed}')
         run, began = Run(states, options.seed), time.monotonic()
@@ -172,9 +175,9 @@ def main():
             if done >= len(faults) and time.monotonic() > began + 60 * options.minutes:
                 break
             run.round(fault)
-        print(f'{done} faults in {(time.monotonic() - began) / 60:.0f} minutes; verdicts: {dict(run.counts)}')
-        if run.problems:
-            sys.exit('\n'.join(f'{count} times: {what}' for what, count in run.problems.items()))
+        print(f'{done} faults in {(time.monotonic() - began) / 60:.0f} minutes; verdicts: {dict(run.judge.counts)}')
+        if run.judge.problems:
+            sys.exit('\n'.join(f'{count} times: {what}' for what, count in sorted(run.judge.problems.items())))
     print('nothing is wrong')
 
 

@@ -1,10 +1,12 @@
 #!/usr/bin/env python3
-"""Measures how long people wait, with five voters and 200 ms between states (tests/bench/README.md)."""
+"""Measures how long people wait across borders, and how long a revocation takes to arrive (tests/bench/README.md)."""
 import argparse
 import contextlib
+import functools
 import statistics
 import time
 
+import revocations
 import states as five
 from states import must, symbolon
 
@@ -94,11 +96,22 @@ class Waits:
                     print(f'cut off, {when}, {what}: {time.monotonic() - began:.1f} s (mark 4); {said.get("reason")}'
                           + (', offline' if said.get('offline') else ''))
 
+    @functools.cached_property
+    def _revocations(self):
+        return revocations.Revocations(self.states, self.issuer, self.far, self.silent)
+
+    def revocation(self):
+        revocations.report(self._revocations.until_red, self.turns, revocations.RED_MARK)
+
+    def waiting_revocation(self):
+        revocations.report(self._revocations.until_in_ledger, self.turns, revocations.LEDGER_MARK)
+
 
 def main():
     parser = argparse.ArgumentParser(prog='scripts/bench waits', description=__doc__)
     parser.add_argument('--turns', type=int, default=5)
-    parser.add_argument('--only', default='silent_follower,idle,lookup,list,cut_off')
+    parser.add_argument('--only', default='silent_follower,idle,lookup,list,cut_off,revocation,waiting_revocation',
+                        help='default: %(default)s')
     options = parser.parse_args()
     with five.running() as states:
         waits = Waits(states, options.turns)
