@@ -23,6 +23,7 @@
 #include <string_view>
 #include <vector>
 
+#include "api/list_scope.h"
 #include "api/roles.h"
 #include "base/bytes.h"
 #include "consensus/message.h"
@@ -224,11 +225,12 @@ struct NodeState {
 
 // A part of the status snapshot (docs/specification/formats.md section 8.1).
 struct SnapshotPart {
-  enum class Kind : uint8_t { kSegment, kUpdate, kStatusLists };
+  enum class Kind : uint8_t { kSegment, kUpdate, kStatusLists, kMissedChange };
   Kind kind = Kind::kSegment;
   uint64_t number =
       0;  // of the segment or the first list, or the ledger's size behind which the update begins
-  ByteView known_lists{};  // as GetSnapshotRequest.known_status_lists
+  ByteView known_lists{};            // as GetSnapshotRequest.known_status_lists
+  const ListScope* scope = nullptr;  // for kMissedChange
 };
 
 // Attestation numbers in one call of SignStatements.

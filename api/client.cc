@@ -143,6 +143,13 @@ class GrpcClient final : public Client, public NodeHistory {
     } else if (part.kind == SnapshotPart::Kind::kStatusLists) {
       request.set_status_lists_from(part.number);
       request.set_known_status_lists(Bytes(part.known_lists));
+    } else if (part.kind == SnapshotPart::Kind::kMissedChange) {
+      v1::ListScope& scope = *request.mutable_missed_change();
+      scope.set_agency(part.scope->agency);
+      scope.set_office(part.scope->office);
+      scope.set_first_attestation(part.scope->first);
+      scope.set_end_attestation(part.scope->end);
+      scope.set_entry_index(part.scope->entry);
     } else {
       request.set_update_since(part.number);
     }

@@ -45,15 +45,19 @@ class StatusService final : public Service {
     if (request->has_update_since()) part = {SnapshotPart::Kind::kUpdate, request->update_since()};
     if (request->has_status_lists_from())
       part = {SnapshotPart::Kind::kStatusLists, request->status_lists_from()};
+    if (request->has_missed_change()) part.kind = SnapshotPart::Kind::kMissedChange;
+    const v1::ListScope& list = request->missed_change();
+    const ListScope scope{list.agency(), list.office(), list.first_attestation(), list.end_attestation(),
+                          list.entry_index()};
     // A part may have a megabyte, so the caller has its slot until it has taken the answer.
     auto slot = runtime_->Take(snapshot_slots_, *context);
     if (!slot.ok()) return Answer(context, ToGrpc(slot.status()));
     const auto call = PendingCall::Start();
     call->Keep(*std::move(slot));
     const absl::Status begun = runtime_->Read(
-        *context, [runtime = runtime_, call, part, reply, known = request->known_status_lists()] {
+        *context, [runtime = runtime_, call, part, scope, reply, known = request->known_status_lists()] {
           if (*call->abandoned()) return;
-          auto data = runtime->backend->ReadSnapshot({part.kind, part.number, known});
+          auto data = runtime->backend->ReadSnapshot({part.kind, part.number, known, &scope});
           call->End([&] {
             if (data.ok()) reply->set_data(*std::move(data));
             return ToGrpc(data.status());

@@ -130,12 +130,23 @@ class AnyNode final : public api::Client {
                [&](const auto& answer) { return is_linearizable ? ClaimOf(*answer) : ""; });
   }
   absl::StatusOr<Bytes> ReadSnapshot(api::SnapshotPart part) override {
-    return Ask([&](api::Client& node) { return node.ReadSnapshot(part); });
+    return Ask([&](api::Client& node) { return node.ReadSnapshot(part); },
+               [&](const auto& answer) -> std::string {
+                 if (part.kind != api::SnapshotPart::Kind::kMissedChange) return "";
+                 const auto missed = api::MissedChange::Decode(*answer);
+                 return missed.ok() ? fmt::format("missed {} {}", missed->entry, missed->time_ms)
+                                    : "unreadable";
+               });
   }
+  // Only the agency's own nodes serve its lists, also while others take its transactions.
   absl::Status PutStatusList(uint64_t list, const Bytes& token) override {
-    // Only the agency's own node serves its lists, also while others take its transactions.
-    const size_t i = current_;
-    return At(At(i).agency.empty() ? i : 0).client->PutStatusList(list, token);
+    if (const size_t i = current_; At(i).agency.empty()) return At(i).client->PutStatusList(list, token);
+    AddNewNodes();  // The first one may have been replaced.
+    absl::Status put = At(0).client->PutStatusList(list, token);
+    for (size_t i = 1; i < Count(); ++i) {
+      if (At(i).agency.empty() && At(i).client->PutStatusList(list, token).ok()) put = absl::OkStatus();
+    }
+    return put;
   }
   absl::StatusOr<std::vector<Bytes>> SignStatements(const std::vector<uint64_t>& numbers) override {
     return Ask([&](api::Client& node) { return node.SignStatements(numbers); });
@@ -144,12 +155,13 @@ class AnyNode final : public api::Client {
   absl::StatusOr<api::LookupAnswer> Evaluate(const api::LookupQuestion& question) override {
     return At(current_).client->Evaluate(question);
   }
-  // One of the others may be the issuer's, who knows the tags of all its records, and so would learn for whom this is.
+  // Another agency's node may be the issuer's, who knows the tags of all its records, and so would learn for whom this is.
   absl::StatusOr<std::vector<api::TagMatch>> FindTags(const std::string& issuer,
                                                       const std::vector<ledger::LookupTag>& tags,
                                                       api::Freshness freshness, api::AsOf* as_of) override {
-    if (absl::Status status = Check(0); !status.ok() && ReasonOf(status) != kNodeStalled) return status;
-    return At(0).client->FindTags(issuer, tags, freshness, as_of);
+    const size_t current = current_, i = At(current).agency.empty() ? current : 0;
+    if (absl::Status status = Check(i); !status.ok() && ReasonOf(status) != kNodeStalled) return status;
+    return At(i).client->FindTags(issuer, tags, freshness, as_of);
   }
   absl::Status ReadJournal(uint32_t first_day, uint32_t last_day,
                            const std::function<absl::Status(api::JournalPage)>& on_page) override {

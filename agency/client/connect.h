@@ -21,7 +21,7 @@ absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profil
 absl::StatusOr<ledger::Trust> ReachAgain(const ClientProfile& profile, api::Client& client);
 struct ReachedNodes {
   std::shared_ptr<api::Client> client;
-  std::string first_node;  // which alone finds tags
+  std::string first_node;  // the one that the profile prefers
   ledger::Trust trust;
 };
 // Both in one step. If the first node has moved or was replaced, the client is one that knows it.

@@ -183,6 +183,13 @@ groups:
           summary: "The desk or service {{ $labels.instance }} has the fault {{ $labels.reason }}"
           runbook: docs/operating/monitoring.md#symbolonofficefault
 
+      - alert: SymbolonChangeNotSent
+        expr: symbolon_office_unsent_seconds > 300
+        labels: {severity: critical}
+        annotations:
+          summary: "The office of {{ $labels.instance }} has a change that is not yet in effect"
+          runbook: docs/operating/monitoring.md#symbolonchangenotsent
+
       - alert: SymbolonDatabaseFailover
         expr: increase(symbolon_office_failovers_total[1h]) > 0
         labels: {severity: warning}

@@ -55,6 +55,8 @@ tests:
       - {series: 'symbolon_office_ready{instance="well-again", work="acts"}', values: '1x1596 0 1 1 1'}
       - {series: 'symbolon_office_fault{instance="no-database", reason="database_away", urgent="true"}', values: '_x1598 1 1 1'}
       - {series: 'symbolon_office_fault{instance="well-soon", reason="database_away", urgent="true"}', values: '_x1600 1'}
+      - {series: 'symbolon_office_unsent_seconds{instance="unsent"}', values: '0x1590 60+60x9'}
+      - {series: 'symbolon_office_unsent_seconds{instance="well-in-a-moment"}', values: '0x1599 20'}
       - {series: 'symbolon_office_failovers_total{instance="failed-over"}', values: '0x1590 1x9'}
       - {series: 'symbolon_office_failovers_total{instance="well-for-hours"}', values: '0x100 1x1499'}
     promql_expr_test:
@@ -83,5 +85,6 @@ tests:
           - {value: 1, labels: '{alertname="SymbolonDoctor", severity="warning", instance="unchecked"}'}
           - {value: 1, labels: '{alertname="SymbolonOfficeDown", severity="critical", instance="desk-down"}'}
           - {value: 1, labels: '{alertname="SymbolonOfficeNotReady", severity="critical", instance="seldom-ready"}'}
+          - {value: 1, labels: '{alertname="SymbolonChangeNotSent", severity="critical", instance="unsent"}'}
           - {value: 1, labels: '{alertname="SymbolonOfficeFault", severity="critical", instance="no-database"}'}
           - {value: 1, labels: '{alertname="SymbolonDatabaseFailover", severity="warning", instance="failed-over"}'}

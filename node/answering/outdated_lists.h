@@ -1,7 +1,7 @@
 #pragma once
 // Detects that this node's copy of a status list (an office's signed list of document statuses) is outdated, because
 // the office has since changed a status on the ledger. That happens if the node was unreachable at the time, or if the
-// office cannot sign a new list.
+// office cannot sign a new list. Posts need this only if they, their node or the office run release 0.5.0.
 
 #include <absl/status/statusor.h>
 

@@ -19,6 +19,10 @@ absl::Status TooMuchForUpdate() {
 }  // namespace
 
 absl::StatusOr<Bytes> Snapshots::Part(api::SnapshotPart part) {
+  if (part.kind == api::SnapshotPart::Kind::kMissedChange) {
+    ASSIGN_OR_RETURN(const api::MissedChange missed, recent_.FirstMissedBy(*part.scope));
+    return missed.Encode();
+  }
   const std::lock_guard lock(mutex_);
   if (part.kind == api::SnapshotPart::Kind::kUpdate) {
     ASSIGN_OR_RETURN(const ledger::SnapshotUpdate update, UpdateSince(part.number));

@@ -13,6 +13,7 @@
 
 #include "api/backend.h"
 #include "ledger/snapshot/status_snapshot.h"
+#include "node/answering/recent_changes.h"
 #include "node/applying/shared_state.h"
 #include "node/runtime.h"
 #include "storage/ledger/ledger_store.h"
@@ -32,7 +33,8 @@ class Snapshots {
             const Digest& network)
       : state_(state), store_(store), runtime_(runtime), network_(network) {}
 
-  // Returns one encoded segment of the snapshot, or an encoded update with the changes since a given ledger size.
+  // Returns one encoded segment of the snapshot, an update with the changes since a given ledger size, or the first
+  // change that a status list lacks.
   absl::StatusOr<Bytes> Part(api::SnapshotPart part);
   // Returns the complete encoded snapshot.
   absl::StatusOr<Bytes> Whole();
@@ -48,6 +50,7 @@ class Snapshots {
   const storage::LedgerStore* const store_;
   Runtime* const runtime_;
   const Digest network_;
+  RecentChanges recent_{store_};
 
   std::mutex mutex_;
   std::optional<ledger::StatusSnapshot> snapshot_ ABSL_GUARDED_BY(mutex_);

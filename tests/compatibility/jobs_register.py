@@ -3,7 +3,7 @@ import json
 
 import register
 from register import APPROVER, ASKER, NETWORK, NO_END, OFFICE, POST, Row, export
-from workplace import write
+from workplace import read, write
 
 CORRECTED_VISA, CANCELLED_VISA = Row('V1001', 'Araya', 'V', optional='M90'), Row('V1002', 'Banda', 'V', optional='M90')
 FIRST_VISA = Row('V1003', 'Chanda', 'V', optional='EV101')
@@ -110,6 +110,22 @@ def lists(night):
     check_list(night, 'cards_by_number', ['Document number', state], ['K1004', 'THA'], [CARD.number, 'THA'])
 
 
+def evisa(night):
+    """Release 0.4.0 has no eVisas, so these commands may fail."""
+    profile, traveller = OFFICE.split()[1], Row('P1007', 'Ueda', 'P')
+    write(profile, 'status_lists = "http://127.0.0.1:9/statuslists"\n' + read(profile))
+    write('passport.txt', traveller.zone)
+    write('evisa.json', json.dumps({
+        'visa_number': 'EV1', 'family_name': traveller.family, 'given_name': traveller.given, 'birth_date': traveller.born,
+        'sex': 'F', 'passport_state': 'THA', 'passport_number': traveller.number, 'valid_from': '2025-01-15',
+        'expiry_date': '2055-01-15', 'entries': 'single', 'stay_days': '30'}))
+    for line in ('signer new --country TH', 'records add evisa.json --type visa --keep-years 40 --yes',
+                 'records export EV1 --as vds-nc --out evisa.seal'):
+        night.ask(f'{line} {OFFICE}')
+    night.step('unconfirmed_passport', f'verify evisa.seal --passport passport.txt --check-passport {POST}', only=['reason'],
+               expected={'exit': 3, 'reason': 'not_registered'})
+
+
 def overview(night):
     write('offices.csv', 'code,name\nN,North\n')
     night.must(f'clerk offices offices.csv {OFFICE}')
@@ -122,4 +138,4 @@ def overview(night):
     night.note('overview_of_agency', {'more_to_print': to_print() - before})
 
 
-JOBS = [approvals, visas, readings, lists, overview]
+JOBS = [approvals, visas, readings, lists, evisa, overview]

@@ -56,7 +56,9 @@ def data_group_2(picture):
     return tlv('75', tlv('7f61', b'\x02\x01\x01', tlv('7f60', tlv('5f2e', record))))
 
 
-class Chip(unittest.TestCase):
+class ChipMaker:
+    """Signs chips with files in `self.folder`."""
+
     def sign(self, dg1, portrait=b'face'):
         """EF.SOD by the openssl program."""
         (self.folder / 'lds.conf').write_text(LDS.format(hashlib.sha256(dg1).hexdigest(), hashlib.sha256(portrait).hexdigest()))
@@ -85,6 +87,8 @@ class Chip(unittest.TestCase):
         (self.folder / name).write_bytes(content)
         return self.folder / name
 
+
+class Chip(ChipMaker, unittest.TestCase):
     def check_chips_by_themselves(self, net, rows, csca):
         picture = bytes.fromhex('ffd8 ffc0 000b 08 0213 019d 01011100 ffd9')
         dg1, dg2 = data_group_1(rows[0]), data_group_2(picture)

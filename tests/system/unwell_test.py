@@ -11,7 +11,7 @@ import threading
 import unittest
 
 from lookup_test import permit, zone
-from network import ROOT, THREE_NODES, Clock, Network, decide, exhaustive, symbolon, wait_until, write_births
+from network import ROOT, SAMPLES, THREE_NODES, Clock, Network, decide, exhaustive, symbolon, wait_until, write_births
 from web_test import free_port, open_web_port
 
 sys.path.append(str(ROOT / 'tests' / 'service'))
@@ -159,28 +159,38 @@ class Unwell(unittest.TestCase):
         self.assertEqual([check('GOOD2'), check('REVOKED1')], ['accepted', 'revoked'])
 
     @exhaustive
-    def test_a_status_list_that_has_missed_a_revocation_confirms_nothing(self):
+    def test_documents_while_their_issuers_node_is_down(self):
         net, clock = self.net, self.enterContext(Clock(self.net.folder / 'clock'))
-        web, registrar = open_web_port(net), net.profile(THA, 'registrar')
-        registrar.write_text(f'status_lists = "{web}/statuslists"\n' + registrar.read_text())
-        net.must('signer', 'new', '--profile', registrar)
-        self.office = self.serve(THA, 'registrar')
-        self.issue('REVOKED1')
-        self.office.end()
-        wallet = net.credential(THA, 'REVOKED1', '--as', 'sd-jwt')
+        net.must('network', 'up', net.path)
+        registrar, post = net.profile(THA, 'registrar'), ('--profile', net.profile(PHL, 'verifier'))
+        registrar.write_text(f'status_lists = "http://127.0.0.1:{free_port()}/statuslists"\n' + registrar.read_text())
+        net.must('signer', 'new', '--country', 'TH', '--profile', registrar)
+        net.publish(THA, *write_births(net.folder, 1))
+        net.publish_sample(THA, 'visas_vnm')
+        wallet = [net.credential(THA, '980000000001', '--as', 'sd-jwt').rename(net.folder / 'wallet')]
+        visa = [net.credential(THA, 'EV2600001', '--as', 'vds-nc'), '--passport', SAMPLES / 'seals/passport-other.txt',
+                '--on', '2030-01-01']
 
-        def verify():
-            return symbolon('verify', wallet, '--profile', net.profile(PHL, 'verifier')).json['reason']
-        self.assertEqual(verify(), 'accepted')
-        clock.set(5 / 86400)
+        def verify(paper, *more):
+            return symbolon('verify', *paper, *(more or post)).json['reason']
+        self.assertEqual(verify(wallet), 'accepted')
         net.kill(THA)
-        self.assertTrue(net.records(THA, 'revoke', 'REVOKED1', '--yes').json['lists_due'])
+        net.publish(PHL, *write_births(net.folder, 1))
+        clock.set(90 / 86400)
+        self.assertEqual(net.records(PHL, 'revoke', '980000000001', '--yes').code, 0)
+        self.assertEqual([verify(wallet), verify(visa)], ['accepted'] * 2, "another office's entries do not matter")
+        for number in '980000000001', 'EV2600001':
+            self.assertTrue(net.records(THA, 'revoke', number, '--yes').json['lists_due'])
+        self.assertEqual(verify(visa, *post, '--linearizable'), 'revoked')
+        net.must('sync', *post, '--out', net.folder / 'post')
+        self.assertEqual(verify(visa, '--offline', '--trust', net.folder / 'post/trust.json'), 'revoked')
         net.start(THA)
         net.settle()
-        clock.set(95 / 86400)
-        wait_until(lambda: verify() == 'too_old', 'the credential is amber')
-        net.must('signer', 'lists', '--profile', registrar)
-        self.assertEqual(verify(), 'revoked')
+        self.assertEqual(verify(wallet, *post, '--linearizable'), 'too_old')
+        clock.set(155 / 86400)
+        self.assertEqual(verify(wallet), 'too_old', 'the node still serves the old list')
+        self.serve(THA, 'registrar')
+        wait_until(lambda: verify(wallet) == 'revoked', 'the service has signed the list')
 
     @exhaustive
     def test_a_node_joins_after_all_founders_have_moved(self):

@@ -1,9 +1,10 @@
 """`symbolon verify` reads the files that Symbolon prints. tests/office/pictures_test.cc has the formats and limits."""
 import pathlib
+import shutil
 import subprocess
 import unittest
 
-from network import BIN, ONE_NODE, Network, Result, symbolon, write_births
+from network import BIN, ONE_NODE, SAMPLES, Network, Result, symbolon, write_births
 
 THA = 'THA-DOPA'
 
@@ -36,6 +37,14 @@ class VerifyFiles(unittest.TestCase):
                 self.assertEqual([(one['page'], one['answer']) for one in done.objects],
                                  list(enumerate(map(answers.get, pages), 1)))
                 self.assertEqual(done.code, code)
+
+    def test_a_certificate_does_not_hide_the_seal_beside_it(self) -> None:
+        shutil.copy(SAMPLES / 'seals/visa.png', self.net.folder)
+        (self.net.folder / 'both.svg').write_text(
+            '<svg xmlns="http://www.w3.org/2000/svg" width="2300" height="2340"><image href="valid.png" width="1654" height="2339"/>'
+            '<image href="visa.png" x="1800" y="900" width="300" height="300"/></svg>')
+        subprocess.run(['rsvg-convert', '-b', 'white', '-o', 'both.png', 'both.svg'], cwd=self.net.folder, check=True)
+        self.assertEqual([one['verified'] for one in self.verify('both.png').objects], [True, False])
 
     def test_green_says_how_many_certificates_it_covers(self) -> None:
         said = subprocess.check_output([BIN / 'symbolon', 'verify', self.net.folder / 'valid.png',

@@ -297,6 +297,8 @@ Fault WithReleasedReason(Fault fault) {
   if (reason == "database_away") reason = "no_vault";
   if (reason == "standby_away") reason = "no_writes";
   if (reason == "signing_key_replaced") reason = "batch_key";
+  // A server stays ready meanwhile, but a revoked paper is green.
+  fault.warning.urgent |= reason == "unsent_changes";
   return fault;
 }
 

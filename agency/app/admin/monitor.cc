@@ -64,6 +64,7 @@ void Monitor::Check() {
   const absl::MutexLock lock(&mutex_);
   if (faults.contains("turn_held") && !latest_.contains("turn_held")) ++turns_held_;
   latest_ = std::move(faults);
+  unsent_ms_ = found.unsent_ms;
   checked_ = std::chrono::steady_clock::now();
   if (has_moved) ++failovers_;
 }
@@ -102,10 +103,14 @@ Monitor::Faults Monitor::FaultsOfVerifying() const {
              {true, "Nobody could log in since this desk has started.", "Start the database"}}};
   const offline::LinkState link = link_.state();
   const uint64_t max_age_ms = application_.options().post.max_age_seconds * 1000;
-  // Neither is urgent, because verdicts go on, and say what they rest on.
+  // None is urgent, because verdicts go on, and say what they rest on.
   Faults faults;
   if (!link.stall.ok())
     faults["node_stalled"] = {false, std::string(link.stall.message()) + ".", "Run: symbolon doctor"};
+  if (!link.silent_node.empty())
+    faults["node_silent"] = {
+        false, link.silent_node + " does not answer. Passports need a node or mirror of this agency.",
+        "Run: symbolon doctor"};
   if (link.is_cut_off)
     faults["cut_off"] = {false, "No majority of the voters answers, so statuses grow old.",
                          "Run: symbolon doctor"};
@@ -149,6 +154,8 @@ std::string Monitor::Metrics() const {
   page.Add(WhyNotReady(FaultsOfChanges()).empty(), {{"work", "acts"}});
   page.Add(WhyNotReady(FaultsOfVerifying()).empty(), {{"work", "verify"}});
   const absl::MutexLock lock(&mutex_);
+  page.Gauge("symbolon_office_unsent_seconds", "Age of the oldest change that waits for the ledger, or 0.");
+  page.Add(unsent_ms_ / 1000);
   page.Counter("symbolon_office_failovers_total", "Changes of the primary database.");
   page.Add(failovers_);
   page.Counter("symbolon_office_turns_held_total", "Times that a program has kept the turn to sign.");

@@ -53,6 +53,7 @@ class Monitor {
   mutable absl::Mutex mutex_;
   Faults latest_ ABSL_GUARDED_BY(mutex_);
   std::chrono::steady_clock::time_point checked_ ABSL_GUARDED_BY(mutex_) = std::chrono::steady_clock::now();
+  uint64_t unsent_ms_ ABSL_GUARDED_BY(mutex_) = 0;
   uint64_t failovers_ ABSL_GUARDED_BY(mutex_) = 0;
   // Counts the fault `turn_held` (another program holds the signing lock), which can come and go between two scrapes.
   uint64_t turns_held_ ABSL_GUARDED_BY(mutex_) = 0;

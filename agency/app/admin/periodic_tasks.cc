@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "app/admin/outbox_sender.h"
 #include "app/core/connections.h"
 #include "app/core/context.h"
 #include "base/error_reason.h"
@@ -188,6 +189,10 @@ absl::StatusOr<std::list<PeriodicTask>> StartPeriodicTasks(Application& applicat
     tasks.emplace_back(
         "the watch over the vault", absl::Seconds(2), absl::Seconds(10),
         [&connections, call](const absl::Notification&) { return WatchVault(connections, call); }, call.warn);
+  tasks.emplace_back(
+      "the sending of waiting changes", absl::Seconds(2), absl::Seconds(2),
+      [sender = OutboxSender(connections, call)](const absl::Notification&) mutable { return sender.Run(); },
+      call.warn);
   if (!profile.status_lists_url.empty())
     tasks.emplace_back("the signing of status lists", absl::Minutes(1), absl::Seconds(10),
                        Repeated(application, "status lists", RenewStatusLists(), call), call.warn);

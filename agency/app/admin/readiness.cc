@@ -54,7 +54,22 @@ absl::Status CheckLedgerConfirms(const ClientProfile& profile) {
   return nodes->Verify(0, {api::Freshness::Mode::kLinearizable, 0}).status();
 }
 
-absl::Status CheckVaultOpens(Context& context) {
+// It stops no act. An act in progress has changes waiting too, so only old ones are a fault.
+void CheckOutbox(office::Vault& vault, CheckReadiness::Reply& reply) {
+  constexpr uint64_t kLongestSendingMs = 30'000;
+  const auto oldest = vault.outbox().Oldest().value_or(std::nullopt);
+  if (!oldest) return;
+  reply.unsent_ms = std::max(NowMs(), oldest->since_ms) - oldest->since_ms;
+  if (reply.unsent_ms < kLongestSendingMs) return;
+  reply.checkup.Later("database", "unsent_changes",
+                      fmt::format("A change from {} is not yet in effect, because the ledger lacks it. Its "
+                                  "record has the id {} in the vault.",
+                                  TimeText(oldest->since_ms), oldest->id),
+                      "A running desk, service or connector sends it as soon as a node answers. Or run: "
+                      "symbolon records waiting --send");
+}
+
+absl::Status CheckVaultOpens(Context& context, CheckReadiness::Reply& reply) {
   const ClientProfile& profile = context.profile();
   if (!HasVault(profile) && context.connections().key() == nullptr) return absl::OkStatus();
   const auto vault = context.connections().LeaseVault(profile, context.options().ask_passphrase,
@@ -63,6 +78,7 @@ absl::Status CheckVaultOpens(Context& context) {
   RETURN_IF_ERROR(vault.status());
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
   const absl::Status own = (*vault)->network().CheckNetwork(trust.network());
+  if (own.ok()) CheckOutbox(**vault, reply);
   return absl::IsUnavailable(own) ? own : WithReason(own, "other_network");
 }
 
@@ -109,8 +125,8 @@ absl::StatusOr<CheckReadiness::Reply> CheckReadiness::Run(Context& context) cons
     }
     reply.primary = office::PostgresPrimary(profile.vault_url);
   }
-  reply.is_readable =
-      !found.Has("database_away") && !found.Has("transaction_pooler") && passes(CheckVaultOpens(context));
+  reply.is_readable = !found.Has("database_away") && !found.Has("transaction_pooler") &&
+                      passes(CheckVaultOpens(context, reply));
   // The comparison may write, and would then wait for the standby.
   if (reply.is_readable && !found.Has("standby_away")) passes(CheckVaultIsCurrent(context));
   return reply;

@@ -16,6 +16,7 @@ struct CheckReadiness {
     Checkup checkup{};         // its urgent faults prevent changes to records
     bool is_readable = false;  // no fault keeps the vault from being opened
     std::string primary{};     // the database server that has answered, if any
+    uint64_t unsent_ms = 0;    // the age of the oldest change that waits for the ledger
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

@@ -44,6 +44,8 @@ absl::Status DescribeVersion(office::Vault& vault, RecordId id, const office::He
   view.attestation_number = version.attestation;
   ASSIGN_OR_RETURN(view.suspended, vault.records().IsSuspended(version.attestation));
   view.suspended &= version.standing == office::Standing::kValid;
+  ASSIGN_OR_RETURN(const bool is_unsent, vault.outbox().IsUnsent(version));
+  if (is_unsent) view.unsent = true;
   view.restricted = office::IsRestricted(held);
   view.may_change = access == office::Access::kChange;
   return absl::OkStatus();

@@ -61,9 +61,11 @@ class RecordView {
   bool restricted = false;           // whether the record is hidden from other offices
   bool may_change = false;
   bool suspended = false;  // according to the office's local data; the ledger is not queried
+  Omittable<bool>
+      unsent{};  // set while the ledger lacks the record or its last change, which is then not yet in effect
   SYMBOLON_FIELDS(record_type, number, number_as_registered, filed_as, id, standing, published,
                   attestation_number, attributes, follows, office, restricted, may_change, keep_until,
-                  suspended);
+                  suspended, unsent);
 
   // Returns a title such as "birth 12/2024: JAIDEE, KAN, 2024-01-12", or only the number if the attributes are
   // withheld.

@@ -49,7 +49,8 @@ absl::StatusOr<std::string> CredentialText(Context& context, RecordId id) {
 absl::StatusOr<std::string> DocumentText(Context& context, const ExportRecord& request, RecordId id) {
   ASSIGN_OR_RETURN(const office::DocumentParts parts,
                    office::PartsOfDocument(context.profile(), context.vault(), id));
-  if (request.as == "vds-nc") return documents::IssueVdsNc(parts.record, parts.signer, parts.status);
+  if (request.as == "vds-nc")
+    return documents::IssueVdsNc(parts.record, parts.signer, parts.status, parts.on_ledger);
   return documents::IssueSdJwtVc(parts.record, parts.signer,
                                  {parts.now_s, parts.status, request.holder_key, !request.without_iss});
 }

@@ -14,9 +14,10 @@ namespace {
 
 void PrintFoundRecords(const Console& console, const app::FindRecords::Reply& reply) {
   for (const app::RecordView& found : reply.records) {
-    console.Line(fmt::format("  {}  ({} {}{}{})", found.Title(), found.standing,
+    console.Line(fmt::format("  {}  ({} {}{}{}{})", found.Title(), found.standing,
                              found.published.substr(0, 10), found.suspended ? ", suspended" : "",
-                             found.office ? ", office " + found.office->code : ""));
+                             found.office ? ", office " + found.office->code : "",
+                             found.unsent ? "; the last change is not yet in effect" : ""));
   }
   if (reply.next)
     console.Line(
@@ -35,6 +36,10 @@ void PrintShownRecord(const Console& console, const app::ShowRecord::Reply& show
                                  ? fmt::format("attestation {}, {}", *shown.attestation_number, *shown.status)
                                  : shown.standing;
   console.Line(fmt::format("{}, published {}; id {} in the vault", status, shown.published, shown.id));
+  if (shown.unsent)
+    console.Doubtful(
+        "Its last change is not yet in effect. A running desk, service or connector sends it, and so does "
+        "`symbolon records waiting --send`.");
   const bool is_revoked = shown.status && *shown.status == "revoked";
   if (is_revoked && !shown.history) console.Line("  To see when and why it was revoked, add --history.");
   console.Line("kept until " + shown.keep_until.value_or("it is erased"));

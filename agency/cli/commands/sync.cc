@@ -122,9 +122,11 @@ absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArgument
   const bool imports = !o.from.empty() && o.from.find("://") == std::string::npos;
   if (!is_site && (imports || absl::Now() >= lists_due)) {
     const absl::Status lists =
-        imports ? offline::ImportLists(Path(o.from) / "trust.json", post)
-                : offline::SyncLists(
-                      post, {.nodes = o.from.empty(), .web = true, .addresses = o.lists, .web_port = o.from});
+        imports
+            ? offline::ImportLists(Path(o.from) / "trust.json", post)
+            : offline::SyncLists(
+                  post,
+                  {.nodes = synced->is_from_nodes, .web = true, .addresses = o.lists, .web_port = o.from});
     if (!lists.ok()) Remark("warning: a status list is not renewed: " + std::string(lists.message()));
     lists_due = absl::Now() + offline::kBetweenListSyncs;
   }

@@ -72,10 +72,11 @@ absl::StatusOr<StatusReference> ReadCredential(ByteView text, const Issuers& iss
 }
 
 absl::StatusOr<StatusReference> ReadSeal(ByteView text, const Issuers& issuers, int64_t now_s,
-                                         PresentationFacts& facts) {
+                                         const Digest& network, PresentationFacts& facts) {
   ASSIGN_OR_RETURN(const VerifiedSeal seal, VerifyVdsNc(text, issuers, now_s));
   facts.issuer = seal.agency;
   facts.record_type = seal.type;
+  facts.attestation_number = AttestationIn(seal, network);
   ReadMessage(seal.message, facts);
   return seal.status;
 }
@@ -105,34 +106,47 @@ bool IsCredential(ByteView text) {
   return LooksLikeCredential(WithoutMargin(text));
 }
 
-identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
-                                           const identity::VerifyOptions& options, bool linearizable,
-                                           const KeyBinding* binding) {
+SignedDocument ReadDocument(ByteView text, const ledger::Trust& trust, const RevokedSigners& revoked,
+                            uint64_t now_ms, const KeyBinding* binding) {
   text = WithoutMargin(text);
-  const auto now_s = static_cast<int64_t>(options.now_ms / 1000);
-  const Issuers issuers = Issuers(trust).Without(lists.revoked());
+  const auto now_s = static_cast<int64_t>(now_ms / 1000);
+  const Issuers issuers = Issuers(trust).Without(revoked);
   PresentationFacts facts;
   const absl::StatusOr<StatusReference> reference =
-      binding == nullptr && LooksLikeSeal(text) ? ReadSeal(text, issuers, now_s, facts)
+      binding == nullptr && LooksLikeSeal(text) ? ReadSeal(text, issuers, now_s, trust.network(), facts)
                                                 : ReadCredential(text, issuers, now_s, binding, facts);
   if (!reference.ok()) {
     if (absl::IsInvalidArgument(reference.status()) && IsForeign(text, trust.registry())) {
       if (const std::string type = ForeignSealType(text); !type.empty())
-        return {Verdict::kSealNotChecked,
-                "it is a VDS-NC seal of the type " + type + ", from outside this network", std::nullopt};
-      return {Verdict::kWrongNetwork,
-              "not a document of this network: its issuer is none of the members known here", std::nullopt};
+        return {{Verdict::kSealNotChecked,
+                 "it is a VDS-NC seal of the type " + type + ", from outside this network", std::nullopt}};
+      return {{Verdict::kWrongNetwork,
+               "not a document of this network: its issuer is none of the members known here", std::nullopt}};
     }
-    return {WhyRefused(text, reference.status()), std::string(reference.status().message()), std::nullopt};
+    return {{WhyRefused(text, reference.status()), std::string(reference.status().message()), std::nullopt}};
   }
   facts.expiry_is_checked = true;
   identity::AddIssuer(trust, facts);
+  return {{Verdict::kStatusUnknown, "", std::move(facts)}, *reference};
+}
+
+identity::PresentationResult JudgeByList(SignedDocument document, const ledger::Trust& trust,
+                                         ListCache& lists, const identity::VerifyOptions& options,
+                                         bool linearizable) {
+  if (!document.result.facts) return std::move(document.result);
+  PresentationFacts& facts = *document.result.facts;
+  const auto now_s = static_cast<int64_t>(options.now_ms / 1000);
   const auto max_age_s = static_cast<int64_t>(options.max_status_age_ms / 1000);
-  const absl::Status known =
-      ReadStatus(*reference, lists.Get(facts.issuer, reference->uri, issuers, now_s, max_age_s, linearizable),
-                 options.now_ms, facts);
+  const absl::Status known = ReadStatus(
+      document.status, lists.Get(facts.issuer, document.status, trust, now_s, max_age_s, linearizable),
+      options.now_ms, facts);
   const std::string part = known.ok() ? "" : "its status list: " + std::string(known.message());
   return {identity::JudgeStatus(facts, options), part, std::move(facts)};
+}
+
+identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
+                                           const identity::VerifyOptions& options) {
+  return JudgeByList(ReadDocument(text, trust, lists.revoked(), options.now_ms), trust, lists, options);
 }
 
 }  // namespace symbolon::documents

@@ -18,10 +18,20 @@ struct KeyBinding {
   std::string nonce;
 };
 
-// Judges the signature first. Only then `lists` tells the status. A document of others (foreign.h) gets kWrongNetwork,
-// or kSealNotChecked if it is another kind of seal.
+struct SignedDocument {
+  // A genuine document has facts without a status. Those of an eVisa of this network name its attestation.
+  identity::PresentationResult result;
+  StatusReference status{};
+};
+// Judges all but the status. A document of others (foreign.h) gets kWrongNetwork, or kSealNotChecked if it is another kind of seal.
+SignedDocument ReadDocument(ByteView text, const ledger::Trust& trust, const RevokedSigners& revoked,
+                            uint64_t now_ms, const KeyBinding* binding = nullptr);
+// Returns the verdict on a document by its status list.
+identity::PresentationResult JudgeByList(SignedDocument document, const ledger::Trust& trust,
+                                         ListCache& lists, const identity::VerifyOptions& options,
+                                         bool linearizable = false);
+// Calls ReadDocument and JudgeByList.
 identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
-                                           const identity::VerifyOptions& options, bool linearizable = false,
-                                           const KeyBinding* binding = nullptr);
+                                           const identity::VerifyOptions& options);
 
 }  // namespace symbolon::documents

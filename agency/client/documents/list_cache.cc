@@ -1,10 +1,12 @@
 #include "client/documents/list_cache.h"
 
+#include <absl/cleanup/cleanup.h>
 #include <fmt/format.h>
 
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
+#include <utility>
 
 #include "base/error_reason.h"
 #include "base/sha256.h"
@@ -17,7 +19,7 @@
 namespace symbolon::documents {
 namespace {
 
-constexpr int64_t kAskAgainS = 60;
+constexpr int64_t kAskAgainS = 60, kAskLedgerAgainS = 2;
 constexpr char kListWithdrawn[] = "list_withdrawn";
 constexpr size_t kMaxListFile = 16 << 20;  // as http::Answer
 
@@ -79,17 +81,11 @@ absl::Status ListCache::Take(const Bytes& token, const Issuers& all, int64_t now
   if (kept.token != token) {
     const absl::StatusOr<StatusList> known =
         StatusList::Read(kept.token, uri, issuers, TimeFor(kept.token, now_s));
-    if (known.ok() && known->agency() == list.agency() && known->issued_s() > list.issued_s())
-      return absl::OkStatus();
+    if (known.ok() && known->agency() == list.agency() && list.IsOlderThan(*known)) return absl::OkStatus();
     kept.token = token;
-    const std::string file = FileOf(NameOfList(list.agency(), uri));
-    RETURN_IF_ERROR(files::CreateDirectories(folder_));
-    RETURN_IF_ERROR(files::WriteFileAtomically(file, token));
-    // Its date says when a verifier here has asked the server. This list may have travelled for days.
-    std::error_code ignored;
-    std::filesystem::last_write_time(
-        file, std::filesystem::file_time_type::clock::now() - std::chrono::seconds(kStatusListLifeS),
-        ignored);
+    kept.ledger_asked_s = 0;
+    RETURN_IF_ERROR(Write(NameOfList(list.agency(), uri), token,
+                          /*is_confirmed=*/false));  // It may have travelled for days.
   }
   taken_.insert(uri);
   return absl::OkStatus();
@@ -135,62 +131,108 @@ ListCache::Kept& ListCache::Find(const std::string& agency, const std::string& u
   return kept;
 }
 
-absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const std::string& uri,
+// The file's date says when a verifier here has last got the list from its agency.
+absl::Status ListCache::Write(const std::string& name, const Bytes& token, bool is_confirmed) const {
+  RETURN_IF_ERROR(files::CreateDirectories(folder_));
+  RETURN_IF_ERROR(files::WriteFileAtomically(FileOf(name), token));
+  if (is_confirmed) return absl::OkStatus();
+  std::error_code ignored;
+  std::filesystem::last_write_time(
+      FileOf(name), std::filesystem::file_time_type::clock::now() - std::chrono::seconds(kStatusListLifeS),
+      ignored);
+  return absl::OkStatus();
+}
+
+ListStanding ListCache::AskLedger(const absl::StatusOr<StatusList>& list) const {
+  return list.ok() && list->ledger() && renewal_.ask_ledger ? renewal_.ask_ledger(*list->ledger())
+                                                            : ListStanding();
+}
+
+ListCache::Found ListCache::Fetch(const std::string& agency, const std::string& uri, const Found& known,
+                                  bool is_good, bool linearizable, const ReadList& read) const {
+  const auto standing_of = [&](const Found& one) {
+    return one.token == known.token ? known.standing : AskLedger(one.list);
+  };
+  Found newest;
+  const absl::StatusOr<Bytes> served = Download(
+      uri, is_good && !linearizable ? renewal_.within : http::Request().within, &newest.is_marked_outdated);
+  newest.token = served.value_or("");
+  newest.list = served.ok() ? read(*served) : served.status();
+  newest.standing = standing_of(newest);
+  // Many posts reach the members' nodes, but not the web.
+  const bool is_withdrawn = ReasonOf(served.status()) == kListWithdrawn;
+  const bool has_failed =
+      is_good ? !newest.list.ok() || newest.list->IsOlderThan(*known.list) : !served.ok() && !is_withdrawn;
+  if (!renewal_.ask_nodes || !(has_failed || newest.standing.kind == ListStanding::kOutdated)) return newest;
+  // The agency must not learn which lists of others are here.
+  std::vector<Bytes> at_hand = Tokens();
+  std::erase_if(at_hand, [&](const Bytes& other) {
+    return !AddressOfList(other).starts_with(uri.substr(0, uri.rfind('/') + 1));
+  });
+  for (const Bytes& token : renewal_.ask_nodes(agency, std::move(at_hand))) {
+    if (AddressOfList(token) != uri || token == newest.token || (is_withdrawn && token == known.token))
+      continue;
+    Found other{token, read(token), {}, newest.is_marked_outdated};
+    if (!other.list.ok() || (newest.list.ok() && other.list->IsOlderThan(*newest.list))) continue;
+    other.standing = standing_of(other);
+    // Without the ledger's word, only the list's own server can vouch for this very moment.
+    if (!linearizable || other.standing.kind != ListStanding::kNotAsked) newest = std::move(other);
+  }
+  return newest;
+}
+
+absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const StatusReference& reference,
                                           const Issuers& issuers, int64_t now_s, int64_t max_age_s,
                                           bool linearizable) {
+  const std::string& uri = reference.uri;
   const auto read = [&](ByteView token) -> absl::StatusOr<StatusList> {
     ASSIGN_OR_RETURN(StatusList list,
                      StatusList::Read(token, uri, issuers.Without(revoked_), TimeFor(token, now_s)));
     if (list.agency() != agency) return absl::InvalidArgumentError("another agency has signed it");
     return list;
   };
+  // A clock that was set back must not keep it from asking.
+  const auto is_within = [&](int64_t time_s, int64_t seconds) { return std::abs(now_s - time_s) < seconds; };
   Kept& kept = Find(agency, uri, now_s);
+  const absl::Cleanup describe = [&] {
+    standing_ = kept.standing;
+    if (standing_.kind <= ListStanding::kNoAnswer)
+      standing_.true_until_ms = static_cast<uint64_t>(kept.confirmed_s) * 1000;
+  };
   absl::StatusOr<StatusList> known =
       kept.token.empty() ? absl::NotFoundError("it is not known here") : read(kept.token);
   // The office has probably signed another by now.
   if (ReasonOf(known.status()) == kSignerRevoked) kept = {};
-  const bool good = known.ok() && now_s - known->issued_s() <= max_age_s;
-  // A clock that was set back must not keep it from asking.
-  const bool just_asked =
-      std::abs(now_s - kept.asked_s) < std::min(good ? known->ttl_s() : kAskAgainS, kAskAgainS);
-  confirmed_s_ = kept.confirmed_s;
-  if (!online_ || (just_asked && !linearizable)) return known;
+  if (!online_) return known;
+  if (linearizable || !is_within(kept.ledger_asked_s, kAskLedgerAgainS)) {
+    kept.standing = AskLedger(known);
+    kept.ledger_asked_s = now_s;
+  }
+  const bool is_good = known.ok() && now_s - known->issued_s() <= max_age_s;
+  const bool is_current = is_good && kept.standing.kind == ListStanding::kCurrent;
+  // An old copy of a vault suspends the places that it does not know, and no entry says when that has ended.
+  if (is_current && known->CheckValid(agency, reference).ok() && is_within(kept.asked_s, known->ttl_s()))
+    return known;
+  const bool has_just_asked =
+      kept.standing.kind == ListStanding::kOutdated
+          ? is_within(kept.fetched_s, kAskLedgerAgainS)
+          : is_within(kept.asked_s, std::min(is_good ? known->ttl_s() : kAskAgainS, kAskAgainS));
+  if (has_just_asked && !linearizable) return known;
 
-  kept.asked_s = now_s;
-  const bool renews = good && !linearizable;
-  bool is_outdated = false;
-  absl::StatusOr<Bytes> token =
-      Download(uri, renews ? renewal_.within : http::Request().within, &is_outdated);
-  absl::StatusOr<StatusList> newest = token.ok() ? read(*token) : token.status();
-  // Many posts reach the members' nodes, but not the web.
-  const bool is_withdrawn = ReasonOf(token.status()) == kListWithdrawn;
-  const bool needs_nodes = renews ? !newest.ok() || newest->issued_s() < known->issued_s()
-                                  : !linearizable && !token.ok() && !is_withdrawn;
-  if (needs_nodes && renewal_.ask_nodes) {
-    // The agency must not learn which lists of others are here.
-    std::vector<Bytes> at_hand = Tokens();
-    std::erase_if(at_hand, [&](const Bytes& other) {
-      return !AddressOfList(other).starts_with(uri.substr(0, uri.rfind('/') + 1));
-    });
-    for (Bytes& other : renewal_.ask_nodes(agency, std::move(at_hand))) {
-      if (AddressOfList(other) != uri || (is_withdrawn && other == kept.token)) continue;
-      absl::StatusOr<StatusList> list = read(other);
-      if (!list.ok() || (newest.ok() && list->issued_s() < newest->issued_s())) continue;
-      newest = std::move(list);
-      token = std::move(other);
-    }
-  }
-  if (!newest.ok()) return known.ok() && !linearizable ? known : newest;
+  kept.asked_s = kept.fetched_s = now_s;
+  Found newest = Fetch(agency, uri, {kept.token, known, kept.standing}, is_good, linearizable, read);
+  if (!newest.list.ok()) return known.ok() && (is_current || !linearizable) ? known : newest.list;
   // Somebody on the way may show an old list again.
-  if (known.ok() && newest->issued_s() < known->issued_s()) return known;
-  kept.token = *std::move(token);
-  if (is_outdated) return newest;  // It counts only as of its signing, or of its last confirmation.
-  confirmed_s_ = kept.confirmed_s = now_s;
+  if (known.ok() && newest.list->IsOlderThan(*known)) return known;
+  const bool is_new = std::exchange(kept.token, newest.token) != newest.token;
+  kept.standing = newest.standing;
+  const bool is_confirmed = kept.standing.kind == ListStanding::kNotAsked
+                                ? !newest.is_marked_outdated
+                                : kept.standing.kind == ListStanding::kCurrent;
+  if (is_confirmed) kept.confirmed_s = now_s;
   // Who may not write here asks again each time.
-  if (files::CreateDirectories(folder_).ok()) {
-    files::WriteFileAtomically(FileOf(NameOfList(agency, uri)), kept.token).IgnoreError();
-  }
-  return newest;
+  if (is_confirmed || is_new) Write(NameOfList(agency, uri), kept.token, is_confirmed).IgnoreError();
+  return std::move(newest.list);
 }
 
 }  // namespace symbolon::documents

@@ -23,6 +23,14 @@ std::string ListsBeside(const std::string& file);
 // What a list says of itself, in seconds since 1970. 0: it cannot be read.
 int64_t SigningTimeOfList(ByteView token);
 
+// What the ledger says about a list.
+struct ListStanding {
+  // kNotAsked: the list or the node is of release 0.5.0 or earlier, or the post is offline.
+  enum Kind : uint8_t { kNotAsked, kNoAnswer, kOutdated, kCurrent };
+  Kind kind = kNotAsked;
+  uint64_t true_until_ms = 0;  // The list is known to have had every change before this time.
+};
+
 // Not thread-safe.
 class ListCache {
  public:
@@ -34,19 +42,21 @@ class ListCache {
   // In the same folder. Their lists do not count.
   RevokedSigners& revoked() { return revoked_; }
 
-  // The newest list that is known of this agency at this address. Its server is asked for another one after a minute, or sooner if
-  // the list says so (ttl). A good list is one that was signed in the last `max_age_s` seconds. Errors say why there is none.
-  // If `linearizable`, the server must answer now.
-  absl::StatusOr<StatusList> Get(const std::string& agency, const std::string& uri, const Issuers& issuers,
-                                 int64_t now_s, int64_t max_age_s, bool linearizable = false);
+  // Returns the newest list that is known of this agency at this address. A good list is one that was signed in the last
+  // `max_age_s` seconds. Errors say why there is none. A list that the ledger calls outdated is fetched again at once, and one
+  // that it confirms after its ttl. Any other is fetched again after a minute, or at once if `linearizable`.
+  absl::StatusOr<StatusList> Get(const std::string& agency, const StatusReference& reference,
+                                 const Issuers& issuers, int64_t now_s, int64_t max_age_s,
+                                 bool linearizable = false);
 
-  // When its agency has last served the list that Get has just returned, in seconds since 1970.
-  int64_t confirmed_s() const { return confirmed_s_; }
+  // Describes the list that Get has just returned. With kNotAsked, the time is that at which its agency has last served it.
+  const ListStanding& standing() const { return standing_; }
   // How Get renews a good list.
   struct Renewal {
     std::chrono::seconds within{5};  // for its server
     // Gives all lists that the agency's nodes have, unverified, if that server fails. The lists at hand need no download.
     std::function<std::vector<Bytes>(const std::string& agency, std::vector<Bytes> at_hand)> ask_nodes{};
+    std::function<ListStanding(const ListOnLedger&)> ask_ledger{};
   };
   void set_renewal(Renewal renewal) { renewal_ = std::move(renewal); }
 
@@ -65,7 +75,24 @@ class ListCache {
     Bytes token;  // empty: none
     int64_t asked_s = 0;
     int64_t confirmed_s = asked_s;
+    ListStanding standing{};
+    int64_t ledger_asked_s = 0;
+    int64_t fetched_s = 0;  // like `asked_s`, but only by this object
   };
+  // A list that was read and checked.
+  struct Found {
+    Bytes token;
+    absl::StatusOr<StatusList> list;
+    ListStanding standing{};
+    bool is_marked_outdated = false;  // by its server
+  };
+  using ReadList = std::function<absl::StatusOr<StatusList>(ByteView)>;
+
+  ListStanding AskLedger(const absl::StatusOr<StatusList>& list) const;
+  // Asks the list's server, and then the agency's nodes if that has not helped.
+  Found Fetch(const std::string& agency, const std::string& uri, const Found& known, bool is_good,
+              bool linearizable, const ReadList& read) const;
+  absl::Status Write(const std::string& name, const Bytes& token, bool is_confirmed) const;
   int64_t TimeFor(ByteView token, int64_t now_s) const {
     return is_archive_ ? SigningTimeOfList(token) : now_s;
   }
@@ -77,7 +104,7 @@ class ListCache {
   bool is_archive_;
   RevokedSigners revoked_;
   Renewal renewal_;
-  int64_t confirmed_s_ = 0;
+  ListStanding standing_;
   std::map<std::string, Kept> kept_;  // by agency and address
   std::set<std::string> taken_;       // addresses
 };

@@ -6,7 +6,6 @@
 #include <filesystem>
 
 #include "base/status_macros.h"
-#include "client/documents/status_list.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::documents {
@@ -35,12 +34,11 @@ absl::Status RevokedSigners::Take(const Bytes& entry, const Issuers& issuers) {
 }
 
 // A clock that was set back must not keep it from asking.
-bool RevokedSigners::IsDue() const {
+bool RevokedSigners::IsDue(std::chrono::seconds interval) const {
   std::error_code never;
   const auto asked = std::filesystem::last_write_time(folder_ + "/asked", never);
   if (never) return !has_asked_;
-  return std::chrono::abs(std::filesystem::file_time_type::clock::now() - asked) >=
-         std::chrono::seconds(kStatusListTtlS);
+  return std::chrono::abs(std::filesystem::file_time_type::clock::now() - asked) >= interval;
 }
 
 void RevokedSigners::NoteAsked() {

@@ -3,6 +3,7 @@
 
 #include <absl/status/status.h>
 
+#include <chrono>
 #include <cstdint>
 #include <map>
 #include <string>
@@ -26,9 +27,8 @@ class RevokedSigners {
   // be written.
   absl::Status Take(const Bytes& entry, const Issuers& issuers);
 
-  // Whether it is time to ask the nodes for revocations again. The interval is the time for which a
-  // credential status list may be cached (its `ttl`).
-  bool IsDue() const;
+  // Whether the nodes were last asked for revocations at least that long ago.
+  bool IsDue(std::chrono::seconds interval = std::chrono::hours(1)) const;
   // Records that the nodes have just been asked.
   void NoteAsked();
 

@@ -3,6 +3,8 @@
 #include <fmt/format.h>
 #include <zlib.h>
 
+#include <algorithm>
+
 #include "base/encoding.h"
 #include "base/labels.h"
 #include "base/sha256.h"
@@ -52,6 +54,30 @@ absl::StatusOr<Bytes> Decompress(ByteView compressed) {
   return packed;
 }
 
+Json LedgerClaim(const ListOnLedger& ledger) {
+  const api::ListScope& scope = ledger.scope;
+  Json claim = {{"net", ToBase64Url(View(ledger.network))},
+                {"entry", scope.entry},
+                {"office", scope.office},
+                {"first", scope.first}};
+  if (scope.end != UINT64_MAX) claim["end"] = scope.end;
+  return claim;
+}
+
+absl::StatusOr<ListOnLedger> ReadLedgerClaim(const Json& claim, const std::string& agency) {
+  const auto number = [&](const char* name) { return FindInteger(claim, name).value_or(-1); };
+  const std::string* const text = FindString(claim, "net");
+  const Bytes network = FromBase64Url(text != nullptr ? *text : "").value_or("");
+  const int64_t end = claim.contains("end") ? number("end") : INT64_MAX;
+  if (network.size() != sizeof(Digest) ||
+      std::min({number("entry"), number("office"), number("first"), end}) < 0)
+    return ListRefused("its claim `ledger` cannot be read");
+  return ListOnLedger{
+      Reader(network, "network").Fixed32("id"),
+      {agency, static_cast<uint32_t>(number("office")), static_cast<uint64_t>(number("first")),
+       static_cast<uint64_t>(end), static_cast<uint64_t>(number("entry"))}};
+}
+
 }  // namespace
 
 Json StatusClaim(const StatusReference& reference) {
@@ -93,7 +119,8 @@ StatusPlace StatusPlaceOf(const Secret<32>& secret, uint64_t record) {
 
 absl::StatusOr<std::string> SignStatusList(const DocumentSigner& signer, const Secret<32>& secret,
                                            uint64_t list, const std::string& uri,
-                                           std::span<const DocumentStatus> statuses, int64_t now_s) {
+                                           std::span<const DocumentStatus> statuses, int64_t now_s,
+                                           const std::optional<ListOnLedger>& ledger) {
   if (statuses.size() > kRecordsPerList) {
     return ListRefused(fmt::format("it has {} records, and {} fit", statuses.size(), kRecordsPerList));
   }
@@ -104,13 +131,12 @@ absl::StatusOr<std::string> SignStatusList(const DocumentSigner& signer, const S
     packed[bit / 8] = static_cast<char>(packed[bit / 8] | static_cast<int>(statuses[i]) << bit % 8);
   }
   ASSIGN_OR_RETURN(const Bytes compressed, Compress(std::move(packed)));
-  return SignJwt(signer, kStatusListType,
-                 {{"iss", signer.agency()},
-                  {"sub", uri},
-                  {"iat", now_s},
-                  {"exp", now_s + kStatusListLifeS},
-                  {"ttl", kStatusListTtlS},
-                  {"status_list", {{"bits", kBits}, {"lst", ToBase64Url(compressed)}}}});
+  Json claims = {
+      {"iss", signer.agency()}, {"sub", uri},
+      {"iat", now_s},           {"exp", now_s + kStatusListLifeS},
+      {"ttl", kStatusListTtlS}, {"status_list", {{"bits", kBits}, {"lst", ToBase64Url(compressed)}}}};
+  if (ledger) claims["ledger"] = LedgerClaim(*ledger);
+  return SignJwt(signer, kStatusListType, claims);
 }
 
 absl::StatusOr<StatusList> StatusList::Unpack(int64_t bits, ByteView compressed) {
@@ -141,7 +167,18 @@ absl::StatusOr<StatusList> StatusList::Read(ByteView token, const std::string& u
   list.agency_ = jwt.agency;
   list.issued_s_ = *issued;
   list.ttl_s_ = FindInteger(jwt.payload, "ttl").value_or(kStatusListTtlS);
+  if (const Json* const claim = FindObject(jwt.payload, "ledger")) {
+    ASSIGN_OR_RETURN(list.ledger_, ReadLedgerClaim(*claim, jwt.agency));
+  }
   return list;
+}
+
+// Two lists may be signed in one second, or by servers whose clocks differ.
+bool StatusList::IsOlderThan(const StatusList& other) const {
+  if (ledger_ && other.ledger_ && ledger_->network == other.ledger_->network &&
+      ledger_->scope.entry != other.ledger_->scope.entry)
+    return ledger_->scope.entry < other.ledger_->scope.entry;
+  return issued_s_ < other.issued_s_;
 }
 
 std::optional<uint8_t> StatusList::Get(uint32_t index) const {

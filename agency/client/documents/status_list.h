@@ -13,6 +13,7 @@
 #include <string>
 #include <vector>
 
+#include "api/list_scope.h"
 #include "base/secret.h"
 #include "client/documents/issuers.h"
 #include "client/documents/json.h"
@@ -46,11 +47,18 @@ StatusPlace StatusPlaceOf(const Secret<32>& secret, uint64_t record);
 // The same for many records: [i] is the place of record list * 2^17 + i. It takes as long as one StatusPlaceOf.
 std::vector<uint32_t> StatusPlacesIn(const Secret<32>& secret, uint64_t list);
 
+// The claim `ledger` of a list. The agency of its scope is the list's signer.
+struct ListOnLedger {
+  Digest network{};
+  api::ListScope scope;
+};
+
 // The signed token of one list. statuses[i] is that of record list * 2^17 + i; records that do not exist yet count as
 // valid. InvalidArgument when there are more than 2^17.
 absl::StatusOr<std::string> SignStatusList(const DocumentSigner& signer, const Secret<32>& secret,
                                            uint64_t list, const std::string& uri,
-                                           std::span<const DocumentStatus> statuses, int64_t now_s);
+                                           std::span<const DocumentStatus> statuses, int64_t now_s,
+                                           const std::optional<ListOnLedger>& ledger = {});
 
 // A list that was read and checked. A value.
 class StatusList {
@@ -65,6 +73,9 @@ class StatusList {
   const std::string& agency() const { return agency_; }
   int64_t issued_s() const { return issued_s_; }
   int64_t ttl_s() const { return ttl_s_; }  // who has a network should then ask again
+  // Lists of releases up to 0.5.0 do not state this.
+  const std::optional<ListOnLedger>& ledger() const { return ledger_; }
+  bool IsOlderThan(const StatusList& other) const;
   size_t size() const { return packed_.size() * 8 / bits_; }
   // The number as it stands there; nullopt past the end.
   std::optional<uint8_t> Get(uint32_t index) const;
@@ -77,6 +88,7 @@ class StatusList {
   std::string agency_;
   int64_t issued_s_ = 0;
   int64_t ttl_s_ = kStatusListTtlS;
+  std::optional<ListOnLedger> ledger_;
   uint32_t bits_ = 2;
   Bytes packed_;
 };

@@ -147,15 +147,18 @@ absl::StatusOr<SignerIdentity> CheckSignature(const Json& data, const Json& sign
 }  // namespace
 
 absl::StatusOr<std::string> IssueVdsNc(const identity::Record& record, const DocumentSigner& signer,
-                                       const StatusReference& status) {
+                                       const StatusReference& status,
+                                       const std::optional<SealOnLedger>& ledger) {
   if (signer.country().empty()) {
     return absl::FailedPreconditionError(
         "a seal names the country of its issuer, and the signer's certificate has none: symbolon signer new "
         "--country");
   }
   const std::string type = std::string(kPrivateType) + std::string(record.type->name);
-  const Json data = {{"hdr", {{"t", type}, {"v", record.type->version}, {"is", signer.country()}}},
-                     {"msg", MessageOf(record, status)}};
+  Json data = {{"hdr", {{"t", type}, {"v", record.type->version}, {"is", signer.country()}}},
+               {"msg", MessageOf(record, status)}};
+  if (ledger)
+    data["msg"]["ledger"] = {{"net", ToBase64Url(View(ledger->network))}, {"no", ledger->attestation_number}};
   ASSIGN_OR_RETURN(const Bytes signed_bytes, CanonicalJson(data));
   ASSIGN_OR_RETURN(const Bytes signature, signer.Sign(signed_bytes));
   return CanonicalJson(
@@ -169,6 +172,14 @@ absl::Status CheckIsNoEvisa(const identity::RecordType& type) {
   return WithReason(absl::FailedPreconditionError("an eVisa is handed out only as a seal: print it with "
                                                   "`symbolon records certificate`, or export it as vds-nc"),
                     "only_as_seal");
+}
+
+std::optional<uint64_t> AttestationIn(const VerifiedSeal& seal, const Digest& network) {
+  const Json* const ledger = IsEvisa(*seal.type) ? FindObject(seal.message, "ledger") : nullptr;
+  const std::string* const named = ledger != nullptr ? FindString(*ledger, "net") : nullptr;
+  if (named == nullptr || *named != ToBase64Url(View(network))) return std::nullopt;
+  const int64_t number = FindInteger(*ledger, "no").value_or(-1);
+  return number < 0 ? std::nullopt : std::optional(static_cast<uint64_t>(number));
 }
 
 void ReadMessage(const Json& message, identity::PresentationFacts& facts) {

@@ -63,6 +63,7 @@ bool Overrule(const StatusAsOf& known, identity::PresentationResult& result,
   // A node may have told more of a revocation, such as its successor.
   if (!result.facts || result.facts->revoked_at_ms || !Overrules(known, *result.facts)) return false;
   identity::PresentationFacts& facts = *result.facts;
+  if (IsEvisa(*facts.record_type)) result.part.clear();  // It said why the status list is missing.
   facts.status = known.status;
   facts.head = known.head;
   facts.age_ms = options.now_ms - std::min(options.now_ms, known.head.time_ms);
@@ -91,9 +92,9 @@ absl::StatusOr<bool> KnownStatuses::Amend(identity::PresentationResult& result, 
   if (snapshot_) {
     const auto status = snapshot_->statuses.StatusOf(number);
     RETURN_IF_ERROR(Annotate(status.status(), file_));
-    // Only dishonest voters sign for a number that is void, or that a later head does not have.
-    if (*status == Status::kVoid ||
-        (!*status && signed_ms + ledger::kClocksDifferMs < snapshot_->head.time_ms)) {
+    // Only dishonest voters sign for a number that is void, or that a later head does not have. An eVisa has no such signatures.
+    if (*status == Status::kVoid || (!*status && !IsEvisa(*result.facts->record_type) &&
+                                     signed_ms + ledger::kClocksDifferMs < snapshot_->head.time_ms)) {
       result = {*status ? Verdict::kAttestationVoid : Verdict::kUnknownAttestation, "status snapshot",
                 std::nullopt};
       return true;

@@ -84,7 +84,9 @@ void PostLink::Run() {
     state_.problem = state_.offline ? absl::OkStatus() : synced;
     state_.stall = result.ok() ? result->stall : absl::OkStatus();
     state_.is_cut_off = result.ok() && result->is_cut_off;
-    const bool is_unwell = result.ok() && (!result->stall.ok() || !IsRecentHead(result->time_ms));
+    state_.silent_node = result.ok() ? result->silent_node : "";
+    const bool is_unwell = result.ok() && (!result->silent_node.empty() || !result->stall.ok() ||
+                                           !IsRecentHead(result->time_ms));
     mutex_.AwaitWithTimeout(absl::Condition(&is_woken_), IsAway(synced) ? kBetweenAttempts
                                                          : is_unwell    ? kBetweenSyncs / 4
                                                                         : kBetweenSyncs);

@@ -121,7 +121,7 @@ absl::StatusOr<std::optional<identity::PresentationResult>> Predecessors::Judge(
   std::optional<identity::PresentationResult> open;
   for (Former& former : all_) {
     identity::PresentationResult result =
-        presentation == nullptr ? documents::CheckDocument(text, former.trust, former.lists, limits, false)
+        presentation == nullptr ? documents::CheckDocument(text, former.trust, former.lists, limits)
                                 : identity::VerifyPresentation(*presentation, former.trust, limits);
     // A short code, or one that voters have signed whom this state does not know yet.
     const uint64_t last_ms = former.trust.date() ? former.trust.date()->time_ms : 0;

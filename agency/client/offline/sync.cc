@@ -312,6 +312,9 @@ absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer,
                    SyncFrom(nodes.ok() ? SourceAt(*nodes->client) : away, post, observer, checked));
   const std::shared_ptr<HeadWatch> watch = HeadWatch::Of(profile);
   synced.stall = watch->StallOf(nodes.value().first_node);
+  if (synced.stall.ok() && nodes->client->NodeName() != nodes->first_node)
+    synced.silent_node = nodes->first_node;
+  synced.is_from_nodes = true;
   synced.is_cut_off = watch->Look().is_cut_off;
   return synced;
 }
@@ -319,6 +322,7 @@ absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer,
 absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, const Observer& observer) {
   ASSIGN_OR_RETURN(const std::unique_ptr<http::Connection> web,
                    http::Connection::To(url.ends_with('/') ? url : url + "/", ""));
+  std::optional<uint64_t> stalled_at_ms;
   const auto follow = [&](ledger::Trust& trust) -> absl::Status {
     ASSIGN_OR_RETURN(const Bytes genesis, GetFromWeb(*web, url, "genesis"));
     const Digest network = ledger::NetworkId(genesis);
@@ -326,13 +330,26 @@ absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, con
     ASSIGN_OR_RETURN(const Bytes head, GetFromWeb(*web, url, "head"));
     ASSIGN_OR_RETURN(const Bytes membership, GetFromWeb(*web, url, "membership"));
     RETURN_IF_ERROR(Annotate(trust.FollowFile(membership), url));
+    if (const auto shown = ledger::DecodeSignedHead(head, network); shown.ok()) {
+      const auto facts = trust.VerifyHead(*shown, {});
+      if (facts.ok() && facts->time_ms + kMaxLagMs < NowMs()) stalled_at_ms = facts->time_ms;
+    }
     return SetDate(head, url, trust);
   };
   const auto read = [&](Part part) {
     const char* const kind = part.kind == Part::Kind::kSegment ? "segment" : "update";
     return GetFromWeb(*web, url, fmt::format("status/{}/{}", kind, part.number));
   };
-  return SyncFrom({follow, read}, post, observer);
+  absl::StatusOr<Synced> synced = SyncFrom({follow, read}, post, observer);
+  if (!stalled_at_ms) return synced;
+  observer.note(
+      fmt::format("warning: {} has stalled, or this machine's clock is ahead: it knows nothing after {}{}",
+                  url, TimeText(*stalled_at_ms), post.profile.empty() ? "" : ". Asking the profile's nodes"));
+  if (post.profile.empty()) return synced;
+  absl::StatusOr<Synced> newer = SyncFromNodes(post, observer);
+  if (newer.ok()) return newer;
+  observer.note("warning: the nodes have given nothing newer: " + std::string(newer.status().message()));
+  return synced;
 }
 
 absl::StatusOr<Synced> Import(const std::string& bundle, const std::string& snapshot, const Post& post) {

@@ -40,9 +40,11 @@ struct Synced {
   uint64_t attestations = 0;
   uint64_t received_bytes = 0;  // the bytes of snapshot segments and incremental updates
   bool is_first = false;        // neither a profile nor a bundle named the network before
-  // Only SyncFromNodes sets `stall` and `is_cut_off`.
-  absl::Status stall = {};  // an error if the profile's first node lags behind the others
-  bool is_cut_off = false;  // the newest head is old, and no majority of the voting nodes answers
+  // Only SyncFromNodes sets the remaining fields.
+  absl::Status stall = {};       // an error if the profile's first node lags behind the others
+  bool is_cut_off = false;       // the newest head is old, and no majority of the voting nodes answers
+  std::string silent_node = {};  // the profile's first node, if another had to answer in its place
+  bool is_from_nodes = false;
 };
 
 // Access to a node, independent of the transport.
@@ -75,6 +77,7 @@ absl::StatusOr<Synced> SyncFromNodes(const Post& post, const Observer& observer,
                                      CheckedSnapshot* checked = nullptr);
 // Runs SyncFrom against the HTTP port of a node or mirror, or a cache in front of it. The post must already
 // have a profile or a bundle, which identifies the network.
+// If the server has stalled, this warns through `observer`, and turns to the nodes of the post's profile.
 absl::StatusOr<Synced> SyncFromWeb(const std::string& url, const Post& post, const Observer& observer);
 
 // Imports the bundle and the snapshot that another post has synced.

@@ -16,6 +16,7 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "client/background.h"
 #include "client/connect.h"
 #include "client/documents/list_cache.h"
 #include "client/files.h"
@@ -27,8 +28,8 @@ namespace {
 
 constexpr size_t kMostLists = 20'000;
 
-using AskedNodes =
-    std::multimap<std::string, std::future<absl::StatusOr<std::map<uint64_t, Bytes>>>>;  // by agency
+using AskedNode = Background<absl::StatusOr<std::map<uint64_t, Bytes>>>;
+using AskedNodes = std::multimap<std::string, AskedNode>;  // by agency
 
 // A registrar may have handed a list to any node of its agency, also to a mirror.
 AskedNodes AskAllForLists(const ClientProfile& profile, const ledger::Trust& trust, uint64_t first,
@@ -45,11 +46,27 @@ AskedNodes AskAllForLists(const ClientProfile& profile, const ledger::Trust& tru
     return only_agency.empty() || agency == only_agency;
   };
   for (const ledger::Member& node : trust.membership().in_force.members) {
-    if (is_wanted(node.agency)) asked.emplace(node.agency, std::async(std::launch::async, ask, node.name));
+    if (is_wanted(node.agency)) asked.emplace(node.agency, AskedNode::Start(std::bind_front(ask, node.name)));
   }
   if (!profile.mirror.empty() && is_wanted(profile.agency))
-    asked.emplace(profile.agency, std::async(std::launch::async, ask, profile.node));
+    asked.emplace(profile.agency, AskedNode::Start(std::bind_front(ask, profile.node)));
   return asked;
+}
+
+// Every node is told of a revoked signer. So once most have answered, an unwell one delays the verdict by a second at most.
+std::vector<absl::StatusOr<std::map<uint64_t, Bytes>>> AnswersOfMost(AskedNodes asked) {
+  using std::chrono::steady_clock;
+  std::vector<absl::StatusOr<std::map<uint64_t, Bytes>>> answers;
+  size_t good = 0;
+  for (auto deadline = steady_clock::time_point::max();
+       answers.size() < asked.size() && steady_clock::now() < deadline;) {
+    for (auto& [agency, call] : asked) {
+      if (!call.valid() || !call.EndsWithin(std::chrono::milliseconds(5))) continue;
+      if (answers.emplace_back(call.Take()).ok() && ++good == asked.size() / 2 + 1)
+        deadline = steady_clock::now() + std::chrono::seconds(1);
+    }
+  }
+  return answers;
 }
 
 absl::Status TakeFromNodes(const Post& post, const ledger::Trust& trust, documents::ListCache& cache,
@@ -59,7 +76,7 @@ absl::Status TakeFromNodes(const Post& post, const ledger::Trust& trust, documen
   bool has_answer = false;
   std::map<std::string, absl::Status> outcomes;
   for (auto& [agency, answer] : asked) {
-    const auto tokens = answer.get();
+    const auto tokens = answer.Take();
     absl::Status& outcome = outcomes.try_emplace(agency, tokens.status()).first->second;
     if (!tokens.ok()) continue;
     outcome = absl::OkStatus();
@@ -122,7 +139,7 @@ std::vector<Bytes> ListsOfAgency(const ClientProfile& profile, const ledger::Tru
   std::vector<Bytes> all;
   for (auto& [owner, answer] :
        AskAllForLists(profile, trust, 0, /*timeout_ms=*/3000, std::move(at_hand), agency)) {
-    for (auto& [number, token] : answer.get().value_or(std::map<uint64_t, Bytes>()))
+    for (auto& [number, token] : answer.Take().value_or(std::map<uint64_t, Bytes>()))
       all.push_back(std::move(token));
   }
   return all;
@@ -133,9 +150,8 @@ std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfi
   const api::AgencyAuthorities authorities = documents::Issuers(trust).History();
   std::map<uint64_t, Bytes> genuine;
   bool has_answer = false;
-  for (auto& [agency, answer] :
-       AskAllForLists(profile, trust, api::kFirstRevokedSigner, /*timeout_ms=*/3000)) {
-    const auto entries = answer.get();
+  for (const auto& entries :
+       AnswersOfMost(AskAllForLists(profile, trust, api::kFirstRevokedSigner, /*timeout_ms=*/3000))) {
     has_answer = has_answer || entries.ok() || absl::IsUnimplemented(entries.status());
     if (!entries.ok()) continue;
     for (const auto& [number, entry] : *entries) {
@@ -186,7 +202,7 @@ absl::Status ExportLists(const std::map<uint64_t, Bytes>& tokens, const std::str
 absl::Status ExportListsOfNodes(const ClientProfile& profile, const std::string& folder, const Note& note) {
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
   for (auto& [agency, answer] : AskAllForLists(profile, trust, 0, /*timeout_ms=*/3000)) {
-    const auto tokens = answer.get();
+    const auto tokens = answer.Take();
     if (tokens.ok()) RETURN_IF_ERROR(ExportLists(*tokens, folder));
     if (!tokens.ok()) note("the export lacks the status lists that a node of " + agency + " may have");
   }

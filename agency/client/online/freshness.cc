@@ -10,6 +10,7 @@
 #include "client/connect.h"
 #include "client/files.h"
 #include "client/offline/sync.h"
+#include "client/patience.h"
 #include "ledger/entries/status_change.h"
 
 namespace symbolon {
@@ -155,14 +156,43 @@ FreshnessRule::Outcome FreshnessRule::ApplyToCode(PresentationResult& result, co
   return outcome;
 }
 
-FreshnessRule::Outcome FreshnessRule::ApplyToDocument(PresentationResult& result, uint64_t confirmed_ms,
+documents::ListStanding FreshnessRule::StandingOf(const api::ListScope& list, api::Client& node,
+                                                  const ledger::Trust& trust, bool linearizable) {
+  using enum documents::ListStanding::Kind;
+  const uint64_t size = NewestHead(trust).size;
+  if (linearizable && !node.GetStatus({0}, {api::Freshness::Mode::kLinearizable}, nullptr).ok())
+    return {kNoAnswer};
+  const api::SnapshotPart question{.kind = api::SnapshotPart::Kind::kMissedChange, .scope = &list};
+  absl::StatusOr<Bytes> answer = node.ReadSnapshot(question);
+  for (Patience patience(kNewerNodeTimeoutMs); absl::IsResourceExhausted(answer.status()) && patience.Wait();)
+    answer = node.ReadSnapshot(question);
+  if (absl::IsInvalidArgument(answer.status()) || absl::IsUnimplemented(answer.status())) return {kNotAsked};
+  const auto missed = answer.ok() ? api::MissedChange::Decode(*answer) : answer.status();
+  if (!missed.ok()) return {kNoAnswer};
+  if (missed->entry != 0) return {kOutdated, missed->time_ms};
+  if (std::max(missed->ledger_size, list.entry) >= size) return {kCurrent, NowMs()};
+  const std::optional<ledger::TrustDate> shown = watch_->ShownBy(node.NodeName());
+  return {kCurrent, shown ? shown->time_ms : 0};
+}
+
+FreshnessRule::Outcome FreshnessRule::ApplyToDocument(PresentationResult& result,
+                                                      const documents::ListStanding& list,
                                                       const ledger::Trust& trust, api::Client* node) {
-  constexpr uint64_t kRestOfSecondMs = 999;  // Lists are dated in seconds.
+  using enum documents::ListStanding::Kind;
+  // A renewal is dated in seconds, and is due after a minute.
+  constexpr uint64_t kRestOfSecondMs = 999;
   if (result.reason != Verdict::kAccepted) return {};
-  const uint64_t known_ms = std::max(confirmed_ms, result.facts->head.time_ms) + kRestOfSecondMs;
-  if (NowMs() <= known_ms + kMaxLagMs) return {};
+  const uint64_t known_ms =
+      list.kind == kOutdated ? list.true_until_ms : std::max(list.true_until_ms, result.facts->head.time_ms);
+  if (list.kind == kNotAsked && NowMs() <= known_ms + kRestOfSecondMs + kMaxLagMs) return {};
   const HeadWatch::Newest newest = NewestHead(trust);
-  if (newest.is_cut_off) return {.is_cut_off = true};
+  if (newest.is_cut_off && list.kind != kOutdated) return {.is_cut_off = true};
+  if (list.kind != kNotAsked) {
+    // A slow clock must not prolong an outdated list.
+    DoubtIfBehind(result,
+                  std::max({NowMs(), known_ms, list.kind == kOutdated ? newest.time_ms : 0}) - known_ms);
+    return {.is_cut_off = newest.is_cut_off};
+  }
   // A status changes only by an entry, so a list stays current in a quiet network.
   api::AsOf last_entry;
   const bool is_quiet = node != nullptr && node->GetStatus({0}, {}, &last_entry).ok() &&

@@ -16,6 +16,7 @@
 #include <string>
 #include <vector>
 
+#include "client/documents/list_cache.h"
 #include "client/head_watch.h"
 #include "client/offline/known_statuses.h"
 #include "identity/verify_presentation.h"
@@ -39,9 +40,11 @@ class FreshnessRule {
   // Applies the rule to the verdict on a certificate's QR code.
   Outcome ApplyToCode(identity::PresentationResult& result, const ledger::Trust& trust,
                       const identity::VerifyOptions& limits);
-  // Applies the rule to the verdict on a credential or a seal, whose issuer has last served its status list at
-  // `confirmed_ms`. `node` may be null.
-  Outcome ApplyToDocument(identity::PresentationResult& result, uint64_t confirmed_ms,
+  // Asks `node` whether the ledger has a status change that the list lacks.
+  documents::ListStanding StandingOf(const api::ListScope& list, api::Client& node,
+                                     const ledger::Trust& trust, bool linearizable);
+  // Applies the rule to the verdict that a status list has given on a credential or a seal. `node` may be null.
+  Outcome ApplyToDocument(identity::PresentationResult& result, const documents::ListStanding& list,
                           const ledger::Trust& trust, api::Client* node);
   // Applies the rule to the records that the node `finder` has found in a look-up. `size` is the number of ledger
   // entries that the node had at the time. Fails if the node may have missed newer records.

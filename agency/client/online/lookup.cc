@@ -348,7 +348,8 @@ absl::StatusOr<std::vector<std::vector<LookupFinding>>> LookUp(const ClientProfi
                                                                const LookupWish& wish) {
   ASSIGN_OR_RETURN(ReachedNodes nodes, ReachNodes(profile));
   FreshnessRule freshness(profile);
-  const TagFinder finder{*nodes.client, nodes.first_node, freshness};
+  const TagFinder finder{
+      *nodes.client, FinderOf(*nodes.client, nodes.first_node, profile, nodes.trust.registry()), freshness};
   if (wish.linearizable) {  // the issuer may have changed its keys a moment ago
     RETURN_IF_ERROR(finder.client.GetStatus({0}, {api::Freshness::Mode::kLinearizable, 0}, nullptr).status());
     RETURN_IF_ERROR(FollowMembers(finder.client, nodes.trust).status());

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
+#include "client/connect.h"
 #include "client/files.h"
 #include "client/online/trait_tags.h"
 #include "client/patience.h"
@@ -139,6 +140,12 @@ absl::StatusOr<TagFinder::Found> TagFinder::FindWithVisas(const TagSearch& searc
     std::ranges::copy(visas.records[i], std::back_inserter(found.records[i]));
   found.stall.Update(visas.stall);
   return found;
+}
+
+std::string FinderOf(const api::Client& client, const std::string& first_node, const ClientProfile& profile,
+                     const ledger::Registry& registry) {
+  const std::string asked = client.NodeName();
+  return DoubtedAgency(profile, registry, asked).empty() ? asked : first_node;
 }
 
 std::string_view LikeliestKind(const std::vector<PresentationResult>& matches) {

@@ -32,7 +32,7 @@ struct TagSearch {
   bool linearizable = false;
   identity::VerifyOptions limits = {};
 };
-// Finds records by their tags at the first node of a client, and holds their statuses to the rule of freshness. Thread-safe.
+// Finds records by their tags at a node of the own agency, and holds their statuses to the rule of freshness. Thread-safe.
 struct TagFinder {
   struct Found {
     std::vector<std::vector<identity::PresentationResult>> records;  // for each tag
@@ -48,6 +48,10 @@ struct TagFinder {
   std::string name;  // of that node
   FreshnessRule& freshness;
 };
+
+// Returns the node at which `client` finds tags: the one that it asks now if that is of its own agency, and otherwise its first.
+std::string FinderOf(const api::Client& client, const std::string& first_node, const ClientProfile& profile,
+                     const ledger::Registry& registry);
 
 // Removes the matches of a number that are known to be of another kind of document. Releases before 0.5.0 did not
 // state the kind, so most of their records stay.

@@ -50,10 +50,7 @@ Finding NotAsked(Why why, std::string detail) {
 }
 
 Finding WithoutOffice(const ledger::Registry& registry, const std::string& state) {
-  const bool is_member = std::ranges::any_of(registry.agencies, [&](const ledger::Agency& agency) {
-    return agency.id.starts_with(state + "-") && agency.standing != ledger::Standing::kFormer;
-  });
-  if (!is_member) return {.outcome = Outcome::kNoMember};
+  if (!IsMemberState(registry, state)) return {.outcome = Outcome::kNoMember};
   return NotAsked(Why::kNoOffice,
                   "the state is a member, but none of its agencies here issues travel documents");
 }
@@ -137,7 +134,7 @@ std::optional<Finding> TryOwnNode(const TagFinder& finder, const std::string& ag
   if (finder.client.NodeName() != finder.name && finder.freshness.watch().StallOf(finder.name).ok()) {
     return NotAsked(
         Why::kNoOwnNode,
-        fmt::format("{} does not answer, and no other node may learn whom you check", finder.name));
+        fmt::format("{} does not answer, and no other agency's node may learn whom you check", finder.name));
   }
   const ledger::Agency* const asker = registry.FindAgency(agency);
   if (asker == nullptr || asker->standing != ledger::Standing::kMember)
@@ -152,6 +149,13 @@ std::optional<Finding> TryOwnNode(const TagFinder& finder, const std::string& ag
 }
 
 }  // namespace
+
+bool IsMemberState(const ledger::Registry& registry, const std::string& state) {
+  const std::string prefix = StateCode(state) + "-";
+  return std::ranges::any_of(registry.agencies, [&](const ledger::Agency& agency) {
+    return agency.id.starts_with(prefix) && agency.standing != ledger::Standing::kFormer;
+  });
+}
 
 // Used by one thread at a time, because an office is of one state.
 struct PassportChecker::Line {

@@ -59,4 +59,7 @@ class PassportChecker {
   std::map<std::string, std::unique_ptr<Line>> lines_;  // by agency id
 };
 
+// Whether the state that a zone names has an agency in the network.
+bool IsMemberState(const ledger::Registry& registry, const std::string& state);
+
 }  // namespace symbolon::passports

@@ -9,6 +9,7 @@
 #include "base/text_encoding.h"
 #include "client/documents/chip/check_chip.h"
 #include "client/files.h"
+#include "client/verify/join.h"
 #include "client/verify/signer_report.h"
 
 namespace symbolon {
@@ -224,12 +225,9 @@ ChipReport PassportChip::Join(identity::PresentationResult& result) const {
   ChipReport joined = report;
   joined.json["reason"] = ledger::VerdictName(verdict);
   joined.json["record_reason"] = ledger::VerdictName(result.reason);
-  // Answers are ordered from the worst to the best.
-  if (identity::PresentationResult{verdict, "", std::nullopt}.answer() < result.answer()) {
-    joined.lines.push_back(ChipLine("without the chip", ledger::VerdictName(result.reason)));
-    result.reason = verdict;
-    result.part = part;
-  }
+  const ledger::Verdict of_record = result.reason;
+  if (JoinPart(result, {verdict, part, VerdictPart::kFollowing}))
+    joined.lines.push_back(ChipLine("without the chip", ledger::VerdictName(of_record)));
   return joined;
 }
 
@@ -249,8 +247,7 @@ absl::StatusOr<std::optional<ChipReport>> CompareChip(const ChipFiles& files, ui
   if (result.reason != ledger::Verdict::kAccepted) {
     report.lines.push_back(fmt::format("  {}", ledger::VerdictSentence(result.reason)));
   }
-  result.reason = check.verdict;
-  result.part = ChipPart(check);
+  JoinPart(result, {check.verdict, ChipPart(check)});
   return report;
 }
 

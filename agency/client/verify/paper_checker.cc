@@ -15,7 +15,6 @@
 #include "client/connect.h"
 #include "client/documents/check_document.h"
 #include "client/files.h"
-#include "client/offline/sync_lists.h"
 #include "client/patience.h"
 #include "client/scan.h"
 #include "client/verify/online.h"
@@ -117,10 +116,7 @@ std::optional<identity::PresentationResult> PaperChecker::Settle(
   return VerifyByAnswer(*prepared.presentation, *prepared.answer, *trust_, limits);
 }
 
-absl::Status PaperChecker::AskNode(const Prepared& prepared, const identity::VerifyOptions& limits,
-                                   bool linearizable, CheckedPaper& paper) {
-  const identity::Presentation& shown = *prepared.presentation;
-  const uint64_t number = AttestationOf(shown);
+absl::StatusOr<PaperChecker::NodeAnswer> PaperChecker::AskAbout(uint64_t number, bool linearizable) {
   std::optional<api::Verified> answer;
   if (!linearizable) {
     ASSIGN_OR_RETURN(answer, client_->Verify(number, {}));
@@ -135,31 +131,28 @@ absl::Status PaperChecker::AskNode(const Prepared& prepared, const identity::Ver
                                                     HeadWatch::Needs::kMajority);
     auto newest =
         has_ended ? call.Take() : absl::UnavailableError("no majority of the voters can be reached");
-    if (!newest.ok() && !linearizable) {
-      paper.result = VerifyNewerPaper(shown, *trust_, answer->as_of.applied_time_ms, limits);
-      paper.fell_back = true;
-      return absl::OkStatus();
-    }
+    if (!newest.ok() && !linearizable) return NodeAnswer{*std::move(answer), true};
     ASSIGN_OR_RETURN(answer, std::move(newest));
   }
-  ASSIGN_OR_RETURN(paper.result, JudgeAnswer(shown, *answer, *trust_, *client_, limits));
+  return NodeAnswer{*std::move(answer)};
+}
+
+absl::Status PaperChecker::AskNode(const Prepared& prepared, const identity::VerifyOptions& limits,
+                                   bool linearizable, CheckedPaper& paper) {
+  const identity::Presentation& shown = *prepared.presentation;
+  ASSIGN_OR_RETURN(const NodeAnswer answer, AskAbout(AttestationOf(shown), linearizable));
+  if (answer.may_be_newer) {
+    paper.result = VerifyNewerPaper(shown, *trust_, answer.verified.as_of.applied_time_ms, limits);
+    paper.fell_back = true;
+    return absl::OkStatus();
+  }
+  ASSIGN_OR_RETURN(paper.result, JudgeAnswer(shown, answer.verified, *trust_, *client_, limits));
   return absl::OkStatus();
 }
 
-identity::PresentationResult PaperChecker::JudgeDocument(std::string_view text,
-                                                         const identity::VerifyOptions& limits,
-                                                         bool linearizable,
-                                                         const documents::KeyBinding* binding) {
-  if (client_ && !linearizable && freshness_->watch().Look().is_cut_off) {
-    lists_->set_renewal({.within = std::chrono::seconds(1)});  // An issuer at home may still answer.
-  } else if (client_) {
-    const ClientProfile& profile = freshness_->profile();
-    if (linearizable || lists_->revoked().IsDue())
-      offline::LearnRevokedSigners(profile, *trust_, lists_->revoked());
-    lists_->set_renewal(
-        {.ask_nodes = std::bind_front(&offline::ListsOfAgency, std::cref(profile), std::cref(*trust_))});
-  }
-  return documents::CheckDocument(text, *trust_, *lists_, limits, linearizable, binding);
+void PaperChecker::RememberRefusal(const identity::PresentationResult& result) {
+  if (const absl::Status kept = statuses_->Remember(result); !kept.ok())
+    note_("this refusal will not be known offline: " + std::string(kept.message()));
 }
 
 absl::Status PaperChecker::JudgeCode(const CheckOptions& options, const identity::VerifyOptions& limits,
@@ -180,8 +173,8 @@ absl::Status PaperChecker::JudgeCode(const CheckOptions& options, const identity
   ASSIGN_OR_RETURN(const auto distrusted, offline::FindDistrusted(options.distrusted, *trust_));
   if (!asks() || paper.fell_back) {
     offline::Distrust(distrusted, *prepared.presentation, *trust_, limits, paper.result);
-  } else if (const absl::Status kept = statuses_->Remember(paper.result); !kept.ok()) {
-    note_("this refusal will not be known offline: " + std::string(kept.message()));
+  } else {
+    RememberRefusal(paper.result);
   }
   return absl::OkStatus();
 }
@@ -191,21 +184,17 @@ absl::StatusOr<CheckedPaper> PaperChecker::Judge(std::string_view text, const Ch
   identity::VerifyOptions limits = options.limits;
   limits.now_ms = NowMs();
   CheckedPaper paper{.result = {}, .fell_back = !client_ && !sources_.profile.empty()};
-  const bool is_document = documents::IsDocument(text);
-  if (is_document) {
-    paper.result = JudgeDocument(text, limits, options.linearizable, prepared.binding);
-  } else if (prepared.presentation.ok()) {
+  if (documents::IsDocument(text)) {
+    RETURN_IF_ERROR(JudgeDocument(text, options, limits, prepared.binding, paper));
+    return paper;
+  }
+  if (prepared.presentation.ok()) {
     RETURN_IF_ERROR(JudgeCode(options, limits, prepared, paper));
   } else {
     paper.result = UnreadablePaper(prepared.presentation.status()).result;
   }
-  // A server that has given up on one slow node may still reach the others.
-  if (!client_ && (sources_.link == nullptr || sources_.link->state().offline)) return paper;
-  const FreshnessRule::Outcome fresh =
-      is_document
-          ? freshness_->ApplyToDocument(paper.result, static_cast<uint64_t>(lists_->confirmed_s()) * 1000,
-                                        *trust_, client_.get())
-          : freshness_->ApplyToCode(paper.result, *trust_, limits);
+  if (!MayReachNodes()) return paper;
+  const FreshnessRule::Outcome fresh = freshness_->ApplyToCode(paper.result, *trust_, limits);
   paper.by_snapshot |= fresh.by_snapshot;
   paper.fell_back |= fresh.is_cut_off;
   return paper;

@@ -173,6 +173,8 @@ class PaperChecker {
                                                      CheckOptions options);
   // Looks up the sealed document's machine-readable zone with its issuing state, and updates the verdict.
   void LookUpSealedZone(const seals::CheckedSeal& seal, const CheckOptions& options, CheckedPaper& paper);
+  // Whether the zone is known to be of a state that has no agency in the network.
+  bool IsOfNoMember(const CheckedPaper& looked_up) const;
   // Verifies the paper against the networks that this network has replaced.
   absl::Status AskPredecessors(std::string_view text, const CheckOptions& options, const Prepared& prepared,
                                CheckedPaper& paper);
@@ -185,11 +187,30 @@ class PaperChecker {
   // Returns the verdict, or nullopt if a node must still be asked.
   std::optional<identity::PresentationResult> Settle(Prepared& prepared,
                                                      const identity::VerifyOptions& limits) const;
+  struct NodeAnswer {
+    api::Verified verified;
+    bool may_be_newer = false;  // The node lacks the attestation, and no majority says whether that exists.
+  };
+  absl::StatusOr<NodeAnswer> AskAbout(uint64_t number, bool linearizable);
+  // Whether the rule of freshness applies. A server that has given up on one slow node may still reach the others.
+  bool MayReachNodes() const {
+    return client_ || (sources_.link != nullptr && !sources_.link->state().offline);
+  }
+  // Keeps a node's refusal for the next outage.
+  void RememberRefusal(const identity::PresentationResult& result);
   absl::Status AskNode(const Prepared& prepared, const identity::VerifyOptions& limits, bool linearizable,
                        CheckedPaper& paper);
   // Verifies an SD-JWT credential or a seal.
-  identity::PresentationResult JudgeDocument(std::string_view text, const identity::VerifyOptions& limits,
-                                             bool linearizable, const documents::KeyBinding* binding);
+  absl::Status JudgeDocument(std::string_view text, const CheckOptions& options,
+                             const identity::VerifyOptions& limits, const documents::KeyBinding* binding,
+                             CheckedPaper& paper);
+  // Lets `lists_` use the nodes, and learns of revoked signers.
+  void PrepareLists(const CheckOptions& options);
+  // Sets the status of a genuine eVisa by a node's proof. Returns false if the snapshot or the list must decide.
+  absl::StatusOr<bool> AskNodeAboutEvisa(const CheckOptions& options, const identity::VerifyOptions& limits,
+                                         CheckedPaper& paper);
+  // Runs a call to the nodes. Returns false if a server has given up on a slow node.
+  bool EndsInTime(const CheckOptions& options, const std::function<void()>& call);
   // Verifies a presentation, such as a certificate's QR code.
   absl::Status JudgeCode(const CheckOptions& options, const identity::VerifyOptions& limits,
                          Prepared& prepared, CheckedPaper& paper);

@@ -2,6 +2,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "client/verify/join.h"
 #include "client/verify/paper_checker.h"
 
 namespace symbolon {
@@ -9,15 +10,6 @@ namespace {
 
 using identity::PresentationResult;
 using ledger::Verdict;
-
-// Answers are ordered from the worst to the best. Of two refusals the first one stays, and of two doubts the later one.
-void TakeIfWorse(const PresentationResult& other, PresentationResult& result) {
-  if (other.reason == Verdict::kAccepted || other.answer() > result.answer() ||
-      result.answer() == identity::Answer::kNotVerified)
-    return;
-  result.reason = other.reason;
-  result.part = other.part;
-}
 
 // A state that is no member, or has no record, says nothing against the document.
 bool SpeaksAgainstZone(const CheckedPaper& looked_up) {
@@ -40,8 +32,15 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckEvisa(CheckedPaper paper, const 
   const absl::StatusOr<seals::SealedDocument> visa = seals::ReadEvisa(*paper.result.facts);
   if (visa.ok())
     return CheckSealAgainstZones(std::move(paper), {.kind = "evisa", .document = *visa}, options);
-  TakeIfWorse({Verdict::kSealNotChecked, std::string(visa.status().message()), {}}, paper.result);
+  JoinPart(paper.result, {Verdict::kSealNotChecked, std::string(visa.status().message())});
   return paper;
+}
+
+bool PaperChecker::IsOfNoMember(const CheckedPaper& looked_up) const {
+  if (looked_up.result.reason == Verdict::kStateNoMember) return true;
+  if (!looked_up.passport || looked_up.passport->why != passports::Why::kOffline) return false;
+  const absl::StatusOr<ledger::Trust> known = trust_ ? *trust_ : LoadTrust(freshness_->profile());
+  return known.ok() && !passports::IsMemberState(known->registry(), looked_up.zone->issuing_state);
 }
 
 // A visa's seal lacks the end of its zone, so only the printed one finds its record.
@@ -76,13 +75,15 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckSealAgainstZones(CheckedPaper pa
   options.accepts_expired = true;  // The terms have judged both documents by the day of arrival.
   if (shared->kind != "evisa" && terms.answer() >= identity::Answer::kStatusUnknown)
     LookUpSealedZone(*shared, options, paper);
-  TakeIfWorse(terms, paper.result);
+  JoinPart(paper.result, {terms.reason, terms.part});
   if (shared->document->zone.expiry_date < shared->day) paper.validity = kHasExpired;
   if (options.seal.checks_passport && shared->passport) {
     ASSIGN_OR_RETURN(const CheckedPaper passport, CheckZone(shared->passport->mrz, options));
     shared->passport_check = passport.result;
-    if (SpeaksAgainstZone(passport))
-      TakeIfWorse({passport.result.reason, seals::kAboutPassport, {}}, paper.result);
+    paper.fell_back |= passport.fell_back;
+    if (passport.result.reason != Verdict::kAccepted && !IsOfNoMember(passport))
+      JoinPart(paper.result, {passport.result.reason, seals::kAboutPassport,
+                              SpeaksAgainstZone(passport) ? VerdictPart::kLeading : VerdictPart::kMissing});
   }
   if (chip) paper.chip = chip->Join(paper.result);
   return paper;
@@ -104,8 +105,7 @@ absl::StatusOr<std::vector<PresentationResult>> PaperChecker::CheckAttestations(
     RETURN_IF_ERROR(
         client_->VerifyMany(numbers, {api::Freshness::Mode::kAtLeast, newest.applied_index}, take));
   for (PresentationResult& result : results) {
-    if (freshness_->ApplyToCode(result, *trust_, limits).is_cut_off)
-      TakeIfWorse({Verdict::kTooOld, "", {}}, result);
+    if (freshness_->ApplyToCode(result, *trust_, limits).is_cut_off) JoinPart(result, {Verdict::kTooOld});
   }
   return results;
 }

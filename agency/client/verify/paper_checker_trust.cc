@@ -20,12 +20,18 @@ absl::StatusOr<ReachedNodes> PaperChecker::Reach(const TrustSources& sources, co
   if (sources.by_snapshot && sources.link == nullptr) {
     RETURN_IF_ERROR(offline::SyncFromNodes({sources.bundle, sources.profile}, {.note = note}).status());
   }
-  // Another agency's node learns what is checked here, so the first node gets a new chance.
-  if (open && open->NodeName() == first_node) {
+  // Another agency's node learns what is checked here, so the first node gets a new chance. But a server stays with its
+  // agency's second machine until the first one answers its link again.
+  const auto may_stay = [&] {
+    if (open->NodeName() == first_node) return true;
+    if (sources.link == nullptr || sources.link->state().silent_node.empty()) return false;
+    const auto known = LoadTrust(profile);
+    return known.ok() && DoubtedAgency(profile, known->registry(), open->NodeName()).empty();
+  };
+  if (open && may_stay()) {
     auto trust = ReachAgain(profile, *open);
     // A first node that has failed may have moved, which only a new client finds out.
-    if (trust.ok() && open->NodeName() == first_node)
-      return ReachedNodes{std::move(open), first_node, *std::move(trust)};
+    if (trust.ok() && may_stay()) return ReachedNodes{std::move(open), first_node, *std::move(trust)};
     if (IsAway(trust.status()))
       return trust.status();  // otherwise the profile may have a new certificate by now
   }

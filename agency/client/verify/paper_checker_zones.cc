@@ -27,10 +27,13 @@ absl::Status LearnOfficesRules(api::Client& node, bool linearizable, ledger::Tru
 
 absl::StatusOr<std::vector<passports::Finding>> PaperChecker::CheckPassports(
     const std::vector<passports::Passport>& all, const passports::AskOptions& options) {
-  // Only the first node finds passports, so it gets a new chance.
-  const bool has_left_first = client_ && client_->NodeName() != first_node_;
+  const auto finder_name = [this] {
+    return FinderOf(*client_, first_node_, freshness_->profile(), trust_->registry());
+  };
+  // Only the agency's own nodes find passports, so they get a new chance.
+  const bool has_left_own = client_ && trust_ && client_->NodeName() != finder_name();
   if (IsDue() ||
-      (has_left_first && std::chrono::steady_clock::now() > refreshed_ + std::chrono::milliseconds(100))) {
+      (has_left_own && std::chrono::steady_clock::now() > refreshed_ + std::chrono::milliseconds(100))) {
     const absl::Status refreshed = Refresh();
     if (IsAway(refreshed)) {  // and there is no bundle
       ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources_.profile));
@@ -49,7 +52,7 @@ absl::StatusOr<std::vector<passports::Finding>> PaperChecker::CheckPassports(
   if (!IsAway(learned)) RETURN_IF_ERROR(learned);
   if (!learned.ok() && !sources_.bundle.empty()) RETURN_IF_ERROR(Take(learned));
   if (!learned.ok() || !client_) return passports_.Check(all, options, *trust_, nullptr);
-  const TagFinder finder{*client_, first_node_, *freshness_};
+  const TagFinder finder{*client_, finder_name(), *freshness_};
   return passports_.Check(all, options, *trust_, &finder);
 }
 

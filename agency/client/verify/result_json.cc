@@ -34,7 +34,7 @@ Json VerdictJson(const identity::PresentationResult& result) {
   json["issuer_name"] = f.issuer_name;
   if (f.attestation_number) {
     json["attestation_number"] = *f.attestation_number;
-    json["attested_at"] = TimeText(f.attested_at_ms);
+    if (f.attested_at_ms != 0) json["attested_at"] = TimeText(f.attested_at_ms);
     json["head_size"] = f.head.size;
   }
   json["status"] = nullptr;

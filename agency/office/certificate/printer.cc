@@ -205,7 +205,9 @@ absl::StatusOr<std::string> CertificatePrinter::Code(size_t index) {
     ASSIGN_OR_RETURN(const HeldRecord held, vault_->records().SettledRecord(ids_[index]));
     ASSIGN_OR_RETURN(const bool is_suspended, IsSuspendedVersion(*vault_, ids_[index]));
     if (is_suspended) return kSuspendedVisaHasNoSeal;
-    return documents::IssueVdsNc(held.record, *signer_, StatusOfRecord(*vault_, ids_[index], lists_));
+    ASSIGN_OR_RETURN(const auto on_ledger, PlaceOnLedger(*vault_, ids_[index]));
+    return documents::IssueVdsNc(held.record, *signer_, StatusOfRecord(*vault_, ids_[index], lists_),
+                                 on_ledger);
   }
   ASSIGN_OR_RETURN(const identity::Credential credential, CredentialAt(index));
   return CodeText(credential);

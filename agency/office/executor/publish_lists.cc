@@ -181,6 +181,44 @@ absl::StatusOr<std::vector<documents::DocumentStatus>> StatusesOfList(Registrar&
   return statuses;
 }
 
+// A vault's records are attested in the order of their places. Returns the attestation number at which a list begins, or
+// nothing if it has no attested record yet.
+absl::StatusOr<std::optional<uint64_t>> FirstAttestationFrom(Vault& vault, ListPlace place) {
+  if (place.place == 0) return 0;
+  ASSIGN_OR_RETURN(const auto next, vault.records().Attested(IdOfPlace(vault.merged(), place) - 1, 1));
+  if (next.empty() || PlaceOfId(vault.merged(), next[0].id).merged != place.merged) return std::nullopt;
+  return next[0].attestation.value() >= kOfPredecessor ? 0 : next[0].attestation.value();
+}
+
+absl::StatusOr<api::ListScope> ScopeOfList(Vault& vault, ListPlace first, uint32_t office, uint64_t entry) {
+  ASSIGN_OR_RETURN(const auto begin, FirstAttestationFrom(vault, first));
+  ASSIGN_OR_RETURN(const auto end,
+                   FirstAttestationFrom(vault, {first.merged, first.place + documents::kRecordsPerList}));
+  return api::ListScope{"", office, begin.value_or(0), end.value_or(UINT64_MAX), entry};
+}
+
+// A list that was signed before it was full claims all later attestations, so a change in a later list would outdate it.
+absl::Status QueueListsWithOpenEnd(Vault& vault) {
+  ASSIGN_OR_RETURN(const auto times, vault.outbox().SignedLists());
+  for (auto list = times.begin(); list != times.end(); ++list) {
+    const auto later = std::next(list);
+    if (later == times.end() || later->second != 0 || later->first >> kMergedShift != 0) continue;
+    const RecordId next_id =
+        IdOfPlace(vault.merged(), {nullptr, (list->first + 1) * documents::kRecordsPerList});
+    const absl::StatusOr<Version> next = vault.records().Get(next_id);
+    if (!next.ok() || list->second < next->time_ms + ledger::kClocksDifferMs)
+      RETURN_IF_ERROR(vault.outbox().MarkListSigned(list->first, 0));
+  }
+  return absl::OkStatus();
+}
+
+// Another agency's node could overstate the ledger's size, and posts would then overlook changes. It cannot forge a head.
+absl::StatusOr<uint64_t> ProvedLedgerSize(Registrar& registrar) {
+  const NodeHead head = AskForHead({}, registrar.client(), registrar.trust());
+  RETURN_IF_ERROR(head.status);
+  return head.size;
+}
+
 }  // namespace
 
 OfficeLists ListsOf(const ClientProfile& profile) {
@@ -254,9 +292,11 @@ absl::Status PublishDueLists(Registrar& registrar, Vault& vault) {
       std::ranges::any_of(lost.batches, [](const LostBatch& batch) { return batch.not_valid > 0; });
   api::Client& client = registrar.client();
   const auto now_s = static_cast<int64_t>(registrar.Now() / 1000);
+  RETURN_IF_ERROR(QueueListsWithOpenEnd(vault));
   ASSIGN_OR_RETURN(const std::vector<uint64_t> due, vault.outbox().DueLists());
   ASSIGN_OR_RETURN(KeptLists kept, KeptLists::Open(vault));
   ASSIGN_OR_RETURN(const auto position, UpdateKeptLists(registrar, vault, kept));
+  ASSIGN_OR_RETURN(const uint64_t entry, position ? *position : ProvedLedgerSize(registrar));
   absl::Status refused;
   for (const uint64_t number : due) {
     ASSIGN_OR_RETURN(const TakenPlaces places, PlacesOfList(vault, number));
@@ -279,9 +319,11 @@ absl::Status PublishDueLists(Registrar& registrar, Vault& vault) {
     // A copy of a merged vault may have gone on publishing.
     if (doubts_rest || merged != nullptr)
       statuses.resize(documents::kRecordsPerList, documents::DocumentStatus::kSuspended);
+    documents::ListOnLedger on_ledger{registrar.trust().network(), {}};
+    ASSIGN_OR_RETURN(on_ledger.scope, ScopeOfList(vault, places.first, lists.office, entry));
     ASSIGN_OR_RETURN(
         const std::string token,
-        documents::SignStatusList(signer, secret, list, AddressOf(lists, list), statuses, now_s));
+        documents::SignStatusList(signer, secret, list, AddressOf(lists, list), statuses, now_s, on_ledger));
     // A node that cannot store a list withdraws its former one, so it must hear of all that are due.
     absl::Status put = client.PutStatusList(api::FirstListOf(lists.office) + list, token);
     if (IsAway(put)) return put;

@@ -378,7 +378,8 @@ absl::StatusOr<api::Submitted> Registrar::Send(VaultBatch& batch) {
       options_.note(fmt::format("not yet: {}; trying again", std::string(answer.status().message())));
     }
     if (!patience.Wait()) {
-      return Annotate(answer.status(), "gave up for now; nothing is lost, run the same command again");
+      return AsUnsent(answer.status(),
+                      "gave up for now; nothing is lost, run the same command again. One batch");
     }
   }
 }
@@ -419,7 +420,7 @@ absl::StatusOr<std::vector<PublishedBatch>> Registrar::Finish() {
     ASSIGN_OR_RETURN(finished.emplace_back(), sent);
   }
   RETURN_IF_ERROR(CatchUp());
-  RETURN_IF_ERROR(FlushOutbox());
+  RETURN_IF_ERROR(AsUnsent(FlushOutbox(), "nothing new was accepted, because an earlier change"));
   SignDueLists();
   return finished;
 }
@@ -513,7 +514,7 @@ void Registrar::SignDueLists() {
   if (!status.ok()) {
     profile_.note(
         fmt::format("warning: wallets and seals keep their old status until the status lists are signed "
-                    "(symbolon signer lists): {}",
+                    "(symbolon signer lists). A running desk, service or connector keeps trying: {}",
                     std::string(status.message())));
   }
 }

@@ -244,7 +244,7 @@ absl::StatusOr<PublishedBatch> Executor::Round::Attest(Batch& batch, InitialStat
   if (status == InitialStatus::kSuspendedByTable) cause = Cause::OfTable(vault_.log().author().source);
   ASSIGN_OR_RETURN(const PublishedBatch published,
                    registrar_.AttestReady(std::move(batch.records), batch.keep_until_ms, cause));
-  RETURN_IF_ERROR(registrar_.FlushOutbox());
+  RETURN_IF_ERROR(AsUnsent(registrar_.FlushOutbox(), "a change of status"));
   return published;
 }
 
@@ -258,7 +258,7 @@ std::vector<Executor::Round::Entry> Executor::Round::Send() && {
       // The network does not let this office in, and may never do so again: nothing was revoked.
       if (absl::IsPermissionDenied(flushed))
         entry.status.Update(writer_.SetStanding(entry.revoked, Standing::kValid));
-      entry.status.Update(flushed);
+      entry.status.Update(AsUnsent(flushed, "a change of status"));
     }
     return std::move(entries_);
   }

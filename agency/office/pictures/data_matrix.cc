@@ -112,4 +112,18 @@ absl::StatusOr<std::vector<Bytes>> ReadDataMatrices(GreyPicture picture) {
   return codes;
 }
 
+absl::StatusOr<std::vector<Bytes>> ReadSealsOnPage(const GreyPicture& page) {
+  RETURN_IF_ERROR(DmtxLibrary().status());
+  // An area's margins alone make up 8 % of the page's length.
+  const uint32_t smallest = std::max(page.width, page.height) * 11 / 100;
+  const int64_t last_ms = ThreadTimeMs() + kSearchOfPictureMs;
+  std::vector<Bytes> codes;
+  for (GreyPicture& area : DenseAreasOf(page)) {
+    if (std::min(area.width, area.height) >= smallest && ThreadTimeMs() < last_ms)
+      ScanInSizesUpTo(UINT32_MAX, std::move(area), codes);
+  }
+  std::erase_if(codes, [](const Bytes& code) { return !HasStartOfBinarySeal(code); });
+  return codes;
+}
+
 }  // namespace symbolon::office

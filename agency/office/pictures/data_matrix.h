@@ -13,5 +13,7 @@ namespace symbolon::office {
 // in a large picture gives up after a few seconds. Fails with FailedPrecondition if libdmtx is not installed.
 // Thread-safe.
 absl::StatusOr<std::vector<Bytes>> ReadDataMatrices(GreyPicture picture);
+// A quicker search for a page that has other codes too. It finds only seals, of at least a twenty-fifth of the page's length.
+absl::StatusOr<std::vector<Bytes>> ReadSealsOnPage(const GreyPicture& page);
 
 }  // namespace symbolon::office

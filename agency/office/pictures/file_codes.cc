@@ -41,11 +41,13 @@ std::string WhyNoCertificate(const QrCodes& codes) {
 
 absl::StatusOr<CodesOnPages> ReadCodesOnPage(size_t page, GreyPicture picture) {
   ASSIGN_OR_RETURN(QrCodes codes, ReadQrCodes(picture));
-  // This search is slow, so a page with a certificate is spared it.
   if (std::ranges::all_of(codes.contents, IsWebAddress)) {
     ASSIGN_OR_RETURN(std::vector<Bytes> matrices, ReadDataMatrices(std::move(picture)));
     // The modules of a Data Matrix may look like the corners of a QR code.
     if (!matrices.empty()) codes = {std::move(matrices)};
+  } else {
+    ASSIGN_OR_RETURN(const std::vector<Bytes> seals, ReadSealsOnPage(codes.rest));
+    codes.contents.insert(codes.contents.end(), seals.begin(), seals.end());
   }
   CodesOnPages found;
   for (const Bytes& code : codes.contents) {

@@ -101,10 +101,12 @@ absl::StatusOr<QrCodes> ReadQrCodes(GreyPicture picture) {
   copies.push_back(HalfSize(WithoutStreaks(copies[original], 2)));
   copies.push_back(WithoutStreaks(copies[original], 1));
   // All that was read is white by now.
-  if (std::ranges::none_of(copies, HasFinderPatterns)) return codes;
-  for (size_t mended = original + 1; mended < copies.size(); ++mended)
-    TakeCodesFrom(copies[mended], copies, codes);
-  codes.has_unreadable = std::ranges::any_of(copies, HasFinderPatterns);
+  if (std::ranges::any_of(copies, HasFinderPatterns)) {
+    for (size_t mended = original + 1; mended < copies.size(); ++mended)
+      TakeCodesFrom(copies[mended], copies, codes);
+    codes.has_unreadable = std::ranges::any_of(copies, HasFinderPatterns);
+  }
+  codes.rest = std::move(copies[original]);
   return codes;
 }
 

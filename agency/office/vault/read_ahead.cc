@@ -101,8 +101,10 @@ void ReadAhead::Views(std::span<const RecordId> ids) {
     const absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
     if (absl::IsNotFound(held.status())) continue;
     if (!held.ok()) return;
-    if (const auto version = vault_.records().Get(id); version.ok() && version->attestation)
+    if (const auto version = vault_.records().Get(id); version.ok() && version->attestation) {
       Attestation(*version->attestation);
+      database_.Expect(sql::kIsSuspensionDue, *version->attestation);
+    }
     database_.Expect(sql::kOffice, *held->office);
     database_.Expect(sql::kIsWithin, *held->office, vault_.log().office());
   }

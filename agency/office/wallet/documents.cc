@@ -23,9 +23,18 @@ absl::StatusOr<bool> IsSuspendedVersion(Vault& vault, RecordId id) {
   return vault.records().IsSuspended(version.attestation);
 }
 
+absl::StatusOr<std::optional<documents::SealOnLedger>> PlaceOnLedger(Vault& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+  ASSIGN_OR_RETURN(const std::optional<Digest> network, vault.network().Network());
+  if (!network || !version.attestation || version.attestation->value() >= kOfPredecessor) return std::nullopt;
+  return documents::SealOnLedger{*network, version.attestation->value()};
+}
+
 absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vault& vault, RecordId id) {
   ASSIGN_OR_RETURN(HeldRecord held, vault.records().Record(id));
+  std::optional<documents::SealOnLedger> on_ledger;
   if (IsEvisa(*held.record.type)) {
+    ASSIGN_OR_RETURN(on_ledger, PlaceOnLedger(vault, id));
     RETURN_IF_ERROR(vault.records().SettledRecord(id).status());
     ASSIGN_OR_RETURN(const bool is_suspended, IsSuspendedVersion(vault, id));
     if (is_suspended)
@@ -37,7 +46,7 @@ absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vaul
         "this document has expired, so nobody would accept it in another form");
   ASSIGN_OR_RETURN(documents::DocumentSigner signer, SignerOfDocuments(profile));
   return DocumentParts{std::move(held.record), std::move(signer), StatusOfRecord(vault, id, ListsOf(profile)),
-                       now_s};
+                       now_s, on_ledger};
 }
 
 }  // namespace symbolon::office

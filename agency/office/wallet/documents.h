@@ -9,6 +9,7 @@
 
 #include "client/documents/signer.h"
 #include "client/documents/status_list.h"
+#include "client/documents/vds_nc.h"
 #include "client/profile.h"
 #include "office/executor/write_queue.h"
 #include "office/vault/vault.h"
@@ -20,6 +21,7 @@ struct DocumentParts {
   documents::DocumentSigner signer;
   documents::StatusReference status;
   int64_t now_s = 0;
+  std::optional<documents::SealOnLedger> on_ledger{};  // only of an eVisa
 };
 
 // Loads the office's document signer. Fails if the office has none, or no address for its status lists.
@@ -28,6 +30,9 @@ absl::StatusOr<documents::DocumentSigner> SignerOfDocuments(const ClientProfile&
 // Gathers what a document needs. Fails with FailedPrecondition if the office has no address for its lists, or
 // the record has expired.
 absl::StatusOr<DocumentParts> PartsOfDocument(const ClientProfile& profile, Vault& vault, RecordId id);
+
+// Returns where the ledger has this version, or nothing if the vault's present network has not attested it.
+absl::StatusOr<std::optional<documents::SealOnLedger>> PlaceOnLedger(Vault& vault, RecordId id);
 
 // The error message for a suspended visa, which gets no seal (signed QR code). A border post whose status list
 // predates this version of the visa would accept the seal, although the version was never valid.

@@ -35,7 +35,7 @@ class ListCacheTest : public testing::Test {
   }
   // When the list that counts was signed; 0: there is none.
   int64_t Known(ListCache& cache, int64_t now_s) {
-    const auto list = cache.Get("THA-DOPA", uri_, office_.registry(), now_s, kDay);
+    const auto list = cache.Get("THA-DOPA", {uri_}, office_.registry(), now_s, kDay);
     return list.ok() ? list->issued_s() : 0;
   }
 
@@ -68,6 +68,31 @@ TEST_F(ListCacheTest, GoesOnWithoutANetworkUntilTheListHasExpired) {
     EXPECT_EQ(Known(*desk, kOfficeNow + kStatusListLifeS), 0);
   }
   EXPECT_EQ(asked_, 2);  // once for a newer one, not for each person
+}
+
+TEST_F(ListCacheTest, TheLedgerSaysWhenAListIsFetchedAndAnOldCopyConfirmsNothing) {
+  const auto covering = [&](uint64_t entry) {
+    return Must(SignStatusList(office_.SignerOf(0), DocumentOffice::PositionSecret(), 0, uri_, {}, kOfficeNow,
+                               ListOnLedger{{}, {.entry = entry}}));
+  };
+  uint64_t last_change = 5;
+  Bytes at_node = served_ = covering(5);
+  desk_.set_renewal({.ask_nodes = [&](const auto&...) { return std::vector{at_node}; },
+                     .ask_ledger =
+                         [&](const ListOnLedger& list) {
+                           return ListStanding{list.scope.entry < last_change ? ListStanding::kOutdated
+                                                                              : ListStanding::kCurrent};
+                         }});
+  const auto standing_after = [&](int64_t seconds) {
+    Known(desk_, kOfficeNow + seconds);
+    return desk_.standing().kind;
+  };
+  for (const int64_t seconds : {0, 600}) EXPECT_EQ(standing_after(seconds), ListStanding::kCurrent);
+  EXPECT_EQ(asked_, 1);
+  last_change = 6;
+  EXPECT_EQ(standing_after(603), ListStanding::kOutdated);
+  at_node = covering(6);
+  EXPECT_EQ(standing_after(606), ListStanding::kCurrent);
 }
 
 TEST_F(ListCacheTest, AListMayEndWithWhiteSpace) {

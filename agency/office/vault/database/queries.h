@@ -51,6 +51,7 @@ inline constexpr char kDueEndings[] =
     "old.id + 0";
 inline constexpr char kDueSuspensions[] =
     "SELECT attestation FROM due_suspensions WHERE attestation >= ? ORDER BY attestation LIMIT ?";
+inline constexpr char kIsSuspensionDue[] = "SELECT 1 FROM due_suspensions WHERE attestation = ?";
 // The status lists that must be signed again.
 inline constexpr char kDueLists[] = "SELECT list FROM status_lists WHERE time = 0";
 inline constexpr char kMergedVaults[] = "SELECT * FROM merged WHERE number > ? ORDER BY number";

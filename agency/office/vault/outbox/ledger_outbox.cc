@@ -2,15 +2,46 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <functional>
 #include <utility>
 
 #include "base/status_macros.h"
 #include "client/documents/status_list.h"
+#include "client/patience.h"
 #include "office/vault/database/queries.h"
+#include "office/vault/log/log_index.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {
+namespace {
+
+// The outbox stores no times, but the log does. An old log may have no index, and then the publication must do.
+absl::StatusOr<uint64_t> TimeOfLastChange(Vault& vault, Database& database, RecordId id) {
+  ASSIGN_OR_RETURN(std::vector<uint64_t> lines, LogIndex(database, vault.key()).LinesAbout(id));
+  ASSIGN_OR_RETURN(const LogHead head, vault.log().Head());
+  std::ranges::sort(lines, std::greater());
+  for (const uint64_t number : lines) {
+    if (number > head.lines) continue;  // It is from a merged vault.
+    ASSIGN_OR_RETURN(const std::vector<LogLine> line, vault.log().Read(number, number));
+    if (!line.empty() && ActNamed(line[0].act).value_or(Act::kView) <= Act::kErase) return line[0].time_ms;
+  }
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+  return version.time_ms;
+}
+
+}  // namespace
+
+absl::Status AsUnsent(const absl::Status& status, std::string_view what) {
+  if (!MayPass(status)) return status;
+  return Annotate(
+      status,
+      fmt::format(
+          "{} is stored, but not yet in effect. A running desk, service or connector of this office sends it "
+          "as soon as a node answers. Without one, run `symbolon records waiting --send`. The cause",
+          what));
+}
 
 absl::StatusOr<std::vector<RecordId>> LedgerOutbox::Pending() {
   return database_.Integers<RecordId>(sql::kPendingBatches);
@@ -70,9 +101,32 @@ absl::StatusOr<std::vector<AttestationNumber>> LedgerOutbox::DueSuspensions(uint
 }
 
 absl::StatusOr<bool> LedgerOutbox::IsSuspensionDue(AttestationNumber attestation) {
-  ASSIGN_OR_RETURN(const bool is_due,
-                   database_.HasRow("SELECT 1 FROM due_suspensions WHERE attestation = ?", attestation));
+  ASSIGN_OR_RETURN(const bool is_due, database_.HasRow(sql::kIsSuspensionDue, attestation));
   return is_due ? vault_.records().IsSuspended(attestation) : false;
+}
+
+absl::StatusOr<bool> LedgerOutbox::IsUnsent(const Version& version) {
+  if (version.standing == Standing::kEnded) return false;
+  if (version.standing != Standing::kValid || !version.attestation) return true;
+  return database_.HasRow(sql::kIsSuspensionDue, *version.attestation);
+}
+
+// Every act first sends what waits, so the entries of one kind are of one age.
+absl::StatusOr<std::optional<WaitingChange>> LedgerOutbox::Oldest() {
+  ASSIGN_OR_RETURN(std::vector<RecordId> ids, Pending());
+  ASSIGN_OR_RETURN(const std::vector<DueChange> endings, Due(1));
+  if (!endings.empty()) ids.push_back(endings[0].id);
+  ASSIGN_OR_RETURN(const std::vector<AttestationNumber> suspensions, DueSuspensions(1));
+  if (!suspensions.empty()) {
+    ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault_.records().ByAttestation(suspensions[0]));
+    if (id) ids.push_back(*id);
+  }
+  std::optional<WaitingChange> oldest;
+  for (const RecordId id : ids) {
+    ASSIGN_OR_RETURN(const uint64_t since_ms, TimeOfLastChange(vault_, database_, id));
+    if (!oldest || since_ms < oldest->since_ms) oldest = {id, since_ms};
+  }
+  return oldest;
 }
 
 absl::Status LedgerOutbox::MarkListDue(RecordId id, uint64_t unless_signed_after_ms) {

@@ -18,6 +18,15 @@ class Vault;
 // A status list older than this is signed again when a document that it covers is issued.
 inline constexpr uint64_t kListIsNewMs = 3'600'000;
 
+struct WaitingChange {
+  RecordId id{};
+  uint64_t since_ms = 0;  // when the vault accepted it
+  bool operator==(const WaitingChange&) const = default;
+};
+
+// If the error may pass, this adds that `what` is stored but not yet in effect, and what will send it.
+absl::Status AsUnsent(const absl::Status& status, std::string_view what);
+
 class LedgerOutbox {
  public:
   LedgerOutbox(Vault& vault, Database& database) : vault_(vault), database_(database) {}
@@ -32,6 +41,10 @@ class LedgerOutbox {
                                                                 AttestationNumber from = {});
   // Tells whether the attestation is suspended, and the ledger may not know that yet.
   absl::StatusOr<bool> IsSuspensionDue(AttestationNumber attestation);
+  // Tells whether the ledger may lack this version, or a change of its status.
+  absl::StatusOr<bool> IsUnsent(const Version& version);
+  // Returns the oldest new record or status change that waits for the ledger, if there is one.
+  absl::StatusOr<std::optional<WaitingChange>> Oldest();
 
   // Queues the status list that covers this record version for signing, unless the list was last signed after
   // `unless_signed_after_ms`. Every status change queues its list.

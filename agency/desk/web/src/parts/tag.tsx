@@ -8,14 +8,17 @@ export const Tag = ({ colour, text }: { colour: Colour; text: string }) => <stro
 
 const COLOURS: Record<string, Colour> = { valid: 'green', suspended: 'amber', revoked: 'red', superseded: 'red' };
 
-/** `status` is the ledger's, if it was asked. A record is valid only if the vault and the ledger agree on that. */
-export function statusOf({ standing, suspended, status }: RecordView & { status?: string }): string {
+/** `status` is the ledger's, if it was asked. A record is valid only if the vault and the ledger agree on that, or its reinstatement is `unsent`. */
+export function statusOf({ standing, suspended, status, unsent }: RecordView & { status?: string }): string {
   if (standing === 'on its way') return 'pending';
   if (standing !== 'published' || status === 'revoked') return 'revoked';
-  return suspended ? 'suspended' : (status ?? 'valid');
+  if (suspended) return 'suspended';
+  return unsent ? 'valid' : (status ?? 'valid');
 }
 
 export function StatusTag({ record }: { record: RecordView & { status?: string } }) {
   const status = statusOf(record);
-  return <Tag colour={COLOURS[status] ?? 'grey'} text={t(`records.status_${status}` as Key)} />;
+  const text = t(`records.status_${status}` as Key);
+  if (record.unsent && status !== 'pending') return <Tag colour="grey" text={`${text} · ${t('status.unsent')}`} />;
+  return <Tag colour={COLOURS[status] ?? 'grey'} text={text} />;
 }

@@ -1,6 +1,6 @@
 // Changes one record, after saying whose it is and what will happen.
 import type { ReplyOf } from '../call';
-import { type About, DeskError } from '../desk';
+import { type About, DeskError, isAway } from '../desk';
 import type { ChangeReply } from '../operations';
 import { Action, FinalWarning } from '../parts/actions';
 import { useAttempt } from '../parts/attempt';
@@ -36,14 +36,24 @@ export function outcomeOf(change: Change | 'correct', reply: Changed): Outcome {
   return { said: t(change === 'reinstate' ? 'cause.others_remain' : 'records.stays_suspended'), warnings };
 }
 
+/** Whether the vault has accepted a change whose answer was an error. It then sends that change by itself. */
+async function wasAccepted({ unsent, attestation_number }: ShownRecord): Promise<boolean> {
+  if (unsent) return false; // The vault accepts nothing while an earlier change waits.
+  const found = await callWithVault('records find', { attestation: [attestation_number!] }).catch(() => undefined);
+  return !!found?.records[0]?.unsent;
+}
+
 /** Ends the draft, and shows the record as it is now. A request for approval keeps all that was typed. */
-async function conclude(change: Change | 'correct', attestation: number, sent: Promise<Changed>, discard: () => Promise<void>): Promise<void> {
-  const reply = await sent.catch((error: DeskError) => {
-    if (error.reason !== 'approval_needed') throw error;
+async function conclude(change: Change | 'correct', record: ShownRecord, sent: Promise<Changed>, discard: () => Promise<void>): Promise<void> {
+  const reply = await sent.catch(async (error: DeskError) => {
+    if (error.reason === 'approval_needed') return 'requested' as const;
+    if (isAway(error) && (await wasAccepted(record))) return 'unsent' as const;
+    throw error;
   });
   await discard();
   if (addressParts()[2] !== change) return; // The clerk has gone on to other work.
-  if (!reply) finishAt(`records/${attestation}`, { said: t('trouble.approval_needed') });
+  if (reply === 'unsent') finishAt(`records/${record.attestation_number}`);
+  else if (reply === 'requested') finishAt(`records/${record.attestation_number}`, { said: t('trouble.approval_needed') });
   else finishAt(change === 'erase' ? 'records' : `records/${reply.attestation_number}`, outcomeOf(change, reply));
 }
 
@@ -103,7 +113,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
       onDecide={(isDecided) => draft.change({ decide: isDecided ? 'valid' : '' })}
       check={check}
       answers={answers}
-      submit={({ objections }) => conclude('correct', attestation, send(!!objections), draft.discard).catch(ifReplaced(onReplaced))}
+      submit={({ objections }) => conclude('correct', record, send(!!objections), draft.discard).catch(ifReplaced(onReplaced))}
       isFinal
       needsApproval={needsApproval}
       onSetAside={draft.setAside}
@@ -140,7 +150,7 @@ export function StatusChange({ about, record, kept, change, onReplaced }: Props 
   const send = () => {
     const own = { reinstate: splitCause(lifted), suspend: { reference: reference.trim() } }[change as string];
     const request = { ...draft.request, ...own, attestation: [attestation], ...(!change.endsWith('restrict') && { yes: true }) };
-    return conclude(change, attestation, callWithVault(`records ${change}`, request, draft.why), draft.discard).catch(ifReplaced(onReplaced));
+    return conclude(change, record, callWithVault(`records ${change}`, request, draft.why), draft.discard).catch(ifReplaced(onReplaced));
   };
   const what = <p>{t(`records.${change}_what`)}</p>;
   return (

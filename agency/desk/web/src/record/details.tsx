@@ -69,7 +69,8 @@ function Actions({ about, record, onSave, onOffer }: { about: About; record: Sho
 function Remarks({ record, drafts, reload }: Omit<Props, 'about'>) {
   return (
     <>
-      {record.status === 'unknown' && <p class="notice">{t('records.offline')}</p>}
+      {record.unsent && <p class="notice">{t('records.unsent')}</p>}
+      {!record.unsent && record.status === 'unknown' && <p class="notice">{t('records.offline')}</p>}
       {!record.may_change && <p class="notice">{t('trouble.other_office')}</p>}
       {record.office && record.restricted && <p class="notice">{t('records.restricted')}</p>}
       {statusOf(record) === 'suspended' && !record.deceased && <p class="notice">{t('records.no_print')}</p>}
@@ -80,7 +81,7 @@ function Remarks({ record, drafts, reload }: Omit<Props, 'about'>) {
           <a href={`#start/task/approval/${request}`}>{t('act.request')}</a>: {word('act', act)} (<bdi>{clerk}</bdi>)
         </p>
       ))}
-      {drafts.map((kept) => (
+      {!record.unsent && drafts.map((kept) => (
         <div key={kept.form} class="notice">
           <p>{t('drafts.of_record', { act: word('act', kindOf(kept)) })}</p>
           <div class="choices">
