@@ -56,7 +56,7 @@ TEST_F(FreshnessTest, AStatusListCountsFromWhenItWasLastServed) {
   const auto of_document = [&](uint64_t served_s_ago, uint64_t last_entry_s_ago) {
     identity::PresentationResult result = Result(ledger::Status::kValid, 0, 3600);
     node_.last_entry = {world_.size, world_.now_ms - last_entry_s_ago * 1000};
-    rule_.ApplyToDocument(result, world_.now_ms - served_s_ago * 1000, trust_, &node_);
+    rule_.ApplyToDocument(result, {.true_until_ms = world_.now_ms - served_s_ago * 1000}, trust_, &node_);
     return VerdictName(result.reason);
   };
   EXPECT_EQ(of_document(30, 1), "accepted");

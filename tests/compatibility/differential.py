@@ -14,7 +14,7 @@ import sys
 
 import differences
 import register
-from drawn_jobs import OTHER_NUMBERS, Plan, TravellerList
+from drawn_jobs import DATE_COLUMNS, NUMBERS, OTHER_NUMBERS, Plan, TravellerList
 from register import APPROVER, ASKER, NETWORK, OFFICE, POST, Row
 from replay import Commands
 from tour import own_addresses
@@ -36,6 +36,7 @@ class Result:
     travellers: TravellerList = None
     exported: list = None
     reasons: str = ''  # the codes with which the program explains it
+    asked_again: bool = False  # for an approval
 
 
 class Agency(Commands):
@@ -102,7 +103,7 @@ class Agency(Commands):
             done, approvals = self.run(words), approvals + 1
         assert 'rows' in done.json, f'{line}: {done.out}{done.err}'
         outcome = 'finished' if done.code == 0 else 'applied' if done.json.get('applied') else 'refused'
-        self.note(f'publish {export.table}', 'asked again' if approvals > 1 else outcome, exported=export.rows,
+        self.note(f'publish {export.table}', outcome, exported=export.rows, asked_again=approvals > 1,
                   reasons=' '.join(one['reason'] for one in done.json['sums'] + done.json['warnings']))
 
     def collect_papers(self, rows):
@@ -150,13 +151,33 @@ def is_good_in_register(old, plan):
     return bool(rows) and all(row.state == 'ok' for row in rows)
 
 
+def shows_past_expiry(result):
+    has_date = DATE_COLUMNS.keys() & result.travellers.columns.keys() if result.travellers else result.row.zone
+    return bool(has_date) and result.row.expiry < '2026'
+
+
+def is_in_doubt(result):
+    """Whether another document of the list may own the passport's state, or an expiry date that is over."""
+    columns = result.travellers.columns if result.travellers else {}
+    other = next((heading for heading in OTHER_NUMBERS if any(columns.get(heading, []))), None)
+    if other is None or result.value != 'not_checked':
+        return False
+    order = [heading for heading in columns if heading in (*NUMBERS, other, 'Issuing state', *DATE_COLUMNS)]
+    follows_passport = order[0] in NUMBERS and order.index('Issuing state') < order.index(other)
+    return not follows_passport or shows_past_expiry(result)
+
+
 def follows_register(old, new, plan):
     """Even a listed exception may change a verdict only towards what the register says."""
     if is_good_in_register(old, plan):
-        return old.value == 'red'
+        return old.value == 'red' and (new.value == ('expired' if shows_past_expiry(old) else 'green') or is_in_doubt(new))
+    if old.value == 'red' or old.travellers or old.row.code.startswith('V'):
+        return new.value == 'red'
+    if not old.row.zone:
+        return new.value in ('red', 'not issued')
     # The former zone of a corrected passport or card is amber, because its number still matches.
-    is_former_zone = old.row.zone not in [row.zone for row in plan.nights[old.night].current] and not old.travellers
-    return old.value != 'red' and (new.value in ('red', 'not issued') or (is_former_zone and new.value == 'not_checked'))
+    is_former_zone = old.row.zone not in [row.zone for row in plan.nights[old.night].current]
+    return new.value == 'red' or (is_former_zone and new.value == 'not_checked')
 
 
 def misread_by_0_5_0(row):
@@ -168,7 +189,14 @@ def misread_by_0_5_0(row):
 
 
 def reads_missed_expiry(old, new):
-    return old.value == 'green' and (new.value == 'expired' or 'unclear_expiry' in new.reasons) and old.row.expiry < '2026'
+    has_six_digits = old.travellers and {'Expiry date (YYMMDD)', 'Expiry (DDMMYY)'} & old.travellers.columns.keys()
+    return has_six_digits and (old.value, new.value) == ('green', 'expired') and shows_past_expiry(old)
+
+
+def finishes_with_new_approval(old, new, plan):
+    """Only the first job of that night has a request from before the upgrade."""
+    return old.exported == plan.nights[plan.upgrade_night].exports[0].rows and old.night == plan.upgrade_night and \
+        new.value in PROMISED[old.value]
 
 
 def rows_until(night, plan):
@@ -178,12 +206,9 @@ def rows_until(night, plan):
 def exception_from_0_4_0(old, new, plan):
     if reads_missed_expiry(old, new):
         return 'six_digits_expired'
-    if old.travellers and old.row and old.value != 'red':
-        has_other_document = any(any(old.travellers.columns.get(heading, [])) for heading in OTHER_NUMBERS)
-        is_in_doubt = any(reason in new.reasons for reason in ('unclear', 'no_member', 'unknown_state', 'no_passport'))
-        if new.value == 'not_checked' and has_other_document and is_in_doubt:
-            return 'doubtful_state'
-    if new.value == 'asked again':
+    if old.value == 'green' and is_in_doubt(new):
+        return 'doubtful_state'
+    if new.asked_again and finishes_with_new_approval(old, new, plan):
         attested_wrong_value = 'not_foreseen' in new.reasons and any(row.nationality == 'XXX' for row in old.exported)
         return 'approved_with_held_row' if attested_wrong_value else None
     # A second visa replaced the first one, or stopped the whole table as a repeated number.
@@ -195,10 +220,10 @@ def exception_from_0_4_0(old, new, plan):
 def exception_from_0_5_0(old, new, plan):
     if reads_missed_expiry(old, new):
         return 'six_digits_expired'
-    if new.value == 'asked again':
+    if new.asked_again and finishes_with_new_approval(old, new, plan):
         was_misread = any(reason in old.reasons
                           for reason in ('needs_decision', 'new_reading', 'not_foreseen', 'mrz_contradicts_row'))
-        changes_visa = any(row.number == other.number and row.optional != other.optional
+        changes_visa = any((row.number, row.issued) == (other.number, other.issued) and row.optional != other.optional
                            for row in old.exported for other in rows_until(old.night, plan))
         return 'approved_with_held_row' if was_misread or changes_visa else None
     if old.row is None or not follows_register(old, new, plan):
@@ -218,20 +243,22 @@ def compare(release, programs, seed, counts):
     with Agency(programs, plan) as agency:
         stayed, upgraded = agency.run_both_copies()
     # A cancellation may be lost for both copies, if the release has refused the only export that had it.
-    green_papers = {(one.night, one.row.number) for one in stayed.values() if one.value == 'green' and not one.travellers}
-    for what, old in stayed.items():
+    green_papers = set.intersection(*({(one.night, one.row.number) for one in results.values()
+                                       if one.value == 'green' and not one.travellers} for results in (stayed, upgraded)))
+    on_refused_lists = {what: dataclasses.replace(one, value='refused') for what, one in upgraded.items() if one.travellers}
+    for what, old in (on_refused_lists | stayed).items():
         new = upgraded.get(what, Result('not issued', old.night))
         was_green = old.travellers and old.row and (old.night, old.row.number) in green_papers
-        is_false_green = new.value == 'green' and not was_green and not is_good_in_register(new, plan)
+        is_false_green = new.value == 'green' and (shows_past_expiry(new) or not (was_green or is_good_in_register(new, plan)))
         if old.value not in PROMISED and not is_false_green:
             continue
-        if new.value in PROMISED.get(old.value, ()):
+        if new.value in PROMISED.get(old.value, ()) and not new.asked_again:
             counts[f'kept {old.value}'] += 1
         elif release in EXCEPTIONS and (step := EXCEPTIONS[release](old, new, plan)) in differences.steps():
             counts[f'listed {step}'] += 1
         else:
             counts['broken'] += 1
-            print(f'seed {seed}, {what}: {old.value} became {new.value} {new.reasons}', flush=True)
+            print(f'seed {seed}, {what}: {old.value} became {new.value}', 'after a new approval' * new.asked_again, new.reasons, flush=True)
 
 
 def main():

@@ -15,6 +15,7 @@ MARKS = {'Estimated': ['', 'Estimated', 'ESTIMATED', 'Hospital card', 'Baptism r
 OPTIONAL_DATA = ['', 'M90', 'S30', 'EV10203', 'C1<4471']
 DATE_COLUMNS = {'Expiry date': '%Y-%m-%d', 'Valid until': '%d/%m/%Y', 'Expiry date (YYMMDD)': '%y%m%d',
                 'Passport expiry': '%d %b %Y', 'Expiry (DDMMYY)': '%d%m%y', 'Expiry (YYYYMMDD)': '%Y%m%d'}
+NUMBERS = ['Passport number', 'Passport no', 'Document number']
 OTHER_NUMBERS = ["Seaman's book number", 'ID card number', 'Visa number']
 STANDING_ANSWERS = ['column:state=Nationality', 'nationality=yes', 'column:number=Travel doc', 'state:Korea=KOR']
 
@@ -103,7 +104,7 @@ class Table:
 
 
 def draw_list(dice, rows, options):
-    number = dice.choice(['Passport number', 'Passport no', 'Document number'])
+    number = dice.choice(NUMBERS)
     rows = [row for row in rows if row.code.startswith('P') or (row.code and number == 'Document number')]
     columns = {number: [row.number for row in rows], 'Issuing state': [dice.choice(['THA', 'TH', 'Thailand'])] * len(rows)}
     optional = {'Nationality': [dice.choice(['THA', 'THA', 'FRA', 'Korea']) for _ in rows],

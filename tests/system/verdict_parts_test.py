@@ -23,7 +23,7 @@ sex = { const = "F" }
 expiry_date = { column = "expiry", format = "MRZ" }
 """
 # Each name is that of a traveller, and the number of their passport and their visa.
-GOOD, LOST, UNKNOWN, BANNED, EARLY = TRAVELLERS = 'GOOD', 'LOST', 'STRANGER', 'BANNED', 'EARLY'
+GOOD, LOST, UNKNOWN, BANNED, EARLY = TRAVELLERS = 'ADAMS', 'BROWN', 'CLARK', 'DAVIS', 'EVANS'
 
 
 class VerdictParts(ChipMaker, unittest.TestCase):

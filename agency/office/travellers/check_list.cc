@@ -117,6 +117,12 @@ void JoinSecondReading(const Traveller& traveller, CheckedDocument second,
   const SecondReading& reading = *traveller.second_reading;
   const bool has_first = reading.has_first && traveller.documents[0].kind == ListedDocument::Kind::kPassport;
   const bool has_same_number = has_first && lines[0].document.number == second.document.number;
+  if (has_same_number && !second.document.state.empty() && lines[0].document.state == second.document.state) {
+    if (!second.finding.expired || lines[0].finding.expired) return;
+    lines[0] = std::move(second);
+    lines[0].doubt = "expiry";
+    return;
+  }
   const bool first_stands = has_first && (lines[0].finding.record || LacksAnswer(lines[0]) ||
                                           (!has_same_number && lines[0].answer == ListAnswer::kNotFound));
   second.doubt = has_same_number ? "state" : "number";

@@ -54,7 +54,7 @@ struct CheckedDocument {
   std::string_view reason{};     // a code from docs/reference/traveller-lists.md
   passports::Finding finding{};  // empty if the list has too little data for a look-up
   bool shared = false;           // the list also has this passport under another name
-  // What the answer takes for granted, if the list can be read in another way: the "state" or the "number" of a second
+  // What the answer takes for granted, if the list can be read in another way: the "state", "number" or "expiry" of a second
   // reading, or that the document is a "card" or a "visa".
   std::string_view doubt{};
 };

@@ -120,6 +120,8 @@ std::string DocumentSentence(const CheckedDocument& checked) {
   if (checked.doubt == "state" || checked.doubt == "number") {
     sentence += fmt::format(" The list can also be read with another {}: compare it with the passport.",
                             checked.doubt == "state" ? "issuing state" : "number");
+  } else if (checked.doubt == "expiry") {
+    sentence += " The list's expiry date may be another document's: compare it with the passport.";
   } else if (!checked.doubt.empty()) {
     sentence += fmt::format(
         " That record is a {}, and the list does not say which kind of document it means.", checked.doubt);

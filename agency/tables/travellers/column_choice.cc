@@ -126,6 +126,7 @@ class ColumnChooser {
       second.state_of_all = answers_.at(ids_.state_id);
     }
     if (is_named && !second.expiry.candidates.empty()) second.expiry = unanswered->expiry;
+    if (second.expiry.candidates.size() == 1) second.expiry = {second.expiry.candidates[0]};
     if (number == main && second.state.column == chosen.documents[0].state.column &&
         second.expiry.column == chosen.documents[0].expiry.column)
       return;

@@ -25,7 +25,7 @@ export interface ListedDocument {
   expired: boolean;
   shared: boolean;
   likely_number: string;
-  doubt: '' | 'state' | 'number' | 'card' | 'visa';
+  doubt: '' | 'state' | 'number' | 'expiry' | 'card' | 'visa';
   kind_unknown: boolean;
   office: string;
 }

@@ -19,6 +19,7 @@ const USUAL_PURPOSE = 'border';
 // The marks and colours of papers. A match of the number alone is never green.
 const LOOKS = { not_valid: 'not_verified', not_found: 'problem', expired: 'problem', not_checked: '', number_matches: 'number_matches' };
 // For the officer, these come to the same.
+const DOUBTS = { state: 'reading', number: 'reading', expiry: 'expiry', card: 'kind', visa: 'kind' } as const;
 const SAME_REASON: Record<string, string> = { no_office: 'no_key', no_own_node: 'no_answer', bad_answer: 'no_answer', status_in_doubt: 'no_answer' };
 
 const answerOf = ({ answer }: { answer: string }) => t(`travellers.answer.${answer}` as Key);
@@ -31,7 +32,7 @@ function reasonOf(document: ListedDocument): string {
   return [
     hasWords(key) && t(key),
     document.kind_unknown && t('passport.kind_unknown'),
-    document.doubt && t(document.doubt === 'state' || document.doubt === 'number' ? 'travellers.other_reading' : 'travellers.other_kind'),
+    document.doubt && t(`travellers.other_${DOUBTS[document.doubt]}`),
     document.likely_number && t('travellers.likely', { number: document.likely_number }),
     document.expired && t('travellers.expired'),
     document.shared && t('travellers.shared'),
