@@ -27,7 +27,7 @@ inline void AddPostPolicy(CLI::App& command, app::PostOptions& policy) {
   command.add_flag("--accept-expired", policy.accepts_expired,
                    "A code or passport that is genuine, but expired, counts as verified");
   command.add_flag("--by-snapshot", policy.by_snapshot,
-                   "Judge by a synced snapshot also online, so that no node learns what is checked");
+                   "Judge by a synced snapshot also online, so that no node learns which paper is checked");
 }
 
 }  // namespace symbolon::cli

@@ -189,6 +189,8 @@ class Unwell(unittest.TestCase):
         self.assertEqual(verify(wallet, *post, '--linearizable'), 'too_old')
         clock.set(155 / 86400)
         self.assertEqual(verify(wallet), 'too_old', 'the node still serves the old list')
+        net.must('member', 'trust', *post, '--out', post[1].with_name('trust.json'))
+        self.assertEqual(verify(wallet, '--offline', '--trust', post[1].with_name('trust.json')), 'too_old', 'the post remembers')
         self.serve(THA, 'registrar')
         wait_until(lambda: verify(wallet) == 'revoked', 'the service has signed the list')
 

@@ -18,6 +18,7 @@
 #include "client/documents/status_list.h"
 #include "client/files.h"
 #include "client/offline/sync_lists.h"
+#include "client/online/freshness.h"
 #include "client/own_certificate.h"
 #include "client/ownership.h"
 #include "files/atomic_file.h"
@@ -202,21 +203,43 @@ absl::Status CheckColumnQuestions(office::Vault& vault, const Principal& caller,
   return absl::OkStatus();
 }
 
+// Somebody may have changed a status without this vault, which then knows of no due list.
+bool LacksAChange(const ClientProfile& profile, const ledger::Trust& trust,
+                  const std::map<uint64_t, Bytes>& tokens) {
+  const auto nodes = Connect(profile);
+  FreshnessRule rule(profile);
+  return nodes.ok() && std::ranges::any_of(tokens, [&](const auto& one) {
+           const auto list = documents::StatusList::Read(
+               one.second, fmt::format("{}/{}", profile.status_lists_url, one.first), trust,
+               static_cast<int64_t>(NowMs() / 1000));
+           if (!list.ok() || !list->ledger() || list->ledger()->network != trust.network()) return false;
+           const auto standing =
+               rule.StandingOf(list->ledger()->scope, **nodes, trust, /*linearizable=*/false);
+           return standing.kind == documents::ListStanding::kOutdated &&
+                  standing.true_until_ms + kMaxLagMs < NowMs();
+         });
+}
+
 // Lists count only at a node. One that was replaced, or was away, may lack them.
-absl::Status CheckLists(const ClientProfile& profile, const ledger::Registry& registry, office::Vault& vault,
+absl::Status CheckLists(const ClientProfile& profile, const ledger::Trust& trust, office::Vault& vault,
                         Checkup& checkup) {
-  const ledger::Agency* const agency = registry.FindAgency(profile.agency);
+  const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
   if (agency == nullptr) return absl::OkStatus();
   const auto fault = [&](bool urgent, const char* reason, std::string what) {
     checkup.Add({"status_lists", {urgent, std::move(what), "symbolon signer lists", reason}});
   };
   std::optional<std::map<uint64_t, int64_t>> served;  // when each was signed
+  std::map<uint64_t, Bytes> own;                      // the newest tokens of this office
   for (const ledger::Node& node : agency->nodes) {
     const auto lists = node.IsMember() ? offline::ListsAtNode(profile, node.name) : absl::NotFoundError("");
     if (!lists.ok()) continue;
     if (!served) served.emplace();
-    for (const auto& [number, token] : *lists)
-      (*served)[number] = std::max((*served)[number], documents::SigningTimeOfList(token));
+    for (const auto& [number, token] : *lists) {
+      const int64_t signed_s = documents::SigningTimeOfList(token);
+      if (signed_s < (*served)[number]) continue;
+      (*served)[number] = signed_s;
+      if (number / api::kListNumbersPerOffice == OfficeOf(profile)) own[number] = token;
+    }
   }
   if (profile.status_lists_url.empty() || !files::FileExists(office::SignerCertificate(profile))) {
     if (served && served->contains(api::FirstListOf(OfficeOf(profile)))) {
@@ -245,6 +268,9 @@ absl::Status CheckLists(const ClientProfile& profile, const ledger::Registry& re
   if (is_missing)
     fault(true, "list_missing",
           "The agency's node lacks a status list, or has an older one than this office has signed.");
+  if (!is_due && !is_missing && LacksAChange(profile, trust, own))
+    fault(true, "list_outdated",
+          "The ledger has a change that a status list lacks, so its wallets and seals are amber.");
   if (left_s < kListWarningS) {
     fault(left_s < 0, "list_expires",
           fmt::format("A status list {}. Without it, wallets and seals cannot be checked.",
@@ -277,7 +303,7 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
                   "with the same number.",
                   "Rotate the look-up keys, from `symbolon member lookup-keys --next-epoch` to `--end-old` "
                   "(docs/guides/lookups.md, Key rotation)");
-  return CheckLists(profile, trust.registry(), *vault, checkup);
+  return CheckLists(profile, trust, *vault, checkup);
 }
 
 // A new office gets its vault with its first record.

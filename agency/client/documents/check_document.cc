@@ -137,9 +137,11 @@ identity::PresentationResult JudgeByList(SignedDocument document, const ledger::
   PresentationFacts& facts = *document.result.facts;
   const auto now_s = static_cast<int64_t>(options.now_ms / 1000);
   const auto max_age_s = static_cast<int64_t>(options.max_status_age_ms / 1000);
-  const absl::Status known = ReadStatus(
-      document.status, lists.Get(facts.issuer, document.status, trust, now_s, max_age_s, linearizable),
-      options.now_ms, facts);
+  const auto list = lists.Get(facts.issuer, document.status, trust, now_s, max_age_s, linearizable);
+  const absl::Status known = ReadStatus(document.status, list, options.now_ms, facts);
+  // An eVisa's list is weighed against the snapshot, and the office's clock must not decide that.
+  if (known.ok() && facts.attestation_number && list->ledger() && list->ledger()->network == trust.network())
+    facts.head.size = list->ledger()->scope.entry;
   const std::string part = known.ok() ? "" : "its status list: " + std::string(known.message());
   return {identity::JudgeStatus(facts, options), part, std::move(facts)};
 }

@@ -1,6 +1,5 @@
 #include "client/documents/list_cache.h"
 
-#include <absl/cleanup/cleanup.h>
 #include <fmt/format.h>
 
 #include <chrono>
@@ -13,13 +12,14 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/documents/jwt.h"
+#include "client/documents/outdated_note.h"
 #include "files/atomic_file.h"
 #include "http/client.h"
 
 namespace symbolon::documents {
 namespace {
 
-constexpr int64_t kAskAgainS = 60, kAskLedgerAgainS = 2;
+constexpr int64_t kAskAgainS = 60, kAskLedgerAgainS = 2, kAskSlowAgencyAgainS = 30;
 constexpr char kListWithdrawn[] = "list_withdrawn";
 constexpr size_t kMaxListFile = 16 << 20;  // as http::Answer
 
@@ -83,6 +83,7 @@ absl::Status ListCache::Take(const Bytes& token, const Issuers& all, int64_t now
         StatusList::Read(kept.token, uri, issuers, TimeFor(kept.token, now_s));
     if (known.ok() && known->agency() == list.agency() && list.IsOlderThan(*known)) return absl::OkStatus();
     kept.token = token;
+    kept.standing = {};
     kept.ledger_asked_s = 0;
     RETURN_IF_ERROR(Write(NameOfList(list.agency(), uri), token,
                           /*is_confirmed=*/false));  // It may have travelled for days.
@@ -148,8 +149,9 @@ ListStanding ListCache::AskLedger(const absl::StatusOr<StatusList>& list) const 
                                                             : ListStanding();
 }
 
-ListCache::Found ListCache::Fetch(const std::string& agency, const std::string& uri, const Found& known,
-                                  bool is_good, bool linearizable, const ReadList& read) const {
+ListCache::Found ListCache::Fetch(const Wanted& wanted, const Found& known) const {
+  const std::string& uri = wanted.uri;
+  const bool is_good = wanted.IsGood(known.list), linearizable = wanted.linearizable;
   const auto standing_of = [&](const Found& one) {
     return one.token == known.token ? known.standing : AskLedger(one.list);
   };
@@ -157,28 +159,48 @@ ListCache::Found ListCache::Fetch(const std::string& agency, const std::string& 
   const absl::StatusOr<Bytes> served = Download(
       uri, is_good && !linearizable ? renewal_.within : http::Request().within, &newest.is_marked_outdated);
   newest.token = served.value_or("");
-  newest.list = served.ok() ? read(*served) : served.status();
+  newest.list = served.ok() ? wanted.read(*served) : served.status();
   newest.standing = standing_of(newest);
   // Many posts reach the members' nodes, but not the web.
   const bool is_withdrawn = ReasonOf(served.status()) == kListWithdrawn;
-  const bool has_failed =
-      is_good ? !newest.list.ok() || newest.list->IsOlderThan(*known.list) : !served.ok() && !is_withdrawn;
+  const bool has_failed = is_good ? !newest.list.ok() || newest.list->IsOlderThan(*known.list)
+                                  : !wanted.IsGood(newest.list) && !is_withdrawn;
   if (!renewal_.ask_nodes || !(has_failed || newest.standing.kind == ListStanding::kOutdated)) return newest;
   // The agency must not learn which lists of others are here.
   std::vector<Bytes> at_hand = Tokens();
   std::erase_if(at_hand, [&](const Bytes& other) {
     return !AddressOfList(other).starts_with(uri.substr(0, uri.rfind('/') + 1));
   });
-  for (const Bytes& token : renewal_.ask_nodes(agency, std::move(at_hand))) {
+  for (const Bytes& token : renewal_.ask_nodes(wanted.agency, std::move(at_hand))) {
     if (AddressOfList(token) != uri || token == newest.token || (is_withdrawn && token == known.token))
       continue;
-    Found other{token, read(token), {}, newest.is_marked_outdated};
+    Found other{token, wanted.read(token), {}, newest.is_marked_outdated};
     if (!other.list.ok() || (newest.list.ok() && other.list->IsOlderThan(*newest.list))) continue;
     other.standing = standing_of(other);
     // Without the ledger's word, only the list's own server can vouch for this very moment.
     if (!linearizable || other.standing.kind != ListStanding::kNotAsked) newest = std::move(other);
   }
   return newest;
+}
+
+absl::StatusOr<StatusList> ListCache::Replace(const Wanted& wanted, absl::StatusOr<StatusList> known,
+                                              Kept& kept) {
+  kept.asked_s = kept.fetched_s = wanted.now_s;
+  Found newest = Fetch(wanted, {kept.token, known, kept.standing});
+  const bool may_stay = known.ok() && (kept.standing.kind == ListStanding::kCurrent || !wanted.linearizable);
+  if (!newest.list.ok()) return may_stay ? known : newest.list;
+  // Somebody on the way may show an old list again.
+  if (known.ok() && newest.list->IsOlderThan(*known)) return known;
+  const bool is_new = std::exchange(kept.token, newest.token) != newest.token;
+  kept.standing = newest.standing;
+  const bool is_confirmed = kept.standing.kind == ListStanding::kNotAsked
+                                ? !newest.is_marked_outdated
+                                : kept.standing.kind == ListStanding::kCurrent;
+  if (is_confirmed) kept.confirmed_s = wanted.now_s;
+  // Who may not write here asks again each time.
+  if (is_confirmed || is_new)
+    Write(NameOfList(wanted.agency, wanted.uri), kept.token, is_confirmed).IgnoreError();
+  return std::move(newest.list);
 }
 
 absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const StatusReference& reference,
@@ -194,45 +216,41 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const Statu
   // A clock that was set back must not keep it from asking.
   const auto is_within = [&](int64_t time_s, int64_t seconds) { return std::abs(now_s - time_s) < seconds; };
   Kept& kept = Find(agency, uri, now_s);
-  const absl::Cleanup describe = [&] {
-    standing_ = kept.standing;
-    if (standing_.kind <= ListStanding::kNoAnswer)
-      standing_.true_until_ms = static_cast<uint64_t>(kept.confirmed_s) * 1000;
-  };
-  absl::StatusOr<StatusList> known =
+  absl::StatusOr<StatusList> list =
       kept.token.empty() ? absl::NotFoundError("it is not known here") : read(kept.token);
   // The office has probably signed another by now.
-  if (ReasonOf(known.status()) == kSignerRevoked) kept = {};
-  if (!online_) return known;
-  if (linearizable || !is_within(kept.ledger_asked_s, kAskLedgerAgainS)) {
-    kept.standing = AskLedger(known);
+  if (ReasonOf(list.status()) == kSignerRevoked) kept = {};
+  const std::string file = FileOf(NameOfList(agency, uri));
+  const std::optional<OutdatedNote> note = is_archive_ ? std::nullopt : OutdatedNote::Read(file, kept.token);
+  if (note) kept.standing = {ListStanding::kOutdated, note->since_ms};
+  const auto is_outdated = [&] { return kept.standing.kind == ListStanding::kOutdated; };
+  if (!is_outdated() && (linearizable || !is_within(kept.ledger_asked_s, kAskLedgerAgainS))) {
+    kept.standing = AskLedger(list);
     kept.ledger_asked_s = now_s;
   }
-  const bool is_good = known.ok() && now_s - known->issued_s() <= max_age_s;
-  const bool is_current = is_good && kept.standing.kind == ListStanding::kCurrent;
-  // An old copy of a vault suspends the places that it does not know, and no entry says when that has ended.
-  if (is_current && known->CheckValid(agency, reference).ok() && is_within(kept.asked_s, known->ttl_s()))
-    return known;
-  const bool has_just_asked =
-      kept.standing.kind == ListStanding::kOutdated
-          ? is_within(kept.fetched_s, kAskLedgerAgainS)
-          : is_within(kept.asked_s, std::min(is_good ? known->ttl_s() : kAskAgainS, kAskAgainS));
-  if (has_just_asked && !linearizable) return known;
 
-  kept.asked_s = kept.fetched_s = now_s;
-  Found newest = Fetch(agency, uri, {kept.token, known, kept.standing}, is_good, linearizable, read);
-  if (!newest.list.ok()) return known.ok() && (is_current || !linearizable) ? known : newest.list;
-  // Somebody on the way may show an old list again.
-  if (known.ok() && newest.list->IsOlderThan(*known)) return known;
-  const bool is_new = std::exchange(kept.token, newest.token) != newest.token;
-  kept.standing = newest.standing;
-  const bool is_confirmed = kept.standing.kind == ListStanding::kNotAsked
-                                ? !newest.is_marked_outdated
-                                : kept.standing.kind == ListStanding::kCurrent;
-  if (is_confirmed) kept.confirmed_s = now_s;
-  // Who may not write here asks again each time.
-  if (is_confirmed || is_new) Write(NameOfList(agency, uri), kept.token, is_confirmed).IgnoreError();
-  return std::move(newest.list);
+  const Wanted wanted{agency, uri, now_s, max_age_s, linearizable, read};
+  const bool is_good = wanted.IsGood(list);
+  // An old copy of a vault suspends the places that it does not know, and no entry says when that has ended.
+  const bool is_settled = is_good && kept.standing.kind == ListStanding::kCurrent &&
+                          list->CheckValid(agency, reference).ok() && is_within(kept.asked_s, list->ttl_s());
+  const bool has_just_asked =
+      is_outdated() ? is_within(kept.fetched_s, kAskLedgerAgainS) ||
+                          (note && now_s < note->retry_s && is_within(note->retry_s, kAskAgainS))
+                    : is_within(kept.asked_s, std::min(is_good ? list->ttl_s() : kAskAgainS, kAskAgainS));
+  if (online_ && !is_settled && (linearizable || !has_just_asked)) {
+    // One check at a time waits for a frozen agency.
+    if (note && note->retry_s != 0)
+      OutdatedNote{note->since_ms, now_s + kAskSlowAgencyAgainS}.Write(file, kept.token);
+    const auto slow_from = std::chrono::steady_clock::now() + std::chrono::seconds(3);
+    list = Replace(wanted, std::move(list), kept);
+    const int64_t retry_s = std::chrono::steady_clock::now() < slow_from ? 0 : now_s + kAskSlowAgencyAgainS;
+    if (is_outdated()) OutdatedNote{kept.standing.true_until_ms, retry_s}.Write(file, kept.token);
+  }
+  standing_ = kept.standing;
+  if (standing_.kind <= ListStanding::kNoAnswer)
+    standing_.true_until_ms = static_cast<uint64_t>(kept.confirmed_s) * 1000;
+  return list;
 }
 
 }  // namespace symbolon::documents

@@ -89,9 +89,21 @@ class ListCache {
   using ReadList = std::function<absl::StatusOr<StatusList>(ByteView)>;
 
   ListStanding AskLedger(const absl::StatusOr<StatusList>& list) const;
+  // What one call of Get is about.
+  struct Wanted {
+    const std::string &agency, &uri;
+    int64_t now_s, max_age_s;
+    bool linearizable;
+    ReadList read;
+
+    bool IsGood(const absl::StatusOr<StatusList>& list) const {
+      return list.ok() && now_s - list->issued_s() <= max_age_s;
+    }
+  };
   // Asks the list's server, and then the agency's nodes if that has not helped.
-  Found Fetch(const std::string& agency, const std::string& uri, const Found& known, bool is_good,
-              bool linearizable, const ReadList& read) const;
+  Found Fetch(const Wanted& wanted, const Found& known) const;
+  // Fetches the list, and keeps it if it is not older. Returns the one that counts.
+  absl::StatusOr<StatusList> Replace(const Wanted& wanted, absl::StatusOr<StatusList> known, Kept& kept);
   absl::Status Write(const std::string& name, const Bytes& token, bool is_confirmed) const;
   int64_t TimeFor(ByteView token, int64_t now_s) const {
     return is_archive_ ? SigningTimeOfList(token) : now_s;

@@ -119,8 +119,14 @@ absl::Status PaperChecker::JudgeDocument(std::string_view text, const CheckOptio
     ASSIGN_OR_RETURN(paper.by_snapshot, statuses_->Amend(result, *trust_, limits));
     if (by_node) RememberRefusal(result);
   }
-  if (!MayReachNodes()) return absl::OkStatus();
   const documents::ListStanding& list = lists_->standing();
+  // What the ledger has once said about a list also counts offline.
+  if (by_list && !paper.by_snapshot && list.kind == documents::ListStanding::kOutdated &&
+      list.true_until_ms + kMaxLagMs < limits.now_ms)
+    JoinPart(result,
+             {ledger::Verdict::kTooOld, "its status list lacks a change, and no newer one could be had",
+              VerdictPart::kMissing});
+  if (!MayReachNodes()) return absl::OkStatus();
   const FreshnessRule::Outcome fresh = by_list
                                            ? freshness_->ApplyToDocument(result, list, *trust_, client_.get())
                                            : freshness_->ApplyToCode(result, *trust_, limits);
