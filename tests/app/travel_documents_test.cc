@@ -163,9 +163,9 @@ TEST_F(TravelDocuments, ACancellationThatFitsSeveralVisasOpensACaseForEach) {
 
 TEST_F(TravelDocuments, TheCheckOfTheVaultFindsAVisaThatMayHaveBeenPublishedTwice) {
   Do(PublishTable{Table({Visa("M90"), Visa("S30"), LaterVisa("EV103")})});
-  Do(CheckRecords());
+  vault_->Do(CheckRecords());
   Do(DecideCase{OnlyCase("visa_may_have_ended").id, "dismiss"});
-  EXPECT_EQ(Do(CheckRecords()).opened, 0U);
+  EXPECT_EQ(vault_->Do(CheckRecords()).opened, 0U);
 }
 
 TEST_F(TravelDocuments, AClerkCanAcceptAHeldCorrectionOfOptionalData) {

@@ -123,7 +123,8 @@ def evisa(night):
     for line in ('signer new --country TH', 'records add evisa.json --type visa --keep-years 40 --yes',
                  'records export EV1 --as vds-nc --out evisa.seal'):
         night.ask(f'{line} {OFFICE}')
-    night.step('unconfirmed_passport', f'verify evisa.seal --passport passport.txt --check-passport {POST}', only=['reason'],
+    done = night.ask(f'verify evisa.seal --passport passport.txt --check-passport {POST}')
+    night.note('unconfirmed_passport', {'exit': done.code, 'reason': done.json.get('reason') if done.objects else None},
                expected={'exit': 3, 'reason': 'not_registered'})
 
 

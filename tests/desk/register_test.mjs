@@ -502,7 +502,7 @@ longTest('a column that may have become a status waits on the start page until t
   assert.deepEqual([records('show', '0002/24').status, records('waiting').columns], ['revoked', []]);
 });
 
-longTest('a birth that an outage has left half registered waits on the start page, and is sent again', async () => {
+longTest('a birth that an outage has left half registered waits on the start page, and is sent without a person', async () => {
   symbolon('network', 'add-office', join(network.folder, 'net'), '--agency', 'BGD-ORG', '--name', 'Dhaka');
   const dhaka = network.profile('BGD-ORG', 'office-Dhaka');
   const records = (...args) => JSON.parse(symbolon('--json', 'records', ...args, '--profile', dhaka));
@@ -519,12 +519,13 @@ longTest('a birth that an outage has left half registered waits on the start pag
   const adding = startProcess(program, ['records', ...add('2'), '--profile', dhaka], { stdio: 'ignore' });
   while (!waiting().unsent && adding.exitCode === null) await new Promise((resolve) => setTimeout(resolve, 100));
   await adding.stop('SIGKILL');
-  for (const agency of others) network.kill(agency, 'SIGCONT');
 
   const page = await open((await startDesk(dhaka)).address);
   const unsent = task(page, 'Not yet confirmed by the network');
   assert.match(await unsent.innerText(), /Mim Akter\s+Birth 2/);
-  await button(page, 'Send again').click();
+  for (const agency of others) network.kill(agency, 'SIGCONT');
+  while (waiting().unsent) await new Promise((resolve) => setTimeout(resolve, 500));
+  await page.reload();
   await button(page, 'To print 2').waitFor();
   assert.equal(await unsent.count(), 0);
   assert.equal(records('show', '2').status, 'valid');
