@@ -258,7 +258,8 @@ def compare(release, programs, seed, counts):
             counts[f'listed {step}'] += 1
         else:
             counts['broken'] += 1
-            print(f'seed {seed}, {what}: {old.value} became {new.value}', 'after a new approval' * new.asked_again, new.reasons, flush=True)
+            print(f'seed {seed}, {what}: {old.value} became {new.value}', 'after a new approval' * new.asked_again,
+                  new.reasons, flush=True)
 
 
 def main():

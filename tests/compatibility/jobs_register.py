@@ -101,7 +101,8 @@ def lists(night):
     number, state, standing = 'Passport number', 'Issuing state', '--answer column:state=Nationality'
     check_list(night, 'doubtful_state', [number, "Seaman's book number", state], *both('S77', 'THA'),
                expected={'exit': 1, 'answers': ['not_checked', 'not_valid']})
-    check_list(night, 'doubtful_expiry', [number, state, "Seaman's book number", 'Expiry date'], *both('THA', 'S77', '2021-02-14'))
+    check_list(night, 'doubtful_expiry', [number, state, "Seaman's book number", 'Expiry date'],
+               *both('THA', 'S77', '2021-02-14'))
     check_list(night, 'empty_column', [number, 'ID card number', state], *both('', 'THA'))
     check_list(night, 'six_digits', [number, state, 'Expiry date (YYMMDD)'], *both('THA', '610214'))
     check_list(night, 'six_digits_expired', [number, state, 'Expiry date (YYMMDD)'], *both('THA', '200214'),

@@ -46,7 +46,8 @@ class VerdictParts(ChipMaker, unittest.TestCase):
             sod = self.file(f'{name}.sod', self.sign(dg1)).read_bytes()
             if name != UNKNOWN:
                 passports.append(f'{name},{lines[:44]} {lines[45:]},{lines[66:72]},{sod.hex()}')
-            visas.append(f'V{name},{name},,1980-01-02,F,VNM,VNM,{name},{2060 if name == EARLY else 2025}-01-15,2061-01-14,single,9')
+            first_year = 2060 if name == EARLY else 2025
+            visas.append(f'V{name},{name},,1980-01-02,F,VNM,VNM,{name},{first_year}-01-15,2061-01-14,single,9')
         for rows, mapping in (passports, self.file('m.toml', MAPPING.encode())), (visas, SAMPLES / 'visas_vnm.mapping.toml'):
             published = net.publish(VNM, self.file('rows.csv', '\n'.join(rows).encode()), mapping, '--yes')
             self.assertEqual(published.code, 0, published.out)
@@ -86,7 +87,8 @@ class VerdictParts(ChipMaker, unittest.TestCase):
             'status beside its chip': [chip(EARLY), chip(LOST), chip(UNKNOWN), chip(GOOD) + unanswered],
             'chip beside a code': [[code, *one] for one in (chip(GOOD), red_chip, amber_chip)],
             'code beside its chip': [[code, *chip(GOOD)], [at(f'{LOST}.presentation'), *chip(LOST)],
-                                     [code, *chip(GOOD), '--max-age', '0s'], [code, *chip(GOOD), *without_statuses, '--max-age', '0s']],
+                                     [code, *chip(GOOD), '--max-age', '0s'],
+                                     [code, *chip(GOOD), *without_statuses, '--max-age', '0s']],
             'second page': [pages(one) for one in (GOOD, LOST, f'V{GOOD}', 'blank')]}
         for part, cases in table.items():
             for arguments, state in zip(cases, ('green', 'red', 'amber', 'missing')):

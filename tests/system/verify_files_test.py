@@ -41,7 +41,8 @@ class VerifyFiles(unittest.TestCase):
     def test_a_certificate_does_not_hide_the_seal_beside_it(self) -> None:
         shutil.copy(SAMPLES / 'seals/visa.png', self.net.folder)
         (self.net.folder / 'both.svg').write_text(
-            '<svg xmlns="http://www.w3.org/2000/svg" width="2300" height="2340"><image href="valid.png" width="1654" height="2339"/>'
+            '<svg xmlns="http://www.w3.org/2000/svg" width="2300" height="2340">'
+            '<image href="valid.png" width="1654" height="2339"/>'
             '<image href="visa.png" x="1800" y="900" width="300" height="300"/></svg>')
         subprocess.run(['rsvg-convert', '-b', 'white', '-o', 'both.png', 'both.svg'], cwd=self.net.folder, check=True)
         self.assertEqual([one['verified'] for one in self.verify('both.png').objects], [True, False])
