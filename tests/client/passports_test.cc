@@ -253,6 +253,12 @@ TEST_F(StateInquiryTest, AnAgencyIsSkippedOnlyIfItHasDeclaredThatItIssuesVisasAl
   EXPECT_THAT(Says("N1", "V<VNM1"), HasSubstr("office_not_asked"));
 }
 
+TEST_F(StateInquiryTest, AnOldRecordWithoutAKindDoesNotVouchForARevokedVisa) {
+  Publish("X1", "V<VNM1", Status::kValid);
+  Publish("X1", "V<VNM2", Status::kRevoked, "VNM-XNC", "visa");
+  EXPECT_EQ(Ask({{"VNM", "X1", "", "", /*may_be_other_kind=*/true}})[0].outcome, Outcome::kRevoked);
+}
+
 TEST_F(StateInquiryTest, ANumberOfUnstatedKindMayBeACardsOrAVisas) {
   const auto outcome = [&] { return Ask({{"VNM", "X1", "", "", /*may_be_other_kind=*/true}})[0].outcome; };
   Publish("X1", "V<VNM1", Status::kRevoked, "VNM-XNC", "visa");

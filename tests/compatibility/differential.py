@@ -245,6 +245,11 @@ def compare(release, programs, seed, counts):
     # A cancellation may be lost for both copies, if the release has refused the only export that had it.
     green_papers = set.intersection(*({(one.night, one.row.number) for one in results.values()
                                        if one.value == 'green' and not one.travellers} for results in (stayed, upgraded)))
+    # Without --attest-revoked, the office is told that posts will not learn of a cancelled visa that is not published.
+    unattested = {row.number for one in upgraded.values() if 'revoked_not_attested' in one.reasons
+                  for row in one.exported if row.state == 'void'}
+    green_papers |= {(one.night, one.row.number) for one in upgraded.values() if one.value == 'green' and not one.travellers
+                     and one.row.number in unattested and is_good_in_register(one, plan)}
     on_refused_lists = {what: dataclasses.replace(one, value='refused') for what, one in upgraded.items() if one.travellers}
     for what, old in (on_refused_lists | stayed).items():
         new = upgraded.get(what, Result('not issued', old.night))

@@ -239,11 +239,16 @@ Finding ConcludeForAnyKind(const Open& open) {
   if (open.of_any_kind.empty() || is_red(as_passport)) return as_passport;
   Open other = open;
   other.number.records = open.of_any_kind;
-  const bool is_visa = LikeliestKind(open.of_any_kind) == identity::kVisaKind;
-  KeepMatchesOfKind(is_visa ? identity::kVisaKind : identity::kCardKind, other.number.records);
   const auto has_ended = [](const PresentationResult& one) {
     return one.reason == ledger::Verdict::kRevoked || one.reason == ledger::Verdict::kSuspended;
   };
+  // A record from before release 0.5.0 states no kind, so it may be one more visa.
+  const bool may_hide_visa = as_passport.is_kind_unknown() &&
+                             std::ranges::any_of(open.of_any_kind, [&](const PresentationResult& one) {
+                               return has_ended(one) && one.facts->trait == identity::kVisaKind;
+                             });
+  const bool is_visa = may_hide_visa || LikeliestKind(open.of_any_kind) == identity::kVisaKind;
+  KeepMatchesOfKind(is_visa ? identity::kVisaKind : identity::kCardKind, other.number.records);
   // Several visas may have one number, so a valid one does not vouch for the others.
   if (is_visa && std::ranges::any_of(other.number.records, has_ended))
     std::erase_if(other.number.records, std::not_fn(has_ended));

@@ -189,8 +189,7 @@ absl::Status SettleIssuingStates(const Answers& answers, TravellerList& list) {
   RETURN_IF_ERROR(nationality.Take(answers));
   bool could_stand_in = false;
   StateTexts texts(answers, list);
-  const auto settle = [&](const Traveller& traveller, ListedDocument& document,
-                          bool may_ask) -> absl::Status {
+  const auto settle = [&](const Traveller& traveller, ListedDocument& document) -> absl::Status {
     if (document.kind != ListedDocument::Kind::kPassport) return absl::OkStatus();
     if (IsNone(document.written_state)) document.written_state.clear();
     if (document.written_state.empty() && !IsNone(traveller.nationality)) {
@@ -198,16 +197,19 @@ absl::Status SettleIssuingStates(const Answers& answers, TravellerList& list) {
       document.state_assumed = nationality.answer == "yes";
       if (document.state_assumed) document.written_state = traveller.nationality;
     }
+    // A question would stop the whole list, so it is asked only if both readings need its answer.
+    const ListedDocument* const second =
+        traveller.second_reading ? &traveller.second_reading->document : nullptr;
+    const bool may_ask =
+        second == nullptr || (second != &document && second->written_state == document.written_state);
     ASSIGN_OR_RETURN(document.state, may_ask ? texts.StateOf(document.written_state)
                                              : texts.StateIfEvident(document.written_state));
     return absl::OkStatus();
   };
   for (Traveller& traveller : list.travellers) {
-    // A question would stop the whole list, although the row can be checked under its other reading.
     std::optional<SecondReading>& second = traveller.second_reading;
-    if (second) RETURN_IF_ERROR(settle(traveller, second->document, /*may_ask=*/false));
-    for (ListedDocument& document : traveller.documents)
-      RETURN_IF_ERROR(settle(traveller, document, !second || second->document.state.empty()));
+    if (second) RETURN_IF_ERROR(settle(traveller, second->document));
+    for (ListedDocument& document : traveller.documents) RETURN_IF_ERROR(settle(traveller, document));
     if (second && !AddsAReading(*second, traveller)) second.reset();
   }
   if (could_stand_in) list.questions.push_back(std::move(nationality));

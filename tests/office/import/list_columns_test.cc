@@ -146,7 +146,7 @@ TEST(ListColumns, AStandingAnswerDoesNotHideTheIssuingState) {
       "Name,Nationality,Passport number,Issuing state\nCruz,FRA,P1,PHL\nSuk,THA,P2,THA\n";
   const Answers answers = {{"column:state", "Nationality"}};
   ASSERT_THAT(AskedFor(text, answers), ElementsAre("PHL P1 ", "THA P2 ", "FRA P1 "));
-  EXPECT_FALSE(OneList(text + "Kim,Korea,M1,KOR\n", answers)->HasOpenQuestions());
+  EXPECT_FALSE(OneList(text + "Kim,Korea,M1,KOR\nPak,Korea,M2,\n", answers)->HasOpenQuestions());
   const Finding valid{.outcome = Outcome::kNumberOnly, .record = identity::PresentationResult()};
   const Finding revoked{.outcome = Outcome::kRevoked, .record = valid.record};
   const Finding missing{.why = passports::Why::kBudgetUsedUp};
