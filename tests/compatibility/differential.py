@@ -210,7 +210,9 @@ def exception_from_0_4_0(old, new, plan):
         return 'doubtful_state'
     if new.asked_again and finishes_with_new_approval(old, new, plan):
         attested_wrong_value = 'not_foreseen' in new.reasons and any(row.nationality == 'XXX' for row in old.exported)
-        return 'approved_with_held_row' if attested_wrong_value else None
+        replaced_first_visa = any(row.code.startswith('V') and row.number == other.number and row.issued != other.issued
+                                  for row in old.exported for other in rows_until(old.night - 1, plan))
+        return 'approved_with_held_row' if attested_wrong_value or replaced_first_visa else None
     # A second visa replaced the first one, or stopped the whole table as a repeated number.
     visas = [row.number for row in plan.nights[old.night].current if row.code.startswith('V')]
     is_concerned = old.row and old.row.number in visas and len(set(visas)) < len(visas)
@@ -238,6 +240,15 @@ def exception_from_0_5_0(old, new, plan):
 EXCEPTIONS = {'7c40383': exception_from_0_4_0, 'e2e476b': exception_from_0_5_0}
 
 
+def valid_beside_unpublished_visa(results, plan):
+    """Returns (night, number) of each valid visa whose number a cancelled, unpublished one has too. A list shows only that
+    number. Without --attest-revoked no post can know of the second visa, and its office was told so."""
+    cancelled = {row.number for one in results if 'revoked_not_attested' in one.reasons
+                 for row in one.exported if row.state == 'void' and row.code.startswith('V')}
+    return {(one.night, one.row.number) for one in results
+            if one.value == 'green' and not one.travellers and one.row.number in cancelled and is_good_in_register(one, plan)}
+
+
 def compare(release, programs, seed, counts):
     plan = Plan(seed)
     with Agency(programs, plan) as agency:
@@ -245,11 +256,7 @@ def compare(release, programs, seed, counts):
     # A cancellation may be lost for both copies, if the release has refused the only export that had it.
     green_papers = set.intersection(*({(one.night, one.row.number) for one in results.values()
                                        if one.value == 'green' and not one.travellers} for results in (stayed, upgraded)))
-    # Without --attest-revoked, the office is told that posts will not learn of a cancelled visa that is not published.
-    unattested = {row.number for one in upgraded.values() if 'revoked_not_attested' in one.reasons
-                  for row in one.exported if row.state == 'void'}
-    green_papers |= {(one.night, one.row.number) for one in upgraded.values() if one.value == 'green' and not one.travellers
-                     and one.row.number in unattested and is_good_in_register(one, plan)}
+    shared_numbers = valid_beside_unpublished_visa(upgraded.values(), plan)
     on_refused_lists = {what: dataclasses.replace(one, value='refused') for what, one in upgraded.items() if one.travellers}
     for what, old in (on_refused_lists | stayed).items():
         new = upgraded.get(what, Result('not issued', old.night))
@@ -259,6 +266,8 @@ def compare(release, programs, seed, counts):
             continue
         if new.value in PROMISED.get(old.value, ()) and not new.asked_again:
             counts[f'kept {old.value}'] += 1
+        elif new.travellers and new.value == 'green' and (new.night, new.row.number) in shared_numbers:
+            counts['listed second_visa'] += 1
         elif release in EXCEPTIONS and (step := EXCEPTIONS[release](old, new, plan)) in differences.steps():
             counts[f'listed {step}'] += 1
         else:
