@@ -168,6 +168,11 @@ TEST_F(TravelDocuments, TheCheckOfTheVaultFindsAVisaThatMayHaveBeenPublishedTwic
   EXPECT_EQ(vault_->Do(CheckRecords()).opened, 0U);
 }
 
+TEST_F(TravelDocuments, ARowThatCompletesAYearOfBirthMayCorrectANameToo) {
+  Add(birth_.With({{"birth_date", "2024-XX-XX"}}));
+  EXPECT_EQ(Export(birth_.With({{"given_name", "Chipona"}})).corrected, 1U);
+}
+
 TEST_F(TravelDocuments, AClerkCanAcceptAHeldCorrectionOfOptionalData) {
   Export(Visa("M90").With({{"birth_place", "Nan"}}));
   Do(CorrectRecord{The(passport_), {"birth_place=Loei"}});

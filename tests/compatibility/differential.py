@@ -171,10 +171,10 @@ def follows_register(old, new, plan):
     """Even a listed exception may change a verdict only towards what the register says."""
     if is_good_in_register(old, plan):
         return old.value == 'red' and (new.value == ('expired' if shows_past_expiry(old) else 'green') or is_in_doubt(new))
-    if old.value == 'red' or old.travellers or old.row.code.startswith('V'):
-        return new.value == 'red'
     if not old.row.zone:
         return new.value in ('red', 'not issued')
+    if old.value == 'red' or old.travellers or old.row.code.startswith('V'):
+        return new.value == 'red'
     # The former zone of a corrected passport or card is amber, because its number still matches.
     is_former_zone = old.row.zone not in [row.zone for row in plan.nights[old.night].current]
     return new.value == 'red' or (is_former_zone and new.value == 'not_checked')

@@ -5,6 +5,7 @@
 
 #include "identity/travel_documents.h"
 #include "office/model/by_hand.h"
+#include "tables/row_reading.h"
 
 namespace symbolon::office {
 namespace {
@@ -131,7 +132,10 @@ bool IsOfOtherSeries(const HeldRecord& held, const identity::Record& record) {
 bool MayBeSamePerson(const identity::Record& a, const identity::Record& b) {
   if (NameWords(a) == NameWords(b)) return true;
   const Same born = HaveSameDate(a, b, ValueType::kBirthDate);
-  return (born == Same::kUnknown ? HaveSameDate(a, b, ValueType::kDate) : born) == Same::kYes;
+  // Release 0.5.0 published only the year of some dates that are now read in full.
+  const bool is_unknown =
+      born == Same::kUnknown || (born == Same::kNo && CompletesDate(a, b) && ShareAName(a, b));
+  return (is_unknown ? HaveSameDate(a, b, ValueType::kDate) : born) == Same::kYes;
 }
 
 bool IsSamePerson(const identity::Record& a, const identity::Record& b) {
