@@ -162,6 +162,8 @@ TEST_F(TravelDocuments, ACancellationThatFitsSeveralVisasOpensACaseForEach) {
 }
 
 TEST_F(TravelDocuments, TheCheckOfTheVaultFindsAVisaThatMayHaveBeenPublishedTwice) {
+  vault_->Do(CheckRecords());
+  SetUp();  // This dismisses the cases about other tests' records.
   Do(PublishTable{Table({Visa("M90"), Visa("S30"), LaterVisa("EV103")})});
   vault_->Do(CheckRecords());
   Do(DecideCase{OnlyCase("visa_may_have_ended").id, "dismiss"});

@@ -173,10 +173,11 @@ def follows_register(old, new, plan):
         return old.value == 'red' and (new.value == ('expired' if shows_past_expiry(old) else 'green') or is_in_doubt(new))
     if not old.row.zone:
         return new.value in ('red', 'not issued')
-    if old.value == 'red' or old.travellers or old.row.code.startswith('V'):
+    if old.travellers or old.row.code.startswith('V'):
         return new.value == 'red'
     # The former zone of a corrected passport or card is amber, because its number still matches.
-    is_former_zone = old.row.zone not in [row.zone for row in plan.nights[old.night].current]
+    is_former_zone = any(row.number == old.row.number and row.zone != old.row.zone and row.state == 'ok'
+                         for row in plan.nights[old.night].current)
     return new.value == 'red' or (is_former_zone and new.value == 'not_checked')
 
 
