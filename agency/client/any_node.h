@@ -16,8 +16,8 @@ namespace symbolon {
 // node that was asked first.
 //
 // So a call may be sent more than once. Queries change nothing, and what is submitted counts once by its bytes.
-// VerifyMany does not change the node while its stream runs: ask again for the numbers without a reply. FindTags asks the first node
-// and no other. ReadEntries without a last index asks only a node that is believed (Doubts).
+// VerifyMany does not change the node while its stream runs: ask again for the numbers without a reply. FindTags asks the current node
+// if that is believed, and otherwise the first. ReadEntries without a last index asks only a node that is believed (Doubts).
 //
 // `check` looks at a node before its answers count, once a minute, and when it has told of new members. Its error is the answer
 // to whatever was asked. But a stalled node (kNodeStalled) still finds tags, and answers when no other does.

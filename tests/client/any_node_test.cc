@@ -130,11 +130,13 @@ TEST(AnyNodeTest, TheNodesOfOneDishonestAgencyArePassedOver) {
 }
 
 // The issuer knows whose tag it is.
-TEST(AnyNodeTest, ATagIsShownToNoOtherNode) {
-  const auto client = Asking(kAway, kWell);
+TEST(AnyNodeTest, ATagIsShownToNoOtherAgency) {
+  const auto client = AskingOthers({{"A", kWell}, {"B", kWell}});
   EXPECT_TRUE(client->NextSequence("", 1).ok());
   EXPECT_EQ(client->FindTags("", {ledger::LookupTag()}, {}).status(), kAway);
-  EXPECT_TRUE(Asking(kWell, kAway)->FindTags("", {ledger::LookupTag()}, {}).ok());
+  const auto with_second_node = Asking(kAway, kWell);
+  EXPECT_TRUE(with_second_node->NextSequence("", 1).ok());
+  EXPECT_TRUE(with_second_node->FindTags("", {ledger::LookupTag()}, {}).ok());
 }
 
 TEST(AnyNodeTest, WhenNoneAnswersTheErrorIsTheFirstNodes) {

@@ -144,6 +144,8 @@ absl::StatusOr<TagFinder::Found> TagFinder::FindWithVisas(const TagSearch& searc
 
 std::string FinderOf(const api::Client& client, const std::string& first_node, const ClientProfile& profile,
                      const ledger::Registry& registry) {
+  // The client may return to its first node at any time, so that must not be another agency's.
+  if (!CheckFinder(first_node, profile.agency, registry).ok()) return first_node;
   const std::string asked = client.NodeName();
   return DoubtedAgency(profile, registry, asked).empty() ? asked : first_node;
 }
