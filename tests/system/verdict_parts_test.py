@@ -53,6 +53,8 @@ class VerdictParts(ChipMaker, unittest.TestCase):
             self.assertEqual(published.code, 0, published.out)
         for name in TRAVELLERS:
             net.credential(VNM, f'V{name}', '--as', 'vds-nc').rename(self.folder / f'{name}.visa')
+        net.present(VNM, GOOD, 'hash_algorithm')
+        (self.folder / f'{GOOD}.presentation').rename(self.folder / 'without-hashes.presentation')
         for name in GOOD, LOST:
             net.present(VNM, name, 'dg1_hash,hash_algorithm,sod_hash')
         for name in GOOD, LOST, f'V{GOOD}':
@@ -95,6 +97,11 @@ class VerdictParts(ChipMaker, unittest.TestCase):
                 with self.subTest(part=part, state=state):
                     done = symbolon('verify', *arguments, *([] if '--offline' in arguments else online))
                     self.assertEqual(COLOURS.get(done.code), state.replace('missing', 'amber'), done.out)
+        # A chip that cannot be compared with its code gives no verdict, and the officer is told what to ask for.
+        with self.subTest(part='chip beside a code', state='missing'):
+            done = symbolon('verify', at('without-hashes.presentation'), *chip(GOOD), *online)
+            self.assertEqual(done.code, 2, done.out)
+            self.assertIn('does not show dg1_hash', done.out)
 
 
 if __name__ == '__main__':
