@@ -197,7 +197,7 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
     await intercept(page, /api\/call/, (route) => ask('logout', {}, token).then(() => route.continue()), { times: 1 });
     await goOn();
     await button(page, 'Log in with your work account').waitFor();
-    assert.doesNotMatch(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage])), /Jaidee|Lund/);
+    assert.doesNotMatch(await page.evaluate(() => JSON.stringify([sessionStorage, localStorage])), /Jaidee|Lundqvist/);
   };
 
   await logIn('ana');
@@ -208,12 +208,12 @@ test('at a shared counter, work waits for its own clerk, and a log-out ends the 
   await page.getByRole('searchbox').fill('L-1');
   await press('Find');
   await press('Correct');
-  await familyName.fill('Lund');
+  await familyName.fill('Lundqvist');
   await press('Continue');
   await loseSession(() => press('Correct this record'));
   await logIn('ana');
   await page.getByRole('button', { name: 'Continue:' }).first().click(); // the newest draft on the start page
-  assert.equal(await familyName.inputValue(), 'Lund');
+  assert.equal(await familyName.inputValue(), 'Lundqvist');
   await go('Work queue');
   await press('Continue: Jaidee');
   assert.equal(await familyName.inputValue(), 'Jaidee');

@@ -10,12 +10,13 @@ from network import ONE_NODE, Network
 from postgres import Postgres
 from served import Served
 
-PERSON = {'family_name_latin': 'Rahman', 'given_name_latin': 'Ayesha', 'birth_date': '2023-08-05', 'sex': 'F',
+# The names are long, because short ones also occur by chance in base64.
+PERSON = {'family_name_latin': 'Chowdhury', 'given_name_latin': 'Shahanara', 'birth_date': '2023-08-05', 'sex': 'F',
           'birth_subdivision': 'TH-10'}
 WORDS = [f'{name}={value}' for name, value in PERSON.items()]
 ASK = ('--issuer', AGENCY, '--type', 'birth', '--purpose', 'border')
 REQUEST = {'issuers': [AGENCY], 'recordType': 'birth', 'purpose': 'border', 'attributes': PERSON}
-ZONE = zone('AB1234567', state='THA')
+ZONE = zone('AB1234567', 'FEATHERSTONE<<WILHELMINA', state='THA')
 SECRET = 'a passphrase that is long enough'
 
 
@@ -24,7 +25,7 @@ class LookUpLog(national_test.State):
         self.net = self.enterContext(Network(ONE_NODE.replace('"birth"', '"birth", "travel_document"')))
         self.profile = self.net.profile(AGENCY, 'registrar')
         permit(self.net, AGENCY, '--budget', 'all:all:all:border:100')
-        self.assertEqual(self.add(birth('B-1', birth_subdivision='TH-10')).code, 0)
+        self.assertEqual(self.add(birth('B-1', 'Shahanara', family_name='Chowdhury', birth_subdivision='TH-10')).code, 0)
 
     def lines(self, *more):
         return self.must('log', 'show', '--act', 'look_up', *more)['lines']
@@ -46,18 +47,19 @@ class LookUpLog(national_test.State):
         self.assertEqual(desk.run('verify', text=ZONE)['reason'], 'not_registered')
         table = self.file('people.csv', ','.join(PERSON) + f'\n{",".join(PERSON.values())}' * 3)
         self.must('lookup', '--table', table, '--answers', self.net.folder / 'answers.csv', *ASK)
-        crew = self.file('crew.csv', 'Name,Passport number,Issuing state\nJane Doe,AB1234567,THA\nJohn Doe,AB7654321,THA\n')
+        crew = self.file('crew.csv', 'Name,Passport number,Issuing state\n'
+                         'Wilhelmina Featherstone,AB1234567,THA\nBartholomew Featherstone,AB7654321,THA\n')
         self.must('travellers', crew, '--count')
         self.run_('travellers', crew, '--yes')
         self.run_('verify', self.file('zone', ZONE), '--lines')
-        self.run_('lookup', *WORDS, *ASK[:-1], 'rahman')
+        self.run_('lookup', *WORDS, *ASK[:-1], 'chowdhury')
         token = self.must('clerk', 'token', 'Airport', '--may', 'verify')['token']
         self.serve().call('look-up', REQUEST, token=token)
         lines = self.lines()
         self.assertEqual([line['detail'].removeprefix(AGENCY + ' ') for line in lines],
                          ['border 1', 'border 1', 'border 3', 'border 2', 'border 1', '? 1', 'border 1'])
         self.assertEqual([lines[place]['actor'] for place in (0, 1, -1)], ['Ann', 'Ann', 'Airport'])
-        self.assertNotRegex(json.dumps(lines), r'(?i)rahman|\bjane\b|AB1234567')
+        self.assertNotRegex(json.dumps(lines), '(?i)Chowdhury|Shahanara|Featherstone|Wilhelmina|Bartholomew|AB1234567')
 
     def test_a_command_asks_for_no_passphrase(self):
         self.must('clerk', 'offices', self.file('offices.csv', national_test.OFFICES))

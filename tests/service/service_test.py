@@ -31,11 +31,11 @@ def birth(number, **changes):
         'given_name': 'Dara', 'sex': 'F', 'birth_date': f'2023-01-{1 + number % 28:02}', 'birth_subdivision': 'TH-10', **changes}}
 
 
-def passport(number, days=400):
-    lines = zone(number, state='THA', days=days)
+def passport(number, days=400, family='Doe', given='Jane'):
+    lines = zone(number, f'{family}<<{given}'.upper(), state='THA', days=days)
     return {'type': 'travel_document', 'attributes': {
         'mrz': lines, 'mrz_format': 'td3', 'document_code': 'P', 'issuing_state': 'THA', 'document_number': number, 'sex': 'F',
-        'family_name': 'Doe', 'expiry_date': f'20{lines[66:68]}-{lines[68:70]}-{lines[70:72]}'}}
+        'family_name': family, 'expiry_date': f'20{lines[66:68]}-{lines[68:70]}-{lines[70:72]}'}}
 
 
 def frame(message):
@@ -196,12 +196,14 @@ class Service(unittest.TestCase):
         self.assertEqual(self.attested(), before + 1 + rounds)
 
     def test_no_budget_is_used_twice(self):
-        self.publish(passport('B1'))
+        # The names are long, because short ones also occur by chance in base64.
+        registered = passport('B1', family='Featherstone', given='Wilhelmina')
+        self.publish(registered)
         self.net.settle()
-        table = 'surname,given names,passport number,issuing state\nDoe,Jane,B1,THA\nRoe,John,B7,THA\n'
+        table = 'surname,given names,passport number,issuing state\nFeatherstone,Wilhelmina,B1,THA\nRutherford,Bartholomew,B7,THA\n'
         person = {'family_name_latin': 'Wongsawat', 'given_name_latin': 'Dara', 'birth_date': '2023-01-02', 'sex': 'F',
                   'birth_subdivision': 'TH-10'}
-        requests = {'verify': {'code': zone('B1', state='THA')},
+        requests = {'verify': {'code': registered['attributes']['mrz']},
                     'check-list': {'files': [{'name': 'crew.csv', 'content': base64.b64encode(table.encode()).decode()}]},
                     'look-up': {'issuers': ['THA-DOPA'] * 2, 'recordType': 'birth', 'purpose': 'border', 'attributes': person}}
 
@@ -214,7 +216,7 @@ class Service(unittest.TestCase):
         first = ask_all()
         self.assertEqual((first[0]['verified'], first[0]['passport']['outcome']), (True, 'valid'))
         self.assertEqual([(one['name'], one['answer']) for one in first[1]['people']],
-                         [('Roe John', 'not_found'), ('Doe Jane', 'number_matches')])
+                         [('Rutherford Bartholomew', 'not_found'), ('Featherstone Wilhelmina', 'number_matches')])
         self.assertEqual(first[2]['found'], 'one')
         self.assertEqual(first[2]['issuers'][0]['queries'], 1)
         many = {'papers': [requests['verify']], 'idempotencyKey': 'many'}
@@ -229,7 +231,7 @@ class Service(unittest.TestCase):
         kept = b''.join(contents(self.border.profile.parent).values())
         kept += self.office.log.read_bytes() + (self.border.ask('/metrics')[1] + self.office.ask('/metrics')[1]).encode()
         self.assertIn(b'symbolon_serve_verdicts_total{answer="verified"} 2', kept)
-        self.assertNotRegex(kept, rb'(?i)wongsawat|Roe John|\bJane\b')  # Four letters also occur by chance within base64.
+        self.assertNotRegex(kept, b'(?i)Wongsawat|Featherstone|Wilhelmina|Rutherford|Bartholomew')
 
     def test_find_does_not_take_a_wish_for_a_fact(self):
         record = self.publish(birth(9))

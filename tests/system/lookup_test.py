@@ -79,7 +79,7 @@ class Lookup(unittest.TestCase):
         self.assertEqual(found.returncode, 0, found.stdout + found.stderr)
         self.assertIn(b'"found":"one"', found.stdout)
         self.assertIn(b'"left_today":199', found.stdout)
-        self.assertNotRegex(found.stdout, rb'(?i)\bALAM\b')
+        self.assertNotIn(b'MOHAMMED', found.stdout.upper())
         wrong = symbolon('lookup', *typed.replace('Alam', 'Alan').splitlines(), '--exact', *asked)
         self.assertEqual((wrong.code, wrong.json['found']), (1, 'nobody'), wrong.out)
         heard = symbolon('lookup', *typed.replace('Mohammed', 'Muhamad').splitlines(), '--by', 'strict,heard', *asked)
