@@ -3,19 +3,19 @@ import contextlib
 import http.client
 import json
 import os
-import pathlib
 import re
 import unittest
 import urllib.parse
 
-from network import ONE_NODE, THREE_NODES, Network, decide, start, wait_until, write_births
+from network import ONE_NODE, THREE_NODES, Network, decide, preloading, start, wait_until, write_births
 
 AGENCY, RECORD = 'THA-DOPA', '910-2567-00002'
+HTTP2_PREFACE = b'PRI * HTTP/2.0'  # A client begins each connection to a node with it.
 
 
 class Desk:
-    def __init__(self, profile, *more):
-        self.process = start('desk', '--no-browser', '--profile', profile, *more)
+    def __init__(self, profile, *more, env=None):
+        self.process = start('desk', '--no-browser', '--profile', profile, *more, env=env)
         self.address = urllib.parse.urlsplit(json.loads(self.process.stdout.readline())['address'])
         self.session = ''
 
@@ -53,37 +53,45 @@ class Desk:
         said = self.verdict(code)
         return said['reason'], said.get('offline', False)
 
-    def connections_to(self, port):
-        """The sockets of the desk that are connected with this port."""
-        process = pathlib.Path('/proc', str(self.process.pid))
-        own = set()
-        for descriptor in (process / 'fd').iterdir():
-            with contextlib.suppress(FileNotFoundError):  # The desk has closed it since the listing.
-                own.add(os.readlink(descriptor).rpartition(':')[2].strip('[]'))
-        tables = [table for table in (process / 'net/tcp', process / 'net/tcp6') if table.exists()]
-        rows = [line.split() for table in tables for line in table.read_text().splitlines()]
-        return {row[9] for row in rows if row[2].endswith(f':{port:04X}') and row[9] in own}
-
 
 class DeskScansTest(unittest.TestCase):
+    def later_scans_open_no_connection(self, net, code):
+        """Starts a desk, and counts the connections that it opens after its first scan, even if it closes them again."""
+        profile, sent = net.profile(AGENCY, 'verifier'), net.folder / 'sent'
+        tap = {**preloading(os.environ['SYMBOLON_TLS_TAP_LIBRARY']), 'SYMBOLON_TLS_TAP': str(sent)}
+        lists_fetched = profile.parent / 'statuslists/asked'
+        lists_fetched.unlink(missing_ok=True)
+        with contextlib.closing(Desk(profile, env=tap)) as desk:
+            # A new desk fetches the snapshot and then the status lists, each on a connection of its own.
+            wait_until(lists_fetched.exists, 'the status lists')
+            self.assertEqual(desk.scan(code), ('accepted', False))
+            opened = sent.read_bytes().count(HTTP2_PREFACE)
+            self.assertGreater(opened, 0, 'the tap sees no connection')
+            for act, reason in ('suspend', 'suspended'), ('reinstate', 'accepted'):
+                self.assertEqual(net.records(AGENCY, act, RECORD, '--yes').code, 0)
+                self.assertEqual(desk.scan(code), (reason, False))
+                os.utime(f'{profile}.trust.json')  # The next scan then renews its trust, as one does every ten seconds.
+            return sent.read_bytes().count(HTTP2_PREFACE) == opened
+
     def test_one_connection_serves_many_scans(self):
         with Network(ONE_NODE) as net:
             self.assertEqual(net.publish_sample(AGENCY, 'births_tha').code, 0)
             code = net.present(AGENCY, RECORD, 'birth_date', '--offline').read_bytes()
-            port = int(re.search(r'listen = "127.0.0.1:(\d+)"', (net.path / AGENCY / 'node/node.toml').read_text())[1])
+            # A desk also connects when an answer is slow, and to sync each minute. So a busy machine may need another desk.
+            wait_until(lambda: self.later_scans_open_no_connection(net, code), 'a desk that scans on one connection')
+
+    def test_a_desk_remembers_a_refusal_while_its_node_is_down(self):
+        with Network(ONE_NODE) as net:
+            self.assertEqual(net.publish_sample(AGENCY, 'births_tha').code, 0)
+            code = net.present(AGENCY, RECORD, 'birth_date', '--offline').read_bytes()
             desk = Desk(net.profile(AGENCY, 'verifier'))
             self.addCleanup(desk.close)
-            wait_until(lambda: desk.post('about', '{}')['trust'] and not desk.connections_to(port), 'the trust bundle')
-
-            self.assertEqual(desk.scan(code), ('accepted', False))
-            kept = wait_until(lambda: desk.connections_to(port), 'a connection that stays')
+            wait_until(lambda: desk.post('about', '{}')['link']['snapshot_as_of'], 'the snapshot')
             self.assertEqual(net.records(AGENCY, 'suspend', RECORD, '--yes').code, 0)
             self.assertEqual(desk.scan(code), ('suspended', False))
-            # The desk's work in the background opens and closes further connections.
-            wait_until(lambda: kept & desk.connections_to(port), 'the connection of the first scan')
 
             net.kill(AGENCY)
-            self.assertEqual(desk.scan(code), ('suspended', True), 'the desk remembers what it has refused')
+            self.assertEqual(desk.scan(code), ('suspended', True))
             net.must('network', 'up', net.path)
             wait_until(lambda: desk.scan(code) == ('suspended', False), 'the desk to ask the node again')
 
