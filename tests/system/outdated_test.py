@@ -1,14 +1,19 @@
-"""Papers that outlast their records, and requests that outlast the state for which they were made."""
+"""Papers that outlast their records, and requests and status lists that outlast the state for which they were made."""
 import json
+import shutil
 import sys
 import unittest
+import urllib.request
 
 from network import ROOT, exhaustive, write_births
 from postgres import Postgres
 from retention_test import Office
+from web_test import open_web_port
 
 sys.path.append(str(ROOT / 'tests/service'))
 from served import Served  # noqa: E402
+
+SECOND = 1 / 86400  # A test's clock counts in days.
 
 
 class Outdated(Office):
@@ -157,6 +162,33 @@ class Outdated(Office):
         self.assertEqual(self.rows('v', '--again', *ana).json['attested'], 1)
         self.rows('r')
         self.assertEqual(self.rows('v', '--again', *ben).json['error']['reason'], 'approval_needed')
+
+    def test_the_node_and_doctor_report_a_status_list_that_lacks_a_change(self):
+        lists = open_web_port(self.net) + '/statuslists'
+        self.publish(100, rows=1)
+        # A copy of the office has no status lists, so it signs none when it revokes.
+        copy = shutil.copytree(self.profile.parent, self.profile.parent.with_name('copy')) / self.profile.name
+        self.profile.write_text(f'status_lists = "{lists}"\n' + self.profile.read_text())
+        self.must('signer', 'new', '--country', 'TH')
+        self.must('signer', 'lists')
+
+        def header():
+            with urllib.request.urlopen(f'{lists}/0') as answer:
+                return answer.headers['Symbolon-Outdated']
+        self.go_to(61 * SECOND)
+        self.assertIsNone(header(), 'age alone does not make a list outdated')
+        self.assertNotIn('list_outdated', self.faults())
+
+        self.net.must('records', 'revoke', '980000000001', '--yes', '--profile', copy)
+        self.clock.set(self.clock.days + 21 * SECOND)
+        self.assertEqual(header(), '1')
+        self.go_to(self.clock.days + 40 * SECOND)
+        self.assertIn('list_outdated', self.faults())
+
+        self.must('records', 'waiting', '--revoke-lost', '--yes')  # The vault must first learn of the change.
+        self.must('signer', 'lists')
+        self.assertIsNone(header())
+        self.assertNotIn('list_outdated', self.faults())
 
     @exhaustive
     def test_the_longer_period_counts_on_a_server(self):
