@@ -1,7 +1,7 @@
 // A clerk's work in the browser: from an export that nobody has described to printed certificates, and what comes later.
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, longTest, open, rest, startDesk, startNetwork, symbolon } from './desk.mjs';
@@ -553,6 +553,26 @@ longTest('a column that may have become a status waits on the start page until t
   await rest(page);
   const records = (...args) => JSON.parse(symbolon('--json', 'records', ...args, '--profile', sylhet));
   assert.deepEqual([records('show', '0002/24').status, records('waiting').columns], ['revoked', []]);
+});
+
+test('“Send again” says why a change still waits, and sends it once that is mended', async () => {
+  const hanoi = network.profile('VNM-XNC', 'registrar');
+  const [key, vault] = ['batch.key', 'records.vault'].map((name) => join(hanoi, '..', name));
+  network.publish('VNM-XNC', 'travel_documents_vnm');
+  // A revocation was cut off. Without the key, the desk cannot send it by itself.
+  execFileSync('python3', ['-c', 'import sqlite3, sys\nwith sqlite3.connect(sys.argv[1]) as vault: vault.execute("UPDATE records SET standing = 1 WHERE id = 1")', vault]);
+  renameSync(key, `${key}.away`);
+  const page = await open((await startDesk(hanoi)).address);
+  const send = button(task(page, 'Not yet confirmed by the network'), 'Send again');
+  await send.click();
+  await page.getByRole('alert').filter({ hasText: 'batch.key' }).waitFor();
+
+  renameSync(`${key}.away`, key);
+  await send.click();
+  assert.equal(await send.count(), 0);
+  const json = (...args) => JSON.parse(symbolon('--json', ...args, '--profile', hanoi));
+  const { attestation_number } = json('records', 'show', '--id', '1');
+  assert.equal(json('status', String(attestation_number)).statuses[0].status, 'revoked');
 });
 
 longTest('a birth that an outage has left half registered waits on the start page, and is sent without a person', async () => {
