@@ -200,7 +200,8 @@ class Service(unittest.TestCase):
         registered = passport('B1', family='Featherstone', given='Wilhelmina')
         self.publish(registered)
         self.net.settle()
-        table = 'surname,given names,passport number,issuing state\nFeatherstone,Wilhelmina,B1,THA\nRutherford,Bartholomew,B7,THA\n'
+        table = ('surname,given names,passport number,issuing state\n'
+                 'Featherstone,Wilhelmina,B1,THA\nRutherford,Bartholomew,B7,THA\n')
         person = {'family_name_latin': 'Wongsawat', 'given_name_latin': 'Dara', 'birth_date': '2023-01-02', 'sex': 'F',
                   'birth_subdivision': 'TH-10'}
         requests = {'verify': {'code': registered['attributes']['mrz']},
