@@ -120,8 +120,7 @@ TEST_F(Entrances, AllGiveTheSameDecisionsAndWarnings) {
 }
 
 TEST_F(Entrances, AllHoldAPassportAfterADeathOrAFraud) {
-  SharedVault own;  // A table would warn of the short retention that another test has set.
-  vault_ = &own;
+  UseNewSharedVault();  // A table would warn of the short retention that another test has set.
   ExpectEverywhere("", [&] { return Add({}).Passport(); });
   ExpectEverywhere("refused: needs_decision", [&] {
     const Paper birth = Add({});
@@ -133,7 +132,6 @@ TEST_F(Entrances, AllHoldAPassportAfterADeathOrAFraud) {
     Do(RevokeRecords{The(birth)}, "fraud");
     return birth.Passport().With({{"birth_registration_number", birth.number()}});
   });
-  vault_ = &Shared();
 }
 
 TEST_F(Entrances, ARowThatArrivedRevokedDoesNotReturnPastAFraud) {

@@ -247,23 +247,20 @@ TEST_F(Guarantees, ARefusalOutlastsARevokedRowOfTheSameSource) {
 }
 
 TEST_F(Guarantees, ARefusalIsNotAskedAgainAfterAHandOver) {
-  SharedVault own;
-  vault_ = &own;
+  UseNewSharedVault();
   const Paper forged = AddForgery();
   Export(forged);
   Do(DecideCase{OnlyCase("repeats_ended").id, "keep-refused"});
   HandOverRecords handing{kNorth, kSouth};
   handing.yes = true;
-  own.Do(handing, "");
+  vault_->Do(handing);
   office_ = kSouth;
   EXPECT_EQ(Do(Deciding({forged})).kept_refused, 1U);
   EXPECT_TRUE(HasNoCase());
-  vault_ = &Shared();
 }
 
 TEST_F(Guarantees, ARefusalOutlastsARenumbering) {
-  SharedVault own;
-  vault_ = &own;
+  UseNewSharedVault();
   const Paper forged = AddForgery();
   Export(forged);
   Do(DecideCase{OnlyCase("repeats_ended").id, "keep-refused"});
@@ -273,7 +270,6 @@ TEST_F(Guarantees, ARefusalOutlastsARenumbering) {
   const TableRequest table = Table({renumbered(birth_)});
   Do(RenumberRecords{.file = table.file, .mapping = table.mapping, .yes = true});
   EXPECT_EQ(Do(Deciding({renumbered(birth_), renumbered(forged)})).kept_refused, 1U);
-  vault_ = &Shared();
 }
 
 TEST_F(Guarantees, AgainBringsBackOnlyWhatItsOwnSourceHasRevoked) {

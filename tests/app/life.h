@@ -19,7 +19,8 @@ struct Paper {
 
   std::string number() const {
     if (type == "visa") return values.at("visa_number");
-    return values.at(type == "travel_document" ? "document_number" : "registration_number");
+    if (type == "protection_status") return values.at("individual_number");
+    return values.at(type.ends_with("_document") ? "document_number" : "registration_number");
   }
   Paper With(office::GivenAttributes changes) const {
     changes.insert(values.begin(), values.end());
@@ -32,6 +33,38 @@ struct Paper {
   }
   Paper Again() const { return With({{"registration_number", NewNumber()}}); }
   Paper Death() const { return {"death", Again().With({{"death_date", "2024-08-19"}}).values}; }
+  Paper Card(const std::string& issued = "2020-01-10", const std::string& expiry = "2040-01-10") const {
+    return {"identity_document", Without({"registration_number", "registration_date"})
+                                     .With({{"document_number", NewNumber()},
+                                            {"document_kind", "national_id"},
+                                            {"issuing_country", "THA"},
+                                            {"issue_date", issued},
+                                            {"expiry_date", expiry}})
+                                     .values};
+  }
+  Paper RefugeeStatus() const {
+    return {"protection_status", Without({"registration_number", "registration_date"})
+                                     .With({{"individual_number", NewNumber()},
+                                            {"status_kind", "refugee"},
+                                            {"granting_country", "THA"},
+                                            {"granted_date", "2020-01-01"}})
+                                     .values};
+  }
+  // Returns this woman's marriage, at which she takes the family name of her husband.
+  Paper Marriage(const std::string& husbands_name) const {
+    return {"marriage",
+            {{"registration_number", NewNumber()},
+             {"registration_date", "2024-08-20"},
+             {"marriage_date", "2024-08-10"},
+             {"party_1_family_name", values.at("family_name")},
+             {"party_1_given_name", values.at("given_name")},
+             {"party_1_birth_date", values.at("birth_date")},
+             {"party_1_family_name_after", husbands_name},
+             {"party_1_sex", "F"},
+             {"party_2_family_name", husbands_name},
+             {"party_2_given_name", "Tom"},
+             {"party_2_sex", "M"}}};
+  }
   Paper Passport(const std::string& issued = "2024-08-10") const {
     Paper passport = With({{"document_number", "P" + NewNumber().substr(3)},
                            {"document_code", "P"},
@@ -58,6 +91,22 @@ class Life : public testing::Test {
     static SharedVault vault;
     return vault;
   }
+  // Continues in an empty vault without offices or clerks. That is cheaper than starting a network.
+  void UseNewVault() {
+    static SharedVault network(SharedVault::kWithoutStaff);
+    static std::vector<std::string> unused;
+    if (unused.empty()) unused = network.AddOutposts(16);
+    vault_ = &network;
+    vault_->UseProfile(unused.back());
+    unused.pop_back();
+    office_ = "";
+  }
+  // Continues as North in a vault that has the usual offices and staff, but no records.
+  void UseNewSharedVault() {
+    UseNewVault();
+    vault_->AddOfficesAndStaff();
+    office_ = kNorth;
+  }
   void SetUp() override {
     for (const ShownCase& one : vault_->Do(ListCases()).cases) vault_->Do(DecideCase{one.id, "dismiss"});
   }
@@ -72,12 +121,9 @@ class Life : public testing::Test {
     return Try(request, ground).value();
   }
 
-  static ChangeRequest The(const Paper& paper) {
-    return {{.words = {paper.number()}, .type = paper.type}, true};
-  }
-  ShowRecord::Reply Show(const Paper& paper) {
-    return Do(ShowRecord{{.words = {paper.number()}, .type = paper.type}});
-  }
+  static RecordSelector Select(const Paper& paper) { return {.words = {paper.number()}, .type = paper.type}; }
+  static ChangeRequest The(const Paper& paper) { return {Select(paper), true}; }
+  ShowRecord::Reply Show(const Paper& paper) { return Do(ShowRecord{Select(paper)}); }
   std::string Status(const Paper& paper) { return Show(paper).status.value(); }
   std::string Value(const Paper& paper, const std::string& name) { return Show(paper).attributes[name]; }
 
@@ -130,12 +176,20 @@ class Life : public testing::Test {
     return all[0];
   }
 
-  uint64_t NoticeOf(const Paper& death) {
-    for (const auto& one : Do(ListNotices{.all = true, .catches_up = true}).notices) {
-      if (one.attributes && one.attributes->at("registration_number") == death.number()) return one.notice;
+  static std::string ReasonsOf(const auto& problems) {
+    std::string reasons;
+    for (const auto& one : problems) reasons += (reasons.empty() ? "" : " ") + one.reason;
+    return reasons;
+  }
+
+  // With `again`, all deaths are compared anew first.
+  IncomingNotice Listed(const Paper& death, bool again = false) {
+    for (const auto& one : Do(ListNotices{.all = true, .again = again, .catches_up = true}).notices) {
+      if (one.attributes && one.attributes->at("registration_number") == death.number()) return one;
     }
     throw std::runtime_error("the death reaches no clerk");
   }
+  uint64_t NoticeOf(const Paper& death) { return Listed(death).notice; }
   void Confirm(uint64_t notice, const Paper& paper) {
     Do(ConfirmDeath{notice, {Show(paper).attestation_number.value()}, false, true});
   }

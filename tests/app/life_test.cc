@@ -216,17 +216,7 @@ TEST_F(Life, ARefugeeIsProtectedUnderHerOtherNames) {
         .value();
   };
   EXPECT_FALSE(is_protected(child));
-  Add({"marriage",
-       {{"registration_number", NewNumber()},
-        {"registration_date", "2024-08-20"},
-        {"marriage_date", "2024-08-20"},
-        {"party_1_family_name", fled.values.at("family_name")},
-        {"party_1_given_name", fled.values.at("given_name")},
-        {"party_1_family_name_after", married},
-        {"party_1_sex", "F"},
-        {"party_2_family_name", married},
-        {"party_2_given_name", "Tom"},
-        {"party_2_sex", "M"}}});
+  Add(fled.Marriage(married).Without({"party_1_birth_date"}));
   EXPECT_TRUE(is_protected(child));
   Paper death = Add(child).Death();
   std::erase_if(death.values, [](const auto& one) { return one.first.starts_with("mother_"); });

@@ -10,11 +10,11 @@ namespace {
 
 class BackOffice : public Life {
  protected:
-  BackOffice() { vault_ = &own_; }
+  BackOffice() { UseNewSharedVault(); }
 
   template <typename Operation>
   auto As(const std::string& clerk, const Operation& request) {
-    return own_.server().Call(Principal::Person(own_.Member(clerk), Channel::kDesk), request);
+    return vault_->server().Call(Principal::Person(vault_->Member(clerk), Channel::kDesk), request);
   }
   std::vector<std::string> Statuses(const std::string& clerk) {
     const auto queue = As(clerk, ListQueue()).value();
@@ -23,7 +23,8 @@ class BackOffice : public Life {
     return all;
   }
   void AddHead() {
-    own_.Do(AddClerk{"head", "supervisor", [](auto&&...) { return std::string("the words of the head"); }});
+    vault_->Do(
+        AddClerk{"head", "supervisor", [](auto&&...) { return std::string("the words of the head"); }});
   }
 
   // Returns what the auditor finds about the clerk and a record, the oldest line first.
@@ -34,13 +35,11 @@ class BackOffice : public Life {
                            [](const LogEntry& one) { return one.line.act + ":" + one.line.detail; });
     return all;
   }
-
-  SharedVault own_;
 };
 
 TEST_F(BackOffice, AnOverrideIsOneTaskAndItsApproverSeesTheForgedRecord) {
   Do(RevokeRecords{The(Add(birth_))}, "fraud");
-  own_.Do(SetApprovalRule{"publish"});
+  vault_->Do(SetApprovalRule{"publish"});
   AddRecord again = Form(birth_.Again());
   again.check = true;
   EXPECT_EQ(As("asker", again)->against.value().number_as_registered, birth_.number());
@@ -57,7 +56,7 @@ TEST_F(BackOffice, AnOverrideIsOneTaskAndItsApproverSeesTheForgedRecord) {
 
 TEST_F(BackOffice, AnApproverSeesThatThePersonMayBeRegisteredTwice) {
   Add(birth_);
-  own_.Do(SetApprovalRule{"publish"});
+  vault_->Do(SetApprovalRule{"publish"});
   EXPECT_EQ(ReasonOf(As("asker", Form(birth_.Again())).status()), "approval_needed");
   const FormCheck check =
       As("clerk-N", ShowRequest{As("clerk-N", ListQueue())->rows.at(0).id})->check.value();
@@ -67,19 +66,19 @@ TEST_F(BackOffice, AnApproverSeesThatThePersonMayBeRegisteredTwice) {
 TEST_F(BackOffice, ARestrictedRecordIsInNoOtherOfficesRowsOrCounts) {
   AddHead();
   const auto seen_by_others = [&] {
-    const Principal visitor = Principal::Person(own_.Member("head"), Channel::kDesk).ForOffice(kNorth);
+    const Principal visitor = Principal::Person(vault_->Member("head"), Channel::kDesk).ForOffice(kNorth);
     return Json{Encode(*As("clerk-S", ListQueue())), Encode(*As("head", ListQueue())),
-                Encode(own_.server().Call(visitor, ListQueue{.without_imports = true}).value()),
+                Encode(vault_->server().Call(visitor, ListQueue{.without_imports = true}).value()),
                 Encode(*As("head", ShowOverview{.by_backlog = true}))};
   };
-  own_.Do(Form(birth_.Again()), kSouth);
+  vault_->Do(Form(birth_.Again()), kSouth);
   const Json before = seen_by_others();
   for (const Paper& paper : {birth_, birth_.Death()}) {
     AddRecord hidden = Form(paper);
     hidden.restricted = true;
     Do(hidden);
   }
-  own_.Do(SetApprovalRule{"correct"});
+  vault_->Do(SetApprovalRule{"correct"});
   EXPECT_FALSE(As("asker", CorrectRecord{The(birth_), {"birth_place=Nan"}}).ok());
   EXPECT_EQ(Statuses("clerk-N"),
             (std::vector<std::string>{"to_approve", "to_compare", "duplicate", "print", "to_review"}));
@@ -115,7 +114,7 @@ TEST_F(BackOffice, TheOverviewCountsWhatItsUserFindsWaiting) {
   Do(RevokeRecords{The(Add(birth_))}, "fraud");
   EXPECT_FALSE(Do(Form(birth_.Again())).ok);
   Add(Add(Paper()).Again());
-  const auto offices = own_.Do(ShowOverview()).offices;
+  const auto offices = vault_->Do(ShowOverview()).offices;
   ASSERT_EQ(offices.at(1).code, kNorth);
   for (const ShowOverview::Backlog& waits : {offices[0].backlog, offices[1].backlog})
     EXPECT_EQ((std::vector{waits.refused, waits.duplicates, waits.to_print}),
@@ -124,10 +123,10 @@ TEST_F(BackOffice, TheOverviewCountsWhatItsUserFindsWaiting) {
 
 TEST_F(BackOffice, ListsSayWhoHasSeenANameButOpenNothingAndMakeNobodyUnusual) {
   using Lines = std::vector<std::string>;
-  const Entry hidden = own_.Publish({.restricted = true});
-  const Entry twin = own_.Publish(hidden.Twin());
-  const Entry death = own_.Publish(hidden.Twin("death"));
-  own_.Do(SetApprovalRule{"revoke"});
+  const Entry hidden = vault_->Publish({.restricted = true});
+  const Entry twin = vault_->Publish(hidden.Twin());
+  const Entry death = vault_->Publish(hidden.Twin("death"));
+  vault_->Do(SetApprovalRule{"revoke"});
   EXPECT_EQ(ReasonOf(As("asker", RevokeRecords{{{.id = {hidden.id}}, true}}).status()), "approval_needed");
   ASSERT_TRUE(As("clerk-N", ListQueue()).ok());
   ASSERT_TRUE(As("clerk-N", ListRequests()).ok());
@@ -151,17 +150,18 @@ TEST_F(BackOffice, ListsSayWhoHasSeenANameButOpenNothingAndMakeNobodyUnusual) {
 TEST_F(BackOffice, ADeskLogsARepeatedReadingOnceAnHourAndReadingsDisplaceNoChange) {
   using Lines = std::vector<std::string>;
   constexpr uint64_t kHourMs = 3'600'000;
-  const Entry entry = own_.Publish({});
+  const Entry entry = vault_->Publish({});
   const uint64_t day = NowMs() / (24 * kHourMs);
   const ShowRecord show{{.id = {entry.id}}};
   Entry later;
   for (int visit = 0; visit < 3; ++visit) {
-    if (visit == 2) later = own_.Publish({});
+    if (visit == 2) later = vault_->Publish({});
     ASSERT_TRUE(As("clerk-N", ListQueue()).ok());
     ASSERT_TRUE(As("clerk-N", FindRecords{{.words = {entry.family}}}).ok());
     ASSERT_TRUE(As("clerk-N", show).ok());
     ASSERT_TRUE(As("clerk-S", show).ok());
-    ASSERT_TRUE(own_.command().Call(Principal::Person(own_.Member("asker"), Channel::kTerminal), show).ok());
+    ASSERT_TRUE(
+        vault_->command().Call(Principal::Person(vault_->Member("asker"), Channel::kTerminal), show).ok());
   }
   if (NowMs() / (24 * kHourMs) != day) GTEST_SKIP() << "each day gets its own lines";
   EXPECT_EQ(Readings("clerk-N", entry.id),
@@ -170,8 +170,8 @@ TEST_F(BackOffice, ADeskLogsARepeatedReadingOnceAnHourAndReadingsDisplaceNoChang
   EXPECT_EQ(Readings("clerk-S", entry.id), Lines{"view:"});
   EXPECT_EQ(Readings("asker", entry.id).size(), 3U) << "each command is logged";
 
-  const auto vault = own_.Open();
-  const office::OfficeLog::As as(vault->log(), {own_.Member("clerk-S")});
+  const auto vault = vault_->Open();
+  const office::OfficeLog::As as(vault->log(), {vault_->Member("clerk-S")});
   ASSERT_TRUE(NoteReadingOnce(*vault, office::Act::kView, {entry.id}, "", NowMs() + kHourMs + 1).ok());
   EXPECT_EQ(Readings("clerk-S", entry.id).size(), 2U);
   ASSERT_TRUE(vault->log().Note({office::Act::kWithdraw}).ok());
@@ -184,10 +184,10 @@ TEST_F(BackOffice, ADeskLogsARepeatedReadingOnceAnHourAndReadingsDisplaceNoChang
 }
 
 TEST_F(BackOffice, ImportsAreNoTasksAndAllPagesCountTheSame) {
-  own_.Do(Form(Paper()), kSouth);
+  vault_->Do(Form(Paper()), kSouth);
   const Paper imported;
   Export(imported);
-  for (int i = 0; i < 21; ++i) own_.Publish({});
+  for (int i = 0; i < 21; ++i) vault_->Publish({});
   Do(PublishTable{Table(std::vector<Paper>(5))});
   Do(CorrectRecord{The(imported), {"birth_place=Nan"}});
   const auto figures = [&] {
@@ -204,7 +204,7 @@ TEST_F(BackOffice, ImportsAreNoTasksAndAllPagesCountTheSame) {
   const std::string item = As("clerk-N", SummarizeTasks{true})->to_print.value().item;
   EXPECT_EQ(As("clerk-N", ListTasks{{.dismiss = {item}}})->to_print.value().count, 5U);
   EXPECT_EQ(figures(), std::vector<uint64_t>(4, 0));
-  EXPECT_EQ(own_.Do(SummarizeTasks{true}).to_print.value().count, 1U) << "another office's task stays";
+  EXPECT_EQ(vault_->Do(SummarizeTasks{true}).to_print.value().count, 1U) << "another office's task stays";
 }
 
 TEST_F(BackOffice, NobodyApprovesTheResetOfTheirOwnPassphrase) {

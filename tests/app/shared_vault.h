@@ -1,4 +1,4 @@
-// A running network of one node, whose agency has a shared vault with the offices North and South.
+// A running network of one node. Its agency usually has a shared vault with the offices North and South.
 #pragma once
 
 #include <absl/strings/ascii.h>
@@ -108,12 +108,21 @@ class Scratch {
         [[agency]]
         id = "THA-DOPA"
         name = "Registry"
-        issues = ["birth", "death", "marriage", "travel_document"]
-        clients = ["registrar", "auditor", "operator"])",
+        issues = ["birth", "death", "marriage", "travel_document", "identity_document", "protection_status"]
+        clients = ["registrar", "verifier", "auditor", "operator"])",
                                    settings, name));
     AtEnd("symbolon network down " + name);
     Shell(fmt::format("symbolon network init --config plan.toml --out {0}; symbolon network up {0}", name));
     return PathOf(name + "/THA-DOPA/registrar/client.toml");
+  }
+  // Returns the address of an empty PostgreSQL database. The first call starts the server.
+  std::string NewDatabase() {
+    const std::string script = "\"$SOURCE/scripts/postgres\" ";
+    if (postgres_.empty()) {
+      postgres_ = Shell(script + "start fsync=off");
+      AtEnd(script + "stop " + postgres_);
+    }
+    return Shell(script + "database " + postgres_ + " vault" + NewNumber());
   }
 
  private:
@@ -125,19 +134,24 @@ class Scratch {
   }
 
   std::string folder_ = std::filesystem::temp_directory_path() / "symbolon-test-XXXXXX";
+  std::string postgres_;  // the folder of the database server
   std::vector<std::string> at_end_;
 };
 
 // Whatever fails here throws, which ends the test.
 class SharedVault : public Scratch {
  public:
-  SharedVault() {
+  enum Staffing : uint8_t { kWithStaff, kWithoutStaff };
+  explicit SharedVault(Staffing staffing = kWithStaff) {
     UseProfile(StartNetwork("net"));
+    if (staffing == kWithStaff) AddOfficesAndStaff();
+  }
+  void AddOfficesAndStaff() {
     Do(SetOffices{Write("offices.csv", "code,name,parent\nN,North,\nS,South,\n")});
     Do(ImportClerks{Write("clerks.csv",
                           "name,office,role\nclerk-N,N,clerk\nasker,N,clerk\nclerk-S,S,clerk\nchief,*,"
                           "clerk\nauditor,,auditor\nhead-N,N,supervisor\nhead-S,S,supervisor\n"),
-                    PathOf("passphrases.csv")});
+                    PathOf("passphrases" + NewNumber())});
     // Tests give these tokens other rights in each Principal. Only their quota is read from the vault.
     for (const std::string code : {kNorth, kSouth})
       Do(AddToken{.name = "token-" + code, .may = {"visas"}, .quota = 100}, code);
@@ -218,14 +232,16 @@ class SharedVault : public Scratch {
   // The stored records by their markers, which are in lower case.
   const std::map<std::string, std::vector<Entry>>& marked() const { return marked_; }
 
-  // Adds an office that keeps a vault of its own, and returns its profile.
-  std::string AddOutpost() {
-    return Json::parse(
-               Shell("symbolon --json network add-office \"$PWD/net\" --agency THA-DOPA --name Outpost"))
-        .at("offices")
-        .at(0)
-        .at("profile");
+  // Adds offices that keep vaults of their own, and returns their profiles.
+  std::vector<std::string> AddOutposts(int count) {
+    std::string command = R"(symbolon --json network add-office "$PWD/net" --agency THA-DOPA)";
+    for (int i = 0; i < count; ++i) command += fmt::format(" --name Outpost{}", ++outposts_);
+    const Json added = Json::parse(Shell(command));
+    std::vector<std::string> profiles;
+    for (const Json& one : added.at("offices")) profiles.push_back(one.at("profile"));
+    return profiles;
   }
+  std::string AddOutpost() { return AddOutposts(1).at(0); }
 
  private:
   void Mark(const std::string& marker, const Entry& entry) {
@@ -233,6 +249,7 @@ class SharedVault : public Scratch {
   }
 
   std::string profile_;
+  int outposts_ = 0;
   std::optional<Application> command_, server_;
   std::map<std::string, std::vector<Entry>> marked_;
 };

@@ -55,11 +55,6 @@ class Visas : public Life {
   // Returns another visa for the same passport, with other dates.
   Paper Second() const { return visa_.With({{"visa_number", NewNumber()}, {"expiry_date", "2030-07-31"}}); }
   visas::VisaQuery Query() const { return {"THA", passport_.number(), "2024-08-02"}; }
-  static std::string ReasonsOf(const auto& warnings) {
-    std::string reasons;
-    for (const auto& one : warnings) reasons += (reasons.empty() ? "" : " ") + one.reason;
-    return reasons;
-  }
   std::vector<std::string> Found(const std::string& words) {
     std::vector<std::string> numbers;
     for (const RecordView& one : Do(FindRecords{{.words = {words}}}).records) numbers.push_back(one.number);

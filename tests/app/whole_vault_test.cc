@@ -169,17 +169,10 @@ WALK(IdentifyVault, kAdminister, Reach::kNoVault) {
                   step.vault.Open()->records().Get(office::kFirstRecord).value().attestation.value()}});
 }
 
-std::string StartDatabase(SharedVault& vault) {
-  const std::string script = "\"$SOURCE/scripts/postgres\" ",
-                    folder = vault.Shell(script + "start fsync=off");
-  vault.AtEnd(script + "stop " + folder);
-  return vault.Shell(script + "database " + folder + " vault");
-}
-
 WALK(MoveVault, kAdminister, Reach::kAll, kOwnVault) {
   const std::string url = step.Once([&] {
     step.vault.Publish({.restricted = true});
-    return StartDatabase(step.vault);
+    return step.vault.NewDatabase();
   });
   if (!step.Call({url, step.yes()})) return;
   step.Expect({{"copied", step.is_first ? Json(1) : Json()}});
@@ -193,7 +186,7 @@ WALK(MergeVaults, kAdminister, Reach::kWholeVault, kOwnVault) {
     Application own({profile});
     EXPECT_TRUE(own.Unlock(nullptr, /*create=*/true).ok());
     EXPECT_TRUE(own.Call(Principal::SystemUser(Channel::kTerminal), twin).ok());
-    step.vault.Do(MoveVault{StartDatabase(step.vault), true});
+    step.vault.Do(MoveVault{step.vault.NewDatabase(), true});
     return profile;
   });
   if (!step.Call({.merge = {"S=" + outpost}, .yes = step.yes()})) return;

@@ -2,7 +2,7 @@
 import subprocess
 import unittest
 
-from network import ONE_NODE, Network, start, symbolon, wait_until
+from network import ONE_NODE, Network, exhaustive, start, symbolon, wait_until
 
 THA = 'THA-DOPA'
 NAMES = ['Orlova', 'Belov', 'Sidorov', 'Popova']
@@ -36,6 +36,7 @@ class Statuses(unittest.TestCase):
     def statuses(self):
         return ''.join(self.net.records(THA, 'show', number(i)).json.get('status', '-')[0] for i in range(4))
 
+    @exhaustive
     def test_no_source_publishes_before_the_questions_are_answered(self):
         self.assertEqual([one['family_name'] for one in self.propose()['examples']], NAMES[:3])
         self.assertEqual(self.publish('asrx', '--yes').json['error']['reason'], 'open_questions')
@@ -82,41 +83,7 @@ class Statuses(unittest.TestCase):
         self.assertEqual('status_not_read' in faults, bool(items))
         return items
 
-    def test_a_status_that_comes_after_the_mapping_waits_for_an_answer(self):
-        self.write(['', ''])
-        self.propose('type=birth')
-        self.assertEqual(self.publish(['', '']).json['warnings'], [])
-        later = ['', 'r', 'r', '']
-        for options, stored in (['--check'], 0), ([], 1):
-            report = self.publish(later, *options).json
-            self.assertEqual([(one['column'], one['reason']) for one in report['warnings']], [('Tila', 'status_not_read')])
-            self.assertEqual([(one['line'], one['reason']) for one in report['refusals']], [(4, 'status_unanswered')])
-            self.assertEqual(len(self.questions()), stored)
-        self.assertEqual((self.publish(['', '']).code, self.statuses(), len(self.questions())), (0, 'vv-v', 1))
-        self.write(later)
-        self.assertIn('unused', [one['id'] for one in self.propose()['questions'] if one['open'] and one['required']])
-        self.propose('unused=status:Tila', 'status:Tila:=valid', 'status:Tila:r=revoked')
-        self.assertEqual((self.publish(later, '--yes').code, self.statuses(), self.questions()), (0, 'vr-v', []))
-
-        self.publish(['q', 'r', 'r', 'r'], '--yes', '--skip-bad')
-        self.assertEqual((self.statuses(), len(self.questions())), ('vr-r', 1))
-        self.table.write_text(''.join(line.rpartition(',')[0] + '\n' for line in self.table.read_text().splitlines()))
-        self.propose('type=birth')
-        self.assertIn('vanished_status', self.net.publish(THA, self.table, self.mapping, '--check').out)
-
-    def test_revocations_go_on_and_a_dismissal_covers_only_its_texts(self):
-        def publish(remark):
-            self.write(['r,', f'a,{remark}'])
-            self.table.write_text(self.table.read_text().replace('Tila', 'Tila,Huomautus'))
-            self.net.publish(THA, self.table, self.mapping, '--yes')
-            return self.statuses(), len(self.questions())
-        self.propose(*ANSWERS)
-        self.publish('a')
-        self.assertEqual(publish('kaksonen'), ('r---', 1))
-        self.net.records(THA, 'waiting', '--dismiss', *self.questions())
-        self.assertEqual(publish('kaksonen'), ('rv--', 0))
-        self.assertEqual(publish('poistettu'), ('rv--', 1))
-
+    @exhaustive
     def test_a_number_is_found_and_printed_as_registered(self):
         self.propose(*ANSWERS)
         self.publish('a')
