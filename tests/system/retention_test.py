@@ -181,6 +181,7 @@ class InFile(Office):
         self.assertFalse(self.must('records', 'unrestrict', 'B-4', *ana)['restricted'])
 
 
+@exhaustive
 class OnServer(InFile):
     def setUp(self):
         self.url = Postgres(self).database()
