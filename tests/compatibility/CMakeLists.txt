@@ -1,8 +1,11 @@
 add_library(kill_at_commit MODULE kill_at_commit.c)
 
-file(GLOB releases RELATIVE ${CMAKE_CURRENT_SOURCE_DIR}/releases CONFIGURE_DEPENDS releases/*)
-# Only scripts/test --all opens the data of these releases.
-set(older_releases d1e6dca d161357 4322e32 7c40383)
+# Each line of releases.txt has a version and its commit, the oldest first.
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS releases.txt)
+file(STRINGS releases.txt lines)
+list(TRANSFORM lines REPLACE ".* " "" OUTPUT_VARIABLE releases)
+list(GET releases -1 newest)
+list(GET releases -2 previous)
 
 # symbolon_compatibility_test(name script releases): without releases, the script takes all.
 function(symbolon_compatibility_test name script releases)
@@ -20,27 +23,33 @@ symbolon_exhaustive(compatibility.interface)
 symbolon_compatibility_test(before_vaults before_vaults "")
 symbolon_compatibility_test(differences differences "")
 
-foreach(release IN LISTS releases)
+foreach(line IN LISTS lines)
+  string(REGEX REPLACE " .*" "" version ${line})
+  string(REGEX REPLACE ".* " "" release ${line})
+
   foreach(script stored_data killed_upgrade)
     symbolon_compatibility_test(${script}.${release} ${script} ${release})
     # Both need the addresses of the release's nodes.
     set_property(TEST compatibility.${script}.${release} PROPERTY RESOURCE_LOCK ${release})
-    if(release IN_LIST older_releases)
-      symbolon_exhaustive(compatibility.${script}.${release})
-    endif()
   endforeach()
+  symbolon_exhaustive(compatibility.killed_upgrade.${release})
+  if(NOT release STREQUAL newest)
+    symbolon_exhaustive(compatibility.stored_data.${release})
+  endif()
 
-  if(NOT release MATCHES "d1e6dca|d161357")
+  if(release STREQUAL newest OR release STREQUAL previous)
     symbolon_compatibility_test(jobs.${release} jobs ${release})
-    if(release STREQUAL 4322e32)
-      symbolon_exhaustive(compatibility.jobs.${release})
-    endif()
+    symbolon_exhaustive(compatibility.jobs.${release})
+  elseif(version VERSION_GREATER_EQUAL 0.3.0)
+    symbolon_long_test(versions jobs.${release}
+      ${PROJECT_SOURCE_DIR}/tests/system/own_ports ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/jobs_test.py)
+    set_property(TEST long.jobs.${release} APPEND PROPERTY ENVIRONMENT SYMBOLON_RELEASES=${release})
   endif()
 
   # It builds the release.
   symbolon_long_test(versions mixed_versions.${release} ${PROJECT_SOURCE_DIR}/scripts/mixed-versions ${release})
   set_tests_properties(long.mixed_versions.${release} PROPERTIES RUN_SERIAL ON SKIP_RETURN_CODE 77)
-  if(NOT release MATCHES "d1e6dca|d161357|4322e32")
+  if(version VERSION_GREATER_EQUAL 0.4.0)
     symbolon_long_test(versions differential.${release} ${PROJECT_SOURCE_DIR}/scripts/differential ${release} --seeds 100)
     set_tests_properties(long.differential.${release} PROPERTIES RUN_SERIAL ON TIMEOUT 7200)
   endif()

@@ -12,8 +12,10 @@ import tour_cases
 import tour_decisions
 import tour_federation
 import tour_national
+import tour_upgraded
 from stored import Stored, pack
 from tour import Tour
+from workplace import read, write
 
 from network import BIN
 
@@ -37,17 +39,19 @@ def not_toured(tour, source):
 
 
 def keep(source, folder):
+    """Fills the folder, and returns the facts of the interface."""
     with Tour(BIN, source) as tour:
         tour.walk()
         tour.walk_national()
         gaps = list(not_toured(tour, source))
         if gaps:
             sys.exit('add steps to tests/compatibility/tour_*.py for:\n  ' + '\n  '.join(gaps))
-        (folder / 'interface.txt').write_text('\n'.join(interface.listed(tour.facts)) + '\n', encoding='utf-8')
+        facts = interface.listed(tour.facts)
         tour_decisions.on_a_server(tour)
         tour_cases.on_a_server(tour)
         tour_national.dump(tour)
         tour_federation.fill(tour)
+        tour_upgraded.fill(tour)
         pack(folder / 'data.tar.xz', tour.addresses[0].partition(':')[0])
     with Stored(BIN, folder) as stored:
         (folder / 'answers.jsonl').write_text('\n'.join(questions.answers(stored)) + '\n', encoding='utf-8')
@@ -60,15 +64,21 @@ def keep(source, folder):
     for examples in (source / 'samples/examples', source / 'examples'):  # the second until release 0.2.0
         for project in (file.parent for file in examples.glob('*/CMakeLists.txt')):
             shutil.copytree(project, folder / 'examples' / project.name, ignore=shutil.ignore_patterns('*.md'))
+    return facts
 
 
 if __name__ == '__main__':
     checkout, release = (pathlib.Path(argument).resolve() for argument in sys.argv[1:])
     if release.exists():
         sys.exit(f'{release} exists: what a release has promised is never written anew')
+    version = re.findall(r'project\(symbolon VERSION (\S+)', read(checkout / 'CMakeLists.txt'))[0]
+    if version in interface.COMMITS:
+        sys.exit(f'version {version} is already the release {interface.COMMITS[version]}')
     with tempfile.TemporaryDirectory(prefix='symbolon-release-') as unfinished:
         made = pathlib.Path(unfinished, release.name)
         made.mkdir()
-        keep(checkout, made)
+        facts = keep(checkout, made)
         shutil.copytree(made, release)
+    interface.promise(facts)
+    write(interface.RELEASE_LIST, f'{read(interface.RELEASE_LIST)}{version} {release.name}\n')
     print(f'added {release}')

@@ -3,7 +3,10 @@ import collections
 import pathlib
 import re
 
-VERSIONS = {'0.3.0': '4322e32', '0.4.0': '7c40383', '0.5.0': 'e2e476b'}
+from interface import ALL_RELEASES, COMMITS
+
+# The releases that have recorded jobs.
+VERSIONS = {version: commit for version, commit in COMMITS.items() if (ALL_RELEASES / commit / 'jobs.jsonl').exists()}
 Difference = collections.namedtuple('Difference', 'rule wrong_result version steps')
 
 

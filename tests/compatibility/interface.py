@@ -14,8 +14,12 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().parents[1] / 'system'))
 import forking  # noqa: E402
 
 ALL_RELEASES = pathlib.Path(__file__).resolve().with_name('releases')
+RELEASE_LIST = ALL_RELEASES.with_suffix('.txt')
+COMMITS = dict(map(str.split, RELEASE_LIST.read_text(encoding='utf-8').splitlines()))  # by version, the oldest first
 # SYMBOLON_RELEASES restricts a test to the releases that it names, with spaces between them.
-RELEASES = [ALL_RELEASES / name for name in os.environ.get('SYMBOLON_RELEASES', '').split() or sorted(os.listdir(ALL_RELEASES))]
+RELEASES = [ALL_RELEASES / name for name in os.environ.get('SYMBOLON_RELEASES', '').split() or COMMITS.values()]
+# The first file has the facts of the newest release, and the second those that only older releases have shown.
+NEWEST, OLDER = ALL_RELEASES.with_name('interface.txt'), ALL_RELEASES.with_name('older_interface.txt')
 # The keys of these objects and tables are data, and no names of the interface.
 KEYED_BY_DATA = {'attributes', 'examples[]', 'before', 'after', 'attestations_by_issuer', 'revoked_by_issuer',
                  'suspended_by_issuer', 'rejected_entries', 'lookups', 'days', 'refused_days',
@@ -28,6 +32,17 @@ COUNTS = {'rows', 'attested', 'corrected', 'unchanged', 'ended', 'refused', 'kee
 TYPES = {bool: 'boolean', int: 'number', float: 'number', str: 'string', list: 'list', dict: 'object'}
 # An option that takes a value, its description, and its constraints. Without those, TEXT looks as it always did.
 OPTION_IN_WORDS = re.compile(r'^(  -\S+) (?:NUMBER|PATH|TEXT(?=\.\.\.|\s+.*\n {30}\())(\.\.\.)?\s+.*(?:\n {30}\((.*)\)$)?', re.M)
+
+
+def promised():
+    """Every fact that any release has shown."""
+    return {fact for file in (NEWEST, OLDER) for fact in file.read_text(encoding='utf-8').splitlines()}
+
+
+def promise(facts):
+    """Stores the facts of a new release, and keeps all earlier ones."""
+    for file, lines in ((OLDER, promised() - set(facts)), (NEWEST, facts)):
+        file.write_text(''.join(f'{line}\n' for line in sorted(lines)), encoding='utf-8')
 
 
 def lost(released, today):

@@ -1,4 +1,4 @@
-"""A program written against a release keeps working: all that is in releases/*/interface.txt is still there."""
+"""A program written against a release keeps working: all of interface.txt and older_interface.txt is still there."""
 import functools
 import traceback
 import unittest
@@ -6,7 +6,6 @@ import unittest
 import desk_page
 import interface
 from tour import Tour
-from workplace import read
 
 from network import BIN, ROOT
 
@@ -27,10 +26,9 @@ class Interface(unittest.TestCase):
         today = set().union(*(walked(part)[0] for part in parts))
         problems = [problem for _, problem in map(walked, parts) if problem]
         reached = set(map(interface.subject, today))
-        released = {fact: release.name for release in interface.RELEASES for fact in read(release / 'interface.txt').splitlines()
-                    if is_wanted(interface.subject(fact))}
+        released = {fact for fact in interface.promised() if is_wanted(interface.subject(fact))}
         self.assertTrue(released)
-        problems += [f'gone since {released[fact]}: {fact}' for fact in interface.lost(released, today)
+        problems += [f'gone: {fact}' for fact in interface.lost(released, today)
                      if not problems or interface.subject(fact) in reached]
         if problems:
             self.fail('\n' + '\n'.join(problems))

@@ -5,6 +5,7 @@ import re
 import shlex
 
 import questions_national
+import questions_upgraded
 from tour_federation import FEDERATION, LARGE, LARGE_ROWS, LARGE_TABLE, STATES
 from tour_members import OPERATOR
 from tour_offices import AGENCY, BRANCH, BRANCH_BIRTHS, BRANCH_TABLE, clerk
@@ -226,4 +227,5 @@ def answers(stored):
     stored_replies(interview.ask)
     going_on(interview.ask)
     questions_national.ask_all(interview.ask)
+    questions_upgraded.ask_all(interview.ask)
     return interview.lines

@@ -47,6 +47,8 @@ def sources(ask, office):
         assert show(ask, office, name)['status'] == status
     for reference, status in (('12/2026', 'suspended'), ('13/2026', 'valid')):
         assert ask(f'records reinstate {number("Referenced")} --reference {reference} --yes {office.options}')['status'] == status
+    found = ask(f'records reinstate {number("Banned")} --ground lost --yes {office.options}', only=['status'])
+    assert found['status'] == 'suspended', "a table's cause has lost its ground"
     assert show(ask, office, 'Heir')['status'] == 'suspended'
     assert ask(f'records reinstate {number("Heir")} --yes {office.options}', only=['status'])['status'] == 'valid'
 
@@ -76,6 +78,12 @@ def dismissed_cases(ask, office):
     assert not any(case_about(name, listed) for name in ('Refused', 'Kept', 'Namesake')), listed
 
 
+def refused_row(ask, office):
+    """No table publishes it, although nothing contradicts it any more."""
+    ask(f'{publish("register-barred")} --decide valid {office.options}', (2,), only=['attested'])
+    ask(f'records show {number("Barred", second=True)} {office.options}', (2,))
+
+
 def adoption(ask, office):
     run_table(ask, office, 'register-before-adoption')
     assert show(ask, office, 'Adopted')['attributes']['family_name'] == 'Srisuk'
@@ -97,4 +105,5 @@ def ask_all(ask):
         sources(ask, office)
         accept_cases(ask, office, listed)
         dismissed_cases(ask, office)
+        refused_row(ask, office)
         adoption(ask, office)

@@ -1,9 +1,11 @@
 """What a release is asked about the decisions and the audit's state that tour_decisions.py has left."""
 import json
 
-from tour_decisions import CONTINUED_AUDIT, DRAFT, EAST, EAST_CLERK, HILL_TOWN, NUMBER, publish
+from tour_decisions import AUDIT_STATE, CONTINUED_AUDIT, DRAFT, EAST, EAST_CLERK, HILL_TOWN, NUMBER, publish
 from tour_national import STATE, clerk
 from workplace import read
+
+LIST_SUSPENSIONS = f'ledger list --kind suspension {AUDIT_STATE}'
 
 
 def causes(ask, office, expected):
@@ -50,8 +52,26 @@ def audit(ask):
     assert said['replayed']['first_entry'] == json.loads(read('decisions/report.json'))['entries'] + 1, said['replayed']
 
 
+def audit_index(ask):
+    """Only the stored index can answer these, because they name no node. Returns the list of suspensions."""
+    listed = ask(LIST_SUSPENSIONS, only=['matches', 'entries'], also=['entries'])
+    ask(f'ledger show {listed["entries"][0]["entry"]} {AUDIT_STATE}', without=['audited'])
+    return listed
+
+
+def continued_audit_index(ask, earlier):
+    """The continued audit has added the later entries, and still knows the earlier ones."""
+    assert ask(LIST_SUSPENSIONS, only=['matches'])['matches'] > earlier['matches']
+    suspension = earlier['entries'][0]
+    question = f'--number {suspension["changes"][0]["attestation"]} --at 2020-01-01'
+    (status,) = ask(f'{CONTINUED_AUDIT} {question}', only=['statuses'], without=['known_until'])['statuses']
+    assert suspension['entry'] in [one['entry'] for one in status['history']], status
+
+
 def ask_all(ask):
+    suspensions = audit_index(ask)
     audit(ask)
+    continued_audit_index(ask, suspensions)
     drafts(ask)
     lost_batch(ask)
     causes(ask, EAST, ['restore', 'lost', 'court_order'])

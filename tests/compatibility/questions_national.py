@@ -17,8 +17,7 @@ def offices(ask):
     ask(f'log show --lines 1000 {STATE}')
     ask(f'clerk offices {STATE}')
     ask(f'clerk list {STATE}')
-    # Release 0.5.0 counts too few of these.
-    ask(f'clerk overview {clerk("chief")}', without=['refused', 'duplicates', 'to_print'])
+    ask(f'clerk overview {clerk("chief")}')
     for office in ('N1', 'N', 'S'):
         numbers = [one['number'] for one in ask(f'records find Rakthai --type birth --office {office} {STATE}')['records']]
         assert ('B1-HIDDEN' in map(str.upper, numbers)) == (office == 'N1'), numbers

@@ -3,7 +3,7 @@ import json
 import shlex
 
 from tour_national import BORDER, STATE
-from tour_visas import ASK_ISSUER, CONSULATE, ISSUED, PASSPORT, case_about, day, number, publish, verify
+from tour_visas import ASK_ISSUER, CATEGORY, CONSULATE, ISSUED, PASSPORT, case_about, day, number, publish, verify
 
 ONLINE, OFFLINE = f'--linearizable {BORDER}', '--offline --trust visas/post/trust.json'
 
@@ -13,18 +13,20 @@ def verdict(ask, question, reason):
     said = ask(question, (0, 1), only=['verified', 'answer', 'reason', 'record_type', 'attributes', 'issuer', 'seal'],
                also=['entries'])
     assert said['reason'] == reason, said
+    return said
 
 
 def seals(ask):
     for post in (OFFLINE, ONLINE):
         for name in ISSUED:
             verdict(ask, f'{verify(name)} {post}', 'accepted' if name == 'valid' else name)
-    verdict(ask, f'{verify("valid", "visas/valid.pdf")} {ONLINE}', 'accepted')
+    printed = verdict(ask, f'{verify("valid", "visas/valid.pdf")} {ONLINE}', 'accepted')
+    assert printed['seal']['terms']['category'] == CATEGORY, printed
     verdict(ask, f'verify visas/valid.seal --passport visas/other-passport.txt --on {day("valid")} {ONLINE}', 'other_document')
 
 
 def records(ask):
-    # Release 0.5.0 gives the reason of the passport's newest visa, even if another one covers the day.
+    # For a suspended or revoked visa, release 0.6.0 gives the reason of another visa of the passport.
     for name in ISSUED:
         ask(f'{ASK_ISSUER} --on {day(name)} {STATE}', (0,) if name == 'valid' else (4,), without=['reason'])
     assert ask(publish('issued'), only=['attested', 'corrected', 'refused'])['attested'] == 0

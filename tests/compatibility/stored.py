@@ -14,7 +14,7 @@ import subprocess
 import time
 
 from wallet import Wallet
-from workplace import DUMP, SHARED_PROFILE, TOKEN, Workplace, fetch, read, write
+from workplace import DUMP, NATIONAL, SHARED_PROFILE, TOKEN, Workplace, fetch, read, write
 
 from network import BIN, Result, wait_until
 from opencrvs import OpenCrvs
@@ -138,6 +138,8 @@ class Stored(Workplace):
         if first == 'files':
             files = sorted(file for file in pathlib.Path(*rest).rglob('*') if file.is_file())
             return Result(0, json.dumps({str(file): hashlib.sha256(file.read_bytes()).hexdigest() for file in files}), '')
+        if words == ['network', 'up', NATIONAL]:
+            self.kill_nodes('network')  # No later question needs them, and idle nodes cost processor time.
         result = self.run(words)
         if words[:2] == ['network', 'up']:
             assert result.code == 0, result.out + result.err

@@ -11,6 +11,9 @@ from workplace import THA, read, vault_version, write
 from network import BIN, write_births
 
 VAULT_FOLDER = f'network/{THA}/registrar'
+# A vault that gets large drops its indexes, and makes new ones from its records. Once it is upgraded, only its format number
+# tells which release has made it. So one release stands for each number, and a number that is not listed here is always tried.
+RELEASE_FOR_FORMAT = {1: 'd1e6dca', 201: 'e2e476b'}
 
 
 class StoredData(unittest.TestCase):
@@ -19,7 +22,9 @@ class StoredData(unittest.TestCase):
         for release in RELEASES:
             differences = []
             with self.subTest(release.name), Stored(BIN, release) as stored:
-                large_version = vault_version(VAULT_FOLDER) // 100 * 100 + 3
+                vault_format = vault_version(VAULT_FOLDER)
+                lacks_audit_index = (pathlib.Path('decisions/audit-state').exists()
+                                     and not pathlib.Path('decisions/audit-state/archive.audit-cache').exists())
                 try:
                     differences.extend(stored.differences(join=True))
                 except AssertionError as error:
@@ -27,9 +32,10 @@ class StoredData(unittest.TestCase):
                 if differences:
                     self.fail('\n' + '\n'.join(differences))
                 check_the_nodes_have_read_their_state(pathlib.Path())
-                if pathlib.Path('decisions/audit-state').exists():
+                if lacks_audit_index:
                     self.check_the_audit_state_answers_questions(stored)
-                self.check_the_vault_stays_whole_when_it_gets_large(stored, large_version)
+                if RELEASE_FOR_FORMAT.get(vault_format, release.name) == release.name:
+                    self.check_the_vault_stays_whole_when_it_gets_large(stored, vault_format // 100 * 100 + 3)
 
     def check_the_audit_state_answers_questions(self, stored):
         """The release has kept no entries, so the first question replays them."""
@@ -43,6 +49,7 @@ class StoredData(unittest.TestCase):
         self.assertEqual(sum(one['revoked'] + one['replaced'] for one in totals), sum(audited['revoked_by_issuer'].values()))
 
     def check_the_vault_stays_whole_when_it_gets_large(self, stored, version):
+        stored.ask('network up network')
         questions = [f'records find {words} {REGISTRAR}' for words in ['Jaidee', 'ใจดี', *BIRTHS.values()]]
         questions.append(f'publish {table("births_tha")} --check --correct {REGISTRAR}')
         before = [stored.ask(question).objects for question in questions]

@@ -15,6 +15,7 @@ import tour_cases
 import tour_decisions
 import tour_desk
 import tour_federation
+import tour_ledger
 import tour_members
 import tour_national
 import tour_offices
@@ -25,12 +26,13 @@ import tour_service
 import tour_visas
 from workplace import Workplace, read
 
-PORTS = 23
+PORTS = 25
 STEPS = (tour_members.found, tour_servers.two_ledgers, tour_records.publish, tour_records.hand_out, tour_records.change,
          tour_records.verify, tour_records.look_up, tour_members.change_agencies, tour_servers.office, tour_servers.desk,
          tour_offices.offices, tour_offices.daily_work, tour_offices.clerks, tour_offices.clients, tour_service.serve,
-         tour_servers.desk_with_clerks, tour_members.change_nodes, tour_records.keep, tour_servers.web, tour_servers.grpc,
-         tour_members.stop, tour_members.succeed, tour_federation.found)
+         tour_servers.desk_with_clerks, tour_members.change_nodes, tour_records.keep, tour_ledger.questions,
+         tour_ledger.segments, tour_servers.web, tour_servers.grpc, tour_members.stop, tour_members.succeed,
+         tour_federation.found)
 # These need none of the steps above.
 NATIONAL_STEPS = (tour_national.found, tour_national.share, tour_national.notices, tour_national.wallets, tour_national.service,
                   tour_desk.registrar, tour_desk.clerks, tour_desk.verifier, tour_desk.auditor, tour_desk.operator,

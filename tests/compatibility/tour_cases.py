@@ -12,7 +12,7 @@ SOURCES = {'register': ('', 'active', 'hold'), 'counter': ('', 'found', 'lost'),
            'police': ('Police', 'clear', 'listed'), 'court': ('Court', 'clear', 'listed')}
 # A person's given name says what happens to their record. The register's first table has these people.
 REGISTERED = ('Named', 'Unnamed', 'Joined', 'Referenced', 'Forged', 'Refused', 'Conflict', 'Kept', 'Duplicate', 'Namesake',
-              'Heir', 'Adopted', 'Paused')
+              'Heir', 'Adopted', 'Paused', 'Barred', 'Banned')
 PEOPLE = (*REGISTERED, 'Waitingrow', 'Approvedrow', 'Waitingform', 'Approvedform')
 ADOPTIVE_NAMES = '--set family_name=Srisuk --set family_name_latin=Srisuk'
 
@@ -53,6 +53,8 @@ TABLES = {
     'counter-joins': [row('Joined', 'found')],
     **{f'{source}-suspends': [row('Named', 'listed')] for source in ('police', 'court')},
     **{f'{source}-lifts': [row('Named', 'clear')] for source in ('police', 'court')},
+    'court-bans': [row('Banned', 'listed')],
+    'register-barred': [row('Barred', second=True)],
     'register-held': [row('Forged', second=True), row('Refused', second=True), row('Conflict', place='Harbour'),
                       row('Kept', place='Harbour')],
     'register-duplicates': [row(name, second=second) for name in ('Duplicate', 'Namesake', 'Heir') for second in (False, True)],
@@ -87,10 +89,11 @@ def write_files():
 
 
 def sources(t, office):
-    """Leaves three records with two causes each, and a case that asks whether the two unnamed sources are one."""
+    """Leaves three records with two causes each, a table's cause with a ground, and a case about the two unnamed sources."""
     for table in ('register-first', *(f'{source}-suspends' for source in SOURCES), 'counter-joins'):
         t.must(f'{publish(table)} {office.options}', 'sources')
     t.accepted('mapping', 'cases/police.toml')
+    t.must(f'{publish("court-bans")} --ground court_order {office.options}', 'sources')
     for reference in ('12/2026', '13/2026'):
         t.must(f'records suspend {number("Referenced")} --ground court_order --reference {reference} --yes {office.options}',
                'with a reference')
@@ -112,6 +115,15 @@ def cases(t, office):
         t.must(f'records decide {case_about(name, listed)["id"]} dismiss {office.options}')
 
 
+def refused_row(t, office):
+    """Leaves a row that only a clerk's refusal keeps out, because the record that it repeats is valid again."""
+    t.must(f'records suspend {number("Barred")} --ground fraud --yes {office.options}')
+    t.must(f'{publish("register-barred")} --skip-bad {office.options}', 'cases')
+    case = case_about('Barred', t.must(f'records cases {office.options}'))
+    t.must(f'records decide {case["id"]} keep-refused --ground fraud {office.options}')
+    t.must(f'records reinstate {number("Barred")} --yes {office.options}')
+
+
 def adoption(t, office):
     t.paper(number('Adopted'), f'{office.papers}-before-adoption', office.options)
     t.must(f'records correct {number("Adopted")} --unlinked --ground court_order {ADOPTIVE_NAMES} --yes {office.options}',
@@ -130,7 +142,7 @@ def approvals(t, office):
 
 
 def fill(t, office):
-    for step in (sources, cases, adoption, approvals):
+    for step in (sources, cases, refused_row, adoption, approvals):
         step(t, office)
 
 

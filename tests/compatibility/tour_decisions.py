@@ -10,7 +10,8 @@ EAST_FOLDER = f'{NATIONAL}/{PHL}/office-east'
 EAST = f'--profile {EAST_FOLDER}/client.toml'  # Its vault is a file.
 EAST_CLERK = f'{EAST} --clerk ana --clerk-passphrase-file state/passphrase'
 HILL_TOWN = f'--office N1 {STATE}'  # Its vault is on PostgreSQL.
-CONTINUED_AUDIT = f'audit {profile(PHL, "auditor", NATIONAL)} --state decisions/audit-state'
+AUDIT_STATE = '--state decisions/audit-state'
+CONTINUED_AUDIT = f'audit {profile(PHL, "auditor", NATIONAL)} {AUDIT_STATE}'
 DRAFT = 'What a clerk had typed: มะลิ'
 # Each table has one person, with a number, a name and a year of birth. The row `repeated` repeats the forged one.
 ROWS = {'suspended': (801, 'Anong', 2001), 'forged': (802, 'Boon', 2004), 'repeated': (803, 'Boon', 2004),

@@ -156,8 +156,8 @@ def change_nodes(t):
 
 def stop(t):
     """One node is killed, so that its stored data are as after a crash."""
-    def status(agency):
-        return t.run(f'node status {profile(agency, "operator")}'.split())
+    def status(agency, group='node'):
+        return t.run(f'{group} status {profile(agency, "operator")}'.split())
 
     def history():
         return t.run(f'node status --history {OPERATOR}'.split()).json['history']
@@ -171,7 +171,8 @@ def stop(t):
         return answer.code == 1
 
     t.settle()
-    t.note('symbolon node status', None, [status(agency).json | {'warnings': []} for agency in VOTERS])
+    for group in ('node', 'network'):
+        t.note(f'symbolon {group} status', None, [status(agency, group).json | {'warnings': []} for agency in VOTERS])
     t.note('symbolon node status (history)', None, [{'history': wait_until(history, 'the node has a history')}])
     t.net.kill(UNHCR)
     wait_until(warns, 'node status ends with 1')
@@ -198,7 +199,7 @@ def succeed(t):
     t.must(f'signer revoke scratch/ended/{THA}/registrar/signer.crt --yes {registrar}')
     t.must(f'network renew-all scratch/ended --agency {THA}')
     t.must(f'export {profile(THA, "auditor", "scratch/ended")} --out scratch/end')
-    t.must(f'network replace-node scratch/ended --agency {THA} --address {t.addresses[9]}')
+    t.must(f'network replace-node scratch/ended --agency {THA} --address {t.addresses[9]} --import scratch/end')
     t.kill_nodes('scratch/ended')
 
     digest = hashlib.sha256(read('scratch/end/checkpoint').encode()).hexdigest()

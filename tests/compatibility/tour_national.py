@@ -62,12 +62,13 @@ def found(t):
     write('scratch/national.toml', 'origin = "national.symbolon.example"\ntolerance = 0\n' + ''.join(
         f'[[agency]]\nid = "{agency}"\nname = "Registry {agency}"\naddress = "{address}"\n'
         'issues = ["birth", "death", "travel_document"]\nclients = ["registrar", "verifier", "auditor", "operator"]\n'
+        'votes = true\n'
         for agency, address in zip((THA, PHL), t.addresses[19:])))
     t.must(f'network init --config scratch/national.toml --out {NATIONAL}')
     t.accepted('network.toml', 'scratch/national.toml')
     write('state/tokens/unnamed', TOKEN + '\n', 0o600)
     wallets = '\n[wallets]\nfront = ""\ntoken_file = "../../../state/tokens/unnamed"\n'
-    for agency, web in zip((THA, PHL), t.addresses[21:]):
+    for agency, web in zip((THA, PHL), t.addresses[21:23]):
         node, office, post = (f'{NATIONAL}/{agency}/{file}.toml' for file in ('node/node', 'registrar/client', 'verifier/client'))
         write(node, f'{read(node)}\n[http]\nlisten = "{web}"\n')
         write(office, f'status_lists = "http://{web}/statuslists"\ntag_later = false\n{read(office)}{wallets}')
@@ -113,6 +114,8 @@ def share(t):
     t.must(f'records show B1-Plain --history --office N1 {STATE}', 'shared vault')
     t.case('other office', f'records suspend B1-Plain --yes --office S {STATE}')
     t.must(f'records hand-over --from N1 --to S --check {STATE}')
+    t.must(f'records list --type birth --in-office N1 {STATE}')
+    t.must(f'member lookup-keys {STATE} {steward(THA, NATIONAL)} --next-epoch --check', 'check')
     t.must(f'records revived {STATE}')
     t.must(f'log unusual {STATE}')
     t.must(f'records retention --type birth --years 100 {STATE}', 'set')

@@ -158,6 +158,7 @@ def web(t):
     t.must(f'verify papers/short --profile {verifier}', 'short')
     t.accepted('client.toml', verifier)
     t.note('symbolond (stopped)', server.end(), [])
+    symbolond(t, 'import', '--config', MIRROR, '--import', 'export')
 
 
 def note_served(t, package, url, options):

@@ -50,6 +50,7 @@ def calls(port):
     wait_until(lambda: not call('verify', valid)['offline'], 'an online verdict')
     papers = {'papers': [revoked, {'code': 'no paper'}]}
     wait_until(lambda: not call('verify-many', papers)['verdicts'][0]['offline'], 'online verdicts')
+    call('verify', valid | {'passport': ZONE, 'compareHolder': True}, 'another holder')
     call('verify', {'frobnicate': True}, 'no such field')
     once('verify', {'code': ZONE}, 'zone')
     crew = {'name': 'crew.csv', 'content': base64.b64encode(read('tables/crew.csv').encode()).decode()}

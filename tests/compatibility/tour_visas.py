@@ -13,6 +13,7 @@ CONSULATE = f'--office W {STATE}'
 YEARS = {'valid': 2035, 'suspended': 2036, 'held': 2037, 'accepted': 2038, 'revoked': 2039}
 PASSPORT = {'state': 'PHL', 'number': 'X9014002', 'birthDate': '1980-03-04'}
 ISSUED = ('valid', 'suspended', 'revoked')
+CATEGORY = 'ท่องเที่ยว (TR)'  # Only the valid one has a category.
 ASK_ISSUER = f'visa {" ".join(PASSPORT.values())} --visa-for THA'
 
 
@@ -33,20 +34,22 @@ def verify(name, file=None):
 
 
 def write_files():
-    write('visas/mapping.toml', read(SAMPLES / 'visas_vnm.mapping.toml'))
+    mapping = read(SAMPLES / 'visas_vnm.mapping.toml').replace('"Days of stay"', '"Days of stay", unit = "days"')
+    write('visas/mapping.toml', mapping + 'category = { column = "Category" }\n')
     write('visas/passport.txt', read(SAMPLES / 'seals/passport-other.txt'))
     write('visas/other-passport.txt', read(SAMPLES / 'seals/passport.txt'))
-    header = read(SAMPLES / 'visas_vnm.csv').splitlines(keepends=True)[0]
+    header = read(SAMPLES / 'visas_vnm.csv').splitlines()[0] + ',Category\n'
     for table, names in (('issued', ISSUED), ('after-fraud', ('held', 'accepted'))):
         write(f'visas/{table}.csv', header + ''.join(
-            f'{number(name)},Specimen,Ben,1980-03-04,M,PHL,PHL,X9014002,{YEARS[name]}-01-15,{YEARS[name]}-12-14,multiple,90\n'
-            for name in names))
+            f'{number(name)},Specimen,Ben,1980-03-04,M,PHL,PHL,X9014002,{YEARS[name]}-01-15,{YEARS[name]}-12-14,multiple,90,'
+            f'{CATEGORY * (name == "valid")}\n' for name in names))
 
 
 def issue(t):
     """Leaves the seals of a valid, a suspended and a revoked eVisa, a printed sheet, and two held eVisas."""
     write_files()
     t.must(publish('issued'), 'visas')
+    t.accepted('mapping', 'visas/mapping.toml')
     for name in ISSUED:
         t.must(f'records export {number(name)} --as vds-nc --out visas/{name}.seal {CONSULATE}', 'visa')
     t.must(f'records certificate {number("valid")} --out visas/valid.pdf {CONSULATE}', 'visa')
