@@ -2,6 +2,7 @@
 set(here ${CMAKE_CURRENT_SOURCE_DIR})
 if(NOT SYMBOLON_SANITIZE)
   symbolon_test(building.hardening ${Python3_EXECUTABLE} ${here}/hardening_test.py ${CMAKE_BINARY_DIR})
+  symbolon_exhaustive(building.hardening)
 endif()
 
 # A file takes about five processor seconds.

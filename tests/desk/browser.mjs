@@ -10,7 +10,6 @@ import { endHandlers, listen } from './handlers.mjs';
 const WAIT_MS = 120_000; // a bound for a broken product, not a measurement
 const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
 const LONG = 'SYMBOLON_LONG_TESTS' in process.env;
-export const QUICK = 'SYMBOLON_QUICK_TESTS' in process.env; // scripts/test without --all
 const FLAGS = [
   // Starting processes, and messages between them, take much of the browser's time.
   '--disable-gpu',
@@ -112,15 +111,11 @@ export async function open(address, { args = [], alsoAsks = address, ...settings
   return page;
 }
 
-let hasCheckedAccess = false;
-
 /**
- * axe-core finds no problem, at the width of a phone, and in the long tests of a desk. Without --all, only a file's first view is
- * checked. `working`: the test keeps the page from its rest.
+ * axe-core finds no problem, at the width of a phone, and in the long tests of a desk.
+ * `working`: the test keeps the page from its rest.
  */
 export async function checkAccess(page, { working = false } = {}) {
-  if (QUICK && hasCheckedAccess) return working ? undefined : rest(page);
-  hasCheckedAccess = true;
   // The pages allow no scripts but their own, so the test brings this one as the browser's own.
   if (!(await page.evaluate(() => 'axe' in globalThis))) await page.evaluate(`${axe}; undefined`);
   const size = page.viewportSize();

@@ -9,7 +9,7 @@ import { after } from 'node:test';
 import { fileURLToPath } from 'node:url';
 import { firstLine, startProcess } from './processes.mjs';
 
-export { checkAccess, longTest, open, QUICK, rest } from './browser.mjs';
+export { checkAccess, longTest, open, rest } from './browser.mjs';
 
 export const samples = fileURLToPath(new URL('../../samples/', import.meta.url));
 const programs = process.env.SYMBOLON_BIN;

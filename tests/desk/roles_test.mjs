@@ -5,7 +5,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, open, QUICK, samples, startDesk, startEditedNetwork, symbolon } from './desk.mjs';
+import { checkAccess, open, samples, startDesk, startEditedNetwork, symbolon } from './desk.mjs';
 import { faultsOf, WIDTHS } from './layout.mjs';
 import { wordsIn } from './words.mjs';
 
@@ -71,7 +71,6 @@ async function visit(address, language) {
     says: async (key) => assert((await text()).includes(beginning(key)), `${key} is missing in:\n${await text()}`),
     async look(view) {
       await checkAccess(page);
-      if (QUICK) return;
       for (const width of [...WIDTHS].reverse()) {
         assert.deepEqual(await faultsOf(page, width), [], view);
         if (pictures) await page.screenshot({ path: join(pictures, `day-${view}-${language}${width < 1280 ? '-phone' : ''}.png`), fullPage: true });

@@ -24,17 +24,16 @@ symbolon_unoptimised(symbolon-client-probe)
 
 add_subdirectory(nemesis)
 add_subdirectory(attacker)
+symbolon_exhaustive_targets(next-symbolon next-symbolond symbolon-attacker symbolon-history-client)
 
-set(environment SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY} SYMBOLON_TLS_TAP_LIBRARY=$<TARGET_FILE:tls_tap>)
+set(environment SYMBOLON_TLS_TAP_LIBRARY=$<TARGET_FILE:tls_tap>)
 set(python ${CMAKE_CURRENT_SOURCE_DIR}/own_ports ${Python3_EXECUTABLE})
 file(GLOB scripts CONFIGURE_DEPENDS *_test.py)
 set(only_long growth_test machines_test nemesis_test patroni_test processors_test twenty_states_test workbook_test years_test)
 foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
   if(NOT name IN_LIST only_long)
-    symbolon_test(system.${name} ${python} ${script})
-    # COST: they begin before the short tests, so that no core is idle at the end.
-    set_tests_properties(system.${name} PROPERTIES ENVIRONMENT "${environment}" LABELS system COST 30 TIMEOUT 900)
+    symbolon_process_test(system.${name} FILE ${script} ENVIRONMENT ${environment} COMMAND ${python} ${script})
   endif()
   # A file with long cases or sizes runs whole in scripts/long-tests.
   set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${script})

@@ -4,7 +4,7 @@ import json
 import shutil
 import unittest
 
-from network import Network, exhaustive
+from network import Network
 from notices_test import PLAN, STATEMENT, THA, VNM, Offices
 
 
@@ -49,7 +49,6 @@ class Deaths(Offices):
         self.must(THA, 'notices', 'exchange', '--folder', self.net.folder / 'stick')
         self.assertEqual(len(list((self.net.folder / 'stick').rglob('*.notice'))), 1)
 
-    @exhaustive
     def test_a_waiting_notice_follows_to_a_successor_network(self):
         self.add(VNM, 'birth', 'B3')
         self.add(THA, 'death', 'D3')

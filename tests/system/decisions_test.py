@@ -4,7 +4,7 @@ import pathlib
 import sys
 import unittest
 
-from network import ONE_NODE, ROOT, Network, exhaustive, symbolon, write_births
+from network import ONE_NODE, ROOT, Network, symbolon, write_births
 from postgres import Postgres
 
 sys.path.append(str(ROOT / 'tests/service'))
@@ -86,7 +86,6 @@ class Decisions(unittest.TestCase):
             done = self.must(*hand_over, '--list', self.file('list', f'2023-{SECOND}\n'), option)
             self.assertEqual((done['handed_over'], self.show(SECOND)['office']), (1, office))
 
-    @exhaustive
     def test_the_first_vault_becomes_an_office_on_postgresql(self):
         self.must('records', 'migrate', '--to', Postgres(self).database(), '--yes')
         self.add_offices()

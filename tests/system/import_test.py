@@ -8,7 +8,7 @@ import unittest
 from collections.abc import Callable
 
 from mirror_test import Mirror, liar
-from network import BIN, FOUR_NODES, ONE_NODE, WAIT, Network, decide, exhaustive, symbolon, wait_until, write_births
+from network import BIN, FOUR_NODES, ONE_NODE, WAIT, Network, decide, symbolon, wait_until, write_births
 from web_test import open_web_port
 
 THA = 'THA-DOPA'
@@ -117,7 +117,6 @@ class Import(unittest.TestCase):
         self.publish(1)  # The new node is now the only voter.
         self.assertEqual((net.status(THA, node['name'])['kind'], net.audit().code), ('voter', 0))
 
-    @exhaustive
     def test_a_node_is_replaced_where_a_voter_may_lie(self) -> None:
         self.net = net = self.enterContext(Network(FOUR_NODES))
         self.publish(1)

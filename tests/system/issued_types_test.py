@@ -3,13 +3,12 @@ import re
 import subprocess
 import unittest
 
-from network import BIN, ONE_NODE, Network, exhaustive, write_births
+from network import BIN, ONE_NODE, Network, write_births
 
 THA = 'THA-DOPA'
 
 
 class IssuedTypes(unittest.TestCase):
-    @exhaustive
     def test_a_check_agrees_with_the_ledger(self) -> None:
         net = self.enterContext(Network(re.sub(r'issues = .*', 'issues = ["death"]', ONE_NODE), up=False))
         table = write_births(net.folder, 1)

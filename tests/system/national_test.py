@@ -13,7 +13,7 @@ import time
 import unittest
 
 from lookup_test import PASSPORT_MAPPING, zone
-from network import LONG, ONE_NODE, ROOT, Network, copy_in_use, exhaustive, long_test, start, symbolon, wait_until, write_births
+from network import LONG, ONE_NODE, ROOT, Network, copy_in_use, long_test, start, symbolon, wait_until, write_births
 from postgres import CountingProxy, Postgres
 from readiness_test import Desk
 from web_test import open_web_port
@@ -90,7 +90,6 @@ class Moving(State):
     def add_office(self):
         return pathlib.Path(self.net.must('network', 'add-office', self.net.path, '--agency', AGENCY, '--name=hill')['profile'])
 
-    @exhaustive
     def test_a_killed_migration_leaves_the_file_whole_and_is_resumed(self):
         self.net.publish(AGENCY, *write_births(self.net.folder, 20_000))
         paper = self.net.present(AGENCY, '980000000007')
@@ -127,7 +126,7 @@ class Moving(State):
         self.server.sql("ALTER DATABASE vault SET log_statement = 'all'")
         self.add(birth('B-770011'))
         self.share()
-        name = "O'Neil\"); DROP TABLE records; --"
+        name = "O'Neilsson\"); DROP TABLE records; --"
         self.assertEqual(self.add(birth('B-880022', name, birth_date='2021-03-17'), '--office=N1').code, 0)
         self.must('clerk', 'import', self.file('clerks.csv', 'name,office\nsomchai,N1\n'), '--out', self.net.folder / 'handout')
         self.must('records', 'suspend', 'B-880022', '--reason', 'told by Farida', '--yes')
@@ -137,7 +136,7 @@ class Moving(State):
         with open(self.server.folder + '/log') as log:
             seen = (self.server.run('pg_dump') + log.read()).lower()
         self.assertIn(b'Hill town'.hex(), seen)
-        for word in 'Rahman', 'Ayesha', 'Neil', '2021-03-17', '20210317', 'B-770011', 'B770011', 'B880022', 'Farida', 'somchai':
+        for word in 'Rahman', 'Ayesha', 'Neilsson', '2021-03-17', '20210317', 'B-770011', 'B770011', 'B880022', 'Farida', 'somchai':
             for text in word, word.upper(), word.lower():
                 self.assertNotIn(text.lower(), seen)
                 self.assertNotIn(text.encode().hex(), seen)
@@ -182,7 +181,6 @@ class Moving(State):
         self.net.must('log', 'check', later, '--since', earlier)
         self.assertEqual(self.net.audit().code, 0)
 
-    @exhaustive
     def test_a_restore_from_before_a_merge_makes_no_document_valid(self):
         hill = self.add_office()
         self.profile.write_text(f'status_lists = "{open_web_port(self.net)}/statuslists"\n' + self.profile.read_text())
@@ -215,7 +213,6 @@ class Moving(State):
         self.assertEqual(self.found('Bea'), [])
         self.assertEqual(len(self.must('records', 'waiting')['undecided']), 1)
 
-    @exhaustive
     def test_a_merge_suspends_copies_of_ended_records_and_doubts_causes_when_repeated(self):
         hill = self.add_office()
         for name, ground, profile in ('Ana', 'fraud', hill), ('Bea', 'fraud', None), ('Cat', 'duplicate', hill):
@@ -240,7 +237,6 @@ class Moving(State):
         self.must('records', 'reinstate', 'H-1', '--ground=lost', '--yes')
         self.assertEqual(self.status('H-1'), 'suspended')
 
-    @exhaustive
     def test_a_passport_that_returns_after_a_merge_gets_a_warning(self):
         hill, lines = self.add_office(), zone('AA1', state='THA').replace('\n', ' ')
         table = [self.file('zones.csv', f'zone,expiry\n{lines},{lines[66:72]}\n'), '--yes',
@@ -253,7 +249,6 @@ class Moving(State):
         self.assertIn('two offices disagree', self.run_('publish', *table, '--office=N1', '--again').err)
         self.assertEqual(self.status('AA1'), 'valid')
 
-    @exhaustive
     def test_no_merge_takes_effect_without_its_suspensions(self):
         hill = self.add_office()
         self.add(birth('A-1'))
@@ -268,7 +263,6 @@ class Moving(State):
         self.migrate('--merge', f'N1={hill}')
         self.assertEqual(self.status('A-1'), 'suspended')
 
-    @exhaustive
     def test_a_copy_that_goes_on_publishing_is_reported(self):
         hill = self.add_office()
         lists = open_web_port(self.net)
@@ -309,7 +303,6 @@ class Offices(State):
         self.assertNotIn('B-2', self.add(birth('B-3', 'Hidden', personal_number='7002'), '--office=S1').out)
         self.assertIn('B-1', self.add(birth('B-4'), '--office=S1').out, 'a duplicate in another office')
 
-    @exhaustive
     def test_undoing_leaves_a_hidden_row_to_its_office_without_a_trace(self):
         def listed(office):
             return [(one['added'], one['state']) for one in self.must('records', 'publications', office)['publications']]
@@ -325,7 +318,6 @@ class Offices(State):
         self.assertEqual(self.must('records', 'undo', 1, '--yes', '--office=N1')['revoked'], 1)
         self.assertNotIn('unfinished_undo', self.run_('doctor').out)
 
-    @exhaustive
     def test_an_office_undoes_the_hidden_row_that_was_handed_over_to_it(self):
         self.share()
         self.net.publish(AGENCY, *write_births(self.net.folder, 3), '--office=N1')
@@ -340,7 +332,6 @@ class Offices(State):
         self.must('clerk', 'add', name, f'--office={code}', '--new-passphrase-file', self.file(name, f'the words of {name}'))
         return '--clerk', name, '--clerk-passphrase-file', self.net.folder / name
 
-    @exhaustive
     def test_a_desk_makes_few_round_trips(self):
         proxy = CountingProxy(self, self.server)
         self.url = proxy.url
@@ -371,7 +362,6 @@ class Offices(State):
         self.assertIn('YYYY-MM-DD', self.refusal('records', 'find', 'Given', '--born=2023-02-30'))
         self.assertEqual(self.must('records', 'waiting', '--office=N1')['to_print']['count'], 120)
 
-    @exhaustive
     def test_reasons_requests_and_warnings_stay_in_their_offices(self):
         self.share()
         ana, pia, sam = self.clerk('ana', 'N1'), self.clerk('pia', 'N'), self.clerk('sam', 'S1')
@@ -405,7 +395,6 @@ class Offices(State):
     def listed_by(self, name):
         return [line['numbers'] for line in self.must('log', 'show', '--act=list', '--actor', name)['lines']]
 
-    @exhaustive
     def test_the_records_that_requests_show_are_logged_in_one_line(self):
         self.share()
         ana, pia, sam = self.clerk('ana', 'N1'), self.clerk('pia', 'N'), self.clerk('sam', 'S1')
@@ -416,14 +405,12 @@ class Offices(State):
         self.assertEqual([len(self.must('clerk', 'requests', *who)['requests']) for who in (pia, sam)], [2, 0])
         self.assertEqual([self.listed_by('pia'), self.listed_by('sam')], [[['B-1', 'B-2']], []])
 
-    @exhaustive
     def test_the_log_says_which_tokens_may_approve(self):
         for name, may in ('court', 'revoke'), ('chief', 'revoke,approve'):
             self.must('clerk', 'token', name, '--may', may)
         self.assertEqual([line['detail'] for line in self.must('log', 'show', '--act=add_clerk')['lines']],
                          ['court (service)', 'chief (service), may approve'])
 
-    @exhaustive
     def test_a_damaged_table_changes_no_office(self):
         self.share()
         self.must('clerk', 'offices', self.file('more.csv', 'code,name\n050,Lake\nN1,Hill city\n'))
@@ -444,7 +431,6 @@ class Offices(State):
         self.must('records', 'revoke', '1/2024', '--yes', '--office=N1')
         self.assertEqual([self.status('N1:1/2024'), self.status('N2:1/2024')], ['revoked', 'valid'])
 
-    @exhaustive
     def test_registrations_take_few_round_trips_and_share_those_under_the_turn(self):
         proxy = CountingProxy(self, self.server)
         self.url = proxy.url
@@ -547,7 +533,6 @@ class Servers(State):
         for served in self.servers:
             self.assertTrue(served.call('publish', registration('B-0', given='B-0'), Idempotency_Key='B-0')['repeated'])
 
-    @exhaustive
     def test_a_batch_that_the_standby_lacks_is_never_sent(self):
         self.servers[0].call('publish', registration('B-1'))
         # The commit of the next batch waits at this gate.
@@ -588,7 +573,6 @@ class BulkLoad(State):
         self.assertLess(so_far, 90_000)
         wait_until(lambda: count_rows() > so_far + 500, 'the load to go on')
 
-    @exhaustive
     def test_a_revocation_does_not_wait_for_its_end_on_postgres(self):
         self.migrate()
         self.revoke_during_a_load(lambda: int(self.server.sql('SELECT count(*) FROM records')))

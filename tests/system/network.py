@@ -20,8 +20,6 @@ WAIT = 120  # seconds; a bound for a broken product, not a measurement
 LONG = 'SYMBOLON_LONG_TESTS' in os.environ  # scripts/long-tests
 PRELOADED = os.environ.get('LD_PRELOAD', '')
 long_test = unittest.skipUnless(LONG, 'scripts/long-tests')
-# For the variants and faults of a capability that another case already shows from end to end.
-exhaustive = unittest.skipIf('SYMBOLON_QUICK_TESTS' in os.environ, 'scripts/test --all')
 
 
 class Result:

@@ -8,7 +8,7 @@ import sys
 import time
 import unittest
 
-from network import BIN, LONG, ROOT, Network, contents, exhaustive, start, symbolon, wait_until, write_births
+from network import BIN, LONG, ROOT, Network, contents, start, symbolon, wait_until, write_births
 from postgres import Postgres
 
 sys.path.append(str(ROOT / 'tests/service'))
@@ -157,7 +157,6 @@ class AtHome(Offices):
         for period in periods:
             self.assertEqual(pages('--published', period), sum(one.startswith(period) for one in times) or None, period)
 
-    @exhaustive
     def test_a_list_is_logged_and_hides_a_restricted_death(self):
         def listed_by(*command):
             before = self.must(VNM, 'log', 'show', '--act=list')['lines']
@@ -320,7 +319,6 @@ class Abroad(Offices):
             self.assertEqual(self.release(f'D{number}', STATEMENT).json.get('error', {}).get('reason'),
                              None if more else 'protected_person')
 
-    @exhaustive
     def test_a_release_that_has_not_left_is_dropped(self):
         for number in range(4):
             self.add(THA, 'death', f'D{number}', birth_date=f'19{5 + number}0-01-02')
@@ -337,7 +335,6 @@ class Abroad(Offices):
         shutil.copytree(self.folder(THA, 'outbox', VNM), self.folder(VNM, 'inbox') / VNM)
         self.assertEqual([one['outcome'] for one in self.must(VNM, 'notices', 'exchange')['in']], ['received'])
 
-    @exhaustive
     def test_a_restored_vault_does_not_claim_to_know(self):
         self.add(THA, 'death', 'D1')
         self.add(THA, 'death', 'D2', given_name='Van Hung', birth_date='1960-01-01')
@@ -381,7 +378,6 @@ class Abroad(Offices):
         self.add(THA, 'death', 'D3', given_name='Thu', birth_date='1950-01-02')
         self.assertEqual(self.release('D3', STATEMENT).code, 0)
 
-    @exhaustive
     def test_a_kill_at_either_end_loses_none(self):
         count = 40 if LONG else 6
         for number in range(count):

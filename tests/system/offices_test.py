@@ -6,7 +6,7 @@ import shutil
 import unittest
 import urllib.request
 
-from network import ONE_NODE, THREE_NODES, Network, Result, decide, exhaustive, long_test, start, symbolon, write_births
+from network import ONE_NODE, THREE_NODES, Network, Result, decide, long_test, start, symbolon, write_births
 from web_test import open_web_port, part
 
 AGENCY = 'THA-DOPA'
@@ -100,7 +100,6 @@ class Offices(unittest.TestCase):
         self.refused('at most 255 batch keys', *self.network('add-office', '--names', names))
         self.assertFalse(list((self.net.path / AGENCY).glob('office-late*')))
 
-    @exhaustive
     def test_a_request_from_elsewhere(self):
         self.begin(THREE_NODES)
         away = self.net.folder / 'stewards'
@@ -203,7 +202,6 @@ class Offices(unittest.TestCase):
         certificate.replace(mixed.with_name('tls.crt'))
         self.net.must('status', 0, '--profile', a)
 
-    @exhaustive
     def test_tags_and_status_lists_of_an_office(self):
         self.begin(ONE_NODE, up=False)
         lists = open_web_port(self.net) + '/statuslists'

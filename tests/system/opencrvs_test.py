@@ -14,7 +14,7 @@ import unittest.mock
 
 from leak_test import forms
 from mirror_test import WALL_CLOCK
-from network import BIN, ONE_NODE, SAMPLES, Network, contents, exhaustive, long_test, preloading, symbolon, wait_for_text, wait_until, write_births
+from network import BIN, ONE_NODE, SAMPLES, Network, contents, long_test, preloading, symbolon, wait_for_text, wait_until, write_births
 from opencrvs import ADDS_SEAL, CLIENT, REINSTATE, REMOVES_SEAL, REVOKE, SCOPES, SECRET, WITHOUT_SEALED, Conflict, OpenCrvs, post
 from web_test import free_port, open_web_port
 
@@ -302,7 +302,6 @@ class Registry(WithRegistry):
             self.assertEqual(self.sync(flag, code=exit_code), {'registered': 1, 'suspended': 1})
             self.assertEqual(self.status('012'), status)
 
-    @exhaustive
     def test_a_revoked_child_with_a_new_number_waits_for_a_clerk(self):
         self.crvs.register('H1', BIRTH)
         self.settle()
@@ -360,11 +359,9 @@ class Registry(WithRegistry):
     def test_a_seal_restricts_and_a_clerk_hears_if_look_ups_still_find_the_record(self):
         self.follow_seals(ADDS_SEAL, REMOVES_SEAL)
 
-    @exhaustive
     def test_the_actions_in_the_settings_seal_without_the_flag(self):
         self.follow_seals('SEAL', 'UNSEAL')
 
-    @exhaustive
     def test_the_removal_of_the_flag_ends_only_earlier_actions_in_the_settings(self):
         self.without_triggers()
         event = self.birth(1)
@@ -380,7 +377,6 @@ class Registry(WithRegistry):
         self.crvs.custom(event, 'SEAL')
         self.assertEqual(self.sync('--yes')['restricted'], 1)
 
-    @exhaustive
     def test_a_trigger_waits_for_the_flag(self):
         self.allow_look_ups()
         early = self.birth(1)
@@ -395,7 +391,6 @@ class Registry(WithRegistry):
         self.assertEqual(self.cases(), [('sealed_but_found', 'S1', True)])
         self.assertFalse(self.is_tagged('S2'))
 
-    @exhaustive
     def test_a_client_that_gets_no_flags_still_publishes_but_gives_no_tags_in_doubt(self):
         self.allow_look_ups()
         for day, scopes in (1, SCOPES[:1]), (3, (SCOPES[0], SCOPES[1] + WITHOUT_SEALED)):
@@ -410,7 +405,6 @@ class Registry(WithRegistry):
             self.assertEqual([self.is_tagged(f'S{day}'), self.is_tagged(f'S{day + 1}')], [True, False])
         self.assertEqual(self.log.read_text().count('whether an event is sealed'), 1)
 
-    @exhaustive
     def test_sync_says_that_a_scope_hides_sealed_records(self):
         self.without_triggers()
         event = self.birth(1)
@@ -424,7 +418,6 @@ class Registry(WithRegistry):
         self.crvs.scopes = SCOPES[0] + WITHOUT_SEALED, SCOPES[1]
         self.assertIn('sealed records', self.sync('--yes', code=1)['problems'][0]['problem'])
 
-    @exhaustive
     def test_an_action_lifts_only_its_counterpart_and_an_unknown_one_is_a_problem(self):
         self.without_triggers()
         pairs = f'[opencrvs]\nsuspend_actions = ["{REVOKE}", "HOLD"]\nreinstate_actions = ["RELEASE", "{REINSTATE}"]\n'
@@ -442,7 +435,6 @@ class Registry(WithRegistry):
         with unittest.mock.patch.dict('opencrvs.STATUS_AFTER', ANNUL='ANNULLED'):
             self.assertIn('ANNULLED', self.sync('--yes', code=1)['problems'][0]['problem'])
 
-    @exhaustive
     def test_the_first_sync_after_an_upgrade_reads_earlier_seals(self):
         self.without_triggers()
         events = self.birth(1), self.birth(2)
@@ -455,7 +447,6 @@ class Registry(WithRegistry):
                 vault.execute(earlier + " WHERE name LIKE 'seals read %'")
             self.assertEqual(self.sync('--yes', '--since', '2099-01-01'), {'restricted': 1})
 
-    @exhaustive
     def test_a_sync_leaves_a_second_correction_by_hand_and_holds_a_conflict(self):
         self.without_triggers()
         event = self.crvs.register('C1', BIRTH)
@@ -470,7 +461,6 @@ class Registry(WithRegistry):
         self.must('records', 'decide', '1', 'dismiss')
         self.assertEqual(self.sync('--yes'), {'registered': 1})
 
-    @exhaustive
     def test_what_arrives_revoked_is_attested_once_that_is_confirmed(self):
         self.without_triggers()
         event = self.crvs.register('R1', BIRTH)
@@ -500,7 +490,6 @@ class Registry(WithRegistry):
                           '--answer=status:Tila:s=suspended')
         return self.must('publish', table, '--mapping', mapping, '--yes', *more)
 
-    @exhaustive
     def test_a_reinstatement_does_not_publish_what_a_table_has_revoked_or_suspended(self):
         self.without_triggers()
         events = self.crvs.register('R1', BIRTH), self.crvs.register('R2', BIRTH)
@@ -524,7 +513,6 @@ class Registry(WithRegistry):
         self.must('clerk', 'rule', 'suspend')
         self.publish_statuses({'R2': 's'}, '--clerk=ana', '--clerk-passphrase-file', words)
 
-    @exhaustive
     def test_what_arrives_revoked_is_found_only_by_its_number_until_it_is_reinstated(self):
         def found():
             lines = 'registration_number=R1', 'family_name=Rahman', 'given_name=Ayesha Siddika', 'sex=F', 'birth_date=2023-08-05'
@@ -561,15 +549,12 @@ class Registry(WithRegistry):
             self.sync('--yes', '--no-new', '--office=N')
             self.assertEqual(self.status('S:M1'), after)
 
-    @exhaustive
     def test_a_record_that_was_handed_over_still_follows(self):
         self.follow_a_hand_over()
 
-    @exhaustive
     def test_a_record_with_a_local_number_that_was_handed_over_still_follows(self):
         self.follow_a_hand_over('--local-numbers=birth')
 
-    @exhaustive
     def test_a_revoked_row_is_attested_although_opencrvs_revoked_it_before_a_hand_over(self):
         self.without_triggers()
         self.crvs.custom(self.crvs.register('R1', BIRTH), REVOKE)
@@ -581,7 +566,6 @@ class Registry(WithRegistry):
         self.publish_statuses({'R1': 'r', 'R2': 's'}, '--office=N', '--attest-revoked')
         self.assertEqual(self.status('N:R1'), 'revoked')
 
-    @exhaustive
     def test_a_correction_keeps_the_causes(self):
         event = self.crvs.register('D1', BIRTH)
         self.settle()
@@ -591,7 +575,6 @@ class Registry(WithRegistry):
         shown = self.must('records', 'show', 'D1')
         self.assertEqual((shown['attributes']['birth_date'], shown['status'], shown['causes']), ('2023-08-06', 'suspended', ['death']))
 
-    @exhaustive
     def test_new_settings_replace_no_record(self):
         self.restart_with('[opencrvs.birth.fields]\npersonal_number = ""\n')
         renamed, numbered, odd = (self.crvs.register(number, {**BIRTH, 'child.nid': nid}) for number, nid in (('A1', '71'), ('A2', None), ('A3', 'none')))
@@ -615,7 +598,6 @@ class Registry(WithRegistry):
         shown = [self.net.records(ISSUER, 'show', number).json['attributes'] for number in ('A1', 'A2', 'A4')]
         self.assertEqual([attributes.get('personal_number') for attributes in shown], ['71', None, '74'])
 
-    @exhaustive
     def test_what_cannot_be_read_waits_and_the_page_says_why(self):
         def shows(*words):
             self.crvs.trigger(self.crvs.events[hidden['id']], 'REGISTER')
@@ -681,7 +663,6 @@ class Registry(WithRegistry):
         # OpenCRVS notes every reading in the record.
         self.assertEqual([action['type'] for action in self.crvs.events[untouched['id']]['actions']].count('READ'), 1)
 
-    @exhaustive
     def test_a_refused_trigger_shows_until_a_comparison_has_made_up_for_it(self):
         event = self.crvs.register('A1', BIRTH, at=datetime.datetime.now(datetime.timezone.utc).isoformat())
         self.published('A1')

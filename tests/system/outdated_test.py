@@ -5,7 +5,7 @@ import sys
 import unittest
 import urllib.request
 
-from network import ROOT, exhaustive, write_births
+from network import ROOT, write_births
 from postgres import Postgres
 from retention_test import Office
 from web_test import open_web_port
@@ -64,7 +64,6 @@ class Outdated(Office):
         self.must('clerk', 'approve', self.ask('records', 'revoke', '980000000008', '--yes', *ana), '--yes', *ben)
         self.assertEqual(self.statuses([*numbers, 8]), 'rrvsrsrrr')
 
-    @exhaustive
     def test_a_found_paper_does_not_lift_a_suspension_that_a_restore_has_lost(self):
         self.publish(100)
         backup = self.net.folder / 'backup', '--backup-passphrase-file', self.file('words', 'the words of a backup')
@@ -80,7 +79,6 @@ class Outdated(Office):
     def attestations(self, count):
         return [self.must('records', 'show', f'98000000000{row + 1}')['attestation_number'] for row in range(count)]
 
-    @exhaustive
     def test_an_undo_reaches_expired_records(self):
         ana, ben = self.clerks()
         self.publish(1, '--office=N', rows=4)
@@ -97,7 +95,6 @@ class Outdated(Office):
         self.assertEqual(self.must('records', 'undo', 1, '--yes', *ana)['revoked'], 3)
         self.assertEqual(self.statuses(papers), 'rrrr')
 
-    @exhaustive
     def test_a_death_reaches_the_expired_birth_whose_number_it_states(self):
         ana, _ = self.clerks()
         paper = self.add('B-1', 'Ada', '--keep-years=1', *ana).json['attestation_number']
@@ -115,7 +112,6 @@ class Outdated(Office):
         self.must('notices', 'undo', notice, '--yes', *ana)
         self.assertEqual(self.statuses([paper]), 'v')
 
-    @exhaustive
     def test_a_returning_row_supersedes_its_expired_record(self):
         self.publish(1, rows=2)
         old = self.attestations(2)
@@ -151,7 +147,6 @@ class Outdated(Office):
         self.must('records', 'restrict', record[0])
         self.ask('records', 'unrestrict', record[0], *ben)
 
-    @exhaustive
     def test_an_approved_return_does_not_outlast_the_next_revocation(self):
         ana, ben = self.clerks('reinstate')
         self.rows('v', '--office=N')
@@ -190,7 +185,6 @@ class Outdated(Office):
         self.assertIsNone(header())
         self.assertNotIn('list_outdated', self.faults())
 
-    @exhaustive
     def test_the_longer_period_counts_on_a_server(self):
         self.publish(1, rows=2)
         self.must('records', 'migrate', '--to', Postgres(self).database(), '--yes')

@@ -11,7 +11,7 @@ import tempfile
 import time
 import unittest
 
-from network import (BIN, MAPPING, ONE_NODE, SAMPLES, THREE_NODES, Network, exhaustive, long_test, start, symbolon, wait_until,
+from network import (BIN, MAPPING, ONE_NODE, SAMPLES, THREE_NODES, Network, long_test, start, symbolon, wait_until,
                      write_births)
 
 
@@ -40,7 +40,6 @@ class Proposing(unittest.TestCase):
         checked = symbolon('publish', self.table, '--mapping', self.mapping, '--check')
         self.assertEqual((checked.code, checked.json['rows']), (0, 14), checked.out)
 
-    @exhaustive
     def test_a_guess_is_reported_until_it_is_answered(self):
         table = self.folder / 'births.csv'
         table.write_text('No.,Registered,Surname,Sex,Born\n1,2024-05-17,Moyo,F,03/04/2024\n')
@@ -50,13 +49,11 @@ class Proposing(unittest.TestCase):
             checked = symbolon('publish', table, '--mapping', self.mapping, '--check').json
             self.assertEqual((checked['unchecked_guesses'], checked['examples'][0]['birth_date']), (guesses, born))
 
-    @exhaustive
     def test_no_file_is_overwritten(self):
         self.mapping.write_text('mine')
         self.assertEqual(symbolon('publish', self.table, '--propose', self.mapping).code, 2)
         self.assertEqual(self.mapping.read_text(), 'mine')
 
-    @exhaustive
     def test_what_a_person_reads_has_no_cells_of_the_table(self):
         p = subprocess.run([BIN / 'symbolon', 'publish', self.table, '--propose', self.mapping], capture_output=True, check=True)
         shown = (p.stdout + p.stderr).decode()
@@ -82,13 +79,11 @@ class BadFiles(unittest.TestCase):
         self.assertEqual(attestations(self.network), before, 'something was published')
         return [(r['line'], r['reason']) for r in result.json.get('refusals', [])], result
 
-    @exhaustive
     def test_a_pipe(self):
         pipe = self.network.folder / 'pipe.csv'
         os.mkfifo(pipe)
         self.assertIn('save it as a file', self.refused(pipe, SAMPLES / 'births_tha.mapping.toml')[1].out)
 
-    @exhaustive
     def test_underscores_in_headings_are_not_taken_for_a_wrong_encoding(self):
         said = self.refused(SAMPLES / 'births_bgd.csv', SAMPLES / 'births_tha.mapping.toml')[1].out
         self.assertIn('The file has: brn; registration_date', said)
@@ -98,7 +93,6 @@ class BadFiles(unittest.TestCase):
         refusals, _ = self.refused(SAMPLES / 'bad' / 'births_duplicate_number.csv', SAMPLES / 'births_tha.mapping.toml')
         self.assertEqual(refusals, [(5, 'duplicate_key')])
 
-    @exhaustive
     def test_field_of_ten_megabytes(self):
         csv = self.network.folder / 'long.csv'
         csv.write_text('number,registered,family,given,sex,born,place,person\n'
@@ -109,7 +103,6 @@ class BadFiles(unittest.TestCase):
         self.assertIn((2, 'field_too_long'), refusals)
         self.assertEqual(result.json['refusals'][0]['column'], 'family')
 
-    @exhaustive
     def test_messages_never_hold_the_value(self):
         csv = self.network.folder / 'value.csv'
         csv.write_text('number,registered,family,given,sex,born,place,person\n1,2024-01-01,Secretname,B,F,never-born,C,5\n')
@@ -121,7 +114,6 @@ class BadFiles(unittest.TestCase):
             self.assertNotIn('never-born', text)
             self.assertNotIn('Secretname', text)
 
-    @exhaustive
     def test_unknown_mapping_setting_names_file_line_and_field(self):
         mapping = self.network.folder / 'bad.toml'
         mapping.write_text(MAPPING + 'colour = { column = "place" }\n')
@@ -146,7 +138,6 @@ class BadFiles(unittest.TestCase):
         for line in original[2:8]:
             self.assertIn(line, kept)
 
-    @exhaustive
     def test_the_next_table_with_the_same_columns_gets_the_same_mapping(self):
         self.network.publish_sample('THA-DOPA', 'births_tha')
         again = symbolon('publish', SAMPLES / 'births_tha.csv', '--propose', self.network.folder / 'again.toml',
@@ -204,7 +195,6 @@ class Interrupted(unittest.TestCase):
     def test_by_ctrl_c(self):
         self.run_again_and_again(signal.SIGINT, 1)
 
-    @exhaustive
     def test_by_sigkill(self):
         self.run_again_and_again(signal.SIGKILL, 2)
 

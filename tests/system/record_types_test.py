@@ -9,7 +9,7 @@ import unittest
 
 import forking
 from check_digit import checked
-from network import BIN, ONE_NODE, SAMPLES, Network, exhaustive, start
+from network import BIN, ONE_NODE, SAMPLES, Network, start
 from postgres import Postgres
 
 THA = 'THA-DOPA'
@@ -196,7 +196,6 @@ class RecordTypes(unittest.TestCase):
                 with self.subTest(f'{step.__name__}: {kind}'):
                     step(Record(kind))
 
-    @exhaustive
     def test_every_command_on_every_type(self):
         self.for_each_type(self.register_and_read, self.make_papers, self.change, self.decide_a_case, self.publish_and_undo)
         self.maintain_the_vault()

@@ -5,7 +5,7 @@ import shutil
 import subprocess
 import unittest
 
-from network import BIN, ONE_NODE, SAMPLES, Network, exhaustive, start, symbolon, write_births
+from network import BIN, ONE_NODE, SAMPLES, Network, start, symbolon, write_births
 
 ISSUER = 'THA-DOPA'
 
@@ -54,7 +54,6 @@ class Records(unittest.TestCase):
         desk = self.net.profile(ISSUER, 'verifier')
         return symbolon('verify', presentation, '--linearizable', '--profile', desk).json['reason']
 
-    @exhaustive
     def test_first_mistakes_are_answered_with_the_remedy(self):
         printing = ('records', 'certificate', '--out', self.vault.parent / 'out.pdf')
         for role, words, code, remedy in (
@@ -70,7 +69,6 @@ class Records(unittest.TestCase):
                 self.assertEqual((done.code, done.json['error']['code']), (2, code))
                 self.assertIn(remedy, done.json['error']['message'])
 
-    @exhaustive
     def test_a_person_is_offered_the_mapping_that_a_job_must_name(self):
         publish = ('publish', self.csv, '--profile', self.registrar.parent)
         code, seen = at_terminal('yes', *publish)
@@ -81,7 +79,6 @@ class Records(unittest.TestCase):
         self.assertEqual(job.code, 2)
         self.assertIn('--mapping', job.json['error']['message'])
 
-    @exhaustive
     def test_a_person_says_what_an_unknown_column_holds(self):
         table = self.net.folder / 'other.csv'
         table.write_text('Registration number,Registration date,Surname,Given name,Sex,Date of birth,Miejsce\n'
@@ -91,7 +88,6 @@ class Records(unittest.TestCase):
         self.assertIn('with an attribute from the list', seen)
         self.assertEqual(self.do('show', '7/24')['attributes']['birth_place'], 'Radom')
 
-    @exhaustive
     def test_an_act_on_an_attestation_names_its_record(self):
         office = {'SYMBOLON_PROFILE': str(self.registrar.parent)}
         listed = symbolon('records', 'list', env=office).json['records']
@@ -125,7 +121,6 @@ class Records(unittest.TestCase):
         # The register still has it, and nobody has said that it should be valid again.
         self.assertEqual(self.counts(), (0, 19, 1))
 
-    @exhaustive
     def test_a_proposal_asks_a_person_and_no_script(self):
         propose = ('publish', SAMPLES / 'exports/births_ken.csv', '--profile', self.registrar, '--propose')
         code, seen = at_terminal('99\n1\n\x04', *propose, self.net.folder / 'asked.toml')
@@ -134,7 +129,6 @@ class Records(unittest.TestCase):
         self.assertEqual(*((self.net.folder / name).read_text() for name in ('asked.toml', 'answered.toml')))
         self.assertNotIn('press Enter', at_terminal('', *propose, self.net.folder / 'script.toml', '--yes')[1])
 
-    @exhaustive
     def test_messages_say_what_to_do_next(self):
         for command, advice in ((('status', '1/2026'), 'records show 1/2026'), (('records', 'find'), 'say whom to find'),
                                 (('records', 'suspend', '980000000007', '--yes'), "a clerk's decision without a ground"),
@@ -142,12 +136,10 @@ class Records(unittest.TestCase):
                                 (('records', 'show', '980000000007', '--history'), 'ground: a court order')):
             self.assertIn(advice, at_terminal('', *command, '--profile', self.registrar)[1])
 
-    @exhaustive
     def test_a_check_shows_numbers_as_the_register_writes_them(self):
         self.csv.write_text(self.csv.read_text().replace('980000000001', '1/2026'))
         self.assertIn('1/2026', at_terminal('', 'publish', self.csv, '--mapping', self.mapping, '--check', '--profile', self.registrar)[1])
 
-    @exhaustive
     def test_a_corrected_export_replaces_what_was_published(self):
         old = self.net.present(ISSUER, '980000000001')
         table = self.csv.read_text()
@@ -169,7 +161,6 @@ class Records(unittest.TestCase):
         (found,) = self.do('find', '980000000002')['records']
         self.assertEqual(found['attributes']['birth_year'], '2022')
 
-    @exhaustive
     def test_a_second_office_with_the_same_key_is_warned_before_it_revokes(self):
         folder = self.registrar.parent.with_name('second')
         shutil.copytree(self.registrar.parent, folder, ignore=shutil.ignore_patterns('records.vault*'))
@@ -231,7 +222,6 @@ class Records(unittest.TestCase):
             self.assertEqual(self.answer(self.net.present(ISSUER, number)), 'accepted')
         self.assertEqual(self.net.audit(ISSUER).code, 0)
 
-    @exhaustive
     def test_the_vault_opens_for_its_owner_alone(self):
         key = self.vault.with_name('records.vault.key')
         other = key.read_text()
@@ -246,7 +236,6 @@ class Records(unittest.TestCase):
         passphrase.write_text('something else\n')
         self.assertIn('not the passphrase', self.net.records(ISSUER, 'find', 'given', '--passphrase-file', passphrase).out)
 
-    @exhaustive
     def test_several_clerks_work_at_once(self):
         clerks = []
         for i in range(4):

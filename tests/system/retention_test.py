@@ -6,7 +6,7 @@ import sqlite3
 import tempfile
 import unittest
 
-from network import ONE_NODE, Clock, Network, exhaustive, symbolon, wait_until, write_births
+from network import ONE_NODE, Clock, Network, symbolon, wait_until, write_births
 from postgres import Postgres
 
 
@@ -68,7 +68,6 @@ class AfterARestoreOrAnUpgrade(Office):
         first = datetime.date.fromisoformat(self.must('records', 'waiting')['expiring']['first'][:10])
         self.assertAlmostEqual((first - datetime.date.today()).days, 490, delta=1)
 
-    @exhaustive
     def test_a_lost_extension_can_be_repeated(self):
         self.publish(1)
         backup = self.net.folder / 'backup', '--backup-passphrase-file', self.file('secret', 'the words of the backup')
@@ -84,7 +83,6 @@ class AfterARestoreOrAnUpgrade(Office):
         self.publish(1, rows=1)
         self.assertEqual([self.run_('records', 'show', f'98000000000{row}').code for row in (1, 2)], [0, 2])
 
-    @exhaustive
     def test_an_upgrade_keeps_overdue_records_and_approvals(self):
         self.publish(1)
         self.must('clerk', 'offices', self.file('offices.csv', 'code,name\nN,North\n'))
@@ -181,7 +179,6 @@ class InFile(Office):
         self.assertFalse(self.must('records', 'unrestrict', 'B-4', *ana)['restricted'])
 
 
-@exhaustive
 class OnServer(InFile):
     def setUp(self):
         self.url = Postgres(self).database()

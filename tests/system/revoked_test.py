@@ -4,7 +4,7 @@ import json
 import shutil
 import unittest
 
-from network import MAPPING, ONE_NODE, SAMPLES, Clock, Network, exhaustive, symbolon
+from network import MAPPING, ONE_NODE, SAMPLES, Clock, Network, symbolon
 from postgres import Postgres
 from web_test import open_web_port
 
@@ -91,7 +91,6 @@ class Revoked(unittest.TestCase):
         office.passports([PASSPORTS[2] + ',good'])
         self.assertEqual([office.zone(row) for row in range(3)], ['valid', 'revoked', 'revoked'])
 
-    @exhaustive
     def test_on_a_successor_revoked_papers_stay_red(self):
         old, folder = self.office, self.office.net.folder
         old.births({'Phuc': 'good', 'Quy': 'good', 'Rose': 'good', 'Suong': 'stolen'}, '--attest-revoked')
@@ -119,7 +118,6 @@ class Revoked(unittest.TestCase):
             self.assertEqual([symbolon('verify', paper, *new.verifier).json['reason'] for paper in papers],
                              ['former_network'] * 2 + ['revoked'] * 2)
 
-    @exhaustive
     def test_restricted_births_on_postgresql(self):
         office = self.office
         office.births({'Thu': 'stolen'}, '--attest-revoked')

@@ -2,7 +2,7 @@
 import subprocess
 import unittest
 
-from network import ONE_NODE, Network, exhaustive, start, symbolon, wait_until
+from network import ONE_NODE, Network, start, symbolon, wait_until
 
 THA = 'THA-DOPA'
 NAMES = ['Orlova', 'Belov', 'Sidorov', 'Popova']
@@ -36,7 +36,6 @@ class Statuses(unittest.TestCase):
     def statuses(self):
         return ''.join(self.net.records(THA, 'show', number(i)).json.get('status', '-')[0] for i in range(4))
 
-    @exhaustive
     def test_no_source_publishes_before_the_questions_are_answered(self):
         self.assertEqual([one['family_name'] for one in self.propose()['examples']], NAMES[:3])
         self.assertEqual(self.publish('asrx', '--yes').json['error']['reason'], 'open_questions')
@@ -83,7 +82,6 @@ class Statuses(unittest.TestCase):
         self.assertEqual('status_not_read' in faults, bool(items))
         return items
 
-    @exhaustive
     def test_a_number_is_found_and_printed_as_registered(self):
         self.propose(*ANSWERS)
         self.publish('a')

@@ -2,7 +2,7 @@
 import subprocess
 import unittest
 
-from network import Network, exhaustive, symbolon
+from network import Network, symbolon
 
 TRAVELLER = '910-2567-00002'  # Kan Jaidee, in the Thai sample
 
@@ -85,7 +85,6 @@ class Stories(unittest.TestCase):
         self.assertEqual(self.at_desk(code).json['reason'], 'revoked')
         self.assertEqual(self.net.records('THA-DOPA', 'certificate', TRAVELLER, '--out', pdf).code, 2)
 
-    @exhaustive
     def test_a_lost_certificate_is_issued_again(self):
         number = '910-2567-00003'
         old = self.net.present('THA-DOPA', number, 'birth_date')
@@ -100,7 +99,6 @@ class Stories(unittest.TestCase):
         self.do('THA-DOPA', 'revoke', number, '--yes')
         self.assertEqual((symbolon(*report).code, 'revoked_at' in symbolon(*report).json), (1, True))
 
-    @exhaustive
     def test_an_auditor_and_a_small_state(self):
         auditor = ('--profile', self.net.profile('UNHCR-REG', 'auditor'))
         for _ in range(3):  # the power goes every noon

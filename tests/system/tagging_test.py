@@ -10,7 +10,7 @@ import subprocess
 import sys
 import unittest
 
-from network import BIN, ONE_NODE, ROOT, Network, exhaustive, start, symbolon, wait_until, write_births
+from network import BIN, ONE_NODE, ROOT, Network, start, symbolon, wait_until, write_births
 from postgres import Postgres
 
 sys.path.append(str(ROOT / 'tests/service'))
@@ -41,7 +41,6 @@ class Tagging(unittest.TestCase):
         said = symbolon(*self.look_up, *(f'{name}={value}' for name, value in lines(row).items())).json
         return 'so far nobody' if said['issuers'][0].get('incomplete') else said['found']
 
-    @exhaustive
     def test_the_newest_come_first_and_a_kill_loses_nothing(self):
         net = self.net
         net.publish(THA, *write_births(net.folder, 3000), '--tag-later', '--batch-size', 20)
@@ -73,7 +72,6 @@ class Tagging(unittest.TestCase):
         reply = served.call('look-up', asked)
         self.assertEqual((reply['found'], reply['issuers'][0]['confirmed']), ('not_valid', list(lines(1))))
 
-    @exhaustive
     def test_a_passphrase_typed_for_the_tagging_does_not_unlock_the_pages(self):
         self.profile.write_text('tag_later = true\n' + self.profile.read_text())
         self.net.publish(THA, *write_births(self.net.folder, 10))
@@ -103,7 +101,6 @@ class Tagging(unittest.TestCase):
             job = post('job', job=job['job'])
         self.assertEqual(job['objects'][0]['error']['reason'], 'passphrase_needed')
 
-    @exhaustive
     def test_servers_share_the_work(self):
         net = self.net
         net.publish(THA, *write_births(net.folder, 4000), '--tag-later', '--batch-size', 40)

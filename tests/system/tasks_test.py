@@ -6,7 +6,7 @@ import unittest
 
 from desk_scans_test import Desk
 from national_test import AGENCY, OFFICES, State
-from network import ONE_NODE, Network, exhaustive, write_births
+from network import ONE_NODE, Network, write_births
 
 
 class SharedFile(State):
@@ -21,7 +21,6 @@ class SharedFile(State):
         desk.log_in('sam', 'the words of sam')
         return desk
 
-    @exhaustive
     def test_each_front_warns_if_bad_rows_were_not_kept(self):
         table, mapping = write_births(self.net.folder, 2)
         table.write_text(table.read_text().replace('2023-01-02', '2023-02-30'))

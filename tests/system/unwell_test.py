@@ -11,7 +11,7 @@ import threading
 import unittest
 
 from lookup_test import permit, zone
-from network import (ROOT, SAMPLES, THREE_NODES, Clock, Network, decide, exhaustive, symbolon, wait_for_text, wait_until,
+from network import (ROOT, SAMPLES, THREE_NODES, Clock, Network, decide, symbolon, wait_for_text, wait_until,
                      write_births)
 from web_test import free_port, open_web_port
 
@@ -135,7 +135,6 @@ class Unwell(unittest.TestCase):
         post[1].with_name('client.toml.members').unlink()
         self.assertEqual([(said['reason'], said['offline']) for said in map(verify, (good, new))], [('accepted', True)] * 2)
 
-    @exhaustive
     def test_passports_are_checked_after_a_nat_forgets_its_connections(self):
         net = self.net
         nats = [self.enterContext(Nat(net.path / agency / 'node' / 'node.toml')) for agency in (THA, PHL, UNHCR)]
@@ -159,7 +158,6 @@ class Unwell(unittest.TestCase):
         self.assertTrue(nats[0].forgotten and nats[1].forgotten, 'the post keeps connections to the issuer and its own node')
         self.assertEqual([check('GOOD2'), check('REVOKED1')], ['accepted', 'revoked'])
 
-    @exhaustive
     def test_documents_while_their_issuers_node_is_down(self):
         net, clock = self.net, self.enterContext(Clock(self.net.folder / 'clock'))
         net.must('network', 'up', net.path)
@@ -195,7 +193,6 @@ class Unwell(unittest.TestCase):
         self.serve(THA, 'registrar')
         wait_until(lambda: verify(wallet) == 'revoked', 'the service has signed the list')
 
-    @exhaustive
     def test_a_node_joins_after_all_founders_have_moved(self):
         net = self.net
         net.must('network', 'up', net.path)
@@ -234,7 +231,6 @@ class Unwell(unittest.TestCase):
             (self.net.folder / agency).rename(data)
             self.net.start(agency)
 
-    @exhaustive
     def test_peers_remember_an_old_image_across_restarts(self):
         net = self.net
         self.copy_disks(UNHCR)
