@@ -1,5 +1,6 @@
 // A clerk's decisions about one record.
 
+#include "app/admin/approvals.h"
 #include "app/admin/staff.h"
 #include "app/operations/record_changes.h"
 #include "app/operations/retention.h"
@@ -81,14 +82,6 @@ Scene WithGround(World& world, Entry& entry) {
   return scene;
 }
 
-void Suspend(World& world, Entry& entry) {
-  const Scene scene = WithGround(world, entry);
-  auto request = RequestFor<app::SuspendRecord>(world, entry);
-  request.repeatable = world.OneIn(4);
-  world.judge.Note(entry, Granted(world, entry, world.Do(scene, request)),
-                   [&](Fate& fate) { fate.causes.insert(scene.ground); });
-}
-
 // A clerk lifts the named cause. A record's only cause may go, too.
 void NoteLifting(World& world, Entry& entry, Effect effect, const std::string& cause) {
   if (world.judge.Possibly(entry, &Fate::IsDeceased)) world.disowned.insert(entry.id);
@@ -130,35 +123,6 @@ void Reinstate(World& world, Entry& entry) {
     Granted(world, entry, outcome);
   if (scene.ground != "lost") return NoteLifting(world, entry, outcome.effect, scene.ground);
   world.judge.Note(entry, outcome.effect, [](Fate& fate) { fate.causes.erase("lost"); });
-}
-
-void EndLife(Fate& fate) {
-  if (!fate.IsLive()) return;
-  fate.life = Life::kRevoked;
-  fate.is_ended_by_clerk = true;
-}
-
-void Revoke(World& world, Entry& entry) {
-  Scene scene = About(entry);
-  scene.ground = "fraud";
-  if (entry.Type() == "birth" && world.IsLive(entry))  // It may have returned since it ended as a duplicate.
-    std::erase_if(world.compared, [&](const auto& pair) { return pair.first == entry.id; });
-  const Effect effect = Granted(world, entry, world.Do(scene, RequestFor<app::RevokeRecords>(world, entry)));
-  // It also counts for a record that a table or an undoing has ended.
-  world.judge.Note(entry, effect, [](Fate& fate) {
-    if (fate.life != Life::kErased) fate.life = Life::kRevoked;
-    fate.is_ended_by_clerk = fate.was_fraud = true;
-  });
-}
-
-void Erase(World& world, Entry& entry) {
-  const Effect effect =
-      Granted(world, entry, DoToTheEnd(world, About(entry), RequestFor<app::EraseRecords>(world, entry)));
-  world.judge.Note(entry, effect, [](Fate& fate) {
-    fate = {.life = Life::kErased,
-            .is_in_doubt = fate.is_in_doubt,
-            .was_deceased = fate.was_deceased || fate.IsDeceased()};
-  });
 }
 
 void SetStatus(World& world, Entry& entry) {
@@ -251,13 +215,41 @@ void Deduplicate(World& world) {
   world.Check();
 }
 
+// A request to revoke a record waits while that record changes. It is about whichever version the record has by then.
+void RevokeAfterWaiting(World& world, Entry& entry) {
+  Site& site = world.sites[entry.site];
+  site.clock_error_ms = 0;  // A request lapses if the clock jumps.
+  const auto as = [&](const char* clerk, const auto& request) {
+    return site.application().Call(site.Clerk(clerk, entry.office), request);
+  };
+  auto revocation = RequestFor<app::RevokeRecords>(world, entry);
+  revocation.yes = true;
+  const absl::Status asked = as("asker", revocation).status();
+  Demand(ReasonOf(asked) == "approval_needed", "a change lacks its approval; " + asked.ToString());
+  const uint64_t number = Must(as("approver", app::ListRequests())).requests.back().request;
+  world.Trace(fmt::format("request {} to revoke the {} waits", number, entry.Title()));
+  world.OneOf(std::array{Correct, Reissue, Suspend, Erase})(world, entry);
+  world.Check();
+  world.Meet(Hazard::kWaitingRequest);
+
+  const auto requests = Must(as("approver", app::ListRequests())).requests;
+  const bool waits = std::ranges::count(requests, number, &app::RequestView::request) > 0;
+  Demand(waits || !world.IsLive(entry), "a request is dropped while its record lives; " + entry.Title());
+  Scene scene = About(entry);
+  scene.by_approver = true;
+  if (waits && !world.OneIn(4))
+    world.judge.Note(entry, Granted(world, entry, world.Do(scene, app::ApproveRequest{number, true})),
+                     EndLife);
+  as("approver", app::RejectRequest{number}).IgnoreError();  // if it still waits
+}
+
 // From now on, all steps in this vault are taken by clerks.
 void DemandApprovals(World& world, Entry& entry) {
   Site& site = world.sites[entry.site];
   for (const char* const name : {"asker", "approver"}) site.Clerk(name, entry.office);
   for (const char* const act : {"revoke", "reinstate", "correct"}) Must(site.Ask(app::SetApprovalRule{act}));
   site.settings.needs_approvals = true;
-  Correct(world, entry);
+  (world.IsLive(entry) && !world.OneIn(4) ? RevokeAfterWaiting : Correct)(world, entry);
 }
 
 void SendWhatWaits(World& world, Entry& entry) {
@@ -265,6 +257,44 @@ void SendWhatWaits(World& world, Entry& entry) {
 }
 
 }  // namespace
+
+void Suspend(World& world, Entry& entry) {
+  const Scene scene = WithGround(world, entry);
+  auto request = RequestFor<app::SuspendRecord>(world, entry);
+  request.repeatable = world.OneIn(4);
+  world.judge.Note(entry, Granted(world, entry, world.Do(scene, request)),
+                   [&](Fate& fate) { fate.causes.insert(scene.ground); });
+}
+
+void EndLife(Fate& fate) {
+  if (!fate.IsLive()) return;
+  fate.life = Life::kRevoked;
+  fate.is_ended_by_clerk = true;
+}
+
+void Revoke(World& world, Entry& entry) {
+  Scene scene = About(entry);
+  scene.ground = "fraud";
+  if (entry.Type() == "birth" && world.IsLive(entry))  // It may have returned since it ended as a duplicate.
+    std::erase_if(world.compared, [&](const auto& pair) { return pair.first == entry.id; });
+  const Effect effect = Granted(world, entry, world.Do(scene, RequestFor<app::RevokeRecords>(world, entry)));
+  // It also counts for a record that a table or an undoing has ended.
+  world.judge.Note(entry, effect, [](Fate& fate) {
+    if (fate.life != Life::kErased) fate.life = Life::kRevoked;
+    fate.is_ended_by_clerk = fate.was_fraud = true;
+  });
+}
+
+void Erase(World& world, Entry& entry) {
+  world.erased.insert(entry.id);
+  const Effect effect =
+      Granted(world, entry, DoToTheEnd(world, About(entry), RequestFor<app::EraseRecords>(world, entry)));
+  world.judge.Note(entry, effect, [](Fate& fate) {
+    fate = {.life = Life::kErased,
+            .is_in_doubt = fate.is_in_doubt,
+            .was_deceased = fate.was_deceased || fate.IsDeceased()};
+  });
+}
 
 std::vector<Step> ClerkSteps() {
   return {
@@ -280,7 +310,7 @@ std::vector<Step> ClerkSteps() {
       {{"records keep"}, 3, OnRecord(KeepLonger)},
       {{"records set-retention"}, 1, OnRecord(SetPeriod)},
       {{"records deduplicate"}, 2, Deduplicate},
-      {{"clerk approve"}, 1, OnRecord(DemandApprovals)},
+      {{"clerk approve"}, 2, OnRecord(DemandApprovals)},
       {{"records waiting"}, 1, OnRecord(SendWhatWaits)}};
 }
 

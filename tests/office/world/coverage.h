@@ -1,6 +1,7 @@
 #pragma once
 // Counts which operations that change records were called, and in which order on one person.
 
+#include <array>
 #include <cstdint>
 #include <map>
 #include <set>
@@ -12,6 +13,26 @@ namespace symbolon::world {
 // The operations of app/table.inc that may change records, by their policies.
 const std::set<std::string>& ChangingOperations();
 
+// Situations that no count of operations shows, and that a run must meet.
+enum class Hazard : uint8_t {
+  kTheft,
+  kWrongClock,
+  kRound,
+  kWaitingRequest,
+  kDryRun,
+  kLateNotice,
+  kDueNotice,
+  kRevokedDeath,
+};
+inline constexpr std::array kHazardNames = {"a theft",
+                                            "a refusal for a wrong clock",
+                                            "calls that arrive together",
+                                            "a request that waits while its record changes",
+                                            "a dry run",
+                                            "a late or repeated notice",
+                                            "a notice that must have arrived",
+                                            "a confirmed death that is revoked"};
+
 struct Coverage {
   using Pair = std::pair<std::string, std::string>;
   struct Counts {
@@ -21,6 +42,7 @@ struct Coverage {
   std::map<std::string, Counts> calls;
   // A pair is done if both calls have succeeded. Other calls may lie between them.
   std::map<Pair, Counts> pairs;
+  std::array<uint64_t, kHazardNames.size()> hazards{};  // by Hazard
 };
 
 }  // namespace symbolon::world

@@ -90,7 +90,7 @@ void AddVisa(const Entry& entry, Values& row) {
 
 void AddEvent(const Entry& entry, bool with_year, Values& row) {
   const bool is_child = entry.person == kChild;
-  row["registration_date"] = "2024-03-20";
+  row.emplace("registration_date", "2024-03-20");
   if (entry.IsDeath()) {
     row["death_date"] = "2024-03-19";
     row["birth_registration_number"] =

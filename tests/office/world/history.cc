@@ -6,6 +6,7 @@
 #include <thread>
 
 #include "app/operations/records.h"
+#include "tests/office/world/auditor.h"
 #include "tests/office/world/steps.h"
 
 namespace symbolon::world {
@@ -16,7 +17,8 @@ constexpr int kSteps = 24;
 const std::vector<Step>& AllSteps() {
   static const auto steps = [] {
     std::vector<Step> all;
-    for (const auto& some : {SourceSteps(), ClerkSteps(), NoticeSteps(), VaultSteps(), RivalSteps()})
+    for (const auto& some : {SourceSteps(), ClerkSteps(), NoticeSteps(), VaultSteps(), RivalSteps(),
+                             ServerSteps(), TheftSteps()})
       all.insert(all.end(), some.begin(), some.end());
     return all;
   }();
@@ -76,9 +78,12 @@ void Live(World& world, const Coverage::Pair& aim) {
     const Step* const aimed = StepFor(i == aim_at ? aim.first : aim.second);
     (world.keeps_focus ? aimed : world.OneOf(urn))->take(world);
     world.Check();
+    AuditRecords(world);
   }
   world.last_operation = "the end";
+  DeliverAllNotices(world);
   world.CheckAll();
+  for (Site& site : world.sites) AuditRequests(site);
   SearchVaults(world);
   if (world.keep_years > 1) return ExportDuplicates(world);
   OutliveRetention(world);

@@ -1,4 +1,4 @@
-// Runs histories of the simulated world, as ../simulation/README.md describes.
+// Runs histories of the simulated world, as README.md describes.
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -103,6 +103,11 @@ class Run {
       fmt::print("{:>8} {:>8} {:>8}  {}{}\n", calls.done, calls.refused, calls.cut, name,
                  calls.done == 0 ? ": NEVER DONE" : "");
       is_covered &= calls.done > 0 || histories_ < kForAllOperations;
+    }
+    for (size_t i = 0; i < kHazardNames.size(); ++i) {
+      const uint64_t count = coverage_.hazards[i];
+      fmt::print("{:>8} times {}{}\n", count, kHazardNames[i], count == 0 ? ": NEVER MET" : "");
+      is_covered &= count > 0 || histories_ < kForAllOperations;
     }
     const auto untried = PairsWithout(true);
     const size_t all = Operations().size() * Operations().size(), not_done = PairsWithout(false).size();

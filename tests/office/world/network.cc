@@ -10,7 +10,7 @@
 #include "ledger/proofs/statement.h"
 #include "lookup/voprf.h"
 #include "node/answering/untagged_batches.h"
-#include "tests/office/simulation/node.h"
+#include "tests/office/world/node.h"
 #include "tests/office/world/violation.h"
 
 namespace symbolon::world {
@@ -27,7 +27,7 @@ struct Federation::Shared {
 
   // Indexes the entry that was appended last.
   void Index() {
-    office::simulation::TheMachine().true_ms = network.ledger.now_ms();
+    TheMachine().true_ms = network.ledger.now_ms();
     const auto& last = network.ledger.entries().back();
     const ledger::DecodedEntry entry = ledger::DecodeEntry(last.header, last.body);
     for (Agency& agency : agencies) agency.untagged.Take(entry);
@@ -44,13 +44,16 @@ struct Federation::Shared {
         ledger::EncodeProposal({book.network().id(), book.state().membership().version, std::move(action)});
     const auto signature =
         SignProposal(proposal, book.state().registry().stewards[0], TestNetwork::StewardKey(0));
-    const auto outcome =
-        book.Append({ledger::Kind::kGovernance, ledger::EncodeDecision(proposal, {signature}), "", 0});
+    Append({ledger::Kind::kGovernance, ledger::EncodeDecision(proposal, {signature}), "", 0});
+  }
+
+  void Append(const ledger::fixtures::TestTransaction& transaction) {
+    const auto outcome = network.ledger.Append(transaction);
     Demand(outcome.verdict == ledger::Verdict::kAccepted, std::string(VerdictName(outcome.verdict)));
     Index();
   }
 
-  office::simulation::Network network;
+  Network network;
   std::array<Agency, 2> agencies{
       {{node::UntaggedBatches(kAgencies[kHome])}, {node::UntaggedBatches(kAgencies[kHost])}}};
   std::map<Digest, std::map<uint64_t, uint64_t, std::greater<>>> tagged{};  // entries, by tag and attestation
@@ -91,7 +94,7 @@ ledger::LookupRules LookupsOf(State state) {
 ledger::Genesis GenesisOf(int generation, const std::string& agreement) {
   ledger::Genesis genesis = TestNetwork(2, ledger::fixtures::kDay, /*issue_all=*/true).genesis();
   genesis.origin += std::to_string(generation);
-  genesis.created_ms = office::simulation::TheMachine().true_ms;
+  genesis.created_ms = TheMachine().true_ms;
   if (!agreement.empty()) genesis.agreement = Sha256(agreement);
   for (const State state : {kHome, kHost}) {
     ledger::Agency& agency = genesis.registry.agencies[state];
@@ -107,11 +110,11 @@ ledger::Genesis GenesisOf(int generation, const std::string& agreement) {
   return genesis;
 }
 
-// Adds proofs, statements, tags and look-ups to the node of the office's simulator.
-class ProvingNode final : public office::simulation::Node {
+// Adds proofs, statements, tags and look-ups to a node that takes transactions.
+class ProvingNode final : public SubmittingNode {
  public:
   ProvingNode(Federation::Shared& shared, world::State state)
-      : Node(shared.network),
+      : SubmittingNode(shared.network),
         shared_(shared),
         own_(shared.agencies[state]),
         book_(shared.network.ledger),
@@ -157,7 +160,7 @@ class ProvingNode final : public office::simulation::Node {
   }
 
   absl::StatusOr<api::Verified> Verify(uint64_t number, api::Freshness freshness) override {
-    ASSIGN_OR_RETURN(api::Verified answer, Node::Verify(number, freshness));
+    ASSIGN_OR_RETURN(api::Verified answer, SubmittingNode::Verify(number, freshness));
     if (answer.status == api::AttestationStatus::kUnknown) return answer;
     answer.proof = EncodeAttestationProof(book_.MakeProof(number));
     answer.commitment = View(book_.CommitmentOf(number));
@@ -280,7 +283,10 @@ std::string ListsUrlOf(State state) {
 Federation::Federation(int generation, const std::string& agreement)
     : shared_(new Shared{{.ledger = ledger::fixtures::TestLedger(GenesisOf(generation, agreement))}}) {
   the_federation = shared_.get();
-  shared_->network.on_entry = [this](const ledger::EntryHeader&) { shared_->Index(); };
+  shared_->network.on_entry = [this](const ledger::EntryHeader& entry) {
+    shared_->Index();
+    if (on_entry) on_entry(entry);
+  };
   ledger().AppendNoOp();
   for (const State state : {kHome, kHost})
     shared_->Decide(ledger::ChangeLookup{kAgencies[state], LookupsOf(state)});
@@ -304,9 +310,28 @@ void Federation::RenewKey(State state, uint32_t key_id) {
   shared_->Decide(ledger::ChangeAgency{agency});
 }
 
+void Federation::ForgeStatus(State state, uint32_t key_id, const ledger::StatusChange& change) {
+  const uint64_t sequence = ledger().state().ExpectedSequence(kAgencies[state], key_id);
+  const ledger::StatusTransaction forged{
+      ledger().network().id(), kAgencies[state], key_id, sequence, {change}};
+  shared_->Append(
+      {ledger::Kind::kStatus, SignStatusTransaction(forged, TestNetwork::BatchKeyOf(state, key_id)), "", 0});
+}
+
+void Federation::ForgeBirth(State state, uint32_t key_id) {
+  ledger::fixtures::BatchOptions options;
+  options.key_id = key_id;
+  options.sequence = ledger().state().ExpectedSequence(kAgencies[state], key_id);
+  const ledger::BatchBody body = ledger::fixtures::MakeBody(options);
+  ledger::BatchHeader header = ledger::fixtures::MakeBatchHeader(ledger().network(), options, body);
+  header.issuer = kAgencies[state];
+  shared_->Append({ledger::Kind::kBatch, SignBatch(header, TestNetwork::BatchKeyOf(state, key_id)),
+                   EncodeBatchBody(body), 1});
+}
+
 void Federation::Wait(uint64_t ms) {
   ledger().Wait(ms);
-  office::simulation::TheMachine().true_ms = ledger().now_ms();
+  TheMachine().true_ms = ledger().now_ms();
 }
 
 std::string Federation::Checkpoint() {

@@ -3,6 +3,7 @@
 // routes api::Client::Create and http::Ask to the one Federation that exists.
 
 #include <array>
+#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -34,12 +35,18 @@ class Federation {
   ledger::fixtures::TestLedger& ledger();
   // Replaces a batch key with the next one.
   void RenewKey(State state, uint32_t key_id);
+  // These sign with an office's batch key, as its thief does. No vault hears of it.
+  void ForgeStatus(State state, uint32_t key_id, const ledger::StatusChange& change);
+  void ForgeBirth(State state, uint32_t key_id);
   // Lets time pass, on the ledger and on the machine.
   void Wait(uint64_t ms);
   // Returns the checkpoint of the ledger's present end.
   std::string Checkpoint();
   // From now on, this URL has this answer.
   void Serve(const std::string& url, std::string body);
+
+  // If set, it is called when the ledger has taken an office's transaction, before the office hears of that.
+  std::function<void(const ledger::EntryHeader&)> on_entry;
 
   struct Shared;
 

@@ -47,10 +47,11 @@ bool MayBeProtected(World& world, const Entry& entry) {
   });
 }
 
-Entry* DrawEventAbroad(World& world) {
+Entry* DrawEventAbroad(World& world, bool avoids_refugees = false) {
   MakePartners(world);
-  Entry* const entry = world.Draw([](const Entry& one) {
-    return one.site == kHost && (one.kind == Kind::kDeathAbroad || one.kind == Kind::kBirthAbroad);
+  Entry* const entry = world.Draw([&](const Entry& one) {
+    return one.site == kHost && (one.kind == Kind::kDeathAbroad || one.kind == Kind::kBirthAbroad) &&
+           !(avoids_refugees && MayBeProtected(world, one));
   });
   if (entry != nullptr && !world.given.contains(entry->id)) Register(world, *entry);
   Entry& marriage = *std::ranges::find(world.entries, Kind::kMarriage, &Entry::kind);
@@ -62,8 +63,7 @@ app::DispatchRequest ToHomeState(World& world, const Entry& entry) {
   return {{.attestation = {world.AttestationOf(entry)}}, kAgencies[kHome]};
 }
 
-void Release(World& world) {
-  Entry* const entry = DrawEventAbroad(world);
+void ReleaseEvent(World& world, Entry* entry) {
   if (entry == nullptr) return;
   const auto result = world.Do(About(*entry), app::ReleaseNotice{ToHomeState(world, *entry), true, true});
   Demand(result.effect != Effect::kYes || !IsProtected(world, *entry),
@@ -74,6 +74,11 @@ void Release(World& world) {
   Demand(result.effect != Effect::kNo || !is_free,
          "a notice is kept back without a reason; " + result.status.ToString());
   if (result.effect != Effect::kNo) world.released.insert(entry->id);
+  if (result.effect == Effect::kYes) world.due_notices[entry->id] = world.AttestationOf(*entry).value();
+}
+
+void Release(World& world) {
+  ReleaseEvent(world, DrawEventAbroad(world));
 }
 
 template <typename Operation>
@@ -81,6 +86,7 @@ void HoldBack(World& world) {
   if (world.released.empty()) Release(world);
   Entry* const entry = DrawEventAbroad(world);
   if (entry == nullptr) return;
+  world.due_notices.erase(entry->id);
   const Effect effect = world.Do(About(*entry), Operation{ToHomeState(world, *entry)}).effect;
   if (effect == Effect::kYes && !world.backups.contains(kHost)) world.released.erase(entry->id);
 }
@@ -99,17 +105,36 @@ std::vector<app::IncomingNotice> NoticesAt(World& world, int site, const std::st
   return Must(world.sites[site].Ask(app::ListNotices{.all = true, .catches_up = true}, office)).notices;
 }
 
-// The courier takes what lies in the host's outbox, and brings the answers back.
-void Carry(World& world) {
+// A notice need not arrive if its record has changed since its release, if a sign of flight has come up, or if its recipient
+// has erased it.
+void ForgetOutdatedNotices(World& world) {
+  std::erase_if(world.due_notices, [&](const auto& due) {
+    const Entry& entry = world.entries[due.first];
+    return !world.IsLive(entry) || world.AttestationOf(entry).value() != due.second ||
+           MayBeProtected(world, entry) || world.erased_notices.contains(entry.id) ||
+           !world.judge.Surely(entry, [](const Fate& fate) { return fate.IsGood() && !fate.is_restricted; });
+  });
+}
+
+// Brings an envelope to the home state, and its answer back. Unless the courier is reliable, either may be lost.
+void Deliver(World& world, const std::string& envelope, bool is_reliable) {
+  const auto is_lost = [&] { return !is_reliable && world.OneIn(5); };
+  if (is_lost()) return world.Trace("an envelope is lost");
+  Scene scene{kHome, "", world.Where([&](const Entry& entry) { return world.released.contains(entry.id); })};
+  scene.must_finish = is_reliable;
+  const auto result = world.Do(scene, app::DeliverNotice{envelope});
+  if (result.reply && !is_lost()) Must(world.sites[kHost].Ask(app::DeliverNotice{result.reply->answer}));
+}
+
+// The courier takes what lies in the host's outbox.
+void Carry(World& world, bool is_reliable) {
+  ForgetOutdatedNotices(world);
   std::set<uint64_t> known;
   for (const auto& notice : NoticesAt(world, kHome)) known.insert(notice.notice);
   const auto outbox = world.sites[kHost].folder / "notices/outbox" / kAgencies[kHome];
   std::filesystem::create_directories(outbox);
-  const Scene scene{kHome, "",
-                    world.Where([&](const Entry& entry) { return world.released.contains(entry.id); })};
   for (const auto& file : std::set<std::filesystem::path>(std::filesystem::directory_iterator(outbox), {})) {
-    const auto result = world.Do(scene, app::DeliverNotice{Must(files::ReadWholeFile(file, 1 << 20))});
-    if (result.reply) Must(world.sites[kHost].Ask(app::DeliverNotice{result.reply->answer}));
+    Deliver(world, world.envelopes.emplace_back(Must(files::ReadWholeFile(file, 1 << 20))), is_reliable);
     std::filesystem::remove(file);
   }
   for (const auto& notice : NoticesAt(world, kHome)) {
@@ -120,13 +145,39 @@ void Carry(World& world) {
   }
 }
 
+// Somebody whose notice is released turns out to have fled.
+void GrantProtection(World& world) {
+  Entry* const status = world.Draw([&](const Entry& entry) {
+    const auto is_own = [&](int id) { return world.entries[id].person == entry.person; };
+    return entry.kind == Kind::kStatus && std::ranges::any_of(world.released, is_own);
+  });
+  if (status != nullptr) Register(world, *status);
+}
+
+void ExchangeUnreliably(World& world, const auto& exchange) {
+  world.Do(world.WholeVault(kHost), exchange);
+  if (world.OneIn(6)) HoldBack<app::WithholdNotice>(world);
+  Carry(world, /*is_reliable=*/false);
+  // What has left cannot be called back, so this one may arrive whatever has happened since.
+  if (world.envelopes.empty() || world.OneIn(2)) return;
+  world.Meet(Hazard::kLateNotice);
+  Deliver(world, world.OneOf(world.envelopes), /*is_reliable=*/false);
+}
+
 template <typename Operation>
 void Exchange(World& world) {
   MakePartners(world);
   if (world.released.empty() || world.OneIn(2)) Release(world);
-  world.Do(world.WholeVault(kHost), Operation());
-  if (world.OneIn(6)) HoldBack<app::WithholdNotice>(world);
-  Carry(world);
+  ExchangeUnreliably(world, Operation());
+}
+
+// One notice goes all its way.
+void Notify(World& world) {
+  ReleaseEvent(world, DrawEventAbroad(world, /*avoids_refugees=*/true));
+  if (world.OneIn(4)) GrantProtection(world);
+  for (int left = 1 + world.Below(2); left > 0; --left)
+    ExchangeUnreliably(world, app::ExchangeNotices{.now = true});
+  DeliverAllNotices(world);
 }
 
 std::string CauseOf(const Entry& death) {
@@ -281,6 +332,27 @@ void Undo(World& world) {
   world.disowned.insert(one.record->id);
 }
 
+// The death comes before a clerk again. Until that clerk decides, the judge expects its records to stay suspended.
+void RevokeConfirmedDeath(World& world) {
+  if (DrawMortal(world, &Fate::IsDeceased) == nullptr) Confirm(world);
+  world.Check();
+  const Case one = OpenCase(world, DrawMortal(world, &Fate::IsDeceased));
+  const auto is_confirmed = [&](const Fate& fate) { return fate.causes.contains(CauseOf(*one.death)); };
+  if (one.notice == 0 || !world.IsLive(*one.record) || !world.IsLive(*one.death) ||
+      !world.judge.Surely(*one.record, is_confirmed))
+    return;
+  const auto show = [&] {
+    return Must(world.sites[one.record->site].Ask(app::ShowNotice{.notice = one.notice}, one.record->office));
+  };
+  if (const std::string state = show().state; state == "withdrawn" || state == "revoked") return;
+  Revoke(world, *one.death);
+  world.Check();
+  if (world.judge.Possibly(*one.death, &Fate::IsLive)) return;
+  world.Meet(Hazard::kRevokedDeath);
+  const auto shown = show();
+  Demand(shown.waits && shown.state == "revoked", "a revoked death reaches no clerk; " + shown.state);
+}
+
 void Dismiss(World& world) {
   const Case one = OpenCase(world, DrawMortal(world));
   if (one.notice == 0) return;
@@ -291,10 +363,12 @@ void Dismiss(World& world) {
 }
 
 void EraseReceived(World& world) {
-  Exchange<app::ExchangeNotices>(world);
+  Notify(world);
   for (const auto& notice : NoticesAt(world, kHome)) {
     Entry* const event = EventOf(world, notice);
-    if (notice.partner && event != nullptr) world.Do({kHome, "", {event}}, app::EraseNotice{notice.notice});
+    if (!notice.partner || event == nullptr) continue;
+    world.erased_notices.insert(event->id);
+    world.Do({kHome, "", {event}}, app::EraseNotice{notice.notice});
   }
 }
 
@@ -318,14 +392,35 @@ void Resume(World& world) {
 
 }  // namespace
 
+void DeliverAllNotices(World& world) {
+  ForgetOutdatedNotices(world);
+  if (world.due_notices.empty()) return;
+  for (Site& site : world.sites) site.clock_error_ms = 0;
+  MakePartners(world);
+  world.Do(world.WholeVault(kHost, /*must_finish=*/true), app::ExchangeNotices{.now = true});
+  Carry(world, /*is_reliable=*/true);
+  const std::vector<app::IncomingNotice> notices = NoticesAt(world, kHome);
+  for (const auto& due : world.due_notices) {
+    const Entry& entry = world.entries[due.first];
+    const auto arrived = std::ranges::count_if(notices, [&](const app::IncomingNotice& one) {
+      return one.partner && EventOf(world, one) == &entry && (one.state == "new" || one.state == "corrected");
+    });
+    world.Meet(Hazard::kDueNotice);
+    Demand(arrived == 1,
+           fmt::format("a released notice does not arrive once; {} times {}", arrived, entry.Title()));
+  }
+}
+
 std::vector<Step> NoticeSteps() {
   return {{{"notices release"}, 5, Release},
           {{"notices withhold"}, 1, HoldBack<app::WithholdNotice>},
           {{"notices withdraw"}, 1, HoldBack<app::WithdrawNotice>},
           {{"notices exchange", "notices deliver"}, 2, Exchange<app::ExchangeNotices>},
+          {{}, 3, Notify},
           {{"periodic notices"}, 1, Exchange<app::ExchangeDueNotices>},
           {{"notices confirm"}, 8, Confirm},
           {{"notices undo"}, 3, Undo},
+          {{}, 2, RevokeConfirmedDeath},
           {{"notices dismiss"}, 1, Dismiss},
           {{"notices erase"}, 1, EraseReceived},
           {{"notices erase-protection"}, 1, EraseIdentity},

@@ -76,14 +76,18 @@ std::string Site::Write(const std::string& name, const std::string& text) const 
   return folder / name;
 }
 
+std::shared_ptr<office::Vault> Site::LeaseVault() {
+  app::Connections& connections = application().connections();
+  return Must(connections.LeaseVault(Must(connections.Profile()), Passphrase));
+}
+
 app::Principal Site::Clerk(const std::string& name, const std::string& office) {
   // A merged vault brings its own clerks, who must not be taken for this site's.
   const std::string login = name + office + folder.filename().string();
   const absl::Status hired = Ask(app::AddClerk{login, "clerk", Passphrase},
                                  office.empty() && settings.offices_made > 0 ? "*" : office)
                                  .status();
-  app::Connections& connections = application().connections();
-  const auto vault = Must(connections.LeaseVault(Must(connections.Profile()), Passphrase));
+  const auto vault = LeaseVault();
   for (const auto& member : Must(office::Staff(*vault).Members())) {
     if (member.actor.name == login) return app::Principal::Person(member.actor, app::Channel::kTerminal);
   }

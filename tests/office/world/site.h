@@ -6,6 +6,7 @@
 #include <set>
 
 #include "app/core/application.h"
+#include "office/vault/vault.h"
 #include "tests/office/world/network.h"
 
 namespace symbolon::world {
@@ -33,6 +34,8 @@ class Site {
   std::string profile() const { return folder / "client.toml"; }
   // Returns the file's path.
   std::string Write(const std::string& name, const std::string& text) const;
+  // Returns one of the application's connections to the vault. Give it back before a restart.
+  std::shared_ptr<office::Vault> LeaseVault();
   // Returns a clerk of this office, who is hired if need be.
   app::Principal Clerk(const std::string& name, const std::string& office);
 
@@ -46,7 +49,8 @@ class Site {
   const State state;
   const bool has_lists;
   uint32_t key_id;
-  std::string database{};  // empty: the vault is a file
+  std::string database{};      // empty: the vault is a file
+  int64_t clock_error_ms = 0;  // Only the calls of World::Perform see it.
   Settings settings{};
   std::set<std::string> lost_types{};  // A restore has lost decisions about records of these types.
   bool tags_are_due = false, was_restored = false, was_renumbered = false, has_partner = false,

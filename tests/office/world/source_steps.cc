@@ -28,6 +28,19 @@ Entry& DrawAny(World& world) {
   return *world.Draw([](const Entry&) { return true; });
 }
 
+Result<app::TableReport> PublishAfterDryRun(World& world, const Scene& scene,
+                                            const app::PublishTable& table) {
+  const app::TableReport said = Must(world.sites[scene.site].Ask(app::CheckTable{table}, scene.office));
+  auto result = world.Do(scene, table);
+  if (!result.reply || !result.reply->ok) return result;
+  world.Meet(Hazard::kDryRun);
+  const app::TableReport& done = *result.reply;
+  Demand(said.refused == done.refused && said.corrected == done.corrected,
+         fmt::format("a dry run says something else; {} refused and {} corrected, and then {} and {}",
+                     said.refused, said.corrected, done.refused, done.corrected));
+  return result;
+}
+
 Effect Publish(World& world, const Entries& entries, const std::vector<std::string>& statuses, Wish wish) {
   wish.again &=
       std::ranges::none_of(entries, [&](const Entry* entry) { return HasCancelledCopy(world, *entry); });
@@ -53,7 +66,7 @@ Effect Publish(World& world, const Entries& entries, const std::vector<std::stri
     scene.detail += fmt::format(" [{} {} {}]", entries[i]->Title(), entries[i]->edition, statuses[i]);
   }
   const Judge before = world.judge;
-  const auto result = world.Do(scene, request);
+  const auto result = world.OneIn(6) ? PublishAfterDryRun(world, scene, request) : world.Do(scene, request);
   if (result.reply && !result.reply->ok) {
     Demand(world.is_renumbering, "a whole table is refused with " + result.reply->sums.at(0).reason);
     world.Check();
@@ -218,8 +231,16 @@ void Add(World& world, Entry& entry, const Wish& wish) {
       .restricted = wish.restricts,
       .decide = wish.decides_valid ? "valid" : "",
       .yes = true};
-  const auto result = world.Do(
-      About(entry, fmt::format("restricted={:d} decide={:d}", wish.restricts, wish.decides_valid)), request);
+  const Scene scene =
+      About(entry, fmt::format("restricted={:d} decide={:d}", wish.restricts, wish.decides_valid));
+  auto result = world.Do(scene, request);
+  // A form is checked before the ledger is asked for the time. So a slow clock shows as a date in the future, and the clerk sets it.
+  int64_t& clock_error_ms = world.sites[entry.site].clock_error_ms;
+  if (clock_error_ms < 0 && result.reply && !result.reply->ok &&
+      result.reply->refusals.at(0).reason == "in_future") {
+    clock_error_ms = 0;
+    result = world.Do(scene, request);
+  }
   if (result.effect == Effect::kNo) Must(result.status);
   row.Settle(result.effect, result.reply && !result.reply->ok ? result.reply->refusals.at(0).reason : "");
   world.Check();
@@ -355,6 +376,22 @@ void FollowOpenCrvs(World& world, bool by_trigger) {
   world.Check();
 }
 
+// A registrar mistypes the year in OpenCRVS.
+void RegisterInTheFuture(World& world) {
+  Entry* const entry =
+      world.Draw([&](const Entry& one) { return one.is_in_opencrvs && !world.given.contains(one.id); });
+  if (entry == nullptr) return;
+  Entry mistyped = *entry;
+  mistyped.adopted["registration_date"] = "2062-01-01";
+  Scene scene = About(*entry, "registered in 2062");
+  scene.by_connector = true;
+  const uint64_t before = world.federation->ledger().state().attestation_count();
+  world.Do(scene,
+           app::SyncRegister{.settings = ServeEvent(world, mistyped, /*is_revoked=*/false), .yes = true});
+  Demand(world.federation->ledger().state().attestation_count() == before,
+         "a date in the future is attested");
+}
+
 // A duplicate's row never changes its survivor, so a clerk must hear of it.
 void DemandCaseOfSurvivor(World& world, const Entry& survivor) {
   if (!world.IsLive(survivor) || !world.judge.Surely(survivor, &Fate::IsGood) ||
@@ -486,6 +523,7 @@ std::vector<Step> SourceSteps() {
           {{"office watch"}, 2, DropIntoFolder},
           {{"office events"}, 2, [](World& world) { FollowOpenCrvs(world, true); }},
           {{"office sync"}, 2, [](World& world) { FollowOpenCrvs(world, false); }},
+          {{}, 1, RegisterInTheFuture},
           {{"records import"}, 1, ImportFormat0}};
 }
 

@@ -3,8 +3,8 @@
 #include "app/admin/migration.h"
 #include "app/admin/staff.h"
 #include "office/vault/database/postgres.h"
-#include "tests/office/simulation/machine.h"
 #include "tests/office/world/history.h"
+#include "tests/office/world/machine.h"
 
 namespace symbolon::world {
 namespace {
@@ -30,7 +30,7 @@ std::string MappingOf(const std::string& type, const Values& example, const Layo
 
 Stage::Stage(const std::filesystem::path& place, const std::string& database, std::string& trace)
     : folder(place), home(place / "home", kHome, 1, false), border(place / "border"), trace_(trace) {
-  office::simulation::TheMachine() = {ledger::fixtures::kStartTime * 1000};
+  TheMachine() = {ledger::fixtures::kStartTime * 1000};
   federation.emplace();
   border.post().Join(*federation);
   home.Join(*federation);

@@ -1,6 +1,7 @@
 #pragma once
 // What people do in the world. A step calls operations, tells the judge what its caller meant, and has the world checked.
 
+#include "app/publishing/tables.h"
 #include "tests/office/world/world.h"
 
 namespace symbolon::world {
@@ -15,7 +16,25 @@ std::vector<Step> SourceSteps();
 std::vector<Step> ClerkSteps();
 std::vector<Step> NoticeSteps();
 std::vector<Step> VaultSteps();
+std::vector<Step> ServerSteps();
+std::vector<Step> TheftSteps();
 
+// These are a clerk's decisions. They leave it to their caller to have the world checked.
+void Suspend(World& world, Entry& entry);
+void Revoke(World& world, Entry& entry);
+void Erase(World& world, Entry& entry);
+// Tells the judge of a clerk's revocation without a ground.
+void EndLife(Fate& fate);
+
+void BackUp(World& world, int at);
+// Restores the site's last backup, and revokes what that lacks.
+void Restore(World& world, int at);
+void RevokeLost(World& world, int at);
+// Returns a table whose only row is left out.
+app::PublishTable EmptyTable(World& world, int at);
+
+// Makes an exchange in which nothing is lost. Each released notice must then have arrived once.
+void DeliverAllNotices(World& world);
 // Ends a history whose records are kept for one year. That year passes.
 void OutliveRetention(World& world);
 // The register still lists each duplicate that a clerk has revoked. It suspends that row, and may take this back.

@@ -13,6 +13,8 @@
 #include "client/offline/predecessors.h"
 #include "office/rules/jurisdiction.h"
 #include "office/vault/database/postgres.h"
+#include "office/vault/recovery/recovery_notes.h"
+#include "tests/office/world/auditor.h"
 #include "tests/office/world/steps.h"
 
 namespace symbolon::world {
@@ -137,53 +139,17 @@ void ForEachTable(const World& world, std::string_view schema, std::string_view 
           schema, sql));
 }
 
-void BackUp(World& world, int at) {
-  Site& site = world.sites[at];
-  world.Trace(site.folder.filename().string() + ": backup");
-  if (site.database.empty()) {
-    std::filesystem::remove(site.folder / "backup");
-    Must(site.Ask(app::BackUpVault{site.folder / "backup", Passphrase}));
-  } else {
-    Sql(world, "DROP SCHEMA IF EXISTS backup CASCADE; CREATE SCHEMA backup");
-    ForEachTable(world, "public", "CREATE TABLE backup.%1$I AS TABLE %1$I");
-    CopyKeyFile(site, "records.vault.key", "backup.key");
+// The backup then brings erased records back into the vault. Only the ledger says that they have ended.
+void LoseErasuresFile(World& world, int at) {
+  world.Trace("the file of erasures is lost");
+  std::filesystem::remove(office::ErasuresFile(world.sites[at].folder / "records.vault"));
+  const World::Backup& backup = world.backups.at(at);
+  for (const int id : backup.stored) {
+    if (world.entries[id].site != at || !world.erased.contains(id)) continue;
+    world.judge.Note(world.entries[id], Effect::kYes, [](Fate& fate) {
+      if (fate.life == Life::kErased) fate.life = Life::kRevoked;
+    });
   }
-  for (auto& publication : world.publications) publication.is_backed_up |= publication.site == at;
-  world.backups.insert_or_assign(at, World::Backup{world.judge, site.settings, world.entries});
-}
-
-void Restore(World& world) {
-  const Scene scene = world.WholeVault(DrawSite(world), /*must_finish=*/true);
-  Site& site = world.sites[scene.site];
-  if (!world.backups.contains(scene.site)) BackUp(world, scene.site);
-  const World::Backup& backup = world.backups.at(scene.site);
-  site.Restart();
-  site.settings.needs_approvals = site.has_partner = false;
-  if (site.database.empty()) {
-    std::filesystem::remove(site.folder / "records.vault");
-    world.Do(scene, app::PlaceBackup{site.folder / "backup", Passphrase});
-  } else {
-    ForEachTable(world, "public", "TRUNCATE %1$I");
-    ForEachTable(world, "backup", "INSERT INTO %1$I TABLE backup.%1$I");
-    CopyKeyFile(site, "backup.key", "records.vault.key");
-  }
-  world.Do(scene, app::FinishRestore{!site.database.empty()});
-  site.settings = backup.settings;
-  site.was_restored = true;
-  std::erase_if(world.sure_duplicates, [&](int id) { return world.entries[id].site == scene.site; });
-  if (site.was_rekeyed) world.sites[1 - scene.site].has_partner = false;
-  std::erase_if(world.publications,
-                [&](const auto& one) { return one.site == scene.site && !one.is_backed_up; });
-  const Entries own = world.Where([&](const Entry& entry) { return entry.site == scene.site; });
-  for (Entry* const entry : own) {
-    entry->office = backup.entries[entry->id].office;
-    if (world.judge.Restore(*entry, backup.judge)) site.lost_types.insert(entry->TypeOnLedger());
-  }
-  app::PublishTable request{{.file = WriteTable(world, {own[0]}, {"leave_out"}),
-                             .mapping = WriteMapping(world, *own[0], site.settings.numbers_have_year),
-                             .yes = true}};
-  request.revoke_lost = true;
-  world.Do({.site = scene.site, .detail = "--revoke-lost", .must_finish = true}, request);
 }
 
 void FoundSuccessor(World& world) {
@@ -301,7 +267,78 @@ void LetTimePass(World& world, uint64_t hours) {
   }
 }
 
+// The error lasts until the office is told of it.
+void UpsetClock(World& world) {
+  constexpr std::array kErrorsInHours = {13, -13, 24, 800 * 24, 800 * 24, -800 * 24};
+  Site& site = world.sites[DrawSite(world)];
+  const int64_t hours = world.OneOf(kErrorsInHours);
+  world.Trace(fmt::format("{}: the clock is off by {} hours", site.folder.filename().string(), hours));
+  site.clock_error_ms = hours * 3'600'000;
+}
+
 }  // namespace
+
+void BackUp(World& world, int at) {
+  Site& site = world.sites[at];
+  world.Trace(site.folder.filename().string() + ": backup");
+  AuditRecords(world);
+  if (site.database.empty()) {
+    std::filesystem::remove(site.folder / "backup");
+    Must(site.Ask(app::BackUpVault{site.folder / "backup", Passphrase}));
+  } else {
+    Sql(world, "DROP SCHEMA IF EXISTS backup CASCADE; CREATE SCHEMA backup");
+    ForEachTable(world, "public", "CREATE TABLE backup.%1$I AS TABLE %1$I");
+    CopyKeyFile(site, "records.vault.key", "backup.key");
+  }
+  for (auto& publication : world.publications) publication.is_backed_up |= publication.site == at;
+  world.backups.insert_or_assign(at, World::Backup{world.judge, site.settings, world.entries, world.stored});
+}
+
+void Restore(World& world, int at) {
+  const Scene scene = world.WholeVault(at, /*must_finish=*/true);
+  Site& site = world.sites[at];
+  if (!world.backups.contains(at)) BackUp(world, at);
+  const World::Backup& backup = world.backups.at(at);
+  AuditRequests(site);
+  site.Restart();
+  if (world.OneIn(3)) LoseErasuresFile(world, at);
+  site.settings.needs_approvals = site.has_partner = false;
+  if (site.database.empty()) {
+    std::filesystem::remove(site.folder / "records.vault");
+    world.Do(scene, app::PlaceBackup{site.folder / "backup", Passphrase});
+  } else {
+    ForEachTable(world, "public", "TRUNCATE %1$I");
+    ForEachTable(world, "backup", "INSERT INTO %1$I TABLE backup.%1$I");
+    CopyKeyFile(site, "backup.key", "records.vault.key");
+  }
+  world.Do(scene, app::FinishRestore{!site.database.empty()});
+  site.settings = backup.settings;
+  site.was_restored = true;
+  world.due_notices.clear();
+  std::erase_if(world.sure_duplicates, [&](int id) { return world.entries[id].site == at; });
+  if (site.was_rekeyed) world.sites[1 - at].has_partner = false;
+  std::erase_if(world.publications, [&](const auto& one) { return one.site == at && !one.is_backed_up; });
+  const Entries own = world.Where([&](const Entry& entry) { return entry.site == at; });
+  for (Entry* const entry : own) {
+    entry->office = backup.entries[entry->id].office;
+    if (!backup.stored.contains(entry->id)) world.stored.erase(entry->id);
+    if (world.judge.Restore(*entry, backup.judge)) site.lost_types.insert(entry->TypeOnLedger());
+  }
+  RevokeLost(world, at);
+}
+
+app::PublishTable EmptyTable(World& world, int at) {
+  Entry* const example = world.Where([&](const Entry& entry) { return entry.site == at; }).at(0);
+  return {{.file = WriteTable(world, {example}, {"leave_out"}),
+           .mapping = WriteMapping(world, *example, world.sites[at].settings.numbers_have_year),
+           .yes = true}};
+}
+
+void RevokeLost(World& world, int at) {
+  app::PublishTable request = EmptyTable(world, at);
+  request.revoke_lost = true;
+  world.Do({.site = at, .detail = "--revoke-lost", .must_finish = true}, request);
+}
 
 void OutliveRetention(World& world) {
   LetTimePass(world, uint64_t{370} * 24);
@@ -316,24 +353,26 @@ void OutliveRetention(World& world) {
 }
 
 std::vector<Step> VaultSteps() {
-  return {{{"clerk set-offices"}, 3, AddOffice},
-          {{"records hand-over"}, 3, HandOver},
-          {{"records renumber"}, 3, Renumber},
-          {{"records tag"}, 2, [](World& world) { TagAt<app::TagRecords>(world, DrawSite(world)); }},
-          {{"periodic tagging"}, 1, [](World& world) { TagAt<app::TagNewRecords>(world, DrawSite(world)); }},
-          {{"records reissue all"}, 1, RenewKey},
-          {{"records backup"}, 2, [](World& world) { BackUp(world, DrawSite(world)); }},
-          {{"records place-backup", "records restore"}, 2, Restore},
-          {{},
-           2,
-           [](World& world) {
-             world.Do(world.WholeVault(DrawSite(world), /*must_finish=*/true), app::CheckRecords());
-           }},
-          {{"records rekey"}, 2, Rekey},
-          {{"records reattest"}, 1, FoundSuccessor},
-          {{"records move"}, 3, MoveToServer},
-          {{"records migrate"}, 3, MergeOutpost},
-          {{}, 2, [](World& world) { LetTimePass(world, 1 + world.Below(300)); }}};
+  return {
+      {{"clerk set-offices"}, 3, AddOffice},
+      {{"records hand-over"}, 3, HandOver},
+      {{"records renumber"}, 3, Renumber},
+      {{"records tag"}, 2, [](World& world) { TagAt<app::TagRecords>(world, DrawSite(world)); }},
+      {{"periodic tagging"}, 1, [](World& world) { TagAt<app::TagNewRecords>(world, DrawSite(world)); }},
+      {{"records reissue all"}, 1, RenewKey},
+      {{"records backup"}, 2, [](World& world) { BackUp(world, DrawSite(world)); }},
+      {{"records place-backup", "records restore"}, 2, [](World& world) { Restore(world, DrawSite(world)); }},
+      {{},
+       2,
+       [](World& world) {
+         world.Do(world.WholeVault(DrawSite(world), /*must_finish=*/true), app::CheckRecords());
+       }},
+      {{"records rekey"}, 2, Rekey},
+      {{"records reattest"}, 1, FoundSuccessor},
+      {{"records move"}, 3, MoveToServer},
+      {{"records migrate"}, 3, MergeOutpost},
+      {{}, 6, UpsetClock},
+      {{}, 2, [](World& world) { LetTimePass(world, 1 + world.Below(300)); }}};
 }
 
 }  // namespace symbolon::world

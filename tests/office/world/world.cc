@@ -3,16 +3,29 @@
 #include "app/admin/approvals.h"
 #include "app/tasks/tasks.h"
 #include "base/error_reason.h"
-#include "tests/office/simulation/machine.h"
+#include "tests/office/world/auditor.h"
+#include "tests/office/world/machine.h"
 
 namespace symbolon::world {
 
 namespace {
 
-using office::simulation::TheMachine;
+constexpr int64_t kToleratedClockErrorMs = int64_t{15} * 3'600'000;
 
 bool HasVisas(uint64_t seed) {
   return seed % 7 == 0;
+}
+
+bool IsClockFarOff() {
+  return std::abs(TheMachine().clock_error_ms) > kToleratedClockErrorMs;
+}
+
+std::string ObjectionToEntry(Site& site, const ledger::EntryHeader& entry) {
+  if (entry.kind == ledger::Kind::kBatch && IsClockFarOff()) return "an office publishes with a wrong clock";
+  const int steps_left = std::exchange(TheMachine().steps_left, -1);  // The auditor needs no power.
+  std::string objection = ObjectionToLog(site, entry);
+  TheMachine().steps_left = steps_left;
+  return objection;
 }
 
 }  // namespace
@@ -114,11 +127,16 @@ void World::Count(const Scene& scene, const std::string& name, Effect effect) {
   }
 }
 
-Outcome World::Attempt(const Scene& scene, std::string_view name, const std::function<absl::Status()>& work,
-                       bool may_fail) {
+Outcome World::AttemptOnce(const Scene& scene, std::string_view name,
+                           const std::function<absl::Status()>& work, bool may_fail) {
   federation->Wait(1000);
   if (may_fail && has_power_cuts_ && OneIn(6)) TheMachine().steps_left = 1 + Below(OneIn(2) ? 6 : 24);
+  std::string objection;
+  federation->on_entry = [&](const ledger::EntryHeader& entry) {
+    if (objection.empty()) objection = ObjectionToEntry(sites[scene.site], entry);
+  };
   Outcome outcome{Effect::kYes, work()};
+  federation->on_entry = nullptr;
   if (!outcome.status.ok()) outcome.effect = Effect::kNo;
   if (std::exchange(TheMachine().steps_left, -1) == 0) {
     outcome = {Effect::kMaybe, absl::CancelledError("power cut")};
@@ -130,8 +148,21 @@ Outcome World::Attempt(const Scene& scene, std::string_view name, const std::fun
                     std::string(outcome.status.message())));
   Demand(!absl::IsInternal(outcome.status) && !absl::IsDataLoss(outcome.status),
          "internal error; " + outcome.status.ToString());
+  Demand(objection.empty(), objection);
   Count(scene, std::string(name), outcome.effect);
   return outcome;
+}
+
+// Whoever is told that the clock is wrong sets it, and tries again.
+Outcome World::Attempt(const Scene& scene, std::string_view name, const std::function<absl::Status()>& work,
+                       bool may_fail) {
+  Outcome outcome = AttemptOnce(scene, name, work, may_fail);
+  if (ReasonOf(outcome.status) != "wrong_clock") return outcome;
+  Demand(IsClockFarOff() && name != "records suspend" && name != "records revoke",
+         "a wrong clock stops too much");
+  Meet(Hazard::kWrongClock);
+  TheMachine().clock_error_ms = sites[scene.site].clock_error_ms = 0;
+  return AttemptOnce(scene, name, work, may_fail);
 }
 
 Outcome World::WithApproval(const Scene& scene, std::string_view name,
@@ -154,18 +185,23 @@ Outcome World::Perform(const Scene& scene, const app::Policy& policy, const Call
   const app::Principal caller = [&] {
     if (scene.by_connector)
       return app::Principal::Connector("connector", {policy.right}).ForOffice(scene.office);
-    if (site.settings.needs_approvals) return site.Clerk("asker", scene.office);
+    if (site.settings.needs_approvals)
+      return site.Clerk(scene.by_approver ? "approver" : "asker", scene.office);
     return app::Principal::SystemUser(app::Channel::kTerminal).ForOffice(scene.office);
   }();
   const app::CallOptions options{.why = {scene.ground},
                                  .confirm = [](const std::string&) { return absl::OkStatus(); }};
   const auto work = [&] { return call(caller, options); };
+  TheMachine().clock_error_ms = site.clock_error_ms;
   // A request that a power cut leaves behind would be taken for the next one.
-  Outcome outcome = Attempt(scene, policy.name, work, !site.settings.needs_approvals);
+  Outcome outcome = Attempt(scene, policy.name, work, !site.settings.needs_approvals || scene.by_approver);
   if (ReasonOf(outcome.status) == "approval_needed") outcome = WithApproval(scene, policy.name, work);
   if (outcome.effect == Effect::kMaybe && scene.must_finish)
     outcome = Attempt(scene, policy.name, work, false);
-  if (outcome.effect == Effect::kMaybe) Must(site.Ask(app::ListTasks{{.send = true}}));
+  // With a wrong clock an office signs no status list, so that waits, too.
+  const bool lists_wait = std::exchange(TheMachine().clock_error_ms, 0) != 0 && site.has_lists;
+  if (outcome.effect == Effect::kMaybe || (lists_wait && outcome.effect == Effect::kYes))
+    Must(site.Ask(app::ListTasks{{.send = true}}));
   if (scene.must_finish && !scene.may_be_refused) Must(outcome.status);
   return outcome;
 }
@@ -262,6 +298,7 @@ void World::Succeed(const std::string& agreement) {
   border.NoteEndOfNetwork();
   attestations_.clear();
   backups.clear();
+  due_notices.clear();
   may_be_replaced = given;
 }
 

@@ -26,7 +26,7 @@ struct Scene {
   bool must_finish =
       false;  // It is called again after a power cut, and must succeed unless it may be refused.
   bool may_be_refused = false;
-  bool by_connector = false;
+  bool by_connector = false, by_approver = false;
 };
 
 inline Scene About(Entry& entry, std::string detail = "") {
@@ -46,10 +46,12 @@ struct Result : Outcome {
 class World {
  public:
   using Filter = std::function<bool(const Entry&)>;
+  using Call = std::function<absl::Status(const app::Principal&, const app::CallOptions&)>;
   struct Backup {
     Judge judge;
     Site::Settings settings;
     std::vector<Entry> entries;
+    std::set<int> stored;
   };
 
   struct Publication {
@@ -80,6 +82,7 @@ class World {
   // Tells whether the office of `entry` can know that another entry of its person in that vault is that person's.
   bool AreLinked(const Entry& entry, const Entry& other);
   void Trace(const std::string& line) { trace_ += line + "\n"; }
+  void Meet(Hazard hazard) { ++coverage_.hazards[static_cast<size_t>(hazard)]; }
 
   // Calls an operation, during which the power may fail. If it needs an approval, a second clerk gives it.
   template <typename Operation>
@@ -96,6 +99,8 @@ class World {
     if (result.effect != Effect::kYes) result.reply.reset();
     return result;
   }
+  // Does the same with any work at the scene's site.
+  Outcome Perform(const Scene& scene, const app::Policy& policy, const Call& call);
 
   // Collects new papers, and judges each entry that a call was about or that has changed on the ledger.
   void Check();
@@ -117,6 +122,8 @@ class World {
   std::vector<Publication> publications;
   std::map<int, Backup> backups;  // by site
   std::set<int> given;            // the entries that a vault was given
+  std::set<int> stored;           // the entries whose records the auditor has last seen in a vault
+  std::set<int> erased;           // the entries that a clerk has ever tried to erase
   std::set<int> may_be_replaced;  // the entries whose good papers may be replaced until the next check
   // A clerk has decided about these pairs: a death and an entry, or a duplicate and its survivor.
   std::set<std::pair<int, int>> compared;
@@ -131,17 +138,20 @@ class World {
   std::set<int> disowned;             // A clerk may have said that these entries are not the deceased's.
   // Each pair is a death, and a document that a clerk has accepted in spite of it.
   std::set<std::pair<int, int>> deaths_of_others;
-  std::set<int> released;  // the entries of which the home state may be told
+  std::set<int> released;               // the entries of which the home state may be told
+  std::map<int, uint64_t> due_notices;  // These entries' notices must arrive, with these attestations.
+  std::set<int> erased_notices;  // The home state has erased these entries' notices, so none need return.
+  std::vector<std::string> envelopes;  // all that have left the host state
   std::string last_operation;
 
  private:
-  using Call = std::function<absl::Status(const app::Principal&, const app::CallOptions&)>;
   struct Attestation {
     std::optional<int> entry{};
     std::optional<ledger::Status> status{};
   };
 
-  Outcome Perform(const Scene& scene, const app::Policy& policy, const Call& call);
+  Outcome AttemptOnce(const Scene& scene, std::string_view name, const std::function<absl::Status()>& work,
+                      bool may_fail);
   Outcome Attempt(const Scene& scene, std::string_view name, const std::function<absl::Status()>& work,
                   bool may_fail);
   Outcome WithApproval(const Scene& scene, std::string_view name, const std::function<absl::Status()>& work);

@@ -185,6 +185,14 @@ void ASecondClerkApprovesThatARevokedBirthWasAFraud(Stage& stage) {
   ExpectOnlyCase(stage, passport, "birth_was_fraud");
 }
 
+void ANumberIsShownAsItsRegisterWritesIt(Stage& stage) {
+  Values row = OfWife(Kind::kBirth, "").Row(false);
+  row["registration_number"] = "0817/2024";
+  stage.Do("", stage.Table("birth", {{row}}));
+  const std::string shown = stage.Do("", app::ShowRecord{{.words = {"817-2024"}}}).number_as_registered;
+  Demand(shown == "0817/2024", "a number is not shown as registered; " + shown);
+}
+
 }  // namespace
 
 std::vector<FixedHistory> Regressions() {
@@ -194,7 +202,8 @@ std::vector<FixedHistory> Regressions() {
           {"undo_for_survivor", AnUndoThatSuspendsADuplicateTellsTheSurvivorsOffice},
           {"revoked_notice", AClerkSeesANoticeThatTurnsOutRevokedAsItIsOpened},
           {"return_after_fraud", AgainBringsBackNeitherAForgedBirthNorItsSecondRegistration},
-          {"approved_fraud", ASecondClerkApprovesThatARevokedBirthWasAFraud}};
+          {"approved_fraud", ASecondClerkApprovesThatARevokedBirthWasAFraud},
+          {"written_number", ANumberIsShownAsItsRegisterWritesIt}};
 }
 
 }  // namespace symbolon::world

@@ -8,31 +8,21 @@
 #include "api/refusal.h"
 #include "base/status_macros.h"
 #include "tests/client/test_node.h"
-#include "tests/office/simulation/machine.h"
+#include "tests/office/world/machine.h"
 
-namespace symbolon::office::simulation {
+namespace symbolon::world {
 
 struct Network {
-  size_t agency = 0;  // the office's
-  bool issue_all = false;
-  ledger::fixtures::TestLedger ledger{agency + 1, issue_all};
-  Bytes status_list{};
+  ledger::fixtures::TestLedger ledger;
   std::map<Bytes, uint64_t> entry_of_transaction{};
-  // Told of what the ledger has accepted from the office.
+  // Told of what the ledger has accepted from an office.
   std::function<void(const ledger::EntryHeader&)> on_entry{};
 };
 
-class Node : public SilentNode {
+class SubmittingNode : public SilentNode {
  public:
-  explicit Node(Network& network, std::optional<size_t> agency = {})
-      : network_(network), ledger_(network.ledger), agency_(agency.value_or(network.agency)) {}
+  explicit SubmittingNode(Network& network) : network_(network), ledger_(network.ledger) {}
 
-  std::string NodeName() const override { return ledger::fixtures::TestNetwork::NodeName(agency_); }
-  absl::Status PutStatusList(uint64_t, const Bytes& token) override {
-    RETURN_IF_ERROR(Power());
-    network_.status_list = token;
-    return Power();
-  }
   absl::StatusOr<api::Submitted> SubmitBatch(const Bytes& bytes, const Bytes& body) override {
     const ledger::BatchHeader header = ledger::DecodeSignedBatch(bytes)->header;
     return Submit({ledger::Kind::kBatch, bytes, body, header.count}, header);
@@ -43,9 +33,6 @@ class Node : public SilentNode {
   }
   absl::StatusOr<uint64_t> NextSequence(const std::string& issuer, uint32_t key) override {
     return ledger_.state().ExpectedSequence(issuer, key);
-  }
-  absl::StatusOr<api::NewestHead> Head() override {
-    return api::NewestHead{EncodeSignedHead(ledger_.network().id(), ledger_.SignedNow()), ""};
   }
   absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>& numbers,
                                                                 api::Freshness, api::AsOf* as_of) override {
@@ -118,7 +105,6 @@ class Node : public SilentNode {
  private:
   Network& network_;
   ledger::fixtures::TestLedger& ledger_;
-  const size_t agency_;
 };
 
-}  // namespace symbolon::office::simulation
+}  // namespace symbolon::world

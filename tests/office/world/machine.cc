@@ -1,4 +1,4 @@
-#include "tests/office/simulation/machine.h"
+#include "tests/office/world/machine.h"
 
 #include <libpq-fe.h>
 #include <sodium.h>
@@ -8,7 +8,7 @@
 #include <chrono>
 #include <string_view>
 
-namespace symbolon::office::simulation {
+namespace symbolon::world {
 namespace {
 
 int WatchCommits(sqlite3* connection, char** /*error*/, const void* /*api*/) {
@@ -55,7 +55,7 @@ std::chrono::system_clock::time_point MachineTime() {
       std::chrono::milliseconds(TheMachine().true_ms + TheMachine().clock_error_ms));
 }
 
-}  // namespace symbolon::office::simulation
+}  // namespace symbolon::world
 
 // Hashing one passphrase takes longer than a history.
 extern "C" int crypto_pwhash(unsigned char* const out, unsigned long long size, const char* const passphrase,

@@ -3,7 +3,7 @@
 
 #include <cstdint>
 
-namespace symbolon::office::simulation {
+namespace symbolon::world {
 
 struct Machine {
   uint64_t true_ms = 0;
@@ -20,4 +20,4 @@ struct Machine {
 // The system's clock and all connections to a database obey it.
 Machine& TheMachine();
 
-}  // namespace symbolon::office::simulation
+}  // namespace symbolon::world
