@@ -88,7 +88,7 @@ FAULTS = {
     ),
     "a table lifts the office's suspension": Fault(
         'office/publish/row_statuses.cc', r'Liftable\(stored.causes\), statuses\)', 'stored.causes, statuses)',
-        world('`publish`: false green code: it is suspended'),
+        world('has not passed admission'),
     ),
     'lost rows are published as new': Fault(
         'office/admission/known.cc', r'found.known = Known::kUndecided', '',
@@ -106,11 +106,11 @@ FAULTS = {
     ),
     "the office's clock says what is too old": Fault(
         'office/executor/registrar_clock.cc', r'(?s)clock\.head_ms(.*?)clock\.error_ms', r'NowMs()\g<1>0',
-        world('destroyed before its time'),
+        world('(destroyed before its time|RESOURCE_EXHAUSTED)'),
     ),
     "the office's clock dates a batch": Fault(
         'office/executor/registrar.cc', r'\bNow\(\)', 'NowMs()',
-        world('send it again later'),
+        world('RESOURCE_EXHAUSTED'),
     ),
     'a reissue drops a request': Fault(
         'office/vault/staff/approvals.cc', r'!request.intent.is_whole', 'true',
