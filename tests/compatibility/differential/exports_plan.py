@@ -121,7 +121,7 @@ def draw_list(dice, rows, options):
 
 
 class Plan:
-    def __init__(self, seed):
+    def __init__(self, seed, upgrades_first, _version):
         dice = random.Random(seed)
         families = iter(dice.sample(FAMILIES, len(FAMILIES)))
         self.tables = [Table(name, dice, families)
@@ -133,6 +133,5 @@ class Plan:
             exports = [table.next_day() for table in dice.sample(self.tables, len(self.tables))]
             current = [row for table in self.tables for row in table.rows]
             self.nights.append(Night(exports, [draw_list(dice, current, answers) for _ in range(2)], current))
-        self.upgrade_night = dice.randrange(1, NIGHTS)
-        # The upgrade comes before this step of that night's first job.
-        self.upgrade_step = dice.choice(['approve', 'finish']) if self.has_approvals else 'start'
+        self.upgrade_night = dice.randrange(1, NIGHTS) * (not upgrades_first)
+        self.approves_before_upgrade = dice.random() < 0.5  # that night's first job

@@ -1,0 +1,62 @@
+"""Tells a judge who has done what to a register's records, from the drawn steps and their visible results."""
+import dataclasses
+
+from sources import Result, values_of
+from sources_plan import Act
+
+
+def author_of(step):
+    return 'clerk' if isinstance(step, Act) else step.source.owner
+
+
+def row_in(step, number):
+    return next((row for row in reversed(step.rows) if row.number == number), None)
+
+
+@dataclasses.dataclass
+class Moment:
+    """One step of a register, with its result in both copies. Until this step, the copies have agreed."""
+    earlier: list  # of (step, Result)
+    steps_before_upgrade: int
+    step: object
+    old: Result
+    new: Result
+
+    def before(self, number):
+        return self.earlier[-1][1].records.get(number) if self.earlier else None
+
+    def stated(self, number):
+        """The values of the step's row that its mapping takes as they are."""
+        left_out = ('mrz',) if self.step.source.reads_code else ('mrz', 'document_code')
+        values = values_of(row_in(self.step, number), self.step.register)
+        return {name: value for name, value in values.items() if name not in left_out}
+
+    def changed_attributes(self, number):
+        record = self.before(number)
+        return [name for name, value in self.stated(number).items() if record and record.attributes.get(name, value) != value]
+
+    def last_author(self, number, attribute):
+        """Who has given the attribute its present value."""
+        author, value = None, None
+        for step, result in self.earlier:
+            if number in result.records and result.records[number].attributes.get(attribute) != value:
+                author, value = author_of(step), result.records[number].attributes.get(attribute)
+        return author
+
+    def suspended_by(self, number):
+        """Those who have suspended the record, and have not taken that back."""
+        authors = set()
+        for step, result in self.earlier:
+            row = row_in(step, number)
+            if number not in result.records or result.records[number].status != 'suspended':
+                authors = set()
+            elif isinstance(step, Act):
+                authors |= {'clerk'} if row and step.verb == 'suspend' else set()
+            elif row and result.outcome != 'refused' and number not in result.refusals:
+                authors = authors | {author_of(step)} if row.state == 'Lost' else authors - {author_of(step)}
+        return authors
+
+    def acts(self, verb, number):
+        """Returns (place, act) for each time that a clerk has done this to the number."""
+        return [(place, step) for place, (step, result) in enumerate(self.earlier)
+                if isinstance(step, Act) and (step.verb, step.row.number, result.outcome) == (verb, number, 'finished')]

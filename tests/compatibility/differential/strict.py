@@ -1,0 +1,40 @@
+"""Compares all that the commands of two copies have answered. Only what differs between two runs of one program is left out."""
+import itertools
+import re
+import shlex
+
+from findings import Finding, kept
+
+TIME = re.compile(r'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC')
+# Only the type of these fields' values is compared. An office shuffles each batch, so the numbers of its records are among them.
+BY_CHANCE = re.compile(r'\.(\w*age_seconds|ticket|url|attestation_numbers?|replaces|ids?)(\.\d+)?$')
+
+
+def leaves(value, path=''):
+    """Yields (path, value) for all values of a command's JSON, and for each empty list and object."""
+    if isinstance(value, (dict, list)) and value:
+        for key, inner in value.items() if isinstance(value, dict) else enumerate(value):
+            yield from leaves(inner, f'{path}.{key}')
+    elif BY_CHANCE.search(path):
+        yield path, f'<{type(value).__name__}>'
+    else:
+        yield path, repr(TIME.sub('<time>', value) if isinstance(value, str) else value)
+
+
+def facts(result):
+    return {'exit code': result.code, **dict(leaves(result.objects, 'json'))}
+
+
+def findings(stayed, upgraded):
+    """Takes the calls of both copies. It ends at the first that differs, because later differences may follow from it."""
+    for place, (old, new) in enumerate(itertools.zip_longest(stayed, upgraded)):
+        if not (old and new):
+            yield Finding('broken', sentence=f'only one copy has run call {place}: {shlex.join((old or new).words)}')
+            return
+        before, after = facts(old.result), facts(new.result)
+        if before != after:
+            changes = [f'\n  {path}: {before.get(path, "nothing")} became {after.get(path, "nothing")}'
+                       for path in before | after if before.get(path) != after.get(path)]
+            yield Finding('broken', sentence=f'call {place}, {shlex.join(new.words)}{"".join(changes)}')
+            return
+        yield kept('calls')
