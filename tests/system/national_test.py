@@ -136,7 +136,8 @@ class Moving(State):
         with open(self.server.folder + '/log') as log:
             seen = (self.server.run('pg_dump') + log.read()).lower()
         self.assertIn(b'Hill town'.hex(), seen)
-        for word in 'Rahman', 'Ayesha', 'Neilsson', '2021-03-17', '20210317', 'B-770011', 'B770011', 'B880022', 'Farida', 'somchai':
+        for word in ('Rahman', 'Ayesha', 'Neilsson', '2021-03-17', '20210317', 'B-770011', 'B770011', 'B880022', 'Farida',
+                     'somchai'):
             for text in word, word.upper(), word.lower():
                 self.assertNotIn(text.lower(), seen)
                 self.assertNotIn(text.encode().hex(), seen)
