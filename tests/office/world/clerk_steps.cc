@@ -125,6 +125,13 @@ void Reinstate(World& world, Entry& entry) {
   world.judge.Note(entry, outcome.effect, [](Fate& fate) { fate.causes.erase("lost"); });
 }
 
+void EndLife(Fate& fate) {
+  if (!fate.IsLive()) return;
+  fate.life = Life::kRevoked;
+  fate.is_ended_by_clerk = true;
+  fate.lacks_ground = false;
+}
+
 void SetStatus(World& world, Entry& entry) {
   const std::string status = world.OneOf(std::array{"valid", "valid", "suspended", "suspended", "revoked"});
   const app::SetStatuses request{{world.AttestationOf(entry)}, status};
@@ -135,7 +142,7 @@ void SetStatus(World& world, Entry& entry) {
                             : outcome.effect;
 
   if (status == "valid") NoteLifting(world, entry, effect, "no ground");
-  if (status == "revoked") world.judge.Note(entry, effect, EndLife);
+  if (status == "revoked") world.judge.Note(entry, effect, EndWithoutGround);
   if (status == "suspended")
     world.judge.Note(entry, effect, [](Fate& fate) { fate.causes.insert("no ground"); });
 }
@@ -239,7 +246,7 @@ void RevokeAfterWaiting(World& world, Entry& entry) {
   scene.by_approver = true;
   if (waits && !world.OneIn(4))
     world.judge.Note(entry, Granted(world, entry, world.Do(scene, app::ApproveRequest{number, true})),
-                     EndLife);
+                     EndWithoutGround);
   as("approver", app::RejectRequest{number}).IgnoreError();  // if it still waits
 }
 
@@ -266,10 +273,10 @@ void Suspend(World& world, Entry& entry) {
                    [&](Fate& fate) { fate.causes.insert(scene.ground); });
 }
 
-void EndLife(Fate& fate) {
+void EndWithoutGround(Fate& fate) {
   if (!fate.IsLive()) return;
-  fate.life = Life::kRevoked;
-  fate.is_ended_by_clerk = true;
+  EndLife(fate);
+  fate.lacks_ground = true;
 }
 
 void Revoke(World& world, Entry& entry) {
@@ -282,6 +289,7 @@ void Revoke(World& world, Entry& entry) {
   world.judge.Note(entry, effect, [](Fate& fate) {
     if (fate.life != Life::kErased) fate.life = Life::kRevoked;
     fate.is_ended_by_clerk = fate.was_fraud = true;
+    fate.lacks_ground = false;
   });
 }
 

@@ -24,7 +24,8 @@ struct Fate {
   int edition = 0;
   Values by_hand{};
   bool is_ended_by_clerk = false;
-  bool is_refused = false;  // A clerk has dismissed its held row.
+  bool lacks_ground = false;  // That clerk gave none, and so may take the revocation back with --again.
+  bool is_refused = false;    // A clerk has dismissed its held row.
   bool is_kept_longer = false;
   bool is_restricted = false;
   bool may_lack_tags = false;  // because it was restricted

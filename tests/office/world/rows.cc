@@ -131,7 +131,7 @@ void ExpectedRow::NoteRestrictedCopy() const {
 
 void ExpectedRow::Admit(Fate& fate) const {
   fate.life = Life::kLive;
-  fate.is_ended_by_clerk = false;
+  fate.is_ended_by_clerk = fate.lacks_ground = false;
   fate.edition = entry_.edition;
   if (status_ == "suspended") fate.causes.insert("table");
   if (wish_.restricts || waits_as_restricted_) fate.is_restricted = fate.may_lack_tags = true;
@@ -144,7 +144,7 @@ void ExpectedRow::Return(Fate& fate) const {
     return;
   if (must_wait_ && entry_.Type() == "birth" && !is_unknown) return;
   // What a clerk has ended returns only by a decision, and what a clerk has refused by no job.
-  const bool is_ended_by_clerk = fate.life == Life::kErased || fate.is_ended_by_clerk;
+  const bool is_ended_by_clerk = fate.life == Life::kErased || (fate.is_ended_by_clerk && !fate.lacks_ground);
   if (!fate.is_in_doubt && ((is_ended_by_clerk && !wish_.decides_valid) || IsKeptRefused(fate))) return;
   if (fate.is_in_doubt) fate = {.protects = fate.protects, .is_in_doubt = fate.is_in_doubt};
   if (fate.life == Life::kErased) fate = {.protects = fate.protects, .was_deceased = fate.was_deceased};

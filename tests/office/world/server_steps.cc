@@ -65,7 +65,7 @@ void NoteChange(World& world, const RoundCall& call, Effect effect) {
       fate.by_hand[name] = value;
     }
     if (call.act == office::Act::kSuspend) fate.causes.insert("lost");
-    if (call.act == office::Act::kRevoke) EndLife(fate);
+    if (call.act == office::Act::kRevoke) EndWithoutGround(fate);
   });
 }
 

@@ -30,7 +30,7 @@ Entry& DrawAny(World& world) {
 
 Result<app::TableReport> PublishAfterDryRun(World& world, const Scene& scene,
                                             const app::PublishTable& table) {
-  const app::TableReport said = Must(world.sites[scene.site].Ask(app::CheckTable{table}, scene.office));
+  const auto said = Must(world.sites[scene.site].Ask(app::CheckTable{table}, scene.office));
   auto result = world.Do(scene, table);
   if (!result.reply || !result.reply->ok) return result;
   world.Meet(Hazard::kDryRun);

@@ -24,7 +24,7 @@ void Suspend(World& world, Entry& entry);
 void Revoke(World& world, Entry& entry);
 void Erase(World& world, Entry& entry);
 // Tells the judge of a clerk's revocation without a ground.
-void EndLife(Fate& fate);
+void EndWithoutGround(Fate& fate);
 
 void BackUp(World& world, int at);
 // Restores the site's last backup, and revokes what that lacks.

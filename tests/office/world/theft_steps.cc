@@ -56,7 +56,7 @@ void UndoSuspension(World& world, Entry& victim) {
 void SuspendAsLost(World& world, Entry& victim) {
   Scene scene = RepairOf(victim);
   scene.ground = "lost";
-  const Outcome outcome = world.Do(scene, app::SuspendRecord{Naming(world, victim)});
+  const auto outcome = world.Do(scene, app::SuspendRecord{Naming(world, victim)});
   world.judge.Note(victim, ReasonOf(outcome.status) == "needs_decision" ? Effect::kMaybe : outcome.effect,
                    [](Fate& fate) { fate.causes.insert("lost"); });
 }
