@@ -3,6 +3,7 @@
 
 #include "app/operations/record_changes.h"
 #include "base/error_reason.h"
+#include "tests/office/world/rows.h"
 #include "tests/office/world/steps.h"
 
 namespace symbolon::world {
@@ -42,8 +43,14 @@ app::ChangeRequest Naming(World& world, const Entry& victim) {
 
 void UndoRevocation(World& world, Entry& victim) {
   world.may_be_replaced.insert(victim.id);
-  const auto result = world.Do(RepairOf(victim), app::ReissueRecord{Naming(world, victim)});
-  Demand(!result.reply || !world.sites[victim.site].settings.needs_approvals,
+  const auto reissue = [&](const char* decision) {
+    return world.Do(RepairOf(victim), app::ReissueRecord{Naming(world, victim), decision});
+  };
+  const auto first = reissue("");
+  // A record that returns may wait as a new row would. The clerk knows that it was the thief who had ended it.
+  const bool waits = ReasonOf(first.status) == "needs_decision" && MayWait(world, victim);
+  const bool is_done_alone = waits ? reissue("valid").reply.has_value() : first.reply.has_value();
+  Demand(!is_done_alone || !world.sites[victim.site].settings.needs_approvals,
          "one clerk has undone a revocation; " + victim.Title());
 }
 
