@@ -9,7 +9,6 @@
 #include "base/text_encoding.h"
 #include "identity/canonical/lookup_profile.h"
 #include "office/connectors/opencrvs_event.h"
-#include "office/connectors/osia.h"
 #include "office/connectors/settings.h"
 
 namespace symbolon::office {
@@ -292,57 +291,6 @@ TEST_F(OpenCrvsEventTest, WrongSettingsAreRefusedWithTheirCause) {
         settings.ok() ? OpenCrvsEvents::Create(*settings).status() : settings.status();
     EXPECT_THAT(std::string(status.message()), HasSubstr(cause)) << lines;
   }
-}
-
-constexpr char kOsiaCards[] = R"(
-version = 1
-record_type = "identity_document"
-keep_years = 50
-[fields]
-family_name = { column = "lastName" }
-given_name = { column = "firstName" }
-birth_date = { column = "dateOfBirth" }
-sex = { column = "gender" }
-birth_country = { column = "birthCountry" }
-birth_subdivision = { column = "birthSubdivision" }
-birth_place = { column = "placeOfBirth" }
-nationality = { column = "nationality" }
-personal_number = { column = "uin" }
-document_kind = { const = "national_id" }
-document_number = { column = "registrationNumber" }
-issue_date = { column = "registrationDate" }
-issuing_country = { const = "PHL" }
-)";
-
-std::unique_ptr<JsonRecords> OsiaMapping(std::string text) {
-  return JsonRecords::Create(ParseMapping(text, "osia.toml").value());
-}
-
-TEST(Osia, PersonsBecomeRecords) {
-  const OsiaImport cards =
-      ReadOsiaPersons(Sample("osia_person_records.json"), "NATIONAL_ID", *OsiaMapping(kOsiaCards)).value();
-  ASSERT_EQ(cards.identities.size(), 8u);
-  for (const OsiaIdentity& card : cards.identities) EXPECT_TRUE(card.row.ok()) << Reasons(card.row.refusals);
-  ExpectFoundAs("osia:2", *cards.identities[0].row.record);
-  ExpectFoundAs("osia:3", *cards.identities[1].row.record);
-  EXPECT_EQ(cards.identities[4].row.record->Get("birth_date"), "1987-XX-XX");
-  EXPECT_EQ(cards.identities[4].row.record->Get("sex"), "X");
-  EXPECT_EQ(cards.identities[6].person, 8u);
-  EXPECT_EQ(cards.identities[6].status, OsiaStatus::kRevoked);
-}
-
-TEST(Osia, BiometricDataIsCountedAndSkipped) {
-  documents::Json persons = Sample("osia_person_records.json");
-  persons[1]["identities"][0]["biometricData"] = {
-      {{"image", std::string(10 << 10, 'A')}, {"lastName", "Other"}}, 7};
-  persons[2]["identities"][0]["status"] = "CLAIMED";
-  const OsiaImport cards = ReadOsiaPersons(persons, "NATIONAL_ID", *OsiaMapping(kOsiaCards)).value();
-  EXPECT_EQ(cards.biometric_skipped, 2u);
-  EXPECT_EQ(cards.identities[0].row.record->Get("family_name"), "Dela Cruz");
-  EXPECT_FALSE(cards.identities[1].row.record);
-  EXPECT_FALSE(ReadOsiaPersons(documents::Json::parse(R"([{"identities": [{}]}])"), "NATIONAL_ID",
-                               *OsiaMapping(kOsiaCards))
-                   .ok());
 }
 
 }  // namespace
