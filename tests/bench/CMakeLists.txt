@@ -28,7 +28,7 @@ function(bench_unit group regex)
   list(FILTER sources INCLUDE REGEX "/(${regex})\\.cc$")
   set_source_files_properties(${sources} ${ARGN} PROPERTIES UNITY_GROUP ${group})
 endfunction()
-bench_unit(stages "audit_.*|desk|echo|failover|learner|lines|lookup|mirrors|national|program|proof_size|service|setup|snapshot|sustained|table|travellers|versions"
+bench_unit(stages "audit_.*|echo|failover|learner|lookup|national|program|proof_size|setup|sustained|table|travellers|versions"
   ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
 bench_unit(beside_etcd "borders|bulk|etcd_.*|grpc_channel|main|office.*|options|people|ports|process_stats|sites|tls_files")
 bench_unit(aged "aged.*|busy_office|postgres_server|tagging")
@@ -46,10 +46,10 @@ list(TRANSFORM stages REPLACE "\"([a-z]+)\".*" "\\1")
 foreach(stage IN LISTS stages)
   # These programs stand in for the released ones.
   symbolon_long_test(bench bench.${stage} ${CMAKE_SOURCE_DIR}/tests/system/own_ports $<TARGET_FILE:symbolon-bench>
-    --tiny --only ${stage} --released ${CMAKE_RUNTIME_OUTPUT_DIRECTORY} --released-0.2 ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+    --tiny --only ${stage} --released-0.2 ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
   set_tests_properties(long.bench.${stage} PROPERTIES SKIP_REGULAR_EXPRESSION "\nskipped +${stage}")
 endforeach()
 # npm reaches no registry from a test's own loopback interface, so the browser's driver is installed before.
 symbolon_long_test(bench bench.desk_packages ${CMAKE_SOURCE_DIR}/tests/desk/run --script /dev/null)
 set_tests_properties(long.bench.desk_packages PROPERTIES FIXTURES_SETUP desk_packages)
-set_tests_properties(long.bench.desk long.bench.segments PROPERTIES FIXTURES_REQUIRED desk_packages)
+set_tests_properties(long.bench.segments PROPERTIES FIXTURES_REQUIRED desk_packages)

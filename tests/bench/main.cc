@@ -14,17 +14,14 @@
 #include "tests/bench/borders.h"
 #include "tests/bench/bulk.h"
 #include "tests/bench/decisions.h"
-#include "tests/bench/desk.h"
 #include "tests/bench/echo.h"
 #include "tests/bench/failover.h"
 #include "tests/bench/growth.h"
 #include "tests/bench/joining.h"
 #include "tests/bench/learner.h"
-#include "tests/bench/lines.h"
 #include "tests/bench/load.h"
 #include "tests/bench/locks.h"
 #include "tests/bench/lookup.h"
-#include "tests/bench/mirrors.h"
 #include "tests/bench/national.h"
 #include "tests/bench/office.h"
 #include "tests/bench/options.h"
@@ -32,17 +29,14 @@
 #include "tests/bench/pictures.h"
 #include "tests/bench/process_stats.h"
 #include "tests/bench/segments.h"
-#include "tests/bench/service.h"
 #include "tests/bench/setup.h"
 #include "tests/bench/sites.h"
-#include "tests/bench/snapshot.h"
 #include "tests/bench/sustained.h"
 #include "tests/bench/table.h"
 #include "tests/bench/tagging.h"
 #include "tests/bench/tags.h"
 #include "tests/bench/travellers.h"
 #include "tests/bench/versions.h"
-#include "tests/bench/wallets.h"
 #include "tests/bench/writes.h"
 
 namespace symbolon::bench {
@@ -80,16 +74,17 @@ absl::Status Run(const Options& options) {
   using Measure = absl::Status (*)(const Options&, const std::string&, Report&);
   // CMakeLists.txt reads these names, and makes a test of each.
   const std::pair<const char*, Measure> groups[] = {
-      {"writes", &MeasureWrites},       {"bulk", &MeasureBulk},           {"sustained", &MeasureSustained},
-      {"snapshot", &MeasureSnapshot},   {"failover", &MeasureFailover},   {"learner", &MeasureLearner},
-      {"office", &MeasureOffice},       {"lookup", &MeasureLookup},       {"travellers", &MeasureTravellers},
-      {"service", &MeasureService},     {"audit", &MeasureAuditOfExport}, {"mirrors", &MeasureMirrors},
-      {"lines", &MeasureLines},         {"growth", &MeasureGrowth},       {"desk", &MeasureDesk},
-      {"locks", &MeasureLocks},         {"borders", &MeasureBorders},     {"national", &MeasureNational},
-      {"tagging", &MeasureTagging},     {"wallets", &MeasureWallets},     {"people", &MeasurePeople},
-      {"aged", &MeasureAged},           {"versions", &MeasureVersions},   {"tags", &MeasureTags},
-      {"decisions", &MeasureDecisions}, {"segments", &MeasureSegments},   {"joining", &MeasureJoining},
-      {"pictures", &MeasurePictures}};
+      {"writes", &MeasureWrites},       {"bulk", &MeasureBulk},
+      {"sustained", &MeasureSustained}, {"failover", &MeasureFailover},
+      {"learner", &MeasureLearner},     {"office", &MeasureOffice},
+      {"lookup", &MeasureLookup},       {"travellers", &MeasureTravellers},
+      {"audit", &MeasureAuditOfExport}, {"growth", &MeasureGrowth},
+      {"locks", &MeasureLocks},         {"borders", &MeasureBorders},
+      {"national", &MeasureNational},   {"tagging", &MeasureTagging},
+      {"people", &MeasurePeople},       {"aged", &MeasureAged},
+      {"versions", &MeasureVersions},   {"tags", &MeasureTags},
+      {"decisions", &MeasureDecisions}, {"segments", &MeasureSegments},
+      {"joining", &MeasureJoining},     {"pictures", &MeasurePictures}};
   for (const auto& [name, measure] : groups) {
     if (!options.Wants(name) || Interrupted()) continue;
     const OthersWatch others;

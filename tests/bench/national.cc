@@ -13,6 +13,7 @@
 #include "tests/bench/office.h"
 #include "tests/bench/office_table.h"
 #include "tests/bench/postgres_server.h"
+#include "tests/bench/process_stats.h"
 #include "tests/bench/program.h"
 #include "tests/bench/served.h"
 #include "tests/bench/symbolon_network.h"

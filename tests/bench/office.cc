@@ -114,8 +114,8 @@ absl::StatusOr<Publication> PublishBirths(const SymbolonNetwork& network, const 
     done.peak_mib = std::max(done.peak_mib, static_cast<double>(MemoryOf(pid).peak) / (1 << 20));
     std::this_thread::sleep_for(std::chrono::milliseconds(10));
   }
-  done.seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
-  done.rows_per_second = static_cast<double>(births) / done.seconds;
+  const double seconds = std::chrono::duration<double>(std::chrono::steady_clock::now() - start).count();
+  done.rows_per_second = static_cast<double>(births) / seconds;
   ASSIGN_OR_RETURN(const Bytes said, files::ReadWholeFile(log, 1 << 26));
   // The second form is that of the releases which the benchmark compares with.
   for (const std::string& result :
@@ -124,13 +124,6 @@ absl::StatusOr<Publication> PublishBirths(const SymbolonNetwork& network, const 
   }
   return absl::InternalError("symbolon publish: " +
                              said.substr(said.size() - std::min<size_t>(said.size(), 500)));
-}
-
-absl::StatusOr<double> PublishTable(const SymbolonNetwork& network, uint64_t births) {
-  ASSIGN_OR_RETURN(const uint64_t before, network.Attestations(network.agencies().front()));
-  ASSIGN_OR_RETURN(const Publication done,
-                   PublishBirths(network, network.agencies().front(), before, births, births));
-  return done.seconds;
 }
 
 absl::Status MeasureOffice(const Options& options, const std::string& folder, Report& report) {

@@ -11,7 +11,6 @@ namespace symbolon::bench {
 class SymbolonNetwork;
 
 struct Publication {
-  double seconds = 0;
   double rows_per_second = 0;
   double peak_mib = 0;
 };
@@ -20,9 +19,6 @@ struct Publication {
 absl::StatusOr<Publication> PublishBirths(const SymbolonNetwork& network, const std::string& agency,
                                           uint64_t first, uint64_t births, uint64_t attested,
                                           const std::string& programs = "");
-
-// The first agency publishes so many new births. Returns the seconds.
-absl::StatusOr<double> PublishTable(const SymbolonNetwork& network, uint64_t births);
 
 absl::Status MeasureOffice(const Options& options, const std::string& folder, Report& report);
 

@@ -54,14 +54,13 @@ const char kUsage[] =
     "usage: symbolon-bench [--quick | --tiny] [--json FILE] [--dir DIR] [--only GROUP[,GROUP]] [--clients "
     "N]\n"
     "                      [--single-requests N] [--attestations N] [--read-seconds N] [--failovers N]\n"
-    "                      [--sustained-seconds N] [--grow-to N] [--rows N] [--borders-seconds N] "
-    "[--released DIR]\n"
+    "                      [--sustained-seconds N] [--grow-to N] [--rows N] [--borders-seconds N]\n"
     "                      [--released-0.2 DIR] [--before DIR] [--turns N] [--turn-seconds N]\n"
     "                      [--age N] [--own-percent N] [--aged DIR] [--aged-vault sqlite|postgres]\n"
     "  Measures nodes of this project, members of etcd and a gRPC echo, one after the other.\n"
-    "  Groups of rows: writes, bulk, sustained, snapshot, failover, learner, office, lookup, travellers,\n"
-    "  service, audit, lines, growth, locks, borders, national, tagging, wallets, people, aged,\n"
-    "  tags, decisions, segments, joining, pictures (all by default), mirrors, desk and versions.\n"
+    "  Groups of rows: writes, bulk, sustained, failover, learner, office, lookup, travellers, audit,\n"
+    "  growth, locks, borders, national, tagging, people, aged, tags, decisions, segments, joining,\n"
+    "  pictures (all by default) and versions.\n"
     "  --only also takes these parts of a group:\n"
     "  aged.{make,restart,pages,upkeep,audit,operations,starts,queue}, bulk.{echo,etcd}, "
     "tagging.{background,tags},\n"
@@ -69,7 +68,7 @@ const char kUsage[] =
     "  audit.{export,index,pages}, tags.{search,conversion,batches,downgrade}, versions.{ledger,office}.\n";
 
 bool Options::Wants(const std::string& group) const {
-  if (only.empty()) return group != "mirrors" && group != "desk" && group != "versions";
+  if (only.empty()) return group != "versions";
   const auto has = [&](const std::string& text) {
     return ("," + only + ",").find("," + text) != std::string::npos;
   };
@@ -117,8 +116,6 @@ absl::StatusOr<Options> ParseOptions(int argc, char** argv) {
     } else if (name == "--borders-seconds") {
       ASSIGN_OR_RETURN(const uint64_t n, Number(name, value, 1, 86400));
       options.borders_seconds = static_cast<int>(n);
-    } else if (name == "--released") {
-      options.released = value;
     } else if (name == "--released-0.2") {
       options.released_0_2 = value;
     } else if (name == "--before") {

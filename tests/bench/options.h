@@ -21,8 +21,7 @@ struct Options {
   uint64_t grow_to = 50'000'000;  // attestations
   uint64_t rows = 1'000'000;      // of the table that the office publishes
   int borders_seconds = 600;      // of batches over slow links
-  std::string released;           // a folder with the programs of the release d1e6dca; empty: none
-  std::string released_0_2;       // the same of d1613575
+  std::string released_0_2;       // a folder with the programs of the release d1613575; empty: none
   std::string
       before;  // one with the programs that `locks`, `people`, `national` and `versions` compare with; empty: these
   uint64_t turns = 5;         // of each side of a comparison

@@ -4,7 +4,6 @@
 #include <grpcpp/grpcpp.h>
 #include <grpcpp/impl/codegen/client_unary_call.h>
 #include <grpcpp/impl/codegen/proto_utils.h>
-#include <grpcpp/support/sync_stream.h>
 #include <sys/wait.h>
 
 #include <chrono>
@@ -13,13 +12,10 @@
 
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
-#include "http/client.h"
 #include "proto/service/service.pb.h"
 #include "provision/process.h"
 #include "tests/bench/grpc_channel.h"
 #include "tests/bench/ports.h"
-#include "tests/bench/process_stats.h"
-#include "tests/bench/table.h"
 
 namespace symbolon::bench {
 
@@ -69,40 +65,6 @@ class Served {
             channel_.get(), grpc::internal::RpcMethod(method, grpc::internal::RpcMethod::NORMAL_RPC),
             &context, request, &reply),
         method);
-  }
-
-  // On a new connection, as a script would.
-  absl::Status VerifyByHttp(const std::string& code) const {
-    ASSIGN_OR_RETURN(const http::Answer answer,
-                     http::Ask({"http://" + http_ + "/v1/verify", fmt::format("Bearer {}", token_),
-                                "application/json", Json{{"code", code}}.dump()}));
-    return answer.body.starts_with("{\"verified\":true") ? absl::OkStatus()
-                                                         : absl::InternalError(answer.body);
-  }
-
-  // Verifications for each second of the service's processor time.
-  absl::StatusOr<double> StreamRate(const std::vector<service::v1::VerifyRequest>& papers, size_t rounds) {
-    grpc::ClientContext context;
-    Prepare(context);
-    const double before = CpuSeconds(pid_);
-    const std::unique_ptr<grpc::ClientReaderWriter<service::v1::VerifyRequest, service::v1::Verdict>> stream(
-        grpc::internal::ClientReaderWriterFactory<service::v1::VerifyRequest, service::v1::Verdict>::Create(
-            channel_.get(),
-            grpc::internal::RpcMethod("/symbolon.service.v1.Verifier/VerifyStream",
-                                      grpc::internal::RpcMethod::BIDI_STREAMING),
-            &context));
-    std::thread writer([&] {
-      for (size_t i = 0; i < rounds * papers.size(); ++i)
-        stream->Write(papers[i % papers.size()], grpc::WriteOptions().set_buffer_hint());
-      stream->WritesDone();
-    });
-    size_t verified = 0;
-    for (service::v1::Verdict verdict; stream->Read(&verdict);)
-      verified += verdict.verified() && !verdict.offline() ? 1 : 0;
-    writer.join();
-    RETURN_IF_ERROR(FromGrpc(stream->Finish(), "the stream"));
-    if (verified != rounds * papers.size()) return absl::InternalError("a genuine code was not verified");
-    return static_cast<double>(verified) / (CpuSeconds(pid_) - before);
   }
 
  private:

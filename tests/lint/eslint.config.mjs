@@ -16,8 +16,8 @@ export default [
   {
     // Nothing that a browser test starts may outlive it.
     files: ['tests/desk/**/*.mjs'],
-    // The helpers themselves, and a script that runs without node:test.
-    ignores: ['tests/desk/{handlers,processes,web_server,time_pages}.mjs'],
+    // The helpers themselves.
+    ignores: ['tests/desk/{handlers,processes,web_server}.mjs'],
     rules: {
       'no-restricted-imports': [
         'error',
