@@ -316,10 +316,6 @@ absl::Status Store::CheckReserve(uint64_t bytes) const {
                   options_.dir, *free));
 }
 
-absl::StatusOr<uint64_t> Store::DiskBytes() const {
-  return options_.disk->UsedBytes(options_.dir);
-}
-
 uint64_t Store::MemoryBytes() const {
   return log_->MemoryBytes();  // of the cache that both share
 }

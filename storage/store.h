@@ -148,8 +148,6 @@ class Store {
     bool low = false;
   };
   absl::StatusOr<Space> CheckSpace();
-  // Bytes of all files of the store.
-  absl::StatusOr<uint64_t> DiskBytes() const;
   // Bytes of memory that both databases hold now.
   uint64_t MemoryBytes() const;
 

@@ -69,9 +69,6 @@ inline Path NodeConfig(const Path& network, const std::string& agency) {
 inline Path NodeData(const Path& network, const std::string& agency) {
   return NodeDir(network, agency) / "data";
 }
-inline Path NodeLog(const Path& network, const std::string& agency) {
-  return LogIn(NodeDir(network, agency));
-}
 // By which the stewards admit a new node.
 inline Path ProposalFor(const Path& network, const std::string& agency, const std::string& node) {
   return network / agency / (node + ".proposal");

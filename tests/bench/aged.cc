@@ -72,7 +72,7 @@ absl::Status AwaitInLog(const Path& log, const std::string& text) {
 // The only node and all its clients were copied together while they stood still, so nobody holds a promise that the copy lacks.
 absl::Status StartCopiedNetwork(const Path& folder) {
   ASSIGN_OR_RETURN(const Path program, cli::Sibling("symbolond"));
-  const Path log = cli::NodeLog(folder, kAgedAgency);
+  const Path log = cli::LogIn(cli::NodeDir(folder, kAgedAgency));
   std::filesystem::remove(log);
   RETURN_IF_ERROR(
       cli::SpawnDetached({program, "--config", cli::NodeConfig(folder, kAgedAgency), "--moved"}, log)
@@ -101,7 +101,7 @@ absl::Status FindsNobody(const AgedState& state) {
 
 absl::StatusOr<Figures> RestartNode(const AgedState& state, bool kills) {
   RETURN_IF_ERROR((kills ? cli::KillNode : cli::StopNode)(state.folder(), kAgedAgency));
-  const Path log = cli::NodeLog(state.folder(), kAgedAgency);
+  const Path log = cli::LogIn(cli::NodeDir(state.folder(), kAgedAgency));
   std::filesystem::remove(log);
   const auto start = std::chrono::steady_clock::now();
   RETURN_IF_ERROR(cli::StartNode(state.folder(), kAgedAgency));

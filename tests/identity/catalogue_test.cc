@@ -9,6 +9,7 @@
 #include "identity/catalogue/schema.h"
 #include "identity/record.h"
 #include "identity/visa.h"
+#include "tests/identity/published_names.h"
 
 namespace symbolon::identity {
 namespace {

@@ -9,6 +9,7 @@
 
 #include "identity/canonical/lookup_profile.h"
 #include "identity/canonical/reject.h"
+#include "tests/identity/published_names.h"
 
 namespace symbolon::identity {
 namespace {

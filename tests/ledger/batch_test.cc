@@ -5,6 +5,7 @@
 #include "base/sha256.h"
 #include "base/text_encoding.h"
 #include "ledger/merkle/hash.h"
+#include "tests/ledger/bodies.h"
 #include "tests/ledger/fixtures.h"
 #include "tests/ledger/mutations.h"
 #include "tests/support/filled.h"
@@ -60,7 +61,7 @@ TEST(BatchHeader, TheBytesThatWereSignedAreKept) {
   EXPECT_EQ(batch->header, SampleBatch());
   EXPECT_EQ(batch->signed_bytes, EncodeBatchHeader(SampleBatch()));
   EXPECT_TRUE(VerifySignature(key.public_key(), batch->signed_bytes, batch->signature));
-  EXPECT_EQ(EncodeSignedBatch(batch->signed_bytes, batch->signature), payload);
+  EXPECT_EQ(batch->signed_bytes + Bytes(View(batch->signature)), payload);
 }
 
 TEST(BatchHeader, EveryMutationIsRefusedOrBreaksTheSignature) {
@@ -126,7 +127,6 @@ TEST(BatchBody, TheTwoTreesHaveTheSamePositions) {
 TEST(BatchBody, WithoutTagsTheTagRootIsZero) {
   const BatchBody body({DigestOf("a")});
   EXPECT_EQ(TagRoot(body), Digest{});
-  EXPECT_TRUE(TagLeafHashes(body).empty());
   EXPECT_EQ(EncodeBatchBody(body), Bytes(View(DigestOf("a"))));
 }
 

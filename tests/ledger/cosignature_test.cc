@@ -8,6 +8,11 @@
 namespace symbolon::ledger {
 namespace {
 
+absl::StatusOr<uint64_t> VerifyCosignature(const Checkpoint& checkpoint, const PublicKey& cosigning_key,
+                                           ByteView cosignature) {
+  return VerifyCosignatureOfText(cosigning_key, FormatCheckpoint(checkpoint), cosignature);
+}
+
 TEST(Cosignature, PublishedMessagesSignaturesAndTimes) {
   const auto v = Vectors("signed_note.json");
   for (const auto& c : v["generated"]) {

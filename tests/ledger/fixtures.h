@@ -22,6 +22,7 @@
 #include "ledger/proofs/receipt.h"
 #include "ledger/proofs/tag_proof.h"
 #include "ledger/state/state.h"
+#include "tests/ledger/bodies.h"
 
 namespace symbolon::ledger::fixtures {
 

@@ -2,6 +2,7 @@
 
 #include <gtest/gtest.h>
 
+#include "tests/ledger/bodies.h"
 #include "tests/ledger/fixtures.h"
 #include "tests/ledger/mutations.h"
 

@@ -6,6 +6,7 @@
 #include <functional>
 #include <set>
 
+#include "tests/ledger/bodies.h"
 #include "tests/ledger/fixtures.h"
 
 namespace symbolon::ledger {

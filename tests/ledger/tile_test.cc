@@ -21,7 +21,6 @@ TEST(Tile, PublishedTilesOfSizes) {
   const auto vectors = Vectors("tlog.json");
   for (const auto& c : vectors["tiles_of_size"]) {
     const uint64_t size = c["size"];
-    size_t tiles = 0;
     for (const auto& level : c["levels"]) {
       const uint8_t l = level["level"];
       const uint64_t full = level["full_tiles"];
@@ -34,9 +33,7 @@ TEST(Tile, PublishedTilesOfSizes) {
       if (width != 0) {
         EXPECT_EQ(TilePath({l, full}, width), level["partial_path"].get<std::string>());
       }
-      tiles += full + (width != 0);
     }
-    EXPECT_EQ(TilesOf(size).size(), tiles) << size;
   }
 }
 

@@ -38,7 +38,7 @@ consensus::Entry BatchEntry(uint64_t index, uint64_t term, uint64_t first, uint3
                              .kind = ledger::Kind::kBatch,
                              .first_attestation_number = first,
                              .attestation_count = count,
-                             .payload = ledger::EncodeSignedBatch(ledger::EncodeBatchHeader(batch), {})};
+                             .payload = ledger::EncodeBatchHeader(batch) + Bytes(sizeof(Signature), '\0')};
   auto data = std::make_shared<consensus::EntryData>();
   data->header = ledger::EncodeEntryHeader(header);
   return {consensus::Index(index), consensus::Term(term), consensus::EntryKind::kNormal, std::move(data)};

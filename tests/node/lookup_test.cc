@@ -157,13 +157,17 @@ TEST_F(Lookup, TheJournalSaysWhoAskedAndNothingThatAClientInvents) {
   EXPECT_TRUE(absl::IsPermissionDenied(read(kDesk)));
   ASSERT_TRUE(read(kIssuer).ok());
   EXPECT_TRUE(reader.End().ok()) << reader.End();
-  std::vector<std::string> seen;
+  using ledger::LookupOutcome;
+  using testing::Pair;
+  std::vector<std::pair<std::string, LookupOutcome>> seen;
   for (const ledger::JournalLine& line : lines) {
     EXPECT_EQ(line.asker, net_.agency(kDesk));
-    seen.push_back(line.purpose + ": " + std::string(LookupOutcomeName(line.outcome)));
+    seen.emplace_back(line.purpose, line.outcome);
   }
-  EXPECT_THAT(seen, testing::ElementsAre("registration: evaluated", ": not permitted",
-                                         "registration: budget used up", "registration: budget used up"));
+  EXPECT_THAT(seen, testing::ElementsAre(Pair("registration", LookupOutcome::kEvaluated),
+                                         Pair("", LookupOutcome::kNotPermitted),
+                                         Pair("registration", LookupOutcome::kBudgetUsedUp),
+                                         Pair("registration", LookupOutcome::kBudgetUsedUp)));
 }
 
 TEST_F(Lookup, ARestartedNodeKnowsWhichBatchesLackTags) {

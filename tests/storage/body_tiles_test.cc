@@ -6,6 +6,7 @@
 #include "ledger/merkle/memory_tree.h"
 #include "storage/disk/memory_only.h"
 #include "storage/ledger/body_proof.h"
+#include "tests/ledger/bodies.h"
 #include "tests/storage/test_ledger.h"
 #include "tests/storage/test_store.h"
 

@@ -116,21 +116,6 @@ TEST_P(LedgerStoreTest, AnswersEveryQuestionAboutAnAttestation) {
   }
 }
 
-TEST_P(LedgerStoreTest, StreamsEntriesWithTheirVerdicts) {
-  AddMixed();
-  const auto all = node_->ledger->ReadEntries(2, 10, SIZE_MAX);
-  ASSERT_OK(all.status());
-  ASSERT_EQ(all->size(), 9u);
-  for (size_t i = 0; i < all->size(); ++i) {
-    EXPECT_EQ((*all)[i].header, entries_[i + 1].data->header);
-    EXPECT_EQ((*all)[i].body, entries_[i + 1].data->body);
-  }
-  EXPECT_EQ((*all)[1].verdict, Verdict::kOutOfSequence);
-  EXPECT_EQ(node_->ledger->ReadEntries(2, 10, 0)->size(), 1u);
-  EXPECT_TRUE(absl::IsOutOfRange(node_->ledger->ReadEntries(2, 11, 1).status()));
-  EXPECT_TRUE(absl::IsInvalidArgument(node_->ledger->ReadEntries(3, 2, 1).status()));
-}
-
 TEST_P(LedgerStoreTest, TagsAreFoundByExactlyTheirBytes) {
   AddMixed();
   const LedgerStore& store = *node_->ledger;
@@ -392,8 +377,9 @@ TEST_P(LedgerStoreTest, PrintsBytesOnDiskForEachAttestation) {
   for (uint32_t i = 0; i < kBatches; ++i) Add(ledger_.Batch(4096));
   const uint64_t attestations = node_->state->attestation_count();
   ASSERT_OK(node_->store->Close());
-  const double large =
-      static_cast<double>(node_->store->DiskBytes().value()) / static_cast<double>(attestations);
+  const uint64_t bytes = disk()->UsedBytes(MakeOptions().dir).value();
+  EXPECT_GT(bytes, 0u);
+  const double large = static_cast<double>(bytes) / static_cast<double>(attestations);
   std::cout << "[   NOTE   ] batches of 4096: " << large
             << " bytes on disk for each attestation with one tag\n";
   EXPECT_LT(large, 3 * 64);

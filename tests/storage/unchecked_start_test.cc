@@ -10,6 +10,7 @@
 #include "storage/disk/memory_only.h"
 #include "storage/keys.h"
 #include "storage/recovery/background_check.h"
+#include "tests/ledger/bodies.h"
 #include "tests/storage/damaged_store.h"
 
 namespace symbolon::storage {
@@ -70,7 +71,6 @@ class UncheckedStartTest : public DamagedStore {
   static absl::Status Proof(TestNode& node) { return node.ledger->ProveCommitment(kInEntry2).status(); }
   static absl::Status Header(TestNode& node) { return node.ledger->Header(2).status(); }
   static absl::Status Body(TestNode& node) { return node.ledger->Body(2).status(); }
-  static absl::Status Stream(TestNode& node) { return node.ledger->ReadEntries(1, 3, SIZE_MAX).status(); }
   static absl::Status ForPeers(TestNode& node) {
     return node.log->Read(consensus::Index(1), consensus::Index(3), SIZE_MAX).status();
   }
@@ -85,19 +85,19 @@ class UncheckedStartTest : public DamagedStore {
 
 TEST_P(UncheckedStartTest, AFalseCommitmentIsNotHandedOut) {
   Falsify(Family::kBodies, EncodeBodyKey({2, BodyTree::kCommitments, 0, 0}), 1);
-  ExpectRefused({Proof, Body, Stream, ForPeers, Round});
+  ExpectRefused({Proof, Body, ForPeers, Round});
 }
 
 TEST_P(UncheckedStartTest, NorIsOneThatHasRotted) {
   node_.reset();
   Damage(Family::kBodies, EncodeBodyKey({2, BodyTree::kCommitments, 0, 1}));
   options_.block_cache_bytes = 0;  // a proof reads several rows
-  ExpectRefused({Proof, Body, Stream, ForPeers, Round});
+  ExpectRefused({Proof, Body, ForPeers, Round});
 }
 
 TEST_P(UncheckedStartTest, NorIsAFalseHeader) {
   Falsify(Family::kHeaders, U64Key(2), 1);
-  ExpectRefused({Proof, Header, Body, Stream, ForPeers, Round});
+  ExpectRefused({Proof, Header, Body, ForPeers, Round});
 }
 
 TEST_P(UncheckedStartTest, NorIsAFalseTag) {

@@ -17,12 +17,10 @@ class Teller {
   bool Step(const std::string& name, bool ok, const std::string& text, Json details = Json::object());
 
   bool all_ok() const { return all_ok_; }
-  int steps() const { return steps_; }
 
  private:
   const Console& console_;
   bool all_ok_ = true;
-  int steps_ = 0;
 };
 
 }  // namespace symbolon::cli

@@ -125,57 +125,6 @@ class DisclosureReader {
   std::set<std::string> seen_;
 };
 
-// Which disclosures a holder needs to show some claims.
-class Selection {
- public:
-  Selection(const std::vector<ByteView>& disclosures, const std::vector<std::string>& claims)
-      : disclosures_(disclosures), claims_(claims), keep_(disclosures.size()) {
-    for (size_t i = 0; i < disclosures.size(); ++i) by_digest_[DisclosureDigest(disclosures[i])] = i;
-  }
-
-  absl::Status Select(const Json& object, const std::string& prefix, bool all) {
-    const auto digests = object.find(kDigests);
-    if (digests == object.end() || !digests->is_array()) return absl::OkStatus();
-    for (const Json& digest : *digests) {
-      const auto found = digest.is_string() ? by_digest_.find(digest.get<std::string>()) : by_digest_.end();
-      if (found == by_digest_.end() || keep_[found->second]) continue;
-      ASSIGN_OR_RETURN(const Json content, ReadDisclosure(disclosures_[found->second]));
-      if (!IsClaimDisclosure(content)) return SdRefused("a disclosure is not a salt, a name and a value");
-      const std::string name = prefix + content[1].get<std::string>();
-      const bool whole = all || Wants(name);
-      if (!whole && !WantsPartOf(name)) continue;
-      keep_[found->second] = true;
-      if (content[2].is_object()) RETURN_IF_ERROR(Select(content[2], name + ".", whole));
-    }
-    return absl::OkStatus();
-  }
-
-  bool Keeps(size_t disclosure) const { return keep_[disclosure]; }
-  // The first claim that was asked for and is not there; nullptr: none.
-  const std::string* Missing() const {
-    const auto missing =
-        std::find_if(claims_.begin(), claims_.end(), [&](const auto& name) { return !met_.contains(name); });
-    return missing == claims_.end() ? nullptr : &*missing;
-  }
-
- private:
-  bool Wants(const std::string& name) {
-    const bool wanted = std::find(claims_.begin(), claims_.end(), name) != claims_.end();
-    if (wanted) met_.insert(name);
-    return wanted;
-  }
-  bool WantsPartOf(const std::string& name) const {
-    return std::any_of(claims_.begin(), claims_.end(),
-                       [&](const std::string& claim) { return claim.starts_with(name + "."); });
-  }
-
-  const std::vector<ByteView>& disclosures_;
-  const std::vector<std::string>& claims_;
-  std::map<std::string, size_t> by_digest_;
-  std::vector<bool> keep_;
-  std::set<std::string> met_;
-};
-
 }  // namespace
 
 std::string MakeDisclosure(std::string_view name, const Json& value) {
@@ -219,27 +168,6 @@ absl::StatusOr<Json> Disclose(Json payload, const std::vector<ByteView>& disclos
   RETURN_IF_ERROR(reader.OpenObject(payload, always_open));
   if (!reader.UsedAll()) return SdRefused("a disclosure belongs to no digest that the issuer signed");
   return payload;
-}
-
-absl::StatusOr<std::string> SelectDisclosures(ByteView sd_jwt, const std::vector<std::string>& claims) {
-  ASSIGN_OR_RETURN(const SdJwt parts, SplitSdJwt(sd_jwt));
-  const size_t first = parts.jwt.find('.');
-  const absl::StatusOr<Bytes> text =
-      FromBase64Url(parts.jwt.substr(first + 1, parts.jwt.rfind('.') - first - 1));
-  if (!text.ok()) return SdRefused("the token has no payload");
-  ASSIGN_OR_RETURN(const Json payload, ReadJson(*text, "payload"));
-  if (!payload.is_object()) return SdRefused("the payload is not a JSON object");
-  Selection selection(parts.disclosures, claims);
-  RETURN_IF_ERROR(selection.Select(payload, "", false));
-  if (const std::string* missing = selection.Missing()) {
-    return absl::NotFoundError(
-        fmt::format("the credential has no claim {} that could be disclosed", *missing));
-  }
-  std::string shown = std::string(parts.jwt) + "~";
-  for (size_t i = 0; i < parts.disclosures.size(); ++i) {
-    if (selection.Keeps(i)) shown.append(parts.disclosures[i]) += '~';
-  }
-  return shown;
 }
 
 }  // namespace symbolon::documents

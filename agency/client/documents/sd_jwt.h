@@ -32,8 +32,4 @@ absl::StatusOr<SdJwt> SplitSdJwt(ByteView text);
 absl::StatusOr<Json> Disclose(Json payload, const std::vector<ByteView>& disclosures,
                               const std::vector<std::string_view>& always_open);
 
-// The same credential with the disclosures of these claims only, without key binding. "place_of_birth" shows all of it,
-// "place_of_birth.country" a part. NotFound when the credential has no such claim.
-absl::StatusOr<std::string> SelectDisclosures(ByteView sd_jwt, const std::vector<std::string>& claims);
-
 }  // namespace symbolon::documents

@@ -32,8 +32,6 @@ struct Issuance {
 absl::StatusOr<std::string> IssueSdJwtVc(const identity::Record& record, const DocumentSigner& signer,
                                          const Issuance& issuance);
 
-// What the holder shows: SelectDisclosures in sd_jwt.h.
-
 struct Expectation {
   int64_t now_s = 0;
   const StatusList* status_list = nullptr;  // nullptr: the status is not judged

@@ -89,9 +89,4 @@ const RecordType* FindStoredType(uint16_t number, uint8_t version);
 // nullptr when the type has no slot of that name.
 const Slot* FindSlot(const RecordType& type, std::string_view name);
 
-// The published names, such as "partial_date" and "required_one_name". Several value types share a name:
-// kSubdivision is published as "code".
-std::string_view TypeName(ValueType type);
-std::string_view PresenceName(Presence presence);
-
 }  // namespace symbolon::identity

@@ -29,11 +29,6 @@ NoteSignature CosignText(ByteView checkpoint_text, std::string cosigner_name, co
   return signature;
 }
 
-absl::StatusOr<uint64_t> VerifyCosignature(const Checkpoint& checkpoint, const PublicKey& cosigning_key,
-                                           ByteView cosignature) {
-  return VerifyCosignatureOfText(cosigning_key, FormatCheckpoint(checkpoint), cosignature);
-}
-
 absl::StatusOr<uint64_t> VerifyCosignatureOfText(const PublicKey& cosigning_key, ByteView checkpoint_text,
                                                  ByteView cosignature) {
   if (cosignature.size() != kCosignatureSize) {

@@ -39,10 +39,6 @@ NoteSignature CosignText(ByteView checkpoint_text, std::string cosigner_name, co
 // The time that a cosignature (what follows the key id) states, when it verifies. FailedPrecondition when it
 // does not, InvalidArgument when it cannot be one. Whether the time is in the future is for the caller to
 // say.
-absl::StatusOr<uint64_t> VerifyCosignature(const Checkpoint& checkpoint, const PublicKey& cosigning_key,
-                                           ByteView cosignature);
-
-// The same over the text of a note, for VerifyNoteSignature.
 absl::StatusOr<uint64_t> VerifyCosignatureOfText(const PublicKey& cosigning_key, ByteView checkpoint_text,
                                                  ByteView cosignature);
 

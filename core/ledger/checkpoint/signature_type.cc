@@ -39,10 +39,6 @@ bool IsSupported(SignatureType type) {
   return Find(type) != nullptr;
 }
 
-size_t SignatureSize(SignatureType type) {
-  return Find(type)->signature_size;
-}
-
 absl::StatusOr<uint64_t> VerifyNoteSignature(SignatureType type, const PublicKey& key, ByteView text,
                                              ByteView signature) {
   const Row* row = Find(type);

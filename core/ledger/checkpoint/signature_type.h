@@ -18,9 +18,6 @@ enum class SignatureType : uint8_t {
 
 bool IsSupported(SignatureType type);
 
-// Length of what follows the key id in a signature line. Only for supported types.
-size_t SignatureSize(SignatureType type);
-
 // Checks a signature (what follows the key id) over a note's text. The time that the signature states, 0 for
 // types that state none. FailedPrecondition when it does not verify, InvalidArgument when it cannot be one,
 // Unimplemented for a type that is not supported.

@@ -23,12 +23,6 @@ Bytes SignBatch(const BatchHeader& header, const SigningKey& key) {
   return WithSignature(EncodeBatchHeader(header), key);
 }
 
-Bytes EncodeSignedBatch(ByteView header_bytes, const Signature& signature) {
-  Bytes out(header_bytes);
-  out.append(View(signature));
-  return out;
-}
-
 absl::StatusOr<SignedBatch> DecodeSignedBatch(ByteView payload) {
   Reader in(payload, "batch");
   SignedBatch result;

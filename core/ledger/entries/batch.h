@@ -44,8 +44,6 @@ struct SignedBatch {
 Bytes EncodeBatchHeader(const BatchHeader& header);
 // Signs and returns the payload: header bytes and signature.
 Bytes SignBatch(const BatchHeader& header, const SigningKey& key);
-// The same, with a signature made elsewhere (a hardware module) over EncodeBatchHeader's bytes.
-Bytes EncodeSignedBatch(ByteView header_bytes, const Signature& signature);
 // InvalidArgument unless the payload is exactly one signed batch within the limits. Does not verify.
 absl::StatusOr<SignedBatch> DecodeSignedBatch(ByteView payload);
 
@@ -107,9 +105,8 @@ class BatchBody {
   std::span<const LookupTag> tags(uint32_t position) const;
   const TagLists& all_tags() const { return tags_; }
 
-  // Of the two trees. Hashed when the body is made.
+  // Of the commitments' tree. Hashed when the body is made.
   const std::vector<Digest>& commitment_groups() const { return commitment_groups_; }
-  const std::vector<Digest>& tag_groups() const { return tags_.groups(); }  // empty without tags
 
  private:
   friend absl::StatusOr<BatchBody> DecodeBatchBody(ByteView bytes, uint32_t count, bool has_tags);
@@ -126,8 +123,6 @@ absl::StatusOr<BatchBody> DecodeBatchBody(ByteView bytes, uint32_t count, bool h
 // than a position may have are no leaf: their hash is zero.
 Digest CommitmentLeafHash(uint32_t position, const Digest& commitment);
 Digest TagLeafHash(uint32_t position, std::span<const LookupTag> sorted_tags);
-std::vector<Digest> CommitmentLeafHashes(const BatchBody& body);
-std::vector<Digest> TagLeafHashes(const BatchBody& body);  // empty without tags
 
 Digest CommitmentRoot(const BatchBody& body);
 Digest TagRoot(const BatchBody& body);  // zero without tags

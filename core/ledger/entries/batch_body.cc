@@ -219,18 +219,6 @@ Digest TagLeafHash(uint32_t position, std::span<const LookupTag> sorted_tags) {
   return Sha256(WriteTagLeaf(position, sorted_tags, leaf));
 }
 
-std::vector<Digest> CommitmentLeafHashes(const BatchBody& body) {
-  std::vector<Digest> hashes(body.commitments().size());
-  for (uint32_t i = 0; i < hashes.size(); ++i) hashes[i] = CommitmentLeafHash(i, body.commitments()[i]);
-  return hashes;
-}
-
-std::vector<Digest> TagLeafHashes(const BatchBody& body) {
-  std::vector<Digest> hashes(body.has_tags() ? body.commitments().size() : 0);
-  for (uint32_t i = 0; i < hashes.size(); ++i) hashes[i] = TagLeafHash(i, body.tags(i));
-  return hashes;
-}
-
 Digest CommitmentRoot(const BatchBody& body) {
   std::vector<Digest> groups = body.commitment_groups();
   return RootOf(groups);

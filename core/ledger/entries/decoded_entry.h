@@ -26,9 +26,9 @@ struct DecodedPayload {
   // kAccepted, or kUnknownKind, kGovernanceNotSupported, kMalformedPayload, kMalformedConfiguration; then
   // `content` is empty.
   Verdict fault = Verdict::kAccepted;
-  // kAccepted when the body is the one that the payload asks for, else a verdict of IsBodyFault. For a given
-  // header exactly one body is right, whatever the verdict on the entry. Nodes must not store or acknowledge the
-  // entry with another one.
+  // kAccepted when the body is the one that the payload asks for, else kUnexpectedBody, kMalformedBody,
+  // kCommitmentRootMismatch or kTagRootMismatch. For a given header exactly one body is right, whatever the verdict
+  // on the entry. Nodes must not store or acknowledge the entry with another one.
   Verdict body_fault = Verdict::kAccepted;
   std::variant<std::monostate, SignedBatch, SignedStatusTransaction, Decision, Configuration,
                SignedTagTransaction>

@@ -24,20 +24,6 @@ bool IsPurposeOrEmpty(std::string_view text) {
 
 }  // namespace
 
-std::string_view LookupOutcomeName(LookupOutcome outcome) {
-  switch (outcome) {
-    case LookupOutcome::kEvaluated:
-      return "evaluated";
-    case LookupOutcome::kNotPermitted:
-      return "not permitted";
-    case LookupOutcome::kBudgetUsedUp:
-      return "budget used up";
-    case LookupOutcome::kNoSuchKey:
-      return "no such key";
-  }
-  return "unknown";
-}
-
 Bytes EncodeJournalLine(const JournalLine& line) {
   Writer w;
   w.Tag(labels::kJournalLeaf).U64(line.number).Fixed(line.before).U64(line.time_ms).Vec8(line.asker);

@@ -23,7 +23,6 @@ enum class LookupOutcome : uint8_t {
   kBudgetUsedUp = 2,
   kNoSuchKey = 3,  // or the question is malformed
 };
-std::string_view LookupOutcomeName(LookupOutcome outcome);  // "evaluated", "not permitted", ...
 
 struct JournalLine {
   uint64_t number = 0;  // from 1, over all days

@@ -32,15 +32,6 @@ uint32_t TileWidthAt(uint64_t size, TileId tile) {
   return static_cast<uint32_t>(std::min(items - tile.index * kTileWidth, kTileWidth));
 }
 
-std::vector<TileId> TilesOf(uint64_t size) {
-  std::vector<TileId> tiles;
-  for (uint8_t level = 0; ItemsAtLevel(size, level) > 0; ++level) {
-    const uint64_t items = ItemsAtLevel(size, level);
-    for (uint64_t i = 0; i < (items + kTileWidth - 1) / kTileWidth; ++i) tiles.push_back({level, i});
-  }
-  return tiles;
-}
-
 std::string TileIndexPath(uint64_t index) {
   std::string path = fmt::format("{:03}", index % 1000);
   while ((index /= 1000) > 0) path = fmt::format("x{:03}/{}", index % 1000, path);

@@ -29,8 +29,6 @@ struct TileId {
 uint64_t ItemsAtLevel(uint64_t size, uint8_t level);
 // 256 for a full tile; floor(size / 256^level) mod 256 for the partial one; 0 past the end.
 uint32_t TileWidthAt(uint64_t size, TileId tile);
-// Every tile of a tree of `size` leaves, level by level.
-std::vector<TileId> TilesOf(uint64_t size);
 
 // "x001/x234/067": groups of three digits, all but the last behind an x.
 std::string TileIndexPath(uint64_t index);

@@ -221,9 +221,4 @@ bool IsLeadersFault(Verdict verdict) {
   }
 }
 
-bool IsBodyFault(Verdict verdict) {
-  return verdict == Verdict::kUnexpectedBody || verdict == Verdict::kMalformedBody ||
-         verdict == Verdict::kCommitmentRootMismatch || verdict == Verdict::kTagRootMismatch;
-}
-
 }  // namespace symbolon::ledger

@@ -175,7 +175,5 @@ std::optional<Verdict> VerdictFromNumber(uint16_t number);
 // could rely on what is false in such an entry. So honest followers refuse to store it. If it is committed all the same,
 // honest nodes never sign a head again, and verifiers need not know the verdicts of entries.
 bool IsLeadersFault(Verdict verdict);
-// Whether the body is what is wrong. Such an entry is refused before it is stored.
-bool IsBodyFault(Verdict verdict);
 
 }  // namespace symbolon::ledger

@@ -9,6 +9,7 @@
 #include "client/documents/sd_jwt_vc.h"
 #include "client/documents/vds_nc.h"
 #include "tests/client/documents/document_office.h"
+#include "tests/client/documents/select_disclosures.h"
 #include "tests/ledger/fixtures.h"
 
 namespace symbolon::documents {
@@ -89,7 +90,7 @@ TEST_F(ForeignTest, AnotherNetworkIsForeignUnlessItUsesTheNameOfAMember) {
 
 TEST_F(ForeignTest, OursIsStillOursWhenItIsAlteredOrCut) {
   const DocumentSigner signer = office_.SignerOf(0);
-  for (const std::string& text : {Must(SelectDisclosures(CredentialOf(signer), {})), SealOf(signer)}) {
+  for (const std::string& text : {SelectDisclosures(CredentialOf(signer), {}), SealOf(signer)}) {
     ASSERT_EQ(ReasonFor(text), "status_unknown");  // genuine
     for (size_t i = 0; i < text.size(); ++i) {
       std::string altered = text;

@@ -14,6 +14,7 @@
 #include "client/documents/sd_jwt.h"
 #include "client/wallet/query.h"
 #include "tests/client/documents/document_office.h"
+#include "tests/client/documents/select_disclosures.h"
 
 namespace symbolon::documents {
 namespace {
@@ -101,15 +102,13 @@ TEST_F(SdJwtVcTest, AVerifierReadsTheAttributesOfTheRecord) {
 }
 
 TEST_F(SdJwtVcTest, TheHolderShowsOnlyWhatIsAskedFor) {
-  const std::string some = Must(SelectDisclosures(birth_, {"family_name_latin", "place_of_birth.country"}));
+  const std::string some = SelectDisclosures(birth_, {"family_name_latin", "place_of_birth.country"});
   const Json claims = Must(Verify(some)).claims;
   EXPECT_EQ(claims["family_name_latin"], "JAIDEE");
   EXPECT_EQ(claims["place_of_birth"], Json({{"country", "THA"}}));
   EXPECT_EQ(claims.size(), 6u);  // and iss, iat, vct, status
-  const Json place =
-      Must(Verify(Must(SelectDisclosures(birth_, {"place_of_birth"})))).claims["place_of_birth"];
+  const Json place = Must(Verify(SelectDisclosures(birth_, {"place_of_birth"}))).claims["place_of_birth"];
   EXPECT_EQ(place["locality"], "บ้านดอย");
-  EXPECT_EQ(SelectDisclosures(birth_, {"shoe_size"}).status().code(), absl::StatusCode::kNotFound);
   EXPECT_LE(some.size(), 2953u);  // what a QR code holds
 }
 
@@ -119,7 +118,7 @@ TEST_F(SdJwtVcTest, OneOfTwoPeopleCanBeShownAlone) {
                                                                        {"party_2_family_name", "มะลิ"},
                                                                        {"party_2_sex", "F"}}),
                                      signer_);
-  const Json claims = Must(Verify(Must(SelectDisclosures(marriage, {"party_2"})))).claims;
+  const Json claims = Must(Verify(SelectDisclosures(marriage, {"party_2"}))).claims;
   EXPECT_EQ(claims["party_2"], Json({{"family_name", "มะลิ"}, {"sex", 2}}));
   EXPECT_FALSE(claims.contains("party_1"));
 }
@@ -172,7 +171,7 @@ TEST_F(SdJwtVcTest, TheSignersCertificateMustBeValidNow) {
 }
 
 TEST_F(SdJwtVcTest, EveryAlteredCharacterIsFound) {
-  const std::string some = Must(SelectDisclosures(birth_, {"family_name_latin", "place_of_birth.country"}));
+  const std::string some = SelectDisclosures(birth_, {"family_name_latin", "place_of_birth.country"});
   ASSERT_TRUE(Verify(some).ok());
   for (size_t i = 0; i < some.size(); ++i) {
     std::string altered = some;
@@ -245,7 +244,7 @@ TEST_F(SdJwtVcTest, ABoundCredentialIsShownByItsHolderOnly) {
                     {"d", "secret"}};
   const std::string bound = Issue(DocumentOffice::Birth(), signer_, jwk.dump());
   EXPECT_FALSE(Must(Verify(bound)).claims["cnf"]["jwk"].contains("d"));
-  const std::string shown = Must(SelectDisclosures(bound, {"sex"}));
+  const std::string shown = SelectDisclosures(bound, {"sex"});
 
   const auto present = [&](const P256Key& key, const std::string& of, int64_t iat = kOfficeNow) {
     const Json payload = {
