@@ -26,7 +26,8 @@ OTHER_FILES = ('foreign zone', 'unregistered zone', 'traveller list', 'web addre
 # The post's situations, in their order, each with the ways in which it may check.
 WAYS = {
     'before its sync': ('online', 'linearizable', 'by snapshot', 'or offline', 'offline', 'offline', 'trust only'),
-    'after its sync': ('online', 'linearizable', 'by snapshot', 'offline', 'offline later', 'offline much later', 'offline earlier'),
+    'after its sync': ('online', 'linearizable', 'by snapshot', 'offline', 'offline later', 'offline much later',
+                       'offline earlier'),
     'without its node': ('online', 'or offline'),
     'without any node': ('or offline',),
 }
