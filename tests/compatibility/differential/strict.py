@@ -6,6 +6,7 @@ import shlex
 from findings import Finding, kept
 
 TIME = re.compile(r'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC')
+NUMBERS_IN_TEXT = re.compile(r'(?<=attestation )\d+|(?<=attestations )\d+((, | and | to )\d+)*')
 # Only the type of these fields' values is compared. An office shuffles each batch, so the numbers of its records are among them.
 BY_CHANCE = re.compile(r'\.(\w*age_seconds|ticket|url|attestation_numbers?|replaces|ids?)(\.\d+)?$')
 
@@ -17,8 +18,10 @@ def leaves(value, path=''):
             yield from leaves(inner, f'{path}.{key}')
     elif BY_CHANCE.search(path):
         yield path, f'<{type(value).__name__}>'
+    elif isinstance(value, str):
+        yield path, repr(NUMBERS_IN_TEXT.sub('<number>', TIME.sub('<time>', value)))
     else:
-        yield path, repr(TIME.sub('<time>', value) if isinstance(value, str) else value)
+        yield path, repr(value)
 
 
 def facts(result):
