@@ -1,4 +1,5 @@
 """The differential test can fail. Its runs are long tests, so these cases give its judges made-up results."""
+import dataclasses
 import json
 import pathlib
 import sys
@@ -10,13 +11,18 @@ import checks_judge  # noqa: E402
 import checks_plan  # noqa: E402
 import differences  # noqa: E402
 import findings  # noqa: E402
+import sources  # noqa: E402
+import sources_exceptions  # noqa: E402
 import strict  # noqa: E402
+from sources_history import Moment  # noqa: E402
+from sources_plan import USUAL_WORDS, Entry, Export, Source  # noqa: E402
 from trial import Call  # noqa: E402
 
 from network import Result  # noqa: E402
 
 RED = {'answer': 'not_verified', 'reason': 'revoked', 'attestation_number': 7,
        'status': {'value': 'revoked', 'as_of': '2026-01-02 03:04:05 UTC', 'age_seconds': 1}}
+GREEN, AMBER = {'answer': 'verified'}, {'answer': 'not_checked'}
 
 
 def result(code, said):
@@ -25,6 +31,29 @@ def result(code, said):
 
 def strictly(code, said):
     return [one.kind for one in strict.findings([Call(['verify'], result(1, RED))], [Call(['verify'], result(code, said))])]
+
+
+def judge_visa(old, new, situation='after its sync', way='online', fate='valid', expiry=checks_plan.FAR_EXPIRY, zone=None):
+    """Judges an upgrade from 0.5.0 by one check with --check-passport. `fate` and `expiry` are those of the passport."""
+    plan = checks_plan.Plan(1, False, (0, 5, 0))
+    row = plan.passports[0].but(expiry=expiry)
+    plan.records = [checks_plan.Record('passport', row, fate, False, row)]
+    check = checks_plan.Check((checks_plan.Paper('evisa'),), 'file', way, zone or row.zone, ('--check-passport',))
+    plan.checks = {situation: [check]}
+    (found,) = checks_judge.findings((0, 5, 0), plan, {(situation, 0): old}, {(situation, 0): new})
+    return found.label
+
+
+def explain_lifting(edits, family='Moyo'):
+    """A register suspends a birth, edits its mapping, and calls the birth valid. Only today's programs lift the suspension."""
+    def showing(status, name='Moyo'):
+        return sources.Result('finished', False, [], {}, {'B1': sources.Record({'family_name': name}, {1: status})}, {})
+
+    source, row = Source('register', ''), Entry('B1', 'Moyo')
+    lost = Export('births', source, (row.but(state='Lost'),))
+    found = Export('births', dataclasses.replace(source, **edits), (row.but(state='Valid'),))
+    moment = Moment([(lost, showing('suspended'))], 1, found, showing('suspended'), showing('valid', family))
+    return sources_exceptions.explanation_from_0_5_0(moment, 'B1')
 
 
 class Differential(unittest.TestCase):
@@ -38,12 +67,38 @@ class Differential(unittest.TestCase):
                            (1, RED | {'attestation_number': None})):
             self.assertEqual(strictly(code, said), ['broken'], said)
 
+    def test_strict_mode_compares_the_id_of_a_question(self):
+        for field, kind in ('questions', 'broken'), ('cases', 'kept'):
+            old, new = ([Call(['publish'], result(0, {field: [{'id': name}]}))] for name in ('unused', 'keep_years'))
+            self.assertEqual([one.kind for one in strict.findings(old, new)], [kind])
+
     def test_a_red_paper_may_change_its_reason_but_not_its_colour(self):
         plan, place = checks_plan.Plan(1, False, (0, 6, 0)), ('after its sync', 0)
         for code, changes, kind in ((1, {'reason': 'replaced'}, 'kept'), (0, {'answer': 'verified'}, 'broken'),
                                     (3, {'answer': 'not_checked'}, 'broken')):
             (found,) = checks_judge.findings((0, 6, 0), plan, {place: result(1, RED)}, {place: result(code, RED | changes)})
             self.assertEqual(found.kind, kind)
+
+    def test_a_crash_or_a_lost_verdict_is_not_amber(self):
+        self.assertEqual(judge_visa(result(3, AMBER), result(4, AMBER)), 'kept amber')
+        for new in Result(-11, '', ''), result(-6, AMBER), result(3, {'error': {'reason': 'unavailable'}}):
+            self.assertEqual(judge_visa(result(3, AMBER), new), 'broken', new.code)
+        self.assertEqual(judge_visa(result(0, GREEN), result(-6, AMBER | {'part': 'the passport'}), fate='revoke'), 'broken')
+
+    def test_a_visa_may_become_amber_only_if_its_passport_cannot_be_confirmed(self):
+        old, new = result(0, GREEN), result(3, AMBER | {'part': 'the passport'})
+        for drawn in {}, {'fate': 'correct'}, {'way': 'or offline'}:
+            self.assertEqual(judge_visa(old, new, **drawn), 'broken', drawn)
+        for drawn in ({'fate': 'suspend'}, {'expiry': '2021-03-04'}, {'zone': checks_plan.SEALS_PASSPORT}, {'way': 'offline'},
+                      {'way': 'trust only'}, {'situation': 'without its node'}):
+            self.assertEqual(judge_visa(old, new, **drawn), 'listed unconfirmed_passport', drawn)
+
+    def test_only_an_edited_mapping_explains_a_lifted_suspension(self):
+        for edits in {'name': 'Register'}, {'words': (*USUAL_WORDS, 'Frozen')}:
+            self.assertEqual(explain_lifting(edits), 'edited_mapping_lifts')
+            self.assertIsNone(explain_lifting(edits, family='Other'))
+        for edits in {}, {'options': '--correct'}:
+            self.assertIsNone(explain_lifting(edits))
 
     def test_a_known_fault_is_no_exception(self):
         self.assertFalse(set(findings.KNOWN_FAULTS) & set(differences.steps()))

@@ -4,7 +4,7 @@ import random
 
 from exports_plan import FAMILIES, GIVEN
 from register import Row
-from workplace import read
+from workplace import THA, read
 
 from network import SAMPLES
 
@@ -33,7 +33,8 @@ WAYS = {
 }
 CHALLENGES = (['--challenge'], ['--challenge', '--response'], ['--challenge', '--response'],
               ['--challenge', '--wrong-response'])
-POLICIES = ('--require-status', '--accept-expired', '--max-age 7d', '--max-trust-age 400', '--signatures 1', '--purpose visa')
+POLICIES = ('--require-status', '--accept-expired', '--max-age 7d', '--max-trust-age 400', '--signatures 1', '--purpose visa',
+            f'--distrust {THA}-1')
 
 
 @dataclasses.dataclass(frozen=True)

@@ -14,8 +14,12 @@ def lifted_suspension(moment, number):
         return 'lifts_other_list'
     if moment.new.outcome == 'refused':
         return 'refused_table_lifts'
-    is_called_valid = row_in(moment.step, number).state == 'Valid'
-    return 'edited_mapping_lifts' if is_called_valid and moment.old.outcome != 'refused' else None
+    if row_in(moment.step, number).state != 'Valid' or moment.old.outcome == 'refused' or not follows_row(moment, number):
+        return None
+    source = moment.step.source
+    is_edited = any(one.owner == source.owner and (one.words, one.name) != (source.words, source.name)
+                    for one in moment.suspending_sources(number))
+    return 'edited_mapping_lifts' if is_edited else None
 
 
 def newly_read_column(moment, number):

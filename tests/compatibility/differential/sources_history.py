@@ -56,6 +56,17 @@ class Moment:
                 authors = authors | {author_of(step)} if row.state == 'Lost' else authors - {author_of(step)}
         return authors
 
+    def suspending_sources(self, number):
+        """The source of each export that has called the record lost during its present suspension."""
+        sources = []
+        for step, result in self.earlier:
+            row = row_in(step, number)
+            if number not in result.records or result.records[number].status != 'suspended':
+                sources = []
+            elif row and row.state == 'Lost' and not isinstance(step, Act):
+                sources.append(step.source)
+        return sources
+
     def acts(self, verb, number):
         """Returns (place, act) for each time that a clerk has done this to the number."""
         return [(place, step) for place, (step, result) in enumerate(self.earlier)

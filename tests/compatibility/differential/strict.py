@@ -9,6 +9,7 @@ TIME = re.compile(r'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC')
 NUMBERS_IN_TEXT = re.compile(r'(?<=attestation )\d+|(?<=attestations )\d+((, | and | to )\d+)*')
 # Only the type of these fields' values is compared. An office shuffles each batch, so the numbers of its records are among them.
 BY_CHANCE = re.compile(r'\.(\w*age_seconds|ticket|url|attestation_numbers?|replaces|ids?)(\.\d+)?$')
+QUESTION_ID = re.compile(r'\.questions\.(.+\.)?id$')  # It is the same in every run.
 
 
 def leaves(value, path=''):
@@ -16,7 +17,7 @@ def leaves(value, path=''):
     if isinstance(value, (dict, list)) and value:
         for key, inner in value.items() if isinstance(value, dict) else enumerate(value):
             yield from leaves(inner, f'{path}.{key}')
-    elif BY_CHANCE.search(path):
+    elif BY_CHANCE.search(path) and not QUESTION_ID.search(path):
         yield path, f'<{type(value).__name__}>'
     elif isinstance(value, str):
         yield path, repr(NUMBERS_IN_TEXT.sub('<number>', TIME.sub('<time>', value)))
