@@ -11,5 +11,7 @@ symbolon_check(building.newest_alone ${Python3_EXECUTABLE} ${here}/compile_alone
 symbolon_long_script(building all_alone "scripts/build release generated_headers && tests/building/compile_alone.py build/release")
 symbolon_long_script(building plain_cmake "CXX=g++ tests/building/in_fresh_clone docs/reference/building.md 'Plain CMake'")
 symbolon_long_script(building contributing "tests/building/in_fresh_clone CONTRIBUTING.md 'Edit and test'")
+# Only a fresh build shows whether the target `suite` has all that the quick suite needs.
+symbolon_long_script(building quick_suite "tests/building/in_fresh_clone scripts/test")
 symbolon_long_script(building presets "scripts/build dev && scripts/build gcc")
 symbolon_long_script(building node_alone tests/building/node_on_minimal_debian)
