@@ -298,6 +298,21 @@ TEST_F(Guarantees, AgainBringsBackWhatItsOwnLogInHasRevokedWithoutAGround) {
   EXPECT_EQ(Status(birth_), "valid");
 }
 
+TEST_F(Guarantees, AgainLeavesWhatAnotherLogInHasRevokedWithoutAGround) {
+  UseNewVault();
+  Export(birth_);
+  for (const char* const name : {"ana", "ben"}) vault_->Do(AddClerk{name, "clerk", Passphrase});
+  const Principal ana = Principal::Person(vault_->Member("ana"), Channel::kTerminal);
+  const Principal ben = Principal::Person(vault_->Member("ben"), Channel::kTerminal);
+  ASSERT_TRUE(vault_->command().Call(ana, RevokeRecords{The(birth_)}).ok());
+  PublishTable again{Table({birth_})};
+  again.again = true;
+  ASSERT_TRUE(vault_->command().Call(ben, again).ok());
+  EXPECT_EQ(Status(birth_), "revoked");
+  ASSERT_TRUE(vault_->command().Call(ana, again).ok());
+  EXPECT_EQ(Status(birth_), "valid");
+}
+
 TEST_F(Guarantees, ARecordReturnsWithTheLastStatusOfASourceWhoseRowHasWaited) {
   for (const std::string last : {"suspended", "valid"}) {
     const Paper passport = AddPassport();
