@@ -86,7 +86,7 @@ FAULTS = {
         'office/publish/row_statuses.cc', r'statuses.to_revoke.push_back\(newest\);', '',
         world('`publish`: false green code: it is revoked'),
     ),
-    "a table lifts the office's suspension": Fault(
+    "the executor stops a table that lifts the office's suspension": Fault(
         'office/publish/row_statuses.cc', r'Liftable\(stored.causes\), statuses\)', 'stored.causes, statuses)',
         world('has not passed admission'),
     ),
@@ -104,7 +104,7 @@ FAULTS = {
         r'if (status == ledger::Status::kValid) return writer_->SetSuspended(attestation, false); \g<0>',
         world('`a theft`: false green code: it is suspended'),
     ),
-    "the office's clock says what is too old": Fault(
+    "the simulated node refuses a batch of an office that takes its own clock for the ledger's": Fault(
         'office/executor/registrar_clock.cc', r'(?s)clock\.head_ms(.*?)clock\.error_ms', r'NowMs()\g<1>0',
         world('(destroyed before its time|RESOURCE_EXHAUSTED)'),
     ),
