@@ -78,7 +78,8 @@ class DeskScansTest(unittest.TestCase):
             self.assertEqual(net.publish_sample(AGENCY, 'births_tha').code, 0)
             code = net.present(AGENCY, RECORD, 'birth_date', '--offline').read_bytes()
             # A desk also connects when an answer is slow, and to sync each minute. So a busy machine may need another desk.
-            wait_until(lambda: self.later_scans_open_no_connection(net, code), 'a desk that scans on one connection')
+            self.assertTrue(any(self.later_scans_open_no_connection(net, code) for _ in range(3)),
+                            'each of three desks has opened a further connection')
 
     def test_a_desk_remembers_a_refusal_while_its_node_is_down(self):
         with Network(ONE_NODE) as net:
