@@ -8,12 +8,17 @@ from findings import Finding, kept
 TIME = re.compile(r'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC')
 NUMBERS_IN_TEXT = re.compile(r'(?<=attestation )\d+|(?<=attestations )\d+((, | and | to )\d+)*')
 # Only the type of these fields' values is compared. An office shuffles each batch, so the numbers of its records are among them.
-BY_CHANCE = re.compile(r'\.(\w*age_seconds|ticket|url|attestation_numbers?|replaces|ids?)(\.\d+)?$')
+# So is the place of a DTC's portrait, which follows a signature of varying length.
+BY_CHANCE = re.compile(r'\.(\w*age_seconds|ticket|url|attestation_numbers?|replaces|picture\.offset|ids?)(\.\d+)?$')
 QUESTION_ID = re.compile(r'\.questions\.(.+\.)?id$')  # It is the same in every run.
+# A request lists its records in the order of those numbers.
+UNORDERED = re.compile(r'\.requests\.\d+\.records$')
 
 
 def leaves(value, path=''):
     """Yields (path, value) for all values of a command's JSON, and for each empty list and object."""
+    if UNORDERED.search(path) and isinstance(value, list):
+        value = sorted(value, key=lambda record: list(leaves(record)))
     if isinstance(value, (dict, list)) and value:
         for key, inner in value.items() if isinstance(value, dict) else enumerate(value):
             yield from leaves(inner, f'{path}.{key}')
