@@ -5,8 +5,8 @@
 
 #include "cli/office.h"
 #include "client/files.h"
+#include "client/judge/check_seal.h"
 #include "client/validity.h"
-#include "client/verify/check_seal.h"
 #include "client/verify/unconfirmed.h"
 #include "office/certificate/words.h"
 

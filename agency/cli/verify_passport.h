@@ -2,8 +2,8 @@
 // Prints the result of `symbolon verify` for a passport's machine-readable zone.
 
 #include "cli/console.h"
+#include "client/judge/certificate_holder.h"
 #include "client/passports/passport.h"
-#include "client/verify/certificate_holder.h"
 
 namespace symbolon::cli {
 

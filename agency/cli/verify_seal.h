@@ -2,7 +2,7 @@
 // Prints the verdict on the seal (signed barcode) of a visa or an emergency travel document as human-readable text.
 
 #include "cli/console.h"
-#include "client/verify/check_seal.h"
+#include "client/judge/check_seal.h"
 
 namespace symbolon::cli {
 

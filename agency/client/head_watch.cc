@@ -18,8 +18,7 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::steady_clock;
 
-// Two missed heads. It is half of kMaxLagMs, so that a clock that is a little slow hides no stall.
-constexpr milliseconds kRecentHead{30'000};
+constexpr milliseconds kRecentHead{kRecentHeadMs};
 constexpr milliseconds kSurveyWait{2750}, kSurveyWaitInOutage{1000};
 constexpr milliseconds kSurveyHolds{10'000}, kDoubtedSurveyHolds{2000};
 constexpr int kSurveyTimeoutMs = 5000;
@@ -49,11 +48,6 @@ struct HeadWatch::Survey {
   std::vector<Background<void>> calls;
 };
 
-bool IsRecentHead(uint64_t time_ms) {
-  const milliseconds age(static_cast<int64_t>(NowMs() - time_ms));
-  return -kRecentHead / 2 < age && age < kRecentHead;
-}
-
 std::shared_ptr<HeadWatch> HeadWatch::Of(const ClientProfile& profile) {
   static std::mutex mutex;
   static auto& all = *new std::map<std::string, std::weak_ptr<HeadWatch>>;
@@ -79,7 +73,8 @@ void HeadWatch::Remember(const std::string& node, const ledger::TrustDate& head)
 // A clock that is slow makes an old head look recent, but not for longer than that.
 bool HeadWatch::KnowsRecentHead() const {
   return std::ranges::any_of(shown_, [](const auto& one) {
-    return IsRecentHead(one.second.head.time_ms) && steady_clock::now() < one.second.first + kRecentHead;
+    return IsRecentHead(one.second.head.time_ms, NowMs()) &&
+           steady_clock::now() < one.second.first + kRecentHead;
   });
 }
 
@@ -123,11 +118,11 @@ void HeadWatch::WaitFor(const Survey& survey, const std::function<bool()>& is_en
                           absl::FromChrono(survey.waited_until - steady_clock::now()));
 }
 
-HeadWatch::Newest HeadWatch::Look() {
+NewestKnownHead HeadWatch::Look() {
   constexpr size_t kStalledAndLiar = 2;
   const std::shared_ptr<const Survey> survey = IsCurrent() ? nullptr : StartSurvey();
   const absl::MutexLock lock(&mutex_);
-  Newest newest;
+  NewestKnownHead newest;
   if (survey) {
     WaitFor(*survey, [&]() ABSL_SHARED_LOCKS_REQUIRED(mutex_) {
       return KnowsRecentHead() || (survey->has_majority() && survey->answered.size() > kStalledAndLiar);
@@ -183,7 +178,7 @@ absl::Status HeadWatch::Check(api::Client& node, const std::optional<ledger::Tru
     }
     Remember(name, *head);
   }
-  const Newest newest = Look();
+  const NewestKnownHead newest = Look();
   const uint64_t size = head->head.head.size, limit_ms = head->time_ms + kMaxLagMs;
   absl::Status stall;
   if (!NodesAhead(head->time_ms, /*asks_all=*/false).empty() &&

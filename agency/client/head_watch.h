@@ -20,17 +20,13 @@
 #include <vector>
 
 #include "api/client.h"
+#include "client/newest_head.h"
 #include "client/profile.h"
 
 namespace symbolon {
 
-// The longest time by which a node, or a record's signed status, may lag the newest head.
-inline constexpr uint64_t kMaxLagMs = 60'000;
 // The error reason (base/error_reason.h) for a node that lags by more than kMaxLagMs.
 inline constexpr char kNodeStalled[] = "node_stalled";
-
-// Whether a head signed at `time_ms` is recent enough for a healthy node, by this machine's clock.
-bool IsRecentHead(uint64_t time_ms);
 
 // Thread-safe.
 class HeadWatch {
@@ -47,12 +43,8 @@ class HeadWatch {
   // Returns the error kNodeStalled if the last Check found this node stalled, and OK otherwise.
   absl::Status StallOf(const std::string& node) const;
 
-  struct Newest {
-    uint64_t size = 0, time_ms = 0;  // Both are 0 if no node has shown a head.
-    bool is_cut_off = false;         // The head is old, and no majority of the voters answers.
-  };
   // Returns the newest known head. It waits up to three seconds for a survey, if one is needed.
-  Newest Look();
+  NewestKnownHead Look();
   // Whether a recent head is known. Sends no request.
   bool IsCurrent() const;
   // Returns the nodes that have recently returned a head newer than `time_ms`. With `asks_all`, it first waits for a

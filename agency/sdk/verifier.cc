@@ -51,7 +51,7 @@ Verdict PublicVerdict(const absl::StatusOr<CheckedPaper>& paper) {
     verdict.json = Dump(ErrorJson(paper.status()));
     return verdict;
   }
-  const identity::PresentationResult& result = paper->result;
+  const identity::PresentationResult& result = *paper->result;
   verdict.answer = PublicAnswer(result.answer());
   verdict.reason = ledger::VerdictName(result.reason);
   verdict.sentence = ledger::VerdictSentence(result.reason);

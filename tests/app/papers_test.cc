@@ -93,8 +93,8 @@ WALK(VerifyCodes, kVerify, Reach::kNoVault) {
   const std::string code = CodeOnPaper(step);
   const auto* const reply = step.Call({{}, {code, "no code"}});
   if (!reply) return;
-  EXPECT_EQ(reply->papers.at(0).value().result.answer(), identity::Answer::kVerified);
-  EXPECT_NE(reply->papers.at(1).value().result.answer(), identity::Answer::kVerified);
+  EXPECT_EQ(reply->papers.at(0).value().result->answer(), identity::Answer::kVerified);
+  EXPECT_NE(reply->papers.at(1).value().result->answer(), identity::Answer::kVerified);
 }
 
 WALK(VerifyLines, kVerify, Reach::kNoVault) {

@@ -47,7 +47,8 @@ READS_MESSAGE = re.compile(r'\bmessage(\(\)\)?)?\.(find|starts_with|ends_with|in
 # Here the words of gRPC and of released nodes become codes.
 MAY_READ_MESSAGES = ('api/refusal.cc', 'api/internal/connection.cc')
 # Pure rooms: no clock, thread, file, socket or generator of their own.
-PURE = ('identity/', 'ledger/', 'consensus/', 'tables/', 'office/model/', 'office/rules/')
+PURE = ('identity/', 'ledger/', 'consensus/', 'tables/', 'office/model/', 'office/rules/', 'client/judge/',
+        'client/verdict/')
 IMPURE = re.compile(r'^(thread|mutex|shared_mutex|condition_variable|future|ctime|time\.h|random|fstream|iostream|'
                     r'filesystem|unistd\.h|fcntl\.h|sys/.*|netinet/.*|pthread\.h)$')
 # <chrono> has calendars, which are pure, and clocks, which are not.
@@ -80,6 +81,8 @@ def violations(root):
                 yield f'{path.relative_to(root)}: changes records; make a plan for the executor'
             if file != 'office/vault/database/sqlite.cc' and re.search(r'\bsqlite3|\b(PRAGMA|VACUUM)\b', code):
                 yield f'{path.relative_to(root)}: knows SQLite; use office/vault/database/database.h'
+            if file.startswith(('client/judge/', 'client/verdict/')) and re.search(r'\b(files|http)::|\bapi::Client\b', code):
+                yield f'{path.relative_to(root)}: the judge asks for evidence, and never fetches it'
             if file.startswith(('office/model/', 'office/rules/')) and re.search(r'\b(Vault|Registrar)[&*]', code):
                 yield f'{path.relative_to(root)}: rules get what is stored as an argument'
             for quote, name in INCLUDE.findall(text):

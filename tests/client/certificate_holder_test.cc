@@ -1,6 +1,6 @@
 // Compares certificates with passports. The cut and transliterated names are the examples of Doc 9303, parts 3 and 4.
 
-#include "client/verify/certificate_holder.h"
+#include "client/judge/certificate_holder.h"
 
 #include <fmt/ranges.h>
 #include <gtest/gtest.h>

@@ -1,27 +1,31 @@
-#include "client/verify/join.h"
+#include "client/verdict/join.h"
 
 #include <gtest/gtest.h>
 
 #include <optional>
+#include <type_traits>
 
 namespace symbolon {
 namespace {
 
 using ledger::Verdict;
 
-TEST(JoinPart, OfTwoDoubtsAFindingIsNamedBeforeAMissingAnswer) {
-  identity::PresentationResult visa{Verdict::kRecordExpired, "", std::nullopt};
-  JoinPart(visa, {Verdict::kOfficeNotAsked, "the passport", VerdictPart::kMissing});
-  EXPECT_EQ(visa.reason, Verdict::kRecordExpired);
+TEST(Join, OfTwoDoubtsAFindingIsNamedBeforeAMissingAnswer) {
+  const VerdictParts visa{{Verdict::kRecordExpired, "", std::nullopt},
+                          {{Verdict::kOfficeNotAsked, "the passport", VerdictPart::kMissing}}};
+  EXPECT_EQ(Join(visa)->reason, Verdict::kRecordExpired);
 }
 
-TEST(JoinPart, AMissingPartIsNeitherGreenNorRed) {
+TEST(Join, AMissingPartIsNeitherGreenNorRed) {
   for (const Verdict reason : {Verdict::kAccepted, Verdict::kBadSignature}) {
-    identity::PresentationResult verdict{Verdict::kAccepted, "", std::nullopt};
-    JoinPart(verdict, {reason, "", VerdictPart::kMissing});
-    EXPECT_EQ(verdict.answer(), identity::Answer::kStatusUnknown);
+    const VerdictParts parts{{Verdict::kAccepted, "", std::nullopt}, {{reason, "", VerdictPart::kMissing}}};
+    EXPECT_EQ(Join(parts)->answer(), identity::Answer::kStatusUnknown);
   }
 }
+
+// A front can neither make a verdict of its own, nor change one.
+static_assert(!std::is_constructible_v<JoinedVerdict, identity::PresentationResult>);
+static_assert(!std::is_assignable_v<decltype((JoinedVerdict()->reason)), Verdict>);
 
 }  // namespace
 }  // namespace symbolon

@@ -46,7 +46,7 @@ class OfflinePost : public ::testing::Test {
     PaperChecker checker({.bundle = post_.bundle}, [this](const std::string& text) { notes_ += text; });
     const auto checked = checker.Check(paper, options);
     EXPECT_EQ(checked.status(), absl::OkStatus());
-    return checked.ok() ? checked->result.reason : Verdict::kMalformedHeader;
+    return checked.ok() ? checked->result->reason : Verdict::kMalformedHeader;
   }
   std::string OldPaper(uint64_t number) { return world_.Paper(number, NowMs() - kThreeYearsMs); }
   static Bytes Contents(const std::string& file) { return files::ReadWholeFile(file, 1 << 24).value_or(""); }
@@ -143,12 +143,12 @@ TEST_F(OfflinePost, ABadSnapshotIsRefusedAndTheLastGoodOneStays) {
 TEST_F(OfflinePost, ARunningCheckerTakesInANewSnapshotAlsoBesideADamagedBundle) {
   Sync(post_);
   PaperChecker checker({.bundle = post_.bundle}, NoNote);
-  EXPECT_EQ(checker.Check(OldPaper(1), {})->result.reason, Verdict::kAccepted);
+  EXPECT_EQ(checker.Check(OldPaper(1), {})->result->reason, Verdict::kAccepted);
   world_.Set(1, Status::kRevoked);
   Sync(post_);
   ASSERT_TRUE(files::WriteFileAtomically(post_.bundle, "{").ok());
   ASSERT_EQ(checker.Refresh(), absl::OkStatus());
-  EXPECT_EQ(checker.Check(OldPaper(1), {})->result.reason, Verdict::kRevoked);
+  EXPECT_EQ(checker.Check(OldPaper(1), {})->result->reason, Verdict::kRevoked);
 }
 
 TEST_F(OfflinePost, RemovedVotersCannotBringASnapshotOfTheirOwn) {
@@ -343,7 +343,7 @@ TEST_F(PostWithSegments, ItStaysSwitchedAndWritesOnlyWhatHasChanged) {
     EXPECT_EQ(Contents(bundle), Contents(Stick("plain").bundle));
   EXPECT_EQ(Contents(file_), Contents(SnapshotBeside(Stick("plain").bundle)));
   EXPECT_FALSE(SegmentFolder(file_).Exists());
-  EXPECT_EQ(running.Check(OldPaper(1), {}).value().result.reason, Verdict::kRevoked);
+  EXPECT_EQ(running.Check(OldPaper(1), {}).value().result->reason, Verdict::kRevoked);
 }
 
 TEST_F(PostWithSegments, AWrongSegmentGivesNoVerdictAndTheNextSyncMendsIt) {

@@ -205,7 +205,7 @@ class StateInquiryTest : public testing::Test {
   std::string Says(const std::string& number, const std::string& mrz) {
     const Passport passport{"VNM", number, "", mrz};
     const Finding finding = Ask({passport})[0];
-    const identity::PresentationResult verdict = VerdictOn(passport, finding);
+    const identity::PresentationResult verdict = JudgeFinding(passport, finding);
     EXPECT_EQ(verdict.facts && !verdict.facts->attributes.empty(), finding.zone_matches);
     return absl::StrCat(std::string(OutcomeName(finding.outcome)), finding.why == Why::kNone ? "" : " ",
                         std::string(WhyName(finding.why)), ": ",

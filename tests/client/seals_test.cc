@@ -2,8 +2,9 @@
 
 #include <gmock/gmock.h>
 
+#include "client/documents/chip/csca_store.h"
+#include "client/judge/check_seal.h"
 #include "client/scan.h"
-#include "client/verify/check_seal.h"
 #include "files/atomic_file.h"
 #include "tests/identity/made_zone.h"
 
@@ -18,7 +19,8 @@ class OtherStatesSeal : public testing::Test {
   std::string_view Judge(const Bytes& bytes) {
     constexpr uint64_t kJanuary2027 = 1'800'000'000'000;
     seal_ = {};
-    const auto signing = AuthenticateSeal(ReadScan(bytes), options_, kJanuary2027, seal_).value();
+    const auto signers = documents::CscaStore::Read(options_.csca, options_.crl).value();
+    const auto signing = AuthenticateSeal(ReadScan(bytes), &signers, kJanuary2027, seal_).value();
     if (!seal_.document) return ledger::VerdictName(signing.reason);
     const ledger::Verdict terms = JudgeTerms(options_, kJanuary2027, seal_).reason;
     return ledger::VerdictName(terms == ledger::Verdict::kAccepted ? signing.reason : terms);

@@ -160,7 +160,7 @@ class VerdictPrinter {
     ExitCode worst = kOk;
     std::vector<Json> verdicts;
     for (const auto& paper : papers) {
-      if (const ExitCode code = ExitCodeOf(paper->result.answer()); code != kOk) worst = code;
+      if (const ExitCode code = ExitCodeOf(paper->result->answer()); code != kOk) worst = code;
       if (!request_.render) verdicts.push_back(PaperJson(*paper));
     }
     if (request_.render) return {request_.render(papers), papers.size(), worst};

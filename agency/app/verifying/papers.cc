@@ -48,7 +48,7 @@ absl::StatusOr<CheckedPaper> CheckText(Context& context, const VerifyPaper& requ
   if (is_passport || link == nullptr) return checker->Check(text, options);
   // Unlike Check, this gives up on a silent node after a few seconds.
   ASSIGN_OR_RETURN(CheckedPaper paper, std::move(checker->CheckAll({text}, options)[0]));
-  const identity::Answer answer = paper.result.answer();
+  const identity::Answer answer = paper.result->answer();
   const bool is_open = answer == identity::Answer::kNotChecked || answer == identity::Answer::kStatusUnknown;
   if (!is_open || !paper.fell_back || request.prefers_speed || link->state().offline) return paper;
   // What cannot be settled offline is worth the wait for a slow link.
@@ -83,7 +83,7 @@ absl::StatusOr<VerifyPaper::Reply> VerifyPaper::Run(Context& context) const {
                                                   : UnreadablePaper(shown.status()));
   // The caller expects the check of a chip. In a stream, the certificates may be meant for a later seal.
   if (!csca.empty() && !options.chip.any() && !prefers_speed && !paper.seal &&
-      (paper.zone || paper.result.facts))
+      (paper.zone || paper.result->facts))
     return absl::InvalidArgumentError("--csca needs the files of a chip, a DTC, or a visa's seal");
   return Reply{{}, std::move(paper)};
 }

@@ -59,7 +59,7 @@ struct VerifyPaper : PaperRequest {
     CheckedPaper paper{};
     bool is_traveller_list = false;  // the paper is unreadable because it is a passenger or crew list
     Json json() const;
-    ExitCode exit_code() const { return ExitCodeOf(paper.result.answer()); }
+    ExitCode exit_code() const { return ExitCodeOf(paper.result->answer()); }
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -105,7 +105,7 @@ struct VerifyWallet : CheckRequest {
     std::optional<wallet::Invitation> invitation{};
     std::optional<CheckedPaper> paper{};
     Json json() const;
-    ExitCode exit_code() const { return paper ? ExitCodeOf(paper->result.answer()) : kNotChecked; }
+    ExitCode exit_code() const { return paper ? ExitCodeOf(paper->result->answer()) : kNotChecked; }
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

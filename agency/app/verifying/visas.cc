@@ -58,11 +58,11 @@ absl::Status CountAndLogQueries(Context& context, size_t count) {
 
 // One valid visa outweighs all others.
 visas::VisaAnswer AnswerWithStatuses(const office::StoredVisas& stored,
-                                     std::span<const identity::PresentationResult> statuses) {
+                                     std::span<const JoinedVerdict> statuses) {
   visas::VisaAnswer answer = stored.otherwise;
   std::set<std::string> categories;
   for (size_t i = 0; i < statuses.size(); ++i) {
-    const identity::PresentationResult& status = statuses[i];
+    const identity::PresentationResult& status = *statuses[i];
     if (status.reason == ledger::Verdict::kAccepted) {
       categories.insert(stored.current[i].category);
     } else if (status.answer() != identity::Answer::kNotVerified) {

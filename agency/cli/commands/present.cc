@@ -137,11 +137,11 @@ absl::StatusOr<ExitCode> Report(const Console& console, const PresentOptions& o)
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile, *client));
-  ASSIGN_OR_RETURN(const identity::PresentationResult result,
+  ASSIGN_OR_RETURN(const JoinedVerdict verdict,
                    VerifyOnline(std::move(everything), trust, *client, false, {.now_ms = NowMs()}));
-  Print(console, result);
-  console.Object(VerdictJson(result));
-  return ExitCodeOf(result.answer());
+  Print(console, *verdict);
+  console.Object(VerdictJson(*verdict));
+  return ExitCodeOf(verdict->answer());
 }
 
 }  // namespace

@@ -46,8 +46,8 @@ struct VerifyArguments {
 
 // Returns nothing where the advice for other papers holds.
 std::optional<std::string> NextStepWithPassport(const CheckedPaper& paper) {
-  if (paper.result.part == seals::kAboutPassport) return "check the passport by itself to see why";
-  switch (paper.result.reason) {
+  if (paper.result->part == seals::kAboutPassport) return "check the passport by itself to see why";
+  switch (paper.result->reason) {
     case ledger::Verdict::kPassportNeeded:
       return "read the passport, and give its zone with --passport";
     case ledger::Verdict::kPassportDiffers:
@@ -62,7 +62,7 @@ std::optional<std::string> NextStepWithPassport(const CheckedPaper& paper) {
     case ledger::Verdict::kOtherDestination:
       return "";
     default:
-      return paper.seal && !paper.result.facts ? std::optional("") : std::nullopt;
+      return paper.seal && !paper.result->facts ? std::optional("") : std::nullopt;
   }
 }
 
@@ -119,7 +119,7 @@ Json VerdictOnPage(const CheckedPaper& paper, std::optional<size_t> page) {
 
 ExitCode SayPaper(const Console& console, const VerifyArguments& o, const CheckedPaper& paper,
                   std::optional<size_t> page = {}) {
-  const identity::PresentationResult& result = paper.result;
+  const identity::PresentationResult& result = *paper.result;
   if (paper.seal) {
     PrintSeal(console, result, *paper.seal);
   } else if (paper.zone && paper.passport) {
@@ -160,7 +160,7 @@ absl::StatusOr<ExitCode> SayReply(const Console& console, const VerifyArguments&
                                   const absl::StatusOr<app::VerifyPaper::Reply>& reply) {
   RETURN_IF_ERROR(reply.status());
   if (!reply->is_traveller_list) return SayPaper(console, o, reply->paper);
-  console.Doubtful("NOT CHECKED: " + reply->paper.result.part);
+  console.Doubtful("NOT CHECKED: " + reply->paper.result->part);
   console.Object(reply->json());
   return AsRequired(o, reply->exit_code());
 }
@@ -281,7 +281,7 @@ absl::StatusOr<ExitCode> VerifyScans(const Console& console, const VerifyArgumen
       scan.zones = is_for_visa ? scan.zones + "\n" + text : o.check.zones;
       if (!is_for_visa) scan.text = text;
       const auto reply = session.Call(scan);
-      if (joins && reply.ok() && reply->paper.result.reason == ledger::Verdict::kPassportNeeded) {
+      if (joins && reply.ok() && reply->paper.result->reason == ledger::Verdict::kPassportNeeded) {
         waiting_visa = *reply;
         console.Note("this is a visa: now scan its passport");
       } else {

@@ -73,8 +73,8 @@ absl::Status TellVerdict(Stage& stage, const char* step, const char* what, const
   ASSIGN_OR_RETURN(const CheckedPaper checked,
                    PaperChecker(sources, Remark)
                        .Check(paper, {.linearizable = !sources.profile.empty(), .accepts_expired = true}));
-  const std::string_view reason = ledger::VerdictName(checked.result.reason);
-  stage.tell.Step(step, checked.result.reason == expected, fmt::format("{}: {}", what, reason),
+  const std::string_view reason = ledger::VerdictName(checked.result->reason);
+  stage.tell.Step(step, checked.result->reason == expected, fmt::format("{}: {}", what, reason),
                   {{"reason", reason}});
   return absl::OkStatus();
 }

@@ -44,8 +44,8 @@ absl::Status RevokeBirth(const Stage& stage) {
 absl::Status TellOfflineCheck(Stage& stage, PaperChecker& post, const std::string& step,
                               const std::string& what, const std::string& code, ledger::Verdict expected) {
   ASSIGN_OR_RETURN(const CheckedPaper paper, post.Check(code, {}));
-  const std::string_view reason = ledger::VerdictName(paper.result.reason);
-  stage.tell.Step(step, paper.result.reason == expected, fmt::format("{}: {}", what, reason),
+  const std::string_view reason = ledger::VerdictName(paper.result->reason);
+  stage.tell.Step(step, paper.result->reason == expected, fmt::format("{}: {}", what, reason),
                   {{"reason", reason}});
   return absl::OkStatus();
 }

@@ -49,8 +49,8 @@ absl::Status TellVisa(Stage& stage) {
     ASSIGN_OR_RETURN(
         const CheckedPaper checked,
         PaperChecker({.bundle = post.bundle}, Remark).Check(seal, {.seal = {zone, kDayOfArrival}}));
-    const std::string_view reason = ledger::VerdictName(checked.result.reason);
-    stage.tell.Step(step, checked.result.reason == expected, fmt::format("{}: {}", what, reason),
+    const std::string_view reason = ledger::VerdictName(checked.result->reason);
+    stage.tell.Step(step, checked.result->reason == expected, fmt::format("{}: {}", what, reason),
                     {{"reason", reason}});
     return absl::OkStatus();
   };

@@ -39,7 +39,6 @@ bool IsWhole(ByteView text) {
 }
 
 Verdict WhyRefused(ByteView text, const absl::Status& refused) {
-  if (ReasonOf(refused) == kSignerRevoked) return Verdict::kSignerRevoked;
   if (ReasonOf(refused) == kHolderNotProved) return Verdict::kHolderNotProved;
   switch (refused.code()) {  // of VerifySdJwtVc and VerifyVdsNc
     case absl::StatusCode::kFailedPrecondition:
@@ -55,6 +54,17 @@ Verdict WhyRefused(ByteView text, const absl::Status& refused) {
     default:
       return IsWhole(text) ? Verdict::kBadSignature : Verdict::kMalformedPresentation;
   }
+}
+
+identity::PresentationResult Refusal(ByteView text, const absl::Status& refused,
+                                     const ledger::Registry& registry) {
+  if (!absl::IsInvalidArgument(refused) || !IsForeign(text, registry))
+    return {WhyRefused(text, refused), std::string(refused.message()), std::nullopt};
+  if (const std::string type = ForeignSealType(text); !type.empty())
+    return {Verdict::kSealNotChecked,
+            "it is a VDS-NC seal of the type " + type + ", from outside this network", std::nullopt};
+  return {Verdict::kWrongNetwork,
+          "not a document of this network: its issuer is none of the members known here", std::nullopt};
 }
 
 absl::StatusOr<StatusReference> ReadCredential(ByteView text, const Issuers& issuers, int64_t now_s,
@@ -81,20 +91,6 @@ absl::StatusOr<StatusReference> ReadSeal(ByteView text, const Issuers& issuers, 
   return seal.status;
 }
 
-absl::Status ReadStatus(const StatusReference& reference, const absl::StatusOr<StatusList>& list,
-                        uint64_t now_ms, PresentationFacts& facts) {
-  RETURN_IF_ERROR(list.status());
-  const absl::Status valid = list->CheckValid(facts.issuer, reference);
-  if (absl::IsInvalidArgument(valid)) return valid;  // the list does not tell
-  const bool suspended = list->Get(reference.index) == static_cast<uint8_t>(DocumentStatus::kSuspended);
-  facts.status = valid.ok()  ? ledger::Status::kValid
-                 : suspended ? ledger::Status::kSuspended
-                             : ledger::Status::kRevoked;
-  facts.head.time_ms = static_cast<uint64_t>(list->issued_s()) * 1000;
-  if (facts.head.time_ms < now_ms) facts.age_ms = now_ms - facts.head.time_ms;
-  return absl::OkStatus();
-}
-
 }  // namespace
 
 bool IsDocument(ByteView text) {
@@ -106,49 +102,20 @@ bool IsCredential(ByteView text) {
   return LooksLikeCredential(WithoutMargin(text));
 }
 
-SignedDocument ReadDocument(ByteView text, const ledger::Trust& trust, const RevokedSigners& revoked,
-                            uint64_t now_ms, const KeyBinding* binding) {
+SignedDocument ReadDocument(ByteView text, const ledger::Trust& trust, uint64_t now_ms,
+                            const KeyBinding* binding) {
   text = WithoutMargin(text);
   const auto now_s = static_cast<int64_t>(now_ms / 1000);
-  const Issuers issuers = Issuers(trust).Without(revoked);
+  SignerNotes notes;
+  const Issuers issuers = Issuers(trust).Noting(notes);
   PresentationFacts facts;
   const absl::StatusOr<StatusReference> reference =
       binding == nullptr && LooksLikeSeal(text) ? ReadSeal(text, issuers, now_s, trust.network(), facts)
                                                 : ReadCredential(text, issuers, now_s, binding, facts);
-  if (!reference.ok()) {
-    if (absl::IsInvalidArgument(reference.status()) && IsForeign(text, trust.registry())) {
-      if (const std::string type = ForeignSealType(text); !type.empty())
-        return {{Verdict::kSealNotChecked,
-                 "it is a VDS-NC seal of the type " + type + ", from outside this network", std::nullopt}};
-      return {{Verdict::kWrongNetwork,
-               "not a document of this network: its issuer is none of the members known here", std::nullopt}};
-    }
-    return {{WhyRefused(text, reference.status()), std::string(reference.status().message()), std::nullopt}};
-  }
+  if (!reference.ok()) return {Refusal(text, reference.status(), trust.registry()), {}, std::move(notes)};
   facts.expiry_is_checked = true;
   identity::AddIssuer(trust, facts);
-  return {{Verdict::kStatusUnknown, "", std::move(facts)}, *reference};
-}
-
-identity::PresentationResult JudgeByList(SignedDocument document, const ledger::Trust& trust,
-                                         ListCache& lists, const identity::VerifyOptions& options,
-                                         bool linearizable) {
-  if (!document.result.facts) return std::move(document.result);
-  PresentationFacts& facts = *document.result.facts;
-  const auto now_s = static_cast<int64_t>(options.now_ms / 1000);
-  const auto max_age_s = static_cast<int64_t>(options.max_status_age_ms / 1000);
-  const auto list = lists.Get(facts.issuer, document.status, trust, now_s, max_age_s, linearizable);
-  const absl::Status known = ReadStatus(document.status, list, options.now_ms, facts);
-  // An eVisa's list is weighed against the snapshot, and the office's clock must not decide that.
-  if (known.ok() && facts.attestation_number && list->ledger() && list->ledger()->network == trust.network())
-    facts.head.size = list->ledger()->scope.entry;
-  const std::string part = known.ok() ? "" : "its status list: " + std::string(known.message());
-  return {identity::JudgeStatus(facts, options), part, std::move(facts)};
-}
-
-identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
-                                           const identity::VerifyOptions& options) {
-  return JudgeByList(ReadDocument(text, trust, lists.revoked(), options.now_ms), trust, lists, options);
+  return {{Verdict::kStatusUnknown, "", std::move(facts)}, *reference, std::move(notes)};
 }
 
 }  // namespace symbolon::documents

@@ -2,7 +2,7 @@
 // A verifier's check of the documents that offices issue for others' software: credentials (sd_jwt_vc.h) and seals (vds_nc.h).
 // The answer is that of a presentation.
 
-#include "client/documents/list_cache.h"
+#include "client/documents/status_list.h"
 #include "identity/verify_presentation.h"
 #include "ledger/proofs/trust.h"
 
@@ -22,16 +22,11 @@ struct SignedDocument {
   // A genuine document has facts without a status. Those of an eVisa of this network name its attestation.
   identity::PresentationResult result;
   StatusReference status{};
+  SignerNotes notes{};
 };
-// Judges all but the status. A document of others (foreign.h) gets kWrongNetwork, or kSealNotChecked if it is another kind of seal.
-SignedDocument ReadDocument(ByteView text, const ledger::Trust& trust, const RevokedSigners& revoked,
-                            uint64_t now_ms, const KeyBinding* binding = nullptr);
-// Returns the verdict on a document by its status list.
-identity::PresentationResult JudgeByList(SignedDocument document, const ledger::Trust& trust,
-                                         ListCache& lists, const identity::VerifyOptions& options,
-                                         bool linearizable = false);
-// Calls ReadDocument and JudgeByList.
-identity::PresentationResult CheckDocument(ByteView text, const ledger::Trust& trust, ListCache& lists,
-                                           const identity::VerifyOptions& options);
+// Judges all but the status, and whether the signer is revoked. It has no side effects. A document of others (foreign.h)
+// gets kWrongNetwork, or kSealNotChecked if it is another kind of seal.
+SignedDocument ReadDocument(ByteView text, const ledger::Trust& trust, uint64_t now_ms,
+                            const KeyBinding* binding = nullptr);
 
 }  // namespace symbolon::documents

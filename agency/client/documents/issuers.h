@@ -2,12 +2,21 @@
 // The issuers whose documents a verifier accepts: the member agencies, with their current and former certificate
 // authorities (CAs).
 
+#include <optional>
+
 #include "api/authorities.h"
+#include "api/revoked_signer.h"
 #include "ledger/proofs/trust.h"
 
 namespace symbolon::documents {
 
 class RevokedSigners;
+
+// What the caller of a signature's check must still judge.
+struct SignerNotes {
+  std::optional<api::RevokedSigner>
+      signer{};  // This key of a member has signed, or is claimed to have signed.
+};
 
 // A non-owning view, for passing as an argument. What it refers to must outlive it. Thread-safe.
 class Issuers {
@@ -24,6 +33,14 @@ class Issuers {
     return fewer;
   }
 
+  // Returns a copy with which a check fills in `notes`. It is then for one thread.
+  Issuers Noting(SignerNotes& notes) const {
+    Issuers noting = *this;
+    noting.notes_ = &notes;
+    return noting;
+  }
+
+  SignerNotes* notes() const { return notes_; }
   const RevokedSigners* revoked() const { return revoked_; }
   const ledger::Registry& registry() const { return *registry_; }
   // Returns the agencies' current and former CAs. The result is empty if this object was constructed from a Registry.
@@ -36,6 +53,7 @@ class Issuers {
   const ledger::Registry* registry_;
   const ledger::Trust* trust_ = nullptr;
   const RevokedSigners* revoked_ = nullptr;
+  SignerNotes* notes_ = nullptr;
 };
 
 }  // namespace symbolon::documents

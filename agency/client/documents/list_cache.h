@@ -23,14 +23,6 @@ std::string ListsBeside(const std::string& file);
 // What a list says of itself, in seconds since 1970. 0: it cannot be read.
 int64_t SigningTimeOfList(ByteView token);
 
-// What the ledger says about a list.
-struct ListStanding {
-  // kNotAsked: the list or the node is of release 0.5.0 or earlier, or the post is offline.
-  enum Kind : uint8_t { kNotAsked, kNoAnswer, kOutdated, kCurrent };
-  Kind kind = kNotAsked;
-  uint64_t true_until_ms = 0;  // The list is known to have had every change before this time.
-};
-
 // Not thread-safe.
 class ListCache {
  public:

@@ -154,6 +154,7 @@ absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate_der, 
     return absl::InvalidArgumentError("the signer's certificate names no agency of this network");
   }
   ASSIGN_OR_RETURN(const Digest key, SpkiDigestOf(identity.key));
+  if (issuers.notes() != nullptr) issuers.notes()->signer = {identity.agency, key};
   if (issuers.revoked() != nullptr && issuers.revoked()->Has({identity.agency, key}, issuers))
     return WithReason(absl::UnauthenticatedError(identity.agency + " has revoked its signer"),
                       kSignerRevoked);

@@ -53,6 +53,14 @@ struct ListOnLedger {
   api::ListScope scope;
 };
 
+// What the ledger says about a list.
+struct ListStanding {
+  // kNotAsked: the list or the node is of release 0.5.0 or earlier, or the post is offline.
+  enum Kind : uint8_t { kNotAsked, kNoAnswer, kOutdated, kCurrent };
+  Kind kind = kNotAsked;
+  uint64_t true_until_ms = 0;  // The list is known to have had every change before this time.
+};
+
 // The signed token of one list. statuses[i] is that of record list * 2^17 + i; records that do not exist yet count as
 // valid. InvalidArgument when there are more than 2^17.
 absl::StatusOr<std::string> SignStatusList(const DocumentSigner& signer, const Secret<32>& secret,

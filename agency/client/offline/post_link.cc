@@ -86,7 +86,7 @@ void PostLink::Run() {
     state_.is_cut_off = result.ok() && result->is_cut_off;
     state_.silent_node = result.ok() ? result->silent_node : "";
     const bool is_unwell = result.ok() && (!result->silent_node.empty() || !result->stall.ok() ||
-                                           !IsRecentHead(result->time_ms));
+                                           !IsRecentHead(result->time_ms, NowMs()));
     mutex_.AwaitWithTimeout(absl::Condition(&is_woken_), IsAway(synced) ? kBetweenAttempts
                                                          : is_unwell    ? kBetweenSyncs / 4
                                                                         : kBetweenSyncs);

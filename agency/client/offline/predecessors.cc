@@ -1,17 +1,12 @@
 #include "client/offline/predecessors.h"
 
-#include <fmt/format.h>
-
-#include <algorithm>
 #include <filesystem>
 #include <utility>
-#include <variant>
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/audit/last_export.h"
-#include "client/documents/check_document.h"
 #include "client/files.h"
 #include "client/offline/sync_lists.h"
 #include "client/profile.h"
@@ -51,12 +46,6 @@ absl::StatusOr<Synced> ImportWithLists(const ledger::Trust& trust, ledger::Statu
   absl::StatusOr<Synced> synced = Import(trust, std::move(statuses), former);
   ImportLists(Path(from) / "trust.json", former, /*is_archive=*/true).IgnoreError();
   return synced;
-}
-
-// A statement does not name its network, so only its time tells it from a forgery of the successor's.
-bool MayBeOfFormer(const identity::Presentation& presentation, uint64_t before_ms) {
-  const auto* const signed_part = std::get_if<ledger::SignedStatement>(&presentation.proof);
-  return signed_part == nullptr || signed_part->statement.attested_at_ms <= before_ms;
 }
 
 }  // namespace
@@ -99,7 +88,8 @@ std::vector<Synced> CopyPredecessors(const std::string& bundle, const Post& post
   return carried;
 }
 
-Predecessors::Predecessors(const std::string& bundle, const Note& note) {
+std::vector<Predecessor> LoadPredecessors(const std::string& bundle, const Note& note) {
+  std::vector<Predecessor> all;
   std::error_code none;
   for (const auto& folder : std::filesystem::directory_iterator(FolderBeside(bundle), none)) {
     const std::string file = folder.path() / "trust.json";
@@ -109,39 +99,11 @@ Predecessors::Predecessors(const std::string& bundle, const Note& note) {
       continue;
     }
     KnownStatuses statuses(file, *trust, note);
-    all_.push_back({*std::move(trust),
-                    std::move(statuses),
-                    {documents::ListsBeside(file), /*online=*/false, /*is_archive=*/true}});
+    all.push_back({*std::move(trust),
+                   std::move(statuses),
+                   {documents::ListsBeside(file), /*online=*/false, /*is_archive=*/true}});
   }
-}
-
-absl::StatusOr<std::optional<identity::PresentationResult>> Predecessors::Judge(
-    std::string_view text, const identity::Presentation* presentation, const identity::VerifyOptions& limits,
-    uint64_t founded_ms) {
-  std::optional<identity::PresentationResult> open;
-  for (Former& former : all_) {
-    identity::PresentationResult result =
-        presentation == nullptr ? documents::CheckDocument(text, former.trust, former.lists, limits)
-                                : identity::VerifyPresentation(*presentation, former.trust, limits);
-    // A short code, or one that voters have signed whom this state does not know yet.
-    const uint64_t last_ms = former.trust.date() ? former.trust.date()->time_ms : 0;
-    if (presentation != nullptr && result.answer() == identity::Answer::kNotChecked &&
-        MayBeOfFormer(*presentation, std::max(founded_ms, last_ms))) {
-      open = {result.reason,
-              "it may be of the network that has ended, whose nodes are gone. Then no node can help: ask the "
-              "holder for a certificate of today's network",
-              std::nullopt};
-    }
-    RETURN_IF_ERROR(former.statuses.Amend(result, former.trust, limits).status());
-    if (!result.facts) continue;
-    if (result.answer() == identity::Answer::kNotVerified) return result;
-    result.reason = ledger::Verdict::kFormerNetwork;
-    result.part = result.facts->status
-                      ? fmt::format("it was valid there on {}", TimeText(result.facts->head.time_ms))
-                      : "its last status there is not known";
-    return result;
-  }
-  return open;
+  return all;
 }
 
 }  // namespace symbolon::offline

@@ -17,32 +17,8 @@ namespace symbolon {
 namespace {
 
 using identity::PresentationResult;
-using ledger::Verdict;
 
 constexpr int kNewerNodeTimeoutMs = 10'000;
-// Two healthy nodes may differ by two heads.
-constexpr uint64_t kHealthyLagMs = 20'000;
-
-// A head of the same size has the same statuses, however much later it was signed.
-uint64_t LagMs(const ledger::HeadFacts& status, const HeadWatch::Newest& newest) {
-  return status.size >= newest.size ? 0 : newest.time_ms - std::min(newest.time_ms, status.time_ms);
-}
-
-// The newest known head may itself be half a minute old, so this machine's clock has a say, too.
-bool WantsNewer(const ledger::HeadFacts& status, const HeadWatch::Newest& newest) {
-  return LagMs(status, newest) > (NowMs() > status.time_ms + kMaxLagMs ? kHealthyLagMs : kMaxLagMs);
-}
-
-void DoubtIfBehind(PresentationResult& result, uint64_t lag_ms) {
-  if (result.reason != Verdict::kAccepted || lag_ms <= kMaxLagMs) return;
-  result.reason = Verdict::kTooOld;
-  result.part =
-      fmt::format("its status is {} behind the ledger, and no newer one could be had", AgeText(lag_ms));
-}
-
-bool MayChange(const PresentationResult& result) {
-  return result.facts && result.facts->status && result.facts->status != ledger::Status::kRevoked;
-}
 
 std::optional<ledger::StatusTransaction> SignedChangesIn(const api::LedgerEntry& entry,
                                                          const ledger::Registry& registry) {
@@ -64,8 +40,8 @@ FreshnessRule::FreshnessRule(ClientProfile profile, const std::string& bundle)
       watch_(HeadWatch::Of(profile_)) {}
 
 // An earlier run may have seen a newer head than any node shows now. It counts unless no node answers at all.
-HeadWatch::Newest FreshnessRule::NewestHead(const ledger::Trust& trust) const {
-  HeadWatch::Newest newest = watch_->Look();
+NewestKnownHead FreshnessRule::NewestHead(const ledger::Trust& trust) const {
+  NewestKnownHead newest = watch_->Look();
   if (newest.is_cut_off && watch_->NodesAhead(0, /*asks_all=*/false).empty()) return {.is_cut_off = true};
   const auto& date = trust.date();
   if (date && date->head.head.size > newest.size)
@@ -73,7 +49,7 @@ HeadWatch::Newest FreshnessRule::NewestHead(const ledger::Trust& trust) const {
   return newest;
 }
 
-bool FreshnessRule::HasSnapshotOf(const HeadWatch::Newest& newest) const {
+bool FreshnessRule::HasSnapshotOf(const NewestKnownHead& newest) const {
   return statuses_ && statuses_->snapshot() && statuses_->snapshot()->head.size >= newest.size;
 }
 
@@ -81,12 +57,12 @@ void FreshnessRule::ReadSnapshot() {
   auto trust = ReadNewestTrustFile(bundle_);
   const auto own = LoadTrust(profile_);
   if (!trust.ok() || !own.ok() || trust->network() != own->network()) return;
-  trust_ = *std::move(trust);
+  trust_ = std::make_shared<const ledger::Trust>(*std::move(trust));
   statuses_.emplace(bundle_, *trust_, NoNote);
 }
 
 // The node that has shown the newest head may withhold the snapshot, so all others get their turn.
-void FreshnessRule::RenewSnapshot(const HeadWatch::Newest& newest, uint64_t after_ms) {
+void FreshnessRule::RenewSnapshot(const NewestKnownHead& newest, uint64_t after_ms) {
   constexpr std::chrono::seconds kBetweenFailedAttempts{10};
   if (HasSnapshotOf(newest) || std::chrono::steady_clock::now() < next_attempt_) return;
   ReadSnapshot();
@@ -132,28 +108,16 @@ void FreshnessRule::ReadRevocations(const ledger::TrustDate& after) {
   }
 }
 
-bool FreshnessRule::TakeFromSnapshot(PresentationResult& result, identity::VerifyOptions limits) {
-  if (!statuses_ || !statuses_->snapshot() ||
-      statuses_->snapshot()->head.time_ms <= result.facts->head.time_ms)
-    return false;
-  limits.now_ms = NowMs();
-  // The members may have suspended the issuer since.
-  if (trust_->date() && trust_->date()->time_ms > result.facts->trust_time_ms)
-    identity::AddIssuer(*trust_, *result.facts);
-  return statuses_->Amend(result, *trust_, limits).value_or(false);
+NewerStatus FreshnessRule::StatusInSnapshot(uint64_t number, size_t signatures) {
+  if (!statuses_) return {};
+  return {statuses_->Read(number, *trust_, signatures), trust_};
 }
 
-FreshnessRule::Outcome FreshnessRule::ApplyToCode(PresentationResult& result, const ledger::Trust& trust,
-                                                  const identity::VerifyOptions& limits) {
-  if (!MayChange(result) || IsRecentHead(result.facts->head.time_ms)) return {};
-  const HeadWatch::Newest newest = NewestHead(trust);
-  Outcome outcome{.is_cut_off = newest.is_cut_off};
-  if (!WantsNewer(result.facts->head, newest)) return outcome;
+NewerStatus FreshnessRule::FetchStatus(uint64_t number, uint64_t after_ms, const NewestKnownHead& newest,
+                                       size_t signatures) {
   const std::lock_guard lock(mutex_);
-  RenewSnapshot(newest, result.facts->head.time_ms);
-  outcome.by_snapshot = TakeFromSnapshot(result, limits);
-  if (result.facts) DoubtIfBehind(result, LagMs(result.facts->head, newest));
-  return outcome;
+  RenewSnapshot(newest, after_ms);
+  return StatusInSnapshot(number, signatures);
 }
 
 documents::ListStanding FreshnessRule::StandingOf(const api::ListScope& list, api::Client& node,
@@ -175,39 +139,11 @@ documents::ListStanding FreshnessRule::StandingOf(const api::ListScope& list, ap
   return {kCurrent, shown ? shown->time_ms : 0};
 }
 
-FreshnessRule::Outcome FreshnessRule::ApplyToDocument(PresentationResult& result,
-                                                      const documents::ListStanding& list,
-                                                      const ledger::Trust& trust, api::Client* node) {
-  using enum documents::ListStanding::Kind;
-  // A renewal is dated in seconds, and is due after a minute.
-  constexpr uint64_t kRestOfSecondMs = 999;
-  if (result.reason != Verdict::kAccepted) return {};
-  const uint64_t known_ms =
-      list.kind == kOutdated ? list.true_until_ms : std::max(list.true_until_ms, result.facts->head.time_ms);
-  if (list.kind == kNotAsked && NowMs() <= known_ms + kRestOfSecondMs + kMaxLagMs) return {};
-  const HeadWatch::Newest newest = NewestHead(trust);
-  if (newest.is_cut_off && list.kind != kOutdated) return {.is_cut_off = true};
-  if (list.kind != kNotAsked) {
-    // A slow clock must not prolong an outdated list.
-    DoubtIfBehind(result,
-                  std::max({NowMs(), known_ms, list.kind == kOutdated ? newest.time_ms : 0}) - known_ms);
-    return {.is_cut_off = newest.is_cut_off};
-  }
-  // A status changes only by an entry, so a list stays current in a quiet network.
-  api::AsOf last_entry;
-  const bool is_quiet = node != nullptr && node->GetStatus({0}, {}, &last_entry).ok() &&
-                        DoubtedAgency(profile_, trust.registry(), node->NodeName()).empty() &&
-                        last_entry.applied_index >= newest.size && last_entry.applied_time_ms <= known_ms;
-  if (!is_quiet) DoubtIfBehind(result, newest.time_ms - std::min(newest.time_ms, known_ms));
-  return {};
-}
-
 absl::Status FreshnessRule::ApplyToMatches(std::vector<std::vector<PresentationResult>>& matches,
                                            const std::string& finder, uint64_t size,
-                                           const ledger::Trust& trust,
-                                           const identity::VerifyOptions& limits) {
+                                           const ledger::Trust& trust, identity::VerifyOptions limits) {
   const std::optional<ledger::TrustDate> shown = watch_->ShownBy(finder);
-  const HeadWatch::Newest newest = NewestHead(trust);
+  const NewestKnownHead newest = NewestHead(trust);
   const bool is_behind = shown && size < newest.size &&
                          (!watch_->StallOf(finder).ok() ||
                           (size <= shown->head.head.size && shown->time_ms + kMaxLagMs < newest.time_ms));
@@ -222,20 +158,15 @@ absl::Status FreshnessRule::ApplyToMatches(std::vector<std::vector<PresentationR
   };
   for (std::vector<PresentationResult>& of_tag : matches) {
     for (PresentationResult& record : of_tag) {
-      if (!MayChange(record) || !(is_behind || WantsNewer(record.facts->head, newest))) continue;
+      if (!MayChange(record) || !(is_behind || WantsNewer(record.facts->head, newest, NowMs()))) continue;
       RenewSnapshot(newest, record.facts->head.time_ms);
-      const identity::PresentationFacts found = *record.facts;
-      TakeFromSnapshot(record, limits);
-      if (record.facts) DoubtIfBehind(record, LagMs(record.facts->head, newest));
-      if (record.reason != Verdict::kRevoked) continue;
-      // A correction revokes too, and the passport then lives on in a record that the finder lacks.
-      if (const auto known = has_successor_.find({found.issuer, *found.attestation_number});
-          known != has_successor_.end()) {
-        if (known->second) record.reason = Verdict::kReplaced;
-      } else if (may_lack_records() && found.status == ledger::Status::kValid) {
-        record = {Verdict::kTooOld,
-                  "it has since been revoked or corrected, and your node does not know which", found};
-      }
+      const uint64_t number = *record.facts->attestation_number;
+      LaggingMatch known{StatusInSnapshot(number, limits.signatures), newest, std::nullopt,
+                         may_lack_records()};
+      if (const auto read = has_successor_.find({record.facts->issuer, number}); read != has_successor_.end())
+        known.has_successor = read->second;
+      limits.now_ms = NowMs();
+      record = *Join(JudgeLaggingMatch(record, known, limits));
     }
   }
   if (!is_behind || !may_lack_records()) return absl::OkStatus();

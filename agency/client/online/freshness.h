@@ -1,9 +1,9 @@
 #pragma once
-// Ensures that every online verdict is based on a recent status (docs/specification/verdicts.md#freshness).
+// Gathers the evidence by which every online verdict is based on a recent status
+// (docs/specification/verdicts.md#freshness). client/verdict/status_rules.h has the rules.
 //
 // A status that is over a minute older than the ledger's newest signed head is replaced from a snapshot of all
-// statuses, so that no node learns which document is being checked. If no newer status is available, a positive verdict
-// becomes kTooOld, and a negative verdict is unchanged.
+// statuses, so that no node learns which document is being checked.
 
 #include <absl/status/status.h>
 
@@ -16,9 +16,10 @@
 #include <string>
 #include <vector>
 
-#include "client/documents/list_cache.h"
+#include "client/documents/status_list.h"
 #include "client/head_watch.h"
 #include "client/offline/known_statuses.h"
+#include "client/verdict/status_rules.h"
 #include "identity/verify_presentation.h"
 
 namespace symbolon {
@@ -32,42 +33,34 @@ class FreshnessRule {
   const ClientProfile& profile() const { return profile_; }
   HeadWatch& watch() const { return *watch_; }
 
-  struct Outcome {
-    bool by_snapshot = false;  // The status was taken from a snapshot.
-    // True if too few nodes were reachable to tell whether a newer status exists, so the offline rules were applied.
-    bool is_cut_off = false;
-  };
-  // Applies the rule to the verdict on a certificate's QR code.
-  Outcome ApplyToCode(identity::PresentationResult& result, const ledger::Trust& trust,
-                      const identity::VerifyOptions& limits);
+  // Returns the newest head that this post has seen. It may survey the voters.
+  NewestKnownHead NewestHead(const ledger::Trust& trust) const;
+  // Fetches a snapshot that is as new as `newest` from a node whose head is later than `after_ms`, unless the post has
+  // one. Returns the attestation's status in the newest snapshot that the post then has.
+  NewerStatus FetchStatus(uint64_t number, uint64_t after_ms, const NewestKnownHead& newest,
+                          size_t signatures);
   // Asks `node` whether the ledger has a status change that the list lacks.
   documents::ListStanding StandingOf(const api::ListScope& list, api::Client& node,
                                      const ledger::Trust& trust, bool linearizable);
-  // Applies the rule to the verdict that a status list has given on a credential or a seal. `node` may be null.
-  Outcome ApplyToDocument(identity::PresentationResult& result, const documents::ListStanding& list,
-                          const ledger::Trust& trust, api::Client* node);
   // Applies the rule to the records that the node `finder` has found in a look-up. `size` is the number of ledger
   // entries that the node had at the time. Fails if the node may have missed newer records.
   absl::Status ApplyToMatches(std::vector<std::vector<identity::PresentationResult>>& matches,
                               const std::string& finder, uint64_t size, const ledger::Trust& trust,
-                              const identity::VerifyOptions& limits);
+                              identity::VerifyOptions limits);
 
  private:
-  HeadWatch::Newest NewestHead(const ledger::Trust& trust) const;
-  bool HasSnapshotOf(const HeadWatch::Newest& newest) const ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  bool HasSnapshotOf(const NewestKnownHead& newest) const ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   void ReadSnapshot() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
-  void RenewSnapshot(const HeadWatch::Newest& newest, uint64_t after_ms)
-      ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  void RenewSnapshot(const NewestKnownHead& newest, uint64_t after_ms) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   void ReadRevocations(const ledger::TrustDate& after) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
-  bool TakeFromSnapshot(identity::PresentationResult& result, identity::VerifyOptions limits)
-      ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  NewerStatus StatusInSnapshot(uint64_t number, size_t signatures) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
 
   const ClientProfile profile_;
   const std::string bundle_;
   const std::shared_ptr<HeadWatch> watch_;
 
   std::mutex mutex_;
-  std::optional<ledger::Trust> trust_ ABSL_GUARDED_BY(mutex_);  // verifies the snapshot
+  std::shared_ptr<const ledger::Trust> trust_ ABSL_GUARDED_BY(mutex_);  // verifies the snapshot
   std::optional<offline::KnownStatuses> statuses_ ABSL_GUARDED_BY(mutex_);
   std::chrono::steady_clock::time_point next_attempt_ ABSL_GUARDED_BY(mutex_);
   // The revocations that a stalled `finder` node lacks, keyed by issuer and attestation number. The value is true if

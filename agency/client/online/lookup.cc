@@ -86,9 +86,11 @@ void JudgeAsPaper(const identity::Record& said, LookupFinding& finding) {
     if (slot != nullptr && said.values[slot->number]) shown.attributes = {{slot, said.values[slot->number]}};
     const std::string_view as_said = ValidityOf(shown, NowMs());
     if (finding.by == "zone" || as_said == kHasExpired) finding.validity = as_said;
-    if (record.reason != ledger::Verdict::kAccepted) continue;
-    if (finding.validity == kHasExpired) record.reason = ledger::Verdict::kRecordExpired;
-    if (is_disputed) record.reason = ledger::Verdict::kOfficesDisagree;
+    VerdictParts parts{record};
+    if (is_disputed) parts.others.push_back({ledger::Verdict::kOfficesDisagree, "", VerdictPart::kMissing});
+    if (finding.validity == kHasExpired)
+      parts.others.push_back({ledger::Verdict::kRecordExpired, "", VerdictPart::kMissing});
+    record = *Join(std::move(parts));
   }
 }
 

@@ -10,76 +10,24 @@
 #include "client/online/trait_tags.h"
 #include "client/patience.h"
 #include "client/profile.h"
-#include "client/revocation.h"
+#include "client/verdict/node_proofs.h"
 #include "identity/travel_documents.h"
-#include "ledger/members/offices.h"
 #include "ledger/proofs/tag_proof.h"
 #include "lookup/voprf.h"
 
 namespace symbolon {
+
 namespace {
 
 using identity::PresentationFacts;
 using identity::PresentationResult;
 using ledger::Verdict;
 
-absl::Status NotProved(uint64_t number, const std::string& why) {
-  return absl::DataLossError(
-      fmt::format("the node does not prove that attestation {} is the one that was asked for ({}): do not "
-                  "believe it, and "
-                  "ask another node",
-                  number, why));
-}
-
-PresentationResult Judge(const api::Verified& answer, ledger::AttestationFacts proved,
-                         const ledger::Trust& trust, identity::VerifyOptions options) {
-  PresentationFacts facts;
-  facts.record_type = identity::FindRecordType(proved.batch.record_type, proved.batch.version);
-  if (facts.record_type == nullptr) return {Verdict::kUnknownRecordType, "entry of the batch", {}};
-  facts.issuer = proved.batch.issuer;
-  facts.office = ledger::OfficeOfKey(proved.batch.key_id);
-  facts.attestation_number = proved.attestation_number;
-  facts.attested_at_ms = proved.entry.time_ms;
-  facts.head = std::move(proved.head);
-  facts.status = proved.status;
-  AddIssuer(trust, facts);
-  options.now_ms = NowMs();
-  facts.age_ms = options.now_ms - std::min(options.now_ms, facts.head.time_ms);
-  PresentationResult result{JudgeStatus(facts, options), "", std::move(facts)};
-  if (result.reason != Verdict::kRevoked) return result;
-  const auto revocation =
-      ReadRevocation(answer.revocation, trust, result.facts->issuer, proved.attestation_number);
-  if (!revocation) return result;
-  result.facts->revoked_at_ms = revocation->time_ms;
-  if (revocation->successor) result.reason = Verdict::kReplaced;
-  return result;
-}
-
-absl::StatusOr<ledger::AttestationFacts> ProveAttestation(uint64_t number, const api::Verified& answer,
-                                                          const ledger::Trust& trust,
-                                                          const identity::VerifyOptions& limits) {
-  const auto proof = ledger::DecodeAttestationProof(answer.proof);
-  Digest commitment;
-  if (!proof.ok() || answer.commitment.size() != commitment.size() || proof->attestation_number != number)
-    return NotProved(number, "the proof cannot be read");
-  std::ranges::copy(answer.commitment, commitment.begin());
-  auto proved = ledger::VerifyAttestation(*proof, commitment, trust, {.signatures = limits.signatures});
-  if (!proved.ok()) return NotProved(number, proved.message());
-  return *std::move(proved);
-}
-
 }  // namespace
-
-absl::StatusOr<PresentationResult> ReadAttestation(uint64_t number, const api::Verified& answer,
-                                                   const ledger::Trust& trust,
-                                                   const identity::VerifyOptions& limits) {
-  ASSIGN_OR_RETURN(ledger::AttestationFacts proved, ProveAttestation(number, answer, trust, limits));
-  return Judge(answer, std::move(proved), trust, limits);
-}
 
 absl::StatusOr<std::optional<PresentationResult>> ReadTagMatch(
     const api::TagMatch& match, const ledger::LookupTag& tag, const std::string& issuer, uint16_t record_type,
-    const ledger::Trust& trust, const identity::VerifyOptions& limits, const Digest& trait_key) {
+    const ledger::Trust& trust, identity::VerifyOptions limits, const Digest& trait_key) {
   const uint64_t number = match.attestation_number;
   const auto tag_proof = ledger::DecodeTagProof(match.tag_proof);
   if (!tag_proof.ok()) return NotProved(number, "the proof cannot be read");
@@ -88,7 +36,8 @@ absl::StatusOr<std::optional<PresentationResult>> ReadTagMatch(
   const auto tagged = ledger::VerifyTag(*tag_proof, tag, *proved, trust);
   if (!tagged.ok()) return NotProved(number, tagged.message());
   if (proved->batch.issuer != issuer || proved->batch.record_type != record_type) return std::nullopt;
-  PresentationResult result = Judge(match.attestation, *std::move(proved), trust, limits);
+  limits.now_ms = NowMs();
+  PresentationResult result = JudgeAttestation(match.attestation, *std::move(proved), trust, limits);
   if (!result.facts || result.facts->record_type->name != "travel_document") return result;
   result.facts->trait = TraitInTags(trait_key, tag_proof->tags);
   return result;

@@ -15,16 +15,11 @@
 
 namespace symbolon {
 
-// Returns the status that a node's answer proves for this attestation. Fails with DataLoss if it proves none.
-absl::StatusOr<identity::PresentationResult> ReadAttestation(uint64_t number, const api::Verified& answer,
-                                                             const ledger::Trust& trust,
-                                                             const identity::VerifyOptions& limits);
-
 // The record that the match proves, with its status and without attributes. Nothing if it is one of another issuer or type:
 // anybody can put somebody else's tag on records of their own. DataLoss when the match proves nothing.
 absl::StatusOr<std::optional<identity::PresentationResult>> ReadTagMatch(
     const api::TagMatch& match, const ledger::LookupTag& tag, const std::string& issuer, uint16_t record_type,
-    const ledger::Trust& trust, const identity::VerifyOptions& limits = {}, const Digest& trait_key = {});
+    const ledger::Trust& trust, identity::VerifyOptions limits = {}, const Digest& trait_key = {});
 
 struct TagSearch {
   std::string issuer;

@@ -7,14 +7,15 @@ namespace {
 
 using ledger::Verdict;
 
-Verdict ReasonOf(const Finding& finding) {
+Verdict ReasonOf(const Finding& finding, bool accepts_expired) {
   switch (finding.outcome) {
     case Outcome::kValid:
       return Verdict::kAccepted;
     case Outcome::kNumberOnly:
       return Verdict::kNumberOnly;
     case Outcome::kExpired:
-      return finding.zone_matches ? Verdict::kPassportExpired : Verdict::kNumberOnly;
+      if (!finding.zone_matches) return Verdict::kNumberOnly;
+      return accepts_expired ? Verdict::kAccepted : Verdict::kPassportExpired;
     case Outcome::kRevoked:
       return Verdict::kRevoked;
     case Outcome::kSuspended:
@@ -61,8 +62,9 @@ std::string_view WhyName(Why why) {
   return kNames[static_cast<size_t>(why)];
 }
 
-identity::PresentationResult VerdictOn(const Passport& passport, const Finding& finding) {
-  identity::PresentationResult result{ReasonOf(finding), finding.detail, std::nullopt};
+identity::PresentationResult JudgeFinding(const Passport& passport, const Finding& finding,
+                                          bool accepts_expired) {
+  identity::PresentationResult result{ReasonOf(finding, accepts_expired), finding.detail, std::nullopt};
   // Facts say that the paper is genuine, and anybody can print a number.
   if (!finding.record || !(finding.zone_matches || result.answer() == identity::Answer::kNotVerified))
     return result;

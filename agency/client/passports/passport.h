@@ -93,8 +93,9 @@ struct Finding {
 inline constexpr char kKindUnknown[] =
     "The issuer does not say whether that record is a passport, a card or a visa.";
 
-// Converts the finding to the verdict type used for all documents. The verdict has attributes only if the zone matches.
-identity::PresentationResult VerdictOn(const Passport& passport, const Finding& finding);
+// Returns the first part of the verdict on the passport. It has attributes only if the zone matches.
+identity::PresentationResult JudgeFinding(const Passport& passport, const Finding& finding,
+                                          bool accepts_expired = false);
 
 // Returns the fields "outcome", "why", "detail", "zone_matches", "expired", "office", "other_purposes", "left_today"
 Json FindingJson(const Finding& finding);

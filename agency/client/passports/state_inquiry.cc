@@ -11,6 +11,7 @@
 
 #include "api/backend.h"
 #include "client/online/tagged_record.h"
+#include "client/verdict/join.h"
 #include "client/visas/visa_agency.h"
 #include "identity/canonical/lookup_profile.h"
 #include "identity/travel_documents.h"
@@ -164,7 +165,7 @@ Finding UnlessDisputed(const Matches& matches, Finding finding) {
   };
   Explain({Why::kOfficesDisagree, "", words(*finding.record->facts) + "; " + words(*other->facts)}, finding);
   finding.outcome = Outcome::kNotAsked;
-  finding.record->reason = ledger::Verdict::kOfficesDisagree;
+  finding.record = *Join({*finding.record, {{ledger::Verdict::kOfficesDisagree}}});
   finding.contrary = other->facts;
   return finding;
 }

@@ -9,14 +9,13 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/documents/chip/chip_contents.h"
+#include "client/judge/evidence.h"
 #include "files/atomic_file.h"
 
 namespace symbolon {
 namespace {
 
 using documents::ChipContents;
-
-constexpr std::string_view kBase64Mark = ";base64,";
 
 bool IsChipFolder(const std::string& name) {
   std::error_code error;
@@ -78,10 +77,6 @@ absl::Status AddChipFolder(const std::string& folder, ChipBeingRead& read) {
 
 }  // namespace
 
-bool IsDataUrl(const std::string& name) {
-  return name.starts_with("data:") && name.find(kBase64Mark) != std::string::npos;
-}
-
 bool MayHoldCertificates(const std::string& folder) {
   std::error_code error;
   return std::filesystem::exists(folder, error) && !std::filesystem::is_empty(folder, error);
@@ -97,7 +92,7 @@ bool HoldsChip(const std::string& path) {
   return documents::IsDtc(beginning) || documents::ChipFileNumber(beginning).has_value();
 }
 
-absl::StatusOr<ChipContents> ReadChipFiles(const ChipFiles& files) {
+absl::StatusOr<ChipEvidence> ReadChipFiles(const ChipFiles& files) {
   ChipBeingRead read;
   const auto add = [&](const std::string& name, std::optional<int> number) {
     if (name.empty()) return absl::OkStatus();
@@ -113,7 +108,13 @@ absl::StatusOr<ChipContents> ReadChipFiles(const ChipFiles& files) {
   read.chip.has_files_of_another_chip = !read.contradiction.ok();
   read.chip.challenge = files.challenge;
   read.chip.response = files.response;
-  return std::move(read.chip);
+  ChipEvidence chip{std::move(read.chip), std::nullopt};
+  std::vector<std::string> csca = files.csca;
+  std::erase(csca, "");  // a script's way to say none
+  if (!csca.empty() || !files.crl.empty()) {
+    ASSIGN_OR_RETURN(chip.store, documents::CscaStore::Read(csca, files.crl));
+  }
+  return chip;
 }
 
 }  // namespace symbolon

@@ -174,9 +174,9 @@ absl::StatusOr<Delivery> Courier::Take(const Partner& partner, const NoticeMessa
   }
   absl::StatusOr<identity::Presentation> shown = identity::DecodePresentationText(message.presentation);
   if (!shown.ok()) return outcome("not_valid", "its presentation cannot be read");
-  ASSIGN_OR_RETURN(
-      const identity::PresentationResult result,
-      VerifyOnline(*std::move(shown), trust_, *client_, /*linearizable=*/true, {.now_ms = NowMs()}));
+  ASSIGN_OR_RETURN(const JoinedVerdict joined, VerifyOnline(*std::move(shown), trust_, *client_,
+                                                            /*linearizable=*/true, {.now_ms = NowMs()}));
+  const identity::PresentationResult& result = *joined;
   const std::string verdict(ledger::VerdictSentence(result.reason));
   if (result.answer() == identity::Answer::kNotChecked || result.answer() == identity::Answer::kStatusUnknown)
     return absl::UnavailableError("the ledger cannot confirm it now: " + verdict);

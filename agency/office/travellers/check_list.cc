@@ -74,27 +74,22 @@ std::vector<AskedDocument> InOrderOfAsking(const TravellerList& list) {
 
 CheckedDocument WithFinding(const ListedDocument& document, passports::Finding finding) {
   CheckedDocument checked{.document = document, .reason = passports::OutcomeName(finding.outcome)};
-  switch (finding.outcome) {
-    case passports::Outcome::kValid:
-    case passports::Outcome::kNumberOnly:
-      checked.answer = document.is_expiry_unclear ? ListAnswer::kNotChecked : ListAnswer::kNumberMatches;
-      if (document.is_expiry_unclear) checked.reason = "unclear_expiry";
-      break;
-    case passports::Outcome::kExpired:
-      checked.answer = ListAnswer::kExpired;
-      break;
-    case passports::Outcome::kRevoked:
-    case passports::Outcome::kSuspended:
-      checked.answer = ListAnswer::kNotValid;
-      break;
-    case passports::Outcome::kNotRegistered:
-      checked.answer = ListAnswer::kNotFound;
-      break;
-    case passports::Outcome::kNotAsked:
-      checked.reason = passports::WhyName(finding.why);
-      break;
-    case passports::Outcome::kNoMember:
-      break;
+  // A list has no zones, so a valid record confirms only the number.
+  const JoinedVerdict verdict = Join({passports::JudgeFinding({}, finding)});
+  const bool matches =
+      verdict->reason == ledger::Verdict::kAccepted || verdict->reason == ledger::Verdict::kNumberOnly;
+  if (verdict->answer() == identity::Answer::kNotVerified) {
+    checked.answer = ListAnswer::kNotValid;
+  } else if (finding.outcome == passports::Outcome::kExpired) {
+    checked.answer = ListAnswer::kExpired;
+  } else if (matches && document.is_expiry_unclear) {
+    checked.reason = "unclear_expiry";
+  } else if (matches) {
+    checked.answer = ListAnswer::kNumberMatches;
+  } else if (verdict->reason == ledger::Verdict::kNotRegistered) {
+    checked.answer = ListAnswer::kNotFound;
+  } else if (finding.outcome == passports::Outcome::kNotAsked) {
+    checked.reason = passports::WhyName(finding.why);
   }
   if (finding.record && finding.record->facts && finding.record->facts->trait != identity::kPassportKind)
     checked.doubt = finding.record->facts->trait;

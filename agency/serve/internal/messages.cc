@@ -126,7 +126,7 @@ absl::Status Fill(const CheckedPaper& paper, pb::Verdict& out) {
     if (paper.passport) RETURN_IF_ERROR(FillFromJson(json["passport"], *out.mutable_passport()));
     if (paper.chip) RETURN_IF_ERROR(FillFromJson(json["chip"], *out.mutable_chip()));
   }
-  const identity::PresentationResult& result = paper.result;
+  const identity::PresentationResult& result = *paper.result;
   out.set_answer(AnswerFor(result.answer()));
   out.set_verified(out.answer() == pb::ANSWER_VERIFIED);
   out.set_reason(std::string(ledger::VerdictName(result.reason)));

@@ -129,7 +129,7 @@ absl::Status FillFindings(const std::vector<LookupFinding>& findings, pb::LookUp
     if (!finding.why.ok()) Fill(finding.why, *issuer.mutable_error());
     for (const identity::PresentationResult& record : finding.records)
       RETURN_IF_ERROR(
-          Fill(CheckedPaper{.result = record, .fell_back = finding.is_offline, .validity = finding.validity},
+          Fill(CheckedPaper{{.fell_back = finding.is_offline, .validity = finding.validity}, Join({record})},
                *issuer.add_records()));
   }
   return absl::OkStatus();

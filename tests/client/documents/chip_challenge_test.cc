@@ -7,7 +7,9 @@
 #include <fstream>
 
 #include "base/text_encoding.h"
-#include "client/verify/chip_report.h"
+#include "client/judge/chip_report.h"
+#include "client/judge/evidence.h"
+#include "client/verify/chip_files.h"
 #include "tests/client/documents/chip_files.h"
 #include "tests/client/documents/chip_responses.h"
 
@@ -44,8 +46,12 @@ class ChallengedChip : public testing::Test {
 
   // Returns the reason and `chip.copy`, for a passport about which the ledger says `of_record`.
   std::string Said(const ChipFiles& files, ledger::Verdict of_record = ledger::Verdict::kAccepted) {
-    result_ = {of_record, "", std::nullopt};
-    json_ = CheckPassportChip(files, std::nullopt, kNowMs).value().Join(result_).json;
+    VerdictParts parts{{of_record, "", std::nullopt}};
+    json_ = CheckPassportChip(files, ReadChipFiles(files).value(), std::nullopt, kNowMs)
+                .value()
+                .AddTo(parts)
+                .json;
+    result_ = *Join(parts);
     return std::string(ledger::VerdictName(result_.reason)) + " " + json_.at("copy").get<std::string>();
   }
 
@@ -108,9 +114,10 @@ TEST_F(ChallengedChip, BesideARecordNeedsTheStateOrTheRecordForItsKey) {
   identity::PresentationFacts facts;
   const auto after_disclosing = [&](const char* slot, const Bytes& file) {
     facts.attributes.push_back({identity::FindSlot(type, slot), HashOfLength(file, 32)});
-    identity::PresentationResult result{ledger::Verdict::kAccepted, "", facts};
-    const Json copy = CompareChip(files_, kNowMs, result).value().value().json.at("copy");
-    return std::string(ledger::VerdictName(result.reason)) + " " + copy.get<std::string>();
+    VerdictParts parts{{ledger::Verdict::kAccepted, "", facts}};
+    const Json copy =
+        CompareChip(files_, ReadChipFiles(files_).value(), kNowMs, parts).value().json.at("copy");
+    return std::string(ledger::VerdictName(parts.reason())) + " " + copy.get<std::string>();
   };
   EXPECT_EQ(after_disclosing("dg1_hash", dg1_), "chip_not_checked not_checked");
   EXPECT_EQ(after_disclosing("dg15_hash", DataGroup15(key_)), "accepted answered");
@@ -133,8 +140,7 @@ TEST_F(ChallengedChip, MustBeTheChipOfTheDtc) {
   EXPECT_EQ(Said(other), "other_document not_checked");
   EXPECT_FALSE(json_.contains("picture"));
   other.challenge.reset();
-  EXPECT_THAT(CheckPassportChip(other, std::nullopt, kNowMs).status().ToString(),
-              testing::HasSubstr("one chip only"));
+  EXPECT_THAT(ReadChipFiles(other).status().ToString(), testing::HasSubstr("one chip only"));
 }
 
 }  // namespace

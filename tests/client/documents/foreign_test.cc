@@ -25,7 +25,7 @@ class ForeignTest : public ::testing::Test {
   }
   std::string ReasonFor(const std::string& text) {
     if (!IsDocument(text)) return "no document";
-    const auto result = CheckDocument(text, trust_, lists_, {.now_ms = kOfficeNow * 1000});
+    const auto result = ReadDocument(text, trust_, kOfficeNow * 1000).result;
     return std::string(ledger::VerdictName(result.reason));
   }
   std::string CredentialOf(const DocumentSigner& signer) const {
@@ -39,7 +39,6 @@ class ForeignTest : public ::testing::Test {
   const ledger::Trust trust_ = TrustOfTheOffice();  // VNM-XNC is no member of it
   const StatusReference status_{DocumentOffice::kListUri, 5};
   const DocumentSigner stranger_ = office_.SignerOf(1);
-  ListCache lists_{testing::TempDir() + "symbolon-no-lists", false};
 };
 
 TEST_F(ForeignTest, ASealOfOthersIsNoForgery) {

@@ -72,7 +72,7 @@ Verdict Border::Verify(const std::string& text, const std::string& passport) {
   // A status list is otherwise kept for some minutes.
   request.linearizable = text.starts_with("ey") || text.starts_with('{');
   request.prefers_speed = true;
-  const identity::PresentationResult result = Must(post_.Ask(request)).paper.result;
+  const identity::PresentationResult result = *Must(post_.Ask(request)).paper.result;
   last_reason_ = result.reason;
   if (result.answer() == identity::Answer::kVerified) return Verdict::kGreen;
   Demand(result.answer() != identity::Answer::kUnreadable, "a paper is unreadable; " + result.part);

@@ -1,4 +1,4 @@
-#include "client/verify/signer_report.h"
+#include "client/judge/signer_report.h"
 
 #include "client/files.h"
 

@@ -8,22 +8,18 @@
 #include <vector>
 
 #include "client/json.h"
+#include "client/judge/check_options.h"
 #include "client/seals/sealed_document.h"
+#include "client/verdict/join.h"
+
+namespace symbolon::documents {
+class CscaStore;
+}
 
 namespace symbolon::seals {
 
 // The value of PresentationResult::part when the verdict concerns the passport, and not the paper beside it.
 inline constexpr char kAboutPassport[] = "the passport";
-
-// Optional inputs for checking a seal. The passport of a certificate's holder is given in the same way.
-struct SealOptions {
-  std::string zones{};  // the machine-readable zones of the passport and of the sealed document, in any order
-  std::string day{};    // the day of arrival, as YYYY-MM-DD; by default today in the local time zone
-  std::string destination{};               // the state that must have issued an eVisa
-  bool checks_passport = false;            // If true, the passport is also checked with its issuing state.
-  std::vector<std::string> csca{}, crl{};  // files or folders of country signing CAs and revocation lists
-  std::string csca_folder{};               // another folder of CA certificates; ignored if it has no files
-};
 
 struct CheckedSeal {
   std::string_view kind{};      // "visa", "evisa", "emergency" or "other"
@@ -45,14 +41,14 @@ struct CheckedSeal {
 bool IsIcaoSeal(std::string_view text);
 
 // Verifies the signer of a text that IsIcaoSeal accepts, and fills in `seal`. A genuine seal gets the verdict
-// kStatusUnknown. An error means that a certificate file cannot be read.
-absl::StatusOr<identity::PresentationResult> AuthenticateSeal(std::string_view text,
-                                                              const SealOptions& options, uint64_t now_ms,
-                                                              CheckedSeal& seal);
+// kStatusUnknown. If the seal needs `signers`, and they could not be read, that error is returned.
+absl::StatusOr<identity::PresentationResult> AuthenticateSeal(
+    std::string_view text, const absl::StatusOr<const documents::CscaStore*>& signers, uint64_t now_ms,
+    CheckedSeal& seal);
 
 // Compares a genuine seal with the zones, day and destination in `options`, and stores the outcome in `seal`. Returns
 // the most serious problem, or kAccepted.
-identity::PresentationResult JudgeTerms(const SealOptions& options, uint64_t now_ms, CheckedSeal& seal);
+VerdictPart JudgeTerms(const SealOptions& options, uint64_t now_ms, CheckedSeal& seal);
 
 // Returns the object "seal" of docs/reference/json-output.md.
 Json SealJson(const CheckedSeal& seal);

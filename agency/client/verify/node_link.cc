@@ -1,4 +1,4 @@
-// How PaperChecker reaches the nodes, and when it falls back to the trust bundle.
+#include "client/verify/node_link.h"
 
 #include <chrono>
 #include <functional>
@@ -9,13 +9,14 @@
 #include "client/offline/snapshot_file.h"
 #include "client/patience.h"
 #include "client/training.h"
-#include "client/verify/paper_checker.h"
+#include "identity/visa.h"
 
 namespace symbolon {
+namespace {
 
-absl::StatusOr<ReachedNodes> PaperChecker::Reach(const TrustSources& sources, const Note& note,
-                                                 std::shared_ptr<api::Client> open,
-                                                 const std::string& first_node) {
+// Connects to the nodes and loads the membership. Reuses the client `open` if it is connected to `first_node`.
+absl::StatusOr<ReachedNodes> Reach(const TrustSources& sources, const Note& note,
+                                   std::shared_ptr<api::Client> open, const std::string& first_node) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(sources.profile, note));
   if (sources.by_snapshot && sources.link == nullptr) {
     RETURN_IF_ERROR(offline::SyncFromNodes({sources.bundle, sources.profile}, {.note = note}).status());
@@ -38,7 +39,30 @@ absl::StatusOr<ReachedNodes> PaperChecker::Reach(const TrustSources& sources, co
   return ReachNodes(profile);
 }
 
-absl::Status PaperChecker::Take(absl::StatusOr<ReachedNodes> reached) {
+}  // namespace
+
+PostState NodeLink::state() const {
+  const bool is_link_up = sources_.link != nullptr && !client_ && !sources_.link->state().offline;
+  return {.trust = trust_ ? &*trust_ : nullptr,
+          .state = freshness_ ? identity::StateOfAgency(freshness_->profile().agency) : "",
+          .has_profile = !sources_.profile.empty(),
+          .has_bundle = statuses_.has_value(),
+          .is_connected = client_ != nullptr,
+          .asks_nodes = client_ && !sources_.by_snapshot,
+          .may_reach_nodes = client_ || is_link_up,
+          .is_connecting = IsStillConnecting(),
+          .is_training = is_training_};
+}
+
+std::vector<offline::Predecessor>& NodeLink::predecessors() {
+  if (!predecessors_) {
+    predecessors_ = offline::LoadPredecessors(
+        sources_.bundle.empty() ? offline::PostOf(sources_.profile).bundle : sources_.bundle, note_);
+  }
+  return *predecessors_;
+}
+
+absl::Status NodeLink::Take(absl::StatusOr<ReachedNodes> reached) {
   if (IsAway(reached.status()) && !sources_.bundle.empty()) {
     if (sources_.link != nullptr) sources_.link->Wake(/*is_away=*/true);
     return ReadBundle();
@@ -55,7 +79,7 @@ absl::Status PaperChecker::Take(absl::StatusOr<ReachedNodes> reached) {
   return absl::OkStatus();
 }
 
-absl::Status PaperChecker::Refresh() {
+absl::Status NodeLink::Refresh() {
   trust_.reset();
   predecessors_.reset();
   if (sources_.link != nullptr) link_state_ = sources_.link->state();
@@ -72,7 +96,7 @@ absl::Status PaperChecker::Refresh() {
   return status;
 }
 
-PaperChecker::FileTimes PaperChecker::ReadFileTimes() const {
+NodeLink::FileTimes NodeLink::ReadFileTimes() const {
   if (sources_.bundle.empty()) return {};
   std::error_code missing;
   return {std::filesystem::last_write_time(sources_.bundle, missing),
@@ -81,7 +105,7 @@ PaperChecker::FileTimes PaperChecker::ReadFileTimes() const {
 
 // A refresh reads the snapshot, so it is too slow for each paper. A new head is signed every ten seconds, too, so the suspension
 // of an issuer shows no later than a revocation.
-bool PaperChecker::IsDue() const {
+bool NodeLink::IsDue() const {
   constexpr std::chrono::seconds kTrustHolds{10}, kBetweenReconnects{1};
   const auto age = std::chrono::steady_clock::now() - refreshed_;
   if (!trust_ || age >= kTrustHolds) return true;
@@ -92,7 +116,7 @@ bool PaperChecker::IsDue() const {
 }
 
 // In an outage, an attempt may take minutes. A link makes them in the background; without one, a probe does.
-absl::Status PaperChecker::RefreshIfDue() {
+absl::Status NodeLink::RefreshIfDue() {
   if (!IsDue()) return absl::OkStatus();
   if (!trust_ || client_ || sources_.profile.empty() || sources_.link != nullptr) return Refresh();
   if (freshness_->watch().ReachesAnyVoter()) return Refresh();
@@ -108,7 +132,7 @@ absl::Status PaperChecker::RefreshIfDue() {
   return ReadBundle();
 }
 
-absl::Status PaperChecker::RefreshInTime() {
+absl::Status NodeLink::RefreshInTime() {
   // Its connection is of use, but what it has learned may be hours old.
   if (reaching_.valid() && reaching_.EndsWithin({})) {
     if (auto late = reaching_.Take(); late.ok()) {
@@ -130,7 +154,7 @@ absl::Status PaperChecker::RefreshInTime() {
   return ReadBundle().ok() ? absl::OkStatus() : Take(reaching_.Take());
 }
 
-absl::Status PaperChecker::ReadBundle() {
+absl::Status NodeLink::ReadBundle() {
   client_.reset();
   trust_.reset();
   if (sources_.bundle.empty()) return absl::InvalidArgumentError("name a profile or a trust bundle");

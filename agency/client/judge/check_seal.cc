@@ -1,4 +1,4 @@
-#include "client/verify/check_seal.h"
+#include "client/judge/check_seal.h"
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/match.h>
@@ -9,11 +9,10 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
+#include "client/judge/signer_report.h"
 #include "client/passports/passport.h"
 #include "client/scan.h"
 #include "client/seals/seal_signer.h"
-#include "client/verify/chip_files.h"
-#include "client/verify/signer_report.h"
 #include "client/visas/visa_query.h"
 #include "identity/travel_documents.h"
 
@@ -47,13 +46,6 @@ Json HeaderJson(const SealHeader& header) {
           {"issued", header.issued},
           {"signed", header.signed_on},
           {"profile", fmt::format("{:04x}", header.profile)}};
-}
-
-absl::StatusOr<documents::CscaStore> ReadStoreOf(const SealOptions& options) {
-  std::vector<std::string> paths = options.csca;
-  std::erase(paths, "");
-  if (MayHoldCertificates(options.csca_folder)) paths.push_back(options.csca_folder);
-  return documents::CscaStore::Read(paths, options.crl);
 }
 
 PresentationResult JudgeSigner(const SealHeader& header, const SealSigner& found) {
@@ -97,21 +89,20 @@ absl::Status SortZones(const std::string& text, int this_year, CheckedSeal& seal
   return absl::OkStatus();
 }
 
-PresentationResult JudgeVisa(const SealOptions& options, const CheckedSeal& seal) {
+VerdictPart JudgeVisa(const SealOptions& options, const CheckedSeal& seal) {
   const auto& [zone, terms] = *seal.document;
   // A sticker may count for a whole area, as Schengen visas do.
   if (seal.kind == "evisa" && !options.destination.empty() && options.destination != zone.issuing_state)
-    return SealVerdict(Verdict::kOtherDestination, "it is a visa for " + zone.issuing_state);
-  if (seal.day < terms->valid_from)
-    return SealVerdict(Verdict::kNotYetValid, "its first day is " + terms->valid_from);
+    return {Verdict::kOtherDestination, "it is a visa for " + zone.issuing_state};
+  if (seal.day < terms->valid_from) return {Verdict::kNotYetValid, "its first day is " + terms->valid_from};
   if (const std::string issued = seal.about.value(Json::json_pointer("/header/issued"), "");
       seal.day < issued)
-    return SealVerdict(Verdict::kNotYetValid, "it was issued on " + issued);
-  if (!seal.passport) return SealVerdict(Verdict::kPassportNeeded);
+    return {Verdict::kNotYetValid, "it was issued on " + issued};
+  if (!seal.passport) return {Verdict::kPassportNeeded};
   if (seal.passport->expiry_date < seal.day)
-    return SealVerdict(Verdict::kVisaPassportExpired, "its last day was " + seal.passport->expiry_date);
-  if (seal.differences.doubtful.empty()) return SealVerdict(Verdict::kAccepted);
-  return SealVerdict(Verdict::kPassportDiffers, fmt::to_string(fmt::join(seal.differences.doubtful, ", ")));
+    return {Verdict::kVisaPassportExpired, "its last day was " + seal.passport->expiry_date};
+  if (seal.differences.doubtful.empty()) return {Verdict::kAccepted};
+  return {Verdict::kPassportDiffers, fmt::to_string(fmt::join(seal.differences.doubtful, ", "))};
 }
 
 }  // namespace
@@ -124,8 +115,9 @@ bool IsIcaoSeal(std::string_view text) {
   return start.size() == kShortestHeaderInHex && HasStartOfBinarySeal(FromHex(start).value_or(""));
 }
 
-absl::StatusOr<PresentationResult> AuthenticateSeal(std::string_view text, const SealOptions& options,
-                                                    uint64_t now_ms, CheckedSeal& seal) {
+absl::StatusOr<PresentationResult> AuthenticateSeal(
+    std::string_view text, const absl::StatusOr<const documents::CscaStore*>& signers, uint64_t now_ms,
+    CheckedSeal& seal) {
   seal.kind = "other";
   if (IsDatastructureForBarcode(text))
     return SealVerdict(Verdict::kSealNotChecked, "it is an ICAO Datastructure for Barcode (IDB)");
@@ -146,9 +138,9 @@ absl::StatusOr<PresentationResult> AuthenticateSeal(std::string_view text, const
                : SealVerdict(Verdict::kMalformedPresentation, std::string(body.status().message()));
 
   const auto document = ReadSealedDocument(header.profile, *body, std::stoi(TimeText(now_ms)));
-  ASSIGN_OR_RETURN(const documents::CscaStore store, ReadStoreOf(options));
+  ASSIGN_OR_RETURN(const documents::CscaStore* const store, signers);
   const SealSigner signer =
-      CheckSealSigner(header, *body, document.ok() ? document->zone.document_code : "", store, now_ms);
+      CheckSealSigner(header, *body, document.ok() ? document->zone.document_code : "", *store, now_ms);
   constexpr const char* kSignatures[] = {"not_checked", "altered", "valid"};
   seal.about["signature"] = kSignatures[static_cast<size_t>(signer.signature)];
   seal.about.update(SignerJson(signer.check, now_ms));
@@ -162,21 +154,21 @@ absl::StatusOr<PresentationResult> AuthenticateSeal(std::string_view text, const
   return verdict;
 }
 
-PresentationResult JudgeTerms(const SealOptions& options, uint64_t now_ms, CheckedSeal& seal) {
+VerdictPart JudgeTerms(const SealOptions& options, uint64_t now_ms, CheckedSeal& seal) {
   const SealedDocument& document = *seal.document;
   seal.day = options.day.empty() ? visas::LocalDay(now_ms) : options.day;
   if (const absl::Status read = SortZones(options.zones, std::stoi(TimeText(now_ms)), seal); !read.ok()) {
     seal.passport = seal.printed = std::nullopt;
-    return SealVerdict(Verdict::kBadZone, std::string(read.message()));
+    return {Verdict::kBadZone, std::string(read.message())};
   }
   if (seal.passport) seal.differences = CompareWithPassport(document, *seal.passport);
   if (seal.printed && !HasPrintedZone(document, *seal.printed)) seal.differences.decisive.emplace_back("mrz");
   if (!seal.differences.decisive.empty())
-    return SealVerdict(Verdict::kOtherDocument,
-                       fmt::format("it has another {}", fmt::join(seal.differences.decisive, ", ")));
+    return {Verdict::kOtherDocument,
+            fmt::format("it has another {}", fmt::join(seal.differences.decisive, ", "))};
   if (document.zone.expiry_date < seal.day)
-    return SealVerdict(Verdict::kRecordExpired, "its last day was " + document.zone.expiry_date);
-  return document.visa ? JudgeVisa(options, seal) : SealVerdict(Verdict::kAccepted);
+    return {Verdict::kRecordExpired, "its last day was " + document.zone.expiry_date};
+  return document.visa ? JudgeVisa(options, seal) : VerdictPart{Verdict::kAccepted};
 }
 
 Json SealJson(const CheckedSeal& seal) {

@@ -1,4 +1,4 @@
-#include "client/verify/chip_report.h"
+#include "client/judge/chip_report.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,8 +9,8 @@
 #include "base/text_encoding.h"
 #include "client/documents/chip/check_chip.h"
 #include "client/files.h"
-#include "client/verify/join.h"
-#include "client/verify/signer_report.h"
+#include "client/judge/evidence.h"
+#include "client/judge/signer_report.h"
 
 namespace symbolon {
 namespace {
@@ -221,73 +221,59 @@ void AddPicture(const ChipCheck& check, const documents::ChipContents& chip, boo
 }
 
 struct ReportedChip {
-  identity::PresentationResult result;  // This covers the files and the response.
+  VerdictPart part;  // This covers the files and the response.
   ChipReport report;
 };
 
-// `check` takes the chip and a CscaStore, which may be null.
-template <typename Check>
-absl::StatusOr<ReportedChip> ReportChip(const ChipFiles& files, uint64_t now_ms, const Check& check) {
-  ASSIGN_OR_RETURN(const documents::ChipContents chip, ReadChipFiles(files));
-  std::optional<documents::CscaStore> store;
-  std::vector<std::string> csca = files.csca;
-  std::erase(csca, "");  // a script's way to say none
-  if (!csca.empty() || !files.crl.empty()) {
-    ASSIGN_OR_RETURN(store, documents::CscaStore::Read(csca, files.crl));
-  }
-  const absl::StatusOr<ChipCheck> checked = check(chip, store ? &*store : nullptr);
+absl::StatusOr<ReportedChip> ReportChip(const ChipFiles& files, const documents::ChipContents& chip,
+                                        const absl::StatusOr<ChipCheck>& checked, uint64_t now_ms) {
   if (absl::IsInvalidArgument(checked.status()) && !files.sod.empty() && !IsDataUrl(files.sod))
     return Annotate(checked.status(), files.sod);
   if (!checked.ok()) return absl::InvalidArgumentError(checked.status().message());
   ChipReport report{ChipJson(*checked, now_ms), ChipLines(*checked, now_ms),
                     checked->verdict == ledger::Verdict::kAccepted};
   AddPicture(*checked, chip, files.with_portrait, report);
-  identity::PresentationResult result{checked->verdict, ChipPart(*checked), std::nullopt};
-  JoinPart(result, CopyPart(*checked));
-  return ReportedChip{std::move(result), std::move(report)};
+  const JoinedVerdict both =
+      Join({{checked->verdict, ChipPart(*checked), std::nullopt}, {CopyPart(*checked)}});
+  return ReportedChip{{both->reason, both->part}, std::move(report)};
 }
 
 }  // namespace
 
-absl::StatusOr<PassportChip> CheckPassportChip(const ChipFiles& files, const std::optional<std::string>& zone,
-                                               uint64_t now_ms) {
-  std::string mrz;
-  const auto authenticate = [&](const documents::ChipContents& chip, const documents::CscaStore* store) {
-    mrz = zone.value_or(chip.mrz.value_or(""));
-    return documents::AuthenticateChip(chip, zone, store, now_ms);
-  };
-  ASSIGN_OR_RETURN(ReportedChip chip, ReportChip(files, now_ms, authenticate));
-  return PassportChip{mrz, chip.result.reason, chip.result.part, std::move(chip.report)};
+absl::StatusOr<PassportChip> CheckPassportChip(const ChipFiles& files, const ChipEvidence& chip,
+                                               const std::optional<std::string>& zone, uint64_t now_ms) {
+  const auto& [contents, store] = chip;
+  const auto checked = documents::AuthenticateChip(contents, zone, store ? &*store : nullptr, now_ms);
+  ASSIGN_OR_RETURN(ReportedChip reported, ReportChip(files, contents, checked, now_ms));
+  return PassportChip{zone.value_or(contents.mrz.value_or("")), reported.part.reason, reported.part.detail,
+                      std::move(reported.report)};
 }
 
-ChipReport PassportChip::Join(identity::PresentationResult& result) const {
+ChipReport PassportChip::AddTo(VerdictParts& parts) const {
+  const ledger::Verdict of_record = parts.reason();
   ChipReport joined = report;
   joined.json["reason"] = ledger::VerdictName(verdict);
-  joined.json["record_reason"] = ledger::VerdictName(result.reason);
-  const ledger::Verdict of_record = result.reason;
-  if (JoinPart(result, {verdict, part, VerdictPart::kFollowing}))
+  joined.json["record_reason"] = ledger::VerdictName(of_record);
+  parts.others.push_back({verdict, part, VerdictPart::kFollowing});
+  if (parts.reason() != of_record)
     joined.lines.push_back(ChipLine("without the chip", ledger::VerdictName(of_record)));
   return joined;
 }
 
-absl::StatusOr<std::optional<ChipReport>> CompareChip(const ChipFiles& files, uint64_t now_ms,
-                                                      identity::PresentationResult& result) {
-  if (!files.any() || !result.facts || result.answer() == identity::Answer::kNotVerified) return std::nullopt;
-  const auto compare = [&, &facts = *result.facts](const documents::ChipContents& chip,
-                                                   const documents::CscaStore* store) {
-    return documents::CheckChip(chip, facts, store, now_ms);
-  };
-  ASSIGN_OR_RETURN(ReportedChip chip, ReportChip(files, now_ms, compare));
-  auto& [of_chip, report] = chip;
+absl::StatusOr<ChipReport> CompareChip(const ChipFiles& files, const ChipEvidence& chip, uint64_t now_ms,
+                                       VerdictParts& parts) {
+  const auto& [contents, store] = chip;
+  const auto checked = documents::CheckChip(contents, *parts.record.facts, store ? &*store : nullptr, now_ms);
+  ASSIGN_OR_RETURN(ReportedChip reported, ReportChip(files, contents, checked, now_ms));
+  auto& [of_chip, report] = reported;
+  const ledger::Verdict of_record = parts.reason();
   report.json["reason"] = ledger::VerdictName(of_chip.reason);
-  report.json["record_reason"] = ledger::VerdictName(result.reason);
-  if (of_chip.reason == ledger::Verdict::kAccepted) return report;
+  report.json["record_reason"] = ledger::VerdictName(of_record);
   // The chip's reason must not hide a doubt about the record.
-  if (result.reason != ledger::Verdict::kAccepted) {
-    report.lines.push_back(fmt::format("  {}", ledger::VerdictSentence(result.reason)));
-  }
-  JoinPart(result, {of_chip.reason, of_chip.part});
-  return report;
+  if (of_chip.reason != ledger::Verdict::kAccepted && of_record != ledger::Verdict::kAccepted)
+    report.lines.push_back(fmt::format("  {}", ledger::VerdictSentence(of_record)));
+  parts.others.push_back(std::move(of_chip));
+  return std::move(report);
 }
 
 }  // namespace symbolon

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "client/json.h"
-#include "client/verify/join.h"
+#include "client/verdict/join.h"
 #include "client/zone.h"
 
 namespace symbolon {

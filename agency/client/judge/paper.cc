@@ -1,10 +1,13 @@
-#include "client/verify/decode_shown.h"
+#include "client/judge/paper.h"
 
 #include <string>
+#include <utility>
 
 #include "client/check_address.h"
 #include "client/documents/check_document.h"
+#include "client/judge/check_seal.h"
 #include "client/scan.h"
+#include "client/zone.h"
 
 namespace symbolon {
 
@@ -16,6 +19,15 @@ absl::StatusOr<identity::Presentation> DecodeShown(std::string_view text) {
   if (!shown.ok() && !documents::IsDocument(text) && IsInOtherLayout(text))
     return absl::InvalidArgumentError(std::string(kOtherLayout));
   return shown;
+}
+
+ShownPaper DecodePaper(std::string text, bool has_chip) {
+  if (seals::IsIcaoSeal(text)) return papers::IcaoSeal{std::move(text)};
+  if (passports::LooksLikeZone(text) || (text.empty() && has_chip)) return papers::Zone{std::move(text)};
+  if (documents::IsDocument(text)) return papers::Document{std::move(text)};
+  absl::StatusOr<identity::Presentation> shown = DecodeShown(text);
+  if (!shown.ok()) return papers::Unreadable{std::string(shown.status().message())};
+  return papers::Code{*std::move(shown)};
 }
 
 }  // namespace symbolon

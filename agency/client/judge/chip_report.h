@@ -8,10 +8,12 @@
 #include <vector>
 
 #include "client/json.h"
-#include "client/verify/chip_files.h"
-#include "identity/verify_presentation.h"
+#include "client/judge/check_options.h"
+#include "client/verdict/join.h"
 
 namespace symbolon {
+
+struct ChipEvidence;
 
 struct ChipReport {
   Json json;                       // docs/specification/verdicts.md
@@ -19,10 +21,10 @@ struct ChipReport {
   bool accepted = false;           // The files are sound, whatever became of a challenge.
 };
 
-// If the chip is not accepted (documents::CheckChip), its verdict becomes the reason of `result`. Nothing is reported, and `result`
-// stays, without files or if the record is refused already. An error: a file is something else, or nothing can be compared.
-absl::StatusOr<std::optional<ChipReport>> CompareChip(const ChipFiles& files, uint64_t now_ms,
-                                                      identity::PresentationResult& result);
+// Compares the chip with a genuine record (documents::CheckChip), and adds its part to `parts`. Fails if a file is
+// something else, or if nothing can be compared.
+absl::StatusOr<ChipReport> CompareChip(const ChipFiles& files, const ChipEvidence& chip, uint64_t now_ms,
+                                       VerdictParts& parts);
 
 // The check of a passport's chip by itself (documents::AuthenticateChip), before its zone is looked up.
 struct PassportChip {
@@ -31,13 +33,13 @@ struct PassportChip {
   std::string part;  // what the verdict is about
   ChipReport report;
 
-  // Joins this with the ledger's answer about the zone. The worse one counts, and of two equally bad ones the ledger's.
-  ChipReport Join(identity::PresentationResult& result) const;
+  // Adds this to the ledger's answer about the zone. The worse one counts, and of two equally bad ones the ledger's.
+  ChipReport AddTo(VerdictParts& parts) const;
 };
 
 // `zone` is what a reader has seen on the paper, with U+000A between the lines. An error: a file is something else, or nothing
 // says whose chip it is.
-absl::StatusOr<PassportChip> CheckPassportChip(const ChipFiles& files, const std::optional<std::string>& zone,
-                                               uint64_t now_ms);
+absl::StatusOr<PassportChip> CheckPassportChip(const ChipFiles& files, const ChipEvidence& chip,
+                                               const std::optional<std::string>& zone, uint64_t now_ms);
 
 }  // namespace symbolon

@@ -1,4 +1,4 @@
-#include "client/verify/certificate_holder.h"
+#include "client/judge/certificate_holder.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

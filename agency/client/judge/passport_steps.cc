@@ -1,0 +1,264 @@
+// These steps of the judge are about machine-readable zones and chips, and about the papers that come with a passport.
+
+#include <algorithm>
+#include <memory>
+#include <utility>
+
+#include "base/error_reason.h"
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "client/judge/steps.h"
+#include "client/visas/visa_query.h"
+
+namespace symbolon::steps {
+namespace {
+
+using identity::Answer;
+using identity::PresentationResult;
+using ledger::Verdict;
+
+absl::StatusOr<passports::Zone> ReadZoneNow(const StepContext& step, std::string_view lines) {
+  return passports::ReadZone(lines, std::stoi(TimeText(step.limits.now_ms)));
+}
+
+// `zone` is what a reader has seen on the paper, if anything.
+absl::Status AuthenticatePassportChip(StepContext& step, const std::optional<std::string>& zone) {
+  RETURN_IF_ERROR(step.Demand(step.evidence.chip, questions::Chip{}));
+  ASSIGN_OR_RETURN(PassportChip chip,
+                   CheckPassportChip(step.options.chip, *step.evidence.chip, zone, step.limits.now_ms));
+  step.found.chip = std::make_shared<PassportChip>(std::move(chip));
+  return absl::OkStatus();
+}
+
+// An unreadable zone is refused without a look at the chip.
+absl::Status AuthenticateChipBeside(StepContext& step, const std::string& lines) {
+  if (lines.empty()) return AuthenticatePassportChip(step, std::nullopt);
+  const absl::StatusOr<passports::Zone> zone = ReadZoneNow(step, lines);
+  return zone.ok() ? AuthenticatePassportChip(step, zone->mrz) : absl::OkStatus();
+}
+
+struct LookedUpZone {
+  PresentationResult record;
+  std::optional<passports::Zone> zone = {};
+  const OfficeAnswer* answer = nullptr;  // It is null if the zone is unreadable.
+
+  bool fell_back() const { return answer != nullptr && (answer->is_offline || answer->finding.is_offline); }
+  // A state that is no member, or has no record, says nothing against the document.
+  bool SpeaksAgainst() const {
+    using enum passports::Why;
+    const passports::Why why = answer != nullptr ? answer->finding.why : kNone;
+    return record.answer() == Answer::kNotVerified || why == kZoneDiffers || why == kZoneRevoked ||
+           why == kOfficesDisagree;
+  }
+  bool IsOfNoMember() const {
+    return record.reason == Verdict::kStateNoMember || (answer != nullptr && answer->is_of_no_member);
+  }
+};
+
+absl::StatusOr<LookedUpZone> AskOffice(StepContext& step, std::string_view lines, bool is_optional = false) {
+  absl::StatusOr<passports::Zone> zone = ReadZoneNow(step, lines);
+  if (!zone.ok()) return LookedUpZone{{Verdict::kBadZone, std::string(zone.status().message()), {}}};
+  const passports::Passport passport = passports::PassportOf(*zone);
+  const auto known = step.evidence.offices.find(zone->mrz);
+  if (known == step.evidence.offices.end()) return step.Ask(questions::Office{passport, is_optional});
+  RETURN_IF_ERROR(known->second.failure());
+  const OfficeAnswer& answer = *known->second;
+  zone->expiry_date = answer.finding.expiry_date;
+  // A seal's terms have judged both documents by the day of arrival.
+  const bool accepts_expired = step.options.accepts_expired || step.found.seal != nullptr;
+  return LookedUpZone{passports::JudgeFinding(passport, answer.finding, accepts_expired), *std::move(zone),
+                      &answer};
+}
+
+bool DisclosesItsChip(const identity::PresentationFacts& facts) {
+  return std::ranges::any_of(facts.attributes, [](const identity::DisclosedAttribute& shown) {
+    const std::string_view name = shown.slot->name;
+    return shown.value && (name == "dg1_hash" || name == "mrz" || name == "sod_hash");
+  });
+}
+
+// Tells whether the chip stands for the holder's passport. A travel document's own chip is compared with its record
+// instead, and a passport beside it must not weaken that check.
+bool IsChipOfHolder(StepContext& step) {
+  const auto& facts = step.record().facts;
+  if (!step.options.compares_holder || !step.options.chip.any() || !facts) return false;
+  return facts->record_type->name != "travel_document" ||
+         (!step.options.seal.zones.empty() && !DisclosesItsChip(*facts));
+}
+
+bool HasGenuineSeal(const StepContext& step) {
+  return step.found.seal && step.found.seal->document;
+}
+
+}  // namespace
+
+absl::Status AuthenticateChipOfZone(StepContext& step) {
+  if (!step.options.chip.any()) return absl::OkStatus();
+  return AuthenticateChipBeside(step, std::get<papers::Zone>(step.paper).text);
+}
+
+absl::Status LookUpZone(StepContext& step) {
+  ASSIGN_OR_RETURN(
+      LookedUpZone found,
+      AskOffice(step, step.found.chip ? step.found.chip->zone : std::get<papers::Zone>(step.paper).text));
+  step.record() = std::move(found.record);
+  step.found.details.fell_back = found.fell_back();
+  step.found.details.zone = std::move(found.zone);
+  if (found.answer != nullptr) step.found.details.passport = found.answer->finding;
+  return absl::OkStatus();
+}
+
+// With a visa, the chip is the passport's.
+absl::Status CompareChipWithRecord(StepContext& step) {
+  if (!step.options.chip.any() || !step.record().facts || step.ShowsEvisa() || IsChipOfHolder(step) ||
+      step.found.parts.answer() == Answer::kNotVerified)
+    return absl::OkStatus();
+  RETURN_IF_ERROR(step.Demand(step.evidence.chip, questions::Chip{}));
+  ASSIGN_OR_RETURN(step.found.details.chip,
+                   CompareChip(step.options.chip, *step.evidence.chip, step.limits.now_ms, step.found.parts));
+  return absl::OkStatus();
+}
+
+absl::Status AuthenticateIcaoSeal(StepContext& step) {
+  const Gathered<documents::CscaStore>& signers = step.evidence.seal_signers;
+  RETURN_IF_ERROR(step.Await(signers, questions::SealSigners{}));
+  step.found.details.seal = step.found.seal = std::make_shared<seals::CheckedSeal>();
+  const auto store =
+      signers.is_present() ? absl::StatusOr<const documents::CscaStore*>(&*signers) : signers.failure();
+  ASSIGN_OR_RETURN(step.record(), AuthenticateSeal(std::get<papers::IcaoSeal>(step.paper).text, store,
+                                                   step.limits.now_ms, *step.found.seal));
+  return absl::OkStatus();
+}
+
+absl::Status ReadEvisaTerms(StepContext& step) {
+  if (!step.ShowsEvisa()) return absl::OkStatus();
+  const absl::StatusOr<seals::SealedDocument> visa = seals::ReadEvisa(*step.record().facts);
+  if (!visa.ok()) {
+    step.Add({Verdict::kSealNotChecked, std::string(visa.status().message())});
+    return absl::OkStatus();
+  }
+  seals::CheckedSeal seal{.kind = "evisa", .document = *visa};
+  const std::string& destination = step.options.seal.destination;
+  const std::string& expected = destination.empty() ? step.evidence.post.state : destination;
+  if (expected != visa->zone.issuing_state) seal.not_for = expected;
+  step.found.details.seal = step.found.seal = std::make_shared<seals::CheckedSeal>(std::move(seal));
+  return absl::OkStatus();
+}
+
+absl::Status CheckSealTerms(StepContext& step) {
+  if (!HasGenuineSeal(step)) return absl::OkStatus();
+  seals::CheckedSeal& seal = *step.found.seal;
+  step.found.terms = JudgeTerms(step.options.seal, step.limits.now_ms, seal);
+  if (seal.document->zone.expiry_date < seal.day) step.found.details.validity = kHasExpired;
+  return absl::OkStatus();
+}
+
+// The chip may be all that shows the passport, so the terms are judged again with its zone.
+absl::Status AuthenticateChipOfSeal(StepContext& step) {
+  if (!HasGenuineSeal(step) || !step.options.chip.any()) return absl::OkStatus();
+  const auto& passport = step.found.seal->passport;
+  RETURN_IF_ERROR(AuthenticatePassportChip(step, passport ? std::optional(passport->mrz) : std::nullopt));
+  seals::SealOptions with_chip = step.options.seal;
+  with_chip.zones += "\n" + step.found.chip->zone;
+  step.found.terms = JudgeTerms(with_chip, step.limits.now_ms, *step.found.seal);
+  return absl::OkStatus();
+}
+
+absl::Status LookUpSealedZone(StepContext& step) {
+  if (!HasGenuineSeal(step)) return absl::OkStatus();
+  const seals::CheckedSeal& seal = *step.found.seal;
+  // A visa's seal lacks the end of its zone, so only the printed one finds its record.
+  const bool can_be_found =
+      seal.kind != "evisa" && step.evidence.post.has_profile && (!seal.document->visa || seal.printed);
+  if (can_be_found && AnswerOfReason(step.found.terms.reason) >= Answer::kStatusUnknown) {
+    auto found = AskOffice(step, seal.printed.value_or(seal.document->zone).mrz, /*is_optional=*/true);
+    if (step.question) return found.status();
+    if (found.ok() && (found->record.facts || found->SpeaksAgainst())) {
+      step.record() = std::move(found->record);
+      step.found.details.fell_back = found->fell_back();
+      step.found.details.is_training = step.evidence.post.is_training;
+    }
+  }
+  step.Add(step.found.terms);
+  return absl::OkStatus();
+}
+
+// The caller would take the verdict on this paper for the verdict on a visa.
+absl::Status RefuseUnlessVisa(StepContext& step) {
+  const seals::SealOptions& asked = step.options.seal;
+  const bool is_zone = std::holds_alternative<papers::Zone>(step.paper);
+  const bool takes_passport = step.options.compares_holder && !is_zone;
+  const bool expects_visa =
+      !asked.destination.empty() || !asked.day.empty() || (!asked.zones.empty() && !takes_passport);
+  if (!expects_visa || step.ShowsEvisa() || step.found.parts.answer() < Answer::kStatusUnknown)
+    return absl::OkStatus();
+  const std::string advice =
+      is_zone ? "check it without a passport, a day and a destination"
+              : "check it without a day, a destination and a printed zone. To compare it with a passport, "
+                "a call of the service must set compare_holder";
+  return WithReason(absl::InvalidArgumentError("this is no visa's seal: " + advice), "no_visa");
+}
+
+absl::Status CheckValidity(StepContext& step) {
+  PaperDetails& details = step.found.details;
+  const auto& facts = step.record().facts;
+  const auto& passport = details.passport;
+  const bool is_zone = std::holds_alternative<papers::Zone>(step.paper);
+  details.is_training = step.evidence.post.is_training;
+  if (!is_zone && facts && step.record().reason != Verdict::kRevoked) {
+    const ledger::Agency* const issuer = step.trust().registry().FindAgency(facts->issuer);
+    details.issuer_has_left = issuer != nullptr && issuer->standing == ledger::Standing::kFormer;
+  }
+  if (step.ShowsEvisa()) return absl::OkStatus();  // Its terms go by the day of arrival.
+  if (passport && passport->expired) details.validity = kHasExpired;
+  const bool zone_lacks_its_end = passport && passport->zone_matches && passport->expiry_date.empty();
+  if ((!is_zone || zone_lacks_its_end) && facts) details.validity = ValidityOf(*facts, step.limits.now_ms);
+  if (details.validity == kHasExpired && !step.options.accepts_expired)
+    step.Add({Verdict::kRecordExpired, "", VerdictPart::kMissing});
+  return absl::OkStatus();
+}
+
+absl::Status CompareHolder(StepContext& step) {
+  const std::string& lines = step.options.seal.zones;
+  if (!step.options.compares_holder || !step.record().facts || step.ShowsEvisa() ||
+      (lines.empty() && !IsChipOfHolder(step)) || step.found.parts.answer() == Answer::kNotVerified)
+    return absl::OkStatus();
+  if (IsChipOfHolder(step)) RETURN_IF_ERROR(AuthenticateChipBeside(step, lines));
+  const auto holder = std::make_shared<CheckedHolder>(CheckedHolder{step.found.parts.reason()});
+  step.found.details.holder = step.found.holder = holder;
+  const absl::StatusOr<passports::Zone> zone =
+      ReadZoneNow(step, step.found.chip ? step.found.chip->zone : lines);
+  if (!zone.ok()) {
+    step.Add({Verdict::kBadZone, std::string(zone.status().message())});
+    return absl::OkStatus();
+  }
+  holder->passport = *zone;
+  holder->passport_has_expired = zone->expiry_date < visas::LocalDay(step.limits.now_ms);
+  holder->match = MatchHolder(*step.record().facts, *zone);
+  step.Add(holder->match.Part());
+  return absl::OkStatus();
+}
+
+absl::Status LookUpPassport(StepContext& step) {
+  seals::CheckedSeal* const seal = step.found.seal.get();
+  CheckedHolder* const holder = step.found.holder.get();
+  if (!step.options.seal.checks_passport || (seal == nullptr && holder == nullptr)) return absl::OkStatus();
+  const std::optional<passports::Zone>& passport = seal != nullptr ? seal->passport : holder->passport;
+  if (!passport) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const LookedUpZone found, AskOffice(step, passport->mrz));
+  (seal != nullptr ? seal->passport_check : holder->passport_check) = found.record;
+  step.found.details.fell_back |= found.fell_back();
+  // Nobody can be asked about the passport of a state that is no member, so the visa alone decides.
+  if (found.record.reason == Verdict::kAccepted || (seal != nullptr && found.IsOfNoMember()))
+    return absl::OkStatus();
+  step.Add({found.record.reason, seals::kAboutPassport,
+            found.SpeaksAgainst() ? VerdictPart::kLeading : VerdictPart::kMissing});
+  return absl::OkStatus();
+}
+
+absl::Status AddChip(StepContext& step) {
+  if (step.found.chip) step.found.details.chip = step.found.chip->AddTo(step.found.parts);
+  return absl::OkStatus();
+}
+
+}  // namespace symbolon::steps

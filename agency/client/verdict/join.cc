@@ -1,0 +1,49 @@
+#include "client/verdict/join.h"
+
+namespace symbolon {
+namespace {
+
+struct NamedPart {
+  ledger::Verdict reason;
+  const VerdictPart* part = nullptr;  // It is null for the record.
+};
+
+// Answers are ordered from the worst to the best.
+NamedPart WorstOf(const VerdictParts& parts) {
+  using enum identity::Answer;
+  NamedPart worst{parts.record.reason};
+  for (const VerdictPart& part : parts.others) {
+    const identity::Answer before = AnswerOfReason(worst.reason), own = AnswerOfReason(part.reason);
+    const bool is_amber = own != kVerified && own != kNotVerified;
+    if (part.kind == VerdictPart::kMissing) {
+      if (before == kVerified) worst = {is_amber ? part.reason : ledger::Verdict::kStatusUnknown, &part};
+    } else if (own < before || (own == before && is_amber && part.kind == VerdictPart::kLeading)) {
+      worst = {part.reason, &part};
+    }
+  }
+  return worst;
+}
+
+}  // namespace
+
+identity::Answer AnswerOfReason(ledger::Verdict reason) {
+  return identity::PresentationResult{reason, "", std::nullopt}.answer();
+}
+
+ledger::Verdict VerdictParts::reason() const {
+  return WorstOf(*this).reason;
+}
+
+identity::Answer VerdictParts::answer() const {
+  return AnswerOfReason(reason());
+}
+
+JoinedVerdict Join(VerdictParts parts) {
+  if (const NamedPart worst = WorstOf(parts); worst.part != nullptr) {
+    parts.record.reason = worst.reason;
+    parts.record.part = worst.part->detail;
+  }
+  return JoinedVerdict(std::move(parts.record));
+}
+
+}  // namespace symbolon

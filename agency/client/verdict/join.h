@@ -1,0 +1,57 @@
+#pragma once
+// Joins the parts of one verdict, such as a visa and its passport, or a record and its chip. Nothing else can make the
+// verdict that a front shows.
+
+#include <cstdint>
+#include <string>
+#include <utility>
+#include <vector>
+
+#include "identity/verify_presentation.h"
+
+namespace symbolon {
+
+struct VerdictPart {
+  // Says which reason is named if the part and an earlier one are both amber.
+  enum Kind : uint8_t {
+    kLeading,    // The worse one is named, and this part's if they are equally bad.
+    kFollowing,  // The worse one is named, and the earlier one's if they are equally bad.
+    kMissing,    // The check was asked for, but not answered. Any finding says more.
+  };
+
+  ledger::Verdict reason = ledger::Verdict::kAccepted;
+  std::string detail{};
+  Kind kind = kLeading;
+};
+
+identity::Answer AnswerOfReason(ledger::Verdict reason);
+
+struct VerdictParts {
+  // The first part says whether the record is genuine, and what its status is. It alone has facts.
+  identity::PresentationResult record{};
+  std::vector<VerdictPart> others{};
+
+  // These two tell what Join would say now.
+  ledger::Verdict reason() const;
+  identity::Answer answer() const;
+};
+
+// A verdict can be read, but neither changed nor made by hand. The default one says "unreadable".
+class JoinedVerdict {
+ public:
+  JoinedVerdict() = default;
+  const identity::PresentationResult& operator*() const { return result_; }
+  const identity::PresentationResult* operator->() const { return &result_; }
+
+ private:
+  friend JoinedVerdict Join(VerdictParts parts);
+  explicit JoinedVerdict(identity::PresentationResult result) : result_(std::move(result)) {}
+
+  identity::PresentationResult result_;
+};
+
+// The verdict is green only if all parts are, and red if any is. A missing part is always amber. The first red reason
+// is named.
+JoinedVerdict Join(VerdictParts parts);
+
+}  // namespace symbolon

@@ -1,0 +1,128 @@
+#include "client/verdict/status_rules.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <string>
+#include <utility>
+
+#include "base/status_macros.h"
+#include "client/files.h"
+
+namespace symbolon {
+namespace {
+
+using identity::PresentationResult;
+using ledger::Verdict;
+
+// A statement has no size, so only its time can be compared.
+bool Overrules(const StatusAsOf& known, const identity::PresentationFacts& facts) {
+  using enum ledger::Status;
+  if ((known.status == kRevoked) != (facts.status == kRevoked)) return known.status == kRevoked;
+  if (facts.head.size != 0 && facts.head.size != known.head.size) return known.head.size > facts.head.size;
+  return !facts.status || known.head.time_ms > facts.head.time_ms ||
+         (known.head.time_ms == facts.head.time_ms && known.status != kValid);
+}
+
+bool Overrule(const StatusAsOf& known, const identity::VerifyOptions& limits, PresentationResult& record) {
+  // A node may have told more of a revocation, such as its successor.
+  if (record.facts->revoked_at_ms || !Overrules(known, *record.facts)) return false;
+  identity::PresentationFacts facts = *std::move(record.facts);
+  facts.status = known.status;
+  facts.head = known.head;
+  // An eVisa's detail has said why its status list is missing.
+  std::string detail = IsEvisa(*facts.record_type) ? "" : std::move(record.part);
+  record = JudgeFacts(std::move(facts), limits, std::move(detail));
+  return true;
+}
+
+absl::StatusOr<bool> ApplySnapshot(const StoredStatus::InSnapshot& snapshot,
+                                   const identity::VerifyOptions& limits, PresentationResult& record) {
+  const identity::PresentationFacts& facts = *record.facts;
+  // A damaged segment does not matter if the paper's status is proved by a head that is no older.
+  if (!snapshot.status.ok() && snapshot.is_in_segments && facts.head.size >= snapshot.head.size) return false;
+  ASSIGN_OR_RETURN(const std::optional<ledger::Status> status, snapshot.status);
+  // Only dishonest voters sign for a number that is void, or that a later head does not have. An eVisa has no such
+  // signatures.
+  const bool is_unknown = !status && !IsEvisa(*facts.record_type) &&
+                          facts.head.time_ms + ledger::kClocksDifferMs < snapshot.head.time_ms;
+  if (status == ledger::Status::kVoid || is_unknown) {
+    record = {status ? Verdict::kAttestationVoid : Verdict::kUnknownAttestation, "status snapshot", {}};
+    return true;
+  }
+  return status && !snapshot.lacks_signatures && Overrule({*status, snapshot.head}, limits, record);
+}
+
+// A head of the same size has the same statuses, however much later it was signed.
+uint64_t LagMs(const ledger::HeadFacts& status, const NewestKnownHead& newest) {
+  return status.size >= newest.size ? 0 : newest.time_ms - std::min(newest.time_ms, status.time_ms);
+}
+
+}  // namespace
+
+PresentationResult JudgeFacts(identity::PresentationFacts facts, const identity::VerifyOptions& limits,
+                              std::string detail) {
+  if (facts.status) facts.age_ms = limits.now_ms - std::min(limits.now_ms, facts.head.time_ms);
+  return {identity::JudgeStatus(facts, limits), std::move(detail), std::move(facts)};
+}
+
+absl::StatusOr<bool> ApplyStoredStatus(const StoredStatus& stored, const identity::VerifyOptions& limits,
+                                       PresentationResult& record) {
+  if (!record.facts || !record.facts->attestation_number) return false;
+  bool by_snapshot = false;
+  if (stored.snapshot) {
+    ASSIGN_OR_RETURN(by_snapshot, ApplySnapshot(*stored.snapshot, limits, record));
+  }
+  const bool by_refusal = record.facts && stored.refusal && Overrule(*stored.refusal, limits, record);
+  return by_snapshot && !by_refusal;
+}
+
+bool ApplyNewerStatus(const NewerStatus& newer, const identity::VerifyOptions& limits,
+                      PresentationResult& record) {
+  const auto& snapshot = newer.stored.snapshot;
+  if (!snapshot || snapshot->head.time_ms <= record.facts->head.time_ms) return false;
+  // The members may have suspended the issuer since.
+  if (const auto& date = newer.trust->date(); date && date->time_ms > record.facts->trust_time_ms)
+    identity::AddIssuer(*newer.trust, *record.facts);
+  return ApplyStoredStatus(newer.stored, limits, record).value_or(false);
+}
+
+bool MayChange(const PresentationResult& record) {
+  return record.facts && record.facts->status && record.facts->status != ledger::Status::kRevoked;
+}
+
+// The newest known head may itself be half a minute old, so this machine's clock has a say, too.
+bool WantsNewer(const ledger::HeadFacts& status, const NewestKnownHead& newest, uint64_t now_ms) {
+  constexpr uint64_t kHealthyLagMs = 20'000;  // Two healthy nodes may differ by two heads.
+  return LagMs(status, newest) > (now_ms > status.time_ms + kMaxLagMs ? kHealthyLagMs : kMaxLagMs);
+}
+
+VerdictPart JudgeLag(uint64_t lag_ms) {
+  if (lag_ms <= kMaxLagMs) return {};
+  return {Verdict::kTooOld,
+          fmt::format("its status is {} behind the ledger, and no newer one could be had", AgeText(lag_ms)),
+          VerdictPart::kMissing};
+}
+
+VerdictPart JudgeLag(const ledger::HeadFacts& status, const NewestKnownHead& newest) {
+  return JudgeLag(LagMs(status, newest));
+}
+
+VerdictParts JudgeLaggingMatch(PresentationResult record, const LaggingMatch& known,
+                               const identity::VerifyOptions& limits) {
+  const identity::PresentationFacts found = *record.facts;
+  ApplyNewerStatus(known.newer, limits, record);
+  if (!record.facts) return {std::move(record)};
+  if (record.reason != Verdict::kRevoked) {
+    const VerdictPart lag = JudgeLag(record.facts->head, known.newest);
+    return {std::move(record), {lag}};
+  }
+  // A correction revokes too, and the passport then lives on in a record that the lagging node lacks.
+  if (known.has_successor == true) return {{Verdict::kReplaced, record.part, std::move(record.facts)}};
+  if (known.has_successor || !known.may_lack_records || found.status != ledger::Status::kValid)
+    return {std::move(record)};
+  return {
+      {Verdict::kTooOld, "it has since been revoked or corrected, and your node does not know which", found}};
+}
+
+}  // namespace symbolon

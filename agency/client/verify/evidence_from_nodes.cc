@@ -1,0 +1,102 @@
+// This part of EvidenceSource asks the nodes for proofs.
+
+#include <functional>
+#include <utility>
+
+#include "base/status_macros.h"
+#include "client/verdict/node_proofs.h"
+#include "client/verify/evidence_source.h"
+
+namespace symbolon {
+namespace {
+
+constexpr api::Freshness kAfterAllWrites{.mode = api::Freshness::Mode::kLinearizable};
+
+EvidenceSource::NodeAnswers AskAboutAll(const std::shared_ptr<api::Client>& client,
+                                        const std::vector<uint64_t>& numbers, api::Freshness freshness) {
+  EvidenceSource::NodeAnswers answers(numbers.size());
+  const auto take = [&answers](size_t i, absl::StatusOr<api::Verified> answer) {
+    if (answer.ok()) answers[i] = *std::move(answer);
+  };
+  if (numbers.size() == 1) {
+    take(0, client->Verify(numbers[0], freshness));
+  } else {
+    client->VerifyMany(numbers, freshness, take).IgnoreError();
+  }
+  return answers;
+}
+
+}  // namespace
+
+bool EvidenceSource::EndsInTime(const CheckOptions& options, const std::function<void()>& call) {
+  offline::PostLink* const sync = link_.sources().link;
+  if (sync == nullptr || options.waits_for_nodes || options.linearizable) {
+    call();
+    return true;
+  }
+  const auto running = Background<void>::Start(call);
+  const bool has_ended = link_.freshness().watch().Await([&](auto time) { return running.EndsWithin(time); },
+                                                         HeadWatch::Needs::kAnswer);
+  if (!has_ended) sync->Wake(/*is_away=*/false);
+  return has_ended;
+}
+
+absl::StatusOr<NodeProof> EvidenceSource::AskAbout(uint64_t number, bool linearizable) {
+  api::Client& node = *link_.client();
+  std::optional<api::Verified> answer;
+  if (!linearizable) {
+    ASSIGN_OR_RETURN(answer, node.Verify(number, {}));
+    if (!MayBeNewer(*answer)) return NodeProof{*std::move(answer)};
+  }
+  auto call =
+      Background<absl::StatusOr<api::Verified>>::Start([&] { return node.Verify(number, kAfterAllWrites); });
+  HeadWatch& watch = link_.freshness().watch();
+  // Without a bundle, giving up would gain no verdict. A post may be allowed to reach only its own node.
+  const bool must_wait = linearizable && link_.sources().bundle.empty() && watch.IsCurrent();
+  const bool has_ended =
+      must_wait || watch.Await([&](auto time) { return call.EndsWithin(time); }, HeadWatch::Needs::kMajority);
+  auto newest = has_ended ? call.Take() : absl::UnavailableError("no majority of the voters can be reached");
+  if (newest.ok()) return NodeProof{*std::move(newest)};
+  if (linearizable) return newest.status();
+  return NodeProof{.answer = *std::move(answer), .may_be_newer = true};
+}
+
+// What stays without an answer is asked for singly, which also finds another node.
+EvidenceSource::Answers EvidenceSource::AskAboutCodes(std::vector<uint64_t> numbers,
+                                                      const CheckOptions& options) {
+  offline::PostLink* const sync = link_.sources().link;
+  const bool linearizable = options.linearizable, is_limited = sync != nullptr && !options.waits_for_nodes;
+  if (!link_.client() || link_.sources().by_snapshot || numbers.empty() || (linearizable && !is_limited))
+    return {};
+  if (linearizable) numbers.resize(1);  // Only single questions get a second opinion on how new an answer is.
+  asking_ = Background<NodeAnswers>::Start(std::bind_front(
+      &AskAboutAll, link_.client(), std::move(numbers), linearizable ? kAfterAllWrites : api::Freshness()));
+  HeadWatch& watch = link_.freshness().watch();
+  const auto needs =
+      linearizable && !watch.IsCurrent() ? HeadWatch::Needs::kMajority : HeadWatch::Needs::kAnswer;
+  if (!is_limited || watch.Await([this](auto time) { return asking_.EndsWithin(time); }, needs))
+    return {asking_.Take()};
+  asking_.Cancel();
+  sync->Wake(/*is_away=*/false);
+  return {.has_given_up = link_.ReadBundle().ok()};  // Without a bundle, the check waits for the nodes.
+}
+
+absl::StatusOr<std::vector<Gathered<NodeProof>>> EvidenceSource::AskMajority(
+    const std::vector<uint64_t>& numbers) {
+  RETURN_IF_ERROR(link_.RefreshIfDue());
+  api::Client* const node = link_.client().get();
+  if (node == nullptr || link_.freshness().watch().Look().is_cut_off)
+    return absl::UnavailableError("no majority of the voters answers");
+  api::AsOf newest;
+  RETURN_IF_ERROR(node->GetStatus({0}, kAfterAllWrites, &newest).status());
+  RETURN_IF_ERROR(FollowMembers(*node, *link_.trust()).status());
+  std::vector<Gathered<NodeProof>> proofs(numbers.size(), Gathered<NodeProof>::Missing());
+  const auto take = [&](size_t i, absl::StatusOr<api::Verified> answer) {
+    if (answer.ok()) proofs[i] = Gathered<NodeProof>(NodeProof{*std::move(answer)});
+  };
+  if (!numbers.empty())
+    RETURN_IF_ERROR(node->VerifyMany(numbers, {api::Freshness::Mode::kAtLeast, newest.applied_index}, take));
+  return proofs;
+}
+
+}  // namespace symbolon
