@@ -104,6 +104,7 @@ Answer PresentationResult::answer() const {
     case Verdict::kRecordExpired:
     case Verdict::kOfficesDisagree:
     case Verdict::kFormerNetwork:
+    case Verdict::kSignerExpired:
     case Verdict::kPassportNeeded:
     case Verdict::kPassportDiffers:
     case Verdict::kNotYetValid:
@@ -123,6 +124,7 @@ Answer PresentationResult::answer() const {
     case Verdict::kChipNotChecked:
     case Verdict::kChallengeUnanswered:
     case Verdict::kSealNotChecked:
+    case Verdict::kReaderFailed:
       return Answer::kNotChecked;
     case Verdict::kMalformedPresentation:
     case Verdict::kBadZone:

@@ -126,7 +126,7 @@ test('the clock of a phone may be ten minutes wrong', async () => {
   const wallet = await walletWith(KAN);
   const reasons = [];
   for (const off of [-660, -540, 540, 660]) reasons.push((await check(wallet, TWO, { binding: { iat: Math.floor(Date.now() / 1000) + off } })).reason);
-  assert.deepEqual(reasons, ['holder_not_proved', 'accepted', 'accepted', 'holder_not_proved']);
+  assert.deepEqual(reasons, ['status_unknown', 'accepted', 'accepted', 'status_unknown']);
 });
 
 test('an exported credential has iss, unless that is declined', () => {

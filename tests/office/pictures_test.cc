@@ -239,11 +239,29 @@ TEST_F(Pictures, ATitleCannotHidePages) {
   EXPECT_EQ(Read(Pdf({{"A"}, {"B"}}, "Title\nPages: 1")), (Texts{"1: A", "2: B"}));
 }
 
+TEST_F(Pictures, ASubtypeCannotHidePages) {
+  Bytes pdf = Pdf({{"A"}, {"B"}}, "A title with as many letters as the entry below");
+  const Bytes entry = "/GTS_PDFXVersion (PDF/X-3:2002\\nPages: 1)";
+  const size_t title = pdf.find("/Title"), length = pdf.find(')', title) + 1 - title;
+  pdf.replace(title, length, entry + Bytes(length - entry.size(), ' '));
+  EXPECT_EQ(Read(pdf), (Texts{"1: A", "2: B"}));
+}
+
+TEST_F(Pictures, AFileWithAllItsPagesAndPixelsIsRead) {
+  EXPECT_EQ(Read(Pdf({{"A"}}) + Bytes(10'000, '\0')), Texts{"1: A"});
+  Bytes jpeg = Jpeg({"A"});
+  EXPECT_EQ(Read(jpeg.substr(0, jpeg.size() - 2)), Texts{"1: A"}) << "It lacks only its closing mark.";
+  jpeg.insert(jpeg.rfind("\xff\xda"), "stray");
+  EXPECT_EQ(Read(jpeg + "ftypmp42 \xff\xda"), Texts{"1: A"});
+}
+
 TEST_F(Pictures, ACutFileIsRefusedThoughItsCodeIsWhole) {
   const auto cut = [](const Bytes& file) { return file.substr(0, file.size() - 30); };
   ExpectRefused(cut(Png({"A"})), "its end is missing");
   ExpectRefused(cut(Jpeg({"A"})), "cannot be decoded");
   ExpectRefused(cut(Pdf({{"A"}})), "end of the PDF file is missing");
+  ExpectRefused(Pdf({{"A"}}) + "99 0 obj" + Bytes(10'000, 'x'), "end of the PDF file is missing");
+  ExpectRefused(cut(Through(Jpeg({"A"}), "jpegtran -arithmetic")), "its end is missing");
 }
 
 TEST_F(Pictures, ADamagedFileIsRefused) {

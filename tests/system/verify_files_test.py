@@ -75,13 +75,20 @@ class VerifyFiles(unittest.TestCase):
             subprocess.run([BIN / 'symbolon', 'verify', '/dev/stdin', '--profile', self.net.profile(THA, 'verifier')],
                            stdin=pdf, stdout=subprocess.DEVNULL, env={**os.environ, 'PATH': ''}, check=True)
 
-    def test_a_reader_that_crashes_makes_the_file_unreadable(self) -> None:
+    def test_a_reader_that_crashes_says_nothing_about_the_paper(self) -> None:
         reader = self.net.folder / 'node'
         reader.write_text('#!/bin/sh\nkill -ABRT $$\n')
         reader.chmod(0o755)
         done = self.verify('valid.png', env={'PATH': str(self.net.folder)})
-        self.assertEqual((done.code, done.json['answer']), (5, 'unreadable'))
+        self.assertEqual((done.code, done.json['answer']), (3, 'not_checked'))
         self.assertIn('the program node has crashed', done.out)
+
+    def test_a_low_limit_of_the_job_says_nothing_about_the_paper(self) -> None:
+        for file in 'valid.png', 'valid.pdf':
+            done = subprocess.run(['prlimit', '--fsize=1000000', BIN / 'symbolon', '--json', 'verify', self.net.folder / file,
+                                   '--profile', self.net.profile(THA, 'verifier')], capture_output=True, text=True)
+            self.assertEqual(done.returncode, 3, done.stdout)
+            self.assertRegex(done.stdout, 'reader_failed.*ulimit -f|ulimit -f.*reader_failed')
 
     @long_test
     def test_a_page_full_of_finder_patterns_ends_as_unreadable(self) -> None:

@@ -10,6 +10,7 @@
 #include <utility>
 
 #include "app/verifying/papers.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/held_output.h"
@@ -21,6 +22,7 @@
 #include "client/check_address.h"
 #include "client/files.h"
 #include "office/pictures/file_codes.h"
+#include "office/pictures/limited_child.h"
 #include "office/travellers/check_list.h"
 
 namespace symbolon::cli {
@@ -87,6 +89,10 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
     return "ask the holder for a certificate of today's network";
   if (result.reason == ledger::Verdict::kSignerRevoked)
     return "ask for the printed certificate, or for a new document";
+  if (result.reason == ledger::Verdict::kSignerExpired)
+    return "check this machine's clock. If it is right, ask for the printed certificate, or for a new "
+           "document";
+  if (result.reason == ledger::Verdict::kHeadFromFuture) return "set this machine's clock, and check again";
   if (result.reason == ledger::Verdict::kBadZone) return "read the zone again, with all its lines";
   if (result.reason >= ledger::Verdict::kNumberOnly && result.reason < ledger::Verdict::kBadZone)
     return "";  // PrintPassport says it
@@ -187,6 +193,13 @@ absl::StatusOr<ExitCode> VerifyCodeOnPage(const Console& console, const VerifyAr
 absl::StatusOr<ExitCode> VerifyPictureFile(const Console& console, const VerifyArguments& o,
                                            Session& session) {
   const auto codes = office::ReadCodesInFile(o.presentation, console.Watch("reading pages"));
+  if (ReasonOf(codes.status()) == office::kChildFailed) {
+    const std::string why(codes.status().message());
+    console.Doubtful("NOT CHECKED: " + why);
+    console.Line("  This says nothing about the paper. Scan its code, or check the file on another machine.");
+    console.Object(PaperJson({{}, Join({{ledger::Verdict::kReaderFailed, why, std::nullopt}})}));
+    return AsRequired(o, kNotChecked);
+  }
   if (absl::IsInvalidArgument(codes.status())) return SayNoCode(console, o, codes.status());
   RETURN_IF_ERROR(codes.status());
   // A page may show another paper whose code is missing or destroyed, so green says how many it covers.

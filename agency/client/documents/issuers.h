@@ -2,7 +2,12 @@
 // The issuers whose documents a verifier accepts: the member agencies, with their current and former certificate
 // authorities (CAs).
 
+#include <absl/status/status.h>
+
+#include <cstdint>
 #include <optional>
+#include <string>
+#include <utility>
 
 #include "api/authorities.h"
 #include "api/revoked_signer.h"
@@ -12,10 +17,18 @@ namespace symbolon::documents {
 
 class RevokedSigners;
 
+// A signature is right, but a date speaks against it. The verifier's own clock may be the cause.
+struct DateDoubt {
+  enum Kind : uint8_t { kNotYetValid, kSignerExpired, kHolderSignedAtOtherTime };
+  Kind kind = kNotYetValid;
+  std::string why;
+};
+
 // What the caller of a signature's check must still judge.
 struct SignerNotes {
   std::optional<api::RevokedSigner>
       signer{};  // This key of a member has signed, or is claimed to have signed.
+  std::optional<DateDoubt> doubt{};
 };
 
 // A non-owning view, for passing as an argument. What it refers to must outlive it. Thread-safe.
@@ -38,6 +51,13 @@ class Issuers {
     Issuers noting = *this;
     noting.notes_ = &notes;
     return noting;
+  }
+
+  // Notes the doubt, so that the check can go on. Without notes, it returns InvalidArgument.
+  absl::Status Tolerate(DateDoubt doubt) const {
+    if (notes_ == nullptr) return absl::InvalidArgumentError(doubt.why);
+    if (!notes_->doubt) notes_->doubt = std::move(doubt);
+    return absl::OkStatus();
   }
 
   SignerNotes* notes() const { return notes_; }

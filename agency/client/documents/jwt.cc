@@ -24,7 +24,7 @@ absl::StatusOr<Json> ReadPart(ByteView part, std::string_view what) {
 }
 
 // A date that is there must be one: else one reader would refuse what another accepts.
-absl::Status CheckDates(const Json& payload, int64_t now_s) {
+absl::Status CheckDates(const Json& payload, const Issuers& issuers, int64_t now_s) {
   for (const char* name : {"iat", "nbf", "exp"}) {
     if (payload.contains(name) && !FindInteger(payload, name)) {
       return JwtRefused(fmt::format("{} is not a whole number of seconds", name));
@@ -32,7 +32,8 @@ absl::Status CheckDates(const Json& payload, int64_t now_s) {
   }
   if (FindInteger(payload, "iat").value_or(now_s) > now_s + kClocksDifferS ||
       FindInteger(payload, "nbf").value_or(now_s) > now_s + kClocksDifferS) {
-    return JwtRefused("it is not valid yet, by this machine's clock");
+    RETURN_IF_ERROR(issuers.Tolerate(
+        {DateDoubt::kNotYetValid, "signed token: it is not valid yet, by this machine's clock"}));
   }
   if (FindInteger(payload, "exp").value_or(now_s + 1) <= now_s) {
     return absl::FailedPreconditionError("signed token: it has expired");
@@ -94,7 +95,7 @@ absl::StatusOr<VerifiedJwt> VerifyJwt(ByteView token, std::string_view typ, cons
   if (jwt.payload.contains("iss") && (issuer == nullptr || *issuer != signer.agency)) {
     return JwtRefused("it names another issuer (iss) than its certificate");
   }
-  RETURN_IF_ERROR(CheckDates(jwt.payload, now_s));
+  RETURN_IF_ERROR(CheckDates(jwt.payload, issuers, now_s));
   return VerifiedJwt{std::move(jwt.payload), signer.agency};
 }
 

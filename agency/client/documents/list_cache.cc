@@ -208,8 +208,9 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const Statu
                                           bool linearizable) {
   const std::string& uri = reference.uri;
   const auto read = [&](ByteView token) -> absl::StatusOr<StatusList> {
-    ASSIGN_OR_RETURN(StatusList list,
-                     StatusList::Read(token, uri, issuers.Without(revoked_), TimeFor(token, now_s)));
+    SignerNotes notes;
+    ASSIGN_OR_RETURN(StatusList list, StatusList::Read(token, uri, issuers.Without(revoked_).Noting(notes),
+                                                       TimeFor(token, now_s)));
     if (list.agency() != agency) return absl::InvalidArgumentError("another agency has signed it");
     return list;
   };

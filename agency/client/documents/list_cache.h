@@ -89,7 +89,7 @@ class ListCache {
     ReadList read;
 
     bool IsGood(const absl::StatusOr<StatusList>& list) const {
-      return list.ok() && now_s - list->issued_s() <= max_age_s;
+      return list.ok() && !list->doubt() && now_s - list->issued_s() <= max_age_s;
     }
   };
   // Asks the list's server, and then the agency's nodes if that has not helped.

@@ -81,7 +81,8 @@ class Hidden {
 };
 
 // RFC 9901 section 7.3.
-absl::Status CheckKeyBinding(const SdJwt& parts, const Json& claims, const Expectation& expected) {
+absl::Status CheckKeyBinding(const SdJwt& parts, const Json& claims, const Issuers& issuers,
+                             const Expectation& expected) {
   const Json* confirmation = FindObject(claims, "cnf");
   if (confirmation == nullptr) return VcRefused("it is bound to no holder's key (cnf)");
   ASSIGN_OR_RETURN(const P256Key key, HolderKeyIn(*confirmation));
@@ -89,12 +90,6 @@ absl::Status CheckKeyBinding(const SdJwt& parts, const Json& claims, const Expec
   ASSIGN_OR_RETURN(const Jwt binding, ParseJwt(parts.key_binding, kKeyBindingTyp));
   if (!key.Verify(binding.signed_part, binding.signature)) {
     return VcRefused("whoever shows it has not the holder's key");
-  }
-  const std::optional<int64_t> issued = FindInteger(binding.payload, "iat");
-  if (!issued || *issued > expected.now_s + kKeyBindingWithinS ||
-      *issued < expected.now_s - kKeyBindingWithinS) {
-    return VcRefused(
-        "the holder has not signed just now, or the clock of the phone or of this machine is wrong");
   }
   const std::string* audience = FindString(binding.payload, "aud");
   const std::string* nonce = FindString(binding.payload, "nonce");
@@ -106,7 +101,13 @@ absl::Status CheckKeyBinding(const SdJwt& parts, const Json& claims, const Expec
   if (digest == nullptr || *digest != ToBase64Url(View(Sha256(parts.bound)))) {
     return VcRefused("the holder has signed other disclosures");
   }
-  return absl::OkStatus();
+  const std::optional<int64_t> issued = FindInteger(binding.payload, "iat");
+  if (!issued) return VcRefused("the holder's signature has no time (iat)");
+  if (*issued <= expected.now_s + kKeyBindingWithinS && *issued >= expected.now_s - kKeyBindingWithinS)
+    return absl::OkStatus();
+  return issuers.Tolerate({DateDoubt::kHolderSignedAtOtherTime,
+                           "credential: the holder has not signed just now, or the clock of the phone or of "
+                           "this machine is wrong"});
 }
 
 }  // namespace
@@ -151,7 +152,8 @@ absl::StatusOr<VerifiedCredential> VerifySdJwtVc(ByteView text, const Issuers& i
   }
   const bool binding_wanted = !expected.audience.empty() || !expected.nonce.empty();
   if (binding_wanted) {
-    RETURN_IF_ERROR(WithReason(CheckKeyBinding(parts, credential.claims, expected), kHolderNotProved));
+    RETURN_IF_ERROR(
+        WithReason(CheckKeyBinding(parts, credential.claims, issuers, expected), kHolderNotProved));
   } else if (!parts.key_binding.empty()) {
     return VcRefused("the holder has signed for one verifier; say for whom and with which nonce");
   }

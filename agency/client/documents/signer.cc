@@ -72,7 +72,8 @@ absl::StatusOr<SignerIdentity> ReadIdentity(X509* certificate) {
   return identity;
 }
 
-absl::Status CheckIssuedBy(X509* certificate, X509* authority, int64_t now_s) {
+// Returns OpenSSL's result. Without `now_s`, dates are not looked at.
+absl::StatusOr<int> VerifyChain(X509* certificate, X509* authority, std::optional<int64_t> now_s) {
   const Owned<X509_STORE, X509_STORE_free> trusted(X509_STORE_new());
   const Owned<X509_STORE_CTX, X509_STORE_CTX_free> context(X509_STORE_CTX_new());
   if (!trusted || !context || X509_STORE_add_cert(trusted.get(), authority) != 1 ||
@@ -80,14 +81,30 @@ absl::Status CheckIssuedBy(X509* certificate, X509* authority, int64_t now_s) {
     return OpenSslError("preparing to check a certificate");
   }
   // A state's authority may itself have been certified by another one, which is not asked.
-  X509_STORE_CTX_set_flags(context.get(), X509_V_FLAG_PARTIAL_CHAIN);
-  X509_VERIFY_PARAM_set_time(X509_STORE_CTX_get0_param(context.get()), now_s);
+  X509_STORE_CTX_set_flags(context.get(),
+                           X509_V_FLAG_PARTIAL_CHAIN | (now_s ? 0 : X509_V_FLAG_NO_CHECK_TIME));
+  if (now_s) X509_VERIFY_PARAM_set_time(X509_STORE_CTX_get0_param(context.get()), *now_s);
   const bool accepted = X509_verify_cert(context.get()) == 1;
   ERR_clear_error();
-  if (accepted) return absl::OkStatus();
-  return absl::InvalidArgumentError(
-      fmt::format("the signer's certificate: {}",
-                  X509_verify_cert_error_string(X509_STORE_CTX_get_error(context.get()))));
+  const int error = X509_STORE_CTX_get_error(context.get());
+  return accepted ? X509_V_OK : error != X509_V_OK ? error : X509_V_ERR_UNSPECIFIED;
+}
+
+// Fails unless the authority has issued the certificate. Returns a doubt if only the dates of one of them are wrong.
+absl::StatusOr<std::optional<DateDoubt>> CheckIssuedBy(X509* certificate, ByteView authority_der,
+                                                       int64_t now_s) {
+  ASSIGN_OR_RETURN(const Certificate authority, ParseCertificate(authority_der));
+  ASSIGN_OR_RETURN(const int now, VerifyChain(certificate, authority.get(), now_s));
+  if (now == X509_V_OK) return std::nullopt;
+  const auto words = [](int error) {
+    return fmt::format("the signer's certificate: {}", X509_verify_cert_error_string(error));
+  };
+  if (now != X509_V_ERR_CERT_NOT_YET_VALID && now != X509_V_ERR_CERT_HAS_EXPIRED)
+    return absl::InvalidArgumentError(words(now));
+  ASSIGN_OR_RETURN(const int ever, VerifyChain(certificate, authority.get(), std::nullopt));
+  if (ever != X509_V_OK) return absl::InvalidArgumentError(words(ever));
+  return DateDoubt{now == X509_V_ERR_CERT_HAS_EXPIRED ? DateDoubt::kSignerExpired : DateDoubt::kNotYetValid,
+                   words(now)};
 }
 
 }  // namespace
@@ -158,24 +175,25 @@ absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate_der, 
   if (issuers.revoked() != nullptr && issuers.revoked()->Has({identity.agency, key}, issuers))
     return WithReason(absl::UnauthenticatedError(identity.agency + " has revoked its signer"),
                       kSignerRevoked);
-  const auto check_by = [&](ByteView authority_der) -> absl::Status {
-    ASSIGN_OR_RETURN(const Certificate authority, ParseCertificate(authority_der));
-    return CheckIssuedBy(certificate.get(), authority.get(), now_s);
-  };
-  absl::Status refused = check_by(agency->ca_certificate);
-  if (refused.ok()) return identity;
+  auto issued = CheckIssuedBy(certificate.get(), agency->ca_certificate, now_s);
+  if (issued.ok() && !*issued) return identity;
   // Documents outlive an authority, and nothing proves when one was signed. So a former one has no end here.
   const api::AgencyAuthorities history = issuers.History();
   for (const api::AgencyAuthority& former : history.Of(identity.agency)) {
-    if (former.IsPresent() || !check_by(former.certificate).ok()) continue;
-    if (!former.withdrawn) return identity;
-    refused = absl::UnauthenticatedError(
-        "the signer's certificate is of an authority that the members have withdrawn, as it may be stolen: "
-        "the "
-        "holder needs a new document");
-    break;  // the newest word about this key
+    if (former.IsPresent()) continue;
+    auto by_former = CheckIssuedBy(certificate.get(), former.certificate, now_s);
+    if (!by_former.ok() || (issued.ok() && *by_former)) continue;
+    if (former.withdrawn) {  // the newest word about this key
+      return absl::UnauthenticatedError(
+          "the signer's certificate is of an authority that the members have withdrawn, as it may be stolen: "
+          "the holder needs a new document");
+    }
+    if (!*by_former) return identity;
+    issued = std::move(by_former);
   }
-  return refused;
+  RETURN_IF_ERROR(issued.status());
+  RETURN_IF_ERROR(issuers.Tolerate(**issued));
+  return identity;
 }
 
 }  // namespace symbolon::documents

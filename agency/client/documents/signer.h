@@ -50,6 +50,7 @@ absl::StatusOr<SignerIdentity> ReadSignerCertificate(ByteView certificate_der);
 // Reads the certificate (DER) that came with a document. InvalidArgument unless it is for signing documents, names an
 // agency of the registry, was issued by an authority that the agency has or had, and is valid at `now_s` (seconds since 1970).
 // Unauthenticated: the stewards have withdrawn that authority, or the agency has revoked the key (kSignerRevoked).
+// Wrong dates alone go to Issuers::Tolerate.
 absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate, const Issuers& issuers,
                                                       int64_t now_s);
 

@@ -166,6 +166,7 @@ absl::StatusOr<StatusList> StatusList::Read(ByteView token, const std::string& u
   list.uri_ = uri;
   list.agency_ = jwt.agency;
   list.issued_s_ = *issued;
+  if (issuers.notes() != nullptr) list.doubt_ = issuers.notes()->doubt;
   list.ttl_s_ = FindInteger(jwt.payload, "ttl").value_or(kStatusListTtlS);
   if (const Json* const claim = FindObject(jwt.payload, "ledger")) {
     ASSIGN_OR_RETURN(list.ledger_, ReadLedgerClaim(*claim, jwt.agency));
@@ -175,6 +176,7 @@ absl::StatusOr<StatusList> StatusList::Read(ByteView token, const std::string& u
 
 // Two lists may be signed in one second, or by servers whose clocks differ.
 bool StatusList::IsOlderThan(const StatusList& other) const {
+  if (doubt_.has_value() != other.doubt_.has_value()) return doubt_.has_value();
   if (ledger_ && other.ledger_ && ledger_->network == other.ledger_->network &&
       ledger_->scope.entry != other.ledger_->scope.entry)
     return ledger_->scope.entry < other.ledger_->scope.entry;

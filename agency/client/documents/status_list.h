@@ -83,6 +83,10 @@ class StatusList {
   int64_t ttl_s() const { return ttl_s_; }  // who has a network should then ask again
   // Lists of releases up to 0.5.0 do not state this.
   const std::optional<ListOnLedger>& ledger() const { return ledger_; }
+  // This is set only if the list was read with Issuers::Noting. Such a list shows that a document has ended, but never
+  // that it is valid.
+  const std::optional<DateDoubt>& doubt() const { return doubt_; }
+  // A list with a doubt is older than any without one.
   bool IsOlderThan(const StatusList& other) const;
   size_t size() const { return packed_.size() * 8 / bits_; }
   // The number as it stands there; nullopt past the end.
@@ -97,6 +101,7 @@ class StatusList {
   int64_t issued_s_ = 0;
   int64_t ttl_s_ = kStatusListTtlS;
   std::optional<ListOnLedger> ledger_;
+  std::optional<DateDoubt> doubt_;
   uint32_t bits_ = 2;
   Bytes packed_;
 };

@@ -44,6 +44,8 @@ PresentationResult JudgeByList(PresentationFacts facts, const documents::StatusR
   const absl::Status valid = list.ok() ? list->CheckValid(facts.issuer, reference) : list.status();
   if (!list.ok() || absl::IsInvalidArgument(valid))
     return JudgeFacts(std::move(facts), limits, "its status list: " + std::string(valid.message()));
+  if (valid.ok() && list->doubt())
+    return JudgeFacts(std::move(facts), limits, "its status list: " + list->doubt()->why);
   const bool is_suspended =
       list->Get(reference.index) == static_cast<uint8_t>(documents::DocumentStatus::kSuspended);
   facts.status = valid.ok()     ? ledger::Status::kValid
@@ -88,15 +90,15 @@ absl::Status VerifySignature(StepContext& step) {
                                                            answer != nullptr ? &answer->binding : nullptr);
   step.record() = std::move(read.result);
   step.found.list = std::move(read.status);
-  step.found.signer = std::move(read.notes.signer);
+  step.found.notes = std::move(read.notes);
   step.found.details.fell_back = step.evidence.post.has_profile && !step.evidence.post.is_connected;
   return absl::OkStatus();
 }
 
 absl::Status CheckSigner(StepContext& step) {
-  if (!step.found.signer) return absl::OkStatus();
-  RETURN_IF_ERROR(step.Demand(step.evidence.signer, questions::Signer{*step.found.signer}));
-  if (step.evidence.signer->is_revoked) step.record() = OfRevokedSigner(*step.found.signer);
+  if (!step.found.notes.signer) return absl::OkStatus();
+  RETURN_IF_ERROR(step.Demand(step.evidence.signer, questions::Signer{*step.found.notes.signer}));
+  if (step.evidence.signer->is_revoked) step.record() = OfRevokedSigner(*step.found.notes.signer);
   return absl::OkStatus();
 }
 
@@ -158,6 +160,14 @@ absl::Status CheckListFreshness(StepContext& step) {
   step.found.details.fell_back |= is_cut_off;
   if (step.options.linearizable && (is_outdated || list.kind == ListStanding::kNoAnswer))
     step.Add({Verdict::kTooOld, "its status list may lack the newest changes", VerdictPart::kMissing});
+  return absl::OkStatus();
+}
+
+absl::Status CheckSignedDates(StepContext& step) {
+  const std::optional<documents::DateDoubt>& doubt = step.found.notes.doubt;
+  if (!doubt || !step.record().facts) return absl::OkStatus();
+  constexpr Verdict kReasons[] = {Verdict::kHeadFromFuture, Verdict::kSignerExpired, Verdict::kStatusUnknown};
+  step.Add({kReasons[doubt->kind], doubt->why});
   return absl::OkStatus();
 }
 

@@ -39,6 +39,7 @@ constexpr auto kOfDocument = std::to_array<Step>({
     TakeStoredStatus,
     CheckListFreshness,
     CheckFreshness,
+    CheckSignedDates,
     AwaitSlowLink,
     NameSuccessor,
     TryPredecessors,
@@ -57,8 +58,8 @@ constexpr auto kOfDocument = std::to_array<Step>({
 });
 
 constexpr auto kOfWallet =
-    std::to_array<Step>({VerifySignature, CheckSigner, TakeListStatus, CheckListFreshness, AwaitSlowLink,
-                         CompareChipWithRecord, CheckValidity, CheckWalletQuery});
+    std::to_array<Step>({VerifySignature, CheckSigner, TakeListStatus, CheckListFreshness, CheckSignedDates,
+                         AwaitSlowLink, CompareChipWithRecord, CheckValidity, CheckWalletQuery});
 
 constexpr auto kOfIcaoSeal =
     std::to_array<Step>({AuthenticateIcaoSeal, CheckSealTerms, AuthenticateChipOfSeal, LookUpSealedZone,

@@ -22,7 +22,7 @@ struct Judgement {
   PaperDetails details{};
   std::optional<ProvedStatus> proved{};
   // These three are about a credential or a seal.
-  std::optional<api::RevokedSigner> signer{};
+  documents::SignerNotes notes{};
   documents::StatusReference list{};
   bool by_list = false;
   bool by_node = false;  // A node has answered about this very record.

@@ -66,6 +66,7 @@ absl::Status CheckSigner(StepContext& step);
 absl::Status ProveEvisa(StepContext& step);
 absl::Status TakeListStatus(StepContext& step);
 absl::Status CheckListFreshness(StepContext& step);
+absl::Status CheckSignedDates(StepContext& step);
 absl::Status CheckWalletQuery(StepContext& step);
 // Returns the first part of the verdict on a document by what the post has kept of a former network.
 identity::PresentationResult JudgeFormerDocument(const papers::Document& document,

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <sys/resource.h>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/json.h"
 #include "office/pictures/limited_child.h"
@@ -19,7 +20,9 @@ bool IsListOfTexts(const Json& list) {
 }
 
 absl::Status ReaderFailed(std::string_view why) {
-  return absl::InvalidArgumentError(fmt::format("the reader of codes has failed on this picture ({})", why));
+  return WithReason(
+      absl::InvalidArgumentError(fmt::format("the reader of codes has failed on this picture ({})", why)),
+      kChildFailed);
 }
 
 // Node.js reserves ten gigabytes of addresses for WebAssembly, unless it has this flag. Version 18 does not know it.
@@ -32,9 +35,11 @@ absl::StatusOr<ChildResult> RunNode(const ChildCommand& command) {
   absl::StatusOr<ChildResult> child = RunLimitedChild(frugal);
   if (child.ok() && child->exit_code == kUnknownFlag) child = RunLimitedChild(command);
   if (child.ok() && child->exit_code != 0) child = ReaderFailed(child->complaint);
-  if (!absl::IsInvalidArgument(child.status())) return child;
-  return absl::InvalidArgumentError(fmt::format("{}. This job's ulimit -v may be too low for Node.js",
-                                                std::string(child.status().message())));
+  if (ReasonOf(child.status()) != kChildFailed) return child;
+  return WithReason(
+      absl::InvalidArgumentError(fmt::format("{}. This job's ulimit -v may be too low for Node.js",
+                                             std::string(child.status().message()))),
+      kChildFailed);
 }
 
 }  // namespace

@@ -63,16 +63,20 @@ absl::StatusOr<CodesOnPages> ReadCodesOnPdfPages(const files::FileDescriptor& pd
   return ReadCodesOnPages(first, pictures, pictures.size() * kPdfPagePixels * kPdfPagePixels);
 }
 
-// Poppler would take the pages that are left of a cut file for all.
-bool HasEndOfPdf(ByteView pdf) {
-  constexpr size_t kMostBytesAfterEnd = 4096;
-  const size_t end = pdf.rfind("%%EOF");
-  return end != ByteView::npos && pdf.size() - end <= kMostBytesAfterEnd;
+// Returns the file without what a scanner or a mail server has appended, or nothing if the file is cut. Poppler would
+// take the pages that are left of a cut file for all. A file may have several ends, so no object may follow the last.
+ByteView UpToEndOfPdf(ByteView pdf) {
+  constexpr ByteView kEnd = "%%EOF";
+  constexpr size_t kHarmlessBytesAfterEnd = 4096;
+  const size_t end = pdf.rfind(kEnd);
+  if (end == ByteView::npos) return {};
+  if (pdf.size() - end <= kHarmlessBytesAfterEnd) return pdf;
+  return pdf.find(" obj", end) == ByteView::npos ? pdf.substr(0, end + kEnd.size()) : ByteView();
 }
 
-absl::StatusOr<CodesOnPages> ReadCodesInPdf(ByteView bytes, const Observer& observer) {
-  if (!HasEndOfPdf(bytes))
-    return absl::InvalidArgumentError("the end of the PDF file is missing: copy it again");
+absl::StatusOr<CodesOnPages> ReadCodesInPdf(ByteView file, const Observer& observer) {
+  const ByteView bytes = UpToEndOfPdf(file);
+  if (bytes.empty()) return absl::InvalidArgumentError("the end of the PDF file is missing: copy it again");
   ASSIGN_OR_RETURN(const files::FileDescriptor pdf, MemoryFile(bytes));
   ASSIGN_OR_RETURN(const size_t pages, CountPdfPages(pdf));
   if (pages > kMaxPdfPages) {

@@ -16,6 +16,7 @@
 #include <cstdlib>
 #include <cstring>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 
@@ -119,7 +120,7 @@ absl::StatusOr<int> ForkAndWait(const std::string& program, const ChildCommand& 
   }
   int status = 0;
   if (child < 0 || TEMP_FAILURE_RETRY(waitpid(child, &status, 0)) < 0)
-    return files::ErrnoStatus(errno, "running", program);
+    return WithReason(files::ErrnoStatus(errno, "running", program), kChildFailed);
   return status;
 }
 
@@ -133,7 +134,20 @@ std::string LastLineOf(const files::FileDescriptor& file) {
   return end;
 }
 
+template <typename Resource>
+bool JobAllows(Resource resource, uint64_t amount) {
+  rlimit limit{};
+  return getrlimit(resource, &limit) != 0 || limit.rlim_cur >= amount;
+}
+
+bool HasReachedOwnLimit(int signal, const ChildLimits& limits) {
+  return (signal == SIGXCPU && JobAllows(RLIMIT_CPU, limits.cpu_seconds)) ||
+         (signal == SIGXFSZ && JobAllows(RLIMIT_FSIZE, limits.output_bytes));
+}
+
 std::string WhyChildEnded(int signal, const ChildLimits& limits) {
+  if ((signal == SIGXCPU || signal == SIGXFSZ) && !HasReachedOwnLimit(signal, limits))
+    return fmt::format("has exceeded this job's ulimit {}", signal == SIGXCPU ? "-t" : "-f");
   if (signal == SIGXCPU)
     return fmt::format("needs more than {} seconds of processor time", limits.cpu_seconds);
   if (signal == SIGALRM) return fmt::format("has not finished within {} seconds", limits.wall_seconds);
@@ -144,11 +158,16 @@ std::string WhyChildEnded(int signal, const ChildLimits& limits) {
 }  // namespace
 
 absl::StatusOr<files::FileDescriptor> MemoryFile(ByteView contents) {
+  // Writing more would end this process with a signal.
+  if (!JobAllows(RLIMIT_FSIZE, contents.size()))
+    return WithReason(absl::InvalidArgumentError("this job's ulimit -f is too low for pictures"),
+                      kChildFailed);
   files::FileDescriptor file(memfd_create("picture", MFD_CLOEXEC));
-  if (!file.valid()) return files::ErrnoStatus(errno, "creating", "a file in memory");
+  if (!file.valid())
+    return WithReason(files::ErrnoStatus(errno, "creating", "a file in memory"), kChildFailed);
   for (size_t done = 0; done < contents.size();) {
     const ssize_t count = pwrite(file.get(), &contents[done], contents.size() - done, done);
-    if (count <= 0) return files::ErrnoStatus(errno, "writing", "a file in memory");
+    if (count <= 0) return WithReason(files::ErrnoStatus(errno, "writing", "a file in memory"), kChildFailed);
     done += count;
   }
   return file;
@@ -169,8 +188,11 @@ absl::StatusOr<ChildResult> RunLimitedChild(const ChildCommand& command) {
   ASSIGN_OR_RETURN(const int status, ForkAndWait(program, command, std::move(descriptors)));
   const std::string& name = command.arguments[0];
   if (WIFSIGNALED(status)) {
-    return absl::InvalidArgumentError(fmt::format("the picture cannot be read, because the program {} {}",
-                                                  name, WhyChildEnded(WTERMSIG(status), command.limits)));
+    const int signal = WTERMSIG(status);
+    const absl::Status ended =
+        absl::InvalidArgumentError(fmt::format("the picture cannot be read, because the program {} {}", name,
+                                               WhyChildEnded(signal, command.limits)));
+    return HasReachedOwnLimit(signal, command.limits) ? ended : WithReason(ended, kChildFailed);
   }
   std::string complaint = LastLineOf(errors);
   if (WEXITSTATUS(status) == kCannotStart) {

@@ -18,6 +18,9 @@ namespace symbolon::office {
 
 inline constexpr size_t kMaxChildren = 4;  // Further callers wait.
 
+// The reason (base/error_reason.h) of an error for which this machine may be to blame, and not the picture.
+inline constexpr char kChildFailed[] = "child_failed";
+
 // Inputs and outputs are files in memory, so that no personal data reach a disk.
 absl::StatusOr<files::FileDescriptor> MemoryFile(ByteView contents);
 // Fails with InvalidArgument if the file has more than `max_bytes`.
@@ -46,7 +49,8 @@ struct ChildResult {
 };
 
 // Waits until the program has ended. Fails with InvalidArgument if it crashes or exceeds a limit, and with FailedPrecondition,
-// which names the package, if it is not installed or cannot start.
+// which names the package, if it is not installed or cannot start. The error has the reason kChildFailed unless the program
+// has used up the processor time or the output that `command` allows.
 absl::StatusOr<ChildResult> RunLimitedChild(const ChildCommand& command);
 
 }  // namespace symbolon::office

@@ -38,7 +38,8 @@ PictureHeader JpegHeaderOf(ByteView file) {
     const uint32_t marker = BigEndianAt(file, at + 1, 1);
     const bool starts_frame = (marker & 0xf0) == 0xc0 && marker != 0xc4 && marker != 0xc8 && marker != 0xcc;
     if (starts_frame)
-      return {BigEndianAt(file, at + 7, 2), BigEndianAt(file, at + 5, 2), BigEndianAt(file, at + 9, 1) == 4};
+      return {BigEndianAt(file, at + 7, 2), BigEndianAt(file, at + 5, 2), BigEndianAt(file, at + 9, 1) == 4,
+              marker > 0xc8, at};
     const bool has_length = marker > 1 && marker != 0xff && (marker & 0xf8) != 0xd0;
     at += has_length ? 2 + BigEndianAt(file, at + 2, 2) : 1;
   }

@@ -15,6 +15,8 @@ struct PictureHeader {
   uint32_t width = 0;
   uint32_t height = 0;
   bool is_cmyk = false;
+  bool is_arithmetic = false;  // This is a rare coding of JPEG.
+  size_t frame_at = 0;         // A JPEG file's own picture begins here, behind any thumbnail.
 
   uint64_t pixels() const { return uint64_t{width} * height; }
 };

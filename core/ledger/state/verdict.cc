@@ -156,6 +156,10 @@ constexpr std::array kVerdicts = std::to_array<VerdictInfo>({
      "The issuer has revoked the key that signs such documents: the holder needs a new one."},
     {Verdict::kHolderNotProved, "holder_not_proved", "The holder's key has not signed for this check."},
     {Verdict::kNotAsAsked, "not_as_asked", "The wallet has not shown what was asked for."},
+    {Verdict::kSignerExpired, "signer_expired",
+     "The signature is right, but the signer's certificate has ended by this machine's clock."},
+    {Verdict::kReaderFailed, "reader_failed",
+     "This machine could not read the picture. That says nothing about the paper."},
 
     {Verdict::kSealNotChecked, "seal_not_checked",
      "This seal cannot be checked here. That does not show a forgery."},

@@ -148,6 +148,9 @@ enum class Verdict : uint16_t {
   kHolderNotProved = 273,
   kNotAsAsked = 274,
 
+  kSignerExpired = 275,
+  kReaderFailed = 276,
+
   // A visa, or another state's seal.
   kSealNotChecked = 280,
   kOtherDocument = 281,

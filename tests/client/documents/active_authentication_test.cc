@@ -22,10 +22,15 @@ void ExpectOnlyThisPasses(const Bytes& dg15, const Bytes& challenge, const Bytes
   EXPECT_EQ(VerifyChipResponse(dg15, challenge, response + "\x90" + '\0'), absl::OkStatus());
   for (size_t bit = 0; bit < 8 * challenge.size(); bit += bit_step)
     EXPECT_TRUE(absl::IsUnauthenticated(VerifyChipResponse(dg15, flipped(challenge, bit), response))) << bit;
-  for (size_t bit = 0; bit < 8 * response.size(); bit += bit_step)
-    EXPECT_TRUE(absl::IsUnauthenticated(VerifyChipResponse(dg15, challenge, flipped(response, bit)))) << bit;
-  for (const Bytes& other : {Bytes(), response.substr(0, response.size() - 1), response + "??"})
-    EXPECT_TRUE(absl::IsUnauthenticated(VerifyChipResponse(dg15, challenge, other))) << other.size();
+  // In DER, a changed length can make the response look cut.
+  for (size_t bit = 0; bit < 8 * response.size(); bit += bit_step) {
+    const absl::Status changed = VerifyChipResponse(dg15, challenge, flipped(response, bit));
+    EXPECT_TRUE(absl::IsUnauthenticated(changed) || (bit < 24 && absl::IsOutOfRange(changed))) << bit;
+  }
+  EXPECT_TRUE(absl::IsUnauthenticated(VerifyChipResponse(dg15, challenge, response + "??")));
+  const Bytes cut = response.substr(0, response.size() - 25);
+  for (const Bytes& other : {Bytes(), response.substr(0, response.size() - 1), cut, cut + "\x90" + '\0'})
+    EXPECT_TRUE(absl::IsOutOfRange(VerifyChipResponse(dg15, challenge, other))) << other.size();
 }
 
 class RsaChip : public testing::Test {
@@ -59,9 +64,14 @@ TEST_F(RsaChip, MaySendTheModulusMinusItsSignature) {
   ExpectOnlyThisPasses(dg15_, kChallenge, response, 97);
 }
 
+TEST_F(RsaChip, MayPadItsHeaderOrBeginWithAZero) {
+  EXPECT_EQ(Verify("\x6b\xbb\xba" + Iso9796Block(size_ - 2, "\xbc", 20).substr(1)), absl::OkStatus());
+  EXPECT_EQ(Verify('\0' + Iso9796Block(size_ - 1, "\xbc", 20)), absl::OkStatus());
+}
+
 TEST_F(RsaChip, MustSignAWholeBlockOfTheRightForm) {
   const Bytes block = Iso9796Block(size_, "\xbc", 20);
-  for (const Bytes& other : {'\x4a' + block.substr(1), '\0' + Iso9796Block(size_ - 1, "\xbc", 20),
+  for (const Bytes& other : {'\x4a' + block.substr(1), Bytes(2, '\0') + Iso9796Block(size_ - 2, "\xbc", 20),
                              Iso9796Block(size_, "\x31\xcc", 20), Iso9796Block(size_, "\x34\xcc", 20)})
     EXPECT_TRUE(absl::IsUnauthenticated(Verify(other))) << ToHex(other);
 }

@@ -82,6 +82,8 @@ TEST_F(ChallengedChip, IsAmberIfSomethingIsWithheld) {
     EXPECT_EQ(Said(fewer), "challenge_unanswered withheld");
     EXPECT_EQ(result_.answer(), Answer::kNotChecked);
   }
+  files_.response.resize(40);
+  EXPECT_EQ(Said(files_), "challenge_unanswered withheld") << "The response is cut.";
   files_.response = "\x69\x82";
   EXPECT_EQ(Said(files_), "challenge_unanswered withheld") << "This is a chip's status word for an error.";
   files_.sod.clear();

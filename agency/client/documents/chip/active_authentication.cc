@@ -60,16 +60,24 @@ Bytes RecoverRsaBlock(EVP_PKEY* key, ByteView response) {
   return block;
 }
 
-// The block has a header, random bytes of the chip, the hash of those bytes and the challenge, and a trailer.
+// Returns the length of the block's header, or 0 if it has none. ISO/IEC 9796-2 pads the header with nibbles B.
+size_t HeaderBytesOf(ByteView block) {
+  if (block.starts_with(kPartialRecoveryHeader)) return 1;
+  const size_t last = block.starts_with('\x6b') ? block.find_first_not_of('\xbb', 1) : ByteView::npos;
+  return last != ByteView::npos && block[last] == '\xba' ? last + 1 : 0;
+}
+
+// The block has a header, random bytes of the chip, the hash of those bytes and the challenge, and a trailer. Some
+// chips leave its first byte empty.
 bool HasRsaSigned(EVP_PKEY* key, ByteView challenge, ByteView response) {
   const Bytes block = RecoverRsaBlock(key, response);
-  if (std::ssize(block) < EVP_PKEY_get_bits(key) / 8 || !block.starts_with(kPartialRecoveryHeader))
-    return false;
+  const size_t header = HeaderBytesOf(block);
+  if (std::ssize(block) < EVP_PKEY_get_bits(key) / 8 - 1 || header == 0) return false;
   return std::ranges::any_of(kIso9796Trailers, [&](const Iso9796Trailer& trailer) {
-    if (!block.ends_with(trailer.bytes)) return false;
-    // The shortest key has room for the longest hash.
+    if (!block.ends_with(trailer.bytes) || block.size() < header + trailer.hash_bytes + trailer.bytes.size())
+      return false;
     const size_t hash_at = block.size() - trailer.bytes.size() - trailer.hash_bytes;
-    const Bytes message = block.substr(1, hash_at - 1).append(challenge);
+    const Bytes message = block.substr(header, hash_at - header).append(challenge);
     return block.substr(hash_at, trailer.hash_bytes) == HashOfLength(message, trailer.hash_bytes);
   });
 }
@@ -100,6 +108,23 @@ bool HasEcdsaSigned(EVP_PKEY* key, ByteView challenge, ByteView response) {
   return false;
 }
 
+// A signature in DER states its own length, and may be longer or a little shorter than one in plain form.
+bool IsCutResponse(EVP_PKEY* key, bool is_rsa, ByteView response) {
+  if (is_rsa) return std::ssize(response) < EVP_PKEY_get_size(key);
+  const unsigned char* at = Data(response);
+  const Owned<ECDSA_SIG, ECDSA_SIG_free> whole_der(d2i_ECDSA_SIG(nullptr, &at, std::ssize(response)));
+  const int plain_bytes = 2 * ((EVP_PKEY_get_bits(key) + 7) / 8);
+  if (whole_der || std::ssize(response) == plain_bytes) return false;
+  long stated = 0;
+  int tag = 0, tag_class = 0;
+  at = Data(response);
+  constexpr int kIsTooLong = 0x80;
+  const bool is_cut_der =
+      response.starts_with('\x30') &&
+      (ASN1_get_object(&at, &stated, &tag, &tag_class, std::ssize(response)) & kIsTooLong) != 0;
+  return is_cut_der || std::ssize(response) < plain_bytes;
+}
+
 }  // namespace
 
 absl::Status VerifyChipResponse(ByteView data_group_15, ByteView challenge, ByteView response) {
@@ -117,9 +142,13 @@ absl::Status VerifyChipResponse(ByteView data_group_15, ByteView challenge, Byte
     return std::ssize(bytes) <= EVP_PKEY_get_size(key.get()) &&
            (is_rsa ? HasRsaSigned(key.get(), challenge, bytes) : HasEcdsaSigned(key.get(), challenge, bytes));
   };
-  if (is_signature(response) ||
-      (response.ends_with(kSuccess) && is_signature(response.substr(0, response.size() - kSuccess.size()))))
-    return absl::OkStatus();
+  const ByteView without_status =
+      response.ends_with(kSuccess) ? response.substr(0, response.size() - kSuccess.size()) : response;
+  if (is_signature(response) || is_signature(without_status)) return absl::OkStatus();
+  // Australia's chips cut their response unless the reader asks for extended length. A forger gains nothing by a cut
+  // one, because he can also send none.
+  if (IsCutResponse(key.get(), is_rsa, without_status))
+    return absl::OutOfRangeError("the response is cut off: read the chip again, with extended length");
   return absl::UnauthenticatedError("the chip's key has not signed this challenge");
 }
 

@@ -138,6 +138,7 @@ CopyCheck CheckCopy(const ChipContents& chip, const SecurityObject* object, cons
   const absl::Status verified = VerifyChipResponse(chip.data_groups.at(15), *chip.challenge, chip.response);
   const std::string why(verified.message());
   if (absl::IsUnauthenticated(verified)) return {kFailed, why};
+  if (absl::IsOutOfRange(verified)) return {kWithheld, why};
   return if_confirmed({verified.ok() ? kAnswered : kNotPossible, why});
 }
 
