@@ -25,7 +25,7 @@ namespace symbolon {
 namespace {
 
 // So long a check of a node holds.
-constexpr std::chrono::seconds kChecked{60}, kStallHolds{10};
+constexpr std::chrono::seconds kChecked{60}, kStallHolds{10}, kStaysAway{10};
 // Honest nodes give different answers while one of them is behind.
 constexpr int kLagMs = 10'000;
 
@@ -68,8 +68,12 @@ struct WasAccepted {
 class AnyNode final : public api::Client {
  public:
   AnyNode(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check, FindNodes find, Doubts doubts,
-          Note note)
-      : check_(std::move(check)), find_(std::move(find)), doubts_(std::move(doubts)), note_(std::move(note)) {
+          Note note, std::shared_ptr<SilentNodes> silent)
+      : check_(std::move(check)),
+        find_(std::move(find)),
+        doubts_(std::move(doubts)),
+        note_(std::move(note)),
+        silent_(std::move(silent)) {
     for (std::unique_ptr<api::Client>& node : nodes) nodes_.emplace_back(std::move(node), doubts_);
   }
 
@@ -102,6 +106,10 @@ class AnyNode final : public api::Client {
     }
   }
   absl::StatusOr<api::Verified> Verify(uint64_t number, api::Freshness freshness) override {
+    return VerifyOutside("", number, freshness);
+  }
+  absl::StatusOr<api::Verified> VerifyOutside(const std::string& issuer, uint64_t number,
+                                              api::Freshness freshness) {
     const auto question = [&](api::Client& node) -> absl::StatusOr<api::Verified> {
       ASSIGN_OR_RETURN(api::Verified answer, node.Verify(number, freshness));
       if (answer.proof.empty() || IsBelieved(node)) return answer;
@@ -109,17 +117,18 @@ class AnyNode final : public api::Client {
       RETURN_IF_ERROR(doubts_.check_proof(node, answer, number));
       return answer;
     };
-    return Ask(question, [&](const auto& answer) -> std::string {
+    const auto claim = [&](const auto& answer) -> std::string {
       if (!answer->proof.empty() && freshness.mode != api::Freshness::Mode::kLinearizable) return "";
       return fmt::format("{} {} {}", ClaimOf({answer->status}), answer->proof.empty(),
                          answer->revocation.empty());
-    });
+    };
+    return Ask(question, claim, issuer);
   }
   absl::Status VerifyMany(
       const std::vector<uint64_t>& numbers, api::Freshness freshness,
       const std::function<void(size_t, absl::StatusOr<api::Verified>)>& on_reply) override {
-    RETURN_IF_ERROR(Check(current_));
-    return At(current_).client->VerifyMany(numbers, freshness, on_reply);
+    RETURN_IF_ERROR(CheckSilence(current_));
+    return AskOne(current_, [&](api::Client& node) { return node.VerifyMany(numbers, freshness, on_reply); });
   }
   absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>& numbers,
                                                                 api::Freshness freshness,
@@ -212,6 +221,14 @@ class AnyNode final : public api::Client {
     return state;
   }
 
+  bool AsksStateOf(const std::string& issuer) const { return IsOfStateOf(current_, issuer); }
+  bool HasNodeOfStateOf(const std::string& issuer) const {
+    for (size_t i = 0; !issuer.empty() && i < Count(); ++i) {
+      if (IsOfStateOf(i, issuer)) return true;
+    }
+    return false;
+  }
+
   absl::Status CheckNow() {
     ForgetCheck(current_);
     return Ask([](api::Client&) { return absl::OkStatus(); });
@@ -224,6 +241,7 @@ class AnyNode final : public api::Client {
     const std::unique_ptr<api::Client> client;
     const std::string agency;  // empty: it is believed
     std::atomic<bool> told = false, accused = false;
+    std::atomic<std::chrono::steady_clock::time_point> away_until = {};
     std::optional<std::chrono::steady_clock::time_point> checked;  // guarded by checking_
     absl::Status stall;                                            // what that check has found; likewise
   };
@@ -275,13 +293,64 @@ class AnyNode final : public api::Client {
 
   template <typename Question>
   auto AskOne(size_t i, const Question& question) -> decltype(question(std::declval<api::Client&>())) {
-    if (absl::Status status = Check(i); !status.ok()) return status;
-    return question(*At(i).client);
+    const auto began = std::chrono::steady_clock::now();
+    const absl::Status checked = Check(i);
+    auto answer = checked.ok() ? question(*At(i).client) : checked;
+    if (answer.ok()) return answer;
+    if (silent_) silent_->Observe(At(i).client->NodeName(), began, StatusOf(answer));
+    if (IsAway(StatusOf(answer))) At(i).away_until = std::chrono::steady_clock::now() + kStaysAway;
+    return answer;
   }
+
+  absl::Status CheckSilence(size_t i) const {
+    return silent_ ? silent_->Check(At(i).client->NodeName()) : absl::OkStatus();
+  }
+
+  // The current node has answered since.
+  bool WasJustAway(size_t i) const {
+    return i != current_ && std::chrono::steady_clock::now() < At(i).away_until.load();
+  }
+
+  bool IsOfStateOf(size_t i, const std::string& issuer) const {
+    return !issuer.empty() && AreOfOneState(At(i).agency, issuer);
+  }
+
+  // Gives the nodes for one question: the current one, the others, those that have joined, and then the silent ones.
+  class Order {
+   public:
+    Order(AnyNode& any, const std::string& avoided_issuer) : any_(any), avoided_issuer_(avoided_issuer) {}
+
+    std::optional<size_t> Next() {
+      while (!has_seen_all_ && (seen_ < any_.Count() || any_.AddNewNodes())) {
+        const size_t node = seen_ < known_ ? (first_ + seen_) % known_ : seen_;
+        ++seen_;
+        if (any_.IsOfStateOf(node, avoided_issuer_)) continue;
+        const bool is_silent = !any_.CheckSilence(node).ok();
+        // The caller can turn to the snapshot or to the issuer, so a node that is away is not worth the wait.
+        if (is_avoiding_ && (is_silent || any_.WasJustAway(node))) continue;
+        if (!is_silent) return node;
+        silent_.insert(silent_.begin(), node);
+      }
+      has_seen_all_ = true;
+      if (silent_.empty()) return std::nullopt;
+      const size_t node = silent_.back();
+      silent_.pop_back();
+      return node;
+    }
+
+   private:
+    AnyNode& any_;
+    const std::string& avoided_issuer_;
+    const size_t first_ = any_.current_, known_ = any_.Count();
+    const bool is_avoiding_ = any_.HasNodeOfStateOf(avoided_issuer_);
+    size_t seen_ = 0;
+    bool has_seen_all_ = false;
+    std::vector<size_t> silent_;
+  };
 
   // `claim` says what an answer claims without proof.
   template <typename Question, typename Claim = ProvesItself>
-  auto Ask(const Question& question, const Claim& claim = {})
+  auto Ask(const Question& question, const Claim& claim = {}, const std::string& avoided_issuer = "")
       -> decltype(question(std::declval<api::Client&>())) {
     using Answer = decltype(AskOne(0, question));
     struct Said {
@@ -290,11 +359,14 @@ class AnyNode final : public api::Client {
       Answer answer;
     };
     std::vector<Said> unconfirmed;
-    const size_t first = current_, known = Count();
+    Order order(*this, avoided_issuer);
+    std::optional<size_t> due = order.Next();
+    if (!due) return absl::UnavailableError("no node outside the issuer's state answers");
+    const size_t first = *due;
     absl::Status first_error, why, shut_out;
     size_t last = first;
-    for (size_t i = 0; i < Count() || AddNewNodes(); ++i) {
-      const size_t next = i < known ? (first + i) % known : i;
+    for (size_t i = 0; due; ++i, due = order.Next()) {
+      const size_t next = *due;
       if (i > 0) Tell(At(last), At(next), why);
       last = next;
       auto answer = AskOne(next, question);
@@ -394,15 +466,35 @@ class AnyNode final : public api::Client {
   const FindNodes find_;
   const Doubts doubts_;
   const Note note_;
+  const std::shared_ptr<SilentNodes> silent_;  // It may be null.
   std::mutex checking_;
 };
 
 }  // namespace
 
 std::unique_ptr<api::Client> AskAny(std::vector<std::unique_ptr<api::Client>> nodes, CheckNode check,
-                                    FindNodes find, Doubts doubts, Note note) {
+                                    FindNodes find, Doubts doubts, Note note,
+                                    std::shared_ptr<SilentNodes> silent) {
   return std::make_unique<AnyNode>(std::move(nodes), std::move(check), std::move(find), std::move(doubts),
-                                   std::move(note));
+                                   std::move(note), std::move(silent));
+}
+
+bool AsksStateOf(api::Client& any, const std::string& issuer) {
+  return dynamic_cast<AnyNode&>(any).AsksStateOf(issuer);
+}
+
+bool HasNodeOfStateOf(api::Client& any, const std::string& issuer) {
+  return dynamic_cast<AnyNode&>(any).HasNodeOfStateOf(issuer);
+}
+
+absl::StatusOr<api::Verified> VerifyOutside(api::Client& any, const std::string& issuer, uint64_t number,
+                                            api::Freshness freshness) {
+  if (issuer.empty()) return any.Verify(number, freshness);
+  return dynamic_cast<AnyNode&>(any).VerifyOutside(issuer, number, freshness);
+}
+
+bool AreOfOneState(std::string_view agency, std::string_view other) {
+  return agency.substr(0, agency.find('-')) == other.substr(0, other.find('-'));
 }
 
 absl::Status CheckNodeNow(api::Client& any) {

@@ -4,16 +4,18 @@
 #include <functional>
 #include <memory>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "api/client.h"
 #include "client/observer.h"
+#include "client/silent_nodes.h"
 
 namespace symbolon {
 
 // Asks the first node, and keeps to a node as long as it answers. When a node cannot be reached, is not ready, was
 // removed or does not know the client, the next one is asked, and `note` is told. When none answers, the error is that of the
-// node that was asked first.
+// node that was asked first. A node that `silent` knows is asked last.
 //
 // So a call may be sent more than once. Queries change nothing, and what is submitted counts once by its bytes.
 // VerifyMany does not change the node while its stream runs: ask again for the numbers without a reply. FindTags asks the current node
@@ -39,9 +41,22 @@ std::unique_ptr<api::Client> AskAny(
     std::vector<std::unique_ptr<api::Client>> nodes,
     CheckNode check = [](api::Client&) { return absl::OkStatus(); },
     FindNodes find = [] { return std::vector<std::unique_ptr<api::Client>>(); }, Doubts doubts = {},
-    Note note = NoNote);
+    Note note = NoNote, std::shared_ptr<SilentNodes> silent = nullptr);
 
 // Has a client of AskAny check its node now, and go on to the next if that fails.
 absl::Status CheckNodeNow(api::Client& any);
+
+// The next three functions take a client of AskAny, and the id of the agency that has issued a paper. That agency's
+// state should not hear which of its papers a foreign post checks. Nodes that the client believes do not count.
+
+// Whether the client now asks a node of that state, and whether it has any.
+bool AsksStateOf(api::Client& any, const std::string& issuer);
+bool HasNodeOfStateOf(api::Client& any, const std::string& issuer);
+// Works like Verify, but asks no node of that state, not even for a second opinion. An empty `issuer` excludes none.
+absl::StatusOr<api::Verified> VerifyOutside(api::Client& any, const std::string& issuer, uint64_t number,
+                                            api::Freshness freshness);
+
+// Whether two agencies' ids begin with the same state or organisation.
+bool AreOfOneState(std::string_view agency, std::string_view other);
 
 }  // namespace symbolon

@@ -33,7 +33,7 @@ bool MayAnotherEvaluate(const absl::Status& status) {
 
 void TagAsker::Connect() {
   const std::vector<const ledger::Node*> nodes = NodesOf(issuer_);
-  if (nodes.empty()) return;
+  if (nodes.empty() || !watch_->silent().Check(nodes.front()->name).ok()) return;
   auto made = ConnectTo(profile_, *nodes.front(), kIssuerTimeoutMs);
   if (!made.ok()) return;  // The first question gets the error.
   const std::shared_ptr<api::Client> client = clients_[nodes.front()->name] = *std::move(made);
@@ -65,7 +65,8 @@ absl::StatusOr<LookupTags> TagAsker::Ask(const ledger::LookupKey& key, const std
   const api::LookupQuestion question{key.record_type, key.profile, key.epoch, purpose, blinded.elements, 0};
   absl::Status why;
   for (const ledger::Node* node : NodesOf(issuer_)) {
-    const absl::StatusOr<api::LookupAnswer> answer = AskNode(*node, question);
+    const absl::StatusOr<api::LookupAnswer> answer =
+        watch_->silent().Ask(node->name, [&] { return AskNode(*node, question); });
     if (!answer.ok() && !MayAnotherEvaluate(answer.status())) return answer.status();
     why.Update(answer.status());
     if (!answer.ok()) continue;

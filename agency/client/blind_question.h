@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "client/background.h"
+#include "client/head_watch.h"
 #include "client/profile.h"
 #include "ledger/entries/batch.h"
 #include "ledger/proofs/trust.h"
@@ -32,12 +33,16 @@ struct LookupTags {
 class TagAsker {
  public:
   TagAsker(ClientProfile profile, const ledger::Trust& trust, ledger::Agency issuer)
-      : profile_(std::move(profile)), genesis_(trust.genesis()), issuer_(std::move(issuer)) {}
+      : profile_(std::move(profile)),
+        genesis_(trust.genesis()),
+        issuer_(std::move(issuer)),
+        watch_(HeadWatch::Of(profile_)) {}
 
   // Begins to connect, so that the first question waits less.
   void Connect();
 
-  // The tags of at most api::kMaxLookups inputs under one of the issuer's keys. Its nodes are asked in turn until one answers.
+  // The tags of at most api::kMaxLookups inputs under one of the issuer's keys. Its nodes are asked in turn until one answers,
+  // except those that are known to be silent.
   // PermissionDenied: the issuer does not allow it, or not so often. DataLoss: the answer does not prove that this key was used, or
   // the node has removed something from its journal.
   absl::StatusOr<LookupTags> Ask(const ledger::LookupKey& key, const std::string& purpose,
@@ -49,6 +54,7 @@ class TagAsker {
   ClientProfile profile_;
   ledger::Genesis genesis_;
   ledger::Agency issuer_;
+  std::shared_ptr<HeadWatch> watch_;                             // It knows the silent nodes.
   std::string answered_;                                         // the node that has given the last answer
   std::map<std::string, std::shared_ptr<api::Client>> clients_;  // by the node's name
   Background<void> connecting_;

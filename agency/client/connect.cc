@@ -267,14 +267,15 @@ absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profil
     auto now = DialAll(profile, memory->trust(), mirror, timeout_ms);
     return now.ok() ? *std::move(now) : std::vector<std::unique_ptr<api::Client>>();
   };
-  const auto check = [memory, profile, mirror, timeout_ms,
-                      watch = HeadWatch::Of(profile)](api::Client& node) {
+  const std::shared_ptr<HeadWatch> watch = HeadWatch::Of(profile);
+  const auto check = [memory, profile, mirror, timeout_ms, watch](api::Client& node) {
     RETURN_IF_ERROR(CheckOwnCertificate(profile));
     RETURN_IF_ERROR(CheckAndLearn(profile, node, *memory, *mirror, timeout_ms));
     RenewOwnCertificate(profile, memory->trust().registry(), node);
     return watch->Check(node, memory->shown());
   };
-  return AskAny(std::move(nodes), check, find, DoubtsOf(profile, memory), profile.note);
+  return AskAny(std::move(nodes), check, find, DoubtsOf(profile, memory), profile.note,
+                {watch, &watch->silent()});
 }
 
 absl::StatusOr<ledger::Trust> ReachAgain(const ClientProfile& profile, api::Client& client) {

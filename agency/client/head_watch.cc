@@ -7,6 +7,7 @@
 #include <set>
 
 #include "base/error_reason.h"
+#include "base/status_macros.h"
 #include "client/background.h"
 #include "client/connect.h"
 #include "client/files.h"
@@ -35,6 +36,11 @@ bool CatchesUp(api::Client& node, const ClientProfile& profile, uint64_t size) {
   return false;
 }
 
+absl::Status ProbeNode(const ClientProfile& profile, const std::string& name) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> node, ConnectTo(profile, name, kSurveyTimeoutMs));
+  return node->Head().status();
+}
+
 }  // namespace
 
 // The watch's mutex guards it.
@@ -47,6 +53,9 @@ struct HeadWatch::Survey {
   std::set<std::string> answered;
   std::vector<Background<void>> calls;
 };
+
+HeadWatch::HeadWatch(ClientProfile profile)
+    : profile_(std::move(profile)), silent_(std::bind_front(&ProbeNode, std::cref(profile_))) {}
 
 std::shared_ptr<HeadWatch> HeadWatch::Of(const ClientProfile& profile) {
   static std::mutex mutex;
@@ -102,6 +111,7 @@ std::shared_ptr<const HeadWatch::Survey> HeadWatch::StartSurvey(bool must_be_new
     next->calls.push_back(Background<void>::Start([this, survey = next.get(), name, known = *trust] {
       const auto node = ConnectTo(profile_, *known.registry().FindNodeByName(name)->node, kSurveyTimeoutMs);
       const NodeHead head = node.ok() ? AskForHead({}, **node, known) : NodeHead{{}, node.status()};
+      silent_.Observe(name, survey->began, head.status);
       const absl::MutexLock guard(&mutex_);
       ++survey->ended;
       if (!head.status.ok()) return;

@@ -22,6 +22,7 @@
 #include "api/client.h"
 #include "client/newest_head.h"
 #include "client/profile.h"
+#include "client/silent_nodes.h"
 
 namespace symbolon {
 
@@ -33,7 +34,9 @@ class HeadWatch {
  public:
   // Returns the watch that all connections of this profile share.
   static std::shared_ptr<HeadWatch> Of(const ClientProfile& profile);
-  explicit HeadWatch(ClientProfile profile) : profile_(std::move(profile)) {}
+  explicit HeadWatch(ClientProfile profile);
+
+  SilentNodes& silent() { return silent_; }
 
   // Records the verified head that `node` has just returned, if any. Fails with Unavailable (kNodeStalled) if `node`
   // lags too far behind another reachable node.
@@ -80,6 +83,7 @@ class HeadWatch {
       ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
 
   const ClientProfile profile_;
+  SilentNodes silent_;
   mutable absl::Mutex mutex_;
   std::map<std::string, Shown> shown_ ABSL_GUARDED_BY(mutex_);
   std::map<std::string, absl::Status> stalls_ ABSL_GUARDED_BY(mutex_);

@@ -1,6 +1,7 @@
 #include "client/revocation.h"
 
 #include "base/status_macros.h"
+#include "client/any_node.h"
 #include "ledger/entries/status_change.h"
 #include "ledger/proofs/receipt.h"
 
@@ -25,9 +26,10 @@ std::optional<Revocation> ReadRevocation(ByteView receipt, const ledger::Trust& 
 // It ends: the ledger takes no revoked attestation as a successor.
 absl::StatusOr<NewestVersion> FollowSuccessors(api::Client& client, const ledger::Trust& trust,
                                                const std::string& issuer, uint64_t attestation_number,
-                                               api::Freshness freshness) {
+                                               api::Freshness freshness, bool avoids_issuer) {
   for (std::optional<uint64_t> first;;) {
-    ASSIGN_OR_RETURN(const api::Verified answer, client.Verify(attestation_number, freshness));
+    ASSIGN_OR_RETURN(const api::Verified answer,
+                     VerifyOutside(client, avoids_issuer ? issuer : "", attestation_number, freshness));
     if (answer.status > api::AttestationStatus::kSuspended)
       return absl::UnavailableError("the node lags behind");
     const auto revocation = ReadRevocation(answer.revocation, trust, issuer, attestation_number);

@@ -28,9 +28,10 @@ struct NewestVersion {
   std::optional<uint64_t> first_successor{};
 };
 
-// Asks for an attestation of this issuer, and then for each that has taken the place of the one before.
+// Asks for an attestation of this issuer, and then for each that has taken the place of the one before. With
+// `avoids_issuer`, it asks as VerifyOutside does (any_node.h).
 absl::StatusOr<NewestVersion> FollowSuccessors(api::Client& client, const ledger::Trust& trust,
                                                const std::string& issuer, uint64_t attestation_number,
-                                               api::Freshness freshness);
+                                               api::Freshness freshness, bool avoids_issuer = false);
 
 }  // namespace symbolon

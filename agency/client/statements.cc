@@ -10,6 +10,7 @@
 
 #include "api/client.h"
 #include "base/status_macros.h"
+#include "client/any_node.h"
 #include "client/background.h"
 #include "client/connect.h"
 #include "client/patience.h"
@@ -215,6 +216,52 @@ absl::StatusOr<std::vector<ledger::SignedStatement>> GetStatements(const ClientP
   return StatementSource(profile).Get(numbers, signatures);
 }
 
+absl::StatusOr<std::vector<ledger::SignedStatement>> StatementSource::JoinNews(
+    Question& question, size_t enough, size_t signatures, std::set<std::string>& answered) {
+  std::map<std::string, Voice> heard = question.AwaitNews(enough);
+  std::vector<Voice> voices;
+  for (const auto& [name, voter] : voters_) {
+    if (heard.contains(name)) answered.insert(name);
+    voices.push_back(std::move(heard[name]));
+  }
+  std::set<std::string> offenders;
+  auto statements = AllTogether(voices, question.numbers, signatures, *trust_, offenders);
+  for (const std::string& node : offenders) {
+    if (!named_.insert(node).second) continue;
+    profile_.note(
+        fmt::format("warning: {} gave a false signature, which is left out. Tell your operator: that node "
+                    "may be in the wrong hands",
+                    node));
+  }
+  return statements;
+}
+
+absl::StatusOr<ledger::SignedStatement> StatementSource::GetOutside(const std::string& issuer,
+                                                                    uint64_t number, size_t signatures) {
+  constexpr std::chrono::seconds kWaitForOthers{3};
+  if (!trust_) RETURN_IF_ERROR(FollowVoters());
+  std::vector<Voter*> others;
+  for (const auto& [name, voter] : voters_) {
+    if (!AreOfOneState(trust_->registry().FindNodeByName(name)->agency->id, issuer))
+      others.push_back(voter.get());
+  }
+  const bool may_suffice = others.size() >= std::max(signatures, voters_.size() / 2 + 1) &&
+                           !AreOfOneState(profile_.agency, issuer);
+  const auto question = std::make_shared<Question>(std::vector{number});
+  const auto deadline = std::chrono::steady_clock::now() + kWaitForOthers;
+  while (may_suffice && std::chrono::steady_clock::now() < deadline) {
+    // A voter that was a moment behind is asked again.
+    for (Voter* const voter : others) voter->Put(question);
+    while (question->HasNewsWithin(absl::Milliseconds(200))) {
+      std::set<std::string> answered;
+      const auto statements = JoinNews(*question, 1, signatures, answered);
+      if (statements.ok() && !HasOldSignature(statements->front())) return statements->front();
+    }
+  }
+  ASSIGN_OR_RETURN(const auto statements, Get({number}, signatures));
+  return statements.front();
+}
+
 absl::StatusOr<std::vector<ledger::SignedStatement>> StatementSource::Get(
     const std::vector<uint64_t>& numbers, size_t signatures) {
   if (!trust_) RETURN_IF_ERROR(FollowVoters());
@@ -222,20 +269,9 @@ absl::StatusOr<std::vector<ledger::SignedStatement>> StatementSource::Get(
   const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(kRetryForMs);
   for (const auto& [name, voter] : voters_) voter->Put(question);
   for (absl::Duration pause = absl::Milliseconds(50);;) {
-    std::map<std::string, Voice> heard = question->AwaitNews(voters_.size() / 2 + 1);
-    const bool is_all =
-        std::ranges::all_of(voters_, [&](const auto& voter) { return heard.contains(voter.first); });
-    std::vector<Voice> voices;
-    for (const auto& [name, voter] : voters_) voices.push_back(std::move(heard[name]));
-    std::set<std::string> offenders;
-    auto statements = AllTogether(voices, numbers, signatures, *trust_, offenders);
-    for (const std::string& node : offenders) {
-      if (!named_.insert(node).second) continue;
-      profile_.note(
-          fmt::format("warning: {} gave a false signature, which is left out. Tell your operator: that node "
-                      "may be in the wrong hands",
-                      node));
-    }
+    std::set<std::string> answered;
+    auto statements = JoinNews(*question, voters_.size() / 2 + 1, signatures, answered);
+    const bool is_all = answered.size() == voters_.size();
     if (statements.ok() && (is_all || std::ranges::none_of(*statements, HasOldSignature))) return statements;
     // A record is acknowledged as soon as one node has applied it, so even "not found" may only be a moment old.
     if (is_all && std::chrono::steady_clock::now() > deadline) {

@@ -33,6 +33,10 @@ class StatementSource {
 
   absl::StatusOr<std::vector<ledger::SignedStatement>> Get(const std::vector<uint64_t>& numbers,
                                                            size_t signatures = 0);
+  // Works like Get for a holder's own record, but asks no voter of the issuer's state if the others suffice. So that
+  // state does not hear when its paper is about to be shown.
+  absl::StatusOr<ledger::SignedStatement> GetOutside(const std::string& issuer, uint64_t number,
+                                                     size_t signatures);
   const ClientProfile& profile() const { return profile_; }
 
   // Learns the members anew with the next call. The connections to those who are still voters stay open.
@@ -43,6 +47,10 @@ class StatementSource {
   class Voter;
 
   absl::Status FollowVoters();
+  // Waits for the answers of `enough` voters, and joins all that have come. It sets `answered` to their names.
+  absl::StatusOr<std::vector<ledger::SignedStatement>> JoinNews(Question& question, size_t enough,
+                                                                size_t signatures,
+                                                                std::set<std::string>& answered);
 
   ClientProfile profile_;
   std::optional<ledger::Trust> trust_;

@@ -24,7 +24,8 @@ absl::StatusOr<documents::DocumentSigner> LoadSigner(const ClientProfile& profil
                    documents::ReadSignerCertificate(signer->certificate()));
   ASSIGN_OR_RETURN(const Digest key, documents::SpkiDigestOf(own.key));
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(profile));
-  if (!RevokedSignersOf(profile).Has({own.agency, key}, trust)) return signer;
+  // Posts refuse a revoked signer themselves, so an unreadable file must not stop the office.
+  if (!RevokedSignersOf(profile).Has({own.agency, key}, trust).value_or(false)) return signer;
   return WithReason(
       absl::FailedPreconditionError(
           "the office's document signer was revoked: move signer.key away, and run: symbolon signer new"),

@@ -111,6 +111,11 @@ Monitor::Faults Monitor::FaultsOfVerifying() const {
     faults["node_silent"] = {
         false, link.silent_node + " does not answer. Passports need a node or mirror of this agency.",
         "Run: symbolon doctor"};
+  if (!link.write_failure.ok())
+    faults["cannot_write"] = {false,
+                              fmt::format("This post cannot store revocations for an outage: {}.",
+                                          std::string(link.write_failure.message())),
+                              "Free space on its disk, or let its user write there"};
   if (link.is_cut_off)
     faults["cut_off"] = {false, "No majority of the voters answers, so statuses grow old.",
                          "Run: symbolon doctor"};

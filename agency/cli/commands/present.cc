@@ -43,9 +43,9 @@ absl::StatusOr<ledger::AttestationProof> FullProof(const PresentOptions& o, uint
 absl::Status AddStatement(const PresentOptions& o, ledger::SignedStatement& statement) {
   if (!o.profile.empty()) {
     ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
-    ASSIGN_OR_RETURN(auto statements,
-                     GetStatements(profile, {statement.statement.attestation_number}, o.signatures));
-    statement = std::move(statements[0]);
+    const ledger::Statement said = statement.statement;
+    ASSIGN_OR_RETURN(statement,
+                     StatementSource(profile).GetOutside(said.issuer, said.attestation_number, o.signatures));
   }
   if (!statement.signatures.empty()) return absl::OkStatus();
   return absl::FailedPreconditionError(

@@ -43,7 +43,7 @@ struct VerifyArguments {
   CounterOptions counter;
   std::string passport_file, zone_file;
   bool passport_follows = false;
-  bool names_passport = false;  // The options --passport or --check-passport are there.
+  bool names_passport = false;  // An option asks for a comparison with a passport.
 };
 
 // Returns nothing where the advice for other papers holds.
@@ -334,7 +334,6 @@ absl::StatusOr<ExitCode> Verify(const Console& console, VerifyArguments o) {
     ASSIGN_OR_RETURN(const std::string zone, ReadShownFile(file));
     o.check.zones += zone + "\n";
   }
-  o.check.compare_holder = o.zone_file.empty();
   // A script's empty variable must not drop the comparison without a word.
   if (o.names_passport && o.check.zones.empty() && o.presentation != "-" &&
       (o.check.chip + o.check.dtc).empty())
@@ -363,7 +362,7 @@ absl::StatusOr<ExitCode> Verify(const Console& console, VerifyArguments o) {
 void AddSealOptions(CLI::App& verify, VerifyArguments& o) {
   verify.add_option(
       "--passport", o.passport_file,
-      "With a visa or a certificate: file with the machine-readable zone of its holder's passport");
+      "With a visa or --compare-holder: file with the machine-readable zone of its holder's passport");
   verify
       .add_flag(
           "--passport-follows", o.passport_follows,
@@ -376,7 +375,11 @@ void AddSealOptions(CLI::App& verify, VerifyArguments& o) {
   verify.add_option("--visa-for", o.check.visa_for,
                     "With an eVisa: state that must have issued it, such as THA");
   verify.add_flag("--check-passport", o.check.check_passport,
-                  "With a visa or a certificate: also ask the passport's state");
+                  "With a visa or --compare-holder: also ask the passport's state");
+  verify
+      .add_flag("--compare-holder", o.check.compare_holder,
+                "Compare a certificate with its holder's passport, from --passport, --chip or --dtc")
+      ->excludes("--zone");
 }
 
 }  // namespace
@@ -449,7 +452,7 @@ void AddVerify(CLI::App& app, Context& context) {
       "--wallet", o->wallet, "Show a QR code to a wallet, and verify its answer (docs/guides/wallets.md)");
   for (const char* const other :
        {"PRESENTATION", "--lines", "--offline", "--chip", "--sod", "--dg2", "--dg15", "--challenge",
-        "--response", "--dtc", "--passport", "--zone", "--on", "--visa-for"})
+        "--response", "--dtc", "--passport", "--compare-holder", "--zone", "--on", "--visa-for"})
     asks_wallet->excludes(other);
   verify->add_option("--type", o->type, "Record type that the wallet is asked for, such as birth")
       ->needs(asks_wallet);
@@ -459,7 +462,7 @@ void AddVerify(CLI::App& app, Context& context) {
       ->needs(asks_wallet);
   AddCounterOptions(*verify, o->counter, asks_wallet);
   OnRun(verify, context, [o, verify](const Console& console) {
-    o->names_passport = verify->count("--passport") > 0 || o->check.check_passport;
+    o->names_passport = verify->count("--passport") > 0 || o->check.check_passport || o->check.compare_holder;
     return Verify(console, *o);
   });
 }

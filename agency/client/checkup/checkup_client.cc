@@ -20,6 +20,7 @@
 #include "client/offline/segment_folder.h"
 #include "client/offline/snapshot_file.h"
 #include "client/offline/sync.h"
+#include "client/offline/sync_lists.h"
 #include "client/own_certificate.h"
 #include "files/atomic_file.h"
 #include "identity/catalogue/catalogue.h"
@@ -253,10 +254,22 @@ void CheckBundleSize(const ledger::Trust& trust, Checkup& checkup) {
       "Quotas for `all` make it grow more slowly: docs/operating/governance.md#the-size-of-the-trust-bundle");
 }
 
+// A monitor may run as a user who must not write the post's files, so a missing right is only a warning.
+void CheckWrites(const offline::Post& post, Checkup& checkup) {
+  const absl::Status writes = offline::CheckPostWrites(post);
+  if (writes.ok()) return;
+  const std::string what =
+      fmt::format("This post cannot store revocations for an outage: {}.", std::string(writes.message()));
+  if (absl::IsPermissionDenied(writes))
+    return checkup.Warn("snapshot", "cannot_write", what, "If this user checks papers, let it write there");
+  checkup.Urgent("snapshot", "cannot_write", what, "Free space on that disk, or replace it");
+}
+
 }  // namespace
 
 void CheckSnapshot(const CheckupOptions& options, Checkup& checkup) {
   checkup.Covers("snapshot");
+  CheckWrites({options.bundle, options.profile_file}, checkup);
   const Path bundle = options.bundle;
   const bool is_own = options.bundle == offline::PostOf(options.profile_file).bundle;
   const std::string remedy = fmt::format(
@@ -345,7 +358,11 @@ absl::StatusOr<ledger::Trust> CheckClient(const ClientProfile& profile, const Ch
   if (const std::string own = offline::PostOf(options.profile_file).bundle;
       post.bundle.empty() && profile.role == "verifier" && files::FileExists(own))
     post.bundle = own;
-  if (!post.bundle.empty()) CheckSnapshot(post, checkup);
+  if (!post.bundle.empty()) {
+    CheckSnapshot(post, checkup);
+  } else if (profile.role == "verifier") {
+    CheckWrites({"", options.profile_file}, checkup);
+  }
   return trust;
 }
 

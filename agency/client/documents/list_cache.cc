@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <chrono>
 #include <cstdlib>
 #include <filesystem>
@@ -13,6 +14,7 @@
 #include "base/text_encoding.h"
 #include "client/documents/jwt.h"
 #include "client/documents/outdated_note.h"
+#include "client/kept_files.h"
 #include "files/atomic_file.h"
 #include "http/client.h"
 
@@ -21,7 +23,6 @@ namespace {
 
 constexpr int64_t kAskAgainS = 60, kAskLedgerAgainS = 2, kAskSlowAgencyAgainS = 30;
 constexpr char kListWithdrawn[] = "list_withdrawn";
-constexpr size_t kMaxListFile = 16 << 20;  // as http::Answer
 
 absl::StatusOr<Bytes> Download(const std::string& uri, std::chrono::seconds within = http::Request().within,
                                bool* is_outdated = nullptr) {
@@ -49,6 +50,16 @@ std::string AddressOfList(ByteView token) {
   return subject != nullptr ? *subject : "";
 }
 
+// Returns the entry of the ledger up to which the list is current.
+uint64_t EntryOf(const absl::StatusOr<StatusList>& list) {
+  return list.ok() && list->ledger() ? list->ledger()->scope.entry : 0;
+}
+
+// A leader's clock may have been ahead, so an entry's time alone must not begin the minute of grace.
+uint64_t HeardAt(int64_t now_s) {
+  return static_cast<uint64_t>(now_s) * 1000 + 999;
+}
+
 }  // namespace
 
 std::string ListsBeside(const std::string& file) {
@@ -67,7 +78,7 @@ std::vector<Bytes> ListCache::Tokens() const {
   for (std::filesystem::directory_iterator file(folder_, error), end; !error && file != end;
        file.increment(error)) {
     if (file->path().extension() == ".jwt" || file->path().extension() == kRevokedEnding)
-      tokens.push_back(files::ReadWholeFile(file->path(), kMaxListFile).value_or(""));
+      tokens.push_back(files::ReadWholeFile(file->path(), kMaxListFileBytes).value_or(""));
   }
   return tokens;
 }
@@ -107,6 +118,31 @@ absl::Status ListCache::Renew(std::set<std::string> more, const Issuers& issuers
   return first;
 }
 
+absl::Status ListCache::NoteOutdatedLists(const Issuers& issuers, int64_t now_s,
+                                          const AskAboutList& ask) const {
+  absl::Status failure, outdated;
+  for (const Bytes& token : Tokens()) {
+    const auto list = StatusList::Read(token, AddressOfList(token), issuers, now_s);
+    if (!list.ok() || !list->ledger()) continue;
+    const std::string file = FileOf(NameOfList(list->agency(), list->uri()));
+    const auto counting = ReadKeptFile(file, kMaxListFileBytes);
+    const auto note = OutdatedNote::Read(file, token);
+    failure.Update(counting.ok() ? note.status() : counting.status());
+    // A file with an earlier release's name may have a list that no longer counts.
+    if (!note.ok() || counting.value_or(std::nullopt) != token) continue;
+    if (!*note) {
+      ASSIGN_OR_RETURN(const ListStanding standing, ask(*list->ledger()));
+      if (standing.kind != ListStanding::kOutdated) continue;
+      if (OutdatedNote{std::min(standing.true_until_ms, HeardAt(now_s))}.Write(file, token).since_ms == 0)
+        failure.Update(
+            absl::InternalError(list->uri() + " is outdated, which cannot be noted in " + folder_));
+    }
+    outdated.Update(
+        absl::FailedPreconditionError(list->uri() + " lacks a change, so its documents are amber"));
+  }
+  return failure.ok() ? outdated : failure;
+}
+
 absl::Status ListCache::AskForRevoked(const std::string& url, const Issuers& issuers) {
   ASSIGN_OR_RETURN(const http::Answer answer, http::Ask({.url = url + "/revoked"}));
   for (const Bytes& entry : api::RevokedSignersIn(answer.body)) revoked_.Take(entry, issuers).IgnoreError();
@@ -122,20 +158,22 @@ ListCache::Kept& ListCache::Find(const std::string& agency, const std::string& u
   Kept& kept = found->second;
   if (!is_new) return kept;
   std::string file = FileOf(found->first);
-  if (!files::FileExists(file)) file = FileOf(uri);  // as earlier releases name it
+  auto token = ReadKeptFile(file, kMaxListFileBytes);
+  if (token.ok() && !*token)
+    token = ReadKeptFile(file = FileOf(uri), kMaxListFileBytes);  // as earlier releases name it
+  if (!token.ok() || !*token) return kept;
+  kept.token = **std::move(token);
   std::error_code missing;
   const auto written = std::filesystem::last_write_time(file, missing);
-  absl::StatusOr<Bytes> token = files::ReadWholeFile(file, kMaxListFile);
-  if (missing || !token.ok()) return kept;
+  if (missing) return kept;
   const auto age = std::filesystem::file_time_type::clock::now() - written;
-  kept = {*std::move(token), now_s - std::chrono::duration_cast<std::chrono::seconds>(age).count()};
+  kept.asked_s = kept.confirmed_s = now_s - std::chrono::duration_cast<std::chrono::seconds>(age).count();
   return kept;
 }
 
 // The file's date says when a verifier here has last got the list from its agency.
 absl::Status ListCache::Write(const std::string& name, const Bytes& token, bool is_confirmed) const {
-  RETURN_IF_ERROR(files::CreateDirectories(folder_));
-  RETURN_IF_ERROR(files::WriteFileAtomically(FileOf(name), token));
+  RETURN_IF_ERROR(KeepFile(FileOf(name), token));
   if (is_confirmed) return absl::OkStatus();
   std::error_code ignored;
   std::filesystem::last_write_time(
@@ -203,6 +241,13 @@ absl::StatusOr<StatusList> ListCache::Replace(const Wanted& wanted, absl::Status
   return std::move(newest.list);
 }
 
+std::optional<StatusList> ListCache::GetExpired(const std::string& agency, const std::string& uri,
+                                                const Issuers& issuers, int64_t now_s) {
+  const Bytes& token = Find(agency, uri, now_s).token;
+  auto list = StatusList::Read(token, uri, issuers.Without(revoked_), SigningTimeOfList(token));
+  return list.ok() && list->agency() == agency ? std::optional(*std::move(list)) : std::nullopt;
+}
+
 absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const StatusReference& reference,
                                           const Issuers& issuers, int64_t now_s, int64_t max_age_s,
                                           bool linearizable) {
@@ -222,7 +267,8 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const Statu
   // The office has probably signed another by now.
   if (ReasonOf(list.status()) == kSignerRevoked) kept = {};
   const std::string file = FileOf(NameOfList(agency, uri));
-  const std::optional<OutdatedNote> note = is_archive_ ? std::nullopt : OutdatedNote::Read(file, kept.token);
+  const auto stored_note = is_archive_ ? std::optional<OutdatedNote>() : OutdatedNote::Read(file, kept.token);
+  const std::optional<OutdatedNote> note = stored_note.value_or(std::nullopt);
   if (note) kept.standing = {ListStanding::kOutdated, note->since_ms};
   const auto is_outdated = [&] { return kept.standing.kind == ListStanding::kOutdated; };
   if (!is_outdated() && (linearizable || !is_within(kept.ledger_asked_s, kAskLedgerAgainS))) {
@@ -239,16 +285,26 @@ absl::StatusOr<StatusList> ListCache::Get(const std::string& agency, const Statu
       is_outdated() ? is_within(kept.fetched_s, kAskLedgerAgainS) ||
                           (note && now_s < note->retry_s && is_within(note->retry_s, kAskAgainS))
                     : is_within(kept.asked_s, std::min(is_good ? list->ttl_s() : kAskAgainS, kAskAgainS));
+  const uint64_t entry_before = EntryOf(list);
+  OutdatedNote heard{HeardAt(now_s), note ? note->retry_s : 0};
   if (online_ && !is_settled && (linearizable || !has_just_asked)) {
     // One check at a time waits for a frozen agency.
     if (note && note->retry_s != 0)
       OutdatedNote{note->since_ms, now_s + kAskSlowAgencyAgainS}.Write(file, kept.token);
     const auto slow_from = std::chrono::steady_clock::now() + std::chrono::seconds(3);
     list = Replace(wanted, std::move(list), kept);
-    const int64_t retry_s = std::chrono::steady_clock::now() < slow_from ? 0 : now_s + kAskSlowAgencyAgainS;
-    if (is_outdated()) OutdatedNote{kept.standing.true_until_ms, retry_s}.Write(file, kept.token);
+    heard.retry_s = std::chrono::steady_clock::now() < slow_from ? 0 : now_s + kAskSlowAgencyAgainS;
+  }
+  if (is_outdated() && stored_note.ok()) {
+    heard.since_ms = std::min(heard.since_ms, kept.standing.true_until_ms);
+    // A list that was only signed anew gets no new grace.
+    if (note && EntryOf(list) <= entry_before) heard.since_ms = std::min(heard.since_ms, note->since_ms);
+    if (OutdatedNote::Read(file, kept.token).value_or(std::nullopt) != heard)
+      heard = heard.Write(file, kept.token);
+    kept.standing.true_until_ms = heard.since_ms;
   }
   standing_ = kept.standing;
+  if (!stored_note.ok() && standing_.kind != ListStanding::kCurrent) standing_ = {ListStanding::kOutdated, 0};
   if (standing_.kind <= ListStanding::kNoAnswer)
     standing_.true_until_ms = static_cast<uint64_t>(kept.confirmed_s) * 1000;
   return list;

@@ -7,6 +7,7 @@
 #include <cstdint>
 #include <functional>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 #include <vector>
@@ -41,6 +42,10 @@ class ListCache {
                                  const Issuers& issuers, int64_t now_s, int64_t max_age_s,
                                  bool linearizable = false);
 
+  // Returns the kept list as it was when it was signed. After its end it still proves a revocation, which is final.
+  std::optional<StatusList> GetExpired(const std::string& agency, const std::string& uri,
+                                       const Issuers& issuers, int64_t now_s);
+
   // Describes the list that Get has just returned. With kNotAsked, the time is that at which its agency has last served it.
   const ListStanding& standing() const { return standing_; }
   // How Get renews a good list.
@@ -59,6 +64,10 @@ class ListCache {
   // Asks for each of these anew, and for those at `more`, unless this object has just taken it. The error is the first.
   // Before, it asks their servers for revoked signers.
   absl::Status Renew(std::set<std::string> more, const Issuers& issuers, int64_t now_s);
+  // Asks the ledger about each list in the folder, and notes those that lack a change. Fails with FailedPrecondition if
+  // there is such a list. It ends at the first error of `ask`.
+  using AskAboutList = std::function<absl::StatusOr<ListStanding>(const ListOnLedger&)>;
+  absl::Status NoteOutdatedLists(const Issuers& issuers, int64_t now_s, const AskAboutList& ask) const;
   // From a node's web port, or whatever serves its /statuslists at `url`. One that has no such page is no error.
   absl::Status AskForRevoked(const std::string& url, const Issuers& issuers);
 

@@ -172,7 +172,10 @@ absl::StatusOr<SignerIdentity> CheckSignerCertificate(ByteView certificate_der, 
   }
   ASSIGN_OR_RETURN(const Digest key, SpkiDigestOf(identity.key));
   if (issuers.notes() != nullptr) issuers.notes()->signer = {identity.agency, key};
-  if (issuers.revoked() != nullptr && issuers.revoked()->Has({identity.agency, key}, issuers))
+  ASSIGN_OR_RETURN(const bool is_revoked, issuers.revoked() != nullptr
+                                              ? issuers.revoked()->Has({identity.agency, key}, issuers)
+                                              : false);
+  if (is_revoked)
     return WithReason(absl::UnauthenticatedError(identity.agency + " has revoked its signer"),
                       kSignerRevoked);
   auto issued = CheckIssuedBy(certificate.get(), agency->ca_certificate, now_s);

@@ -24,6 +24,7 @@ namespace symbolon::documents {
 enum class DocumentStatus : uint8_t { kValid = 0, kRevoked = 1, kSuspended = 2 };
 
 inline constexpr uint32_t kRecordsPerList = 1 << 17;
+inline constexpr size_t kMaxListFileBytes = 16 << 20;   // as http::Answer
 inline constexpr int64_t kStatusListLifeS = 7 * 86400;  // nobody may use it longer
 inline constexpr int64_t kStatusListTtlS = 3600;        // who has a network should then ask again
 

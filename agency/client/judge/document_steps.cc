@@ -20,6 +20,8 @@ using identity::PresentationFacts;
 using identity::PresentationResult;
 using ledger::Verdict;
 
+constexpr uint64_t kRestOfSecondMs = 999;  // The post dates what it knows of a list in whole seconds.
+
 PresentationResult OfRevokedSigner(const api::RevokedSigner& signer) {
   return {Verdict::kSignerRevoked, signer.agency + " has revoked its signer", std::nullopt};
 }
@@ -39,13 +41,22 @@ PresentationResult JudgeEvisaByProof(PresentationFacts facts, const Presentation
 }
 
 PresentationResult JudgeByList(PresentationFacts facts, const documents::StatusReference& reference,
-                               const absl::StatusOr<documents::StatusList>& list, const ledger::Trust& trust,
+                               const ListEvidence& known, const ledger::Trust& trust,
                                const identity::VerifyOptions& limits) {
-  const absl::Status valid = list.ok() ? list->CheckValid(facts.issuer, reference) : list.status();
-  if (!list.ok() || absl::IsInvalidArgument(valid))
+  const bool was_revoked = known.expired && known.expired->Get(reference.index) ==
+                                                static_cast<uint8_t>(documents::DocumentStatus::kRevoked);
+  const documents::StatusList* const list = was_revoked       ? &*known.expired
+                                            : known.list.ok() ? &*known.list
+                                                              : nullptr;
+  const absl::Status valid =
+      list != nullptr ? list->CheckValid(facts.issuer, reference) : known.list.status();
+  if (list == nullptr || absl::IsInvalidArgument(valid))
     return JudgeFacts(std::move(facts), limits, "its status list: " + std::string(valid.message()));
+  if (valid.ok() && list->doubt() && list->doubt()->kind == documents::DateDoubt::kNotYetValid)
+    return {Verdict::kHeadFromFuture, "its status list is dated later than this machine's clock",
+            std::move(facts)};
   if (valid.ok() && list->doubt())
-    return JudgeFacts(std::move(facts), limits, "its status list: " + list->doubt()->why);
+    return JudgeFacts(std::move(facts), limits, "the certificate of its status list's signer has expired");
   const bool is_suspended =
       list->Get(reference.index) == static_cast<uint8_t>(documents::DocumentStatus::kSuspended);
   facts.status = valid.ok()     ? ledger::Status::kValid
@@ -60,7 +71,6 @@ PresentationResult JudgeByList(PresentationFacts facts, const documents::StatusR
 
 // Returns by how much the list may lag the ledger. `is_cut_off` is set if no majority of the voters answers.
 absl::StatusOr<uint64_t> LagOfList(StepContext& step, bool& is_cut_off) {
-  constexpr uint64_t kRestOfSecondMs = 999;  // A renewal is dated in seconds, and is due after a minute.
   const ListStanding& list = step.evidence.list->standing;
   const bool is_outdated = list.kind == ListStanding::kOutdated;
   const uint64_t now_ms = step.limits.now_ms;
@@ -97,8 +107,19 @@ absl::Status VerifySignature(StepContext& step) {
 
 absl::Status CheckSigner(StepContext& step) {
   if (!step.found.notes.signer) return absl::OkStatus();
-  RETURN_IF_ERROR(step.Demand(step.evidence.signer, questions::Signer{*step.found.notes.signer}));
-  if (step.evidence.signer->is_revoked) step.record() = OfRevokedSigner(*step.found.notes.signer);
+  const Gathered<SignerStanding>& signer = step.evidence.signer;
+  RETURN_IF_ERROR(step.Await(signer, questions::Signer{*step.found.notes.signer}));
+  if (!signer.is_present()) {
+    step.Add({Verdict::kStatusUnknown,
+              "its signer may be revoked: " + std::string(signer.failure().message()),
+              VerdictPart::kMissing});
+  } else if (signer->is_revoked) {
+    step.record() = OfRevokedSigner(*step.found.notes.signer);
+  } else if (signer->is_overdue && step.evidence.post.has_bundle) {
+    step.found.details.fell_back = true;
+  } else if (signer->is_overdue) {
+    step.Add({Verdict::kTooOld, "no node has said whether its signer is revoked", VerdictPart::kMissing});
+  }
   return absl::OkStatus();
 }
 
@@ -107,9 +128,12 @@ absl::Status ProveEvisa(StepContext& step) {
   if (!step.evidence.post.asks_nodes || !facts || !facts->attestation_number) return absl::OkStatus();
   const uint64_t number = *facts->attestation_number;
   const Gathered<NodeProof>& proof = step.evidence.proof;
-  RETURN_IF_ERROR(step.Demand(proof, questions::Proof{number}));
+  const questions::Proof question{number, facts->issuer};
+  RETURN_IF_ERROR(step.Demand(proof, question));
+  if (proof.is_present() && proof->is_only_at_issuer)
+    return UseSnapshotInsteadOfIssuer(step, question, step.record());
   step.found.by_node = proof.is_present() && !proof->may_be_newer;
-  step.found.details.fell_back = !step.found.by_node;
+  step.found.details.fell_back |= !step.found.by_node;
   if (!step.found.by_node) return absl::OkStatus();
   if (proof->answer.proof.empty()) {
     step.record().part = "the ledger does not have the attestation that the seal names";
@@ -128,7 +152,7 @@ absl::Status ProveEvisa(StepContext& step) {
 absl::Status TakeListStatus(StepContext& step) {
   auto& facts = step.record().facts;
   const PostState& post = step.evidence.post;
-  if (!facts || step.found.by_node) return absl::OkStatus();
+  if (!facts || step.found.by_node || facts->status) return absl::OkStatus();
   // An offline post may have a list that is newer than its snapshot.
   if (facts->attestation_number && post.has_bundle && post.may_reach_nodes) {
     RETURN_IF_ERROR(
@@ -138,7 +162,7 @@ absl::Status TakeListStatus(StepContext& step) {
   }
   RETURN_IF_ERROR(step.Demand(step.evidence.list, questions::List{facts->issuer, step.found.list}));
   step.record() =
-      JudgeByList(*std::move(facts), step.found.list, step.evidence.list->list, step.trust(), step.limits);
+      JudgeByList(*std::move(facts), step.found.list, *step.evidence.list, step.trust(), step.limits);
   step.found.by_list = true;
   return absl::OkStatus();
 }
@@ -147,8 +171,12 @@ absl::Status CheckListFreshness(StepContext& step) {
   if (!step.found.by_list || step.record().reason != Verdict::kAccepted) return absl::OkStatus();
   const ListStanding& list = step.evidence.list->standing;
   const bool is_outdated = list.kind == ListStanding::kOutdated;
+  // A grace that has not begun yet shows that the clock was set back since.
+  const uint64_t now_ms = step.limits.now_ms;
+  const bool has_grace =
+      list.true_until_ms <= now_ms + kRestOfSecondMs && now_ms <= list.true_until_ms + kMaxLagMs;
   // What the ledger has once said about a list also counts offline.
-  if (is_outdated && !step.found.details.by_snapshot && list.true_until_ms + kMaxLagMs < step.limits.now_ms) {
+  if (is_outdated && !step.found.details.by_snapshot && !has_grace) {
     step.Add({Verdict::kTooOld, "its status list lacks a change, and no newer one could be had",
               VerdictPart::kMissing});
     return absl::OkStatus();
@@ -167,7 +195,7 @@ absl::Status CheckSignedDates(StepContext& step) {
   const std::optional<documents::DateDoubt>& doubt = step.found.notes.doubt;
   if (!doubt || !step.record().facts) return absl::OkStatus();
   constexpr Verdict kReasons[] = {Verdict::kHeadFromFuture, Verdict::kSignerExpired, Verdict::kStatusUnknown};
-  step.Add({kReasons[doubt->kind], doubt->why});
+  step.Add({kReasons[doubt->kind], doubt->kind == documents::DateDoubt::kSignerExpired ? "" : doubt->why});
   return absl::OkStatus();
 }
 
@@ -191,7 +219,7 @@ PresentationResult JudgeFormerDocument(const papers::Document& document, const F
   documents::SignedDocument read = documents::ReadDocument(document.text, *former.trust, limits.now_ms);
   if (former.signer.is_revoked) return OfRevokedSigner(*read.notes.signer);
   if (!read.result.facts) return std::move(read.result);
-  return JudgeByList(*std::move(read.result.facts), read.status, former.list.list, *former.trust, limits);
+  return JudgeByList(*std::move(read.result.facts), read.status, former.list, *former.trust, limits);
 }
 
 }  // namespace symbolon::steps

@@ -69,15 +69,21 @@ struct NodeProof {
   // A stream of answers is not checked on its way, so a bad answer is asked for again, which also finds another node.
   bool is_from_stream = false;
   bool may_be_newer = false;  // The node lacks the attestation, and no majority says whether that exists.
+  bool is_only_at_issuer =
+      false;  // There is no answer, because no node outside the issuer's state can give one.
+  bool has_told_issuer = false;  // The post has asked without regard to the issuer's state.
 };
 
 struct SignerStanding {
   bool is_revoked = false;
+  bool is_overdue =
+      false;  // The post is connected, but no node has named the revoked signers in the last minute.
 };
 
 struct ListEvidence {
   absl::StatusOr<documents::StatusList> list = absl::UnknownError("");
   documents::ListStanding standing{};
+  std::optional<documents::StatusList> expired{};  // This may be set if there is no `list`.
 };
 
 // What the post has kept about the paper from a network that its own has replaced.
@@ -123,6 +129,8 @@ namespace questions {
 struct Connection {};  // The judge would rather wait for the slow link than give an open verdict.
 struct Proof {
   uint64_t number;
+  std::string issuer = {};
+  bool may_tell_issuer = false;  // Nothing else can settle the verdict.
 };
 struct Members {};
 struct StoredStatus {
@@ -139,6 +147,10 @@ struct NewestHead {};
 struct NewerStatus {
   uint64_t number;
   uint64_t after_ms;
+};
+// This also asks for `newer_status`, but from a snapshot that is as new as a proof would be.
+struct CurrentSnapshot {
+  uint64_t number;
 };
 struct LastEntry {};
 struct Successor {
@@ -158,7 +170,7 @@ struct Office {
 using EvidenceQuestion =
     std::variant<questions::Connection, questions::Proof, questions::Members, questions::StoredStatus,
                  questions::Signer, questions::List, questions::NewestHead, questions::NewerStatus,
-                 questions::LastEntry, questions::Successor, questions::Predecessors, questions::Chip,
-                 questions::SealSigners, questions::Office>;
+                 questions::CurrentSnapshot, questions::LastEntry, questions::Successor,
+                 questions::Predecessors, questions::Chip, questions::SealSigners, questions::Office>;
 
 }  // namespace symbolon

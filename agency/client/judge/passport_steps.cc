@@ -192,10 +192,11 @@ absl::Status RefuseUnlessVisa(StepContext& step) {
       !asked.destination.empty() || !asked.day.empty() || (!asked.zones.empty() && !takes_passport);
   if (!expects_visa || step.ShowsEvisa() || step.found.parts.answer() < Answer::kStatusUnknown)
     return absl::OkStatus();
-  const std::string advice =
-      is_zone ? "check it without a passport, a day and a destination"
-              : "check it without a day, a destination and a printed zone. To compare it with a passport, "
-                "a call of the service must set compare_holder";
+  const bool has_only_passport = asked.destination.empty() && asked.day.empty();
+  const std::string advice = is_zone             ? "check it without a passport, a day and a destination"
+                             : has_only_passport ? "to compare a certificate with its holder's passport, add "
+                                                   "--compare-holder, or set compare_holder in a call"
+                                                 : "check it without a day of arrival and a destination";
   return WithReason(absl::InvalidArgumentError("this is no visa's seal: " + advice), "no_visa");
 }
 

@@ -19,9 +19,14 @@ using identity::PresentationResult;
 using ledger::Verdict;
 
 absl::StatusOr<PresentationResult> JudgeCodeByNode(StepContext& step, identity::Presentation& shown) {
-  const questions::Proof question{AttestationOf(shown)};
+  const questions::Proof question{AttestationOf(shown), IssuerOf(shown)};
   RETURN_IF_ERROR(step.Demand(step.evidence.proof, question));
   const NodeProof& proof = *step.evidence.proof;
+  if (proof.is_only_at_issuer) {
+    PresentationResult record = identity::VerifyPresentation(shown, step.trust(), step.limits);
+    RETURN_IF_ERROR(UseSnapshotInsteadOfIssuer(step, question, record));
+    return record;
+  }
   if (proof.may_be_newer)
     return JudgeNewerPaper(shown, step.trust(), proof.answer.as_of.applied_time_ms, step.limits);
   absl::StatusOr<PresentationResult> record = JudgeByAnswer(shown, proof.answer, step.trust(), step.limits);
@@ -72,6 +77,21 @@ absl::StatusOr<std::optional<PresentationResult>> JudgeByPredecessors(const Step
 
 }  // namespace
 
+absl::Status UseSnapshotInsteadOfIssuer(StepContext& step, questions::Proof proof,
+                                        PresentationResult& record) {
+  proof.may_tell_issuer = true;
+  if (!record.facts) return step.Ask(proof);
+  const Gathered<NewerStatus>& current = step.evidence.newer_status;
+  RETURN_IF_ERROR(step.Await(current, questions::CurrentSnapshot{proof.number}));
+  const auto* const snapshot =
+      current.is_present() && current->stored.snapshot ? &*current->stored.snapshot : nullptr;
+  if (snapshot == nullptr || !snapshot->has_number || !snapshot->status.ok() || snapshot->lacks_signatures)
+    return step.Ask(proof);
+  ApplyNewerStatus(*current, step.limits, record);
+  step.found.details.by_snapshot = true;
+  return absl::OkStatus();
+}
+
 absl::Status RefuseUnreadable(StepContext& step) {
   step.record() = {Verdict::kMalformedPresentation, std::get<papers::Unreadable>(step.paper).why,
                    std::nullopt};
@@ -84,8 +104,8 @@ absl::Status ProveCode(StepContext& step) {
   const PostState& post = step.evidence.post;
   if (post.asks_nodes) {
     ASSIGN_OR_RETURN(step.record(), JudgeCodeByNode(step, shown));
-    step.found.by_node = !step.evidence.proof->may_be_newer;
-    step.found.details.fell_back = !step.found.by_node;
+    step.found.details.fell_back = step.evidence.proof->may_be_newer;
+    step.found.by_node = !step.found.details.fell_back && !step.evidence.proof->is_only_at_issuer;
   } else {
     step.record() = identity::VerifyPresentation(shown, step.trust(), step.limits);
     step.found.details.fell_back = post.has_profile && !post.is_connected;
@@ -108,8 +128,12 @@ absl::Status TakeStoredStatus(StepContext& step) {
   if (!step.evidence.post.has_bundle || !facts || !facts->attestation_number) return absl::OkStatus();
   RETURN_IF_ERROR(
       step.Demand(step.evidence.stored_status, questions::StoredStatus{*facts->attestation_number}));
-  ASSIGN_OR_RETURN(step.found.details.by_snapshot,
+  ASSIGN_OR_RETURN(const bool by_snapshot,
                    ApplyStoredStatus(*step.evidence.stored_status, step.limits, step.record()));
+  step.found.details.by_snapshot |= by_snapshot;
+  if (const absl::Status& unread = step.evidence.stored_status->unread_refusal;
+      !unread.ok() && !step.found.by_node)
+    step.Add({Verdict::kStatusUnknown, std::string(unread.message()), VerdictPart::kMissing});
   if (step.found.by_node && facts && facts->status)
     step.found.proved = {*facts->attestation_number, *facts->status, facts->head.size, facts->head.time_ms};
   return absl::OkStatus();
@@ -117,7 +141,7 @@ absl::Status TakeStoredStatus(StepContext& step) {
 
 // The names are also checked while a node answers, so that a wrong one shows before the outage.
 absl::Status LeaveOutDistrustedVoters(StepContext& step) {
-  if (step.options.distrusted.empty() || !(step.evidence.post.has_bundle || step.found.details.fell_back))
+  if (step.options.distrusted.empty() || (step.found.by_node && !step.evidence.post.has_bundle))
     return absl::OkStatus();
   identity::Presentation shown = std::get<papers::Code>(step.paper).presentation;
   auto* const statement = std::get_if<ledger::SignedStatement>(&shown.proof);

@@ -48,6 +48,11 @@ struct StepContext {
 
 using Step = absl::Status (*)(StepContext&);
 
+// Gives `record` the status from a snapshot, so that its issuer need not hear of this check. If the snapshot cannot
+// settle that, it asks for the proof all the same.
+absl::Status UseSnapshotInsteadOfIssuer(StepContext& step, questions::Proof proof,
+                                        identity::PresentationResult& record);
+
 // record_steps.cc has the steps about a record and its status in the ledger.
 absl::Status RefuseUnreadable(StepContext& step);
 absl::Status ProveCode(StepContext& step);

@@ -1,13 +1,11 @@
 #include "client/offline/known_statuses.h"
 
-#include <unistd.h>
-
 #include <filesystem>
 #include <utility>
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
-#include "files/atomic_file.h"
+#include "client/kept_files.h"
 
 namespace symbolon::offline {
 namespace {
@@ -25,11 +23,10 @@ std::string RefusalFile(const std::string& snapshot_file, uint64_t number) {
   return RefusalsBeside(snapshot_file) + "/" + std::to_string(number);
 }
 
-std::optional<StatusAsOf> ReadRefusal(const std::string& file, const Digest& network) {
-  // Most papers have none, and an error's text is slow to make.
-  if (!files::FileExists(file)) return std::nullopt;
-  const Bytes bytes = files::ReadWholeFile(file, kMaxRefusalBytes).value_or("");
-  Reader in(bytes, "refusal");
+absl::StatusOr<std::optional<StatusAsOf>> ReadRefusal(const std::string& file, const Digest& network) {
+  ASSIGN_OR_RETURN(const std::optional<Bytes> bytes, ReadKeptFile(file, kMaxRefusalBytes));
+  if (!bytes) return std::nullopt;
+  Reader in(*bytes, "refusal");
   const bool is_ours = in.Fixed32("network") == network;
   StatusAsOf known;
   known.status = in.U8("is revoked") != 0 ? Status::kRevoked : Status::kSuspended;
@@ -49,6 +46,7 @@ void KnownStatuses::LookForRefusals() {
   std::error_code error;
   const std::filesystem::directory_iterator first(RefusalsBeside(file_), error);
   has_refusals_ = error ? error != std::errc::no_such_file_or_directory : first != end(first);
+  has_refusals_ = has_refusals_ || HasUnstoredFiles();
 }
 
 // A sync may have replaced the index and removed its segments since it was read.
@@ -65,7 +63,12 @@ absl::StatusOr<std::optional<Status>> KnownStatuses::StatusInSnapshot(ProvedSnap
 
 StoredStatus KnownStatuses::Read(uint64_t number, const ledger::Trust& trust, size_t signatures) {
   StoredStatus stored;
-  if (has_refusals_) stored.refusal = ReadRefusal(RefusalFile(file_, number), network_);
+  if (has_refusals_) {
+    const auto refusal = ReadRefusal(RefusalFile(file_, number), network_);
+    stored.refusal = refusal.value_or(std::nullopt);
+    // The refusals are private, so another user of the post has never seen them.
+    if (!absl::IsPermissionDenied(refusal.status())) stored.unread_refusal = refusal.status();
+  }
   if (!snapshot_) return stored;
   auto status = StatusInSnapshot(*snapshot_, number, trust);
   const ledger::StatusSnapshot& statuses = snapshot_->statuses;
@@ -83,22 +86,21 @@ StoredStatus KnownStatuses::Read(uint64_t number, const ledger::Trust& trust, si
 
 absl::Status KnownStatuses::Remember(const ProvedStatus& proved) {
   if (proved.status == Status::kValid) {
-    if (has_refusals_) ::unlink(RefusalFile(file_, proved.number).c_str());
+    if (has_refusals_) RemoveKeptFile(RefusalFile(file_, proved.number));
     return absl::OkStatus();
   }
   if (snapshot_ && snapshot_->head.size >= proved.head_size) return absl::OkStatus();
   has_refusals_ = true;
   Writer out;
   out.Fixed(network_).U8(proved.status == Status::kRevoked ? 1 : 0).U64(proved.head_size).U64(proved.time_ms);
-  RETURN_IF_ERROR(files::CreateDirectories(RefusalsBeside(file_), 0700));
-  return files::WriteFileAtomically(RefusalFile(file_, proved.number), out.bytes(), 0600);
+  return KeepFile(RefusalFile(file_, proved.number), out.bytes(), /*is_private=*/true);
 }
 
 void ForgetRefusals(const std::string& snapshot_file, const Digest& network, uint64_t size) {
   std::error_code error, ignored;
   for (std::filesystem::directory_iterator file(RefusalsBeside(snapshot_file), error), end;
        !error && file != end; file.increment(error)) {
-    const auto refusal = ReadRefusal(file->path().string(), network);
+    const auto refusal = ReadRefusal(file->path().string(), network).value_or(std::nullopt);
     if (refusal && refusal->head.size <= size) std::filesystem::remove(file->path(), ignored);
   }
 }

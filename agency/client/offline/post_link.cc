@@ -8,6 +8,7 @@
 #include "base/error_reason.h"
 #include "client/files.h"
 #include "client/head_watch.h"
+#include "client/kept_files.h"
 #include "client/offline/snapshot_file.h"
 #include "client/offline/sync_lists.h"
 #include "client/patience.h"
@@ -76,7 +77,10 @@ void PostLink::Run() {
       lists = std::async(std::launch::async, [this] { SyncLists(post_, {.nodes = true}).IgnoreError(); });
       lists_due = absl::Now() + kBetweenListSyncs;
     }
+    absl::Status writes = CheckPostWrites(post_);
+    if (writes.ok()) writes = StoreUnstoredFiles();
     const absl::MutexLock lock(&mutex_);
+    state_.write_failure = writes;
     if (result.ok()) state_.snapshot_ms = result->time_ms;
     state_.segments = state_.segments_done = 0;
     state_.offline = IsAway(synced) && ReasonOf(synced) != kSnapshotNotRenewed;
@@ -87,9 +91,9 @@ void PostLink::Run() {
     state_.silent_node = result.ok() ? result->silent_node : "";
     const bool is_unwell = result.ok() && (!result->silent_node.empty() || !result->stall.ok() ||
                                            !IsRecentHead(result->time_ms, NowMs()));
-    mutex_.AwaitWithTimeout(absl::Condition(&is_woken_), IsAway(synced) ? kBetweenAttempts
-                                                         : is_unwell    ? kBetweenSyncs / 4
-                                                                        : kBetweenSyncs);
+    mutex_.AwaitWithTimeout(absl::Condition(&is_woken_), IsAway(synced)              ? kBetweenAttempts
+                                                         : is_unwell || !writes.ok() ? kBetweenSyncs / 4
+                                                                                     : kBetweenSyncs);
     if (is_ending_) return;
     is_woken_ = false;
   }

@@ -24,9 +24,10 @@ struct LinkState {
   absl::Status problem = {};  // why the last sync failed, although a node answered
   uint64_t segments = 0;      // the size of the snapshot being downloaded, or 0 if there is no download
   uint64_t segments_done = 0;
-  absl::Status stall = {};       // an error if the profile's first node lags behind the others
-  bool is_cut_off = false;       // the newest head is old, and no majority of the voting nodes answers
-  std::string silent_node = {};  // the profile's first node, if another had to answer in its place
+  absl::Status stall = {};          // an error if the profile's first node lags behind the others
+  bool is_cut_off = false;          // the newest head is old, and no majority of the voting nodes answers
+  absl::Status write_failure = {};  // why the post cannot store what it learns
+  std::string silent_node = {};     // the profile's first node, if another had to answer in its place
 };
 
 // Thread-safe. It syncs every minute, every 15 seconds while its node is unhealthy, and every five seconds while

@@ -19,8 +19,12 @@
 #include "client/background.h"
 #include "client/connect.h"
 #include "client/documents/list_cache.h"
+#include "client/documents/outdated_note.h"
 #include "client/files.h"
+#include "client/head_watch.h"
+#include "client/kept_files.h"
 #include "client/offline/snapshot_file.h"
+#include "client/patience.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::offline {
@@ -31,6 +35,39 @@ constexpr size_t kMostLists = 20'000;
 using AskedNode = Background<absl::StatusOr<std::map<uint64_t, Bytes>>>;
 using AskedNodes = std::multimap<std::string, AskedNode>;  // by agency
 
+absl::StatusOr<std::map<uint64_t, Bytes>> ReadLists(api::Client& client, uint64_t first,
+                                                    const KnownLists& known) {
+  const std::string node = client.NodeName();
+  constexpr size_t kMostBytes = 64 << 20;
+  Bytes fingerprints;
+  std::map<std::string, ByteView> by_mention;
+  for (const auto& [fingerprint, token] : known) {
+    fingerprints += fingerprint;
+    by_mention["=" + ToHex(fingerprint)] = token;
+  }
+  std::map<uint64_t, Bytes> tokens;
+  for (uint64_t bytes = 0; bytes < kMostBytes;) {
+    const absl::StatusOr<Bytes> lines =
+        client.ReadSnapshot({api::SnapshotPart::Kind::kStatusLists, first, fingerprints});
+    if (absl::IsInvalidArgument(lines.status()) || absl::IsUnimplemented(lines.status()))
+      return absl::UnimplementedError(
+          node + " gives its lists only on the web: if it has any, add --status-list URL");
+    RETURN_IF_ERROR(lines.status());
+    if (lines->empty()) return tokens;
+    bytes += lines->size();
+    for (const auto line : absl::StrSplit(absl::string_view(lines->data(), lines->size() - 1), '\n')) {
+      const std::pair<std::string, Bytes> list = absl::StrSplit(line, ' ');
+      uint64_t number = 0;
+      if (!absl::SimpleAtoi(list.first, &number) || number < first || tokens.size() == kMostLists)
+        return absl::DataLossError(node + " gives status lists that make no sense");
+      first = number + 1;
+      const auto mentioned = by_mention.extract(list.second);  // only once, so that memory stays bounded
+      tokens[number] = mentioned ? Bytes(mentioned.mapped()) : list.second;
+    }
+  }
+  return absl::ResourceExhaustedError(node + " has more than 64 MiB of status lists");
+}
+
 // A registrar may have handed a list to any node of its agency, also to a mirror.
 AskedNodes AskAllForLists(const ClientProfile& profile, const ledger::Trust& trust, uint64_t first,
                           int timeout_ms, std::vector<Bytes> at_hand = {},
@@ -38,8 +75,13 @@ AskedNodes AskAllForLists(const ClientProfile& profile, const ledger::Trust& tru
   const auto known = std::make_shared<KnownLists>();
   at_hand.resize(std::min(at_hand.size(), kMostLists));
   for (Bytes& token : at_hand) (*known)[api::ListFingerprint(token)].swap(token);
-  const auto ask = [=](const std::string& node) {
-    return ListsAtNode(profile, node, first, timeout_ms, *known);
+  const auto ask = [=, watch = HeadWatch::Of(profile)](
+                       const std::string& node) -> absl::StatusOr<std::map<uint64_t, Bytes>> {
+    RETURN_IF_ERROR(watch->silent().Check(node));
+    const auto began = std::chrono::steady_clock::now();
+    auto lists = ListsAtNode(profile, node, first, timeout_ms, *known);
+    watch->silent().Observe(node, began, lists.status());
+    return lists;
   };
   AskedNodes asked;
   const auto is_wanted = [&](const std::string& agency) {
@@ -98,40 +140,40 @@ absl::Status TakeFromNodes(const Post& post, const ledger::Trust& trust, documen
   return first;
 }
 
+// A node keeps serving a list after its office has stopped signing, so only the ledger tells that it lacks a change.
+absl::Status NoteOutdatedLists(const Post& post, const ledger::Trust& trust,
+                               const documents::ListCache& cache, int64_t now_s) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(post.profile));
+  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> nodes, Connect(profile, /*timeout_ms=*/10'000));
+  const auto ask = [&](const documents::ListOnLedger& list) -> absl::StatusOr<documents::ListStanding> {
+    if (list.network != trust.network()) return documents::ListStanding();
+    ASSIGN_OR_RETURN(const std::optional<api::MissedChange> missed, AskForMissedChange(*nodes, list.scope));
+    if (!missed || missed->entry == 0) return documents::ListStanding();
+    return documents::ListStanding{documents::ListStanding::kOutdated, missed->time_ms};
+  };
+  return cache.NoteOutdatedLists(trust, now_s, ask);
+}
+
 }  // namespace
+
+absl::StatusOr<std::optional<api::MissedChange>> AskForMissedChange(api::Client& node,
+                                                                    const api::ListScope& list) {
+  constexpr int kBusyNodeMs = 10'000;
+  const api::SnapshotPart question{.kind = api::SnapshotPart::Kind::kMissedChange, .scope = &list};
+  absl::StatusOr<Bytes> answer = node.ReadSnapshot(question);
+  for (Patience patience(kBusyNodeMs); absl::IsResourceExhausted(answer.status()) && patience.Wait();)
+    answer = node.ReadSnapshot(question);
+  if (absl::IsInvalidArgument(answer.status()) || absl::IsUnimplemented(answer.status())) return std::nullopt;
+  RETURN_IF_ERROR(answer.status());
+  ASSIGN_OR_RETURN(const api::MissedChange missed, api::MissedChange::Decode(*answer));
+  return missed;
+}
 
 absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node,
                                                       uint64_t first, int timeout_ms,
                                                       const KnownLists& known) {
-  constexpr size_t kMostBytes = 64 << 20;
-  Bytes fingerprints;
-  std::map<std::string, ByteView> by_mention;
-  for (const auto& [fingerprint, token] : known) {
-    fingerprints += fingerprint;
-    by_mention["=" + ToHex(fingerprint)] = token;
-  }
   ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, ConnectTo(profile, node, timeout_ms));
-  std::map<uint64_t, Bytes> tokens;
-  for (uint64_t bytes = 0; bytes < kMostBytes;) {
-    const absl::StatusOr<Bytes> lines =
-        client->ReadSnapshot({api::SnapshotPart::Kind::kStatusLists, first, fingerprints});
-    if (absl::IsInvalidArgument(lines.status()) || absl::IsUnimplemented(lines.status()))
-      return absl::UnimplementedError(
-          node + " gives its lists only on the web: if it has any, add --status-list URL");
-    RETURN_IF_ERROR(lines.status());
-    if (lines->empty()) return tokens;
-    bytes += lines->size();
-    for (const auto line : absl::StrSplit(absl::string_view(lines->data(), lines->size() - 1), '\n')) {
-      const std::pair<std::string, Bytes> list = absl::StrSplit(line, ' ');
-      uint64_t number = 0;
-      if (!absl::SimpleAtoi(list.first, &number) || number < first || tokens.size() == kMostLists)
-        return absl::DataLossError(node + " gives status lists that make no sense");
-      first = number + 1;
-      const auto mentioned = by_mention.extract(list.second);  // only once, so that memory stays bounded
-      tokens[number] = mentioned ? Bytes(mentioned.mapped()) : list.second;
-    }
-  }
-  return absl::ResourceExhaustedError(node + " has more than 64 MiB of status lists");
+  return ReadLists(*client, first, known);
 }
 
 std::vector<Bytes> ListsOfAgency(const ClientProfile& profile, const ledger::Trust& trust,
@@ -163,12 +205,21 @@ std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfi
   return has_answer ? std::optional(genuine) : std::nullopt;
 }
 
-void LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
+bool LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
                          documents::RevokedSigners& known) {
   const auto entries = RevokedSignersAtNodes(profile, trust);
-  if (!entries) return;
+  if (!entries) return false;
   for (const auto& [number, entry] : *entries) known.Take(entry, trust).IgnoreError();
   known.NoteAsked();
+  return true;
+}
+
+bool LearnRevokedSigners(api::Client& node, const ledger::Trust& trust, documents::RevokedSigners& known) {
+  const auto entries = ReadLists(node, api::kFirstRevokedSigner, {});
+  if (!entries.ok()) return absl::IsUnimplemented(entries.status());
+  for (const auto& [number, entry] : *entries) known.Take(entry, trust).IgnoreError();
+  known.NoteAsked();
+  return true;
 }
 
 std::map<std::string, absl::Status> SpreadRevokedSigner(const ClientProfile& profile,
@@ -209,6 +260,19 @@ absl::Status ExportListsOfNodes(const ClientProfile& profile, const std::string&
   return absl::OkStatus();
 }
 
+absl::Status CheckPostWrites(const Post& post) {
+  std::set<std::string> folders;
+  for (const std::string& file : {post.profile, post.bundle}) {
+    if (!file.empty())
+      folders.insert(
+          {Path(file).has_parent_path() ? Path(file).parent_path() : ".", documents::ListsBeside(file)});
+  }
+  for (const std::string& folder : folders) {
+    if (absl::Status tried = CheckWritable(folder); !tried.ok() && !absl::IsNotFound(tried)) return tried;
+  }
+  return absl::OkStatus();
+}
+
 absl::Status ImportLists(const std::string& bundle, const Post& post, bool is_archive) {
   ASSIGN_OR_RETURN(const ledger::Trust trust, ReadNewestTrustFile(post.bundle));
   documents::ListCache own(documents::ListsBeside(post.bundle), /*online=*/false, is_archive);
@@ -218,6 +282,9 @@ absl::Status ImportLists(const std::string& bundle, const Post& post, bool is_ar
         own.Take(token, documents::Issuers(trust), static_cast<int64_t>(NowMs() / 1000));
     if (ReasonOf(taken) != documents::kSignerRevoked) first.Update(taken);
   }
+  if (!is_archive)
+    first.Update(
+        documents::CopyOutdatedNotes(documents::ListsBeside(bundle), documents::ListsBeside(post.bundle)));
   return first;
 }
 
@@ -236,7 +303,15 @@ absl::Status SyncLists(const Post& post, const ListSources& sources) {
   if (sources.web)
     status.Update(
         cache.Renew({sources.addresses.begin(), sources.addresses.end()}, documents::Issuers(trust), now_s));
-  return status;
+  if (!sources.nodes) return status;
+  absl::Status noted = NoteOutdatedLists(post, trust, cache, now_s);
+  // The office may have signed a new list since the nodes were asked.
+  if (absl::IsFailedPrecondition(noted)) {
+    status.Update(TakeFromNodes(post, trust, cache, now_s));
+    noted = NoteOutdatedLists(post, trust, cache, now_s);
+  }
+  if (status.ok() || noted.ok()) return status.ok() ? noted : status;
+  return {status.code(), std::string(status.message()) + "; " + std::string(noted.message())};
 }
 
 }  // namespace symbolon::offline

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "api/list_scope.h"
 #include "client/documents/revoked_signers.h"
 #include "client/offline/sync.h"
 #include "client/profile.h"
@@ -40,13 +41,19 @@ absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profi
 std::vector<Bytes> ListsOfAgency(const ClientProfile& profile, const ledger::Trust& trust,
                                  const std::string& agency, std::vector<Bytes> at_hand);
 
+// Asks for the first change of a status that the list lacks. Returns nothing if the node runs release 0.5.0 or earlier.
+absl::StatusOr<std::optional<api::MissedChange>> AskForMissedChange(api::Client& node,
+                                                                    const api::ListScope& list);
+
 // Returns the verified revocations of document signers by number, or nullopt if no node answers. It asks all nodes, so
 // that a single node cannot hide a revocation, and waits up to three seconds.
 std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfile& profile,
                                                                const ledger::Trust& trust);
-// Stores the result of RevokedSignersAtNodes in `known`.
-void LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
+// Stores the result of RevokedSignersAtNodes in `known`. Returns false if no node has answered.
+bool LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trust,
                          documents::RevokedSigners& known);
+// Does the same with one node.
+bool LearnRevokedSigners(api::Client& node, const ledger::Trust& trust, documents::RevokedSigners& known);
 // Sends a signer's revocation to all nodes. Returns the name and the error of each node that has not stored it.
 std::map<std::string, absl::Status> SpreadRevokedSigner(const ClientProfile& profile,
                                                         const ledger::Trust& trust, const Bytes& entry);
@@ -55,8 +62,11 @@ absl::Status ExportLists(const std::map<uint64_t, Bytes>& tokens, const std::str
 // Like ExportLists, with the lists of all nodes that answer. Reports the other nodes to `note`.
 absl::Status ExportListsOfNodes(const ClientProfile& profile, const std::string& folder, const Note& note);
 
-// Downloads the status lists from `sources`, and stores them next to the post's trust bundle.
+// Downloads the status lists from `sources`, and stores them next to the post's trust bundle. If it asks the nodes, it
+// also notes there which lists are outdated.
 absl::Status SyncLists(const Post& post, const ListSources& sources);
+// Tries whether the post can store what it learns: beside its profile and its bundle, and among its status lists.
+absl::Status CheckPostWrites(const Post& post);
 // Imports the lists stored next to another trust bundle. `is_archive` means that their network has shut down, so they
 // do not expire.
 absl::Status ImportLists(const std::string& bundle, const Post& post, bool is_archive = false);

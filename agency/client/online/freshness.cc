@@ -10,7 +10,7 @@
 #include "client/connect.h"
 #include "client/files.h"
 #include "client/offline/sync.h"
-#include "client/patience.h"
+#include "client/offline/sync_lists.h"
 #include "ledger/entries/status_change.h"
 
 namespace symbolon {
@@ -120,19 +120,28 @@ NewerStatus FreshnessRule::FetchStatus(uint64_t number, uint64_t after_ms, const
   return StatusInSnapshot(number, signatures);
 }
 
+absl::StatusOr<NewerStatus> FreshnessRule::SyncStatus(api::Client& node, uint64_t number, size_t signatures) {
+  const std::lock_guard lock(mutex_);
+  if (std::chrono::steady_clock::now() >= next_sync_) {
+    const auto synced = offline::SyncFrom(offline::SourceAt(node), {bundle_, profile_.file}, {});
+    if (synced.ok()) ReadSnapshot();
+    has_synced_ = synced.ok() && HasSnapshotOf({synced->size});
+    next_sync_ = std::chrono::steady_clock::now() + std::chrono::seconds(has_synced_ ? 2 : 10);
+  }
+  if (!has_synced_) return absl::UnavailableError("no current snapshot could be stored");
+  return StatusInSnapshot(number, signatures);
+}
+
 documents::ListStanding FreshnessRule::StandingOf(const api::ListScope& list, api::Client& node,
                                                   const ledger::Trust& trust, bool linearizable) {
   using enum documents::ListStanding::Kind;
   const uint64_t size = NewestHead(trust).size;
   if (linearizable && !node.GetStatus({0}, {api::Freshness::Mode::kLinearizable}, nullptr).ok())
     return {kNoAnswer};
-  const api::SnapshotPart question{.kind = api::SnapshotPart::Kind::kMissedChange, .scope = &list};
-  absl::StatusOr<Bytes> answer = node.ReadSnapshot(question);
-  for (Patience patience(kNewerNodeTimeoutMs); absl::IsResourceExhausted(answer.status()) && patience.Wait();)
-    answer = node.ReadSnapshot(question);
-  if (absl::IsInvalidArgument(answer.status()) || absl::IsUnimplemented(answer.status())) return {kNotAsked};
-  const auto missed = answer.ok() ? api::MissedChange::Decode(*answer) : answer.status();
-  if (!missed.ok()) return {kNoAnswer};
+  const auto answer = offline::AskForMissedChange(node, list);
+  if (!answer.ok()) return {kNoAnswer};
+  const std::optional<api::MissedChange>& missed = *answer;
+  if (!missed) return {kNotAsked};
   if (missed->entry != 0) return {kOutdated, missed->time_ms};
   if (std::max(missed->ledger_size, list.entry) >= size) return {kCurrent, NowMs()};
   const std::optional<ledger::TrustDate> shown = watch_->ShownBy(node.NodeName());

@@ -5,7 +5,7 @@
 // A status that is over a minute older than the ledger's newest signed head is replaced from a snapshot of all
 // statuses, so that no node learns which document is being checked.
 
-#include <absl/status/status.h>
+#include <absl/status/statusor.h>
 
 #include <chrono>
 #include <cstdint>
@@ -39,6 +39,9 @@ class FreshnessRule {
   // one. Returns the attestation's status in the newest snapshot that the post then has.
   NewerStatus FetchStatus(uint64_t number, uint64_t after_ms, const NewestKnownHead& newest,
                           size_t signatures);
+  // Brings the post's snapshot up to the newest head of `node`, at most every two seconds, and returns the attestation's
+  // status in it.
+  absl::StatusOr<NewerStatus> SyncStatus(api::Client& node, uint64_t number, size_t signatures);
   // Asks `node` whether the ledger has a status change that the list lacks.
   documents::ListStanding StandingOf(const api::ListScope& list, api::Client& node,
                                      const ledger::Trust& trust, bool linearizable);
@@ -63,6 +66,8 @@ class FreshnessRule {
   std::shared_ptr<const ledger::Trust> trust_ ABSL_GUARDED_BY(mutex_);  // verifies the snapshot
   std::optional<offline::KnownStatuses> statuses_ ABSL_GUARDED_BY(mutex_);
   std::chrono::steady_clock::time_point next_attempt_ ABSL_GUARDED_BY(mutex_);
+  std::chrono::steady_clock::time_point next_sync_ ABSL_GUARDED_BY(mutex_);
+  bool has_synced_ ABSL_GUARDED_BY(mutex_) = false;  // The last attempt of SyncStatus has succeeded.
   // The revocations that a stalled `finder` node lacks, keyed by issuer and attestation number. The value is true if
   // the revocation names a replacement record.
   std::map<std::pair<std::string, uint64_t>, bool> has_successor_ ABSL_GUARDED_BY(mutex_);

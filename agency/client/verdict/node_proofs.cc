@@ -8,6 +8,8 @@
 #include "base/status_macros.h"
 #include "client/revocation.h"
 #include "client/verdict/status_rules.h"
+#include "ledger/entries/batch.h"
+#include "ledger/entries/entry_header.h"
 #include "ledger/members/offices.h"
 
 namespace symbolon {
@@ -54,6 +56,15 @@ uint64_t AttestationOf(const identity::Presentation& presentation) {
   const auto* const statement = std::get_if<ledger::SignedStatement>(&presentation.proof);
   return statement != nullptr ? statement->statement.attestation_number
                               : std::get<ledger::AttestationProof>(presentation.proof).attestation_number;
+}
+
+std::string IssuerOf(const identity::Presentation& presentation) {
+  if (const auto* const signed_part = std::get_if<ledger::SignedStatement>(&presentation.proof))
+    return signed_part->statement.issuer;
+  const auto entry =
+      ledger::DecodeEntryHeader(std::get<ledger::AttestationProof>(presentation.proof).entry_header);
+  const auto batch = entry.ok() ? ledger::DecodeSignedBatch(entry->payload) : entry.status();
+  return batch.ok() ? batch->header.issuer : "";
 }
 
 absl::StatusOr<PresentationResult> JudgeByAnswer(identity::Presentation& shown, const api::Verified& answer,

@@ -13,6 +13,8 @@
 namespace symbolon {
 
 uint64_t AttestationOf(const identity::Presentation& presentation);
+// Returns the id of the agency that the presentation names, which is not verified.
+std::string IssuerOf(const identity::Presentation& presentation);
 
 // Whether the record may have been published after the node's last entry. Only a linearizable answer can settle that.
 inline bool MayBeNewer(const api::Verified& answer) {

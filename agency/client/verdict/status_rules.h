@@ -38,6 +38,7 @@ struct StoredStatus {
   };
   std::optional<InSnapshot> snapshot{};
   std::optional<StatusAsOf> refusal{};  // A node has proved this revocation or suspension since the snapshot.
+  absl::Status unread_refusal{};        // The post may have a refusal, but cannot read it.
 };
 
 // A status from a snapshot that was fetched because the record's own status lags.

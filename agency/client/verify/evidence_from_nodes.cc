@@ -1,9 +1,13 @@
 // This part of EvidenceSource asks the nodes for proofs.
 
+#include <fmt/format.h>
+
 #include <functional>
+#include <map>
 #include <utility>
 
 #include "base/status_macros.h"
+#include "client/any_node.h"
 #include "client/verdict/node_proofs.h"
 #include "client/verify/evidence_source.h"
 
@@ -12,17 +16,30 @@ namespace {
 
 constexpr api::Freshness kAfterAllWrites{.mode = api::Freshness::Mode::kLinearizable};
 
+// A code's `issuer` is empty if its state may hear of it.
 EvidenceSource::NodeAnswers AskAboutAll(const std::shared_ptr<api::Client>& client,
-                                        const std::vector<uint64_t>& numbers, api::Freshness freshness) {
-  EvidenceSource::NodeAnswers answers(numbers.size());
-  const auto take = [&answers](size_t i, absl::StatusOr<api::Verified> answer) {
-    if (answer.ok()) answers[i] = *std::move(answer);
-  };
-  if (numbers.size() == 1) {
-    take(0, client->Verify(numbers[0], freshness));
-  } else {
-    client->VerifyMany(numbers, freshness, take).IgnoreError();
+                                        const std::vector<questions::Proof>& codes,
+                                        api::Freshness freshness) {
+  EvidenceSource::NodeAnswers answers(codes.size());
+  if (codes.size() == 1) {
+    auto answer = VerifyOutside(*client, codes[0].issuer, codes[0].number, freshness);
+    if (answer.ok()) answers[0] = *std::move(answer);
+    return answers;
   }
+  std::vector<uint64_t> numbers;
+  std::vector<size_t> places;
+  std::map<std::string, bool> would_hear;
+  for (size_t i = 0; i < codes.size(); ++i) {
+    const auto [issuer, is_new] = would_hear.try_emplace(codes[i].issuer);
+    if (is_new) issuer->second = AsksStateOf(*client, issuer->first);
+    if (issuer->second) continue;
+    numbers.push_back(codes[i].number);
+    places.push_back(i);
+  }
+  const auto take = [&](size_t i, absl::StatusOr<api::Verified> answer) {
+    if (answer.ok()) answers[places[i]] = *std::move(answer);
+  };
+  if (!numbers.empty()) client->VerifyMany(numbers, freshness, take).IgnoreError();
   return answers;
 }
 
@@ -41,15 +58,46 @@ bool EvidenceSource::EndsInTime(const CheckOptions& options, const std::function
   return has_ended;
 }
 
-absl::StatusOr<NodeProof> EvidenceSource::AskAbout(uint64_t number, bool linearizable) {
+std::string EvidenceSource::IfForeign(const std::string& issuer) {
+  return AreOfOneState(link_.freshness().profile().agency, issuer) ? "" : issuer;
+}
+
+absl::StatusOr<NodeProof> EvidenceSource::AskForProof(const questions::Proof& asked, bool linearizable) {
+  const std::string issuer = IfForeign(asked.issuer);
+  api::Client& nodes = *link_.client();
+  if (!asked.may_tell_issuer) {
+    absl::StatusOr<NodeProof> proof = AskOutside(issuer, asked.number, linearizable);
+    if (proof.ok() || !HasNodeOfStateOf(nodes, issuer) || api::CancelScope::token().stop_requested())
+      return proof;
+    // In an outage the issuer's node is as far away as all others.
+    if (!link_.freshness().watch().ReachesAnyVoter()) return proof;
+    // A snapshot is never as new as a linearizable read.
+    if (!linearizable) return NodeProof{.answer = {}, .is_only_at_issuer = true};
+  }
+  ASSIGN_OR_RETURN(NodeProof proof, AskOutside("", asked.number, linearizable));
+  proof.has_told_issuer = true;
+  const bool is_own_node =
+      DoubtedAgency(link_.freshness().profile(), link_.trust()->registry(), nodes.NodeName()).empty();
+  if (!is_own_node && told_issuers_.insert(issuer).second) {
+    note_(
+        fmt::format("warning: {} can learn which of its papers is checked here, because neither another "
+                    "state's node nor a "
+                    "snapshot could answer. Your own node or mirror would prevent that",
+                    issuer));
+  }
+  return proof;
+}
+
+absl::StatusOr<NodeProof> EvidenceSource::AskOutside(const std::string& issuer, uint64_t number,
+                                                     bool linearizable) {
   api::Client& node = *link_.client();
   std::optional<api::Verified> answer;
   if (!linearizable) {
-    ASSIGN_OR_RETURN(answer, node.Verify(number, {}));
+    ASSIGN_OR_RETURN(answer, VerifyOutside(node, issuer, number, {}));
     if (!MayBeNewer(*answer)) return NodeProof{*std::move(answer)};
   }
-  auto call =
-      Background<absl::StatusOr<api::Verified>>::Start([&] { return node.Verify(number, kAfterAllWrites); });
+  auto call = Background<absl::StatusOr<api::Verified>>::Start(
+      [&] { return VerifyOutside(node, issuer, number, kAfterAllWrites); });
   HeadWatch& watch = link_.freshness().watch();
   // Without a bundle, giving up would gain no verdict. A post may be allowed to reach only its own node.
   const bool must_wait = linearizable && link_.sources().bundle.empty() && watch.IsCurrent();
@@ -62,15 +110,16 @@ absl::StatusOr<NodeProof> EvidenceSource::AskAbout(uint64_t number, bool lineari
 }
 
 // What stays without an answer is asked for singly, which also finds another node.
-EvidenceSource::Answers EvidenceSource::AskAboutCodes(std::vector<uint64_t> numbers,
+EvidenceSource::Answers EvidenceSource::AskAboutCodes(std::vector<questions::Proof> codes,
                                                       const CheckOptions& options) {
   offline::PostLink* const sync = link_.sources().link;
   const bool linearizable = options.linearizable, is_limited = sync != nullptr && !options.waits_for_nodes;
-  if (!link_.client() || link_.sources().by_snapshot || numbers.empty() || (linearizable && !is_limited))
+  if (!link_.client() || link_.sources().by_snapshot || codes.empty() || (linearizable && !is_limited))
     return {};
-  if (linearizable) numbers.resize(1);  // Only single questions get a second opinion on how new an answer is.
+  if (linearizable) codes.resize(1);  // Only single questions get a second opinion on how new an answer is.
+  for (questions::Proof& code : codes) code.issuer = IfForeign(code.issuer);
   asking_ = Background<NodeAnswers>::Start(std::bind_front(
-      &AskAboutAll, link_.client(), std::move(numbers), linearizable ? kAfterAllWrites : api::Freshness()));
+      &AskAboutAll, link_.client(), std::move(codes), linearizable ? kAfterAllWrites : api::Freshness()));
   HeadWatch& watch = link_.freshness().watch();
   const auto needs =
       linearizable && !watch.IsCurrent() ? HeadWatch::Needs::kMajority : HeadWatch::Needs::kAnswer;

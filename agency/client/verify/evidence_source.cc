@@ -23,7 +23,9 @@ ListEvidence GetList(documents::ListCache& lists, const questions::List& asked, 
                      const CheckOptions& options, uint64_t now_ms, bool linearizable) {
   auto list = lists.Get(asked.issuer, asked.reference, trust, static_cast<int64_t>(now_ms / 1000),
                         static_cast<int64_t>(options.limits.max_status_age_ms / 1000), linearizable);
-  return {std::move(list), lists.standing()};
+  if (list.ok()) return {std::move(list), lists.standing()};
+  return {std::move(list), lists.standing(),
+          lists.GetExpired(asked.issuer, asked.reference.uri, trust, static_cast<int64_t>(now_ms / 1000))};
 }
 
 // Only a genuine document says which of a predecessor's files are about it.
@@ -35,7 +37,9 @@ FormerNetwork ReadFormerNetwork(offline::Predecessor& former, const ShownPaper& 
     number = AttestationOf(code->presentation);
   } else {
     const auto read = documents::ReadDocument(std::get<papers::Document>(paper).text, former.trust, now_ms);
-    if (read.notes.signer) kept.signer = {former.lists.revoked().Has(*read.notes.signer, former.trust)};
+    // A former network's paper is never green, so an unreadable file does no harm.
+    if (read.notes.signer)
+      kept.signer = {former.lists.revoked().Has(*read.notes.signer, former.trust).value_or(false)};
     if (!read.result.facts) return kept;
     kept.list = GetList(former.lists, {read.result.facts->issuer, read.status}, former.trust, options, now_ms,
                         /*linearizable=*/false);
@@ -58,7 +62,7 @@ class EvidenceSource::Gathering {
 
   absl::Status operator()(const questions::Proof& asked) {
     absl::StatusOr<NodeProof> proof;
-    const auto ask = [&] { proof = source_.AskAbout(asked.number, options_.linearizable); };
+    const auto ask = [&] { proof = source_.AskForProof(asked, options_.linearizable); };
     // An eVisa has its status list to fall back on. For codes, AskAboutCodes has decided whether to wait.
     if (!std::holds_alternative<papers::Document>(paper_)) {
       ask();
@@ -81,11 +85,11 @@ class EvidenceSource::Gathering {
   }
 
   absl::Status operator()(const questions::Signer& asked) {
-    if (link_.client()) source_.PrepareLists(options_);
-    return Set(evidence_.signer, SignerStanding{link_.lists().revoked().Has(asked.signer, *link_.trust())});
+    return Set(evidence_.signer, source_.AskAboutSigner(asked.signer, options_));
   }
 
   absl::Status operator()(const questions::List& asked) {
+    if (link_.client()) source_.PrepareLists(options_);
     return Set(evidence_.list, GetList(link_.lists(), asked, *link_.trust(), options_, evidence_.now_ms,
                                        options_.linearizable));
   }
@@ -100,6 +104,15 @@ class EvidenceSource::Gathering {
                                              options_.limits.signatures));
   }
 
+  absl::Status operator()(const questions::CurrentSnapshot& asked) {
+    absl::StatusOr<NewerStatus> status;
+    const bool has_ended = source_.EndsInTime(options_, [&] {
+      status = link_.freshness().SyncStatus(*link_.client(), asked.number, options_.limits.signatures);
+    });
+    return Set(evidence_.newer_status,
+               has_ended ? Gathered<NewerStatus>(std::move(status)) : Gathered<NewerStatus>::Missing());
+  }
+
   absl::Status operator()(const questions::LastEntry&) {
     api::Client* const node = link_.client().get();
     api::AsOf last;
@@ -110,8 +123,10 @@ class EvidenceSource::Gathering {
   }
 
   absl::Status operator()(const questions::Successor& asked) {
-    return Set(evidence_.successor,
-               FollowSuccessors(*link_.client(), *link_.trust(), asked.issuer, asked.number, {}));
+    const bool avoids_issuer = !source_.IfForeign(asked.issuer).empty() &&
+                               !(evidence_.proof.is_present() && evidence_.proof->has_told_issuer);
+    return Set(evidence_.successor, FollowSuccessors(*link_.client(), *link_.trust(), asked.issuer,
+                                                     asked.number, {}, avoids_issuer));
   }
 
   absl::Status operator()(const questions::Predecessors&) {
@@ -192,15 +207,35 @@ void EvidenceSource::PrepareLists(const CheckOptions& options) {
     });
     return standing;
   };
-  if (!options.linearizable && freshness.watch().Look().is_cut_off) {
+  if (IsCutOff(options)) {
     renewal.within = std::chrono::seconds(1);  // An issuer at home may still answer.
   } else {
-    const ClientProfile& profile = freshness.profile();
-    if (options.linearizable || link_.lists().revoked().IsDue(kRevokedSignersHold))
-      offline::LearnRevokedSigners(profile, trust, link_.lists().revoked());
-    renewal.ask_nodes = std::bind_front(&offline::ListsOfAgency, std::cref(profile), std::cref(trust));
+    renewal.ask_nodes =
+        std::bind_front(&offline::ListsOfAgency, std::cref(freshness.profile()), std::cref(trust));
   }
   link_.lists().set_renewal(std::move(renewal));
+}
+
+bool EvidenceSource::IsCutOff(const CheckOptions& options) {
+  return !options.linearizable && link_.freshness().watch().Look().is_cut_off;
+}
+
+absl::StatusOr<SignerStanding> EvidenceSource::AskAboutSigner(const api::RevokedSigner& signer,
+                                                              const CheckOptions& options) {
+  documents::RevokedSigners& known = link_.lists().revoked();
+  const ledger::Trust& trust = *link_.trust();
+  absl::StatusOr<bool> is_revoked = known.Has(signer, trust);
+  bool is_overdue = false;
+  if (link_.client() && !IsCutOff(options) &&
+      (!is_revoked.ok() || options.linearizable || known.IsDue(kRevokedSignersHold))) {
+    is_overdue = !offline::LearnRevokedSigners(link_.freshness().profile(), trust, known);
+    // A slow link may not allow a new connection in time, so the open one is the last resort.
+    if (is_overdue)
+      EndsInTime(options, [&] { is_overdue = !offline::LearnRevokedSigners(*link_.client(), trust, known); });
+    is_revoked = known.Has(signer, trust);
+  }
+  RETURN_IF_ERROR(is_revoked.status());
+  return SignerStanding{*is_revoked, is_overdue};
 }
 
 }  // namespace symbolon

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 #include <vector>
@@ -39,11 +40,11 @@ class EvidenceSource {
 
   using NodeAnswers = std::vector<std::optional<api::Verified>>;
   struct Answers {
-    NodeAnswers answers{};      // They are in the order of the numbers, and may end early.
+    NodeAnswers answers{};      // They are in the order of the codes, and may end early.
     bool has_given_up = false;  // A server has stopped waiting for a slow node, and goes on with its bundle.
   };
-  // Asks the node about all numbers at once, if the post asks nodes.
-  Answers AskAboutCodes(std::vector<uint64_t> numbers, const CheckOptions& options);
+  // Asks the node about all codes at once, if the post asks nodes.
+  Answers AskAboutCodes(std::vector<questions::Proof> codes, const CheckOptions& options);
   // Returns for each number a proof that is as new as what a majority of the voters knows now.
   absl::StatusOr<std::vector<Gathered<NodeProof>>> AskMajority(const std::vector<uint64_t>& numbers);
 
@@ -56,16 +57,24 @@ class EvidenceSource {
  private:
   class Gathering;
 
-  absl::StatusOr<NodeProof> AskAbout(uint64_t number, bool linearizable);
+  // Returns the issuer if the post is of another state, and otherwise an empty text.
+  std::string IfForeign(const std::string& issuer);
+  absl::StatusOr<NodeProof> AskForProof(const questions::Proof& asked, bool linearizable);
+  absl::StatusOr<NodeProof> AskOutside(const std::string& issuer, uint64_t number, bool linearizable);
   // Runs a call to the nodes. Returns false if a server has given up on a slow node.
   bool EndsInTime(const CheckOptions& options, const std::function<void()>& call);
-  // Lets the status lists use the nodes, and learns of revoked signers.
+  // Whether it is not worth asking the nodes of other agencies.
+  bool IsCutOff(const CheckOptions& options);
+  // Lets the status lists use the nodes.
   void PrepareLists(const CheckOptions& options);
+  absl::StatusOr<SignerStanding> AskAboutSigner(const api::RevokedSigner& signer,
+                                                const CheckOptions& options);
   absl::StatusOr<OfficeAnswer> AskOffice(const passports::Passport& passport, const CheckOptions& options);
 
   const Note note_;
   NodeLink link_;
-  Background<NodeAnswers> asking_;  // a query that took too long
+  std::set<std::string> told_issuers_;  // The user has been warned of these.
+  Background<NodeAnswers> asking_;      // a query that took too long
   passports::PassportChecker passports_{link_.sources().profile, note_};
 };
 

@@ -6,6 +6,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "client/kept_files.h"
 #include "client/offline/snapshot_file.h"
 #include "client/patience.h"
 #include "client/training.h"
@@ -24,7 +25,8 @@ absl::StatusOr<ReachedNodes> Reach(const TrustSources& sources, const Note& note
   // Another agency's node learns what is checked here, so the first node gets a new chance. But a server stays with its
   // agency's second machine until the first one answers its link again.
   const auto may_stay = [&] {
-    if (open->NodeName() == first_node) return true;
+    if (open->NodeName() == first_node || !HeadWatch::Of(profile)->silent().Check(first_node).ok())
+      return true;
     if (sources.link == nullptr || sources.link->state().silent_node.empty()) return false;
     const auto known = LoadTrust(profile);
     return known.ok() && DoubtedAgency(profile, known->registry(), open->NodeName()).empty();
@@ -82,6 +84,7 @@ absl::Status NodeLink::Take(absl::StatusOr<ReachedNodes> reached) {
 absl::Status NodeLink::Refresh() {
   trust_.reset();
   predecessors_.reset();
+  StoreUnstoredFiles().IgnoreError();  // They count in this process meanwhile.
   if (sources_.link != nullptr) link_state_ = sources_.link->state();
   if (!freshness_ && !sources_.profile.empty()) {
     ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(sources_.profile));
@@ -132,6 +135,24 @@ absl::Status NodeLink::RefreshIfDue() {
   return ReadBundle();
 }
 
+void NodeLink::StartReaching() {
+  known_silences_ = freshness_->watch().silent().count();
+  reaching_ =
+      decltype(reaching_)::Start(std::bind_front(&Reach, sources_, note_, std::move(client_), first_node_));
+}
+
+// A new attempt goes around that node, while the old one would keep the post offline until its timeout.
+bool NodeLink::MayWaitForSilentNode() {
+  return freshness_->watch().silent().count() != known_silences_;
+}
+
+absl::Status NodeLink::AwaitConnection() {
+  while (!reaching_.EndsWithin(std::chrono::milliseconds(100))) {
+    if (MayWaitForSilentNode()) StartReaching();
+  }
+  return Take(reaching_.Take());
+}
+
 absl::Status NodeLink::RefreshInTime() {
   // Its connection is of use, but what it has learned may be hours old.
   if (reaching_.valid() && reaching_.EndsWithin({})) {
@@ -142,16 +163,15 @@ absl::Status NodeLink::RefreshInTime() {
   }
   offline::PostLink* const link = sources_.link;
   if (link != nullptr && link->state().offline && ReadBundle().ok()) return absl::OkStatus();
-  if (!reaching_.valid() || link == nullptr) {
-    reaching_ =
-        decltype(reaching_)::Start(std::bind_front(&Reach, sources_, note_, std::move(client_), first_node_));
+  if (!reaching_.valid() || link == nullptr || MayWaitForSilentNode()) {
+    StartReaching();
     // Without a link the snapshot may be old, so any node that answers is worth the wait.
     const auto needs = link != nullptr ? HeadWatch::Needs::kAnswer : HeadWatch::Needs::kAnyVoter;
     if (freshness_->watch().Await([this](auto time) { return reaching_.EndsWithin(time); }, needs))
       return Take(reaching_.Take());
     if (link != nullptr) link->Wake(/*is_away=*/false);
   }
-  return ReadBundle().ok() ? absl::OkStatus() : Take(reaching_.Take());
+  return ReadBundle().ok() ? absl::OkStatus() : AwaitConnection();
 }
 
 absl::Status NodeLink::ReadBundle() {

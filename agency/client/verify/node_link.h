@@ -46,7 +46,7 @@ class NodeLink {
     return reaching_.valid() && (sources_.link == nullptr || !sources_.link->state().offline);
   }
   // Waits for that attempt.
-  absl::Status AwaitConnection() { return Take(reaching_.Take()); }
+  absl::Status AwaitConnection();
   // Goes on without the nodes, after `away` has said that none answers. This needs a trust bundle.
   absl::Status FallBack(const absl::Status& away) { return Take(away); }
   // Goes on with the trust bundle until the next refresh, although a node may still answer.
@@ -67,6 +67,9 @@ class NodeLink {
   absl::Status Take(absl::StatusOr<ReachedNodes> reached);
   // Connects in the background, and falls back to the trust bundle if that takes too long.
   absl::Status RefreshInTime();
+  void StartReaching();
+  // Whether a node has turned out to be silent since the attempt to connect began.
+  bool MayWaitForSilentNode();
   // These are the times at which the bundle and the snapshot were written.
   using FileTimes = std::array<std::filesystem::file_time_type, 2>;
   FileTimes ReadFileTimes() const;
@@ -85,6 +88,7 @@ class NodeLink {
   std::optional<std::vector<offline::Predecessor>> predecessors_;
   std::unique_ptr<FreshnessRule> freshness_;
   Background<absl::StatusOr<ReachedNodes>> reaching_;  // an attempt to connect that took too long
+  uint64_t known_silences_ = 0;                        // This was SilentNodes::count when that attempt began.
   // This tests whether a node answers again. It is used only without `sources_.link`.
   Background<bool> probe_;
 };

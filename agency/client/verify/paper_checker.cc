@@ -102,14 +102,14 @@ class PaperBatch {
 
   void JudgeCodes() {
     std::vector<Check*> codes;
-    std::vector<uint64_t> numbers;
+    std::vector<questions::Proof> asked_for;
     for (const std::unique_ptr<Check>& check : checks_) {
       const auto* const code = std::get_if<papers::Code>(&check->judge.paper());
       if (code == nullptr) continue;
       codes.push_back(check.get());
-      numbers.push_back(AttestationOf(code->presentation));
+      asked_for.push_back({AttestationOf(code->presentation), IssuerOf(code->presentation)});
     }
-    EvidenceSource::Answers asked = source_.AskAboutCodes(numbers, options_);
+    EvidenceSource::Answers asked = source_.AskAboutCodes(asked_for, options_);
     has_given_up_ = asked.has_given_up;
     const PostState post = source_.link().state();
     basis_ = BasisOf(post);
@@ -123,7 +123,7 @@ class PaperBatch {
       if (i < asked.answers.size() && asked.answers[i])
         evidence.proof =
             Gathered<NodeProof>(NodeProof{*std::move(asked.answers[i]), /*is_from_stream=*/true});
-      if (post.has_bundle) evidence.stored_status = source_.ReadStoredStatus(numbers[i], options_);
+      if (post.has_bundle) evidence.stored_status = source_.ReadStoredStatus(asked_for[i].number, options_);
     }
     OnAllCores(codes.size(), post.asks_nodes ? kManyHashes : kManySignatures,
                [&](size_t i) { codes[i]->judge.Continue(codes[i]->evidence); });

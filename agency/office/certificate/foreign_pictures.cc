@@ -70,7 +70,8 @@ absl::StatusOr<std::string> LinkToRedrawn(const Bytes& bitmap) {
   static std::map<Bytes, std::string> links;
   const std::lock_guard lock(mutex);
   if (const auto known = links.find(bitmap); known != links.end()) return known->second;
-  const auto [width, height, is_cmyk] = PictureHeaderOf(bitmap);
+  const PictureHeader header = PictureHeaderOf(bitmap);
+  const uint32_t width = header.width, height = header.height;
   ASSIGN_OR_RETURN(const Bytes png, DrawInChild(SvgOfBitmap(bitmap, width, height), width, height));
   return links[bitmap] = png.empty() ? "" : "data:image/png;base64," + ToBase64(png);
 }

@@ -2,9 +2,9 @@
 
 #include <fmt/format.h>
 
-#include <limits>
-#include <sstream>
+#include <algorithm>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "office/pictures/limited_child.h"
 #include "office/pictures/picture_header.h"
@@ -34,6 +34,24 @@ absl::StatusOr<ChildResult> RunPngDecoder(const files::FileDescriptor& png) {
   return RunLimitedChild({{"pngtopam", "-mix", "-background=rgb:ff/ff/ff"}, "netpbm", {png.get()}});
 }
 
+// The crop box is what a person sees of the page. pdftoppm would draw white lines through some codes.
+absl::StatusOr<ChildResult> RunPageDrawer(const files::FileDescriptor& pdf, size_t page, int side) {
+  const std::string number = std::to_string(page);
+  return RunLimitedChild({{"pdftocairo", "-jpeg", "-gray", "-cropbox", "-scale-to", std::to_string(side),
+                           "-singlefile", "-f", number, "-l", number, kPdfOfChild, "-"},
+                          "poppler-utils",
+                          {pdf.get()}});
+}
+
+// A decoder that lacks memory ends like one that meets a damaged file.
+absl::Status FailureOf(const ChildResult& child, const absl::Status& if_damaged) {
+  if (!child.was_short_of_memory) return if_damaged;
+  return WithReason(absl::InvalidArgumentError(fmt::format(
+                        "a decoder has failed ({}), and this job's ulimit -v or -d may be too low for it",
+                        child.complaint)),
+                    kChildFailed);
+}
+
 }  // namespace
 
 absl::StatusOr<files::FileDescriptor> DecodePicture(ByteView file) {
@@ -59,38 +77,30 @@ absl::StatusOr<files::FileDescriptor> DecodePicture(ByteView file) {
   constexpr int kOnlyWarnings = 2;
   const bool is_harmless = is_jpeg && child.exit_code == kOnlyWarnings && !lacks_end;
   if (child.exit_code != 0 && !is_harmless)
-    return UndecodablePicture(lacks_end ? "its end is missing" : child.complaint);
+    return FailureOf(child, UndecodablePicture(lacks_end ? "its end is missing" : child.complaint));
   return std::move(child.output);
 }
 
-// Asked to draw a page that no file has, Poppler names the last one that it can draw. What pdfinfo prints would not
-// do, because the file's own texts stand in it.
+// What pdfinfo prints would not do, because the file's own texts stand in it. The step doubles until a page is missing,
+// and is then halved.
 absl::StatusOr<size_t> CountPdfPages(const files::FileDescriptor& pdf) {
-  const std::string beyond = std::to_string(std::numeric_limits<int32_t>::max());
-  ASSIGN_OR_RETURN(
-      const ChildResult child,
-      RunLimitedChild({{"pdftocairo", "-jpeg", "-singlefile", "-f", beyond, "-l", beyond, kPdfOfChild, "-"},
-                       "poppler-utils",
-                       {pdf.get()}}));
-  size_t pages = 0;
-  if (child.complaint.starts_with("Wrong page range"))
-    std::istringstream(child.complaint.substr(child.complaint.rfind('(') + 1)) >> pages;
-  if (pages == 0) return UnreadablePdf();
-  return pages;
+  constexpr int kNoSuchPage = 99, kTinySide = 32;
+  constexpr size_t kMorePagesThanAnyFile = 1 << 30;
+  size_t known = 1, missing = kMorePagesThanAnyFile;
+  while (known + 1 < missing) {
+    const size_t page = std::min(2 * known, (known + missing) / 2);
+    ASSIGN_OR_RETURN(const ChildResult child, RunPageDrawer(pdf, page, /*side=*/kTinySide));
+    if (child.exit_code != 0 && child.exit_code != kNoSuchPage) return FailureOf(child, UnreadablePdf());
+    (child.exit_code == 0 ? known : missing) = page;
+  }
+  return known;
 }
 
 absl::StatusOr<files::FileDescriptor> DrawPdfPage(const files::FileDescriptor& pdf, size_t page) {
-  const std::string number = std::to_string(page);
-  const std::string side = std::to_string(kPdfPagePixels);
-  // The crop box is what a person sees of the page. pdftoppm would draw white lines through some codes.
-  ASSIGN_OR_RETURN(const ChildResult jpeg,
-                   RunLimitedChild({{"pdftocairo", "-jpeg", "-gray", "-cropbox", "-scale-to", side,
-                                     "-singlefile", "-f", number, "-l", number, kPdfOfChild, "-"},
-                                    "poppler-utils",
-                                    {pdf.get()}}));
-  if (jpeg.exit_code != 0) return UnreadablePdf();
+  ASSIGN_OR_RETURN(const ChildResult jpeg, RunPageDrawer(pdf, page, kPdfPagePixels));
+  if (jpeg.exit_code != 0) return FailureOf(jpeg, UnreadablePdf());
   ASSIGN_OR_RETURN(ChildResult child, RunJpegDecoder(jpeg.output, /*is_cmyk=*/false));
-  if (child.exit_code != 0) return UnreadablePdf();
+  if (child.exit_code != 0) return FailureOf(child, UnreadablePdf());
   return std::move(child.output);
 }
 

@@ -71,7 +71,10 @@ ByteView UpToEndOfPdf(ByteView pdf) {
   const size_t end = pdf.rfind(kEnd);
   if (end == ByteView::npos) return {};
   if (pdf.size() - end <= kHarmlessBytesAfterEnd) return pdf;
-  return pdf.find(" obj", end) == ByteView::npos ? pdf.substr(0, end + kEnd.size()) : ByteView();
+  for (size_t at = end; (at = pdf.find(" obj", at + 1)) != ByteView::npos;) {
+    if (absl::ascii_isdigit(pdf[at - 1]) && pdf.substr(at, 5) != " obje") return {};
+  }
+  return pdf.substr(0, end + kEnd.size());
 }
 
 absl::StatusOr<CodesOnPages> ReadCodesInPdf(ByteView file, const Observer& observer) {

@@ -196,11 +196,15 @@ absl::StatusOr<ChildResult> RunLimitedChild(const ChildCommand& command) {
   }
   std::string complaint = LastLineOf(errors);
   if (WEXITSTATUS(status) == kCannotStart) {
-    return absl::FailedPreconditionError(fmt::format("{} cannot start: install the package {} again. {}",
-                                                     program, command.package, complaint));
+    return WithReason(
+        absl::FailedPreconditionError(fmt::format("{} cannot start: install the package {} again. {}",
+                                                  program, command.package, complaint)),
+        kChildFailed);
   }
   lseek(output.get(), 0, SEEK_SET);
-  return ChildResult{WEXITSTATUS(status), std::move(output), std::move(complaint)};
+  return ChildResult{WEXITSTATUS(status), std::move(output), std::move(complaint),
+                     !JobAllows(RLIMIT_AS, command.limits.memory_bytes) ||
+                         !JobAllows(RLIMIT_DATA, command.limits.memory_bytes)};
 }
 
 }  // namespace symbolon::office

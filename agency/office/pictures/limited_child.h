@@ -46,11 +46,12 @@ struct ChildResult {
   int exit_code = 0;
   files::FileDescriptor output;  // This memory file can be the input of another child.
   std::string complaint;  // This is the last line of standard error, shortened, and in printable ASCII.
+  bool was_short_of_memory = false;  // The job allows less memory than the command does.
 };
 
 // Waits until the program has ended. Fails with InvalidArgument if it crashes or exceeds a limit, and with FailedPrecondition,
 // which names the package, if it is not installed or cannot start. The error has the reason kChildFailed unless the program
-// has used up the processor time or the output that `command` allows.
+// is missing, or has used up the processor time or the output that `command` allows.
 absl::StatusOr<ChildResult> RunLimitedChild(const ChildCommand& command);
 
 }  // namespace symbolon::office

@@ -18,7 +18,7 @@ namespace {
 
 constexpr ByteView kDataGroup15Tag = "\x6f";
 constexpr ByteView kSuccess("\x90\x00", 2);  // An app may pass this status word on with the response.
-constexpr int kMinRsaKeyBytes = 128;
+constexpr int kMinRsaKeyBytes = 128, kMostEmptyBytes = 4;
 constexpr char kPartialRecoveryHeader = '\x6a';
 
 struct Iso9796Trailer {
@@ -68,11 +68,11 @@ size_t HeaderBytesOf(ByteView block) {
 }
 
 // The block has a header, random bytes of the chip, the hash of those bytes and the challenge, and a trailer. Some
-// chips leave its first byte empty.
+// chips leave its first bytes empty.
 bool HasRsaSigned(EVP_PKEY* key, ByteView challenge, ByteView response) {
   const Bytes block = RecoverRsaBlock(key, response);
   const size_t header = HeaderBytesOf(block);
-  if (std::ssize(block) < EVP_PKEY_get_bits(key) / 8 - 1 || header == 0) return false;
+  if (std::ssize(block) < EVP_PKEY_get_bits(key) / 8 - kMostEmptyBytes || header == 0) return false;
   return std::ranges::any_of(kIso9796Trailers, [&](const Iso9796Trailer& trailer) {
     if (!block.ends_with(trailer.bytes) || block.size() < header + trailer.hash_bytes + trailer.bytes.size())
       return false;
@@ -108,21 +108,20 @@ bool HasEcdsaSigned(EVP_PKEY* key, ByteView challenge, ByteView response) {
   return false;
 }
 
-// A signature in DER states its own length, and may be longer or a little shorter than one in plain form.
+// Returns the length that an ECDSA signature in DER states for itself, or 0 if the response does not begin like one.
+size_t StatedDerBytes(ByteView response) {
+  const size_t header = response.starts_with("\x30\x81") ? 3 : 2;
+  if (!response.starts_with('\x30') || response.size() <= header || response[header] != '\x02') return 0;
+  return header + static_cast<uint8_t>(response[header - 1]);
+}
+
 bool IsCutResponse(EVP_PKEY* key, bool is_rsa, ByteView response) {
-  if (is_rsa) return std::ssize(response) < EVP_PKEY_get_size(key);
-  const unsigned char* at = Data(response);
-  const Owned<ECDSA_SIG, ECDSA_SIG_free> whole_der(d2i_ECDSA_SIG(nullptr, &at, std::ssize(response)));
+  const auto longest = static_cast<size_t>(EVP_PKEY_get_size(key));
+  if (is_rsa) return response.size() < longest;
+  if (const size_t stated = StatedDerBytes(response); stated != 0 && stated <= longest)
+    return response.size() < stated;
   const int plain_bytes = 2 * ((EVP_PKEY_get_bits(key) + 7) / 8);
-  if (whole_der || std::ssize(response) == plain_bytes) return false;
-  long stated = 0;
-  int tag = 0, tag_class = 0;
-  at = Data(response);
-  constexpr int kIsTooLong = 0x80;
-  const bool is_cut_der =
-      response.starts_with('\x30') &&
-      (ASN1_get_object(&at, &stated, &tag, &tag_class, std::ssize(response)) & kIsTooLong) != 0;
-  return is_cut_der || std::ssize(response) < plain_bytes;
+  return std::ssize(response) < plain_bytes;
 }
 
 }  // namespace
@@ -142,12 +141,15 @@ absl::Status VerifyChipResponse(ByteView data_group_15, ByteView challenge, Byte
     return std::ssize(bytes) <= EVP_PKEY_get_size(key.get()) &&
            (is_rsa ? HasRsaSigned(key.get(), challenge, bytes) : HasEcdsaSigned(key.get(), challenge, bytes));
   };
-  const ByteView without_status =
-      response.ends_with(kSuccess) ? response.substr(0, response.size() - kSuccess.size()) : response;
-  if (is_signature(response) || is_signature(without_status)) return absl::OkStatus();
+  // An app may pass on a status word, a leading zero or padding with the response.
+  const ByteView without_end =
+      response.substr(0, response.size() - std::min(response.size(), kSuccess.size()));
+  const ByteView trimmed = is_rsa ? response.substr(response.starts_with('\0') ? 1 : 0)
+                                  : response.substr(0, StatedDerBytes(response));
+  if (std::ranges::any_of(std::array{response, without_end, trimmed}, is_signature)) return absl::OkStatus();
   // Australia's chips cut their response unless the reader asks for extended length. A forger gains nothing by a cut
   // one, because he can also send none.
-  if (IsCutResponse(key.get(), is_rsa, without_status))
+  if (IsCutResponse(key.get(), is_rsa, response.ends_with(kSuccess) ? without_end : response))
     return absl::OutOfRangeError("the response is cut off: read the chip again, with extended length");
   return absl::UnauthenticatedError("the chip's key has not signed this challenge");
 }

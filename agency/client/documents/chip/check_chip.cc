@@ -158,8 +158,8 @@ absl::StatusOr<ChipCheck> CheckChip(const ChipContents& chip, const identity::Pr
   if (!shows("dg1_hash") && !shows("mrz") && !(shows("sod_hash") && chip.ef_sod)) {
     return absl::FailedPreconditionError(
         "the chip cannot be compared, because the presentation does not show dg1_hash: ask the holder to "
-        "disclose it, too. To compare the person instead, also give the passport's zone, or compare_holder "
-        "in a call");
+        "disclose it, too. To compare the person instead, add --compare-holder and the passport's zone, or "
+        "set compare_holder in a call");
   }
   ChipCheck check;
   const std::string state =
