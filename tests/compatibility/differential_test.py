@@ -44,6 +44,15 @@ def judge_visa(old, new, situation='after its sync', way='online', fate='valid',
     return found.label
 
 
+def judge_birth(old, new, fate='valid', damage='', way='online', passport='', options=(), kind='birth'):
+    """Judges an upgrade from 0.6.0 by one check of an SD-JWT."""
+    plan, place = checks_plan.Plan(1, False, (0, 6, 0)), ('after its sync', 0)
+    record = checks_plan.Record(kind, plan.passports[0], fate, False, plan.passports[0])
+    plan.checks = {place[0]: [checks_plan.Check((checks_plan.Paper('sd-jwt', record, damage),), 'file', way, passport, options)]}
+    (found,) = checks_judge.findings((0, 6, 0), plan, {place: old}, {place: new})
+    return found.label
+
+
 def explain_lifting(edits, family='Moyo'):
     """A register suspends a birth, edits its mapping, and calls the birth valid. Only today's programs lift the suspension."""
     def showing(status, name='Moyo'):
@@ -92,6 +101,25 @@ class Differential(unittest.TestCase):
         for drawn in ({'fate': 'suspend'}, {'expiry': '2021-03-04'}, {'zone': checks_plan.SEALS_PASSPORT}, {'way': 'offline'},
                       {'way': 'trust only'}, {'situation': 'without its node'}):
             self.assertEqual(judge_visa(old, new, **drawn), 'listed unconfirmed_passport', drawn)
+
+    def test_only_a_compared_certificate_may_be_refused_as_no_visa(self):
+        compared, refused = result(0, GREEN | {'holder': {}}), result(2, {'error': {'reason': 'no_visa'}})
+        self.assertEqual(judge_birth(compared, refused, passport='zone'), 'listed certificate_as_visa')
+        self.assertEqual(judge_birth(compared, refused), 'broken')
+        self.assertEqual(judge_birth(compared, refused, passport='zone', kind='visa'), 'broken')
+        self.assertEqual(judge_birth(result(1, RED), refused, passport='zone'), 'broken')
+
+    def test_a_slow_clock_makes_only_a_good_document_amber(self):
+        old, new = result(1, RED | {'reason': 'bad_signature'}), result(4, {'answer': 'status_unknown'})
+        self.assertEqual(judge_birth(old, new, way='offline earlier'), 'listed slow_clock')
+        self.assertEqual(judge_birth(old, result(0, GREEN), way='offline earlier'), 'broken')
+        for drawn in {'way': 'offline'}, {'fate': 'revoke'}, {'damage': 'altered'}:
+            self.assertEqual(judge_birth(old, new, **{'way': 'offline earlier'} | drawn), 'broken', drawn)
+
+    def test_only_a_cut_response_may_become_amber(self):
+        old, new = result(1, RED | {'reason': 'challenge_failed'}), result(3, AMBER)
+        self.assertEqual(judge_birth(old, new, options=('--cut-response',)), 'listed cut_response')
+        self.assertEqual(judge_birth(old, new, options=('--wrong-response',)), 'broken')
 
     def test_only_an_edited_mapping_explains_a_lifted_suspension(self):
         for edits in {'name': 'Register'}, {'words': (*USUAL_WORDS, 'Frozen')}:

@@ -13,6 +13,7 @@ import jobs
 import jobs_guarantees
 import jobs_proposals
 import jobs_register
+import jobs_verdicts
 from stored import Stored, pack
 from tour import own_addresses
 from workplace import Workplace, read, write
@@ -71,7 +72,7 @@ def run(release):
     with Night(BIN, release) as night:
         for job in jobs.JOBS + (jobs_register.JOBS + jobs_guarantees.JOBS if has_register(release) else []):
             job(night)
-        for job in jobs_proposals.JOBS if release.name not in ('4322e32', '7c40383') else []:
+        for job in jobs_proposals.JOBS + jobs_verdicts.JOBS if release.name not in ('4322e32', '7c40383') else []:
             job(night)
     return night
 

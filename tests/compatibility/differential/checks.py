@@ -132,6 +132,8 @@ class Post(Trial):
                 yield f'--chip {self.issuer.file("dg1", chip["dg1"])} --sod {self.issuer.file("sod", chip["sod"])}'
             elif option == '--wrong-response':
                 yield f'--response {response[:-1].hex()}{response[-1] ^ 1:02x}'
+            elif option == '--cut-response':
+                yield f'--response {response[:40].hex()}'
             else:
                 yield f'{option} {shlex.quote(str(values[option]))}' if option in values else option
         if check.passport and check.entrance != 'follows':

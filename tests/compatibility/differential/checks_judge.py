@@ -1,7 +1,7 @@
 """Judges the results of checks.py."""
 import itertools
 
-from checks_plan import FAR_EXPIRY
+from checks_plan import FAR_EXPIRY, PICTURES
 from findings import difference, kept
 from trial import COLOURS
 
@@ -15,7 +15,7 @@ def colours(result):
 
 
 def has_failed(old, new):
-    """A death by a signal, or a lost verdict, is no amber answer. No exception allows it."""
+    """A death by a signal, or a lost verdict, is no amber answer. Only a listed refusal may take a verdict's place."""
     return new.code < 0 or len(colours(new)) < len(colours(old))
 
 
@@ -37,9 +37,53 @@ def can_confirm_passport(plan, situation, check):
         record.row.expiry == FAR_EXPIRY for record in plan.records)
 
 
-def explanation_from_0_5_0(plan, situation, check, old, new):
-    if check.passport and 'no_visa' in reasons(old) and 'no_visa' not in reasons(new):
+def is_no_visa(paper):
+    return paper.record is not None and paper.record.kind != 'visa'
+
+
+def is_good_document(paper):
+    """Whether it has a document signer, and is neither damaged nor ended."""
+    is_signed = paper.form in ('sd-jwt', 'vds-nc', 'evisa') or (paper.form in PICTURES and paper.record.kind == 'visa')
+    return is_signed and not paper.damage and (paper.is_new or paper.record.fate == 'valid')
+
+
+def colour(said):
+    return COLOURS.get(said['answer'], 'amber') if 'answer' in said else 'refused'
+
+
+def is_refused_as_no_visa(said):
+    return said.get('error', {}).get('reason') == 'no_visa'
+
+
+def corrected_verdict(check, old, new):
+    """Returns the step of differences.md that lets the object `old` become `new`, if there is one."""
+    expects_visa = check.passport and check.entrance != 'follows' and any(map(is_no_visa, check.papers))
+    is_cautious = colour(new) == 'amber' or (expects_visa and is_refused_as_no_visa(new))
+    if not is_cautious:
+        return None
+    if expects_visa and 'holder' in old:
         return 'certificate_as_visa'
+    if check.way == 'offline earlier' and old.get('reason') == 'bad_signature' and any(map(is_good_document, check.papers)):
+        return 'slow_clock'
+    return 'cut_response' if '--cut-response' in check.options and old.get('reason') == 'challenge_failed' else None
+
+
+def correction(check, old, new):
+    """Returns a step of differences.md if each verdict is either kept or corrected."""
+    if new.code <= 0 or not new.objects:
+        return None
+    before, after = old.objects, new.objects
+    if len(after) < len(before) and is_refused_as_no_visa(after[-1]):  # The refusal has ended a file of lines.
+        last = len(after) - 1
+        before = [*before[:last], next((one for one in before[last:] if corrected_verdict(check, one, after[-1])), before[last])]
+    if len(before) != len(after):
+        return None
+    names = [corrected_verdict(check, one, other) for one, other in zip(before, after)
+             if not keeps_promise(colour(one), colour(other))]
+    return names[0] if names and all(names) else None
+
+
+def explanation_from_0_5_0(plan, situation, check, old, new):
     if '--check-passport' not in check.options or can_confirm_passport(plan, situation, check):
         return None
     is_unconfirmed = any(one.get('part') == 'the passport' for one in new.objects) and 'green' not in colours(new)[:1]
@@ -56,6 +100,8 @@ def findings(version, plan, stayed, upgraded):
         papers = ', '.join(f'{paper.damage} {paper.form} {paper.record.kind if paper.record else ""}'.strip()
                            for paper in check.papers)
         form = ' '.join([check.entrance, check.way, *check.options, *['--passport'] * bool(check.passport)])
-        name = explanation_from_0_5_0(plan, situation, check, old, new) if version == (0, 5, 0) and not failed else None
+        name = correction(check, old, new) if version <= (0, 6, 0) else None
+        if not name and version == (0, 5, 0) and not failed:
+            name = explanation_from_0_5_0(plan, situation, check, old, new)
         yield difference(f'{situation}, {papers} ({form}): exit code {old.code} {reasons(old)} became {new.code} {reasons(new)}',
                          name)

@@ -32,7 +32,7 @@ WAYS = {
     'without any node': ('or offline',),
 }
 CHALLENGES = (['--challenge'], ['--challenge', '--response'], ['--challenge', '--response'],
-              ['--challenge', '--wrong-response'])
+              ['--challenge', '--wrong-response'], ['--challenge', '--cut-response'])
 POLICIES = ('--require-status', '--accept-expired', '--max-age 7d', '--max-trust-age 400', '--signatures 1', '--purpose visa',
             f'--distrust {THA}-1')
 
