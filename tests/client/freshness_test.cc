@@ -16,13 +16,7 @@ class FreshnessTest : public testing::Test {
   struct ShowingNode : SilentNode {
     std::string NodeName() const override { return "OWN-MIRROR"; }
     absl::StatusOr<api::NewestHead> Head() override { return api::NewestHead{head, ""}; }
-    absl::StatusOr<std::vector<api::AttestationStatus>> GetStatus(const std::vector<uint64_t>&,
-                                                                  api::Freshness, api::AsOf* as_of) override {
-      *as_of = last_entry;
-      return std::vector<api::AttestationStatus>();
-    }
     Bytes head;
-    api::AsOf last_entry;
   };
 
   void SetUp() override { ASSERT_TRUE(rule_.watch().Check(node_, {{world_.Head(), world_.now_ms}}).ok()); }
@@ -34,9 +28,8 @@ class FreshnessTest : public testing::Test {
     return {JudgeStatus(facts, {.now_ms = world_.now_ms}), "", facts};
   }
   std::string_view OfCode(ledger::Status status, uint64_t size, uint64_t age_s) {
-    identity::PresentationResult result = Result(status, size, age_s);
-    rule_.ApplyToCode(result, trust_, {});
-    return VerdictName(result.reason);
+    const identity::PresentationResult record = Result(status, size, age_s);
+    return VerdictName(Join({record, {JudgeLag(record.facts->head, rule_.NewestHead(trust_))}})->reason);
   }
 
   offline::StatusWorld world_{10};
@@ -50,18 +43,6 @@ TEST_F(FreshnessTest, GreenEndsAMinuteBehindAndRedStays) {
   EXPECT_EQ(OfCode(ledger::Status::kValid, world_.size - 1, 61), "too_old");
   EXPECT_EQ(OfCode(ledger::Status::kSuspended, world_.size - 1, 600), "suspended");
   EXPECT_EQ(OfCode(ledger::Status::kValid, world_.size, 600), "accepted") << "the network is quiet";
-}
-
-TEST_F(FreshnessTest, AStatusListCountsFromWhenItWasLastServed) {
-  const auto of_document = [&](uint64_t served_s_ago, uint64_t last_entry_s_ago) {
-    identity::PresentationResult result = Result(ledger::Status::kValid, 0, 3600);
-    node_.last_entry = {world_.size, world_.now_ms - last_entry_s_ago * 1000};
-    rule_.ApplyToDocument(result, {.true_until_ms = world_.now_ms - served_s_ago * 1000}, trust_, &node_);
-    return VerdictName(result.reason);
-  };
-  EXPECT_EQ(of_document(30, 1), "accepted");
-  EXPECT_EQ(of_document(90, 1), "too_old");
-  EXPECT_EQ(of_document(90, 100), "accepted") << "the network is quiet";
 }
 
 TEST_F(FreshnessTest, OneNodeCannotMakeUpANewerHead) {

@@ -21,9 +21,9 @@ SigningKey LogKey(uint8_t network_number, size_t voter) {
 
 }  // namespace
 
-Issued::Issued(uint8_t network_number, const ChangeBatch& change)
+Issued::Issued(uint8_t network_number, const ChangeBatch& change, const Bytes& authority)
     : network_number_(network_number), batch_key_(KeyOf(network_number)) {
-  const ledger::Genesis genesis = MakeGenesis();
+  const ledger::Genesis genesis = MakeGenesis(authority);
   const absl::StatusOr<Bytes> bytes = ledger::EncodeGenesis(genesis);
   EXPECT_TRUE(bytes.ok()) << bytes.status();
   trust_ = *ledger::Trust::FromGenesis(*bytes);
@@ -45,7 +45,7 @@ Issued::Issued(uint8_t network_number, const ChangeBatch& change)
          ledger::EncodeBatchBody(ledger::BatchBody(commitments_)), kRecords);
 }
 
-ledger::Genesis Issued::MakeGenesis() const {
+ledger::Genesis Issued::MakeGenesis(const Bytes& authority) const {
   ledger::Genesis genesis;
   genesis.origin = "test.example/ledger";
   genesis.created_ms = kFirstTimeMs;
@@ -64,6 +64,10 @@ ledger::Genesis Issued::MakeGenesis() const {
     agency.nodes = {node};
     if (voter == 0) {
       agency.record_types = {1, 2};
+      if (!authority.empty()) {
+        agency.ca_certificate = authority;
+        agency.record_types.push_back(FindRecordType("travel_document")->type);
+      }
       agency.batch_keys = {{1, batch_key_.public_key(), 0, 100}};
     }
     genesis.registry.agencies.push_back(std::move(agency));

@@ -51,8 +51,9 @@ class Issued {
   static constexpr size_t kRecords = 5;
   static constexpr size_t kVoters = 3;
 
-  // Networks of different numbers have different keys and ids.
-  explicit Issued(uint8_t network_number = 1, const ChangeBatch& change = nullptr);
+  // Networks of different numbers have different keys and ids. With an `authority`, THA-DOPA also issues travel documents.
+  explicit Issued(uint8_t network_number = 1, const ChangeBatch& change = nullptr,
+                  const Bytes& authority = "");
 
   const ledger::Trust& trust() const { return *trust_; }
   const Digest& network() const { return trust_->network(); }
@@ -77,7 +78,7 @@ class Issued {
   void SignAt(uint64_t time_ms) { Sign({{0, time_ms}, {1, time_ms}, {2, time_ms}}); }
 
  private:
-  ledger::Genesis MakeGenesis() const;
+  ledger::Genesis MakeGenesis(const Bytes& authority) const;
   ledger::BatchHeader HeaderOf(const std::vector<Digest>& commitments, uint16_t type) const;
 
   const uint8_t network_number_;

@@ -248,7 +248,7 @@ TEST_F(Pictures, ASubtypeCannotHidePages) {
 }
 
 TEST_F(Pictures, AFileWithAllItsPagesAndPixelsIsRead) {
-  EXPECT_EQ(Read(Pdf({{"A"}}) + Bytes(10'000, '\0')), Texts{"1: A"});
+  EXPECT_EQ(Read(Pdf({{"A"}}) + Bytes(10'000, '\0') + "<p>1 object"), Texts{"1: A"});
   Bytes jpeg = Jpeg({"A"});
   EXPECT_EQ(Read(jpeg.substr(0, jpeg.size() - 2)), Texts{"1: A"}) << "It lacks only its closing mark.";
   jpeg.insert(jpeg.rfind("\xff\xda"), "stray");

@@ -99,7 +99,7 @@ class Holder(ChipMaker, unittest.TestCase):
             self.assertEqual([self.compare(document, one) for one in (VALID, STRANGER)], ['accepted', 'passport_differs name'])
 
         self.net.records(VNM, 'certificate', '--attestation', '0-2', '--out', self.folder / 'three.pdf')
-        options = ['--passport', self.file('zone.txt', VALID.encode()), '--profile', self.office]
+        options = ['--compare-holder', '--passport', self.file('zone.txt', VALID.encode()), '--profile', self.office]
         done = symbolon('verify', self.folder / 'three.pdf', *options)
         self.assertEqual((done.code, [json.loads(line)['reason'] for line in done.out.splitlines()]),
                          (4, ['accepted', 'accepted', 'passport_differs']))
@@ -107,6 +107,9 @@ class Holder(ChipMaker, unittest.TestCase):
         said = subprocess.run([BIN / 'symbolon', 'verify', birth, *options], capture_output=True, text=True, check=True).stdout
         self.assertRegex(said, '(?s)VERIFIED, with the same name and date of birth as this passport.*namesake.*not checked')
         self.assertIn('no visa', symbolon('verify', birth, *options, '--visa-for', 'VNM').out)
+        as_visa = symbolon('verify', birth, *options[1:])
+        self.assertEqual((as_visa.code, as_visa.json['error']['reason']), (2, 'no_visa'))
+        self.assertIn('--compare-holder', as_visa.out)
 
 
 if __name__ == '__main__':

@@ -6,7 +6,9 @@ target_link_libraries(lenient_libsodium PRIVATE ${CMAKE_DL_LIBS})
 add_library(small_token MODULE small_token.c)
 target_include_directories(small_token SYSTEM PRIVATE ${p11kit_INCLUDE_DIRS})
 target_link_libraries(small_token PRIVATE ${CMAKE_DL_LIBS})
-set_target_properties(lenient_libsodium small_token PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
+add_library(io_faults MODULE io_faults.c)
+target_link_libraries(io_faults PRIVATE ${CMAKE_DL_LIBS})
+set_target_properties(lenient_libsodium small_token io_faults PROPERTIES LIBRARY_OUTPUT_DIRECTORY ${CMAKE_BINARY_DIR}/lib)
 
 # The next version: the same programs, but for the rules that they know. Its file is linked as an object, so the
 # libraries' own is not taken.

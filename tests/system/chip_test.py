@@ -68,11 +68,11 @@ class ChipMaker:
                 '-signer', self.folder / 'signer.crt', '-inkey', self.folder / 'signer.key', '-out', out)
         return b'\x77\x82' + out.stat().st_size.to_bytes(2, 'big') + out.read_bytes()
 
-    def certify(self, name, *more):
+    def certify(self, name, *more, country='VN'):
         """A key with explicit curve parameters, and its certificate."""
         key, certificate = self.folder / f'{name}.key', self.folder / f'{name}.crt'
         openssl('ecparam', '-name', 'brainpoolP256r1', '-param_enc', 'explicit', '-genkey', '-noout', '-out', key)
-        openssl('req', '-x509', '-key', key, '-subj', f'/C=VN/CN={name}', '-out', certificate, *more)
+        openssl('req', '-x509', '-key', key, '-subj', f'/C={country}/CN={name}', '-out', certificate, *more)
         return certificate
 
     def crl(self, name, *revoked):

@@ -40,15 +40,15 @@ class DocumentOffice {
 
   const ledger::Registry& registry() const { return registry_; }
   const api::GeneratedAuthority& authority(size_t agency) const { return authorities_[agency]; }
-  // A fresh key, with a certificate that this agency's authority has issued for `named`.
-  DocumentSigner SignerOf(size_t agency, const std::string& named = "") const {
+  // A fresh key, with a certificate that this agency's authority has issued for `named`, in `days` days.
+  DocumentSigner SignerOf(size_t agency, const std::string& named = "", int64_t days = 0) const {
     const P256Key key = Must(P256Key::Generate());
     return Must(DocumentSigner::Make(
         key, Must(api::IssueDocumentCertificate(
                  authorities_[agency], {.agency_id = named.empty() ? registry_.agencies[agency].id : named,
                                         .country = agency == 0 ? "TH" : "VN",
                                         .public_key = Must(key.PublicPem()),
-                                        .now_s = kOfficeNow,
+                                        .now_s = kOfficeNow + days * 86400,
                                         .days = 365}))));
   }
 

@@ -3,6 +3,7 @@
 #include <gmock/gmock.h>
 
 #include <filesystem>
+#include <fstream>
 
 #include "http/server.h"
 #include "tests/client/documents/document_office.h"
@@ -95,6 +96,37 @@ TEST_F(ListCacheTest, TheLedgerSaysWhenAListIsFetchedAndAnOldCopyConfirmsNothing
   EXPECT_EQ(standing_after(603), ListStanding::kOutdated);
   at_node = covering(6);
   EXPECT_EQ(standing_after(606), ListStanding::kCurrent);
+}
+
+class OutdatedListTest : public ListCacheTest {
+ protected:
+  OutdatedListTest() { Sign(kOfficeNow); }
+
+  void Sign(int64_t time_s) {
+    served_ = Must(SignStatusList(office_.SignerOf(0), DocumentOffice::PositionSecret(), 0, uri_, {}, time_s,
+                                  ListOnLedger{{}, {.entry = 5}}));
+  }
+  // Returns the second at which the grace begins for a new program of the post. A fast leader has dated the change.
+  int64_t GraceBegins(const std::filesystem::path& folder, int64_t now_s) {
+    ListCache post(folder, /*online=*/true);
+    post.set_renewal({.ask_ledger = [](const ListOnLedger&) {
+      return ListStanding{ListStanding::kOutdated, (kOfficeNow + kDay) * 1000};
+    }});
+    Known(post, now_s);
+    EXPECT_EQ(post.standing().kind, ListStanding::kOutdated);
+    return static_cast<int64_t>(post.standing().true_until_ms / 1000);
+  }
+};
+
+TEST_F(OutdatedListTest, TheGraceBeginsWhenThePostFirstHearsOfAChangeThatIsDatedAhead) {
+  for (const int64_t later : {0, 90}) EXPECT_EQ(GraceBegins(folder_, kOfficeNow + later), kOfficeNow);
+  Sign(kOfficeNow + 100);
+  EXPECT_EQ(GraceBegins(folder_, kOfficeNow + 100), kOfficeNow) << "The new list lacks the same change.";
+}
+
+TEST_F(OutdatedListTest, ThereIsNoGraceIfTheHearingCannotBeStored) {
+  std::ofstream(folder_ / "file") << "This is no folder.";
+  EXPECT_EQ(GraceBegins(folder_ / "file" / "lists", kOfficeNow), 0);
 }
 
 TEST_F(ListCacheTest, ADownloadConfirmsAListUnlessItsServerCallsItOutdated) {
