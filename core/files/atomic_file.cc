@@ -130,8 +130,9 @@ absl::Status SyncDirectory(const std::string& path) {
 absl::Status CreateDirectories(const std::string& path, mode_t mode) {
   if (::mkdir(path.c_str(), mode) == 0) return SyncDirectory(ParentOf(path));
   if (errno == EEXIST) {
-    return std::filesystem::is_directory(path) ? absl::OkStatus()
-                                               : ErrnoStatus(ENOTDIR, "creating folder", path);
+    std::error_code error;
+    if (std::filesystem::is_directory(path, error)) return absl::OkStatus();
+    return ErrnoStatus(error ? error.value() : ENOTDIR, "creating folder", path);
   }
   if (errno != ENOENT || ParentOf(path) == path) return ErrnoStatus(errno, "creating folder", path);
   RETURN_IF_ERROR(CreateDirectories(ParentOf(path), mode));

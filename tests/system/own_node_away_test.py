@@ -55,7 +55,8 @@ class Issuer(unittest.TestCase):
     def test_another_states_node_answers(self):
         before = self.heard()
         connections = self.door.accepted
-        self.net.must('present', self.short, '--disclose', 'birth_date', '--offline', '--out', self.net.folder / 'new', *self.post)
+        self.net.must('present', self.short, '--disclose', 'birth_date', '--offline', '--out', self.net.folder / 'new',
+                      *self.post)
         self.assertEqual(self.door.accepted, connections, 'the other two voters suffice')
         self.net.kill(THA)
         lines = self.net.folder / 'lines'

@@ -67,7 +67,8 @@ class PostFaults(ChipMaker, unittest.TestCase):
         permit(net, THA, '--budget', 'all:all:all:border:1000000')
         net.publish(THA, *write_births(net.folder, 2))
         heading, visa = (SAMPLES / 'visas_vnm.csv').read_text().splitlines()[:2]
-        (net.folder / 'visas.csv').write_text('\n'.join([heading, visa, visa.replace('EV2600001', 'EV2').replace('2026', '2025')]))
+        earlier = visa.replace('EV2600001', 'EV2').replace('2026', '2025')
+        (net.folder / 'visas.csv').write_text('\n'.join([heading, visa, earlier]))
         assert net.publish(THA, net.folder / 'visas.csv', SAMPLES / 'visas_vnm.mapping.toml', '--yes').code == 0
         zones = {number: zone(number, state='THA', days=1000) for number in ('GOOD1', 'LOST1')}
         (net.folder / 'passports.toml').write_text(PASSPORT_MAPPING)
