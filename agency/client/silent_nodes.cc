@@ -10,6 +10,7 @@ namespace symbolon {
 SilentNodes::~SilentNodes() {
   std::vector<Background<void>> probes;
   const absl::MutexLock lock(&mutex_);
+  probes.reserve(suspects_.size());
   for (auto& [node, suspect] : suspects_) probes.push_back(std::move(suspect.probing));
 }
 

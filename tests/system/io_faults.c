@@ -19,7 +19,8 @@
 #include <sys/stat.h>
 #include <unistd.h>
 
-enum Kind { kRead = 1, kWrite = 2, kRemote = 4 };
+// A full disk still takes an empty file and a new name. So only operations that need space count as kNeedsSpace.
+enum Kind { kOnDisk = 1, kNeedsSpace = 2, kRemote = 4 };
 
 struct Plan {
   _Atomic int64_t count;
@@ -50,7 +51,7 @@ static bool Fails(enum Kind kind) {
   if (!Counts(kind)) return false;
   const int64_t number = ++plan->count;
   if (number < plan->first || number > plan->last) return false;
-  errno = kind == kRead ? EIO : kind == kWrite ? ENOSPC : ECONNREFUSED;
+  errno = kind == kOnDisk ? EIO : kind == kNeedsSpace ? ENOSPC : ECONNREFUSED;
   return true;
 }
 
@@ -60,6 +61,7 @@ static bool FailsAt(enum Kind kind, const char* path) {
 
 static bool FailsOn(enum Kind kind, int fd) {
   char link[32], path[512] = {0};
+  // NOLINTNEXTLINE(clang-analyzer-security.insecureAPI.DeprecatedOrUnsafeBufferHandling): glibc has no snprintf_s.
   if (!Counts(kind) || snprintf(link, sizeof link, "/proc/self/fd/%d", fd) < 0) return false;
   return readlink(link, path, sizeof path - 1) > 0 && FailsAt(kind, path);
 }
@@ -69,8 +71,7 @@ int open(const char* path, int flags, ...) {
   va_start(rest, flags);
   const mode_t mode = (flags & O_CREAT) != 0 ? va_arg(rest, mode_t) : 0;
   va_end(rest);
-  // A full disk still takes an empty file, so only writing it fails there.
-  return FailsAt(kRead, path) ? -1 : NEXT(open)(path, flags, mode);
+  return FailsAt(kOnDisk, path) ? -1 : NEXT(open)(path, flags, mode);
 }
 
 int openat(int folder, const char* path, int flags, ...) {
@@ -78,41 +79,41 @@ int openat(int folder, const char* path, int flags, ...) {
   va_start(rest, flags);
   const mode_t mode = (flags & O_CREAT) != 0 ? va_arg(rest, mode_t) : 0;
   va_end(rest);
-  return FailsAt(kRead, path) ? -1 : NEXT(openat)(folder, path, flags, mode);
+  return FailsAt(kOnDisk, path) ? -1 : NEXT(openat)(folder, path, flags, mode);
 }
 
 FILE* fopen64(const char* path, const char* mode) {
-  return FailsAt(kRead, path) ? NULL : NEXT(fopen64)(path, mode);
+  return FailsAt(kOnDisk, path) ? NULL : NEXT(fopen64)(path, mode);
 }
 
 int stat(const char* path, struct stat* facts) {
-  return FailsAt(kRead, path) ? -1 : NEXT(stat)(path, facts);
+  return FailsAt(kOnDisk, path) ? -1 : NEXT(stat)(path, facts);
 }
 
 // Only the first read of a file counts, because its caller treats all alike.
 ssize_t read(int fd, void* bytes, size_t size) {
-  return Counts(kRead) && lseek(fd, 0, SEEK_CUR) == 0 && FailsOn(kRead, fd) ? -1
-                                                                            : NEXT(read)(fd, bytes, size);
+  return Counts(kOnDisk) && lseek(fd, 0, SEEK_CUR) == 0 && FailsOn(kOnDisk, fd) ? -1
+                                                                                : NEXT(read)(fd, bytes, size);
 }
 
 ssize_t write(int fd, const void* bytes, size_t size) {
-  return FailsOn(kWrite, fd) ? -1 : NEXT(write)(fd, bytes, size);
+  return FailsOn(kNeedsSpace, fd) ? -1 : NEXT(write)(fd, bytes, size);
 }
 
 int fsync(int fd) {
-  return FailsOn(kRead, fd) ? -1 : NEXT(fsync)(fd);
+  return FailsOn(kOnDisk, fd) ? -1 : NEXT(fsync)(fd);
 }
 
 int rename(const char* from, const char* to) {
-  return FailsAt(kRead, to) ? -1 : NEXT(rename)(from, to);
+  return FailsAt(kOnDisk, to) ? -1 : NEXT(rename)(from, to);
 }
 
 int mkdir(const char* path, mode_t mode) {
-  return access(path, F_OK) != 0 && FailsAt(kWrite, path) ? -1 : NEXT(mkdir)(path, mode);
+  return access(path, F_OK) != 0 && FailsAt(kNeedsSpace, path) ? -1 : NEXT(mkdir)(path, mode);
 }
 
 int unlink(const char* path) {
-  return FailsAt(kRead, path) ? -1 : NEXT(unlink)(path);
+  return FailsAt(kOnDisk, path) ? -1 : NEXT(unlink)(path);
 }
 
 int connect(int fd, __CONST_SOCKADDR_ARG address, socklen_t size) {
