@@ -41,6 +41,7 @@ class DeliverStream final : public grpc::ServerBidiReactor<Bounded<v1::Consensus
     stream->self_ = stream;
     runtime->consensus_streams.Add(stream->node_, context);
     stream->written_.set_takes_forwards(true);
+    stream->written_.set_tells_clock(true);
     stream->StartWrite(&stream->written_);
     stream->StartRead(&stream->request_);
     return stream.get();

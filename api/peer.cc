@@ -33,11 +33,15 @@ namespace {
 constexpr int kPeerMinBackoffMs = 50;
 constexpr int kPeerMaxBackoffMs = 1000;
 constexpr int kConnectTimeoutMs = 3000;
-// A half-dead link (cable pulled, machine frozen) is noticed within these two times.
-constexpr int kPeerKeepaliveTimeMs = 1000;
-constexpr int kPeerKeepaliveTimeoutMs = 2000;
-// On the link for entries a ping waits behind megabytes. That link is given up when the other one is.
-constexpr int kBulkKeepaliveTimeoutMs = 60'000;
+// Never shorten gRPC's keepalive. In gRPC 1.51 each ping reuses the callback of the last ping's timeout, also while that
+// still waits for its thread (start_keepalive_ping_locked in chttp2_transport.cc). So a process crashes if an answer is late,
+// and one thread then stands still until the next ping. The timeout is long, because a ping may wait behind megabytes.
+constexpr int kPeerKeepaliveTimeMs = 20'000;
+constexpr int kPeerKeepaliveTimeoutMs = 60'000;
+// Pings on the stream notice a half-dead link (cable pulled, machine frozen) instead. One is sent after a period of
+// silence, and the link is given up after three. Counting periods makes a pause of this process count as one.
+constexpr int kPingPeriodMs = 1000;
+constexpr int kMostSilentPeriods = 3;
 // The longest that a forwarded transaction waits for a message to travel with.
 constexpr std::chrono::milliseconds kForwardPause(20);
 
@@ -79,7 +83,7 @@ bool AsksOnlyAbout(const consensus::Message& message, const consensus::Message& 
 // What calls are made with. Those under way do not need it any more.
 struct Stubs {
   std::shared_ptr<const TlsIdentity> identity;  // that the connection shows
-  internal::TimeoutFactors factors;
+  int connect_factor = 1;
   std::shared_ptr<grpc::Channel> channel;
   std::unique_ptr<v1::ConsensusTransport::Stub> transport;
   std::unique_ptr<v1::LedgerReading::Stub> ledger;
@@ -87,22 +91,19 @@ struct Stubs {
   std::unique_ptr<v1::ClientLists::Stub> client_lists;
 };
 
-absl::StatusOr<std::shared_ptr<const Stubs>> MakeStubs(const ClientOptions& connection,
-                                                       int keepalive_timeout_ms,
-                                                       internal::TimeoutFactors factors) {
+absl::StatusOr<std::shared_ptr<const Stubs>> MakeStubs(const ClientOptions& connection, int connect_factor) {
   grpc::ChannelArguments arguments;
   arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, kPeerMinBackoffMs);
   arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, kPeerMaxBackoffMs);
   // This is gRPC's name for the connect timeout.
-  arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, factors.connect * kConnectTimeoutMs);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, factors.keepalive * kPeerKeepaliveTimeMs);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS,
-                   std::max(keepalive_timeout_ms, factors.keepalive * kPeerKeepaliveTimeoutMs));
+  arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, connect_factor * kConnectTimeoutMs);
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kPeerKeepaliveTimeMs);
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kPeerKeepaliveTimeoutMs);
   arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);
   auto identity = connection.identity.Get();
   ASSIGN_OR_RETURN(const auto channel, internal::Connect(connection, arguments));
   return std::make_shared<const Stubs>(
-      Stubs{std::move(identity), factors, channel, v1::ConsensusTransport::NewStub(channel),
+      Stubs{std::move(identity), connect_factor, channel, v1::ConsensusTransport::NewStub(channel),
             v1::LedgerReading::NewStub(channel), v1::Governance::NewStub(channel),
             v1::ClientLists::NewStub(channel)});
 }
@@ -117,7 +118,7 @@ Forwarded ReadForwarded(const v1::ForwardReply& reply) {
 }
 
 struct LinkOptions {
-  int keepalive_timeout_ms = 0;
+  bool pings = false;                                         // on the stream
   std::shared_ptr<internal::LinkBackoff> backoff;             // shared by both connections to a peer
   bool may_dial = true;                                       // until MayDial says otherwise
   std::function<void(bool is_open)> on_change = [](bool) {};  // the stream has opened or ended
@@ -139,17 +140,16 @@ class GrpcPeer final : public Peer {
     if (call_) call_->Cancel();
     if (alarm_) alarm_->Cancel();
     if (forward_alarm_) forward_alarm_->Cancel();
+    if (ping_alarm_) ping_alarm_->Cancel();
     for (grpc::ClientContext* context : running_) context->TryCancel();
-    while (call_ || alarm_set_ || forward_alarm_set_ || !running_.empty()) idle_.wait(mutex_);
+    while (call_ || alarm_set_ || forward_alarm_set_ || ping_alarm_set_ || !running_.empty())
+      idle_.wait(mutex_);
   }
 
   // Ends all calls, and goes on with a new connection.
   void GiveUpConnection() {
     const std::lock_guard lock(mutex_);
-    if (!open_) return;
-    given_up_ = true;
-    call_->Cancel();
-    for (grpc::ClientContext* context : running_) context->TryCancel();
+    if (open_) CancelCalls();
   }
 
   // While this is false, an ended stream is not opened again.
@@ -181,6 +181,11 @@ class GrpcPeer final : public Peer {
     return open_;
   }
 
+  bool TellsClock() const override {
+    const std::lock_guard lock(mutex_);
+    return tells_clock_;
+  }
+
   uint64_t LastContactMs() const override {
     const std::lock_guard lock(mutex_);
     return open_ ? WallMs() : last_contact_ms_;
@@ -200,16 +205,21 @@ class GrpcPeer final : public Peer {
   bool IsRepeated(const consensus::Message& message) const ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
     return !queue_.empty() && IsSameAppend(queue_.back(), message);
   }
+  void CancelCalls() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
+    given_up_ = true;
+    call_->Cancel();
+    for (grpc::ClientContext* context : running_) context->TryCancel();
+  }
   void StartCall() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
     // gRPC goes on dialling by itself, and a new channel is the only way to stop it or to hurry it.
     if (is_parked_ || !may_dial_) {
       const grpc_connectivity_state state = stubs_->channel->GetState(/*try_to_connect=*/false);
       given_up_ |= state == GRPC_CHANNEL_CONNECTING || state == GRPC_CHANNEL_TRANSIENT_FAILURE;
     }
-    const internal::TimeoutFactors factors = link_.backoff->factors();
+    const int connect_factor = link_.backoff->factors().connect;
     if (std::exchange(given_up_, false) || options_.connection.identity.Get() != stubs_->identity ||
-        factors != stubs_->factors) {
-      auto renewed = MakeStubs(options_.connection, link_.keepalive_timeout_ms, factors);
+        connect_factor != stubs_->connect_factor) {
+      auto renewed = MakeStubs(options_.connection, connect_factor);
       if (renewed.ok()) stubs_ = *std::move(renewed);
     }
     is_parked_ = !may_dial_;
@@ -221,6 +231,7 @@ class GrpcPeer final : public Peer {
   }
 
   void Replied(const v1::DeliverReply& reply);
+  void WatchSilence() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   void WatchForwards() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   void EndForwards(std::chrono::steady_clock::time_point due, std::string_view why);
 
@@ -239,7 +250,7 @@ class GrpcPeer final : public Peer {
     bool waits_for_next = false;
     {
       const std::lock_guard lock(mutex_);
-      if (!open_ || writing_ || (queue_.empty() && !forwards_.IsDue())) return;
+      if (!open_ || writing_ || (queue_.empty() && !forwards_.IsDue() && !is_ping_due_)) return;
       if (!queue_.empty()) {
         message = std::move(queue_.front());
         queue_.pop_front();
@@ -247,6 +258,11 @@ class GrpcPeer final : public Peer {
         waits_for_next = !IsAppend(*message) && (!queue_.empty() || IsOnlyProof(*message));
       }
       forwards = forwards_.TakeUnsent();
+      // The ping is an empty transaction, which every release that takes forwards refuses at once.
+      if (std::exchange(is_ping_due_, false)) {
+        forwards.emplace_back();
+        waits_for_next = false;
+      }
       writing_ = true;
       ++writers_;
       call = call_.get();
@@ -275,7 +291,7 @@ class GrpcPeer final : public Peer {
     context.reset();
   }
 
-  void Ended(const grpc::Status& status);
+  void Ended(grpc::Status status);
   void Introduce() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   void ReconnectLater() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   void Reconnect(bool due);
@@ -311,6 +327,11 @@ class GrpcPeer final : public Peer {
   std::unique_ptr<grpc::Alarm> alarm_ ABSL_GUARDED_BY(mutex_);
   bool alarm_set_ ABSL_GUARDED_BY(mutex_) = false;
   bool takes_forwards_ ABSL_GUARDED_BY(mutex_) = false;  // on the stream: the first release does not
+  bool tells_clock_ ABSL_GUARDED_BY(mutex_) = false;
+  std::unique_ptr<grpc::Alarm> ping_alarm_ ABSL_GUARDED_BY(mutex_);
+  bool ping_alarm_set_ ABSL_GUARDED_BY(mutex_) = false;
+  bool is_ping_due_ ABSL_GUARDED_BY(mutex_) = false;
+  int silent_periods_ ABSL_GUARDED_BY(mutex_) = 0;  // since the last reply
   internal::StreamForwards forwards_ ABSL_GUARDED_BY(mutex_);
   std::unique_ptr<grpc::Alarm> forward_alarm_ ABSL_GUARDED_BY(mutex_);
   bool forward_alarm_set_ ABSL_GUARDED_BY(mutex_) = false;
@@ -326,8 +347,11 @@ void GrpcPeer::Replied(const v1::DeliverReply& reply) {
     has_opened = !std::exchange(open_, true);
     if (has_opened) {
       takes_forwards_ = reply.takes_forwards();
+      tells_clock_ = reply.tells_clock();
       opened_ = std::chrono::steady_clock::now();
+      if (!ping_alarm_set_) WatchSilence();
     }
+    silent_periods_ = 0;
     backoff_ms_ = kPeerMinBackoffMs;
     link_status_ = absl::OkStatus();
     for (const v1::ForwardReply& answer : reply.answers()) {
@@ -345,6 +369,25 @@ void GrpcPeer::Replied(const v1::DeliverReply& reply) {
                              options_.connection));
     }
   }
+}
+
+void GrpcPeer::WatchSilence() {
+  ping_alarm_set_ = link_.pings && open_ && takes_forwards_ && !stopping_;
+  if (!ping_alarm_set_) return idle_.notify_all();
+  const int period_ms = link_.backoff->factors().ping * kPingPeriodMs;
+  ping_alarm_ = std::make_unique<grpc::Alarm>();
+  const gpr_timespec due =
+      gpr_time_add(gpr_now(GPR_CLOCK_MONOTONIC), gpr_time_from_millis(period_ms, GPR_TIMESPAN));
+  ping_alarm_->Set(due, [this](bool) {
+    {
+      const std::lock_guard lock(mutex_);
+      if (open_ && takes_forwards_ && ++silent_periods_ == 1) is_ping_due_ = true;
+      if (open_ && silent_periods_ == kMostSilentPeriods) CancelCalls();
+    }
+    WriteNext();
+    const std::lock_guard lock(mutex_);
+    WatchSilence();
+  });
 }
 
 bool GrpcPeer::ForwardOnStream(const Transaction& transaction, Done<Forwarded>& done) {
@@ -390,10 +433,11 @@ void GrpcPeer::EndForwards(std::chrono::steady_clock::time_point due, std::strin
   }
 }
 
-void GrpcPeer::Ended(const grpc::Status& status) {
+void GrpcPeer::Ended(grpc::Status status) {
   bool was_open = false;
   {
     const std::lock_guard lock(mutex_);
+    if (std::exchange(silent_periods_, 0) >= kMostSilentPeriods) status = {grpc::UNAVAILABLE, "ping timeout"};
     was_open = std::exchange(open_, false);
     if (was_open) last_contact_ms_ = WallMs();
     link_.backoff->Ended(status,
@@ -526,7 +570,7 @@ void GrpcPeer::ReadClientList(const Bytes& digest, const Done<Bytes>& done) {
 }
 
 absl::StatusOr<std::unique_ptr<GrpcPeer>> CreateLink(PeerOptions options, LinkOptions link) {
-  ASSIGN_OR_RETURN(auto stubs, MakeStubs(options.connection, link.keepalive_timeout_ms, {}));
+  ASSIGN_OR_RETURN(auto stubs, MakeStubs(options.connection, /*connect_factor=*/1));
   return std::make_unique<GrpcPeer>(std::move(options), std::move(link), std::move(stubs));
 }
 
@@ -548,6 +592,7 @@ class TwoLinks final : public Peer {
     Send(message);
   }
   bool Reachable() const override { return urgent_->Reachable() && bulk_->Reachable(); }
+  bool TellsClock() const override { return urgent_->TellsClock(); }
   uint64_t LastContactMs() const override {
     return std::min(urgent_->LastContactMs(), bulk_->LastContactMs());
   }
@@ -575,8 +620,8 @@ class TwoLinks final : public Peer {
 absl::StatusOr<std::unique_ptr<Peer>> Peer::Create(PeerOptions options) {
   // The connection for entries is dialled only while the urgent one is open. That halves the handshakes of a start.
   const auto backoff = std::make_shared<internal::LinkBackoff>();
-  ASSIGN_OR_RETURN(auto bulk, CreateLink(options, {kBulkKeepaliveTimeoutMs, backoff, /*may_dial=*/false}));
-  const LinkOptions watchful{kPeerKeepaliveTimeoutMs, backoff, /*may_dial=*/true,
+  ASSIGN_OR_RETURN(auto bulk, CreateLink(options, {/*pings=*/false, backoff, /*may_dial=*/false}));
+  const LinkOptions watchful{/*pings=*/true, backoff, /*may_dial=*/true,
                              [link = bulk.get()](bool is_open) { link->MayDial(is_open); },
                              [link = bulk.get()] { link->GiveUpConnection(); }};
   ASSIGN_OR_RETURN(auto urgent, CreateLink(std::move(options), watchful));

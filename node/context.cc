@@ -22,6 +22,13 @@ std::string Context::last_error() const {
   return last_error_;
 }
 
+void Context::NoteOwnClock(uint64_t difference_ms) {
+  if (clock_differs.exchange(difference_ms != 0) || difference_ms == 0) return;
+  log->Warning("clock_differs",
+               {{"seconds", difference_ms / 1000},
+                {"consequence", "look at this machine's clock: the other voters have another time"}});
+}
+
 void Context::Fail(const absl::Status& status) {
   if (failed_.exchange(true)) return;
   NoteError(status);

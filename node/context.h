@@ -16,6 +16,7 @@
 #include "api/backend.h"
 #include "consensus/types.h"
 #include "node/authorities.h"
+#include "node/clock/network_clock.h"
 #include "node/complaints.h"
 #include "node/config.h"
 #include "node/kept_evidence.h"
@@ -58,6 +59,9 @@ class Context {
   void NoteError(const absl::Status& status);
   std::string last_error() const;
 
+  // Says by how much this machine's clock differs from the network's time; 0 if it is right. Logs a wrong one once.
+  void NoteOwnClock(uint64_t difference_ms);
+
   // Nothing more is acknowledged, and the process should end. Only the first call counts. From any thread.
   void Fail(const absl::Status& status);
   bool failed() const { return failed_; }
@@ -67,7 +71,7 @@ class Context {
   std::atomic<bool> certificate_refused{false};       // a new one, for now
   std::atomic<bool> disk_unreadable{false};           // where old entries are
   std::atomic<uint64_t> free_disk_bytes{UINT64_MAX};  // as long as nobody has looked
-  std::atomic<bool> clock_differs{false};             // from that of a majority of the voters
+  std::atomic<bool> clock_differs{false};             // from the network's time
   std::atomic<bool> signing_stopped{false};           // this node vouches for nothing any more
   Live<std::set<uint64_t>> troubled_peers;      // by number: a certificate is refused, or they do not call
   Live<std::set<uint64_t>> catching_up;         // by number, this node too: see CatchUpWatch
@@ -80,6 +84,8 @@ class Context {
   std::atomic<uint64_t> incarnation{0}, mark_writes{0};  // as in api::NodeReport
   std::atomic<bool> cannot_answer_leader{false};         // This node hears its leader, but does not reach it.
   Authorities authorities{&config, &files, runtime};
+  // Dates entries and look-ups. The machine's own wall clock only signs heads, checks certificates and dates the log.
+  NetworkClock clock{self.value(), runtime, election_timeout / 2};
   Complaints complaints{election_timeout};
   KeptEvidence evidence;
   Metrics metrics;

@@ -25,6 +25,7 @@
 #include "files/atomic_file.h"
 #include "files/owner.h"
 #include "node/config.h"
+#include "node/fatal_signals.h"
 #include "node/log.h"
 #include "node/mirroring/import.h"
 #include "node/node.h"
@@ -222,6 +223,7 @@ int Run(const Arguments& arguments) {
 
 int main(int argc, char** argv) {
   symbolon::KeepOpenSslAtExit();
+  symbolon::node::LogFatalSignals();
   const auto arguments = symbolon::node::Parse(argc, argv);
   if (arguments.help || !arguments.wrong.empty()) {
     std::fputs(arguments.wrong.empty() ? "" : ("symbolond: " + arguments.wrong + "\n").c_str(), stderr);

@@ -22,7 +22,7 @@ absl::Status Explain(const grpc::Status& status, const ClientOptions& options);
 
 // Whether a call has failed because a connection was made, but its handshake was refused or too slow.
 bool HasFailedInHandshake(const grpc::Status& status);
-// Whether a call has ended because the other side did not answer a keepalive ping in time.
+// Whether a call has ended because the other side did not answer a ping in time.
 bool HasMissedPing(const grpc::Status& status);
 
 }  // namespace symbolon::api::internal

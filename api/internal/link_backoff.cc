@@ -14,7 +14,7 @@ void LinkBackoff::Ended(const grpc::Status& status, std::chrono::steady_clock::d
   if (lifetime >= kSettled) {
     factors_ = {};
   } else if (HasMissedPing(status)) {
-    factors_.keepalive = kRelaxed.keepalive;
+    factors_.ping = kRelaxed.ping;
   } else if (HasFailedInHandshake(status)) {
     factors_.connect = kRelaxed.connect;
   }

@@ -13,7 +13,7 @@ namespace symbolon::api::internal {
 // The factors by which a connection's usual timeouts are multiplied.
 struct TimeoutFactors {
   int connect = 1;
-  int keepalive = 1;
+  int ping = 1;
   bool operator==(const TimeoutFactors&) const = default;
 };
 
@@ -21,7 +21,7 @@ struct TimeoutFactors {
 class LinkBackoff {
  public:
   // A timeout grows in one step, because each further step would waste a handshake.
-  static constexpr TimeoutFactors kRelaxed{.connect = 10, .keepalive = 4};
+  static constexpr TimeoutFactors kRelaxed{.connect = 10, .ping = 4};
   // A connection that has lasted this long shows that both machines keep up.
   static constexpr std::chrono::seconds kSettled{120};
 

@@ -202,6 +202,7 @@ void Agreement::Deliver(consensus::Message message) {
       const std::lock_guard lock(mutex_);
       rules_known_by_[message.from] = about_heads->rules;
     }
+    if (clocks_.Take(message.from, about_heads->bytes)) return;
     if (const auto leader = DecodeComplaint(about_heads->bytes)) {
       return context_->complaints.Hear(message.from, consensus::NodeId(*leader), context_->runtime->Now());
     }
@@ -376,6 +377,17 @@ absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Mess
   return *admitted != 0 && !applying_->has_backlog();
 }
 
+// A leader dates its first entry as it wins. So a candidate's requests are lost until it has read the voters' clocks.
+void Agreement::OnEffects(const consensus::Raft& raft, consensus::Effects& effects) {
+  proofs_->Complete(raft, effects);
+  if (raft.role() != consensus::Role::kCandidate || context_->clock.IsSettled()) return;
+  for (auto* messages : {&effects.messages_now, &effects.messages_after_persist}) {
+    std::erase_if(*messages, [](const consensus::Message& message) {
+      return std::holds_alternative<consensus::VoteRequest>(message.body);
+    });
+  }
+}
+
 void Agreement::OnAppend(const std::vector<consensus::Entry>& entries) {
   const consensus::Index first = entries.front().index;
   if (first <= std::exchange(log_end_, entries.back().index))
@@ -423,6 +435,7 @@ void Agreement::OnTick(consensus::Raft& raft) {
   guard_.Tick();
   WeighComplaints(raft);
   proofs_->Tick();
+  clocks_.Tick(raft.configuration());
   proposing_->OnTick(raft, RulesKnownToVoters(raft));
   FollowMembership();
   FindMovedPeers(raft);

@@ -17,6 +17,7 @@
 #include "consensus/proofs/vote_proofs.h"
 #include "consensus/raft.h"
 #include "node/agreement/callers.h"
+#include "node/agreement/clock_exchange.h"
 #include "node/agreement/event_loop.h"
 #include "node/agreement/message_guard.h"
 #include "node/agreement/peers.h"
@@ -89,9 +90,7 @@ class Agreement final : public Others, private LoopListener {
 
   // LoopListener
   absl::StatusOr<bool> OnMessage(consensus::Raft& raft, consensus::Message& message) override;
-  void OnEffects(const consensus::Raft& raft, consensus::Effects& effects) override {
-    proofs_->Complete(raft, effects);
-  }
+  void OnEffects(const consensus::Raft& raft, consensus::Effects& effects) override;
   void OnAppend(const std::vector<consensus::Entry>& entries) override;
   void OnTurn(consensus::Raft& raft) override;
   void OnRead(const consensus::ReadState& read) override { events_.read(read); }
@@ -132,6 +131,8 @@ class Agreement final : public Others, private LoopListener {
   ReleasedFollowers::RootAt root_at_;
   Callers callers_;
   Peers peers_;
+  ClockExchange clocks_{context_, &peers_,
+                        [this](consensus::NodeId node, Bytes bytes) { SendBytes(node, std::move(bytes)); }};
   std::unique_ptr<EventLoop> loop_;
 
   std::atomic<uint64_t> leader_{0};  // 0: unknown

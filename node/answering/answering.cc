@@ -191,7 +191,7 @@ void Answering::NoteConditions(MonotonicTime now) {
                                  : leader == number ? "leading"
                                                     : "answering";
   }
-  spans_.Note(conditions, context_->runtime->WallMilliseconds());
+  spans_.Note(conditions, context_->clock.NowMs());
 }
 
 // Serving once a leader was known: reads go on without one, and writes wait for the next. A mirror serves what is proved.

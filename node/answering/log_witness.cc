@@ -64,7 +64,7 @@ http::Response LogWitness::AddCheckpoint(ByteView body) {
   if (!kept.ok()) return Refuse(absl::UnavailableError("the disk of the witness does not take it"));
   const ledger::NoteSignature cosignature = ledger::CosignText(
       request->note.text, ledger::CosigningName(context_->files.genesis, context_->files.node_name),
-      context_->files.cosigning_key, context_->runtime->WallMilliseconds() / 1000);
+      context_->files.cosigning_key, context_->clock.NowMs() / 1000);
   return {.body = FormatCosignatures(*checkpoint, {cosignature})};
 }
 

@@ -18,7 +18,7 @@ std::string OutdatedLists::FileOf(uint64_t list) const {
 
 absl::Status OutdatedLists::NoteArrival(const std::string& agency, uint64_t list) const {
   Writer out;
-  out.U64(applying_->view()->applied_index).U64(context_->runtime->WallMilliseconds()).Vec8(agency);
+  out.U64(applying_->view()->applied_index).U64(context_->clock.NowMs()).Vec8(agency);
   return context_->options.disk->Replace(FileOf(list), out.bytes(), 0600);
 }
 
@@ -41,8 +41,11 @@ absl::StatusOr<bool> OutdatedLists::IsOutdated(uint64_t list) {
     ASSIGN_OR_RETURN(const ledger::Verdict verdict, applying_->ledger()->VerdictOf(read + 1));
     if (verdict != ledger::Verdict::kAccepted) continue;
     ASSIGN_OR_RETURN(const auto change, ledger::DecodeSignedStatusTransaction(header.payload));
-    if (change.transaction.issuer == agency && ledger::OfficeOfKey(change.transaction.key_id) == office)
-      return header.time_ms + kTimeToSignMs < context_->runtime->WallMilliseconds();
+    if (change.transaction.issuer != agency || ledger::OfficeOfKey(change.transaction.key_id) != office)
+      continue;
+    // The age of a change that is dated ahead is unknown, so its office gets no time to sign.
+    const uint64_t now_ms = context_->clock.NowMs();
+    return header.time_ms + kTimeToSignMs < now_ms || header.time_ms > now_ms + NetworkClock::kAgreeMs;
   }
   return false;
 }

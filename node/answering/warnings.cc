@@ -4,6 +4,8 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <cstdlib>
+#include <map>
 #include <set>
 #include <string>
 
@@ -193,6 +195,33 @@ void CheckPeerCertificates(const Context& context, const api::NodeState& state, 
   }
 }
 
+std::string DescribeClock(int64_t ahead_ms) {
+  const int64_t minutes = std::abs(ahead_ms) / 60'000;
+  const std::string amount = minutes >= 48 * 60 ? fmt::format("{} days", (minutes + 12 * 60) / (24 * 60))
+                             : minutes >= 120   ? fmt::format("{} hours", (minutes + 30) / 60)
+                                              : fmt::format("{} minute{}", minutes, minutes == 1 ? "" : "s");
+  return fmt::format("{} {} the network's time", amount, ahead_ms > 0 ? "ahead of" : "behind");
+}
+
+void CheckClocks(const Context& context, const api::NodeState& state, Warnings& out) {
+  const std::map<uint64_t, int64_t> wrong = context.clock.WrongClocks();
+  if (const auto own = wrong.find(state.node_number); own != wrong.end()) {
+    out.Later(
+        "clock_differs",
+        fmt::format("The clock of this machine, {}, is {}.", state.node_name, DescribeClock(own->second)),
+        "Set the clock, and let it follow a time server.");
+  } else if (context.clock_differs && !context.clock.FollowsVoters()) {
+    out.Later("clock_differs", "A majority of the voters has another time than this machine.",
+              "Set the clock, and let it follow a time server.");
+  }
+  for (const api::PeerState& peer : state.peers) {
+    if (!wrong.contains(peer.number)) continue;
+    out.Later("peer_clock",
+              fmt::format("The clock of {} is {}.", peer.name, DescribeClock(wrong.at(peer.number))),
+              fmt::format("Ask {} to check it. Read docs/operating/runbooks.md#wrong-clocks.", peer.agency));
+  }
+}
+
 void CheckOldCopies(const api::NodeState& state, const std::set<uint64_t>& old_copies, Warnings& out) {
   if (old_copies.contains(state.node_number)) {
     out.Urgent("old_copy",
@@ -258,7 +287,7 @@ std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeSt
   const std::set<uint64_t> old_copies = FindOldCopies(context, state);
   CheckOldCopies(state, old_copies, out);
   if (!old_copies.contains(state.node_number)) {  // or it would be told to wait
-    CheckNetwork(state, has_quorum, now_ms, out);
+    CheckNetwork(state, has_quorum, context.clock.NowMs(), out);
     CheckCatchingUp(context, state, has_quorum, now.applied, old_copies, out);
   }
   CheckDisk(context, state, out);
@@ -273,10 +302,7 @@ std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeSt
   for (const KeptEvidence::Item& evidence : context.evidence.All()) {
     out.Urgent("evidence", evidence.says, "Read docs/operating/disputes.md, and call the other agencies.");
   }
-  if (context.clock_differs) {
-    out.Later("clock_differs", "A majority of the voters has another time than this machine.",
-              "Set the clock, and let it follow a time server.");
-  }
+  CheckClocks(context, state, out);
   if (!state.last_error.empty())
     out.Later("last_error", "Last error: " + state.last_error, "The log of the node says more.");
   return out.Take();

@@ -107,7 +107,7 @@ http::Response Web::AnswerFile(std::string_view name) const {
 void Web::NoteMinute() {
   const api::NodeState state = sources_.state();
   const auto verifications = static_cast<uint64_t>(context_->metrics.verifications.Value());
-  history_.Add({.time = context_->runtime->WallMilliseconds() / 60'000,
+  history_.Add({.time = context_->clock.NowMs() / 60'000,
                 .health = WorstOf(state),
                 .attestations = state.attestation_count,
                 .verifications = verifications - std::exchange(verifications_, verifications),

@@ -145,11 +145,8 @@ void Applying::CompareClock(const ReadView& view) {
   const auto [least, most] = std::minmax(own->time_ms, median_ms);
   const uint64_t difference = most - least;
   backdates_ = difference > kTooMuchMs && own->time_ms == view.head->time_ms;
-  context_->clock_differs = difference > kTooMuchMs;
-  if (difference <= kTooMuchMs || !wrong_clock_.Allow(context_->runtime->Now())) return;
-  context_->log->Warning(
-      "clock_differs", {{"seconds", difference / 1000},
-                        {"consequence", "look at this machine's clock: the other voters have another time"}});
+  // Voters of releases before 0.7.0 show their clocks only in heads.
+  if (!context_->clock.FollowsVoters()) context_->NoteOwnClock(difference > kTooMuchMs ? difference : 0);
 }
 
 }  // namespace symbolon::node

@@ -17,7 +17,6 @@
 #include "node/applying/shared_memo.h"
 #include "node/applying/shared_state.h"
 #include "node/context.h"
-#include "node/rate_limit.h"
 #include "storage/ledger/ledger_store.h"
 #include "storage/log/raft_log.h"
 
@@ -94,7 +93,6 @@ class Applying {
   DecodedCache decoded_;
   EntryBuffer buffer_;
   HeadSigner signer_;
-  RateLimit wrong_clock_;
   std::atomic<bool> backdates_{false};
   std::atomic<uint64_t> applicable_{0};
   std::atomic<uint64_t> applied_{0};

@@ -35,13 +35,16 @@ Proposing::Proposing(Context* context, Applying* applying, LogTail tail, Proposa
     : context_(context),
       applying_(applying),
       proposer_(&applying->state(), applying->ledger(), &applying->memo(), &applying->decoded(),
-                std::move(tail), [context] { return context->runtime->WallMilliseconds(); }),
+                std::move(tail), [context] { return context->clock.NowMs(); }),
       changer_(context->self, &proposer_, &applying->state(), context->log),
       gate_(std::move(post)) {}
 
 void Proposing::Propose(api::Transaction transaction, PlacementDone done) {
   if (context_->stopping || context_->failed()) return done(NodeIsStopping());
   if (!leading_) return done(absl::UnavailableError("this node does not lead now: send again"));
+  // If all clocks have jumped, the entry would get the time from before.
+  if (!context_->clock.IsSettled())
+    return done(absl::UnavailableError("the leader compares its clock with the voters': send again"));
   if (context_->disk_low) {
     return done(absl::ResourceExhaustedError(
         "the leader's disk is almost full: nothing is taken until space is freed"));

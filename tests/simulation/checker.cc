@@ -16,7 +16,8 @@ using consensus::NodeId;
 using consensus::Standing;
 using consensus::Term;
 
-Checker::Checker(World* world, const Founders* founders, consensus::Configuration configuration)
+Checker::Checker(World* world, const Plan* plan, const Founders* founders, Network* network,
+                 consensus::Configuration configuration)
     : world_(world),
       founders_(founders),
       genesis_(std::move(configuration)),
@@ -25,6 +26,7 @@ Checker::Checker(World* world, const Founders* founders, consensus::Configuratio
                     return node::ReadConfiguration(data, founders->network());
                   }),
       ledger_(*founders),
+      dates_(world, plan, network),
       seen_(founders->nodes()) {
   for (uint64_t i = 1; i <= seen_.size(); ++i) {
     views_.push_back({NodeId(i), nullptr, &seen(i).durable, &seen(i).hard_state});
@@ -152,6 +154,7 @@ void Checker::OnStart(uint64_t node, const node::RunningNode& parts) {
   Seen& s = seen(node);
   s.parts = &parts;
   if (only_history_) return CheckOneHistory(node);
+  dates_.OnStart(node);
   s.shown = nullptr;
   s.role = consensus::Role::kFollower;
   s.configuration_index = parts.raft().configuration_index();
@@ -330,6 +333,7 @@ void Checker::OnEnd(uint64_t node, bool write_under_way) {
   Seen& s = seen(node);
   if (!s.forked || !write_under_way) ReadDurable(node);  // else the disk may be ahead of what the log says
   s.parts = nullptr;
+  dates_.OnEnd(node);
   s.write_under_way = write_under_way;
   s.committed_at_end = 0;
   for (Index i(1); i <= s.durable.LastIndex() && invariants_.IsCommitted({i, *s.durable.TermOrNone(i)});
@@ -385,6 +389,7 @@ void Checker::AfterTurn(uint64_t node, const node::RunningNode&, node::WorkerKin
       break;
     case node::WorkerKind::kConsensus:
       CountRole(node);
+      dates_.OnTurn(node, seen(node).parts->raft());
       CheckMembers(node);
       CheckRecovered(node);
       invariants_.OnStep(views_[node - 1], views_);

@@ -11,6 +11,7 @@
 #include "node/running_node.h"
 #include "tests/consensus/invariants.h"
 #include "tests/consensus/memory_log.h"
+#include "tests/simulation/date_checker.h"
 #include "tests/simulation/founders.h"
 #include "tests/simulation/machine.h"
 #include "tests/simulation/reference_ledger.h"
@@ -21,12 +22,14 @@ namespace symbolon::simulation {
 
 class Checker {
  public:
-  Checker(World* world, const Founders* founders, consensus::Configuration configuration);
+  Checker(World* world, const Plan* plan, const Founders* founders, Network* network,
+          consensus::Configuration configuration);
 
   // The checker reads what a node's log holds also when the node cannot.
   void Attach(uint64_t node, storage::SimulatedDisk* disk, const Machine* machine) {
     seen(node).disk = disk;
     seen(node).machine = machine;
+    dates_.Attach(node, machine);
   }
 
   // It is not judged, and may have stored whatever it has acknowledged. `may_fork`: it may send each node other entries.
@@ -127,6 +130,7 @@ class Checker {
   const consensus::Configuration genesis_;
   consensus::Invariants invariants_;
   ReferenceLedger ledger_;
+  DateChecker dates_;
   std::set<uint64_t> ignored_;  // dishonest members
   bool may_fork_ = false;
   bool only_history_ = false;

@@ -68,6 +68,7 @@ bool Checker::MayKnow(uint64_t node, uint64_t size) {
                                   entry.index, entry.term));
       break;
     }
+    dates_.OnCommitted(entry);
     const absl::Status status = ledger_.Apply(entry.data);
     if (!status.ok()) world_->Violate(std::string(status.message()));
     const Digest& root = ledger_.HeadAt(ledger_.size()).ledger_root;
@@ -77,7 +78,7 @@ bool Checker::MayKnow(uint64_t node, uint64_t size) {
 }
 
 void Checker::CheckHeadMessage(uint64_t node, const consensus::ApplicationMessage& message) {
-  if (node::DecodeComplaint(message.bytes)) return;
+  if (node::DecodeComplaint(message.bytes) || node::DecodeClockMessage(message.bytes)) return;
   const auto read = node::DecodeHeadMessage(message.bytes, founders_->network());
   if (!read.ok()) return world_->Violate(fmt::format("node {} sends: {}", node, read.status().ToString()));
   if (world_->tracing()) world_->Trace(fmt::format("node {} {}", node, Describe(*read)));

@@ -125,9 +125,12 @@ Time Machine::ToWorld(MonotonicTime time) const {
   return static_cast<Time>(world);
 }
 
+uint64_t Machine::TrueMilliseconds() const {
+  return kWallStartMs + world_->now() / kMillisecond;
+}
+
 uint64_t Machine::WallMilliseconds() const {
-  return static_cast<uint64_t>(static_cast<int64_t>(kWallStartMs + world_->now() / kMillisecond) +
-                               wall_offset_ms_);
+  return static_cast<uint64_t>(static_cast<int64_t>(TrueMilliseconds()) + wall_offset_ms_);
 }
 
 void Machine::PauseUntil(Time time) {

@@ -28,6 +28,7 @@ class Machine {
   node::MonotonicTime ToLocal(Time time) const;
   Time ToWorld(node::MonotonicTime time) const;
   uint64_t WallMilliseconds() const;
+  uint64_t TrueMilliseconds() const;
   void JumpWallClock(int64_t milliseconds) { wall_offset_ms_ += milliseconds; }
   void CorrectWallClock() { wall_offset_ms_ = 0; }
 

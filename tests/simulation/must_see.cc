@@ -36,6 +36,10 @@ std::vector<std::string> MustSee() {
       "nodes introduced",
       "removal notices",
       "logged: removed",
+      // time
+      "dates checked of a leader with a wrong clock",
+      "dates checked of its first entry",
+      "dates checked of its first entry after a start",
       // faults of links
       "messages lost",
       "messages doubled",

@@ -119,6 +119,16 @@ void Nemesis::PowerLossOf(size_t count, Random& dice) {
   for (size_t i = 0; i < std::min(count, order.size()); ++i) order[i]->LosePower(dice.Next());
 }
 
+// The clock stays wrong long enough for an election.
+void Nemesis::SetClockWrong(Time duration, Random& dice) {
+  constexpr int64_t kHourMs = 3'600'000, kYearMs = 8760 * kHourMs;
+  const int64_t how_far = dice.Pick(std::array<int64_t, 3>{8 * kHourMs, kYearMs, 10 * kYearMs});
+  Machine& machine = Aim(dice).machine();
+  machine.CorrectWallClock();
+  machine.JumpWallClock(dice.Chance(0.6) ? how_far : -how_far);
+  Later(duration + 4 * kSecond, [&machine] { machine.CorrectWallClock(); });
+}
+
 bool Nemesis::StrikeProcess(const Fault& fault, Random& dice) {
   switch (fault.kind) {
     case FaultKind::kPause:
@@ -129,6 +139,17 @@ bool Nemesis::StrikeProcess(const Fault& fault, Random& dice) {
       Aim(dice).machine().JumpWallClock(dice.Chance(0.5) ? how_far : -how_far);
       return true;
     }
+    case FaultKind::kWrongClockAtElection: {
+      SetClockWrong(fault.duration, dice);
+      for (const auto& each : *nodes_) {
+        if (each->running() && each->parts()->raft().role() == consensus::Role::kLeader) each->Kill();
+      }
+      return true;
+    }
+    case FaultKind::kWrongClockAtRestart:
+      SetClockWrong(fault.duration, dice);
+      PowerLossOf(nodes_->size(), dice);
+      return true;
     case FaultKind::kKill: {
       SimulatedNode& victim = Aim(dice);
       victim.Kill();

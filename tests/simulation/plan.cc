@@ -260,16 +260,28 @@ std::string Edits::ToArguments() const {
 
 const char* FaultName(FaultKind kind) {
   static constexpr std::array<const char*, static_cast<size_t>(FaultKind::kCount)> kNames = {
-      "partition",         "swizzle",
-      "link noise",        "pause",
-      "clock jump",        "kill",
-      "power loss",        "power loss in a write",
-      "power loss of all", "power loss of a majority",
-      "orderly restart",   "slow disk",
-      "hanging disk",      "write error",
-      "read error",        "disk low",
-      "disk full",         "bit rot",
-      "rot of a mark",     "lost writes"};
+      "partition",
+      "swizzle",
+      "link noise",
+      "pause",
+      "clock jump",
+      "kill",
+      "power loss",
+      "power loss in a write",
+      "power loss of all",
+      "power loss of a majority",
+      "orderly restart",
+      "slow disk",
+      "hanging disk",
+      "write error",
+      "read error",
+      "disk low",
+      "disk full",
+      "bit rot",
+      "rot of a mark",
+      "lost writes",
+      "wrong clock at an election",
+      "wrong clock at a restart"};
   return kNames[static_cast<size_t>(kind)];
 }
 

@@ -35,9 +35,11 @@ enum class FaultKind : uint8_t {
   kReadError,   // reads fail for a while
   kDiskLow,     // below the floor: nothing is taken
   kDiskFull,
-  kBitRot,      // in what lies on a disk of a stopped node
-  kMarkRot,     // in one copy of the durable mark
-  kLostWrites,  // a disk that lied about its last syncs
+  kBitRot,                // in what lies on a disk of a stopped node
+  kMarkRot,               // in one copy of the durable mark
+  kLostWrites,            // a disk that lied about its last syncs
+  kWrongClockAtElection,  // One clock is off by hours or years for a while, and the leader is killed.
+  kWrongClockAtRestart,   // The same, while all machines lose power.
   kCount,
 };
 const char* FaultName(FaultKind kind);

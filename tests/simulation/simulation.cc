@@ -55,7 +55,7 @@ Simulation::Simulation(const Plan& plan, std::function<void(const std::string&)>
       world_(plan.seed, std::move(trace)),
       founders_(Founders::Of(plan.voters, plan.learners)),
       network_(&world_, &plan_, founders_.nodes()),
-      checker_(&world_, &founders_, ConfigurationOf(plan)),
+      checker_(&world_, &plan_, &founders_, &network_, ConfigurationOf(plan)),
       nemesis_(&world_, &plan_, &network_, &nodes_),
       office_{&world_,
               &plan_,

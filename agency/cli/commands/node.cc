@@ -251,8 +251,10 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOpti
     warning.urgent ? console.Bad(text) : console.Doubtful(text);
   }
   if (s.warnings.empty()) console.Good("all is well");
-  // Scripts page people by this code. Another node's certificate is for that node's people to renew.
-  const auto is_about_peer = [](const api::Warning& warning) { return warning.reason == "peer_certificate"; };
+  // Scripts page people by this code. Another node's certificate or clock is for that node's people to mend.
+  const auto is_about_peer = [](const api::Warning& warning) {
+    return warning.reason == "peer_certificate" || warning.reason == "peer_clock";
+  };
   return std::ranges::all_of(s.warnings, is_about_peer) ? kOk : kNotVerified;
 }
 

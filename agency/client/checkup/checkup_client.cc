@@ -130,6 +130,10 @@ bool CheckOwnNode(const ClientProfile& profile, const ledger::Registry& registry
   for (api::Warning warning : state->warnings) {
     warning.reason = ReasonOfWarning(warning);
     if (warning.reason == "no_quorum") warning.remedy += fmt::format(" {}", kIfMajorityIsLost);
+    if (warning.reason == "peer_clock") {  // It is another agency's to mend, so it changes no exit code.
+      checkup.Warn("clock", warning.reason, warning.what, warning.remedy);
+      continue;
+    }
     const std::string topic = TopicOf(warning.reason);
     checkup.Add({topic, std::move(warning)});
   }

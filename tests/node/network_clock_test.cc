@@ -1,0 +1,135 @@
+#include "node/clock/network_clock.h"
+
+#include <gmock/gmock.h>
+
+#include "tests/node/hand_runtime.h"
+
+namespace symbolon::node {
+namespace {
+
+using std::chrono::milliseconds;
+using std::chrono::seconds;
+
+// Node 1 of three voters.
+class NetworkClockTest : public testing::Test {
+ protected:
+  static constexpr int64_t kHourMs = 3'600'000, kYearMs = 365 * 24 * kHourMs;
+  using Ahead = std::map<uint64_t, int64_t>;
+
+  NetworkClockTest() { SetOwnClock(0); }
+
+  void SetOwnClock(int64_t ahead_ms) { runtime_.wall_ms = true_ms_ + ahead_ms; }
+  void Pass(milliseconds time) {
+    runtime_.Pass(time);
+    true_ms_ += time.count();
+  }
+  std::optional<ClockMessage> Tick(const Ahead& others, size_t released = 0) {
+    NetworkClock::Voters voters{.majority = 2, .includes_self = true, .released = released};
+    for (const auto& [node, ahead_ms] : others) voters.askable.insert(node);
+    return clock_.Tick(voters);
+  }
+  void Answer(const ClockMessage& question, const Ahead& others) {
+    for (const auto& [node, ahead_ms] : others)
+      clock_.Hear(node, {.is_answer = true, .round = question.round, .time_ms = true_ms_ + ahead_ms});
+  }
+  // These other voters are connected, and answer at once.
+  void Run(milliseconds time, const Ahead& others, size_t released = 0) {
+    constexpr milliseconds kTick(100);
+    for (; time.count() > 0; time -= kTick) {
+      Pass(kTick);
+      if (const auto question = Tick(others, released)) Answer(*question, others);
+    }
+  }
+  int64_t ErrorMs() const { return static_cast<int64_t>(clock_.NowMs() - true_ms_); }
+
+  uint64_t true_ms_ = 1'800'000'000'000;
+  HandRuntime runtime_;
+  NetworkClock clock_{1, &runtime_, milliseconds(500)};
+};
+
+TEST_F(NetworkClockTest, AJumpOfTheOwnClockDatesNothingAndIsNamedUntilItIsCorrected) {
+  Run(seconds(1), {{2, 0}, {3, 0}});
+  for (const int64_t jump_ms : {8 * kHourMs, -kYearMs}) {
+    SetOwnClock(jump_ms);
+    EXPECT_EQ(ErrorMs(), 0);
+    Run(seconds(1), {{2, 0}, {3, 0}});
+    EXPECT_EQ(ErrorMs(), 0);
+    EXPECT_TRUE(clock_.IsSettled());
+    EXPECT_EQ(clock_.WrongClocks(), (Ahead{{1, jump_ms}}));
+  }
+  SetOwnClock(0);
+  EXPECT_EQ(clock_.WrongClocks(), Ahead());
+}
+
+TEST_F(NetworkClockTest, AnotherVotersJumpIsNamedAsSoonAsThatAsks) {
+  Run(seconds(1), {{2, 0}, {3, 0}});
+  clock_.Hear(3, {.is_answer = false, .round = 1, .time_ms = true_ms_ + kHourMs});
+  Run(seconds(1), {{2, 0}, {3, kHourMs}});
+  EXPECT_EQ(clock_.WrongClocks(), (Ahead{{3, kHourMs}}));
+  Run(seconds(1), {{2, 0}, {3, 0}});
+  EXPECT_EQ(clock_.WrongClocks(), Ahead());
+}
+
+TEST_F(NetworkClockTest, WhenAllClocksJumpItIsUnsettledUntilItHasFollowedThem) {
+  Run(seconds(1), {{2, 0}, {3, 0}});
+  for (const int64_t jump_ms : {kYearMs, -kHourMs}) {
+    SetOwnClock(jump_ms);
+    EXPECT_FALSE(clock_.IsSettled());
+    Run(milliseconds(100), {{2, jump_ms}, {3, jump_ms}});
+    EXPECT_TRUE(clock_.IsSettled());
+    EXPECT_EQ(ErrorMs(), jump_ms);
+  }
+}
+
+TEST_F(NetworkClockTest, AfterAStartItWaitsForTheVoterThatDecides) {
+  SetOwnClock(-kYearMs);
+  const ClockMessage question = Tick({{2, 0}, {3, 0}}).value();
+  Answer(question, {{2, 0}});
+  EXPECT_FALSE(clock_.IsSettled());
+  Answer(question, {{3, 0}});
+  EXPECT_TRUE(clock_.IsSettled());
+  EXPECT_EQ(ErrorMs(), 0);
+}
+
+TEST_F(NetworkClockTest, WhereVotersDisagreeItGoesByTheEarliestUntilTheyHaveAgreedOnce) {
+  SetOwnClock(kYearMs);
+  Run(seconds(1), {{2, kHourMs}});
+  EXPECT_TRUE(clock_.IsSettled());
+  EXPECT_EQ(ErrorMs(), kHourMs);
+  SetOwnClock(0);
+  Run(seconds(1), {{2, 0}});
+  Run(seconds(60), {{2, -kYearMs}});
+  EXPECT_TRUE(clock_.IsSettled());
+  EXPECT_EQ(ErrorMs(), 0);
+}
+
+TEST_F(NetworkClockTest, ClocksThatWereWrongOneAfterTheOtherAreNoMajority) {
+  Run(seconds(1), {{2, kHourMs}, {3, 0}});
+  SetOwnClock(kHourMs);
+  Run(seconds(1), {{3, 0}});
+  EXPECT_EQ(ErrorMs(), 0);
+}
+
+TEST_F(NetworkClockTest, AnswersThatWaitedDuringAPauseDoNotSetItBack) {
+  Run(seconds(1), {{2, 0}, {3, 0}});
+  Pass(seconds(10));
+  const ClockMessage question = Tick({{2, 0}, {3, 0}}).value();
+  Pass(milliseconds(kHourMs));
+  Answer(question, {{2, -kHourMs}, {3, -kHourMs}});
+  EXPECT_EQ(ErrorMs(), 0);
+}
+
+TEST_F(NetworkClockTest, BesideReleasedVotersAndAloneItGoesByItsOwnClock) {
+  SetOwnClock(kHourMs);
+  Run(seconds(1), {}, /*released=*/2);
+  EXPECT_TRUE(clock_.IsSettled());
+  EXPECT_EQ(ErrorMs(), kHourMs);
+
+  Run(seconds(1), {{2, 0}, {3, 0}});
+  EXPECT_FALSE(clock_.Tick({.majority = 1, .includes_self = true}).has_value());
+  EXPECT_TRUE(clock_.IsSettled());
+  EXPECT_EQ(ErrorMs(), kHourMs);
+}
+
+}  // namespace
+}  // namespace symbolon::node
