@@ -87,7 +87,10 @@ def explanation_from_0_5_0(plan, situation, check, old, new):
     if '--check-passport' not in check.options or can_confirm_passport(plan, situation, check):
         return None
     is_unconfirmed = any(one.get('part') == 'the passport' for one in new.objects) and 'green' not in colours(new)[:1]
-    return 'unconfirmed_passport' if old.code == 0 and is_unconfirmed else None
+    keeps_others = all(keeps_promise(colour(one), colour(other)) or other.get('part') == 'the passport'
+                       for one, other in zip(old.objects, new.objects))
+    is_in_lines = len(old.objects) > 1 and old.code == new.code and keeps_others
+    return 'unconfirmed_passport' if (old.code == 0 or is_in_lines) and is_unconfirmed else None
 
 
 def findings(version, plan, stayed, upgraded):

@@ -17,7 +17,8 @@ def lifted_suspension(moment, number):
     if row_in(moment.step, number).state != 'Valid' or moment.old.outcome == 'refused' or not follows_row(moment, number):
         return None
     source = moment.step.source
-    is_edited = any(one.owner == source.owner and (one.words, one.name) != (source.words, source.name)
+    # Each night's proposal follows that night's table, so it may be an edit, too.
+    is_edited = any(one.owner == source.owner and (source.proposes or (one.words, one.name) != (source.words, source.name))
                     for one in moment.suspending_sources(number))
     return 'edited_mapping_lifts' if is_edited else None
 
