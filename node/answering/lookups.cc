@@ -110,7 +110,7 @@ absl::StatusOr<api::LookupAnswer> Lookups::Evaluate(const api::Caller& caller, c
   auto evaluation = lookup::BlindEvaluate(*key, question.blinded);
 
   ledger::JournalLine line = LineAbout(caller, client, question, issuer.lookup);
-  line.time_ms = context_->runtime->WallMilliseconds();
+  line.time_ms = context_->clock.NowMs();
   line.outcome = per_day == 0                                ? LookupOutcome::kNotPermitted
                  : registered == nullptr || !evaluation.ok() ? LookupOutcome::kNoSuchKey
                                                              : LookupOutcome::kEvaluated;

@@ -195,30 +195,33 @@ void CheckPeerCertificates(const Context& context, const api::NodeState& state, 
   }
 }
 
-std::string DescribeClock(int64_t ahead_ms) {
+std::string DescribeClock(const NetworkClock& clock, int64_t ahead_ms) {
   const int64_t minutes = std::abs(ahead_ms) / 60'000;
   const std::string amount = minutes >= 48 * 60 ? fmt::format("{} days", (minutes + 12 * 60) / (24 * 60))
                              : minutes >= 120   ? fmt::format("{} hours", (minutes + 30) / 60)
                                               : fmt::format("{} minute{}", minutes, minutes == 1 ? "" : "s");
+  if (!clock.HasAgreed())
+    return amount + " away from the earliest voter's. No majority agrees, so either may be wrong";
   return fmt::format("{} {} the network's time", amount, ahead_ms > 0 ? "ahead of" : "behind");
 }
 
 void CheckClocks(const Context& context, const api::NodeState& state, Warnings& out) {
   const std::map<uint64_t, int64_t> wrong = context.clock.WrongClocks();
   if (const auto own = wrong.find(state.node_number); own != wrong.end()) {
-    out.Later(
-        "clock_differs",
-        fmt::format("The clock of this machine, {}, is {}.", state.node_name, DescribeClock(own->second)),
-        "Set the clock, and let it follow a time server.");
+    out.Later("clock_differs",
+              fmt::format("The clock of this machine, {}, is {}.", state.node_name,
+                          DescribeClock(context.clock, own->second)),
+              "Set the clock, and let it follow a time server.");
   } else if (context.clock_differs && !context.clock.FollowsVoters()) {
     out.Later("clock_differs", "A majority of the voters has another time than this machine.",
               "Set the clock, and let it follow a time server.");
   }
   for (const api::PeerState& peer : state.peers) {
     if (!wrong.contains(peer.number)) continue;
-    out.Later("peer_clock",
-              fmt::format("The clock of {} is {}.", peer.name, DescribeClock(wrong.at(peer.number))),
-              fmt::format("Ask {} to check it. Read docs/operating/runbooks.md#wrong-clocks.", peer.agency));
+    out.Later(
+        "peer_clock",
+        fmt::format("The clock of {} is {}.", peer.name, DescribeClock(context.clock, wrong.at(peer.number))),
+        fmt::format("Ask {} to check it. Read docs/operating/runbooks.md#wrong-clocks.", peer.agency));
   }
 }
 

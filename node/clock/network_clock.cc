@@ -63,6 +63,11 @@ bool NetworkClock::FollowsVoters() const {
   return offset_.has_value();
 }
 
+bool NetworkClock::HasAgreed() const {
+  const std::lock_guard lock(mutex_);
+  return has_agreed_;
+}
+
 std::map<uint64_t, int64_t> NetworkClock::WrongClocks() const {
   const std::lock_guard lock(mutex_);
   if (!offset_) return {};

@@ -42,6 +42,8 @@ class NetworkClock {
   bool IsSettled() const;
   // Returns false while NowMs is this machine's wall clock.
   bool FollowsVoters() const;
+  // Returns false until a majority has agreed. Until then, nobody knows which of two differing clocks is wrong.
+  bool HasAgreed() const;
   // Returns by how many milliseconds each wrong clock is ahead, by node number. This node is included.
   std::map<uint64_t, int64_t> WrongClocks() const;
 

@@ -34,12 +34,15 @@ class NetworkTime(unittest.TestCase):
         for clock in self.own, *self.clocks.values():
             clock.set(days)
 
-    def publish(self, first):
-        published = self.net.publish(THA, *write_births(self.net.folder, 1, first))
+    def revoke(self, serial):
+        self.net.must('records', 'revoke', f'98{serial:010}', '--yes', '--profile', self.net.profile(THA, 'registrar'))
+
+    def publish(self, first, count=1):
+        published = self.net.publish(THA, *write_births(self.net.folder, count, first))
         self.assertEqual(published.code, 0, published.out + published.err)
 
     def days_ahead_of_ledger(self):
-        last = datetime.datetime.fromisoformat(self.net.audit().json['last_time'])
+        last = datetime.datetime.fromisoformat(self.net.audit().json['last_time'].replace(' UTC', 'Z'))
         return round((last.timestamp() - time.time()) / DAY, 2)
 
     def test_a_fast_leader_dates_no_entry_ahead_and_is_named(self):
@@ -54,12 +57,12 @@ class NetworkTime(unittest.TestCase):
         self.assertEqual([symbolon('node', 'status', '--profile', net.profile(agency, 'operator')).code
                           for agency in (leader, other)], [1, 0])
         self.clocks[leader].set(0)
-        self.assertEqual(net.records(THA, 'revoke', '980000000001').code, 0)
+        self.revoke(1)
         self.assertEqual(self.days_ahead_of_ledger(), 0)
         wait_until(lambda: not self.warnings(other) and not self.warnings(leader), 'all to be well')
 
         self.pass_days(1)
-        self.publish(3)
+        self.revoke(2)
         self.assertEqual(self.days_ahead_of_ledger(), 1)
         then = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(hours=4)
         past = net.must('audit', '--profile', net.profile(THA, 'auditor'), '--number', 0, '--at', f'{then:%Y-%m-%dT%H:%MZ}')
@@ -81,18 +84,19 @@ class NetworkTime(unittest.TestCase):
         (folder / 'passports.toml').write_text(PASSPORT_MAPPING)
         (folder / 'passport.txt').write_text(passport)
         self.assertEqual(net.publish(THA, folder / 'passports.csv', folder / 'passports.toml').code, 0)
+        self.publish(1, count=2)
         net.settle()
 
         def check():
-            return symbolon('verify', folder / 'passport.txt', '--profile', net.profile(PHL, 'verifier')).json['verified']
+            return symbolon('verify', folder / 'passport.txt', '--profile', net.profile(PHL, 'verifier')).json['reason']
         self.clocks[THA].set(300)
-        self.assertTrue(check())
+        self.assertEqual(check(), 'accepted')
         self.clocks[THA].set(0)
         for day in 1, 2:
             self.pass_days(day)
-            self.publish(day)  # This brings a head of the new day.
+            self.revoke(day)  # This brings a head of the new day.
             net.settle()
-            self.assertEqual([check(), check()], [True, False], f'day {day}')
+            self.assertEqual([check() == 'accepted' for _ in range(2)], [True, False], f'day {day}')
 
     def test_a_frozen_node_is_noticed_and_its_link_comes_back(self):
         def reachable():
