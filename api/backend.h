@@ -154,6 +154,8 @@ struct NewestHead {
   std::vector<Bytes> evidence =
       {};  // that the node has against others (ledger/proofs/evidence.h); to be checked
   NodeReport report = {};
+  std::vector<Bytes> cosigned =
+      {};  // for each witness of the node, the newest checkpoint that it has cosigned
 };
 
 // Who the nodes are, as entries that prove it (proto/governance.proto).
@@ -220,7 +222,14 @@ struct NodeState {
   uint32_t rules = 0;             // that the newest entry follows
   std::string standing;           // "member" or "recovering" (consensus/options.h)
   std::vector<Warning> warnings;  // the urgent ones first
+  std::vector<Warning> advice;    // warnings that are no fault of the node, and change no exit code
   std::vector<CertificateEnd> certificates;
+
+  std::vector<Warning> WarningsAndAdvice() const {
+    std::vector<Warning> all = warnings;
+    all.insert(all.end(), advice.begin(), advice.end());
+    return all;
+  }
 };
 
 // A part of the status snapshot (docs/specification/formats.md section 8.1).

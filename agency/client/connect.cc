@@ -229,6 +229,7 @@ NodeHead AskForHead(ledger::Member member, api::Client& node, ledger::Trust trus
   shown.status = [&]() -> absl::Status {
     ASSIGN_OR_RETURN(api::NewestHead newest, node.Head());
     shown.evidence = std::move(newest.evidence);
+    shown.cosigned = std::move(newest.cosigned);
     ASSIGN_OR_RETURN(shown.head, ledger::DecodeSignedHead(newest.head, trust.network()));
     ASSIGN_OR_RETURN(const ledger::HeadFacts facts, FollowToHead(node, shown.head, trust));
     shown.size = facts.size;

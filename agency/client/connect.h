@@ -46,6 +46,7 @@ struct NodeHead {
   api::NodeReport report = {};
   ledger::SignedHead head = {};      // as it was shown, also if it is not believed
   std::vector<Bytes> evidence = {};  // that came with it, unchecked
+  std::vector<Bytes> cosigned = {};  // likewise
 };
 NodeHead AskForHead(ledger::Member member, api::Client& node, ledger::Trust trust);
 // Asks all members at once, and the profile's mirror.

@@ -43,6 +43,17 @@ absl::Status TooManyLookups(const char* what) {
       fmt::format("1 to {} {} in one call, of 32 bytes each", kMaxLookups, what));
 }
 
+void WriteWarning(const Warning& warning, v1::Warning* out) {
+  out->set_urgent(warning.urgent);
+  out->set_what(warning.what);
+  out->set_remedy(warning.remedy);
+  out->set_reason(warning.reason);
+}
+
+Warning ReadWarning(const v1::Warning& in) {
+  return {.urgent = in.urgent(), .what = in.what(), .remedy = in.remedy(), .reason = in.reason()};
+}
+
 }  // namespace
 
 void Write(const Freshness& freshness, v1::Freshness* out) {
@@ -286,6 +297,7 @@ void Write(NewestHead newest, v1::GetHeadReply* out) {
   out->set_head(std::move(newest.head));
   out->set_checkpoint(std::move(newest.checkpoint));
   for (Bytes& evidence : newest.evidence) out->add_evidence(std::move(evidence));
+  for (Bytes& note : newest.cosigned) out->add_cosigned(std::move(note));
   v1::NodeReport& report = *out->mutable_report();
   report.set_certificate_end_ms(newest.report.certificate_end_ms);
   report.set_does_lookups(newest.report.does_lookups);
@@ -308,7 +320,8 @@ NewestHead Read(v1::GetHeadReply&& in) {
            {report.old_copies().begin(), report.old_copies().end()},
            report.incarnation(),
            report.mark_writes(),
-           report.unfit()}};
+           report.unfit()},
+          {in.cosigned().begin(), in.cosigned().end()}};
 }
 
 void Write(LedgerEntry entry, v1::LedgerEntry* out) {
@@ -381,13 +394,8 @@ void Write(const NodeState& state, v1::GetNodeStatusReply* out) {
   out->set_waits_for(state.waits_for);
   out->set_rules(state.rules);
   out->set_standing(state.standing);
-  for (const Warning& warning : state.warnings) {
-    v1::Warning* w = out->add_warnings();
-    w->set_urgent(warning.urgent);
-    w->set_what(warning.what);
-    w->set_remedy(warning.remedy);
-    w->set_reason(warning.reason);
-  }
+  for (const Warning& warning : state.warnings) WriteWarning(warning, out->add_warnings());
+  for (const Warning& warning : state.advice) WriteWarning(warning, out->add_advice());
   for (const CertificateEnd& certificate : state.certificates) {
     v1::CertificateEnd* c = out->add_certificates();
     c->set_name(certificate.name);
@@ -433,10 +441,8 @@ NodeState Read(const v1::GetNodeStatusReply& in) {
   state.waits_for = in.waits_for();
   state.rules = in.rules();
   state.standing = in.standing();
-  for (const v1::Warning& w : in.warnings()) {
-    state.warnings.push_back(
-        {.urgent = w.urgent(), .what = w.what(), .remedy = w.remedy(), .reason = w.reason()});
-  }
+  for (const v1::Warning& warning : in.warnings()) state.warnings.push_back(ReadWarning(warning));
+  for (const v1::Warning& warning : in.advice()) state.advice.push_back(ReadWarning(warning));
   for (const v1::CertificateEnd& c : in.certificates()) {
     state.certificates.push_back({.name = c.name(), .time_ms = c.time_ms()});
   }

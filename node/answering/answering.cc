@@ -492,7 +492,9 @@ absl::StatusOr<std::optional<AppliedEntry>> Answering::FindApplied(uint64_t inde
 }
 
 absl::StatusOr<api::NewestHead> Answering::Head() {
+  std::vector<Bytes> cosigned = witnesses_.CosignedByEach();  // first, so that the head covers them
   ASSIGN_OR_RETURN(api::NewestHead newest, queries_.Head());
+  newest.cosigned = std::move(cosigned);
   for (KeptEvidence::Item& item : context_->evidence.All()) newest.evidence.push_back(std::move(item.bytes));
   newest.report = {context_->certificate_end_ms,
                    lookups_.HasAllSeeds(),
@@ -553,6 +555,7 @@ api::NodeState Answering::State() {
     out.certificates.push_back({.name = std::string(certificate.name),
                                 .time_ms = static_cast<uint64_t>(certificate.expiry_s) * 1000});
   }
+  witnesses_.AddWarnings(out);
   return out;
 }
 

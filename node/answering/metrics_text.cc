@@ -55,7 +55,7 @@ void AddState(const api::NodeState& state, Snapshot& out) {
   out.Gauge("symbolon_recovering", "1 while the node gets back what its disk has lost.",
             state.standing == "recovering");
   out.Gauge("symbolon_removed", "1 after the members have removed the node.", state.kind == "removed");
-  for (const api::Warning& warning : state.warnings) {
+  for (const api::Warning& warning : state.WarningsAndAdvice()) {
     out.Gauge("symbolon_warning", "1 for each warning of the node's status.", 1,
               {{"reason", warning.reason}, {"urgent", warning.urgent ? "true" : "false"}});
   }

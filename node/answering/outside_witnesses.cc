@@ -1,15 +1,11 @@
 #include "node/answering/outside_witnesses.h"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <chrono>
 #include <utility>
 
-#include "base/status_macros.h"
 #include "http/client.h"
-#include "ledger/checkpoint/add_checkpoint.h"
-#include "ledger/checkpoint/text_lines.h"
+#include "ledger/checkpoint/checkpoint.h"
 
 namespace symbolon::node {
 namespace {
@@ -23,7 +19,19 @@ constexpr std::chrono::seconds kWitnessAnswers{5};
 
 OutsideWitnesses::OutsideWitnesses(const Context* context, const Queries* queries)
     : context_(context), queries_(queries) {
-  for (const Config::Witness& witness : context->config.witnesses) witnesses_.push_back({&witness, 0, {}});
+  const auto prove = [queries](uint64_t first, uint64_t second) {
+    return queries->ConsistencyProof(first, second);
+  };
+  for (const Config::Witness& witness : context->config.witnesses) {
+    const auto post = [url = witness.url + "/add-checkpoint"](Bytes body) {
+      return http::Ask({.url = url,
+                        .content_type = "text/plain; charset=utf-8",
+                        .body = std::move(body),
+                        .within = kWitnessAnswers});
+    };
+    witnesses_.emplace_back(witness.key, post, prove);
+  }
+  last_outcomes_.resize(witnesses_.size(), absl::StatusCode::kOk);
   if (!witnesses_.empty()) {
     worker_ = context->runtime->NewWorker(WorkerKind::kUpkeep, [this] { return Turn(); });
   }
@@ -39,7 +47,23 @@ void OutsideWitnesses::Stop() {
 
 Bytes OutsideWitnesses::Cosigned() const {
   const std::lock_guard lock(mutex_);
-  return cosigned_;
+  return answered_.cosigned;
+}
+
+std::vector<Bytes> OutsideWitnesses::CosignedByEach() const {
+  const std::lock_guard lock(mutex_);
+  return answered_.cosigned_by_each;
+}
+
+void OutsideWitnesses::AddWarnings(api::NodeState& state) const {
+  const std::lock_guard lock(mutex_);
+  for (const api::Warning& warning : answered_.warnings) {
+    if (warning.urgent) {
+      state.warnings.insert(state.warnings.begin(), warning);
+    } else {
+      state.advice.push_back(warning);
+    }
+  }
 }
 
 MonotonicTime OutsideWitnesses::Turn() {
@@ -50,60 +74,39 @@ MonotonicTime OutsideWitnesses::Turn() {
   const auto checkpoint = note.ok() ? ledger::ParseCheckpoint(note->text) : note.status();
   if (!checkpoint.ok()) return next;
   std::vector<ledger::NoteSignature> cosignatures;
-  for (Witness& witness : witnesses_) {
+  for (size_t i = 0; i < witnesses_.size(); ++i) {
     if (context_->stopping) return kNever;
-    const auto signatures = Ask(witness, *note, checkpoint->size);
+    const auto signatures = witnesses_[i].Ask(*note, checkpoint->size);
+    const absl::StatusCode last = std::exchange(last_outcomes_[i], signatures.status().code());
     if (signatures.ok()) {
       cosignatures.insert(cosignatures.end(), signatures->begin(), signatures->end());
-    } else if (witness.last.ok()) {  // once until it answers again
-      context_->log->Warning("witness_refuses", {{"witness", witness.config->key.name()},
-                                                 {"reason", signatures.status().message()}});
+    } else if (last != last_outcomes_[i]) {  // A contradiction has a code of its own.
+      Publish(Cosigned());                   // Whoever reads the log then finds the warning in the status.
+      context_->log->Warning("witness_refuses",
+                             {{"witness", witnesses_[i].name()}, {"reason", signatures.status().message()}});
     }
-    witness.last = signatures.status();
   }
-  if (cosignatures.empty()) return next;
   note->signatures.insert(note->signatures.end(), cosignatures.begin(), cosignatures.end());
-  if (auto cosigned = FormatNote(*note); cosigned.ok()) {
-    const std::lock_guard lock(mutex_);
-    cosigned_ = *std::move(cosigned);
-  }
+  Publish(cosignatures.empty() ? Cosigned() : FormatNote(*note).value_or(Cosigned()));
   return next;
 }
 
-// A witness that knows another size says which. Other nodes ask it, too.
-absl::StatusOr<std::vector<ledger::NoteSignature>> OutsideWitnesses::Ask(Witness& witness,
-                                                                         const ledger::SignedNote& note,
-                                                                         uint64_t size) const {
-  const std::string url = witness.config->url + "/add-checkpoint";
-  http::Answer answer;
-  for (int attempt = 0; attempt < 3; ++attempt) {
-    if (witness.size > size) {
-      // This node lags behind the one that has asked before.
-      witness.size = 0;
-      return absl::UnavailableError("it has cosigned a larger ledger already");
+void OutsideWitnesses::Publish(Bytes cosigned) {
+  Answered answered{std::move(cosigned), {}, {}};
+  for (const AskedWitness& witness : witnesses_) {
+    if (!witness.cosigned().empty()) answered.cosigned_by_each.push_back(witness.cosigned());
+    const std::optional<api::Warning> warning = witness.Warning();
+    if (!warning) continue;
+    // The metrics have one series for each reason.
+    const auto same = std::ranges::find(answered.warnings, warning->reason, &api::Warning::reason);
+    if (same == answered.warnings.end()) {
+      answered.warnings.push_back(*warning);
+    } else {
+      same->what += " " + warning->what;
     }
-    ledger::AddCheckpoint request{witness.size, {}, note};
-    if (witness.size > 0) {
-      ASSIGN_OR_RETURN(request.proof, queries_->ConsistencyProof(witness.size, size));
-    }
-    ASSIGN_OR_RETURN(Bytes body, FormatAddCheckpoint(request));
-    ASSIGN_OR_RETURN(answer, http::Ask({.url = url,
-                                        .content_type = "text/plain; charset=utf-8",
-                                        .body = std::move(body),
-                                        .within = kWitnessAnswers}));
-    if (answer.status == 200) {
-      witness.size = size;
-      return ledger::ParseCosignatures(note.text, answer.body, witness.config->key);
-    }
-    if (answer.status != 409) break;
-    const auto known = ledger::ParseDecimal(answer.body.substr(0, answer.body.find('\n')));
-    if (!known || *known == witness.size) break;  // it has seen another ledger of this size
-    witness.size = *known;
   }
-  return absl::FailedPreconditionError(
-      answer.status == 409 || answer.status == 422
-          ? "it has cosigned another ledger before, which this one does not continue"
-          : fmt::format("it answers with HTTP status {}", answer.status));
+  const std::lock_guard lock(mutex_);
+  answered_ = std::move(answered);
 }
 
 }  // namespace symbolon::node

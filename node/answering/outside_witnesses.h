@@ -3,13 +3,13 @@
 // the network to know that everybody sees the same ledger.
 
 #include <absl/base/thread_annotations.h>
-#include <absl/status/statusor.h>
 
 #include <memory>
 #include <mutex>
 #include <vector>
 
-#include "ledger/checkpoint/signed_note.h"
+#include "api/backend.h"
+#include "node/answering/asked_witness.h"
 #include "node/answering/queries.h"
 #include "node/context.h"
 
@@ -27,23 +27,29 @@ class OutsideWitnesses {
 
   // The newest checkpoint that at least one of them has cosigned, with these cosignatures. Empty: none yet.
   Bytes Cosigned() const;
+  // For each witness, the newest checkpoint that it has cosigned.
+  std::vector<Bytes> CosignedByEach() const;
+  // Adds a contradiction to the state's urgent warnings, and another lasting failure to its advice.
+  void AddWarnings(api::NodeState& state) const;
 
  private:
-  struct Witness {
-    const Config::Witness* config;
-    uint64_t size = 0;  // of the checkpoint that it has cosigned last
-    absl::Status last;  // of the last attempt
+  // What the witnesses had answered at the end of the last turn.
+  struct Answered {
+    Bytes cosigned;
+    std::vector<Bytes> cosigned_by_each;
+    std::vector<api::Warning> warnings;
   };
 
   MonotonicTime Turn();
-  absl::StatusOr<std::vector<ledger::NoteSignature>> Ask(Witness& witness, const ledger::SignedNote& note,
-                                                         uint64_t size) const;
+  void Publish(Bytes cosigned);
 
   const Context* const context_;
   const Queries* const queries_;
-  std::vector<Witness> witnesses_;  // belong to the turns
+  // These two belong to the turns.
+  std::vector<AskedWitness> witnesses_;
+  std::vector<absl::StatusCode> last_outcomes_;
   mutable std::mutex mutex_;
-  Bytes cosigned_ ABSL_GUARDED_BY(mutex_);
+  Answered answered_ ABSL_GUARDED_BY(mutex_);
   std::unique_ptr<Worker> worker_;  // last: its turns use all of the above
 };
 

@@ -169,8 +169,9 @@ std::string Verdict(const api::NodeState& state) {
 
 std::string Remedies(const api::NodeState& state) {
   std::string out = "<h2>What must I do?</h2>\n<ul>\n";
-  if (state.warnings.empty()) out += "<li>Nothing.\n";
-  for (const api::Warning& warning : state.warnings) {
+  const std::vector<api::Warning> warnings = state.WarningsAndAdvice();
+  if (warnings.empty()) out += "<li>Nothing.\n";
+  for (const api::Warning& warning : warnings) {
     out += fmt::format("<li><p class=\"{}\">{}</p><p class=\"remedy\">{}</p>\n",
                        warning.urgent ? "urgent" : "warning", EscapedForMarkup(warning.what),
                        EscapedForMarkup(warning.remedy));

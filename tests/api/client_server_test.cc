@@ -294,6 +294,7 @@ TEST_F(ClientServerTest, TheOperatorSeesTheNodesState) {
   EXPECT_TRUE(state->warnings[0].urgent);
   EXPECT_EQ(state->warnings[0].what, "no leader");
   EXPECT_EQ(state->warnings[0].remedy, "wait");
+  EXPECT_EQ(state->advice.at(0).what, "no cosignature");
   EXPECT_EQ(state->version, "1.2.3");
   EXPECT_EQ(state->last_error, "disk full");
 }

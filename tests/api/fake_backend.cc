@@ -262,6 +262,7 @@ NodeState FakeBackend::State() {
   state.rules = 2;
   state.standing = "recovering";
   state.warnings.push_back({.urgent = true, .what = "no leader", .remedy = "wait"});
+  state.advice.push_back({.what = "no cosignature", .remedy = "ask"});
   state.version = "1.2.3";
   state.last_error = "disk full";
   return state;

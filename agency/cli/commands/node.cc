@@ -22,7 +22,7 @@ namespace {
 
 Json ToJson(const api::NodeState& s) {
   Json warnings = Json::array();
-  for (const api::Warning& w : s.warnings) {
+  for (const api::Warning& w : s.WarningsAndAdvice()) {
     warnings.push_back(
         {{"urgent", w.urgent}, {"what", w.what}, {"remedy", w.remedy}, {"reason", ReasonOfWarning(w)}});
   }
@@ -246,11 +246,11 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOpti
   if (o.history && spans.empty())
     console.Line("  this node keeps no history: it is a mirror, or of an earlier version");
   if (s.kind == "joining") console.Line("  no member yet, as far as this node has read the ledger");
-  for (const api::Warning& warning : s.warnings) {
+  for (const api::Warning& warning : s.WarningsAndAdvice()) {
     const std::string text = warning.what + " " + warning.remedy;
     warning.urgent ? console.Bad(text) : console.Doubtful(text);
   }
-  if (s.warnings.empty()) console.Good("all is well");
+  if (s.warnings.empty() && s.advice.empty()) console.Good("all is well");
   // Scripts page people by this code. Another node's certificate is for that node's people to renew.
   const auto is_about_peer = [](const api::Warning& warning) { return warning.reason == "peer_certificate"; };
   return std::ranges::all_of(s.warnings, is_about_peer) ? kOk : kNotVerified;

@@ -133,6 +133,8 @@ bool CheckOwnNode(const ClientProfile& profile, const ledger::Registry& registry
     const std::string topic = TopicOf(warning.reason);
     checkup.Add({topic, std::move(warning)});
   }
+  for (const api::Warning& advice : state->advice)
+    checkup.Warn("nodes", advice.reason, advice.what, advice.remedy);
   CheckNamedClients(profile, **node, checkup);
   return true;
 }
@@ -150,7 +152,7 @@ void CheckNodes(const ClientProfile& profile, const std::vector<NodeHead>& heads
   // A replacement is a decision, which needs a quorum.
   const std::string replace =
       checkup.Has("no_quorum") ? "docs/operating/lost-majority.md" : "symbolon network replace-node";
-  for (const auto& [node, status, size, time_ms, report, head, evidence] : heads) {
+  for (const auto& [node, status, size, time_ms, report, head, evidence, cosigned] : heads) {
     const bool is_own = node.agency == profile.agency;
     const std::string ask = is_own ? "" : fmt::format("Ask {} to do this. ", node.agency);
     const auto says_old = [&, number = node.number](const NodeHead& other) {

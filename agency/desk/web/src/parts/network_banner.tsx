@@ -24,12 +24,13 @@ const ADVICE: Record<string, string> = {
   former_authority: 'certificate_refused',
   link_refused: 'certificate_refused',
   signing_stopped: 'evidence',
+  witness_contradicts: 'evidence',
   client_certificate: 'certificate_expires',
   clients_wait: 'certificate_expires',
   wrong_clock: 'clock_differs',
 };
 // Another agency's node warns of its own disk and certificates, too. That is not for this operator.
-const OF_ALL = ['no_quorum', 'voters_away', 'voter_behind', 'no_leader', 'evidence'];
+const OF_ALL = ['no_quorum', 'voters_away', 'voter_behind', 'no_leader', 'evidence', 'witness_contradicts'];
 
 const named = (peers: Peer[]) => ({
   nodes: listOf(peers.map(({ name }) => isolated(name))),
