@@ -9,6 +9,7 @@
 
 #include "base/error_reason.h"
 #include "base/text_encoding.h"
+#include "client/audit/audit_report.h"
 #include "client/audit/run_audit.h"
 #include "client/past/past_status.h"
 #include "files/atomic_file.h"
@@ -409,6 +410,113 @@ TEST_F(PassportQuestions, ALedgerThatFailsItsAuditAnswersNothing) {
   EXPECT_TRUE(StatusAt("2024-10-05", uint64_t{0}).is_null());
   EXPECT_EQ(ReasonOf(List({}).status()), "not_indexed");
   EXPECT_EQ(ReasonOf(List({}, UINT64_MAX, 1000, /*audits=*/true).status()), "not_sound");
+}
+
+// Attestations 0 and 1 are made on 4 October 2024. At noon on the 6th, the leader's clock is 8 hours fast for entries 2 and 3.
+class FastClockQuestions : public AuditQuestions {
+ protected:
+  void SetUp() override {
+    ledger_.AppendBatch(0, 2);
+    ledger_.Wait(2 * kDayOfLedgerMs + 12 * kHourOfLedgerMs);
+    for (uint64_t sequence = 0; sequence < 2; ++sequence) {
+      AppendAhead(MakeBatch(ledger_.network(),
+                            {.agency = 1,
+                             .sequence = ledger_.state().ExpectedSequence(TestNetwork::AgencyId(1), 1),
+                             .salt = {}}));
+    }
+  }
+  void AppendAhead(const fixtures::TestTransaction& transaction) {
+    ledger::EntryHeader header = ledger_.Next(transaction);
+    header.time_ms = ledger_.now_ms() + 8 * kHourOfLedgerMs;
+    ledger_.AppendBytes(EncodeEntryHeader(header), transaction.body);
+  }
+  fixtures::TestTransaction Revocation() {
+    return MakeStatus(ledger_.network(), 0, ledger_.state().ExpectedSequence(TestNetwork::AgencyId(0), 1),
+                      {{0, ledger::Status::kRevoked, std::nullopt}});
+  }
+  void ExportADayLater() {
+    ledger_.Wait(kDayOfLedgerMs);
+    ledger_.AppendNoOp();
+    Export(ledger_);
+  }
+  // Returns the cause of the doubt if there is one, and otherwise the status.
+  std::string Then(const std::string& time, uint64_t number = 0) {
+    const Json status = StatusAt(time, number);
+    if (!status.contains("doubtful_date")) return status.at("status_then");
+    EXPECT_EQ(status.at("status_then"), "unknown");
+    EXPECT_EQ(ExitCodeOfPastStatuses(Json::array({status})), kStatusUnknown);
+    EXPECT_THAT(PastStatusLines(Audit(), Json::array({status})).front(),
+                HasSubstr("dates cannot be trusted"));
+    return status.at("doubtful_date").at("cause");
+  }
+
+  fixtures::TestLedger ledger_{3, /*issue_all=*/true};
+};
+
+TEST_F(FastClockQuestions, TheAuditNamesEntriesThatAreDatedAfterTheirHead) {
+  request_.state.clear();
+  Export(ledger_);
+  const Audited audit = Audit();
+  EXPECT_TRUE(audit.Agrees());
+  EXPECT_EQ(AuditJson(audit)["dated_ahead"], ParseJson(R"([{"first_entry": 2, "last_entry": 3,
+      "head_time": "2024-10-06 12:00:08 UTC", "from": "2024-10-04 00:00:05 UTC", "until": "2024-10-06 20:00:07 UTC"}])"));
+  EXPECT_THAT(AuditText(audit), HasSubstr("Entries 2 to 3 are dated ahead"));
+
+  ExportADayLater();
+  EXPECT_TRUE(Audit().dated_ahead.empty());
+  request_.since = request_.bundle + "/earlier";
+  ASSERT_TRUE(files::WriteFileAtomically(request_.since, audit.head).ok());
+  EXPECT_EQ(Audit().dated_ahead, audit.dated_ahead);
+}
+
+TEST_F(FastClockQuestions, TheStateKeepsThemAfterRealTimeHasCaughtUp) {
+  Export(ledger_);
+  Audit();
+  ledger_.Append(Revocation());
+  ExportADayLater();
+  for (const bool full : {false, true}) {
+    request_.full = full;
+    EXPECT_EQ(Then("2024-10-06T16:00"), "dated_ahead");
+    EXPECT_EQ(Then("2024-10-06"), "dated_ahead");
+    EXPECT_EQ(Then("2024-10-06T16:00", 2), "dated_ahead");
+    EXPECT_EQ(Then("2024-10-06T16:00", 1), "valid");
+    EXPECT_EQ(Then("2024-10-03"), "not_attested");
+    EXPECT_EQ(Then("2024-10-06T20:01"), "revoked");
+  }
+  EXPECT_TRUE(List({.last = "2024-10-06T16:00", .kind = "revocation"})->contains("dated_ahead"));
+  EXPECT_FALSE(List({.first = "2024-10-07"})->contains("dated_ahead"));
+
+  ASSERT_TRUE(files::WriteFileAtomically(request_.state + "/dated-ahead", "damaged").ok());
+  EXPECT_TRUE(absl::IsDataLoss(List({}, UINT64_MAX, 1000, /*audits=*/true).status()));
+}
+
+TEST_F(FastClockQuestions, TheHeadThatAnEarlierReleaseHasKeptShowsThem) {
+  AppendAhead(Revocation());
+  Export(ledger_);
+  EXPECT_EQ(Then("2024-10-03"), "dated_ahead");
+  ASSERT_TRUE(std::filesystem::remove(request_.state + "/dated-ahead"));
+  ExportADayLater();
+  EXPECT_EQ(Then("2024-10-06T16:00"), "dated_ahead");
+}
+
+TEST_F(FastClockQuestions, RunsOfSeveralAuditsMerge) {
+  for (int audits = 0; audits < 2; ++audits) {
+    ledger_.AppendNoOp();
+    Export(ledger_);
+    EXPECT_EQ(Audit().dated_ahead.size(), 1u);
+  }
+  EXPECT_EQ(Audit().dated_ahead.at(0).first_entry, 2u);
+  EXPECT_EQ(Audit().dated_ahead.at(0).last_entry, 5u);
+}
+
+TEST_F(FastClockQuestions, ARepeatedDateIsDoubtedWithoutAnEarlierHead) {
+  for (int i = 0; i < 150; ++i) ledger_.AppendNoOp();
+  ledger_.Append(Revocation());
+  ExportADayLater();
+  EXPECT_EQ(Then("2024-10-06T16:00"), "repeated_date");
+  EXPECT_EQ(Then("2024-10-06T16:00", 1), "valid");
+  EXPECT_EQ(Then("2024-10-03"), "not_attested");
+  EXPECT_EQ(Then("2024-10-06T20:01"), "revoked");
 }
 
 }  // namespace

@@ -10,6 +10,7 @@ import shlex
 import sys
 
 import jobs
+import jobs_oversight
 import jobs_guarantees
 import jobs_proposals
 import jobs_register
@@ -73,6 +74,8 @@ def run(release):
         for job in jobs.JOBS + (jobs_register.JOBS + jobs_guarantees.JOBS if has_register(release) else []):
             job(night)
         for job in jobs_proposals.JOBS + jobs_verdicts.JOBS if release.name not in ('4322e32', '7c40383') else []:
+            job(night)
+        for job in jobs_oversight.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
             job(night)
     return night
 

@@ -84,6 +84,12 @@ class DisputesTest(unittest.TestCase):
             wait_until(lambda: f'\u2014 {name} ' in newest(), 'the newest checkpoint is cosigned')
             self.assertEqual(fetch(f'{log_web}/cosigned')[2].split('\n\n')[0], newest().split('\n\n')[0])
 
+            node, exported = ['--profile', log.profile('THA-DOPA', 'auditor')], log.folder / 'export'
+            log.must('export', *node, '--out', exported)
+            for source in node, ['--bundle', exported]:
+                audit = symbolon('audit', *source, '--witness', witness_key)
+                self.assertEqual((audit.code, audit.json['witnesses'][0]['entries']), (0, audit.json['entries']))
+
             size = newest().splitlines()[1]
             again = fetch(f'{witness_web}/add-checkpoint', f'old 0\n\n{newest()}'.encode())
             self.assertEqual(again, (409, 'text/x.tlog.size', f'{size}\n'))

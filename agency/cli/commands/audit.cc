@@ -48,6 +48,8 @@ void Print(const Console& console, const Audited& audit) {
   }
   for (const std::string& node : audit.not_compared)
     console.Line(fmt::format("  not compared: {} gave no head, or no proof", node));
+  for (const Witnessed& witnessed : audit.witnessed) console.Line("  " + Describe(witnessed));
+  for (const Json& run : DatedAheadJson(audit.dated_ahead)) console.Doubtful(DescribeDatedAhead(run));
   for (const WrongFile& wrong : audit.wrong_files) console.Bad(Describe(wrong));
   if (!audit.wrong_files.empty() && audit.head_time_ms != 0) {
     const auto head = ledger::DecodeSignedHead(audit.head, audit.trust->network());
@@ -249,6 +251,12 @@ void AddAudit(CLI::App& app, Context& context) {
       ->add_option("--paper", o->papers,
                    "Certificate or presentation to ask about with --at; may be repeated")
       ->needs(at);
+  audit
+      ->add_option(
+          "--witness", o->request.witnesses,
+          "Key of an outside witness: demand its cosignature, and say how old it is; may be repeated")
+      ->excludes("--resume")
+      ->excludes("--before");
   audit
       ->add_option("--prometheus", o->metrics,
                    "Also write the outcome to this file, for the node exporter's textfile collector")

@@ -5,6 +5,7 @@
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/export_from_data.h"
+#include "client/audit/cosigned_checkpoints.h"
 #include "client/offline/sync_lists.h"
 
 namespace symbolon::cli {
@@ -19,7 +20,9 @@ struct ExportOptions {
 absl::StatusOr<ExportSummary> Run(const Console& console, const ExportOptions& o) {
   if (!o.node.empty()) return ExportFromData(console.Watch("exporting"), o.node, o.out);
   ASSIGN_OR_RETURN(ClientProfile profile, LoadProfile(o.profile, Remark));
+  ASSIGN_OR_RETURN(const std::vector<ledger::SignedNote> cosigned, CollectCosigned(profile));
   ASSIGN_OR_RETURN(const ExportSummary summary, ExportFromNode(console.Watch("exporting"), profile, o.out));
+  RETURN_IF_ERROR(WriteCosigned(o.out, cosigned));
   RETURN_IF_ERROR(offline::ExportListsOfNodes(profile, o.out, Remark));
   return summary;
 }

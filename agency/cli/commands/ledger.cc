@@ -52,6 +52,9 @@ ExitCode SayAudited(const Console& console, const Json& result) {
                            head.at("entries").dump(), TextField(head, "head_time")));
   if (!head.at("missing").is_null())
     console.Doubtful(head.at("missing").at("entries").dump() + " later entries exist, and were not audited.");
+  for (const Json& run : result.value("dated_ahead", Json::array()))
+    console.Doubtful(DescribeDatedAhead(run) +
+                     " A search by days may miss them: search without --first and --last.");
   console.Object(result);
   return kOk;
 }
@@ -89,7 +92,9 @@ absl::StatusOr<ExitCode> SaveLedger(const Console& console, const LedgerArgument
   RETURN_IF_ERROR(app::CheckEntryFileName(o.out));
   const auto save = [&](const AuditedLedger& ledger) -> absl::StatusOr<Json> {
     ASSIGN_OR_RETURN(const uint64_t count, app::ExportEntries(ledger, o.filter, o.out));
-    return Json{{"matches", count}, {"out", o.out}};
+    Json answer = {{"matches", count}, {"out", o.out}};
+    RETURN_IF_ERROR(NoteDatedAhead(ledger, o.filter, answer));
+    return answer;
   };
   ASSIGN_OR_RETURN(const Json saved, AskLedger(console, o, save));
   console.Good(fmt::format("Saved the matching entries in {}: {}.", o.out, saved.at("matches").dump()));

@@ -99,6 +99,7 @@ absl::StatusOr<std::unique_ptr<Replay>> StartReplay(const Observer& observer, co
     ASSIGN_OR_RETURN(plan.since, HeadIn(since_file));
     ASSIGN_OR_RETURN(const ledger::SignedHead since, ReadHead(plan.since, trust, since_file));
     out.earlier = since.head;
+    out.earlier_time_ms = trust.VerifyHead(since)->time_ms;
   }
   const bool goes_on = saved.has_value();
   ASSIGN_OR_RETURN(std::unique_ptr<Replay> replay,
@@ -204,7 +205,33 @@ absl::StatusOr<ledger::EntryHeader> ProveEntry(api::Client& client, const Bytes&
   return ledger::DecodeEntryHeader(header);
 }
 
+absl::StatusOr<uint64_t> DateAtNode(api::Client& client, const ledger::Head& head, uint64_t index) {
+  Bytes header;
+  RETURN_IF_ERROR(client.ReadEntries(index, index, [&](api::LedgerEntry entry) {
+    header = std::move(entry.header);
+    return absl::OkStatus();
+  }));
+  ASSIGN_OR_RETURN(const ledger::EntryHeader proved, ProveEntry(client, header, index, head));
+  return proved.time_ms;
+}
+
+absl::StatusOr<uint64_t> DateInExport(ExportReader& reader, const ledger::Head& head, uint64_t index) {
+  ASSIGN_OR_RETURN(const ExportedEntry entry, reader.Read(index, head.size));
+  ASSIGN_OR_RETURN(const ledger::EntryHeader header, ledger::DecodeEntryHeader(entry.header));
+  return header.time_ms;
+}
+
 }  // namespace
+
+absl::Status CompareDatesWithHeads(Audited& audit, const DateOfEntry& date_of) {
+  const ledger::AuditReport& report = audit.report;
+  const auto date = [&](uint64_t index) {
+    return index == report.entries ? report.last_time_ms : date_of(index);
+  };
+  RETURN_IF_ERROR(AddDatedAhead(report.entries, audit.head_time_ms, date, audit.dated_ahead));
+  if (!audit.earlier) return absl::OkStatus();
+  return AddDatedAhead(audit.earlier->size, audit.earlier_time_ms, date, audit.dated_ahead);
+}
 
 absl::StatusOr<Bytes> HeadIn(const std::string& file) {
   ASSIGN_OR_RETURN(Bytes bytes, files::ReadWholeFile(file, kMaxHeadFile));
@@ -292,6 +319,9 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
     RETURN_IF_ERROR(judged);
   }
   out.report = replay->auditor().Finish();
+  if (state != nullptr || !out.Agrees()) return out;  // A state compares the dates of its own index.
+  RETURN_IF_ERROR(
+      CompareDatesWithHeads(out, [&](uint64_t index) { return DateAtNode(*client, end.head, index); }));
   return out;
 }
 
@@ -356,6 +386,9 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
   ASSIGN_OR_RETURN(out.wrong_files, CheckOtherFiles(reader, *out.trust, end, members, !out.IsIncremental()));
   if (out.IsIncremental()) return out;
   ASSIGN_OR_RETURN(out.unknown_files, UnknownFiles(folder, end.size, !members.empty()));
+  if (state != nullptr || !out.Agrees()) return out;  // A state compares the dates of its own index.
+  RETURN_IF_ERROR(
+      CompareDatesWithHeads(out, [&](uint64_t index) { return DateInExport(reader, end, index); }));
   return out;
 }
 

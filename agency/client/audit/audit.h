@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "client/audit/chronicle.h"
+#include "client/audit/dated_ahead.h"
 #include "client/audit/export_check.h"
 #include "client/audit/forks.h"
 #include "client/observer.h"
@@ -24,6 +25,14 @@ struct LaterEntries {
   uint64_t size = 0;  // of the ledger, at least
   uint64_t time_ms = 0;
   std::string proved_by;  // "the trust bundle", or a node's name
+};
+
+// An outside witness has cosigned the first `size` entries of the audited ledger.
+struct Witnessed {
+  std::string witness;  // the name of its key
+  uint64_t size = 0;
+  uint64_t time_ms = 0;  // by the witness's clock
+  uint64_t age_ms = 0;   // at the end of the audit, by the auditor's clock
 };
 
 struct Audited {
@@ -44,13 +53,19 @@ struct Audited {
   bool own_genesis = false;             // the genesis came with the export
   std::optional<ledger::Trust> trust;   // by which the head was checked
   std::optional<ledger::Head> earlier;  // with which the ledger was compared
+  uint64_t earlier_time_ms = 0;
   std::optional<LaterEntries> later;
   std::optional<Fork> fork;               // Then it is the finding, and no entry was replayed.
   std::vector<std::string> not_compared;  // nodes whose heads could not be compared with the others
+  std::vector<DatedAhead> dated_ahead;    // of a sound ledger; they are no finding
+  std::vector<Witnessed> witnessed;
   // Whether earlier audits, and not an interrupted run of this one, have verified the first entries.
   bool IsIncremental() const { return verified_before > 0 && !resumed; }
   bool Agrees() const { return !report.finding && wrong_files.empty(); }
 };
+
+// Compares the dates of a sound ledger with the times of the audited and the earlier head, and adds to `dated_ahead`.
+absl::Status CompareDatesWithHeads(Audited& audit, const DateOfEntry& date_of);
 
 // A head's bytes, as they are or in the field `head` of a JSON text.
 absl::StatusOr<Bytes> HeadIn(const std::string& file);

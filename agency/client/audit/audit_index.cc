@@ -83,6 +83,11 @@ absl::StatusOr<bool> AuditIndex::HadHead(const ledger::Head& head) const {
   return row.head == IndexedDigestOf(head);
 }
 
+absl::StatusOr<uint64_t> AuditIndex::DateOf(uint64_t index) const {
+  ASSIGN_OR_RETURN(const EntryRow row, ReadEntry(index));
+  return row.time_ms;
+}
+
 absl::StatusOr<std::optional<ledger::BatchRef>> AuditIndex::BatchOf(uint64_t number) const {
   for (uint64_t low = 1, high = size(); number - last_found_.first_number >= last_found_.count;) {
     if (low > high) return std::nullopt;

@@ -33,6 +33,8 @@ class AuditIndex : public ledger::AttestationSource {
 
   // Whether the ledger had exactly this head after `head.size` entries. `head.size` must be from 1 to size().
   absl::StatusOr<bool> HadHead(const ledger::Head& head) const;
+  // `index` must be from 1 to size().
+  absl::StatusOr<uint64_t> DateOf(uint64_t index) const;
   absl::StatusOr<std::optional<ledger::BatchRef>> BatchOf(uint64_t number) const override;
   // Returns the events of the attestations with these numbers, exactly as a full replay of the ledger would find them.
   absl::StatusOr<std::vector<Event>> History(const std::vector<uint64_t>& numbers) const;

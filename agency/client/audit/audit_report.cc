@@ -42,6 +42,11 @@ std::string Describe(const ledger::AuditFinding& finding) {
                      ledger::AuditCheckName(finding.check));
 }
 
+std::string Describe(const Witnessed& witnessed) {
+  return fmt::format("The witness {} cosigned {} at {}, which is {} before this audit.", witnessed.witness,
+                     Entries(1, witnessed.size), TimeText(witnessed.time_ms), AgeText(witnessed.age_ms));
+}
+
 std::string DescribeIssued(const ledger::AuditReport& report, const std::string& agency) {
   const auto of = [&](const std::map<std::string, uint64_t>& counts) {
     const auto found = counts.find(agency);
@@ -112,6 +117,13 @@ Json AuditJson(const Audited& audit) {
                        {"proved_by", audit.later->proved_by}};
   }
   if (!audit.not_compared.empty()) json["not_compared"] = audit.not_compared;
+  if (!audit.dated_ahead.empty()) json["dated_ahead"] = DatedAheadJson(audit.dated_ahead);
+  for (const Witnessed& witnessed : audit.witnessed) {
+    json["witnesses"].push_back({{"name", witnessed.witness},
+                                 {"entries", witnessed.size},
+                                 {"time", TimeText(witnessed.time_ms)},
+                                 {"age_seconds", witnessed.age_ms / 1000}});
+  }
   if (audit.fork) {
     const Fork& fork = *audit.fork;
     json["fork"] = {{"heads",

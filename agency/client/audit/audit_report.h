@@ -1,6 +1,6 @@
 #pragma once
 // What an audit has found, for programs and for a court. Both depend on the ledger, its signed heads and the options alone: who
-// repeats an audit without a state gets the same report.
+// repeats an audit without a state gets the same report, except for the age of a witness's cosignature.
 
 #include <string>
 
@@ -14,6 +14,9 @@ Json AuditJson(const Audited& audit);
 // The file, what is wrong with it, and which entries that is about.
 std::string Describe(const WrongFile& file);
 std::string Describe(const ledger::AuditFinding& finding);
+
+// Which entries the witness has cosigned, and how long ago.
+std::string Describe(const Witnessed& witnessed);
 
 // Of an audit with `later`: up to where the history is sound, and how much is missing.
 std::string DescribeMissing(const Audited& audit);

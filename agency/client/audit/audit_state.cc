@@ -23,11 +23,11 @@ std::string KeptHeadText(ByteView head) {
   return Json{{"head", ToBase64(head)}, {"sha256", ToHex(Sha256(head))}}.dump();
 }
 
-absl::StatusOr<ledger::Head> ReadKeptHead(const std::string& file, const Digest& network) {
+absl::StatusOr<ledger::SignedHead> ReadKeptHead(const std::string& file, const Digest& network) {
   const Bytes bytes = HeadIn(file).value_or("");
   const std::string text = KeptHeadText(bytes);
   const auto head = ledger::DecodeSignedHead(bytes, network);
-  if (head.ok() && files::ReadWholeFile(file, text.size()).value_or("") == text) return head->head;
+  if (head.ok() && files::ReadWholeFile(file, text.size()).value_or("") == text) return *head;
   return absl::DataLossError(
       file +
       ": is missing, damaged or of another network: restore it, or move its folder away and "
@@ -63,9 +63,10 @@ absl::Status AuditState::ReadLast(const std::string& folder,
                       "not_indexed");
   }
   const Json& json = (*saved)->chronicle;
+  ASSIGN_OR_RETURN(const std::vector<DatedAhead> dated_ahead, LoadDatedAhead(folder));
   EntryArchive archive;
   absl::Status status = archive.Open(folder, json.at("salt"), json.at("archive"), AuditFile::Access::kRead);
-  if (status.ok()) status = read({archive, json.at("head")});
+  if (status.ok()) status = read({archive, json.at("head"), dated_ahead});
   if (archive.damage().ok()) return status;
   return absl::DataLossError(std::string(archive.damage().message()) +
                              ". Add --profile or --bundle to rebuild it");
@@ -91,16 +92,34 @@ absl::StatusOr<Audited> AuditState::Attempt(Chronicle& chronicle, const Run& run
     return audit;
   }
   if (!audit.Agrees() && !is_incomplete && end_ != 0) RETURN_IF_ERROR(Remove(progress_file_));
-  if (audit.Agrees()) audit.full_replay_ms = index_.started_ms();
-  if (audit.Agrees() && !auditor_.empty()) RETURN_IF_ERROR(Keep(audit.head));
-  if (audit.Agrees() && archive_) {
-    const absl::Status published = PublishArchive(audit);
+  if (audit.Agrees()) {
+    const absl::Status concluded = Conclude(audit);
     if (absl::IsDataLoss(damage())) doubt_ = std::string(damage().message());
-    RETURN_IF_ERROR(published);
+    RETURN_IF_ERROR(concluded);
   }
   chronicle = std::move(chronicle_);
   chronicle.set_events(*std::move(history));
   return audit;
+}
+
+absl::Status AuditState::Conclude(Audited& audit) {
+  audit.full_replay_ms = index_.started_ms();
+  RETURN_IF_ERROR(KeepDatedAhead(audit));  // before the last head is replaced
+  if (!auditor_.empty()) RETURN_IF_ERROR(Keep(audit.head));
+  return archive_ ? PublishArchive(audit) : absl::OkStatus();
+}
+
+absl::Status AuditState::KeepDatedAhead(Audited& audit) const {
+  ASSIGN_OR_RETURN(const std::vector<DatedAhead> known, LoadDatedAhead(folder_));
+  audit.dated_ahead = known;
+  const auto date_of = [&](uint64_t index) { return index_.DateOf(index); };
+  RETURN_IF_ERROR(CompareDatesWithHeads(audit, date_of));
+  // Releases up to 0.6.0 kept their head without comparing it.
+  if (last_head_) {
+    const auto last = audit.trust->VerifyHead(*last_head_);
+    if (last.ok()) RETURN_IF_ERROR(AddDatedAhead(last->size, last->time_ms, date_of, audit.dated_ahead));
+  }
+  return audit.dated_ahead == known ? absl::OkStatus() : SaveDatedAhead(folder_, audit.dated_ahead);
 }
 
 absl::StatusOr<ledger::Auditor> AuditState::Begin(const ledger::Trust& trust,
@@ -110,7 +129,8 @@ absl::StatusOr<ledger::Auditor> AuditState::Begin(const ledger::Trust& trust,
   end_ = waypoints.front().head.size;
   const bool cached = files::FileExists(cache_file_);
   if (cached || files::FileExists(head_file_)) {
-    ASSIGN_OR_RETURN(const ledger::Head kept, ReadKeptHead(head_file_, trust.network()));
+    ASSIGN_OR_RETURN(last_head_, ReadKeptHead(head_file_, trust.network()));
+    const ledger::Head& kept = last_head_->head;
     // A node that is catching up looks the same as one that has lost entries, so this is no finding.
     if (end_ < kept.size) {
       const std::string why = fmt::format(
@@ -203,7 +223,7 @@ absl::Status AuditState::PublishArchive(const Audited& audit) {
   ASSIGN_OR_RETURN(const Json archive, archive_->Sync());
   const Json json = {{"head", head}, {"salt", index_.started_ms()}, {"archive", archive}};
   RETURN_IF_ERROR(SaveAudit(folder_ + kArchiveFile, {{}, {}, json, {}}));
-  return ask_ ? ask_(audit, index_, {*archive_, head}) : absl::OkStatus();
+  return ask_ ? ask_(audit, index_, {*archive_, head, audit.dated_ahead}) : absl::OkStatus();
 }
 
 absl::Status AuditState::Remove(const std::string& file) const {

@@ -2,7 +2,8 @@
 // A folder that stores what audits have verified, so that the next audit replays only the new ledger entries.
 //
 // The folder holds the last audited head (ledger size and Merkle root), which the ledger must extend in every later
-// audit. The other files are a cache. All entries are replayed if the cache is damaged, or if an incremental audit
+// audit, and the entries that were found to be dated ahead.
+// The other files are a cache. All entries are replayed if the cache is damaged, or if an incremental audit
 // finds a problem other than a fork or a missing file. Such problems are therefore reported only from a full replay.
 //
 // A full replay saves its progress in a file of its own, and the next audit of the same source resumes it. No signed
@@ -65,6 +66,10 @@ class AuditState {
                                            const std::vector<ledger::Waypoint>& waypoints,
                                            const std::string& file, const std::optional<SavedAudit>& saved);
   absl::Status Remove(const std::string& file) const;
+  // Saves all that a sound audit has verified.
+  absl::Status Conclude(Audited& audit);
+  // Fills in the entries that this audit or an earlier one has found to be dated ahead, and saves them.
+  absl::Status KeepDatedAhead(Audited& audit) const;
   // Saves the head and the cache.
   absl::Status Keep(const Bytes& head);
   // Makes the index and the archive durable, and adds their states to `saved`.
@@ -80,6 +85,7 @@ class AuditState {
   bool resumes_ = false;
   std::string source_;
   uint64_t end_ = 0;
+  std::optional<ledger::SignedHead> last_head_;  // of the last audit
   AuditIndex index_;
   std::optional<EntryArchive> archive_;
   Chronicle chronicle_{std::vector<uint64_t>()};

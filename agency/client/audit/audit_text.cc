@@ -39,6 +39,8 @@ void TellResult(const Audited& audit, ReportPage& page) {
     page.Paragraph(audit.IsIncremental() ? "The new entries are unchanged and allowed, and continue "
                                            "those of the last audit, which were not read again."
                                          : "Nothing was changed, and every entry was allowed.");
+    if (!audit.dated_ahead.empty())
+      page.Paragraph("But some entries have wrong dates. Section 4 names them.");
     return;
   }
   page.Paragraph("Result: SOMETHING IS WRONG.");
@@ -153,6 +155,9 @@ void TellFindings(const Audited& audit, ReportPage& page) {
   if (audit.Agrees())
     page.Item(fmt::format("No {}entry was changed, removed or added.", audit.IsIncremental() ? "new " : ""));
   if (audit.Agrees() && audit.earlier) page.Item("The ledger agrees with the head that was signed earlier.");
+  for (const Witnessed& witnessed : audit.witnessed) page.Item(Describe(witnessed));
+  for (const Json& run : DatedAheadJson(audit.dated_ahead))
+    page.Item("WRONG DATES: " + DescribeDatedAhead(run));
   page.Item(Count(r.accepted, "entry was accepted.", "entries were accepted."));
   for (const auto& [verdict, count] : r.rejected) {
     page.Item(fmt::format(

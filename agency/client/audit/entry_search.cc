@@ -51,16 +51,21 @@ absl::Status CheckFilterNames(const AgencyHistory& history, const EntryFilter& f
                 NamesIn(agency->second.keys), "no_such_key");
 }
 
-absl::StatusOr<MatchingEntries> FindMatches(const EntryArchive& archive, const EntryFilter& filter) {
-  RETURN_IF_ERROR(CheckFilterNames(archive.history(), filter));
+absl::StatusOr<Period> PeriodOfFilter(const EntryFilter& filter) {
   const Period always{0, UINT64_MAX - 1};
   ASSIGN_OR_RETURN(const Period first, filter.first.empty() ? always : ParsePeriod(filter.first));
   ASSIGN_OR_RETURN(const Period last, filter.last.empty() ? always : ParsePeriod(filter.last));
   if (first.first_ms > last.last_ms)
     return WithReason(absl::InvalidArgumentError("the first day is after the last one"), "days_reversed");
+  return Period{first.first_ms, last.last_ms};
+}
+
+absl::StatusOr<MatchingEntries> FindMatches(const EntryArchive& archive, const EntryFilter& filter) {
+  RETURN_IF_ERROR(CheckFilterNames(archive.history(), filter));
+  ASSIGN_OR_RETURN(const Period period, PeriodOfFilter(filter));
   MatchingEntries matches{EntryListName(filter.agency, filter.key, filter.kind)};
-  ASSIGN_OR_RETURN(const uint64_t begin, archive.FirstEntryFrom(first.first_ms));
-  ASSIGN_OR_RETURN(const uint64_t end, archive.FirstEntryFrom(last.last_ms + 1));
+  ASSIGN_OR_RETURN(const uint64_t begin, archive.FirstEntryFrom(period.first_ms));
+  ASSIGN_OR_RETURN(const uint64_t end, archive.FirstEntryFrom(period.last_ms + 1));
   ASSIGN_OR_RETURN(matches.begin, archive.lists().CountBelow(matches.list, begin));
   ASSIGN_OR_RETURN(matches.end, archive.lists().CountBelow(matches.list, end));
   return matches;
@@ -113,7 +118,17 @@ absl::StatusOr<Json> ListEntries(const AuditedLedger& ledger, const EntryFilter&
   }
   page["entries"] = std::move(entries);
   page["agencies"] = NamesIn(archive.history().agencies());
+  RETURN_IF_ERROR(NoteDatedAhead(ledger, filter, page));
   return page;
+}
+
+absl::Status NoteDatedAhead(const AuditedLedger& ledger, const EntryFilter& filter, Json& answer) {
+  if (filter.first.empty() && filter.last.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const Period period, PeriodOfFilter(filter));
+  std::vector<DatedAhead> runs = ledger.dated_ahead;
+  std::erase_if(runs, [&](const DatedAhead& run) { return !run.Overlaps(period); });
+  if (!runs.empty()) answer["dated_ahead"] = DatedAheadJson(runs);
+  return absl::OkStatus();
 }
 
 absl::StatusOr<uint64_t> ForEachEntry(const AuditedLedger& ledger, const EntryFilter& filter,

@@ -4,6 +4,7 @@
 
 #include <cstring>
 #include <filesystem>
+#include <span>
 
 #include "base/format0.h"
 #include "base/status_macros.h"
@@ -148,6 +149,13 @@ absl::StatusOr<Bytes> ExportReader::ReadBody(uint64_t index) const {
   auto body = files::ReadWholeFile(path(folder_) / BodyPath(index), kMaxBodyBytes);
   if (absl::IsNotFound(body.status())) return Bytes();
   return body;
+}
+
+absl::StatusOr<Digest> ExportedTree::Node(uint8_t level, uint64_t index) const {
+  const ledger::PlaceInTile place = ledger::NodeInTile(level, index);
+  ASSIGN_OR_RETURN(const std::vector<Digest> items, reader_.ReadTile(place.tile, size_));
+  if (items.size() < place.first + place.count) return absl::DataLossError("a tile is too short");
+  return ledger::HashItems(std::span(items).subspan(place.first, place.count));
 }
 
 }  // namespace symbolon

@@ -11,6 +11,7 @@
 #include "base/bytes.h"
 #include "client/observer.h"
 #include "client/profile.h"
+#include "ledger/merkle/node_source.h"
 #include "ledger/merkle/tile.h"
 
 namespace symbolon {
@@ -60,6 +61,18 @@ class ExportReader {
   uint64_t loaded_ = UINT64_MAX;
   std::vector<Bytes> headers_;
   std::vector<Digest> leaves_;
+};
+
+// The Merkle tree of an export with `size` entries, as its tiles have it. The reader must outlive it.
+class ExportedTree final : public ledger::NodeSource {
+ public:
+  ExportedTree(const ExportReader& reader, uint64_t size) : reader_(reader), size_(size) {}
+
+  absl::StatusOr<Digest> Node(uint8_t level, uint64_t index) const override;
+
+ private:
+  const ExportReader& reader_;
+  const uint64_t size_;
 };
 
 }  // namespace symbolon

@@ -8,6 +8,7 @@
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
+#include "client/audit/cosigned_checkpoints.h"
 #include "client/audit/export_writer.h"
 #include "files/atomic_file.h"
 #include "ledger/checkpoint/checkpoint.h"
@@ -102,6 +103,7 @@ bool IsCheckpointOf(const ledger::Head& head, ByteView checkpoint, const ledger:
 
 bool IsOfExport(const std::string& name, uint64_t size, bool has_members) {
   if (name == "genesis" || name == "head" || name == "checkpoint") return true;
+  if (name == kCosignedFile) return true;  // `audit --witness` checks its signatures.
   if (name == "membership") return has_members;
   if (name.starts_with("statuslists/")) return true;  // `sync --predecessor` checks their own signatures.
   if (const auto tile = ledger::ParseTilePath(name))

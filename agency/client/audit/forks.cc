@@ -16,22 +16,6 @@
 namespace symbolon {
 namespace {
 
-class ExportedTree final : public ledger::NodeSource {
- public:
-  ExportedTree(const ExportReader& reader, uint64_t size) : reader_(reader), size_(size) {}
-
-  absl::StatusOr<Digest> Node(uint8_t level, uint64_t index) const override {
-    const ledger::PlaceInTile place = ledger::NodeInTile(level, index);
-    ASSIGN_OR_RETURN(const std::vector<Digest> items, reader_.ReadTile(place.tile, size_));
-    if (items.size() < place.first + place.count) return absl::DataLossError("a tile is too short");
-    return ledger::HashItems(std::span(items).subspan(place.first, place.count));
-  }
-
- private:
-  const ExportReader& reader_;
-  const uint64_t size_;
-};
-
 using FollowSource = std::function<absl::Status(ledger::Trust&)>;
 
 // One node can sign anything, so both heads need a majority. The two sides may have decided on different members.

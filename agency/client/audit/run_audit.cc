@@ -9,10 +9,13 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/audit/audit_report.h"
+#include "client/audit/cosigned_checkpoints.h"
 #include "client/audit/export.h"
+#include "client/audit/witness_check.h"
 #include "client/connect.h"
 #include "client/profile.h"
 #include "files/atomic_file.h"
+#include "ledger/merkle/proof_builder.h"
 
 namespace symbolon {
 namespace {
@@ -22,17 +25,56 @@ std::string WhyUnsound(const Audited& audit) {
   return audit.report.finding ? Describe(*audit.report.finding) : Describe(audit.wrong_files.front());
 }
 
+absl::Status CheckWitnesses(const std::vector<ledger::VerifierKey>& witnesses,
+                            const std::vector<ledger::SignedNote>& notes, const ProveConsistency& prove,
+                            Audited& audit) {
+  for (const ledger::VerifierKey& witness : witnesses) {
+    if (audit.Agrees()) RETURN_IF_ERROR(CheckWitness(witness, notes, prove, audit));
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<Audited> AuditRequestedExport(const Observer& observer, const AuditRequest& request,
+                                             const std::vector<ledger::VerifierKey>& witnesses,
+                                             Chronicle* chronicle, AuditState* state) {
+  ASSIGN_OR_RETURN(Audited audit, AuditBundle(observer, request.bundle, request.trust, request.since,
+                                              chronicle, request.resume, nullptr, state));
+  if (witnesses.empty()) return audit;
+  ASSIGN_OR_RETURN(const std::vector<ledger::SignedNote> notes, ReadCosigned(request.bundle));
+  ASSIGN_OR_RETURN(const ExportReader reader, ExportReader::Open(request.bundle));
+  const auto prove = [&](uint64_t first, uint64_t second) {
+    return ledger::BuildConsistency(first, second, ExportedTree(reader, second));
+  };
+  RETURN_IF_ERROR(CheckWitnesses(witnesses, notes, prove, audit));
+  return audit;
+}
+
+absl::StatusOr<Audited> AuditRequestedNode(const Observer& observer, const AuditRequest& request,
+                                           const std::vector<ledger::VerifierKey>& witnesses,
+                                           Chronicle* chronicle, AuditState* state) {
+  ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(request.profile, request.remark));
+  if (witnesses.empty()) return AuditNode(observer, profile, request.since, chronicle, request.resume, state);
+  ASSIGN_OR_RETURN(const std::vector<ledger::SignedNote> notes, CollectCosigned(profile));
+  ASSIGN_OR_RETURN(Audited audit,
+                   AuditNode(observer, profile, request.since, chronicle, request.resume, state));
+  ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(profile));
+  const auto prove = [&](uint64_t first, uint64_t second) { return client->ConsistencyProof(first, second); };
+  RETURN_IF_ERROR(CheckWitnesses(witnesses, notes, prove, audit));
+  return audit;
+}
+
 }  // namespace
 
 absl::StatusOr<Audited> RunAudit(const Observer& observer, const AuditRequest& request, Chronicle& chronicle,
                                  const AuditState::Ask& ask) {
-  const auto run = [&](Chronicle* told, AuditState* state) -> absl::StatusOr<Audited> {
-    if (!request.bundle.empty()) {
-      return AuditBundle(observer, request.bundle, request.trust, request.since, told, request.resume,
-                         nullptr, state);
-    }
-    ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(request.profile, request.remark));
-    return AuditNode(observer, profile, request.since, told, request.resume, state);
+  std::vector<ledger::VerifierKey> witnesses;
+  for (const std::string& text : request.witnesses) {
+    ASSIGN_OR_RETURN(ledger::VerifierKey key, ParseWitnessKey(text));
+    witnesses.push_back(std::move(key));
+  }
+  const auto run = [&](Chronicle* told, AuditState* state) {
+    return request.bundle.empty() ? AuditRequestedNode(observer, request, witnesses, told, state)
+                                  : AuditRequestedExport(observer, request, witnesses, told, state);
   };
   if (!request.state.empty())
     return AuditState::Audit(observer, request.state, request.full, chronicle, run, ask);

@@ -5,6 +5,7 @@
 
 #include <functional>
 #include <string>
+#include <vector>
 
 #include "client/audit/audit.h"
 #include "client/audit/audit_state.h"
@@ -18,6 +19,7 @@ struct AuditRequest {
   std::string profile{}, bundle{};
   std::string trust{}, since{}, resume{};  // These are the files that AuditBundle takes.
   std::string state{};                     // This is the folder of an AuditState, or empty.
+  std::vector<std::string> witnesses{};    // These are the keys of witnesses whose cosignatures are demanded.
   bool full = false;
   Note remark = NoNote;  // It is told which node or trust bundle takes the place of another.
 

@@ -15,6 +15,7 @@
 #include "client/files.h"
 #include "client/judge/check_seal.h"
 #include "client/judge/paper.h"
+#include "client/past/repeated_date.h"
 #include "client/scan.h"
 #include "client/validity.h"
 #include "client/verdict/node_proofs.h"
@@ -115,12 +116,36 @@ Json PastStatus::Answer(uint64_t number, std::string_view status, bool is_comple
           {"history", Json::array()}};
 }
 
+absl::StatusOr<Json> PastStatus::DoubtAboutDate(const Event& event) const {
+  const auto doubt = [&](std::string_view cause, uint64_t from_ms) {
+    return Json{{"entry", event.entry},
+                {"time", TimeText(event.time_ms)},
+                {"cause", cause},
+                {"from", TimeText(from_ms)}};
+  };
+  // While an entry is still dated after the audited head, it may belong before any period.
+  const bool is_still_ahead = event.time_ms > head_time_ms_ + ledger::kClocksDifferMs;
+  if (event.time_ms <= period_.first_ms && !is_still_ahead) return Json();
+  for (const DatedAhead& run : dated_ahead_) {
+    if (run.MayInclude(event.entry, event.time_ms) && (is_still_ahead || run.from_ms <= period_.last_ms))
+      return doubt("dated_ahead", run.from_ms);
+  }
+  // The batches of one table often share a millisecond.
+  if (event.what == "attested" || event.what == "rejected") return Json();
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> gap_ms, GapBeforeRepeatedDate(archive_, event.time_ms));
+  return gap_ms && *gap_ms <= period_.last_ms ? doubt("repeated_date", *gap_ms) : Json();
+}
+
 absl::StatusOr<Json> PastStatus::Of(uint64_t number, const identity::PresentationFacts* paper) const {
   ASSIGN_OR_RETURN(const std::vector<Event> events, EventsOf(number, index_, archive_));
-  // An entry that is dated after the head which covers it has a wrong time, so it may belong before the period.
-  const bool is_misdated = !events.empty() && events.back().time_ms > head_time_ms_ + ledger::kClocksDifferMs;
   Json answer = Answer(number, "unknown", /*is_complete=*/false);
-  if (period_.first_ms <= head_time_ms_ && !is_misdated) {
+  for (const Event& event : events) {
+    ASSIGN_OR_RETURN(const Json doubt, DoubtAboutDate(event));
+    if (doubt.is_null()) continue;
+    answer["doubtful_date"] = doubt;
+    break;
+  }
+  if (period_.first_ms <= head_time_ms_ && !answer.contains("doubtful_date")) {
     // A later entry closes the period, because times never decrease. Without one, a leader's clock may still lag.
     ASSIGN_OR_RETURN(const uint64_t next, archive_.FirstEntryFrom(period_.last_ms + 1));
     const uint64_t margin_ms = next <= archive_.size() ? 0 : ledger::kClocksDifferMs;

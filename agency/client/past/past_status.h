@@ -26,7 +26,11 @@ class PastStatus {
   using BodySource = std::function<absl::StatusOr<Bytes>(uint64_t index)>;
 
   PastStatus(const Audited& audit, const AuditIndex& index, const EntryArchive& archive, Period period)
-      : head_time_ms_(audit.head_time_ms), index_(index), archive_(archive), period_(std::move(period)) {}
+      : head_time_ms_(audit.head_time_ms),
+        dated_ahead_(audit.dated_ahead),
+        index_(index),
+        archive_(archive),
+        period_(std::move(period)) {}
 
   absl::StatusOr<Json> OfNumber(uint64_t number) const { return Of(number, nullptr); }
   // Also checks that the ledger holds the paper's record, and whether that had expired. It relies on no signature in the
@@ -36,10 +40,14 @@ class PastStatus {
  private:
   absl::StatusOr<Json> Of(uint64_t number, const identity::PresentationFacts* paper) const;
   absl::StatusOr<Json> CompareWithLedger(const identity::Presentation& paper, const BodySource& bodies) const;
+  // Returns the answer's field `doubtful_date` if the event may have happened before the end of the period, although it
+  // is dated after its start. Otherwise returns null.
+  absl::StatusOr<Json> DoubtAboutDate(const Event& event) const;
   // Returns the fields that every answer has.
   Json Answer(uint64_t number, std::string_view status, bool is_complete) const;
 
   const uint64_t head_time_ms_;
+  const std::vector<DatedAhead>& dated_ahead_;
   const AuditIndex& index_;
   const EntryArchive& archive_;
   const Period period_;

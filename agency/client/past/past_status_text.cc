@@ -47,6 +47,17 @@ std::string PaperName(const Json& status) {
   return status.value("paper", "The paper");
 }
 
+std::string DescribeDoubtfulDate(const Json& doubt) {
+  return fmt::format("Entry {} is dated {}, but may have been made at any time since {}. {}",
+                     doubt.at("entry").dump(), TextField(doubt, "time"), TextField(doubt, "from"),
+                     doubt.at("cause") == "dated_ahead"
+                         ? "A clock was wrong: the nodes had signed it, or an entry before it, well before "
+                           "that entry's date."
+                         : "It shares that date with another entry to the millisecond, after a gap. A "
+                           "leader's clock that was fast "
+                           "and was set back causes this.");
+}
+
 std::string DescribePastStatus(const Json& status) {
   const std::string then = status.at("status_then");
   const uint64_t number = status.at("attestation");
@@ -60,6 +71,13 @@ std::string DescribePastStatus(const Json& status) {
         "{} names attestation {}, which this ledger did not have by {}. It is newer, altered, or of another "
         "network.",
         PaperName(status), number, TextField(status, "known_until"));
+  }
+  if (status.contains("doubtful_date")) {
+    return fmt::format(
+        "{}, the status of attestation {} is not known, because the ledger's dates cannot be trusted. {} Ask "
+        "the "
+        "issuer when it acted.",
+        AskedTime(status), number, DescribeDoubtfulDate(status.at("doubtful_date")));
   }
   if (then == "unknown") {
     return fmt::format(
@@ -153,6 +171,14 @@ void TellPastLimits(const Audited& audit, ReportPage& page) {
   }
 }
 
+// What the audit has found out beside the ledger's soundness.
+std::vector<std::string> RemarksOfAudit(const Audited& audit) {
+  std::vector<std::string> remarks;
+  for (const Json& run : DatedAheadJson(audit.dated_ahead)) remarks.push_back(DescribeDatedAhead(run));
+  for (const Witnessed& witnessed : audit.witnessed) remarks.push_back(Describe(witnessed));
+  return remarks;
+}
+
 void TellPastHead(const Audited& audit, const Json& statuses, ReportPage& page) {
   const Json json = AuditJson(audit);
   std::vector<std::string> signers;
@@ -167,6 +193,10 @@ void TellPastHead(const Audited& audit, const Json& statuses, ReportPage& page) 
   page.Row("Signed head", ToHex(Sha256(audit.head)));
   page.Row("Signed by", fmt::format("{}", fmt::join(signers, ", ")));
   page.Row("Signed at", json.at("head_time"));
+  for (const std::string& remark : RemarksOfAudit(audit)) {
+    page.Blank();
+    page.Paragraph(remark);
+  }
   page.Blank();
   page.Paragraph(
       "The report in JSON has the head in full. With it, any auditor can check that another copy of the "
@@ -192,6 +222,7 @@ std::vector<std::string> PastStatusLines(const Audited& audit, const Json& statu
     lines.push_back(DescribePastStatus(status));
     for (const Json& event : status.at("history")) lines.push_back("  " + DescribePastEvent(event));
   }
+  for (const std::string& remark : RemarksOfAudit(audit)) lines.push_back(remark);
   lines.push_back(
       fmt::format("This is no check of today's status. Times are the ledger's. Its entries 1 to {} were "
                   "audited, and are sound.",

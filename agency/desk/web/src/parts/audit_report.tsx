@@ -11,6 +11,10 @@ export const verdictOf = ({ ok, missing, entries }: Json) => (missing ? t('ledge
 
 export const signersOf = (audit: Json): string => audit.signed_by.map((one: Json) => `\u2068${agencyWithState(one.agency)}\u2069`).join(t('register.comma'));
 
+/** A sentence for each run of entries in `dated_ahead`. */
+export const datedAhead = ({ dated_ahead = [] }: Json): string[] =>
+  dated_ahead.map((run: Json) => t('ledger.dated_ahead', { first: number(run.first_entry), last: number(run.last_entry), time: zonedTime(run.until) }));
+
 function Facts({ rows, areCodes }: { rows: [Key, string | undefined][]; areCodes?: boolean }) {
   return (
     <dl>
@@ -35,6 +39,11 @@ function Findings({ audit, since }: { audit: Json; since: boolean }) {
         {audit.ok && <li>{t('ledger.signed', { time: zonedTime(audit.head_time) })}</li>}
         {audit.ok && since && <li>{t('ledger.since_agrees')}</li>}
         {audit.missing && <li>{t('ledger.missing', { count: number(audit.missing.entries) })}</li>}
+        {datedAhead(audit).map((sentence) => (
+          <li key={sentence} class="odd">
+            {sentence}
+          </li>
+        ))}
         {audit.finding && (
           <li>
             {!audit.fork && t('ledger.finding', { entry: number(audit.finding.entry_index), agency: agencyInSentence(audit.finding.agency || '—') })} <InEnglish text={audit.finding.detail} folded={false} />

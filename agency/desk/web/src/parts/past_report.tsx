@@ -28,7 +28,7 @@ export function AttestationHistory({ status, isReport }: { status: Json; isRepor
 }
 
 function PastStatus({ status }: { status: Json }) {
-  const { from, until, spans, status_then: then } = status;
+  const { from, until, spans, status_then: then, doubtful_date: doubt } = status;
   return (
     <section>
       <h2 class="breakable" dir="auto">
@@ -52,7 +52,8 @@ function PastStatus({ status }: { status: Json }) {
           <p class="then">{word('past.was', then)}</p>
           {then === 'changed' && spans.map((span: Json) => <p key={span.from + span.status}>{t('past.span', { time: zonedTime(span.from), status: word('past.was', span.status) })}</p>)}
           {then === 'not_attested' && status.history.length === 0 && <p class="odd">{t('ledger.no_such', { number: number(status.attestation) })}</p>}
-          {!status.complete && <p class="odd">{t('past.incomplete', { time: zonedTime(status.known_until) })}</p>}
+          {doubt && <p class="odd">{t('past.doubtful_date', { entry: number(doubt.entry), time: zonedTime(doubt.time), from: zonedTime(doubt.from) })}</p>}
+          {!status.complete && !doubt && <p class="odd">{t('past.incomplete', { time: zonedTime(status.known_until) })}</p>}
           {status.validity && <p class="odd">{word('past.validity', status.validity)}</p>}
         </Fact>
       </dl>

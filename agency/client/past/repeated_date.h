@@ -1,0 +1,18 @@
+#pragma once
+// Recognises a wrong date without any earlier head. After a fast clock is set right, entries repeat the last date to the
+// millisecond until real time has caught up. The jump ahead has left a gap shortly before the first of them.
+
+#include <absl/status/statusor.h>
+
+#include <cstdint>
+#include <optional>
+
+#include "client/audit/entry_archive.h"
+
+namespace symbolon {
+
+// If several entries have this date, and such a gap precedes them, returns the date at which the gap begins. The entries may
+// have been made at any time since then. `date_ms` must be the date of an entry.
+absl::StatusOr<std::optional<uint64_t>> GapBeforeRepeatedDate(const EntryArchive& archive, uint64_t date_ms);
+
+}  // namespace symbolon
