@@ -205,7 +205,7 @@ std::string DescribeClock(const NetworkClock& clock, int64_t ahead_ms) {
   return fmt::format("{} {} the network's time", amount, ahead_ms > 0 ? "ahead of" : "behind");
 }
 
-void CheckClocks(const Context& context, const api::NodeState& state, Warnings& out) {
+void CheckOwnClock(const Context& context, const api::NodeState& state, Warnings& out) {
   const std::map<uint64_t, int64_t> wrong = context.clock.WrongClocks();
   if (const auto own = wrong.find(state.node_number); own != wrong.end()) {
     out.Later("clock_differs",
@@ -215,13 +215,6 @@ void CheckClocks(const Context& context, const api::NodeState& state, Warnings& 
   } else if (context.clock_differs && !context.clock.FollowsVoters()) {
     out.Later("clock_differs", "A majority of the voters has another time than this machine.",
               "Set the clock, and let it follow a time server.");
-  }
-  for (const api::PeerState& peer : state.peers) {
-    if (!wrong.contains(peer.number)) continue;
-    out.Later(
-        "peer_clock",
-        fmt::format("The clock of {} is {}.", peer.name, DescribeClock(context.clock, wrong.at(peer.number))),
-        fmt::format("Ask {} to check it. Read docs/operating/runbooks.md#wrong-clocks.", peer.agency));
   }
 }
 
@@ -305,9 +298,22 @@ std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeSt
   for (const KeptEvidence::Item& evidence : context.evidence.All()) {
     out.Urgent("evidence", evidence.says, "Read docs/operating/disputes.md, and call the other agencies.");
   }
-  CheckClocks(context, state, out);
+  CheckOwnClock(context, state, out);
   if (!state.last_error.empty())
     out.Later("last_error", "Last error: " + state.last_error, "The log of the node says more.");
+  return out.Take();
+}
+
+std::vector<api::Warning> FindWrongPeerClocks(const Context& context, const api::NodeState& state) {
+  const std::map<uint64_t, int64_t> wrong = context.clock.WrongClocks();
+  Warnings out;
+  for (const api::PeerState& peer : state.peers) {
+    if (!wrong.contains(peer.number)) continue;
+    out.Later(
+        "peer_clock",
+        fmt::format("The clock of {} is {}.", peer.name, DescribeClock(context.clock, wrong.at(peer.number))),
+        fmt::format("Ask {} to check it. Read docs/operating/runbooks.md#wrong-clocks.", peer.agency));
+  }
   return out.Take();
 }
 

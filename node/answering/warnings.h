@@ -24,4 +24,7 @@ std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeSt
 // Returns the nodes that run on an old copy of their data, by this node's findings and the reports of the peers in `state`.
 std::set<uint64_t> FindOldCopies(const Context& context, const api::NodeState& state);
 
+// Names the other voters whose clocks differ from the network's time. That is advice, because it is no fault of this node.
+std::vector<api::Warning> FindWrongPeerClocks(const Context& context, const api::NodeState& state);
+
 }  // namespace symbolon::node
