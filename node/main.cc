@@ -17,6 +17,7 @@
 #include <string>
 #include <string_view>
 
+#include "base/error_reason.h"
 #include "base/libsodium.h"
 #include "base/openssl_at_exit.h"
 #include "base/status_macros.h"
@@ -24,10 +25,12 @@
 #include "base/version.h"
 #include "files/atomic_file.h"
 #include "files/owner.h"
+#include "files/standard_streams.h"
 #include "node/config.h"
 #include "node/log.h"
 #include "node/mirroring/import.h"
 #include "node/node.h"
+#include "storage/lost_data.h"
 #include "storage/place.h"
 
 // Read by jemalloc. With more arenas a node takes more memory, and is not faster.
@@ -40,6 +43,7 @@ namespace {
 constexpr int kStopped = 0;
 constexpr int kFatal = 1;
 constexpr int kBadConfiguration = 2;
+constexpr int kMustBeReplaced = 3;  // the systemd unit does not restart after it
 
 constexpr unsigned kSecondsToSettle = 20;
 constexpr std::chrono::seconds kBetweenProgressLines{5};
@@ -111,21 +115,46 @@ void AllowManyFiles() {
   setrlimit(RLIMIT_NOFILE, &files);
 }
 
+void PrintError(const absl::Status& status) {
+  std::fputs(fmt::format("symbolond: {}\n", std::string(status.message())).c_str(), stderr);
+}
+
+// Prints a command's result, and returns its exit code.
+int PrintResult(const std::string& line) {
+  std::puts(line.c_str());
+  const absl::Status written = files::FinishStandardOutput();
+  if (written.ok()) return kStopped;
+  PrintError(written);
+  return kFatal;
+}
+
 // For people: in words, not as lines of the log.
 int CheckConfig(const std::string& file) {
   absl::Status status = CheckLibsodium();
   if (status.ok()) status = Node::CheckConfig(file);
   if (!status.ok()) {
-    std::fputs(fmt::format("symbolond: {}\n", std::string(status.message())).c_str(), stderr);
+    PrintError(status);
     return kBadConfiguration;
   }
-  std::puts("symbolond: configuration, keys and certificates are right");
-  return kStopped;
+  return PrintResult("symbolond: configuration, keys and certificates are right");
 }
 
 // Every copy of a mirror is as good as the first.
 absl::Status CheckPlaceOf(const Config& config, bool moved) {
-  return config.is_mirror() ? absl::OkStatus() : storage::CheckPlace(config.data_dir, moved);
+  if (config.is_mirror()) return absl::OkStatus();
+  // Before CheckPlace, whose advice on --moved cannot help such a node.
+  RETURN_IF_ERROR(storage::CheckNoLostData(*storage::OperatingSystemDisk(), config.data_dir));
+  return storage::CheckPlace(config.data_dir, moved);
+}
+
+// The directory whose owner is the node's user. A node that has never run has no data directory yet.
+std::string OwnedDirectory(const Config& config) {
+  if (files::FileExists(config.data_dir)) return config.data_dir;
+  return std::filesystem::absolute(config.data_dir).parent_path();
+}
+
+int ExitCodeOfFailure(const absl::Status& status) {
+  return ReasonOf(status) == storage::kDataLost ? kMustBeReplaced : kFatal;
 }
 
 ImportProgress PrintImportProgress() {
@@ -141,9 +170,7 @@ ImportProgress PrintImportProgress() {
 
 absl::StatusOr<Imported> ImportAsOwner(Config config, const Arguments& arguments) {
   RETURN_IF_ERROR(CheckLibsodium());
-  // A mirror that has never run has no data directory yet.
-  const std::string above = std::filesystem::absolute(config.data_dir).parent_path();
-  RETURN_IF_ERROR(files::BecomeOwnerOf(files::FileExists(config.data_dir) ? config.data_dir : above));
+  RETURN_IF_ERROR(files::BecomeOwnerOf(OwnedDirectory(config)));
   RETURN_IF_ERROR(CheckPlaceOf(config, /*moved=*/false));
   umask(0077);  // as in the systemd unit
   auto log = std::make_shared<Logger>(config.node_name, LogLevel::kWarning);
@@ -159,13 +186,12 @@ int Import(const Arguments& arguments) {
   auto config = LoadConfig(arguments.config);
   const auto imported = config.ok() ? ImportAsOwner(*config, arguments) : config.status();
   if (!imported.ok()) {
-    std::fputs(fmt::format("symbolond: {}\n", std::string(imported.status().message())).c_str(), stderr);
-    return config.ok() ? kFatal : kBadConfiguration;
+    PrintError(imported.status());
+    return config.ok() ? ExitCodeOfFailure(imported.status()) : kBadConfiguration;
   }
-  std::puts(fmt::format("symbolond: the node has all {} entries of the export, {} of them new; root {}",
-                        imported->entries, imported->new_entries, ToHex(imported->root))
-                .c_str());
-  return kStopped;
+  return PrintResult(
+      fmt::format("symbolond: the node has all {} entries of the export, {} of them new; root {}",
+                  imported->entries, imported->new_entries, ToHex(imported->root)));
 }
 
 int Run(const Arguments& arguments) {
@@ -188,6 +214,8 @@ int Run(const Arguments& arguments) {
     start_log.Error("bad_configuration", {{"reason", config.status().message()}});
     return kBadConfiguration;
   }
+  // Root keeps its rights, because the keys or a port below 1024 may need them.
+  files::CreateFilesForOwnerOf(OwnedDirectory(*config));
   const bool is_mirror = config->is_mirror();
   auto log = std::make_shared<Logger>(is_mirror ? config->node_name : std::to_string(config->node_number),
                                       LogLevelFromName(config->log_level));
@@ -199,7 +227,7 @@ int Run(const Arguments& arguments) {
   auto node = here.ok() ? Node::Start(options) : here;
   if (!node.ok()) {
     log->Error("start_failed", {{"reason", node.status().message()}});
-    return absl::IsInvalidArgument(node.status()) ? kBadConfiguration : kFatal;
+    return absl::IsInvalidArgument(node.status()) ? kBadConfiguration : ExitCodeOfFailure(node.status());
   }
   const auto settle = [&] {
     const absl::Status settled = storage::SettleHere(options.config.data_dir);
@@ -222,13 +250,14 @@ int Run(const Arguments& arguments) {
 
 int main(int argc, char** argv) {
   symbolon::KeepOpenSslAtExit();
+  symbolon::files::OpenClosedStandardStreams();
   const auto arguments = symbolon::node::Parse(argc, argv);
   if (arguments.help || !arguments.wrong.empty()) {
     std::fputs(arguments.wrong.empty() ? "" : ("symbolond: " + arguments.wrong + "\n").c_str(), stderr);
     std::fputs(symbolon::node::kUsage, stderr);
     return arguments.help ? 0 : 2;
   }
-  if (arguments.version) return std::printf("symbolond %s\n", symbolon::Version()) < 0;
+  if (arguments.version) return symbolon::node::PrintResult(fmt::format("symbolond {}", symbolon::Version()));
   if (arguments.check_config) return symbolon::node::CheckConfig(arguments.config);
   if (arguments.import) return symbolon::node::Import(arguments);
   return symbolon::node::Run(arguments);

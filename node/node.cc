@@ -6,12 +6,15 @@
 #include <thread>
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "consensus/errors.h"
 #include "http/server.h"
 #include "node/certificates.h"
 #include "node/mirroring/follower.h"
 #include "node/running_node.h"
 #include "node/stored_ledger.h"
+#include "storage/lost_data.h"
 #include "storage/place.h"
 
 namespace symbolon::node {
@@ -140,6 +143,12 @@ absl::StatusOr<ledger::State> RunningNode::OpenStore() {
 }
 
 void RunningNode::OnFailure(const absl::Status& status) {
+  // With f >= 1 the leader's word is no proof, so consensus only refuses its message, and the node does not fail.
+  if (ReasonOf(status) == consensus::kEntriesLost) {
+    const absl::Status marked = storage::MarkLostData(*context_.options.disk, context_.config.data_dir,
+                                                      std::string(status.message()));
+    if (!marked.ok()) context_.log->Error("storage", {{"message", marked.message()}});
+  }
   store_->NoteDamage(status);  // whatever could not be read: the next start looks everywhere
   context_.log->Error(
       "fatal",

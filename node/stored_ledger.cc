@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "storage/lost_data.h"
 
 namespace symbolon::node {
 namespace {
@@ -48,6 +49,7 @@ absl::StatusOr<std::unique_ptr<storage::Store>> OpenNodeStore(const Context& con
 }  // namespace
 
 absl::StatusOr<StoredLedger> OpenStoredLedger(const Context& context) {
+  RETURN_IF_ERROR(storage::CheckNoLostData(*context.options.disk, context.config.data_dir));
   std::optional<ledger::State> state;
   ASSIGN_OR_RETURN(auto store, OpenNodeStore(context, &state));
   ASSIGN_OR_RETURN(auto log, storage::RaftLog::Open(store.get()));

@@ -1,6 +1,7 @@
 #include "client/connect.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <atomic>
@@ -252,8 +253,15 @@ absl::StatusOr<ledger::Registry::NodeRef> FindNode(const ledger::Registry& regis
   const auto [end, error] = std::from_chars(which.data(), which.data() + which.size(), number);
   const bool is_number = error == std::errc() && end == which.data() + which.size();
   const auto found = is_number ? registry.FindNode(number) : registry.FindNodeByName(which);
-  if (!found) return absl::NotFoundError(fmt::format("no node has the number or name {}", which));
-  return *found;
+  if (found) return *found;
+  std::vector<std::string> of_agency;
+  for (const auto& member : registry.members()) {
+    if (member.agency->id == which) of_agency.push_back(member.node->name);
+  }
+  const std::string hint = of_agency.empty() ? "`symbolon member list` shows the nodes"
+                                             : fmt::format("that is an agency, so name its node: {}",
+                                                           fmt::join(of_agency, " or "));
+  return absl::NotFoundError(fmt::format("no node has the number or name {}: {}", which, hint));
 }
 
 absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profile, int timeout_ms) {

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
+#include "client/governance/founder.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "provision/free_ports.h"
@@ -68,6 +69,7 @@ absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& 
   plan.number = wanted.number == 0 ? NextNumber(known) : wanted.number;
   plan.name = wanted.name.empty() ? NextName(known, wanted.agency) : wanted.name;
   ASSIGN_OR_RETURN(plan.address, ports.Resolve(wanted.address));
+  RETURN_IF_ERROR(CheckNodeAddress(plan.address));
   plan.now_s = now_s;
   plan.days = wanted.days;
   plan.token = wanted.token;

@@ -11,6 +11,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "base/toml_table.h"
+#include "client/governance/founder.h"
 #include "client/governance/requests.h"
 #include "client/json.h"
 #include "ledger/members/registry.h"
@@ -45,9 +46,11 @@ absl::StatusOr<AgencyPlan> ParseAgency(const TomlTable& table) {
   }
   // The port 0 is replaced by a free one.
   const bool takes_any_port = agency.address.ends_with(":0");
-  if (!ledger::IsHostPort(takes_any_port ? agency.address.substr(0, agency.address.size() - 1) + "1"
-                                         : agency.address))
-    return table.Error("address", "must be host:port, such as 127.0.0.1:4100");
+  const std::string address =
+      takes_any_port ? agency.address.substr(0, agency.address.size() - 1) + "1" : agency.address;
+  if (!CheckNodeAddress(address).ok())
+    return table.Error("address",
+                       "must be the host:port at which the others reach the node, such as 127.0.0.1:4100");
   return agency;
 }
 

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <signal.h>
 #include <spawn.h>
+#include <sys/stat.h>
 #include <sys/wait.h>
 #include <unistd.h>
 
@@ -14,14 +15,17 @@
 #include <cstring>
 #include <fstream>
 #include <thread>
+#include <tuple>
 
 #include "client/folder_files.h"
+#include "files/file_descriptor.h"
 
 extern char** environ;
 
 namespace symbolon::cli {
 namespace {
 
+constexpr mode_t kLogMode = 0640;
 constexpr auto kExitPoll = std::chrono::milliseconds(10);
 constexpr int kKillGraceMs = 10000;
 
@@ -62,6 +66,14 @@ Path ConfigOfNodeProcess(const Path& process) {
   return {};
 }
 
+// The folder's owner could not append to a log that root has created. Opening the log reports any error.
+void CreateLogForOwner(const Path& log) {
+  struct stat folder = {};
+  if (geteuid() != 0 || stat(log.parent_path().c_str(), &folder) != 0) return;
+  const files::FileDescriptor created(open(log.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, kLogMode));
+  if (created.valid()) std::ignore = fchown(created.get(), folder.st_uid, folder.st_gid);
+}
+
 }  // namespace
 
 bool IsRunningProcess(pid_t pid) {
@@ -96,10 +108,11 @@ absl::StatusOr<pid_t> SpawnDetached(const std::vector<std::string>& arguments, c
   for (const std::string& a : arguments) argv.push_back(const_cast<char*>(a.c_str()));
   argv.push_back(nullptr);
 
+  CreateLogForOwner(log);
   posix_spawn_file_actions_t files;
   posix_spawn_file_actions_init(&files);
   posix_spawn_file_actions_addopen(&files, 0, "/dev/null", O_RDONLY, 0);
-  posix_spawn_file_actions_addopen(&files, 1, log.c_str(), O_WRONLY | O_CREAT | O_APPEND, 0640);
+  posix_spawn_file_actions_addopen(&files, 1, log.c_str(), O_WRONLY | O_CREAT | O_APPEND, kLogMode);
   posix_spawn_file_actions_adddup2(&files, 1, 2);
   posix_spawnattr_t attributes;
   posix_spawnattr_init(&attributes);

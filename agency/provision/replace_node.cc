@@ -22,6 +22,7 @@
 #include "provision/tls_key.h"
 #include "provision/undo.h"
 #include "provision/up.h"
+#include "storage/lost_data.h"
 
 namespace symbolon::cli {
 namespace {
@@ -326,8 +327,10 @@ class Replacement {
     if (!old_.folder.empty() && RunsIn(old_.folder)) RETURN_IF_ERROR(StopIn(old_.folder));
     RETURN_IF_ERROR(CarryRevokedSigners(next_, profile_, now_.trust));
     // An old copy has lists that call revoked documents valid.
-    const auto lists = is_old_copy_ ? absl::FailedPreconditionError("it ran on an old copy")
-                                    : CarryStatusLists(old_, next_, profile_);
+    const bool has_lost_data =
+        !old_.data.empty() && !storage::CheckNoLostData(*storage::OperatingSystemDisk(), old_.data).ok();
+    const auto lists = is_old_copy_ || has_lost_data ? absl::FailedPreconditionError("it ran on an old copy")
+                                                     : CarryStatusLists(old_, next_, profile_);
     says_["status_lists"] = lists.ok() ? Json(*lists) : Json();
     lists.ok() ? observer_.done(fmt::format("{} status lists are carried over", *lists))
                : observer_.warning(fmt::format("no status lists are carried over ({}). Each office that has "

@@ -33,7 +33,7 @@ absl::Status Protocol::CheckMatch(Index match) {
       "this node acknowledged entries up to {} in term {}, but its log ends at {}: durable data was lost",
       match, term(), log_.last().index);
   return uses_locks() ? WithReason(absl::InvalidArgumentError("the leader says that " + what), kEntriesLost)
-                      : Fail(absl::DataLossError(what));
+                      : Fail(WithReason(absl::DataLossError(what), kEntriesLost));
 }
 
 absl::Status Protocol::OnAppend(NodeId from, AppendRequest request) {

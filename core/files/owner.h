@@ -11,4 +11,8 @@ namespace symbolon::files {
 // folder is root's or missing.
 [[nodiscard]] absl::Status BecomeOwnerOf(const std::string& folder);
 
+// Makes the folder's owner the owner of all files that this thread and its later threads create. Root keeps its
+// privileges. Does nothing in the same cases as BecomeOwnerOf, nor in a container where root lacks those privileges.
+void CreateFilesForOwnerOf(const std::string& folder);
+
 }  // namespace symbolon::files

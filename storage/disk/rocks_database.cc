@@ -156,6 +156,8 @@ absl::StatusOr<std::unique_ptr<Database>> RocksDatabase::Open(const Options& opt
       options.cache ? options.cache : MakeCache(options.block_cache_bytes + options.write_buffer_bytes);
   if (options.env == nullptr) database->env_ = MakeEnv();
   rocksdb::Env* const env = options.env == nullptr ? database->env_.get() : options.env;
+  // RocksDB would log a warning before it made the folder itself. If that fails, Open says why.
+  if (access == Access::kCreate) env->CreateDirIfMissing(dir).PermitUncheckedError();
   rocksdb::DBOptions db_options = MakeDbOptions(options, wal_end, access, cache, env);
   database->outer_env_ = WithoutOptionsFiles(db_options);
   db_options.info_log = database->log_->logger();

@@ -40,6 +40,15 @@ TEST(Plan, AnIdIsAllThatAnAgencyNeeds) {
             std::string::npos);
 }
 
+TEST(Plan, AnAddressIsOneThatOthersCanReach) {
+  const auto error = [](const std::string& address) {
+    return ErrorOf("[[agency]]\nid = \"KEN-CRS\"\naddress = \"" + address + "\"\n");
+  };
+  for (const char* const address : {"0.0.0.0:4100", "0.0.0.0:0", "https://127.0.0.1:4100", "::1:4100"})
+    EXPECT_NE(error(address).find("field agency[1].address: must be"), std::string::npos) << address;
+  for (const char* const address : {"127.0.0.1:0", "[::1]:4100", "node.example:4100"}) EXPECT_EQ(error(address), "");
+}
+
 TEST(Plan, AgenciesAreNamedByStateOrId) {
   const auto named =
       AgenciesNamed({"Kenya", "gh", "Guinea-Bissau", "ke-crs", "URY-DGREC=Registro \"Civil\""});

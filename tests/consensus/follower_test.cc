@@ -1,5 +1,7 @@
 // The receiver's side of AppendEntries: Raft paper 5.3.
 
+#include "base/error_reason.h"
+#include "consensus/errors.h"
 #include "tests/consensus/test_node.h"
 
 namespace symbolon::consensus {
@@ -194,6 +196,7 @@ TEST(Follower, L22_AFollowerThatHasLessThanItAcknowledgedStops) {
   const absl::Status status = node.Step(Append(1, At(2, 1), {}, 0, /*match=*/3));
   EXPECT_EQ(status.code(), absl::StatusCode::kDataLoss);
   EXPECT_THAT(std::string(status.message()), HasSubstr("durable data was lost"));
+  EXPECT_EQ(ReasonOf(status), kEntriesLost);
   TestNode other({.log_terms = {1, 1}, .term = 1});
   EXPECT_EQ(other.Step(Msg(2, 1, 1, Heartbeat{.commit = I(0), .match = I(3)})).code(),
             absl::StatusCode::kDataLoss);

@@ -6,6 +6,7 @@
 
 #include "base/error_reason.h"
 #include "files/atomic_file.h"
+#include "office/vault/database/sqlite.h"
 #include "office/vault/maintenance/migration.h"
 #include "office/vault/notices/notice_keys.h"
 #include "office/vault/records/record_writer.h"
@@ -58,6 +59,11 @@ class VaultTest : public testing::Test {
   std::filesystem::path folder_;
   std::unique_ptr<Vault> vault_;
 };
+
+TEST(VaultFile, IsNamedIfItCannotBeOpened) {
+  const std::string folder = testing::TempDir();  // Even root cannot open that as a file.
+  EXPECT_THAT(std::string(OpenSqlite(folder, /*create=*/false).status().message()), testing::StartsWith(folder + ": "));
+}
 
 TEST_F(VaultTest, DeletesAReplacedNoticeKeyAfterItsOverlap) {
   constexpr uint64_t kEnd = uint64_t{30} * 86'400'000;

@@ -173,6 +173,7 @@ class Office(Doctor):
     def test_an_expired_client_certificate(self):
         wrong = Clock(self.net.folder / 'wrong', days=2000)
         self.assertEqual(list(self.faults('verifier', env=wrong.env)), ['client_certificate_expired'])
+        self.assertNotIn('nodes', symbolon('doctor', *self.verifier, env=wrong.env).json['topics'])
         refused = symbolon(*self.sync, env=wrong.env)
         self.assertEqual((refused.json['error']['reason'], refused.err), ('certificate_expired', ''))
 

@@ -5,10 +5,13 @@ import shutil
 import subprocess
 import unittest
 
-from network import BIN, RECOMMENDED, ROOT, Network, symbolon, write_births
+from lookup_test import PASSPORT_MAPPING, permit, zone
+from network import BIN, RECOMMENDED, ROOT, SAMPLES, Network, kill, running_nodes, symbolon, write_births
 
 COMMANDS = re.findall(r'```sh\n(.*?)```', (ROOT / 'docs/operating/lost-majority.md').read_text(), re.DOTALL)
 THA = 'THA-DOPA'
+PLAN = RECOMMENDED.replace('["birth"]', '["birth", "travel_document"]', 1)
+PASSPORT = zone('GOOD1', state='THA')
 
 
 def number(i):
@@ -43,8 +46,26 @@ class LostMajority(unittest.TestCase):
             return symbolon('verify', folder / 'new', '--linearizable', *self.on_successor('PHL-PSA', 'verifier')).json['reason']
         return [verdict(row) for row in rows]
 
+    def issue_passport_and_visas(self):
+        net, registrar = self.net, self.net.profile(THA, 'registrar')
+        registrar.write_text('status_lists = "http://127.0.0.1:9/statuslists"\n' + registrar.read_text())
+        net.must('signer', 'new', '--country', 'TH', '--profile', registrar)
+        permit(net, THA, '--add', 'travel_document:zone', '--budget', 'all:travel_document:zone:border:1000')
+        (net.folder / 'passports.csv').write_text(f'zone,expiry\n"{PASSPORT}",{PASSPORT[66:72]}\n')
+        (net.folder / 'passports.toml').write_text(PASSPORT_MAPPING)
+        self.assertEqual(net.publish(THA, net.folder / 'passports.csv', net.folder / 'passports.toml').code, 0)
+        self.assertEqual(net.publish_sample(THA, 'visas_vnm').code, 0)
+        self.assertEqual(net.records(THA, 'certificate', 'EV2600001', '--out', net.folder / 'old-visa.pdf').code, 0)
+
+    def check_passport_and_visa(self):
+        net, post = self.net, self.on_successor('PHL-PSA', 'verifier')
+        (net.folder / 'passport.txt').write_text(PASSPORT)
+        net.must('records', 'certificate', 'EV2600001', '--out', net.folder / 'visa.pdf', *self.on_successor(THA, 'registrar'))
+        for paper in [net.folder / 'passport.txt'], [net.folder / 'visa.pdf', '--passport', SAMPLES / 'seals/passport-other.txt']:
+            self.assertEqual(net.must('verify', *paper, '--linearizable', *post)['reason'], 'accepted')
+
     def test_what_the_page_says(self):
-        self.net = net = self.enterContext(Network(RECOMMENDED))
+        self.net = net = self.enterContext(Network(PLAN))
         folder = net.folder
         (folder / 'net').symlink_to(net.path)
         (folder / 'passphrase').write_text('nobody will guess this\n')
@@ -54,6 +75,7 @@ class LostMajority(unittest.TestCase):
         short = net.present(THA, number(1)).rename(folder / 'short')
         papers = [net.present(THA, number(row), 'birth_date', '--offline', '--profile', net.profile(THA, 'registrar'))
                   for row in range(1, 6)]
+        self.issue_passport_and_visas()
         # Kenya will have only this backup.
         self.assertEqual(net.records('KEN-CRS', 'backup', '--out', folder / 'ken.backup', *passphrase).code, 0)
         net.must('export', '--profile', net.profile(THA, 'auditor'), '--out', folder / 'early-ledger')
@@ -64,19 +86,19 @@ class LostMajority(unittest.TestCase):
             for command, row in (('revoke', 2), ('suspend', 3), ('erase', 4)):
                 self.assertEqual(net.records(agency, command, number(row), '--yes').code, 0)
         self.assertEqual(net.records('KEN-CRS', 'revoke', number(7), '--yes').code, 0)
-        self.run_page('symbolon node backup net/PHL-PSA --out phl.backup --passphrase-file passphrase')
+        self.run_page('cd net && symbolon node backup genesis PHL-PSA --out "$OLDPWD/phl.backup" --passphrase-file "$OLDPWD/passphrase"')
 
         net.kill('PHL-PSA')
         (folder / 'old-disk').mkdir()
         (net.path / 'PHL-PSA' / 'node' / 'data').rename(folder / 'old-disk' / 'data')
         self.lose('PHL-PSA')
         self.lose('UNHCR-REG')
-        restore, start, export, agree, found, move, verifiers = COMMANDS
+        restore, start, export, agree, found, move, lookups, signer, verifiers = COMMANDS
         self.run_page(restore, start)
         self.assertEqual(net.publish(THA, *write_births(folder, 1, 6)).code, 0)
         late = net.present(THA, number(6)).rename(folder / 'late')
 
-        self.lose('PHL-PSA')
+        kill([pid for pid, config in running_nodes().items() if config.is_relative_to((folder / 'phl').resolve())])
         self.run_page(export, agree, found)
         (shutil.copytree(folder / 'old-ledger', folder / 'cut') / 'head').unlink()
         self.assertIn('head is missing', symbolon('audit', '--bundle', folder / 'cut').json['error']['message'])
@@ -87,7 +109,7 @@ class LostMajority(unittest.TestCase):
         csv, mapping = write_births(folder, 7)
         for command in (['publish', csv, '--mapping', mapping], ['records', 'export', number(1), '--out', folder / 'never']):
             self.assertEqual(symbolon(*command, *self.on_successor(THA, 'registrar')).json['error']['reason'], 'other_network')
-        self.run_page(*rest)
+        self.run_page(*rest, lookups, signer)
         self.assertEqual(self.verdicts(THA, range(1, 7)), ['accepted', None, 'suspended', None, 'accepted', 'accepted'])
         net.must('publish', csv, '--mapping', mapping, *self.on_successor(THA, 'registrar'))
         net.must('records', 'reinstate', number(3), '--yes', *self.on_successor(THA, 'registrar'))
@@ -139,6 +161,8 @@ class LostMajority(unittest.TestCase):
                          'former_network')
         net.must('sync', '--predecessor', old, *self.on_successor(THA, 'verifier'))
         self.assertEqual(symbolon('verify', late, *self.on_successor(THA, 'verifier')).json['answer'], 'not_checked')
+
+        self.check_passport_and_visa()
 
 
 if __name__ == '__main__':

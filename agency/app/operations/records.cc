@@ -19,6 +19,7 @@
 #include "office/certificate/code_path.h"
 #include "office/executor/publish_lists.h"
 #include "office/notices/inbox.h"
+#include "office/registering/given_json.h"
 #include "office/registering/given_records.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/logged_acts.h"
@@ -75,13 +76,11 @@ absl::StatusOr<office::GivenRecord> ReadGivenFile(const AddRecord& request) {
   ASSIGN_OR_RETURN(const Bytes text, request.file.empty()
                                          ? request.attributes
                                          : files::ReadWholeFile(request.file, kMaxGivenBytes));
-  const Json attributes = ParseJson(text);
-  if (!attributes.is_object() ||
-      !std::all_of(attributes.begin(), attributes.end(), [](const Json& one) { return one.is_string(); }))
-    return absl::InvalidArgumentError(request.file +
-                                      R"(: write a JSON object of texts, such as {"sex": "F"})");
-  office::GivenRecord given{request.type, attributes.get<office::GivenAttributes>(),
-                            request.decide == "valid", request.restricted};
+  auto attributes = office::ParseGivenAttributes(text);
+  if (!attributes.ok())
+    return request.file.empty() ? attributes.status() : Annotate(attributes.status(), request.file);
+  office::GivenRecord given{request.type, *std::move(attributes), request.decide == "valid",
+                            request.restricted};
   for (auto& [name, value] : given.attributes) {
     if (name.ends_with("_date")) value = InGregorianYears(value);
   }

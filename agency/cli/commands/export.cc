@@ -27,9 +27,12 @@ absl::StatusOr<ExportSummary> Run(const Console& console, const ExportOptions& o
 absl::StatusOr<ExitCode> Export(const Console& console, const ExportOptions& o) {
   ASSIGN_OR_RETURN(ExportSummary summary, Run(console, o));
   console.Good(fmt::format("{} entries and {} bodies in {}", summary.entries, summary.bodies, o.out));
+  if (!summary.node.empty()) console.Line("  from the node " + summary.node);
   console.Line(fmt::format("  next: symbolon audit --bundle {} --trust trust.json", o.out));
-  console.Object(
-      {{"ok", true}, {"entries", summary.entries}, {"bodies", summary.bodies}, {"directory", o.out}});
+  Json result = {
+      {"ok", true}, {"entries", summary.entries}, {"bodies", summary.bodies}, {"directory", o.out}};
+  if (!summary.node.empty()) result["node"] = summary.node;
+  console.Object(result);
   return kOk;
 }
 

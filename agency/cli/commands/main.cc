@@ -3,9 +3,15 @@
 #include "base/openssl_at_exit.h"
 #include "base/version.h"
 #include "cli/commands/program.h"
+#include "files/standard_streams.h"
 
 int main(int argc, char** argv) {
   symbolon::KeepOpenSslAtExit();
+  symbolon::files::OpenClosedStandardStreams();
   if (sodium_init() < 0) return symbolon::kBadInput;
-  return symbolon::cli::RunProgram({argv + 1, argv + argc}, {.version = symbolon::Version()});
+  const int exit_code = symbolon::cli::RunProgram({argv + 1, argv + argc}, {.version = symbolon::Version()});
+  const absl::Status written = symbolon::files::FinishStandardOutput();
+  if (written.ok()) return exit_code;
+  symbolon::cli::Console(/*json=*/false).Error(written);
+  return exit_code == symbolon::kOk ? symbolon::ExitCodeOf(written) : exit_code;
 }

@@ -9,6 +9,7 @@
 #include "cli/commands/command.h"
 #include "client/connect.h"
 #include "client/governance/agency_change.h"
+#include "client/governance/founder.h"
 #include "provision/node_folder.h"
 
 namespace symbolon::cli {
@@ -41,6 +42,7 @@ absl::StatusOr<ExitCode> ProposeAs(const Console& console, const ProposeOptions&
 
 absl::StatusOr<ledger::Action> MakeAddNode(const ProposeOptions& o, const ledger::Registry&) {
   ASSIGN_OR_RETURN(ledger::AddNode add, ReadNodeRequest(o.request));
+  RETURN_IF_ERROR(CheckNodeAddress(add.node.address));
   add.node.kind = o.kind == "voter" ? ledger::NodeKind::kVoter : ledger::NodeKind::kLearner;
   return add;
 }
@@ -58,7 +60,7 @@ absl::StatusOr<ledger::Action> MakeRemove(const ProposeOptions& o, const ledger:
 
 absl::StatusOr<ledger::Action> MakeAddress(const ProposeOptions& o, const ledger::Registry& registry) {
   ASSIGN_OR_RETURN(const auto ref, FindNode(registry, o.node));
-  if (!ledger::IsHostPort(o.address)) return absl::InvalidArgumentError("address: must be host:port");
+  RETURN_IF_ERROR(CheckNodeAddress(o.address));
   return ledger::ChangeAddress{ref.node->number, o.address};
 }
 

@@ -73,6 +73,7 @@ void PrintReattested(const Console& console, const app::ReattestVault::Reply& do
                     done.undecided));
   }
   console.Line("  next: symbolon records backup. Older backups do not open on this network");
+  console.Line("  then: set up look-ups and the document signer again (docs/operating/lost-majority.md)");
   console.Line(fmt::format("  then: symbolon records certificate --published {} --out FILE.pdf",
                            TimeText(NowMs()).substr(0, 10)));
 }

@@ -65,9 +65,11 @@ absl::Status PrepareExportFolder(const std::string& out) {
 absl::StatusOr<ExportSummary> ExportFromNode(const Observer& observer, const ClientProfile& profile,
                                              const std::string& out) {
   RETURN_IF_ERROR(PrepareExportFolder(out));
-  ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
+  ASSIGN_OR_RETURN(const ReachedNodes reached, ReachNodes(profile));
+  api::Client* const client = reached.client.get();
   ASSIGN_OR_RETURN(const Bytes genesis, client->Genesis());
   ASSIGN_OR_RETURN(const api::NewestHead newest, client->Head());
+  const std::string node = client->NodeName();
   ASSIGN_OR_RETURN(const ledger::Trust trust,
                    LoadTrust(profile, *client));  // after the head: it knows who signed
   ASSIGN_OR_RETURN(const ledger::SignedHead end, ReadHead(newest.head, trust, "the node's newest head"));
@@ -82,7 +84,7 @@ absl::StatusOr<ExportSummary> ExportFromNode(const Observer& observer, const Cli
     return writer.Add(entry.header, entry.body, ledger::EntryLeafHash(entry.header));
   }));
   RETURN_IF_ERROR(writer.Finish(genesis, members.headers(), newest));
-  return ExportSummary{writer.entries(), writer.bodies()};
+  return ExportSummary{writer.entries(), writer.bodies(), node};
 }
 
 absl::StatusOr<ExportReader> ExportReader::Open(const std::string& folder) {

@@ -18,6 +18,7 @@ namespace symbolon {
 struct ExportSummary {
   uint64_t entries = 0;
   uint64_t bodies = 0;
+  std::string node = {};  // the running node that gave the head
 };
 
 // Makes the folder. AlreadyExists when it has files.

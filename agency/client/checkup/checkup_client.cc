@@ -336,10 +336,11 @@ absl::StatusOr<ledger::Trust> CheckClient(const ClientProfile& profile, const Ch
   if (clock.ok()) NoteClock(clock->error_ms, checkup);
   CheckOwnEnd(profile, checkup);
   CheckOwnIssuer(profile, trust.registry(), checkup);
-  checkup.Covers("nodes");
   const std::vector<NodeHead> heads = AskAllNodes(profile, trust, kTimeoutMs);
+  const bool any_answers = std::ranges::any_of(heads, [](const NodeHead& head) { return head.status.ok(); });
+  if (any_answers) checkup.Covers("nodes");
   const bool node_has_spoken = profile.role == "operator" && CheckOwnNode(profile, trust.registry(), checkup);
-  if (std::ranges::none_of(heads, [](const NodeHead& head) { return head.status.ok(); })) {
+  if (!any_answers) {
     CheckUnreached(profile, heads, checkup);
   } else {
     const bool has_leader = clock.ok() && client->Verify(0, {api::Freshness::Mode::kLinearizable, 0}).ok();

@@ -25,10 +25,11 @@ namespace {
 constexpr int kWaitForOthersMs = 60'000;
 constexpr char kTemporaryFile[] = "a temporary file in $TMPDIR or /var/tmp";
 
-absl::Status ErrorOf(sqlite3* connection) {
+// A connection knows no file name if it is to a temporary file, or has failed to open. The error then names `otherwise`.
+absl::Status ErrorOf(sqlite3* connection, const char* otherwise = kTemporaryFile) {
   const char* const file = sqlite3_db_filename(connection, "main");
-  const std::string what = fmt::format("{}: {}", file != nullptr && *file != '\0' ? file : kTemporaryFile,
-                                       sqlite3_errmsg(connection));
+  const std::string what =
+      fmt::format("{}: {}", file != nullptr && *file != '\0' ? file : otherwise, sqlite3_errmsg(connection));
   switch (sqlite3_errcode(connection) & 0xff) {
     case SQLITE_BUSY:
       return absl::UnavailableError(what + ": another command works with it; try again");
@@ -151,7 +152,8 @@ class Sqlite final : public Database {
 
   absl::Status Open(const char* path, int more_flags, const std::string& settings) {
     const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_EXRESCODE | SQLITE_OPEN_NOMUTEX | more_flags;
-    if (sqlite3_open_v2(path, &connection_, flags, nullptr) != SQLITE_OK) return ErrorOf(connection_);
+    if (sqlite3_open_v2(path, &connection_, flags, nullptr) != SQLITE_OK)
+      return ErrorOf(connection_, file_.c_str());
     sqlite3_busy_timeout(connection_, kWaitForOthersMs);
     sqlite3_create_function(connection_, "check_vault_key", 1, SQLITE_UTF8 | SQLITE_INNOCUOUS,
                             static_cast<Database*>(this), CheckKeyInTrigger, nullptr, nullptr);

@@ -1,0 +1,15 @@
+#pragma once
+// What a program's main function does about its standard input, output and error.
+
+#include <absl/status/status.h>
+
+namespace symbolon::files {
+
+// Opens /dev/null for each of the descriptors 0 to 2 that is closed. Call it first: otherwise the next file or socket
+// takes that number, and is then read as input or overwritten with messages.
+void OpenClosedStandardStreams();
+
+// Flushes standard output. ResourceExhausted if any of it could not be written, unless its reader has left, as `head` does.
+absl::Status FinishStandardOutput();
+
+}  // namespace symbolon::files

@@ -1,0 +1,45 @@
+"""Operators' mishaps. They are recorded from 0.6.0 on."""
+import json
+import pathlib
+import struct
+import subprocess
+
+import jobs
+from workplace import KEN, write
+
+
+def full_output(night):
+    with open('/dev/full', 'w') as full:
+        done = subprocess.run([night.programs / 'symbolon', '--version'], stdout=full, stderr=subprocess.DEVNULL, check=False)
+    night.note('full_output', {'exit': done.returncode}, expected={'exit': 3})
+
+
+def two_values(night):
+    write('new/twice.json', '{"birth_date": "2024-01-01", ' + json.dumps(jobs.birth('T2', 'Twice'))[1:])
+    night.step('two_values', f'records add new/twice.json --type birth --check {jobs.OFFICE}', only=[], expected={'exit': 2})
+
+
+def unreachable_address(night):
+    night.step('unreachable_address', f'member propose address 2 0.0.0.0:4100 --out new/address {jobs.OFFICE}', only=[],
+               expected={'exit': 2})
+
+
+def unchecked_nodes(night):
+    clock, usual = pathlib.Path('new/late-clock').resolve(), night.env
+    clock.write_bytes(struct.pack('q', night.ahead_ns + 2000 * 86400 * 10**9))
+    night.env = usual | {'SYMBOLON_TEST_WALL_CLOCK': str(clock)}
+    topics = night.ask(f'doctor {jobs.POST}').json['topics']
+    night.env = usual
+    night.note('unchecked_nodes', {'has_nodes': 'nodes' in topics}, expected={'has_nodes': False})
+
+
+def lost_data(night):
+    marker = pathlib.Path(f'network/{KEN}/node/data/DATA_LOST')
+    night.kill_nodes(f'network/{KEN}')
+    marker.touch()
+    night.step('lost_data', 'network up network', only=[], expected={'exit': 3})
+    marker.unlink()
+    night.must('network up network')
+
+
+JOBS = [full_output, two_values, unreachable_address, unchecked_nodes, lost_data]
