@@ -248,9 +248,11 @@ int Run(const Arguments& arguments) {
 }  // namespace
 }  // namespace symbolon::node
 
+[[gnu::used, gnu::section(".preinit_array")]] static constexpr auto kBeforeLibraries =
+    &symbolon::files::OpenClosedStandardStreams;
+
 int main(int argc, char** argv) {
   symbolon::KeepOpenSslAtExit();
-  symbolon::files::OpenClosedStandardStreams();
   const auto arguments = symbolon::node::Parse(argc, argv);
   if (arguments.help || !arguments.wrong.empty()) {
     std::fputs(arguments.wrong.empty() ? "" : ("symbolond: " + arguments.wrong + "\n").c_str(), stderr);

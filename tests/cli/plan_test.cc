@@ -46,7 +46,8 @@ TEST(Plan, AnAddressIsOneThatOthersCanReach) {
   };
   for (const char* const address : {"0.0.0.0:4100", "0.0.0.0:0", "https://127.0.0.1:4100", "::1:4100"})
     EXPECT_NE(error(address).find("field agency[1].address: must be"), std::string::npos) << address;
-  for (const char* const address : {"127.0.0.1:0", "[::1]:4100", "node.example:4100"}) EXPECT_EQ(error(address), "");
+  for (const char* const address : {"127.0.0.1:0", "[::1]:4100", "node.example:4100"})
+    EXPECT_EQ(error(address), "");
 }
 
 TEST(Plan, AgenciesAreNamedByStateOrId) {

@@ -15,7 +15,8 @@ std::string ErrorOf(const std::string& json) {
 
 TEST(GivenJson, NamesTheKeyWhoseValueIsNoText) {
   for (const std::string value : {"null", "7", "true", R"(["Ada"])", R"({"first": "Ada"})"})
-    EXPECT_THAT(ErrorOf(R"({"sex": "F", "given_name": )" + value + "}"), HasSubstr("the value of given_name"));
+    EXPECT_THAT(ErrorOf(R"({"sex": "F", "given_name": )" + value + "}"),
+                HasSubstr("the value of given_name"));
 }
 
 TEST(GivenJson, AKeyMayBeRepeatedOnlyWithTheSameValue) {

@@ -62,7 +62,8 @@ class VaultTest : public testing::Test {
 
 TEST(VaultFile, IsNamedIfItCannotBeOpened) {
   const std::string folder = testing::TempDir();  // Even root cannot open that as a file.
-  EXPECT_THAT(std::string(OpenSqlite(folder, /*create=*/false).status().message()), testing::StartsWith(folder + ": "));
+  EXPECT_THAT(std::string(OpenSqlite(folder, /*create=*/false).status().message()),
+              testing::StartsWith(folder + ": "));
 }
 
 TEST_F(VaultTest, DeletesAReplacedNoticeKeyAfterItsOverlap) {

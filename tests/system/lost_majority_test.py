@@ -86,7 +86,9 @@ class LostMajority(unittest.TestCase):
             for command, row in (('revoke', 2), ('suspend', 3), ('erase', 4)):
                 self.assertEqual(net.records(agency, command, number(row), '--yes').code, 0)
         self.assertEqual(net.records('KEN-CRS', 'revoke', number(7), '--yes').code, 0)
-        self.run_page('cd net && symbolon node backup genesis PHL-PSA --out "$OLDPWD/phl.backup" --passphrase-file "$OLDPWD/passphrase"')
+        # As in nodes.md.
+        self.run_page(f'cd net && symbolon node backup genesis PHL-PSA --out {folder}/phl.backup '
+                      f'--passphrase-file {folder}/passphrase')
 
         net.kill('PHL-PSA')
         (folder / 'old-disk').mkdir()

@@ -5,9 +5,11 @@
 #include "cli/commands/program.h"
 #include "files/standard_streams.h"
 
+[[gnu::used, gnu::section(".preinit_array")]] static constexpr auto kBeforeLibraries =
+    &symbolon::files::OpenClosedStandardStreams;
+
 int main(int argc, char** argv) {
   symbolon::KeepOpenSslAtExit();
-  symbolon::files::OpenClosedStandardStreams();
   if (sodium_init() < 0) return symbolon::kBadInput;
   const int exit_code = symbolon::cli::RunProgram({argv + 1, argv + argc}, {.version = symbolon::Version()});
   const absl::Status written = symbolon::files::FinishStandardOutput();
