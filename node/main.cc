@@ -122,7 +122,7 @@ void PrintError(const absl::Status& status) {
 // Prints a command's result, and returns its exit code.
 int PrintResult(const std::string& line) {
   std::puts(line.c_str());
-  const absl::Status written = files::FinishStandardOutput();
+  const absl::Status written = files::FinishStandardOutput(stdout);
   if (written.ok()) return kStopped;
   PrintError(written);
   return kFatal;

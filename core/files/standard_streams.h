@@ -3,6 +3,8 @@
 
 #include <absl/status/status.h>
 
+#include <cstdio>
+
 namespace symbolon::files {
 
 // Opens /dev/null for each of the descriptors 0 to 2 that is closed. Otherwise the next file or socket takes that number,
@@ -10,7 +12,7 @@ namespace symbolon::files {
 // because libraries open descriptors before main().
 void OpenClosedStandardStreams();
 
-// Flushes standard output. ResourceExhausted if any of it could not be written, unless its reader has left, as `head` does.
-absl::Status FinishStandardOutput();
+// Flushes the program's standard output. ResourceExhausted if any of it could not be written, unless its reader has left, as `head` does.
+absl::Status FinishStandardOutput(std::FILE* stream);
 
 }  // namespace symbolon::files

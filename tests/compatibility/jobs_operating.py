@@ -37,9 +37,9 @@ def lost_data(night):
     marker = pathlib.Path(f'network/{KEN}/node/data/DATA_LOST')
     night.kill_nodes(f'network/{KEN}')
     marker.touch()
-    night.step('lost_data', 'network up network', only=[], expected={'exit': 3})
+    night.note('lost_data', {'exit': night.run(['network', 'up', 'network']).code}, expected={'exit': 3})
     marker.unlink()
-    night.must('network up network')
+    night.ask('network up network')
 
 
 JOBS = [full_output, two_values, unreachable_address, unchecked_nodes, lost_data]

@@ -2,6 +2,7 @@
 
 #include "base/error_reason.h"
 #include "consensus/errors.h"
+#include "tests/consensus/locked_node.h"
 #include "tests/consensus/test_node.h"
 
 namespace symbolon::consensus {
@@ -200,6 +201,14 @@ TEST(Follower, L22_AFollowerThatHasLessThanItAcknowledgedStops) {
   TestNode other({.log_terms = {1, 1}, .term = 1});
   EXPECT_EQ(other.Step(Msg(2, 1, 1, Heartbeat{.commit = I(0), .match = I(3)})).code(),
             absl::StatusCode::kDataLoss);
+}
+
+TEST(Follower, WithLocksTheLeadersWordDoesNotStopIt) {
+  LockedNode locked;
+  TestNode& node = locked.node;
+  EXPECT_EQ(node.Step(Msg(2, 1, 1, Heartbeat{.commit = I(0), .match = I(3)})).code(),
+            absl::StatusCode::kInvalidArgument);
+  EXPECT_OK(node.Step(Msg(2, 1, 1, Heartbeat{.commit = I(0), .match = I(0)})));
 }
 
 TEST(Follower, LV19_AFollowerAcceptsWhatItCanHoldAndAcknowledgesThat) {

@@ -12,7 +12,8 @@ int main(int argc, char** argv) {
   symbolon::KeepOpenSslAtExit();
   if (sodium_init() < 0) return symbolon::kBadInput;
   const int exit_code = symbolon::cli::RunProgram({argv + 1, argv + argc}, {.version = symbolon::Version()});
-  const absl::Status written = symbolon::files::FinishStandardOutput();
+  // std::cout writes through stdout, so its errors count too.
+  const absl::Status written = symbolon::files::FinishStandardOutput(stdout);
   if (written.ok()) return exit_code;
   symbolon::cli::Console(/*json=*/false).Error(written);
   return exit_code == symbolon::kOk ? symbolon::ExitCodeOf(written) : exit_code;
