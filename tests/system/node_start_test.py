@@ -4,7 +4,7 @@ import shutil
 import subprocess
 import unittest
 
-from network import BIN, ONE_NODE, WAIT, Network, wait_for_text, write_births
+from network import BIN, ONE_NODE, WAIT, Network, wait_for_text, wait_until, write_births
 
 THA, PHL = 'THA-DOPA', 'PHL-PSA'
 # The only voter stays the leader, and so remembers what the learner has acknowledged.
@@ -39,6 +39,8 @@ class NodeStart(unittest.TestCase):
         self.assertEqual(net.must('export', *exporter, '--out', net.folder / 'before')['node'], 'THA-DOPA-1')
         replaced = net.replace_node(PHL)
         self.assertIsNone(replaced['status_lists'], 'its lists may be outdated')
+        size = net.status(THA)['head_size']
+        wait_until(lambda: net.status(PHL, replaced['name']).get('head_size', 0) >= size, 'the new learner has caught up')
         self.assertEqual(net.must('export', *exporter, '--out', net.folder / 'after')['node'], replaced['name'])
 
     @unittest.skipUnless(os.geteuid() == 0, 'needs root')
