@@ -101,7 +101,7 @@ absl::Status TakeRenewedCertificate(const Context& context, const std::string& c
   TlsIdentity identity = *context.files.tls.Get();
   RETURN_IF_ERROR(api::CheckRenewed(chain, std::exchange(identity.certificate_chain, chain), present, now_s));
   RETURN_IF_ERROR(CheckNodeIdentity(context.config, context.files, identity, present, now_s));
-  return context.options.disk->Replace(RenewedCertificateFile(context.config), chain, 0600);
+  return context.data.Write(RenewedCertificateFile(context.config), chain);
 }
 
 CertificateCare::CertificateCare(Context* context)

@@ -18,6 +18,7 @@
 #include "node/authorities.h"
 #include "node/complaints.h"
 #include "node/config.h"
+#include "node/data_folder.h"
 #include "node/kept_evidence.h"
 #include "node/log.h"
 #include "node/metrics.h"
@@ -82,6 +83,7 @@ class Context {
   Authorities authorities{&config, &files, runtime};
   Complaints complaints{election_timeout};
   KeptEvidence evidence;
+  mutable DataFolder data{options.disk};
   Metrics metrics;
 
  private:

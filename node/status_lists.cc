@@ -18,7 +18,7 @@ namespace symbolon::node {
 namespace {
 
 absl::StatusOr<std::set<uint64_t>> ListNumbersFrom(const Context& context, uint64_t first) {
-  ASSIGN_OR_RETURN(const std::vector<std::string> names, context.options.disk->List(context.config.data_dir));
+  ASSIGN_OR_RETURN(const std::vector<std::string> names, context.data.List(context.config.data_dir));
   std::set<uint64_t> numbers;
   for (const std::string& name : names) {
     uint64_t number = 0;
@@ -41,9 +41,8 @@ absl::StatusOr<Bytes> ReadStatusLists(const Context& context, uint64_t first, By
   Bytes lines;
   for (const uint64_t number : numbers) {
     if (lines.size() >= enough_bytes) break;
-    ASSIGN_OR_RETURN(const Bytes file,
-                     context.options.disk->Read(context.PathInData(api::StatusListFile(number)),
-                                                api::kMaxStatusListBytes));
+    ASSIGN_OR_RETURN(const Bytes file, context.data.Read(context.PathInData(api::StatusListFile(number)),
+                                                         api::kMaxStatusListBytes));
     const Bytes token = file.substr(0, file.find('\n')), fingerprint = api::ListFingerprint(token);
     lines +=
         fmt::format("{} {}\n", number, fingerprints.contains(fingerprint) ? "=" + ToHex(fingerprint) : token);
@@ -55,7 +54,7 @@ absl::Status KeepRevokedSigner(const Context& context, const Bytes& entry) {
   const auto authorities = context.authorities.known();
   ASSIGN_OR_RETURN(const api::RevokedSigner signer, api::ReadRevokedSigner(entry, *authorities));
   const std::string file = context.PathInData(api::StatusListFile(signer.Number()));
-  const absl::StatusOr<Bytes> kept = context.options.disk->Read(file, api::kMaxRevokedSignerBytes);
+  const absl::StatusOr<Bytes> kept = context.data.Read(file, api::kMaxRevokedSignerBytes);
   if (kept.ok() && *kept == entry) return absl::OkStatus();
   const uint64_t first_of_agency = signer.Number() >> 32 << 32;
   ASSIGN_OR_RETURN(const std::set<uint64_t> numbers, ListNumbersFrom(context, first_of_agency));
@@ -64,7 +63,7 @@ absl::Status KeepRevokedSigner(const Context& context, const Bytes& entry) {
     return absl::FailedPreconditionError(fmt::format(
         "an agency can revoke {} signers: withdraw its authority instead", api::kMostRevokedSigners));
   }
-  return context.options.disk->Replace(file, entry, 0600);
+  return context.data.Write(file, entry);
 }
 
 }  // namespace symbolon::node

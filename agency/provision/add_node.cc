@@ -6,6 +6,7 @@
 
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
+#include "files/seed_file.h"
 #include "ledger/members/genesis.h"
 #include "provision/free_ports.h"
 #include "provision/node_folder.h"
@@ -71,6 +72,7 @@ absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& 
   plan.now_s = now_s;
   plan.days = wanted.days;
   plan.token = wanted.token;
+  plan.lookups = !wanted.seed.empty();
   plan.needs_proofs = members.liars > 0;
   ASSIGN_OR_RETURN(plan.authorities, AuthoritiesOfNode(authority.certificate, members));
 
@@ -96,6 +98,10 @@ absl::StatusOr<NewNodeFolder> AddNodeFolder(const Path& network, const NewNode& 
   ledger::AddNode request{plan.agency, {}};
   ASSIGN_OR_RETURN(request.node, MakeNodeKeys(undo.WillMake(made.folder), plan, authority));
   RETURN_IF_ERROR(ledger::CheckNode(request.node));
+  if (plan.lookups) {
+    ASSIGN_OR_RETURN(const std::vector<Secret<32>> seeds, files::ReadSeedFile(wanted.seed));
+    RETURN_IF_ERROR(files::WriteSeedFile(made.folder / "lookup.seed", seeds));
+  }
   RETURN_IF_ERROR(WriteNodeConfig(made.folder, plan));
   RETURN_IF_ERROR(CreateStore(made.folder / plan.data, ledger::NetworkId(bytes), plan.number));
   if (wanted.service) RETURN_IF_ERROR(GiveToService());

@@ -21,6 +21,7 @@ struct NewNode {
   bool service = false;                     // in place for the service of this machine; needs root
   std::optional<ledger::Registry> members;  // as they are now; without it, as the genesis has them
   std::string token = {};                   // for its signing keys; empty: files
+  Path seed = {};                           // the agency's lookup.seed; empty: it answers no look-ups
 };
 
 struct NewNodeFolder {

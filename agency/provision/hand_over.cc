@@ -102,10 +102,12 @@ absl::Status CopyWebCertificate(const TomlTable& http, const NodePaths& old, con
 }
 
 // A node signs its head anew at each start, and keeps none. Without its key, only the heads that others have kept prove the lines.
-absl::StatusOr<Bytes> SignHeadOfDay(const NodePaths& old, const ledger::Genesis& genesis, ByteView lines) {
+absl::StatusOr<Bytes> SignHeadOfDay(const NodePaths& old, const ledger::Genesis& genesis, uint32_t day,
+                                    ByteView lines) {
   ledger::JournalReader reader;
-  uint64_t time_ms = 0;
-  RETURN_IF_ERROR(reader.Read(lines, [&](const ledger::JournalLine& line) { time_ms = line.time_ms; }));
+  uint64_t time_ms = day * ledger::kMsOfDay;
+  RETURN_IF_ERROR(reader.Read(
+      lines, [&](const ledger::JournalLine& line) { time_ms = std::max(time_ms, line.time_ms); }));
   const auto config = ReadConfig(old.folder);
   const auto key =
       files::ReadKeyFile(old.folder / (config.ok() ? config->String("cosigning_key").value_or("") : ""));
@@ -207,23 +209,24 @@ absl::Status ArchiveJournal(const NodePaths& old, const ledger::Genesis& genesis
     JournalSource source;
     source.profile = auditor_profile;
     source.node = old.name;
-    const auto facts = ExportJournal(source, out, /*one_file=*/false);
-    return facts.ok() && facts->last_line == 0 ? has_none : facts.status();
+    ASSIGN_OR_RETURN(const Journals journals, ExportJournals(source, out, /*one_file=*/false));
+    return journals.read.front().last_line == 0 ? has_none : absl::OkStatus();
   }
-  std::set<std::string> days;
+  std::set<uint32_t> days;
   std::error_code none;
   for (const auto& file : std::filesystem::directory_iterator(old.data / "journal", none)) {
-    if (ledger::ParseJournalDayName(file.path().filename().string())) days.insert(file.path().filename());
+    if (const auto day = ledger::ParseJournalDayName(file.path().filename().string())) days.insert(*day);
   }
   if (days.empty()) return has_none;
   RETURN_IF_ERROR(files::CreateDirectories(out));
   Bytes lines;
-  for (const std::string& day : days) {
-    ASSIGN_OR_RETURN(lines, files::ReadWholeFile(old.data / "journal" / day, kMaxDayBytes));
+  for (const uint32_t day : days) {
+    const std::string name = ledger::JournalDayName(day);
+    ASSIGN_OR_RETURN(lines, files::ReadWholeFile(old.data / "journal" / name, kMaxDayBytes));
     lines.resize(lines.rfind('\n') + 1);  // a line that a crash has cut off was never answered
-    RETURN_IF_ERROR(files::WriteFileAtomically(out / day, lines, 0600));
+    RETURN_IF_ERROR(files::WriteFileAtomically(out / name, lines, 0600));
   }
-  ASSIGN_OR_RETURN(const Bytes head, SignHeadOfDay(old, genesis, lines));
+  ASSIGN_OR_RETURN(const Bytes head, SignHeadOfDay(old, genesis, *days.rbegin(), lines));
   return files::WriteFileAtomically(out / "head", head);
 }
 

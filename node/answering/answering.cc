@@ -117,13 +117,16 @@ absl::Status Answering::Listen() {
   ASSIGN_OR_RETURN(server_, context_->options.make_server(std::move(options), this));
   server_->SetServing(false);  // until a leader is known
   ASSIGN_OR_RETURN(
-      web_,
-      Web::Start(context_, &files_,
-                 {.state = [this] { return State(); },
-                  .in_flight = [this] { return server_->in_flight(); },
-                  .is_ready = [this] { return serving_.load(); },
-                  .is_outdated =
-                      [this](uint64_t list) { return outdated_lists_.IsOutdated(list).value_or(false); }}));
+      web_, Web::Start(context_, &files_,
+                       {.state = [this] { return State(); },
+                        .in_flight = [this] { return server_->in_flight(); },
+                        .is_ready = [this] { return serving_.load(); },
+                        .is_outdated =
+                            [this](uint64_t list) {
+                              // A note that cannot be read must not make a list look current.
+                              const absl::StatusOr<bool> is_outdated = outdated_lists_.IsOutdated(list);
+                              return is_outdated.value_or(!absl::IsNotFound(is_outdated.status()));
+                            }}));
   witnesses_.Start();
   return absl::OkStatus();
 }
@@ -151,9 +154,9 @@ void Answering::OnTick(consensus::Raft* raft) {
   waits_.Sweep(now);
   submissions_.EndLate(now);
   if (submissions_.HasParked()) answers_.Post([this] { submissions_.RouteParked(); });
-  if (lookups_.IsBehind() && !context_->stopping && !reads_batches_.exchange(true)) {
+  if (lookups_.HasBackgroundWork() && !context_->stopping && !reads_batches_.exchange(true)) {
     to_read_.Post([this] {
-      lookups_.ReadOn();
+      lookups_.DoBackgroundWork();
       reads_batches_ = false;
     });
   }
@@ -387,10 +390,9 @@ absl::Status Answering::PutStatusList(const api::Caller& caller, uint64_t list, 
         "a status list has 1 to 131072 bytes, and a number below 4096 or one of a registered office");
   }
   const std::string file = context_->PathInData(api::StatusListFile(list));
-  absl::Status kept = context_->options.disk->Replace(file, token, 0600);
   // Posts would take the former list for the current one.
-  if (!kept.ok()) context_->options.disk->Remove(file).IgnoreError();
-  return kept.ok() ? outdated_lists_.NoteArrival(agency, list) : kept;
+  RETURN_IF_ERROR(context_->data.WriteOrKeep(file, token, DataFolder::Former::kIsRemoved));
+  return outdated_lists_.NoteArrival(agency, list);
 }
 
 absl::StatusOr<Bytes> Answering::SignStatement(uint64_t attestation_number) {
@@ -495,7 +497,7 @@ absl::StatusOr<api::NewestHead> Answering::Head() {
   ASSIGN_OR_RETURN(api::NewestHead newest, queries_.Head());
   for (KeptEvidence::Item& item : context_->evidence.All()) newest.evidence.push_back(std::move(item.bytes));
   newest.report = {context_->certificate_end_ms,
-                   lookups_.HasAllSeeds(),
+                   lookups_.DoesLookups(),
                    lookups_.UntaggedTypes(),
                    context_->old_copies.At(context_->runtime->Now()),
                    context_->incarnation,
@@ -546,9 +548,10 @@ api::NodeState Answering::State() {
   out.commit_index = consensus.commit_index;
   out.standing = StandingName(consensus.standing);
   FillMembers(consensus, &out);
-  out.warnings = FindWarnings(*context_, out,
-                              {consensus.configuration.Majority(), applying_->applied(),
-                               &view->membership->registry(), lookups_.HasAllSeeds()});
+  out.warnings =
+      FindWarnings(*context_, out,
+                   {consensus.configuration.Majority(), applying_->applied(), &view->membership->registry(),
+                    lookups_.HasAllSeeds(), lookups_.JournalFailure()});
   for (const CertificateExpiry& certificate : CertificateExpiries(*context_)) {
     out.certificates.push_back({.name = std::string(certificate.name),
                                 .time_ms = static_cast<uint64_t>(certificate.expiry_s) * 1000});

@@ -152,7 +152,7 @@ class Answering final : public api::Backend, public api::NodeHistory {
   std::unique_ptr<api::Server> server_;
   std::unique_ptr<Web> web_;
   std::atomic<bool> serving_{false};
-  std::atomic<bool> reads_batches_{false};  // Lookups::ReadOn waits in `to_read_`
+  std::atomic<bool> reads_batches_{false};  // Lookups::DoBackgroundWork waits in `to_read_`
   SpanKeeper spans_;
   // Only ticks use these.
   struct Look {

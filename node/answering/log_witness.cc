@@ -33,7 +33,7 @@ std::string LogWitness::FileOf(const std::string& origin) const {
 // A file that cannot be read is no reason to begin anew: the log could show another history.
 absl::Status LogWitness::Remember(const std::string& origin, ledger::WitnessedLog& log) const {
   log.root = ledger::EmptyRoot();
-  const auto text = context_->options.disk->Read(FileOf(origin), kMaxCheckpointText);
+  const auto text = context_->data.Read(FileOf(origin), kMaxCheckpointText);
   if (absl::IsNotFound(text.status())) return absl::OkStatus();
   const auto last = text.ok() ? ledger::ParseCheckpoint(*text) : text.status();
   if (!last.ok()) return absl::UnavailableError("the last checkpoint cannot be read");
@@ -59,8 +59,7 @@ http::Response LogWitness::AddCheckpoint(ByteView body) {
     return {.status = 409, .type = "text/x.tlog.size", .body = fmt::format("{}\n", log.size)};
   }
   if (!checkpoint.ok()) return Refuse(checkpoint.status());
-  const absl::Status kept =
-      context_->options.disk->Replace(FileOf(origin), FormatCheckpoint(*checkpoint), 0600);
+  const absl::Status kept = context_->data.Write(FileOf(origin), FormatCheckpoint(*checkpoint));
   if (!kept.ok()) return Refuse(absl::UnavailableError("the disk of the witness does not take it"));
   const ledger::NoteSignature cosignature = ledger::CosignText(
       request->note.text, ledger::CosigningName(context_->files.genesis, context_->files.node_name),

@@ -14,6 +14,8 @@ namespace {
 
 using ledger::LookupOutcome;
 
+constexpr std::chrono::seconds kBetweenReopenings{2};
+
 absl::Status DoesNone() {
   return absl::FailedPreconditionError(std::string(api::kNoLookups));
 }
@@ -74,17 +76,27 @@ ledger::JournalLine LineAbout(const api::Caller& caller, const Digest& client,
 void Lookups::Open() {
   const NodeFiles& files = context_->files;
   if (files.lookup_seeds.empty()) return;
-  auto journal = Journal::Open(
+  journal_ = std::make_unique<JournalKeeper>(
       context_->options.disk, context_->PathInData("journal"), [&files](const ledger::JournalHead& head) {
         return ledger::SignJournalHead(head, files.genesis, files.node_name, files.cosigning_key);
       });
-  if (journal.ok()) {
-    journal_ = *std::move(journal);
-    has_all_seeds_ = true;  // until ReadOn finds a key without one
-  } else {
-    damage_ = journal.status();
-    Failed(damage_).IgnoreError();
-  }
+  has_all_seeds_ = true;  // until ReadOn finds a key without one
+  OpenJournal();
+}
+
+void Lookups::OpenJournal() {
+  if (const absl::Status opened = journal_->Open(); !opened.ok()) Failed(opened).IgnoreError();
+  next_reopening_ = context_->runtime->Now() + kBetweenReopenings;
+}
+
+bool Lookups::IsReopeningDue() const {
+  const absl::Status failure = JournalFailure();
+  return !failure.ok() && !absl::IsDataLoss(failure) && context_->runtime->Now() >= next_reopening_.load();
+}
+
+void Lookups::DoBackgroundWork() {
+  if (IsReopeningDue()) OpenJournal();
+  if (IsBehind()) ReadOn();
 }
 
 absl::StatusOr<api::LookupAnswer> Lookups::Evaluate(const api::Caller& caller, const Digest& client,
@@ -106,7 +118,10 @@ absl::StatusOr<api::LookupAnswer> Lookups::Evaluate(const api::Caller& caller, c
   const absl::StatusOr<lookup::KeyPair> key = registered == nullptr
                                                   ? lookup::DeriveKeyPair(seeds.front(), lookup::KeyInfo(use))
                                                   : lookup::FindKeyPair(seeds, use, registered->key);
-  if (!key.ok()) return Failed(key.status());
+  if (!key.ok()) {
+    context_->NoteError(key.status());
+    return Failed(key.status());
+  }
   auto evaluation = lookup::BlindEvaluate(*key, question.blinded);
 
   ledger::JournalLine line = LineAbout(caller, client, question, issuer.lookup);
@@ -204,7 +219,6 @@ bool Lookups::IsIncomplete(const ledger::Agency& agency, const api::LookupQuesti
 }
 
 absl::Status Lookups::Failed(const absl::Status& why) {
-  context_->NoteError(why);
   if (log_limit_.Allow(context_->runtime->Now()))
     context_->log->Error("lookup_failed", {{"reason", why.message()}});
   return DoesNone();
@@ -218,7 +232,6 @@ absl::StatusOr<api::JournalPages> Lookups::ReadJournal(const api::Caller& caller
     return absl::PermissionDeniedError(
         "a node shows its journal of look-ups to auditors of its own agency only");
   }
-  RETURN_IF_ERROR(damage_);
   if (!journal_) return DoesNone();
   return journal_->Pages(first_day, last_day);
 }

@@ -16,7 +16,7 @@
 #include "node/answering/untagged_batches.h"
 #include "node/applying/applying.h"
 #include "node/context.h"
-#include "node/journal/journal.h"
+#include "node/journal/journal_keeper.h"
 #include "node/rate_limit.h"
 
 namespace symbolon::node {
@@ -27,7 +27,7 @@ class Lookups {
   // Both must outlive it.
   Lookups(Context* context, const Applying* applying) : context_(context), applying_(applying) {}
 
-  // Opens the journal if this node has a seed. If the journal is damaged, the log says so, and nothing is answered.
+  // Opens the journal if this node has a seed. While it cannot be written, nothing is answered.
   void Open();
 
   absl::StatusOr<api::LookupAnswer> Evaluate(const api::Caller& caller, const Digest& client,
@@ -35,15 +35,22 @@ class Lookups {
   absl::StatusOr<api::JournalPages> ReadJournal(const api::Caller& caller, uint32_t first_day,
                                                 uint32_t last_day) const;
 
-  // What this node tells others. Neither waits.
+  // What this node tells others. None of them waits.
+  bool DoesLookups() const { return has_all_seeds_ && JournalFailure().ok(); }
   bool HasAllSeeds() const { return has_all_seeds_; }
+  absl::Status JournalFailure() const { return journal_ ? journal_->failure() : absl::OkStatus(); }
   std::vector<uint16_t> UntaggedTypes() const { return *untagged_types_.Get(); }
-  // Whether ReadOn has work.
-  bool IsBehind() const { return journal_ && reported_ < applying_->view()->applied_index; }
-  // Brings both some thousand entries nearer to the ledger's end. It waits for the disk.
-  void ReadOn();
+
+  bool HasBackgroundWork() const { return IsBehind() || IsReopeningDue(); }
+  // Opens a failed journal anew, and reads on in the ledger. It waits for the disk.
+  void DoBackgroundWork();
 
  private:
+  bool IsReopeningDue() const;
+  void OpenJournal();
+  bool IsBehind() const { return journal_ && reported_ < applying_->view()->applied_index; }
+  // Brings what this node tells others some thousand entries nearer to the ledger's end.
+  void ReadOn();
   // Reads on towards entry `last`, lets `ask` look, and stores what was learnt. False: its answers may not hold for `last`.
   absl::StatusOr<bool> ReadEntries(const ledger::Agency& agency, uint64_t last,
                                    const std::function<void(UntaggedBatches&)>& ask)
@@ -56,8 +63,8 @@ class Lookups {
 
   Context* const context_;
   const Applying* const applying_;
-  std::unique_ptr<Journal> journal_;  // null: this node does no look-ups
-  absl::Status damage_;               // why the journal could not be opened
+  std::unique_ptr<JournalKeeper> journal_;  // null: this node has no seed
+  std::atomic<MonotonicTime> next_reopening_{};
   RateLimit log_limit_;
 
   std::mutex reading_;

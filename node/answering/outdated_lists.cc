@@ -19,13 +19,13 @@ std::string OutdatedLists::FileOf(uint64_t list) const {
 absl::Status OutdatedLists::NoteArrival(const std::string& agency, uint64_t list) const {
   Writer out;
   out.U64(applying_->view()->applied_index).U64(context_->runtime->WallMilliseconds()).Vec8(agency);
-  return context_->options.disk->Replace(FileOf(list), out.bytes(), 0600);
+  return context_->data.WriteOrKeep(FileOf(list), out.bytes());
 }
 
 // A change must be later by both index and time, because the node may have been catching up, and clocks differ.
 absl::StatusOr<bool> OutdatedLists::IsOutdated(uint64_t list) {
   constexpr uint64_t kEntriesAtOnce = 20'000, kTimeToSignMs = 20'000, kMostFileBytes = 512;
-  ASSIGN_OR_RETURN(const Bytes arrival, context_->options.disk->Read(FileOf(list), kMostFileBytes));
+  ASSIGN_OR_RETURN(const Bytes arrival, context_->data.Read(FileOf(list), kMostFileBytes));
   Reader in(arrival, "arrival of a status list");
   const uint64_t index = in.U64("index"), time_ms = in.U64("time"),
                  office = list / api::kListNumbersPerOffice;

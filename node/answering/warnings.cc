@@ -127,6 +127,11 @@ void CheckDisk(const Context& context, const api::NodeState& state, Warnings& ou
                            context.free_disk_bytes >> 20),
                "Free space, or make the disk larger. The node goes on by itself.");
   }
+  if (const absl::Status failure = context.data.failure(); !failure.ok()) {
+    out.Urgent("disk_fails",
+               fmt::format("This node cannot read or write a file: {}.", std::string(failure.message())),
+               "Free space, or repair the disk. The node goes on by itself.");
+  }
   if (context.disk_unreadable) {
     out.Later("disk_unreadable", "The disk does not return old entries.",
               "Check the disk. The node tries again every minute.");
@@ -211,7 +216,22 @@ void CheckOldCopies(const api::NodeState& state, const std::set<uint64_t>& old_c
 void CheckLookups(const Context& context, const api::NodeState& state, const Circumstances& now,
                   Warnings& out) {
   const auto self = now.registry->FindNode(state.node_number);
-  if (!self || now.does_lookups || self->agency->lookup.keys.empty()) return;
+  if (!self) return;
+  if (!now.journal_failure.ok()) {
+    return out.Urgent(
+        "no_lookups",
+        fmt::format("This node answers no look-ups and passport checks, because its journal has failed: {}.",
+                    std::string(now.journal_failure.message())),
+        absl::IsDataLoss(now.journal_failure)
+            ? "Read docs/operating/runbooks.md#a-lost-or-damaged-journal."
+            : "Free space, or repair the disk. The node goes on by itself.");
+  }
+  if (now.has_all_seeds || self->agency->lookup.keys.empty()) return;
+  if (!context.files.lookup_seeds.empty()) {
+    return out.Urgent("no_lookups",
+                      "This node lacks the seed of a look-up key, and cannot answer with that key.",
+                      "Copy the registrar's lookup.seed to this node, and start the node again.");
+  }
   const auto reports = context.reports.Get();
   for (const api::PeerState& peer : state.peers) {
     if (peer.agency != self->agency->id || !peer.reachable) continue;
@@ -222,8 +242,8 @@ void CheckLookups(const Context& context, const api::NodeState& state, const Cir
   out.Urgent(
       "no_lookups",
       fmt::format("No node answers look-ups and passport checks in the records of {}.", self->agency->id),
-      "Copy the registrar's lookup.seed to this node, name it under [lookup] in node.toml, and start the "
-      "node again.");
+      "If another node of the agency has the seed, read its status. Otherwise copy the registrar's "
+      "lookup.seed to this node, name it under [lookup] in node.toml, and start the node again.");
 }
 
 }  // namespace

@@ -14,7 +14,8 @@ struct Circumstances {
   size_t quorum = 0;     // the voters that consensus needs now, also while a change of f is not in force yet
   uint64_t applied = 0;  // entries, shown or not. A node that catches up shows an older state
   const ledger::Registry* registry = nullptr;
-  bool does_lookups = false;
+  bool has_all_seeds = false;
+  absl::Status journal_failure = {};
 };
 
 // `state` is complete but for its warnings. The urgent ones come first.

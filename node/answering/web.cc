@@ -77,10 +77,11 @@ http::Response Web::AnswerStatusList(std::string_view text) const {
   uint64_t number = 0;
   const auto [end, error] = std::from_chars(text.data(), text.data() + text.size(), number);
   const bool is_number = error == std::errc() && end == text.data() + text.size();
-  auto list = is_number ? context_->options.disk->Read(context_->PathInData(api::StatusListFile(number)),
-                                                       kMaxStatusList)
-                        : absl::StatusOr<Bytes>(absl::NotFoundError(""));
-  if (!list.ok()) return {.status = 404, .body = "there is no such list\n"};
+  auto list = is_number
+                  ? context_->data.Read(context_->PathInData(api::StatusListFile(number)), kMaxStatusList)
+                  : absl::StatusOr<Bytes>(absl::NotFoundError(""));
+  if (absl::IsNotFound(list.status())) return {.status = 404, .body = "there is no such list\n"};
+  if (!list.ok()) return {.status = 503, .body = "the list cannot be read\n"};
   return {.type = "application/statuslist+jwt",
           .body = *std::move(list),
           .for_all_pages = true,

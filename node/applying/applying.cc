@@ -116,7 +116,7 @@ bool Applying::has_backlog() const {
 void Applying::OnOtherHead(const ledger::SignedHead& head) {
   const std::string proof = context_->PathInData("OTHER_HISTORY");
   const absl::Status kept =
-      context_->options.disk->Replace(proof, ledger::EncodeSignedHead(context_->files.network, head), 0600);
+      context_->data.WriteOrKeep(proof, ledger::EncodeSignedHead(context_->files.network, head));
   const std::string what = fmt::format(
       "a majority of the voters has signed another state of {} entries than this node has: the ledger has "
       "two "

@@ -47,6 +47,8 @@ absl::Status HeldLists::Load() {
     const auto digest = DigestFromHex(name);
     if (!digest.ok()) continue;  // it was being written
     auto bytes = disk_->Read(FileOf(*digest), ledger::kMaxClientListBytes);
+    // A file that is too long is damaged. One that cannot be read now may be the only copy.
+    if (!absl::IsResourceExhausted(bytes.status())) RETURN_IF_ERROR(bytes.status());
     auto list = bytes.ok() ? ledger::DecodeClientList(*bytes, network_) : bytes.status();
     if (!list.ok() || Sha256(*bytes) != *digest) {
       log_->Warning("client_list_damaged", {{"file", FileOf(*digest)}});
@@ -80,8 +82,7 @@ absl::Status HeldLists::Take(Bytes bytes, const ledger::Membership& members) {
         "this node has too many lists that this one does not cover: run `symbolon client sign`");
   }
   const Digest digest = Sha256(bytes);
-  absl::Status written = disk_->MakeFolder(folder_);
-  if (written.ok()) written = disk_->Replace(FileOf(digest), bytes, 0600);
+  const absl::Status written = data_->Write(FileOf(digest), bytes);
   if (!written.ok()) return absl::UnavailableError(written.message());
   log_->Info("client_list", {{"agency", list.agency}, {"keys", uint64_t{list.keys.size()}}});
   lists.push_back(std::make_shared<const Held>(Held{digest, std::move(bytes), std::move(list)}));

@@ -12,6 +12,7 @@
 
 #include "ledger/members/client_list.h"
 #include "ledger/members/membership.h"
+#include "node/data_folder.h"
 #include "node/log.h"
 #include "storage/disk/disk.h"
 
@@ -31,11 +32,12 @@ class HeldLists {
   };
   using All = std::vector<std::shared_ptr<const Held>>;  // ascending by digest
 
-  // `disk` and `log` must outlive this object.
-  HeldLists(storage::Disk* disk, Logger* log, std::string folder, const Digest& network)
-      : disk_(disk), log_(log), folder_(std::move(folder)), network_(network) {}
+  // `disk`, `data` and `log` must outlive this object.
+  HeldLists(storage::Disk* disk, DataFolder* data, Logger* log, std::string folder, const Digest& network)
+      : disk_(disk), data_(data), log_(log), folder_(std::move(folder)), network_(network) {}
 
-  // Loads the lists from disk. A damaged file is skipped, because other nodes can supply the list again.
+  // Loads the lists from disk. A damaged file is skipped, because other nodes can supply the list again. A file
+  // that cannot be read is an error.
   absl::Status Load();
 
   // Returns the stored lists, without waiting for the disk.
@@ -56,6 +58,7 @@ class HeldLists {
   void TidyLocked(const ledger::Membership& members) ABSL_EXCLUSIVE_LOCKS_REQUIRED(writing_);
 
   storage::Disk* const disk_;
+  DataFolder* const data_;
   Logger* const log_;
   const std::string folder_;
   const Digest network_;

@@ -42,7 +42,8 @@ std::map<std::string, Listing> ListingsOf(const Digest& key, const HeldLists::Al
 NamedClients::NamedClients(Context* context, const Applying* applying)
     : context_(context),
       applying_(applying),
-      held_(context->options.disk, context->log, context->PathInData("clients"), context->files.network) {}
+      held_(context->options.disk, &context->data, context->log, context->PathInData("clients"),
+            context->files.network) {}
 
 void NamedClients::FollowMembers() {
   const MembershipViewPtr members = applying_->membership();

@@ -34,7 +34,7 @@ absl::StatusOr<std::string> RenewalBox::PresentAuthority(const std::string& agen
 
 // The file holds the certificate, a zero byte, and the request.
 std::optional<api::Renewal> RenewalBox::ReadRequest(const std::string& file) const {
-  const Bytes text = context_->options.disk->Read(file, 2 * api::kMaxRenewalBytes + 1).value_or("");
+  const Bytes text = context_->data.Read(file, 2 * api::kMaxRenewalBytes + 1).value_or("");
   const size_t end = text.find('\0');
   if (end == Bytes::npos) return std::nullopt;
   return api::Renewal{text.substr(0, end), text.substr(end + 1)};
@@ -54,15 +54,13 @@ absl::StatusOr<std::string> RenewalBox::Renew(const api::Caller& caller, const D
   RETURN_IF_ERROR(
       Annotate(api::CheckRegisteredKey(renewal.certificate, key), "a client renews its own certificate"));
   ASSIGN_OR_RETURN(const std::string present, PresentAuthority(caller.agency));
-  storage::Disk& disk = *context_->options.disk;
-  const std::string folder = FolderOf(caller.agency), stem = folder + "/" + ToHex(key);
+  const std::string stem = FolderOf(caller.agency) + "/" + ToHex(key);
   const std::lock_guard lock(files_);
-  std::string waiting = disk.Read(stem + kAnswered, api::kMaxRenewalBytes).value_or("");
+  std::string waiting = context_->data.Read(stem + kAnswered, api::kMaxRenewalBytes).value_or("");
   if (api::CheckRenewed(waiting, renewal.certificate, present, NowSeconds()).ok()) return waiting;
   if (const auto asked = ReadRequest(stem + kAsked); asked && asked->certificate == renewal.certificate)
     return "";
-  RETURN_IF_ERROR(disk.MakeFolder(folder));
-  RETURN_IF_ERROR(disk.Replace(stem + kAsked, renewal.certificate + '\0' + renewal.request, 0600));
+  RETURN_IF_ERROR(context_->data.Write(stem + kAsked, renewal.certificate + '\0' + renewal.request));
   return "";
 }
 
@@ -75,11 +73,10 @@ absl::StatusOr<std::vector<api::Renewal>> RenewalBox::List(const api::Caller& ca
     ASSIGN_OR_RETURN(std::string request, api::RequestAgain(own->certificate_chain, own->private_key, ""));
     listed.push_back({own->certificate_chain, std::move(request)});
   }
-  storage::Disk& disk = *context_->options.disk;
   const std::string folder = FolderOf(caller.agency);
   const std::lock_guard lock(files_);
   std::multimap<int64_t, api::Renewal> by_end;
-  for (const std::string& name : disk.List(folder).value_or(std::vector<std::string>())) {
+  for (const std::string& name : context_->data.List(folder).value_or(std::vector<std::string>())) {
     if (!name.ends_with(kAsked)) continue;
     const std::string file = absl::StrCat(folder, "/", name);
     std::optional<api::Renewal> asked = ReadRequest(file);
@@ -87,7 +84,7 @@ absl::StatusOr<std::vector<api::Renewal>> RenewalBox::List(const api::Caller& ca
       const int64_t end = api::CertificateExpiry(asked->certificate).value_or(0);
       by_end.emplace(end, *std::move(asked));
     } else {
-      RETURN_IF_ERROR(disk.Remove(file));
+      RETURN_IF_ERROR(context_->data.Remove(file));
     }
   }
   size_t bytes = 0;
@@ -110,13 +107,12 @@ absl::Status RenewalBox::Put(const api::Caller& caller, const std::string& chain
   if (present == context_->authorities.own()->present && api::CheckRegisteredKey(own, key).ok()) {
     return TakeRenewedCertificate(*context_, chain);
   }
-  storage::Disk& disk = *context_->options.disk;
   const std::string stem = FolderOf(caller.agency) + "/" + ToHex(key);
   const std::optional<api::Renewal> asked = ReadRequest(stem + kAsked);
   if (!asked) return absl::NotFoundError("no client has asked this node for that certificate");
   RETURN_IF_ERROR(api::CheckRenewed(chain, asked->certificate, present, NowSeconds()));
-  RETURN_IF_ERROR(disk.Replace(stem + kAnswered, chain, 0600));
-  return disk.Remove(stem + kAsked);
+  RETURN_IF_ERROR(context_->data.Write(stem + kAnswered, chain));
+  return context_->data.Remove(stem + kAsked);
 }
 
 }  // namespace symbolon::node

@@ -30,12 +30,15 @@ class Journal {
  public:
   // That are written down of one agency in a day. They show that somebody tries. More would only fill the disk.
   static constexpr int kMaxRefusals = 1000;
+  // While the journal is ahead of the clock, the lines of many days go into one file. This size ends such a file.
+  static constexpr uint64_t kLargeFileBytes = uint64_t{64} << 20;
 
   using Sign = std::function<absl::StatusOr<Bytes>(const ledger::JournalHead&)>;
 
   // Goes on with the newest day. A line that a crash has cut off was never answered, and is removed. DataLoss names a line that was
   // changed. `disk` must outlive it.
-  static absl::StatusOr<std::unique_ptr<Journal>> Open(storage::Disk* disk, std::string folder, Sign sign);
+  static absl::StatusOr<std::unique_ptr<Journal>> Open(storage::Disk* disk, std::string folder, Sign sign,
+                                                       uint64_t large_file_bytes = kLargeFileBytes);
 
   struct Noted {
     ledger::LookupOutcome outcome = ledger::LookupOutcome::kEvaluated;
@@ -46,21 +49,26 @@ class Journal {
   };
   // Writes a question down, and returns when the disk has it. Number and hash are filled in here. A question that may be evaluated
   // counts: `per_day` is the budget of its agency for this record type, profile and purpose. If too little is left, the outcome
-  // says so. After an error nothing may be answered.
+  // says so. The line keeps its time, and counts for its own day, also if the newest file is of a later one. After an error
+  // nothing may be answered.
   absl::StatusOr<Noted> Note(ledger::JournalLine line, uint32_t per_day, uint64_t known = 0);
+  // Whether the disk has failed. Then this object notes nothing any more (journal_keeper.h).
+  bool has_failed() const;
+  uint64_t durable_lines() const;
 
-  // Of these days, up to what the disk has at the first call. They must not outlive the journal. last_day 0: up to today.
+  // Of these days' files, up to what the disk has at the first call. They must not outlive the journal. last_day 0: up to today.
   api::JournalPages Pages(uint32_t first_day, uint32_t last_day) const;
 
  private:
   // What the lines of a day add up to.
-  struct Today {
+  struct Tally {
     using Budget = std::tuple<std::string, uint16_t, uint16_t, std::string>;  // asker, type, profile, purpose
-    uint64_t time_ms = 0;                                                     // of the newest line
-    std::map<Budget, uint64_t> used;
-    std::map<std::string, int> refused;  // by asker
+    uint32_t day = 0;
+    std::map<Budget, uint64_t> used = {};
+    std::map<std::string, int> refused = {};  // by asker
 
     void Count(const ledger::JournalLine& line);
+    void CountFile(ByteView lines);
     uint32_t LeftOf(uint32_t per_day, const ledger::JournalLine& line) const;
   };
   // What is on the disk for certain.
@@ -74,11 +82,17 @@ class Journal {
 
   static constexpr size_t kMaxDayBytes = size_t{1} << 30;
 
-  Journal(storage::Disk* disk, std::string folder, Sign sign)
-      : disk_(disk), folder_(std::move(folder)), sign_(std::move(sign)) {}
+  Journal(storage::Disk* disk, std::string folder, Sign sign, uint64_t large_file_bytes)
+      : disk_(disk),
+        folder_(std::move(folder)),
+        sign_(std::move(sign)),
+        large_file_bytes_(large_file_bytes) {}
   std::string PathOf(uint32_t day) const;
   absl::StatusOr<std::vector<uint32_t>> Days() const;  // ascending
   absl::Status ReadNewestDay();
+  absl::Status TestWriting() const;
+  absl::StatusOr<Tally> CountDay(uint32_t day) const;
+  absl::Status TurnTo(uint32_t day) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   absl::Status BeginDay(uint32_t day) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   absl::Status AwaitDisk(uint64_t lines) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   void Write() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
@@ -88,12 +102,15 @@ class Journal {
   storage::Disk* const disk_;
   const std::string folder_;
   const Sign sign_;
+  const uint64_t large_file_bytes_;
 
   mutable std::mutex mutex_;
   std::condition_variable_any written_;
   ledger::JournalPlace place_ ABSL_GUARDED_BY(mutex_);
   std::shared_ptr<RecentTree> tree_ ABSL_GUARDED_BY(mutex_);  // up to place_; each day has its own
-  Today today_ ABSL_GUARDED_BY(mutex_);
+  std::optional<Tally> tally_ ABSL_GUARDED_BY(mutex_);        // of the last question's day
+  // The greatest time of a line, and at least the beginning of the newest file's day. Askers refuse a head that goes back.
+  uint64_t head_time_ms_ ABSL_GUARDED_BY(mutex_) = 0;
   Bytes pending_ ABSL_GUARDED_BY(mutex_);  // lines that no write has taken yet
   std::unique_ptr<storage::FixedFile> file_
       ABSL_GUARDED_BY(mutex_);  // of the newest day; null: there is none

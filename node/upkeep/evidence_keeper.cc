@@ -38,6 +38,8 @@ EvidenceKeeper::EvidenceKeeper(Context* context, const Applying* applying)
   for (size_t number = 1; number <= kMaxEvidence; ++number) {
     const std::string file = FileOf(number);
     const auto bytes = context->options.disk->Read(file, kMaxEvidenceBytes);
+    // Going on would hide the evidence, and overwrite it with the next.
+    if (!bytes.ok() && !absl::IsNotFound(bytes.status())) context->Fail(bytes.status());
     if (!bytes.ok()) break;
     const auto evidence = ledger::DecodeEvidence(*bytes, context->files.network);
     const auto facts = evidence.ok() ? CheckEvidence(*evidence, context->files.network, registry())
@@ -94,9 +96,7 @@ absl::Status EvidenceKeeper::Keep(const ledger::Evidence& evidence, std::string_
                    CheckEvidence(evidence, context_->files.network, registry()));
   const std::string file = FileOf(kept + 1);
   const Bytes bytes = EncodeEvidence(context_->files.network, evidence);
-  if (const absl::Status written = context_->options.disk->Replace(file, bytes, 0600); !written.ok()) {
-    return absl::UnavailableError(std::string(written.message()));  // the next turn tries again
-  }
+  context_->data.WriteOrKeep(file, bytes).IgnoreError();  // A full disk must not hide a fork.
   Tell(evidence, facts, file, from);
   return absl::OkStatus();
 }

@@ -12,16 +12,18 @@
 namespace symbolon::node {
 
 // A damaged file counts as none, because a wrong digit could shut a healthy peer out.
-PeerMemory::PeerMemory(storage::Disk* disk, std::string file) : disk_(disk), file_(std::move(file)) {
+absl::Status PeerMemory::Load() {
   constexpr size_t kMaxFileBytes = 1 << 20;
-  const std::string text = disk_->Read(file_, kMaxFileBytes).value_or("");
+  if (!disk_->Exists(file_)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::string text, disk_->Read(file_, kMaxFileBytes));
   const std::string rest = text.substr(text.find('\n') + 1);
-  if (!text.starts_with(ToHex(Sha256(rest)))) return;
+  if (!text.starts_with(ToHex(Sha256(rest)))) return absl::OkStatus();
   saved_ = rest;
   std::istringstream lines(rest);
   uint64_t node = 0;
   for (Known one; lines >> node >> one.incarnation >> one.mark_writes >> one.is_rolled_back;)
     known_[node] = one;
+  return absl::OkStatus();
 }
 
 bool PeerMemory::Hear(uint64_t node, const api::NodeReport& report) {
@@ -47,7 +49,7 @@ absl::Status PeerMemory::Save() {
   for (const auto& [node, known] : known_)
     text += fmt::format("{} {} {} {:d}\n", node, known.incarnation, known.mark_writes, known.is_rolled_back);
   if (text == saved_) return absl::OkStatus();
-  RETURN_IF_ERROR(disk_->Replace(file_, ToHex(Sha256(text)) + "\n" + text, 0600));
+  RETURN_IF_ERROR(writer_->Write(file_, ToHex(Sha256(text)) + "\n" + text));
   saved_ = std::move(text);
   return absl::OkStatus();
 }

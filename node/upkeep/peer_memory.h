@@ -8,8 +8,10 @@
 #include <map>
 #include <set>
 #include <string>
+#include <utility>
 
 #include "api/backend.h"
+#include "node/data_folder.h"
 #include "storage/disk/disk.h"
 
 namespace symbolon::node {
@@ -17,8 +19,12 @@ namespace symbolon::node {
 // Not thread-safe.
 class PeerMemory {
  public:
-  // Reads the file, if there is one. `disk` must outlive the object.
-  PeerMemory(storage::Disk* disk, std::string file);
+  // `disk` and `data` must outlive the object.
+  PeerMemory(storage::Disk* disk, DataFolder* data, std::string file)
+      : disk_(disk), data_(data), file_(std::move(file)) {}
+
+  // Reads the file, if there is one. After an error, Save would erase what the file holds.
+  absl::Status Load();
 
   // Call it with each of a peer's reports, in order. Returns true for the first report that reveals a rollback.
   bool Hear(uint64_t node, const api::NodeReport& report);
@@ -35,6 +41,7 @@ class PeerMemory {
   };
 
   storage::Disk* const disk_;
+  DataFolder* const data_;
   const std::string file_;
   std::map<uint64_t, Known> known_;
   std::string saved_;

@@ -60,7 +60,8 @@ Upkeep::Upkeep(Context* context, storage::Store* store, Applying* applying, Othe
               .reported = [this](uint64_t node, const api::NodeReport& report) { OnReport(node, report); }}),
       catch_up_(context->self.value()),
       check_(store, applying->ledger()),
-      peers_(context->options.disk, context->PathInData("PEERS")) {
+      peers_(context->options.disk, &context->data, context->PathInData("PEERS")) {
+  if (const absl::Status loaded = peers_.Load(); !loaded.ok()) context->Fail(loaded);
   context->rolled_back.Renew(peers_.rolled_back());
   context->mark_writes = context->incarnation = store->incarnation();
   CheckDisk();
@@ -89,6 +90,14 @@ void Upkeep::Turn() {
   ConvertTagIndex(now);
   CompareHeads(now);
   RememberPeers(now);
+  RetryFiles(now);
+}
+
+void Upkeep::RetryFiles(MonotonicTime now) {
+  constexpr std::chrono::seconds kBetweenRetries{2};
+  if (now < next_file_retry_) return;
+  next_file_retry_ = now + kBetweenRetries;
+  context_->data.Retry();
 }
 
 void Upkeep::RememberPeers(MonotonicTime now) {
@@ -96,7 +105,7 @@ void Upkeep::RememberPeers(MonotonicTime now) {
   context_->mark_writes = store_->mark_writes();
   if (now < next_saving_) return;
   next_saving_ = now + kBetweenSaves;
-  peers_.Save().IgnoreError();  // A disk that fails is reported elsewhere, and the next turn tries again.
+  peers_.Save().IgnoreError();  // The status shows a failure, and the next turn tries again.
 }
 
 void Upkeep::CheckDisk() {
@@ -203,7 +212,7 @@ void Upkeep::OnReport(uint64_t node, const api::NodeReport& report) {
 // the voters has signed something else is it this node for certain, which vouches for nothing then.
 void Upkeep::OnOtherHistory(const HeadComparer::Difference& difference) {
   const std::string proof = context_->PathInData(fmt::format("OTHER_HISTORY-{}", difference.node));
-  const absl::Status kept = context_->options.disk->Replace(proof, difference.head, 0600);
+  const absl::Status kept = context_->data.WriteOrKeep(proof, difference.head);
   if (const auto head = ledger::DecodeSignedHead(difference.head, context_->files.network); head.ok()) {
     evidence_.Accuse(*head);
   }

@@ -40,6 +40,7 @@ class Upkeep {
   void CompareHeads(MonotonicTime now);
   void WatchCatchingUp(MonotonicTime now);
   void RememberPeers(MonotonicTime now);
+  void RetryFiles(MonotonicTime now);
   void OnReport(uint64_t node, const api::NodeReport& report);
   void OnOtherHistory(const HeadComparer::Difference& difference);
 
@@ -57,6 +58,7 @@ class Upkeep {
   storage::BackgroundCheck check_;
   PeerMemory peers_;
   MonotonicTime next_saving_ = kAtOnce;
+  MonotonicTime next_file_retry_ = kAtOnce;
   uint64_t next_warmed_ = 0;  // attestation number
   MonotonicTime next_warming_ = kAtOnce;
   MonotonicTime next_conversion_ = kAtOnce;

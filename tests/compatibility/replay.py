@@ -11,6 +11,7 @@ import sys
 
 import jobs
 import jobs_guarantees
+import jobs_journal
 import jobs_proposals
 import jobs_register
 import jobs_verdicts
@@ -72,7 +73,7 @@ def run(release):
     with Night(BIN, release) as night:
         for job in jobs.JOBS + (jobs_register.JOBS + jobs_guarantees.JOBS if has_register(release) else []):
             job(night)
-        for job in jobs_proposals.JOBS + jobs_verdicts.JOBS if release.name not in ('4322e32', '7c40383') else []:
+        for job in jobs_proposals.JOBS + jobs_verdicts.JOBS + jobs_journal.JOBS if release.name not in ('4322e32', '7c40383') else []:
             job(night)
     return night
 

@@ -11,6 +11,7 @@
 #include <thread>
 
 #include "ledger/journal/journal_reader.h"
+#include "node/journal/journal_keeper.h"
 #include "tests/storage/support/disk_with_space.h"
 #include "tests/storage/test_store.h"
 
@@ -28,10 +29,10 @@ constexpr ssize_t kHeadBytes = 64;  // at most
 
 // Unsigned: who signs is tested in tests/ledger/journal_test.cc.
 absl::StatusOr<Bytes> WriteHead(const ledger::JournalHead& head) {
-  return std::to_string(head.size) + " " + Bytes(View(head.root));
+  return std::to_string(head.size) + " " + std::to_string(head.time_s) + " " + Bytes(View(head.root));
 }
 ledger::JournalHead ReadHead(const Bytes& head) {
-  ledger::JournalHead out{.size = std::stoull(head)};
+  ledger::JournalHead out{.size = std::stoull(head), .time_s = std::stoull(head.substr(head.find(' ')))};
   head.copy(reinterpret_cast<char*>(out.root.data()), out.root.size(), head.size() - out.root.size());
   return out;
 }
@@ -124,6 +125,63 @@ TEST(JournalTest, ARestartBringsNoSecondBudget) {
   EXPECT_EQ(journal->Note(AskedFor(1), 5)->left_today, 0u);
 }
 
+// The parameter says whether the node restarts before each question.
+class JournalAheadTest : public testing::TestWithParam<bool> {
+ protected:
+  // Returns whether a question on that day was evaluated, of three a day. Checks its head as a released post does.
+  bool Ask(uint64_t day) {
+    if (journal_ == nullptr || GetParam())
+      journal_ = Journal::Open(&disk_, kJournalFolder, WriteHead, large_file_bytes_).value();
+    const Journal::Noted noted =
+        journal_->Note(AskedFor(1, kJournalNoon + day * ledger::kMsOfDay), 3, known_.size).value();
+    const ledger::JournalHead head = ReadHead(noted.head);
+    EXPECT_GE(head.time_s, known_.time_s);
+    const bool is_later_day = head.time_s / 86400 > known_.time_s / 86400;
+    EXPECT_TRUE(is_later_day ||
+                ledger::VerifyConsistency(known_.size, head.size, known_.root, head.root, noted.proof).ok());
+    known_ = head;
+    return noted.outcome == LookupOutcome::kEvaluated;
+  }
+  int UseUp(uint64_t day) {
+    int evaluated = 0;
+    for (int i = 0; i < 4; ++i) evaluated += Ask(day) ? 1 : 0;
+    return evaluated;
+  }
+
+  storage::SimulatedDisk disk_;
+  uint64_t large_file_bytes_ = Journal::kLargeFileBytes;
+  std::unique_ptr<Journal> journal_;
+  ledger::JournalHead known_;
+};
+INSTANTIATE_TEST_SUITE_P(Restarts, JournalAheadTest, testing::Bool());
+
+TEST_P(JournalAheadTest, EachTrueDayHasOneQuota) {
+  EXPECT_TRUE(Ask(0));
+  EXPECT_TRUE(Ask(365));
+  EXPECT_EQ(UseUp(0), 2) << "the question before the jump counts";
+  for (uint64_t day = 1; day < 4; ++day) EXPECT_EQ(UseUp(day), 3) << day;
+  EXPECT_EQ(UseUp(0), 0);
+  EXPECT_TRUE(Ask(730));
+  EXPECT_EQ(UseUp(3), 0) << "a second jump brings no second quota";
+  EXPECT_EQ(UseUp(365), 2);
+  EXPECT_THAT(disk_.List(kJournalFolder).value(),
+              testing::UnorderedElementsAre("2026-12-24", "2027-12-24", "2028-12-23"));
+  EXPECT_OK(CheckJournal(*journal_, {}));
+}
+
+TEST_P(JournalAheadTest, ALargeFileEndsWithTheTrueDay) {
+  large_file_bytes_ = 1000;  // five lines
+  EXPECT_TRUE(Ask(365));
+  for (uint64_t day = 0; day < 3; ++day) {
+    EXPECT_EQ(UseUp(day), 3) << day;
+    EXPECT_EQ(UseUp(day), 0) << day;
+  }
+  EXPECT_EQ(UseUp(1), 0);
+  EXPECT_THAT(disk_.List(kJournalFolder).value(),
+              testing::UnorderedElementsAre("2027-12-24", "2027-12-25", "2027-12-26"));
+  EXPECT_OK(CheckJournal(*journal_, {}));
+}
+
 TEST(JournalTest, WhoIsRefusedAllDayDoesNotFillTheDisk) {
   storage::SimulatedDisk disk;
   const auto journal = OpenJournal(disk);
@@ -135,6 +193,8 @@ TEST(JournalTest, WhoIsRefusedAllDayDoesNotFillTheDisk) {
   EXPECT_EQ(disk.Read(kJournalDayFile, size_t{1} << 30)->size(), full);
   EXPECT_EQ(journal->Note(AskedFor(), 1)->outcome, LookupOutcome::kEvaluated);
   EXPECT_GT(disk.Read(kJournalDayFile, size_t{1} << 30)->size(), full);
+  EXPECT_NE(journal->Note(AskedFor(1, kJournalNoon - ledger::kMsOfDay), 0)->head, "")
+      << "each day has its own limit";
 }
 
 // ---- the disk
@@ -257,18 +317,48 @@ TEST(JournalTest, EachAnswerProvesThatTheLinesOfTheDayHaveStayed) {
       << "of an earlier day";
 }
 
-TEST(JournalTest, AfterAFailedWriteNothingIsAnsweredUntilTheNextStart) {
+// The questions begin two days, and then go back to the first.
+TEST(JournalKeeperTest, TheJournalHealsAfterEachFailedOperation) {
+  bool has_failed = true;
+  for (uint64_t first = 1; has_failed; ++first) {
+    storage::SimulatedDisk disk;
+    JournalKeeper keeper(&disk, kJournalFolder, WriteHead);
+    std::vector<Bytes> heads;
+    has_failed = false;
+    disk.FailFrom(first, storage::Fault::kError);
+    for (const uint64_t day : {0, 0, 1, 0}) {
+      const auto noted = keeper.Note(AskedFor(1, kJournalNoon + day * ledger::kMsOfDay), 10);
+      EXPECT_EQ(keeper.failure(), noted.status()) << first;
+      if (noted.ok()) heads.push_back(noted->head);
+      has_failed = has_failed || !noted.ok();
+    }
+    EXPECT_EQ(keeper.Open().ok(), !has_failed) << first;
+    disk.Heal();
+    const auto noted = keeper.Note(AskedFor(), 10);
+    ASSERT_TRUE(noted.ok()) << first << ": " << noted.status();
+    EXPECT_OK(keeper.failure());
+    heads.push_back(noted->head);
+    disk.LosePower(first);
+    EXPECT_OK(CheckJournal(*OpenJournal(disk), heads));
+    EXPECT_TRUE(has_failed || first > 6) << "the sweep is too short";
+  }
+}
+
+TEST(JournalKeeperTest, AJournalThatHasLostALineStaysStopped) {
   storage::SimulatedDisk disk;
-  const auto journal = OpenJournal(disk);
-  const Bytes kept = journal->Note(AskedFor(), 10)->head;
+  JournalKeeper keeper(&disk, kJournalFolder, WriteHead);
+  ASSERT_TRUE(keeper.Note(AskedFor(), 10).ok());
+  const Bytes one_line = disk.Read(kJournalDayFile, 1 << 20).value();
+  ASSERT_TRUE(keeper.Note(AskedFor(), 10).ok());
+  const Bytes two_lines = disk.Read(kJournalDayFile, 1 << 20).value();
   disk.FailFrom(1, storage::Fault::kError);
-  EXPECT_FALSE(journal->Note(AskedFor(), 10).ok());
+  EXPECT_FALSE(keeper.Note(AskedFor(), 10).ok());
   disk.Heal();
-  EXPECT_FALSE(journal->Note(AskedFor(), 10).ok());
-  disk.KillProcess();
-  const auto next = OpenJournal(disk);
-  EXPECT_TRUE(next->Note(AskedFor(), 10).ok());
-  EXPECT_TRUE(CheckJournal(*next, {kept}).ok());
+  for (const Bytes& lines : {one_line, two_lines}) {
+    ASSERT_OK(disk.Replace(kJournalDayFile, lines, 0600));
+    EXPECT_EQ(keeper.Note(AskedFor(), 10).status(),
+              absl::DataLossError("/journal has 1 lines, but 2 were acknowledged"));
+  }
 }
 
 TEST(JournalTest, AChangedLineIsNamedAtTheStart) {

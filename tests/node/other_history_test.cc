@@ -1,7 +1,9 @@
 // What a node does when others have signed another history than its own (CONSENSUS L8).
+#include <fnmatch.h>
 #include <gmock/gmock.h>
 
 #include <algorithm>
+#include <atomic>
 #include <filesystem>
 #include <map>
 #include <set>
@@ -11,6 +13,7 @@
 #include "ledger/proofs/head.h"
 #include "tests/node/forwarding_peer.h"
 #include "tests/node/test_network.h"
+#include "tests/storage/support/disk_with_space.h"
 
 namespace symbolon::test {
 namespace {
@@ -51,6 +54,26 @@ class OtherHistory final : public ForwardingPeer {
   const Lie lie_;
 };
 
+// The machine's disk, on which the files that match a pattern can be neither read nor replaced.
+class DiskWithBadFiles final : public storage::DiskWithSpace {
+ public:
+  DiskWithBadFiles() : DiskWithSpace(storage::OperatingSystemDisk()) {}
+
+  absl::StatusOr<Bytes> Read(const std::string& path, size_t max_bytes) const override {
+    if (IsBad(path) && Exists(path)) return absl::InternalError("reading " + path);
+    return DiskWithSpace::Read(path, max_bytes);
+  }
+  absl::Status Replace(const std::string& path, ByteView contents, mode_t mode) override {
+    return IsBad(path) ? absl::InternalError("writing " + path)
+                       : DiskWithSpace::Replace(path, contents, mode);
+  }
+
+  std::atomic<const char*> bad_files = "";  // as fnmatch(3) takes it
+
+ private:
+  bool IsBad(const std::string& path) const { return fnmatch(bad_files, path.c_str(), FNM_EXTMATCH) == 0; }
+};
+
 class OtherHistoryTest : public testing::Test {
  protected:
   OtherHistoryTest() : net_({.nodes = 3}) {
@@ -69,6 +92,7 @@ class OtherHistoryTest : public testing::Test {
       EXPECT_TRUE(net_.StopNode(i).ok());
     }
     node::NodeOptions options = net_.OptionsFor(i);
+    options.disk = &disk_;
     options.make_peer = [this, liars, lie, make = options.make_peer](
                             api::PeerOptions peer) -> absl::StatusOr<std::unique_ptr<api::Peer>> {
       const std::string address = peer.connection.address;
@@ -91,6 +115,7 @@ class OtherHistoryTest : public testing::Test {
     return net_.DataDir(at) + "/OTHER_HISTORY-" + std::to_string(net_.number(liar));
   }
 
+  DiskWithBadFiles disk_;
   TestNetwork net_;
   std::map<int, node::NodeFiles> files_;
 };
@@ -126,6 +151,37 @@ TEST_F(OtherHistoryTest, OneNodeThatSignsAnotherIsNamedWithProofAndStopsNobody) 
   EXPECT_TRUE(submitted.ok()) << submitted.status();
   EXPECT_FALSE(Logged("signing_stopped"));
   EXPECT_TRUE(node->Stop().ok());
+}
+
+TEST_F(OtherHistoryTest, AFailingDiskHidesNoEvidence) {
+  const int liar = net_.AwaitLeader(), at = net_.OtherThan(liar);
+  const std::string evidence = net_.DataDir(at) + "/EVIDENCE-1";
+  disk_.bad_files = "*/@(EVIDENCE|OTHER_HISTORY)-*";
+  auto node = StartAmong(at, {liar});
+  ASSERT_NE(node, nullptr);
+  const auto warns = [&](const char* reason) {
+    return std::ranges::count(node->backend().State().warnings, reason, &api::Warning::reason) > 0;
+  };
+  EXPECT_TRUE(Eventually([&] { return warns("evidence") && warns("disk_fails"); })) << net_.LogLines();
+  disk_.bad_files = "";
+  EXPECT_TRUE(Eventually([&] { return !warns("disk_fails"); }));
+  EXPECT_TRUE(std::filesystem::exists(evidence));
+  EXPECT_TRUE(std::filesystem::exists(ProofAgainst(liar, at)));
+  EXPECT_TRUE(node->Stop().ok());
+  node = nullptr;
+
+  disk_.bad_files = "*/EVIDENCE-*";
+  node = StartAmong(at, {});
+  EXPECT_TRUE(Logged("fatal"));
+  EXPECT_THAT(net_.LogLines(), HasSubstr("reading " + evidence));
+}
+
+TEST_F(OtherHistoryTest, ANodeEndsIfItCannotWriteDownThatItSignsNoMore) {
+  const int at = net_.OtherThan(net_.AwaitLeader());
+  disk_.bad_files = "*/SIGNING_STOPPED";
+  const auto node = StartAmong(at, {(at + 1) % 3, (at + 2) % 3});
+  EXPECT_TRUE(Eventually([&] { return Logged("fatal"); })) << net_.LogLines();
+  EXPECT_THAT(net_.LogLines(), HasSubstr("writing " + net_.DataDir(at) + "/SIGNING_STOPPED"));
 }
 
 TEST_F(OtherHistoryTest, FalseEvidenceAccusesNobody) {

@@ -12,7 +12,12 @@ namespace {
 
 TEST(PeerMemoryTest, OnlyADiskThatHasGoneBackIsRemembered) {
   const std::string file = ::testing::TempDir() + "peers_" + std::to_string(getpid());
-  const auto reopen = [&] { return PeerMemory(storage::OperatingSystemDisk(), file); };
+  DataFolder data(storage::OperatingSystemDisk());
+  const auto reopen = [&] {
+    PeerMemory memory(storage::OperatingSystemDisk(), &data, file);
+    EXPECT_TRUE(memory.Load().ok());
+    return memory;
+  };
   PeerMemory first = reopen();
   for (const uint64_t node : {1, 2, 3, 4})
     EXPECT_FALSE(first.Hear(node, {.incarnation = 5, .mark_writes = 90}));

@@ -4,9 +4,11 @@
 // Operations are numbered from 1, across all threads and programs that share the plan.
 #define _GNU_SOURCE
 #include <arpa/inet.h>
+#include <dirent.h>
 #include <dlfcn.h>
 #include <errno.h>
 #include <fcntl.h>
+#include <fnmatch.h>
 #include <grpc/grpc.h>
 #include <stdarg.h>
 #include <stdatomic.h>
@@ -28,6 +30,7 @@ struct Plan {
   int64_t kinds;        // Only operations of these kinds count.
   int64_t web_port;     // A connection to this port counts as a remote call.
   char folder[256];     // Only files below it count.
+  char spared[256];     // A pattern for the rest of the paths that do not count.
 };
 
 static struct Plan* plan;
@@ -56,7 +59,8 @@ static bool Fails(enum Kind kind) {
 }
 
 static bool FailsAt(enum Kind kind, const char* path) {
-  return Counts(kind) && strncmp(path, plan->folder, strlen(plan->folder)) == 0 && Fails(kind);
+  if (!Counts(kind) || strncmp(path, plan->folder, strlen(plan->folder)) != 0) return false;
+  return fnmatch(plan->spared, path + strlen(plan->folder), FNM_EXTMATCH) != 0 && Fails(kind);
 }
 
 static bool FailsOn(enum Kind kind, int fd) {
@@ -98,6 +102,14 @@ ssize_t read(int fd, void* bytes, size_t size) {
 
 ssize_t write(int fd, const void* bytes, size_t size) {
   return FailsOn(kNeedsSpace, fd) ? -1 : NEXT(write)(fd, bytes, size);
+}
+
+ssize_t pwrite(int fd, const void* bytes, size_t size, off_t offset) {
+  return FailsOn(kNeedsSpace, fd) ? -1 : NEXT(pwrite)(fd, bytes, size, offset);
+}
+
+DIR* opendir(const char* path) {
+  return FailsAt(kOnDisk, path) ? NULL : NEXT(opendir)(path);
 }
 
 int fsync(int fd) {

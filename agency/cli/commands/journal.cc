@@ -34,8 +34,7 @@ ExitCode Refuse(const Console& console, const absl::Status& finding) {
 }
 
 Json FactsJson(const JournalFacts& facts) {
-  return {{"ok", true},
-          {"node", facts.node},
+  return {{"node", facts.node},
           {"first_line", facts.first_line},
           {"last_line", facts.last_line},
           {"heads", facts.heads},
@@ -43,9 +42,19 @@ Json FactsJson(const JournalFacts& facts) {
           {"head_time", TimeText(facts.head_time_ms)}};
 }
 
+// The first journal's facts also stand at the top, where jobs for an agency with one node read them.
+Json JournalsJson(const Journals& journals) {
+  Json json = {{"ok", true}, {"journals", Json::array()}, {"unread", Json::array()}};
+  json.update(FactsJson(journals.read.front()));
+  for (const JournalFacts& facts : journals.read) json["journals"].push_back(FactsJson(facts));
+  for (const auto& [node, why] : journals.unread)
+    json["unread"].push_back({{"node", node}, {"why", std::string(why.message())}});
+  return json;
+}
+
 void PrintFacts(const Console& console, const JournalFacts& facts) {
   if (facts.last_line < facts.first_line || facts.last_line == 0)
-    return console.Good("nobody has asked for anything yet");
+    return console.Good(fmt::format("nobody has asked {} for anything yet", facts.node));
   const std::string lines =
       fmt::format("lines {} to {} of the journal of {}, the last one of {}", facts.first_line,
                   facts.last_line, facts.node, TimeText(facts.head_time_ms));
@@ -63,6 +72,15 @@ void PrintFacts(const Console& console, const JournalFacts& facts) {
   }
 }
 
+void PrintJournals(const Console& console, const Journals& journals) {
+  for (const JournalFacts& facts : journals.read) PrintFacts(console, facts);
+  for (const auto& [node, why] : journals.unread) {
+    console.Doubtful(
+        fmt::format("the journal of {} cannot be read, so the look-ups at that node are left out: {}", node,
+                    std::string(why.message())));
+  }
+}
+
 Json CountsByDayName(const std::map<uint32_t, uint64_t>& by_day) {
   Json days = Json::object();
   for (const auto& [day, count] : by_day) days[ledger::JournalDayName(day)] = count;
@@ -72,15 +90,13 @@ Json CountsByDayName(const std::map<uint32_t, uint64_t>& by_day) {
 absl::StatusOr<ExitCode> ShowJournal(const Console& console, const JournalArguments& o) {
   ASSIGN_OR_RETURN(const uint32_t last_day, DayNamed(o.last, UINT32_MAX));
   JournalSums sums;
-  const auto facts = ReadJournal(
-      o.source, [](const api::JournalPage&) { return absl::OkStatus(); },
-      [&](const ledger::JournalLine& line) {
-        const uint64_t day = line.time_ms / ledger::kMsOfDay;
-        if (day >= o.source.first_day && day <= last_day) sums.Add(line);
-      });
-  if (absl::IsDataLoss(facts.status())) return Refuse(console, facts.status());
-  RETURN_IF_ERROR(facts.status());
-  PrintFacts(console, *facts);
+  const auto journals = ReadJournals(o.source, [&](const ledger::JournalLine& line) {
+    const uint64_t day = line.time_ms / ledger::kMsOfDay;
+    if (day >= o.source.first_day && day <= last_day) sums.Add(line);
+  });
+  if (absl::IsDataLoss(journals.status())) return Refuse(console, journals.status());
+  RETURN_IF_ERROR(journals.status());
+  PrintJournals(console, *journals);
   console.Line(fmt::format("  {:<12} {:<17} {:<16} {:<26} {:>8} {:>8}  most on a day", "agency", "desk",
                            "purpose", "look-up", "asked", "refused"));
   Json rows = Json::array();
@@ -93,42 +109,42 @@ absl::StatusOr<ExitCode> ShowJournal(const Console& console, const JournalArgume
     const std::string shown = purpose.empty() ? "(unknown)" : purpose;
     console.Line(fmt::format("  {:<12} {:<17} {:<16} {:<26} {:>8} {:>8}  {}", asker, client, shown,
                              LookupKindText(record_type, profile), sum.asked, sum.refused, busiest));
-    rows.push_back({{"agency", asker},
-                    {"client", client},
-                    {"purpose", purpose},
-                    {"look_up", LookupKindText(record_type, profile)},
-                    {"asked", sum.asked},
-                    {"refused", sum.refused},
-                    {"days", CountsByDayName(sum.by_day)},
-                    {"refused_days", CountsByDayName(sum.refused_by_day)},
-                    {"over_limit_days", CountsByDayName(sum.over_limit_by_day)},
-                    {"per_day", ledger::BudgetOf(facts->rules, asker, record_type, profile, purpose)}});
+    rows.push_back(
+        {{"agency", asker},
+         {"client", client},
+         {"purpose", purpose},
+         {"look_up", LookupKindText(record_type, profile)},
+         {"asked", sum.asked},
+         {"refused", sum.refused},
+         {"days", CountsByDayName(sum.by_day)},
+         {"refused_days", CountsByDayName(sum.refused_by_day)},
+         {"over_limit_days", CountsByDayName(sum.over_limit_by_day)},
+         {"per_day", ledger::BudgetOf(journals->read.front().rules, asker, record_type, profile, purpose)}});
   }
   console.Line("  Nobody can say for whom: the node does not learn it.");
-  Json json = FactsJson(*facts);
+  Json json = JournalsJson(*journals);
   json["rows"] = rows;
   console.Object(json);
   return kOk;
 }
 
 absl::StatusOr<ExitCode> VerifyJournal(const Console& console, const JournalArguments& o) {
-  const auto facts = ReadJournal(
-      o.source, [](const api::JournalPage&) { return absl::OkStatus(); }, [](const ledger::JournalLine&) {});
-  if (absl::IsDataLoss(facts.status())) return Refuse(console, facts.status());
-  RETURN_IF_ERROR(facts.status());
-  PrintFacts(console, *facts);
-  console.Object(FactsJson(*facts));
+  const auto journals = ReadJournals(o.source, [](const ledger::JournalLine&) {});
+  if (absl::IsDataLoss(journals.status())) return Refuse(console, journals.status());
+  RETURN_IF_ERROR(journals.status());
+  PrintJournals(console, *journals);
+  console.Object(JournalsJson(*journals));
   return kOk;
 }
 
 absl::StatusOr<ExitCode> ExportJournal(const Console& console, const JournalArguments& o) {
-  const auto facts = symbolon::ExportJournal(o.source, o.out, o.one_file);
-  if (absl::IsDataLoss(facts.status())) return Refuse(console, facts.status());
-  RETURN_IF_ERROR(facts.status());
-  PrintFacts(console, *facts);
+  const auto journals = ExportJournals(o.source, o.out, o.one_file);
+  if (absl::IsDataLoss(journals.status())) return Refuse(console, journals.status());
+  RETURN_IF_ERROR(journals.status());
+  PrintJournals(console, *journals);
   console.Line(
       fmt::format("  in {}. Later, anywhere: symbolon journal show {} --trust trust.json", o.out, o.out));
-  Json json = FactsJson(*facts);
+  Json json = JournalsJson(*journals);
   json["out"] = o.out;
   console.Object(json);
   return kOk;
@@ -149,12 +165,12 @@ void AddJournal(CLI::App& app, Context& context) {
         command->add_option("--profile", o->source.profile, "Client profile of the agency's auditor")
             ->capture_default_str();
     auto* node = command->add_option("--node", o->source.node,
-                                     "Node to ask (default: the agency's node that answers look-ups)");
+                                     "Node to ask (default: all of the agency's nodes that answer look-ups)");
     command->add_option("--first", o->first,
                         "Day from which to read, such as 2026-03-01 (default: the first)");
     if (from_folder) {
       auto* folder =
-          command->add_option("PATH", o->source.exported, "An exported audit log (default: ask the node)")
+          command->add_option("PATH", o->source.exported, "An exported audit log (default: ask the nodes)")
               ->excludes(profile)
               ->excludes(node);
       command->add_option("--trust", o->source.trust, "Trust bundle, for an exported audit log")

@@ -69,7 +69,7 @@ absl::StatusOr<ExitCode> Init(const Console& console, const std::vector<std::str
 
 // With the proposal that admits it, if the network can be asked.
 absl::StatusOr<ExitCode> MakeNode(const Console& console, const std::string& folder,
-                                  const std::string& profile, NewNode wanted) {
+                                  const std::string& profile, NewNode wanted, bool is_learner) {
   const auto now =
       AskMembers(profile.empty() ? Profile(folder, wanted.agency, "operator").string() : profile, Remark);
   if (now.ok()) wanted.members = now->trust.registry();
@@ -87,14 +87,15 @@ absl::StatusOr<ExitCode> MakeNode(const Console& console, const std::string& fol
   const std::string proposal = ProposalFor(folder, wanted.agency, made.name).string();
   if (now.ok()) {
     ASSIGN_OR_RETURN(ledger::AddNode request, ReadNodeRequest(made.request.string()));
+    if (is_learner) request.node.kind = ledger::NodeKind::kLearner;
     ASSIGN_OR_RETURN(const Json proposed, AnnounceProposal(console, *now, std::move(request), proposal));
     says.update(proposed);
   } else {
     console.Bad(fmt::format("no proposal yet: {}", std::string(now.status().message())));
     console.Line(
         fmt::format("  next: any member whose node runs: symbolon member propose add-node --request "
-                    "{} --profile client.toml --out {}",
-                    made.request.string(), proposal));
+                    "{}{} --profile client.toml --out {}",
+                    made.request.string(), is_learner ? " --kind learner" : "", proposal));
   }
   console.Object(says);
   return kOk;
@@ -281,7 +282,12 @@ void AddNetwork(CLI::App& app, Context& context) {
   add->add_option("--profile", *profile,
                   "Client profile for reading the membership (default: the agency's operator)");
   add_token(add, wanted->token);
-  OnRun(add, context, [=](const Console& console) { return MakeNode(console, *where, *profile, *wanted); });
+  auto is_learner = std::make_shared<bool>();
+  add->add_flag("--learner", *is_learner, "The node gets no vote (default: it takes over its agency's vote)");
+  add->add_option("--seed", wanted->seed,
+                  "The agency's lookup.seed, with which the node answers look-ups too");
+  OnRun(add, context,
+        [=](const Console& console) { return MakeNode(console, *where, *profile, *wanted, *is_learner); });
 
   auto reader = std::make_shared<NewMirror>();
   CLI::App* mirror =

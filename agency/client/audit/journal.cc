@@ -3,9 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
+#include <optional>
+#include <set>
+#include <utility>
 
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "client/audit/journal_export.h"
 #include "client/connect.h"
 #include "files/atomic_file.h"
 #include "identity/canonical/lookup_profile.h"
@@ -13,35 +18,61 @@
 namespace symbolon {
 namespace {
 
-constexpr size_t kMaxJournalFile = size_t{1} << 30;
 constexpr size_t kDigitsOfClient = 16;  // as `symbolon member list` shows them
 
-using OnPage = std::function<absl::Status(const api::JournalPage&)>;
+using OnLine = std::function<void(const ledger::JournalLine&)>;
 
-// "symbolon.example/journal/BGD-ORG-1" is the first line of a head.
-std::string NodeOfHead(ByteView head) {
-  const ByteView origin = head.substr(0, head.find('\n'));
-  return std::string(origin.substr(origin.rfind('/') + 1));
+// A head that somebody else has kept.
+struct KeptHead {
+  std::string file;
+  std::string node;
+  Bytes note;
+};
+
+// A desk keeps those of all nodes that it asks in one folder: NODE and NODE.2026-12-24.
+absl::StatusOr<std::vector<KeptHead>> KeptHeadsOf(const std::string& node, const std::vector<KeptHead>& named,
+                                                  const std::vector<std::string>& paths) {
+  std::vector<KeptHead> heads;
+  std::ranges::copy_if(named, std::back_inserter(heads),
+                       [&](const KeptHead& head) { return head.node == node; });
+  for (const std::string& path : paths) {
+    std::error_code no_folder;
+    for (const auto& file : std::filesystem::directory_iterator(path, no_folder)) {
+      const std::string name = file.path().filename().string();
+      if (name != node && !name.starts_with(node + ".")) continue;
+      ASSIGN_OR_RETURN(std::vector<Bytes> notes, JournalHeadsIn(file.path()));
+      heads.push_back({file.path().string(), node, std::move(notes.front())});
+    }
+  }
+  return heads;
 }
 
-// An export in one file begins with the head: some lines of text, an empty one, and one signature.
-Bytes JournalHeadIn(const Bytes& file) {
-  const size_t text = file.find("\n\n");
-  const size_t end = text == Bytes::npos ? text : file.find('\n', text + 2);
-  return end == Bytes::npos ? file : file.substr(0, end + 1);
+// Those of `paths` that are files. An export in one file may have several.
+absl::StatusOr<std::vector<KeptHead>> NamedHeads(const std::vector<std::string>& paths) {
+  std::vector<KeptHead> heads;
+  for (const std::string& path : paths) {
+    if (std::error_code error; std::filesystem::is_directory(path, error)) continue;
+    ASSIGN_OR_RETURN(const std::vector<Bytes> notes, JournalHeadsIn(path));
+    for (const Bytes& note : notes) heads.push_back({path, NodeOfJournalHead(note), note});
+  }
+  return heads;
 }
 
-// One reading of a journal, with all heads against which it is checked.
+// One reading of one journal, with all heads against which it is checked.
 class Checker {
  public:
-  Checker(const ledger::Trust& trust, std::vector<std::string> heads)
-      : trust_(trust), heads_(std::move(heads)) {}
+  explicit Checker(const ledger::Trust& trust) : trust_(trust) {}
 
-  absl::Status Take(const api::JournalPage& page,
-                    const std::function<void(const ledger::JournalLine&)>& on_line) {
-    if (!begun_) RETURN_IF_ERROR(Begin(page.head));
-    return reader_.Read(page.lines, on_line);
+  // An archive that was made without the node's key has no `newest` head. Then those of others may still prove its lines.
+  absl::Status Begin(const std::string& node, const Bytes& newest, const std::vector<KeptHead>& kept) {
+    facts_.node = node;
+    facts_.heads = kept.size();
+    if (!newest.empty()) RETURN_IF_ERROR(Expect(newest, "the newest head of the journal"));
+    for (const KeptHead& head : kept) RETURN_IF_ERROR(Expect(head.note, head.file));
+    return absl::OkStatus();
   }
+
+  absl::Status Read(ByteView lines, const OnLine& on_line) { return reader_.Read(lines, on_line); }
 
   uint64_t lines_read() const { return reader_.place().tree.size() + 1 - reader_.first_number(); }
   uint64_t lines_to_read() const {
@@ -56,34 +87,7 @@ class Checker {
   }
 
  private:
-  // A node without any questions has no head. Then those of others may say that it had some.
-  absl::Status Begin(const Bytes& newest) {
-    begun_ = true;
-    if (!newest.empty()) RETURN_IF_ERROR(Expect(newest, "the newest head of the journal"));
-    for (const std::string& file : HeadFiles()) {
-      ASSIGN_OR_RETURN(const Bytes note, files::ReadWholeFile(file, kMaxJournalFile));
-      RETURN_IF_ERROR(Expect(JournalHeadIn(note), file));
-      ++facts_.heads;
-    }
-    return absl::OkStatus();
-  }
-
-  // A desk keeps those of all nodes that it asks in one folder: NODE and NODE.2026-12-24.
-  std::vector<std::string> HeadFiles() const {
-    std::vector<std::string> files;
-    for (const std::string& path : heads_) {
-      std::error_code error;
-      if (!std::filesystem::is_directory(path, error)) files.push_back(path);
-      for (const auto& file : std::filesystem::directory_iterator(path, error)) {
-        const std::string name = file.path().filename().string();
-        if (name == facts_.node || name.starts_with(facts_.node + ".")) files.push_back(file.path().string());
-      }
-    }
-    return files;
-  }
-
   absl::Status Expect(const Bytes& note, const std::string& name) {
-    if (facts_.node.empty()) facts_.node = NodeOfHead(note);
     const auto node = trust_.registry().FindNodeByName(facts_.node);
     const auto head = node ? ledger::VerifyJournalHead(note, trust_.genesis(), *node->node)
                            : absl::NotFoundError("is of a node that is not known here");
@@ -96,140 +100,151 @@ class Checker {
   }
 
   const ledger::Trust& trust_;
-  const std::vector<std::string> heads_;
-  bool begun_ = false;
   uint64_t signed_lines_ = 0;
   ledger::JournalReader reader_;
   JournalFacts facts_;
 };
 
-absl::Status ReadOneFile(const JournalSource& source, const OnPage& on_page) {
-  api::JournalPage page;
-  ASSIGN_OR_RETURN(page.lines, files::ReadWholeFile(source.exported, kMaxJournalFile));
-  page.head = JournalHeadIn(page.lines);
-  page.lines.erase(0, page.head.size());
-  return on_page(page);
-}
-
-absl::Status ReadExport(const JournalSource& source, const OnPage& on_page) {
-  std::error_code error;
-  if (std::filesystem::is_regular_file(source.exported, error)) return ReadOneFile(source, on_page);
-  std::vector<uint32_t> days;
-  for (const auto& file : std::filesystem::directory_iterator(source.exported, error)) {
-    const auto day = ledger::ParseJournalDayName(file.path().filename().string());
-    if (day) days.push_back(*day);
-  }
-  if (days.empty()) return absl::NotFoundError(source.exported + ": has no days of a journal");
-  std::ranges::sort(days);
-  // The newest one stays: the head is over its lines.
-  while (days.size() > 1 && days.front() < source.first_day) days.erase(days.begin());
-  api::JournalPage page;
-  ASSIGN_OR_RETURN(page.head, files::ReadWholeFile(Path(source.exported) / "head", kMaxJournalFile));
-  for (const uint32_t day : days) {
-    page.day = day;
-    ASSIGN_OR_RETURN(page.lines, files::ReadWholeFile(Path(source.exported) / ledger::JournalDayName(day),
-                                                      kMaxJournalFile));
-    RETURN_IF_ERROR(on_page(page));
-  }
-  return absl::OkStatus();
-}
-
-// Each node has a journal of its own, and usually one of an agency does look-ups.
-absl::Status ReadNode(const JournalSource& source, const ClientProfile& profile,
-                      const ledger::Registry& registry, const OnPage& on_page) {
-  std::vector<std::string> nodes = {source.node};
+// Each node has a journal of its own, if it does look-ups.
+std::vector<StoredJournal> JournalsAtNodes(const JournalSource& source, const ClientProfile& profile,
+                                           const ledger::Registry& registry) {
+  const auto at = [&](const std::string& node) {
+    const auto read = [&source, &profile, node](const OnJournalPage& on_page) -> absl::Status {
+      ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, ConnectTo(profile, node));
+      return client->ReadJournal(source.first_day, 0, on_page);
+    };
+    return StoredJournal{node, read};
+  };
   const ledger::Agency* const agency = registry.FindAgency(profile.agency);
-  if (source.node.empty() && agency != nullptr) {
-    nodes.clear();
-    for (const ledger::Node& node : agency->nodes) {
-      if (node.IsMember()) nodes.push_back(node.name);
-    }
+  if (!source.node.empty() || agency == nullptr) return {at(source.node)};
+  std::vector<StoredJournal> journals;
+  for (const ledger::Node& node : agency->nodes) {
+    if (node.IsMember()) journals.push_back(at(node.name));
   }
-  absl::Status why = absl::NotFoundError(profile.agency + " has no node");
-  for (const std::string& node : nodes) {
-    ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, ConnectTo(profile, node));
-    why = client->ReadJournal(source.first_day, 0, on_page);
-    if (!absl::IsFailedPrecondition(why)) return why;
-  }
-  return why;
+  return journals;
 }
 
-// Writes what a node shows: a file for each day and one for the head, or the head and all lines in one file.
-class JournalWriter {
+// One reading of all journals of a source.
+class JournalsReading {
  public:
-  JournalWriter(std::string out, bool one_file) : out_(std::move(out)), one_file_(one_file) {}
+  // The arguments must outlive it. `writer` may be null.
+  JournalsReading(const JournalSource& source, const OnLine& on_line, JournalExportWriter* writer)
+      : source_(source), on_line_(on_line), writer_(writer) {}
 
-  absl::Status Write(const api::JournalPage& page) {
-    if (!page.head.empty()) head_ = page.head;
-    if (page.lines.empty()) return absl::OkStatus();
-    if (!file_) {
-      RETURN_IF_ERROR(one_file_ ? Begin(out_, head_) : BeginDay(page.day));
-    } else if (day_ != page.day && !one_file_) {
-      RETURN_IF_ERROR(file_->Finish());
-      RETURN_IF_ERROR(BeginDay(page.day));
+  absl::StatusOr<Journals> Run() {
+    ASSIGN_OR_RETURN(const std::vector<StoredJournal> stored, FindJournals());
+    ASSIGN_OR_RETURN(named_heads_, NamedHeads(source_.heads));
+    for (const StoredJournal& journal : stored) {
+      const absl::Status read = ReadOne(journal);
+      RETURN_IF_ERROR(stored.size() > 1 ? Annotate(read, journal.node) : read);
     }
-    return file_->Append(page.lines);
-  }
-
-  absl::Status Finish() {
-    if (one_file_ && !file_) RETURN_IF_ERROR(Begin(out_, head_));
-    if (file_) RETURN_IF_ERROR(file_->Finish());
-    return one_file_ ? absl::OkStatus() : files::WriteFileAtomically(Path(out_) / "head", head_);
+    if (found_.read.empty()) return found_.unread.empty() ? has_none_ : found_.unread.front().why;
+    RETURN_IF_ERROR(NoteAbsentJournals());
+    RETURN_IF_ERROR(CheckNamedHeadsBelong());
+    return std::move(found_);
   }
 
  private:
-  absl::Status BeginDay(uint32_t day) {
-    day_ = day;
-    return Begin(Path(out_) / ledger::JournalDayName(day), "");
-  }
-  absl::Status Begin(const std::string& path, ByteView first) {
-    ASSIGN_OR_RETURN(files::GrowingFile file, files::GrowingFile::Create(path, 0600));
-    file_.emplace(std::move(file));
-    return file_->Append(first);
+  absl::StatusOr<std::vector<StoredJournal>> FindJournals() {
+    if (!source_.exported.empty()) {
+      ASSIGN_OR_RETURN(trust_, ReadTrustFile(source_.trust));
+      return JournalsInExport(source_.exported, source_.first_day);
+    }
+    ASSIGN_OR_RETURN(profile_, LoadProfile(source_.profile, source_.note));
+    ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(*profile_));
+    ASSIGN_OR_RETURN(trust_, LoadTrust(*profile_, *client));
+    has_none_ = absl::NotFoundError(profile_->agency + " has no node");
+    return JournalsAtNodes(source_, *profile_, trust_->registry());
   }
 
-  const std::string out_;
-  const bool one_file_;
-  std::optional<files::GrowingFile> file_;
-  uint32_t day_ = 0;
-  Bytes head_;
+  // A node that shows nothing at all does not keep the others from being read.
+  absl::Status ReadOne(const StoredJournal& journal) {
+    Checker checker(*trust_);
+    bool has_begun = false;
+    const absl::Status read = journal.read([&](const api::JournalPage& page) -> absl::Status {
+      if (!std::exchange(has_begun, true)) RETURN_IF_ERROR(Begin(page.head, checker));
+      RETURN_IF_ERROR(checker.Read(page.lines, on_line_));
+      source_.progress(checker.lines_read(), checker.lines_to_read());
+      return writer_ == nullptr ? absl::OkStatus() : writer_->Write(page);
+    });
+    if (read.ok()) {
+      ASSIGN_OR_RETURN(JournalFacts facts, checker.Finish());
+      facts.are_missing = source_.first_day == 0 && facts.first_line > 1;
+      found_.read.push_back(std::move(facts));
+    } else if (has_begun || absl::IsDataLoss(read) || !profile_) {
+      return read;
+    } else if (absl::IsFailedPrecondition(read)) {
+      has_none_ = read;
+    } else {
+      found_.unread.push_back({journal.node, read});
+    }
+    return absl::OkStatus();
+  }
+
+  absl::Status Begin(const Bytes& head, Checker& checker) {
+    const std::string node =
+        head.empty() && !named_heads_.empty() ? named_heads_.front().node : NodeOfJournalHead(head);
+    ASSIGN_OR_RETURN(const std::vector<KeptHead> kept, KeptHeadsOf(node, named_heads_, source_.heads));
+    RETURN_IF_ERROR(checker.Begin(node, head, kept));
+    const bool is_first = found_.read.empty() && found_.unread.empty();
+    return writer_ == nullptr ? absl::OkStatus() : writer_->BeginJournal(head, is_first);
+  }
+
+  bool IsMentioned(const std::string& node) const {
+    return std::ranges::count(found_.read, node, &JournalFacts::node) > 0 ||
+           std::ranges::count(found_.unread, node, &Journals::Unread::node) > 0;
+  }
+
+  // Otherwise a whole journal could be hidden, by deleting it from an export or by taking the seed from its node.
+  absl::Status NoteAbsentJournals() {
+    const auto first = trust_->registry().FindNodeByName(found_.read.front().node);
+    if (!first || !source_.node.empty()) return absl::OkStatus();
+    for (const ledger::Node& node : first->agency->nodes) {
+      if (!node.IsMember() || IsMentioned(node.name)) continue;
+      ASSIGN_OR_RETURN(const std::vector<KeptHead> kept, KeptHeadsOf(node.name, named_heads_, source_.heads));
+      if (kept.empty()) continue;
+      found_.unread.push_back({node.name, absl::NotFoundError(fmt::format(
+                                              "it is absent, but {} has a head of it", kept.front().file))});
+    }
+    return absl::OkStatus();
+  }
+
+  absl::Status CheckNamedHeadsBelong() const {
+    std::set<std::string> used;
+    for (const KeptHead& head : named_heads_) {
+      if (IsMentioned(head.node)) used.insert(head.file);
+    }
+    for (const KeptHead& head : named_heads_) {
+      if (used.contains(head.file)) continue;
+      return absl::InvalidArgumentError(
+          fmt::format("{}: this is no head of the journal of {}", head.file, found_.read.front().node));
+    }
+    return absl::OkStatus();
+  }
+
+  const JournalSource& source_;
+  const OnLine& on_line_;
+  JournalExportWriter* const writer_;
+  std::optional<ClientProfile> profile_;  // none: the source is an export
+  std::optional<ledger::Trust> trust_;
+  std::vector<KeptHead> named_heads_;
+  absl::Status has_none_;  // the answer if no node has a journal
+  Journals found_;
 };
 
 }  // namespace
 
-absl::StatusOr<JournalFacts> ReadJournal(const JournalSource& source, const OnPage& on_page,
-                                         const std::function<void(const ledger::JournalLine&)>& on_line) {
-  std::optional<ledger::Trust> trust;
-  std::optional<ClientProfile> profile;
-  if (source.exported.empty()) {
-    ASSIGN_OR_RETURN(profile, LoadProfile(source.profile, source.note));
-    ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, Connect(*profile));
-    ASSIGN_OR_RETURN(trust, LoadTrust(*profile, *client));
-  } else {
-    ASSIGN_OR_RETURN(trust, ReadTrustFile(source.trust));
-  }
-  Checker checker(*trust, source.heads);
-  const auto take = [&](const api::JournalPage& page) -> absl::Status {
-    RETURN_IF_ERROR(checker.Take(page, on_line));
-    source.progress(checker.lines_read(), checker.lines_to_read());
-    return on_page(page);
-  };
-  RETURN_IF_ERROR(profile ? ReadNode(source, *profile, trust->registry(), take) : ReadExport(source, take));
-  ASSIGN_OR_RETURN(JournalFacts facts, checker.Finish());
-  facts.are_missing = source.first_day == 0 && facts.first_line > 1;
-  return facts;
+absl::StatusOr<Journals> ReadJournals(const JournalSource& source, const OnLine& on_line) {
+  return JournalsReading(source, on_line, nullptr).Run();
 }
 
-absl::StatusOr<JournalFacts> ExportJournal(const JournalSource& source, const std::string& out,
-                                           bool one_file) {
+absl::StatusOr<Journals> ExportJournals(const JournalSource& source, const std::string& out, bool one_file) {
   if (!one_file) RETURN_IF_ERROR(files::CreateDirectories(out));
-  JournalWriter writer(out, one_file);
-  ASSIGN_OR_RETURN(JournalFacts facts,
-                   ReadJournal(
-                       source, [&](const api::JournalPage& page) { return writer.Write(page); },
-                       [](const ledger::JournalLine&) {}));
+  JournalExportWriter writer(out, one_file);
+  const OnLine ignore_lines;
+  ASSIGN_OR_RETURN(Journals journals, JournalsReading(source, ignore_lines, &writer).Run());
   RETURN_IF_ERROR(writer.Finish());
-  return facts;
+  return journals;
 }
 
 std::string LookupKindText(uint16_t record_type, uint16_t profile) {

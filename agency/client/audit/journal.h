@@ -1,5 +1,5 @@
 #pragma once
-// The journal of look-ups of an issuer's node, as auditors of the agency read it: from the node, or from an export.
+// The journals of look-ups of an issuer's nodes, as auditors of the agency read them: from the nodes, or from an export.
 
 #include <absl/status/statusor.h>
 
@@ -17,12 +17,12 @@
 
 namespace symbolon {
 
-// Where the journal is. An export is a folder with a file for each day and `head`, or one file with the head and all lines.
+// Where the journals are.
 struct JournalSource {
-  std::string exported;                 // empty: the node is asked
+  std::string exported;                 // (journal_export.h); empty: the nodes are asked
   std::string trust = "trust.json";     // for an export: who the nodes are
   std::string profile = "client.toml";  // else: of an auditor
-  std::string node;                // else: its number or name; empty: the agency's one that does look-ups
+  std::string node;                // else: its number or name; empty: all of the agency's that do look-ups
   Note note = NoNote;              // else: as in LoadProfile
   uint32_t first_day = 0;          // since 1970; what is before it is not read
   std::vector<std::string> heads;  // that others have kept: files, folders with them, or exports in one file
@@ -39,15 +39,23 @@ struct JournalFacts {
   ledger::LookupRules rules;  // of the node's agency, as they are now
 };
 
-// Reads all from the first day on, and checks it. `on_page` gets the pieces as they are, `on_line` each question. DataLoss names the line
-// that was changed or is missing.
-absl::StatusOr<JournalFacts> ReadJournal(const JournalSource& source,
-                                         const std::function<absl::Status(const api::JournalPage&)>& on_page,
-                                         const std::function<void(const ledger::JournalLine&)>& on_line);
+struct Journals {
+  struct Unread {
+    std::string node;
+    absl::Status why;
+  };
+  std::vector<JournalFacts> read;  // at least one, that of the oldest node first
+  // A node that is away may have no journal at all. Nobody can tell.
+  std::vector<Unread> unread;
+};
 
-// Reads it, and writes an export.
-absl::StatusOr<JournalFacts> ExportJournal(const JournalSource& source, const std::string& out,
-                                           bool one_file);
+// Reads all from the first day on, and checks it. `on_line` gets each question. Fails if no journal can be read, or if one breaks off.
+// DataLoss names the line that was changed or is missing.
+absl::StatusOr<Journals> ReadJournals(const JournalSource& source,
+                                      const std::function<void(const ledger::JournalLine&)>& on_line);
+
+// Reads them from the nodes, and writes an export.
+absl::StatusOr<Journals> ExportJournals(const JournalSource& source, const std::string& out, bool one_file);
 
 // "birth:strict"
 std::string LookupKindText(uint16_t record_type, uint16_t profile);

@@ -216,9 +216,10 @@ void CheckLookups(const ClientProfile& profile, const ledger::Registry& registry
           {"lookups",
            {is_own,
             fmt::format("No node answers look-ups and passport checks in the records of {}.", agency.id),
-            fmt::format("{} copies its registrar's lookup.seed to its node, names it under [lookup] in "
-                        "node.toml, and starts the node again",
-                        agency.id),
+            fmt::format(
+                "The status of its node says why. If the seed is missing, {} copies its registrar's "
+                "lookup.seed to its node, names it under [lookup] in node.toml, and starts the node again",
+                agency.id),
             "no_lookups"}});
     }
     if (is_own && profile.role == "registrar" && !untagged.empty()) {

@@ -27,8 +27,11 @@ const PERIODS: Choice[] = [[RECENT, t('ledger.last_days', { count: number(RECENT
 function datesOf(period: string, rows: JournalRow[]): string[] {
   const [year, month] = period.split('-').map(Number);
   if (month) return daysFrom(period + '-01', dateOf(Date.UTC(year, month, 0)));
-  // The node's clock may be ahead of this one.
-  const known = [dateOf(Date.now()), ...rows.flatMap((row) => Object.keys({ ...row.days, ...row.refused_days }))].sort();
+  // The node's clock may be ahead of this one. But a line that is dated far ahead must not hide the recent days.
+  const today = dateOf(Date.now());
+  const known = [today, ...rows.flatMap((row) => Object.keys({ ...row.days, ...row.refused_days }))]
+    .filter((date) => period === ALL || date < dayAfter(today, RECENT_DAYS))
+    .sort();
   const last = known[known.length - 1];
   const recent = dayAfter(last, 1 - RECENT_DAYS);
   return daysFrom(period === ALL && known[0] < recent ? known[0] : recent, last);
@@ -41,14 +44,28 @@ function optionsOf(period: string): Record<string, string> {
   return { first: dayAfter(dates[0], -DAYS_BEFORE), ...(period !== RECENT && { last: dates[dates.length - 1] }) };
 }
 
+/** Each node that answers look-ups has a journal. These have lines. */
+const withLines = (journal: Json): Json[] => (journal.ok ? journal.journals.filter((one: Json) => one.last_line > 0) : []);
+
 function Verdict({ journal, compared }: { journal: Json; compared: boolean }) {
-  const isEmpty = journal.ok && journal.last_line === 0;
+  const unread: Json[] = journal.unread ?? [];
+  const signed = withLines(journal);
+  const [answer, heading] = !journal.ok
+    ? (['not_verified', 'journal.changed'] as const)
+    : unread.length > 0
+      ? (['cannot_tell', 'journal.partial'] as const)
+      : (['verified', signed.length > 0 ? 'journal.complete' : 'journal.empty'] as const);
   return (
-    <section class={`result ${journal.ok ? 'verified' : 'not_verified'}`}>
+    <section class={`result ${answer}`}>
       <div class="verdict">
-        <Heading of={`${journal.ok} ${compared}`}>{t(isEmpty ? 'journal.empty' : journal.ok ? 'journal.complete' : 'journal.changed')}</Heading>
-        {journal.ok && !isEmpty && <p>{t('journal.signed', { node: isolated(journal.node), time: time(journal.head_time) })}</p>}
-        {journal.ok && compared && <p>{t('journal.agrees')}</p>}
+        <Heading of={`${answer} ${compared}`}>{t(heading)}</Heading>
+        {unread.map(({ node }) => (
+          <p key={node}>{t('journal.unread', { node: isolated(node) })}</p>
+        ))}
+        {signed.map(({ node, head_time }) => (
+          <p key={node}>{t('journal.signed', { node: isolated(node), time: time(head_time) })}</p>
+        ))}
+        {answer === 'verified' && compared && <p>{t('journal.agrees')}</p>}
         {!journal.ok && <p class="next">{t('journal.changed_next')}</p>}
       </div>
       {!journal.ok && <InEnglish text={journal.finding} />}
@@ -87,7 +104,7 @@ export function Journal(_: { about: About }) {
       const out = newFile('txt');
       const { objects } = await run({ command: 'journal export', options: { out, 'one-file': true } }, setJob);
       if (objects[0].ok) saveAs(await read(out, 'text/plain'), `journal-${dateOf(Date.now())}.txt`);
-      else setJournal(objects[0]);
+      if (!objects[0].ok || objects[0].unread.length > 0) setJournal({ ...(objects[0].ok && journal), ...objects[0] });
     });
   useEffect(() => void show(period), []);
 
@@ -108,7 +125,7 @@ export function Journal(_: { about: About }) {
       {error && <Trouble error={error} />}
       {journal && (
         <div class="choices actions">
-          <button type="button" disabled={busy || !journal.ok || journal.last_line === 0} onClick={save}>
+          <button type="button" disabled={busy || withLines(journal).length === 0} onClick={save}>
             {t('journal.save')}
           </button>
           <label class="button">
