@@ -49,7 +49,7 @@ absl::Status PeerMemory::Save() {
   for (const auto& [node, known] : known_)
     text += fmt::format("{} {} {} {:d}\n", node, known.incarnation, known.mark_writes, known.is_rolled_back);
   if (text == saved_) return absl::OkStatus();
-  RETURN_IF_ERROR(writer_->Write(file_, ToHex(Sha256(text)) + "\n" + text));
+  RETURN_IF_ERROR(data_->Write(file_, ToHex(Sha256(text)) + "\n" + text));
   saved_ = std::move(text);
   return absl::OkStatus();
 }

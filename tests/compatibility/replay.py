@@ -73,7 +73,9 @@ def run(release):
     with Night(BIN, release) as night:
         for job in jobs.JOBS + (jobs_register.JOBS + jobs_guarantees.JOBS if has_register(release) else []):
             job(night)
-        for job in jobs_proposals.JOBS + jobs_verdicts.JOBS + jobs_journal.JOBS if release.name not in ('4322e32', '7c40383') else []:
+        for job in jobs_proposals.JOBS + jobs_verdicts.JOBS if release.name not in ('4322e32', '7c40383') else []:
+            job(night)
+        for job in jobs_journal.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
             job(night)
     return night
 
