@@ -296,8 +296,7 @@ absl::StatusOr<ReachedNodes> ReachNodes(const ClientProfile& profile, int timeou
     ASSIGN_OR_RETURN(std::shared_ptr<api::Client> client, Connect(profile, timeout_ms));
     std::string first = client->NodeName();
     ASSIGN_OR_RETURN(ledger::Trust trust, ReachAgain(profile, *client));
-    if (is_second || client->NodeName() == first ||
-        NodesToAsk(quiet, before).front() == NodesToAsk(quiet, trust).front())
+    if (is_second || client->NodeName() == first || NodesToAsk(quiet, before) == NodesToAsk(quiet, trust))
       return ReachedNodes{std::move(client), std::move(first), std::move(trust)};
   }
 }

@@ -24,7 +24,7 @@ struct ReachedNodes {
   std::string first_node;  // the one that the profile prefers
   ledger::Trust trust;
 };
-// Both in one step. If the first node has moved or was replaced, the client is one that knows it.
+// Both in one step. If the first node is away and the nodes have changed, the client is one that knows the new ones.
 absl::StatusOr<ReachedNodes> ReachNodes(const ClientProfile& profile, int timeout_ms = 30000);
 
 // A client of one node and no other, by its number or name. Empty: the node that Connect asks first.

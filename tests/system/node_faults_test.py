@@ -44,7 +44,7 @@ class FaultyNode(unittest.TestCase):
         key_id, text = by_hand.sha256(b'log.example\n', typed)[:4], f'log.example\n1\n{b64(bytes(32))}\n'
         cls.checkpoint = f'{text}\n\u2014 log.example {b64(key_id + by_hand.sign(key, text.encode()))}\n'
         with cls.config.open('a') as config:
-            config.write(f'\n[http]\nlisten = "{cls.web.removeprefix("http://")}"\n'
+            config.write(f'\n[consensus]\ntick_ms = 10\n[http]\nlisten = "{cls.web.removeprefix("http://")}"\n'
                          f'[[witnessed_log]]\nkeys = ["log.example+{key_id.hex()}+{b64(typed)}"]\n')
         cls.start()
         cls.addClassCleanup(cls.kill)
@@ -187,7 +187,11 @@ class Files(FaultyNode):
         self.sweep(lambda: self.succeeds('signer', 'revoke', stolen, '--yes', *self.office), before=forget)
 
     def test_a_client_list(self):
-        self.sweep(lambda: self.succeeds('client', 'sign', self.net.path, '--agency', THA) and self.admits_client())
+        def forget():
+            self.kill()
+            shutil.rmtree(self.data / 'clients')
+            self.start()
+        self.sweep(lambda: self.succeeds('client', 'sign', self.net.path, '--agency', THA) and self.admits_client(), before=forget)
 
     def test_a_witnessed_checkpoint(self):
         self.assertTrue(self.cosigns())
@@ -208,7 +212,7 @@ class Files(FaultyNode):
 class Renewals(FaultyNode):
     def test_the_certificates_of_a_post_and_of_the_node(self):
         net, post = self.net, self.add_client('mae-sot')
-        authority = net.folder / 'authority-machine'
+        authority, contact = net.folder / 'authority-machine', ('member', 'list', '--profile', post / 'client.toml')
         due = {folder: shutil.copytree(source, net.folder / f'{folder.name}.due', ignore=shutil.ignore_patterns('node'))
                for folder, source in ((post, post), (authority, net.path))}
         self.clock.set(700)
@@ -226,9 +230,10 @@ class Renewals(FaultyNode):
         def renews():
             shutil.rmtree(post)
             shutil.copytree(due[post], post)
-            symbolon('member', 'list', '--profile', post / 'client.toml')
+            symbolon(*contact)
             symbolon('network', 'renew-all', authority, '--agency', THA)
-            is_renewed = 'is renewed' in symbolon('member', 'list', '--profile', post / 'client.toml').err
+            symbolon(*contact)
+            is_renewed = (post / 'tls.crt').read_text() != (due[post] / 'tls.crt').read_text()
             return is_renewed and (self.data / 'tls.crt').exists()
         self.sweep(renews, before=make_due)
 
