@@ -15,12 +15,14 @@ namespace {
 
 constexpr int kIssuerTimeoutMs = 10'000;
 
-std::vector<const ledger::Node*> NodesOf(const ledger::Agency& agency) {
+std::vector<const ledger::Node*> NodesOf(const ledger::Agency& agency, SilentNodes& silent) {
   std::vector<const ledger::Node*> nodes;
   for (const ledger::Node& node : agency.nodes) {
     if (node.IsMember()) nodes.push_back(&node);
   }
   std::ranges::stable_sort(nodes, {}, &ledger::Node::kind);  // voters first
+  std::ranges::stable_partition(nodes,
+                                [&](const ledger::Node* node) { return !silent.IsSuspected(node->name); });
   return nodes;
 }
 
@@ -32,17 +34,19 @@ bool MayAnotherEvaluate(const absl::Status& status) {
 }  // namespace
 
 void TagAsker::Connect() {
-  const std::vector<const ledger::Node*> nodes = NodesOf(issuer_);
+  const std::vector<const ledger::Node*> nodes = NodesOf(issuer_, watch_->silent());
   if (nodes.empty() || !watch_->silent().Check(nodes.front()->name).ok()) return;
   auto made = ConnectTo(profile_, *nodes.front(), kIssuerTimeoutMs);
   if (!made.ok()) return;  // The first question gets the error.
   const std::shared_ptr<api::Client> client = clients_[nodes.front()->name] = *std::move(made);
-  connecting_ = Background<void>::Start([client] { client->Head().IgnoreError(); });
+  connecting_ = Background<absl::Status>::Start([client] { return client->Head().status(); });
 }
 
 absl::StatusOr<api::LookupAnswer> TagAsker::AskNode(const ledger::Node& node, api::LookupQuestion question) {
   const JournalWitness witness(profile_, genesis_, node);
   question.journal_size = witness.known_size();
+  // A client that has failed waits for its node to return, whereas a new one is refused at once.
+  if (connecting_.valid() && connecting_.EndsWithin({}) && IsAway(connecting_.Take())) clients_.clear();
   std::shared_ptr<api::Client>& client = clients_[node.name];
   if (client == nullptr) {
     ASSIGN_OR_RETURN(client, ConnectTo(profile_, node, kIssuerTimeoutMs));
@@ -53,6 +57,7 @@ absl::StatusOr<api::LookupAnswer> TagAsker::AskNode(const ledger::Node& node, ap
     ASSIGN_OR_RETURN(client, ConnectTo(profile_, node, kIssuerTimeoutMs));
     said = client->Evaluate(question);
   }
+  if (IsAway(said.status())) client = nullptr;
   ASSIGN_OR_RETURN(api::LookupAnswer answer, std::move(said));
   answered_ = node.name;
   RETURN_IF_ERROR(witness.Check(answer.journal_head, answer.journal_proof));
@@ -64,7 +69,7 @@ absl::StatusOr<LookupTags> TagAsker::Ask(const ledger::LookupKey& key, const std
   ASSIGN_OR_RETURN(const lookup::Blinded blinded, lookup::Blind(std::move(inputs)));
   const api::LookupQuestion question{key.record_type, key.profile, key.epoch, purpose, blinded.elements, 0};
   absl::Status why;
-  for (const ledger::Node* node : NodesOf(issuer_)) {
+  for (const ledger::Node* node : NodesOf(issuer_, watch_->silent())) {
     const absl::StatusOr<api::LookupAnswer> answer =
         watch_->silent().Ask(node->name, [&] { return AskNode(*node, question); });
     if (!answer.ok() && !MayAnotherEvaluate(answer.status())) return answer.status();

@@ -42,7 +42,7 @@ class TagAsker {
   void Connect();
 
   // The tags of at most api::kMaxLookups inputs under one of the issuer's keys. Its nodes are asked in turn until one answers,
-  // except those that are known to be silent.
+  // except those that are known to be silent. One that may be silent is asked last.
   // PermissionDenied: the issuer does not allow it, or not so often. DataLoss: the answer does not prove that this key was used, or
   // the node has removed something from its journal.
   absl::StatusOr<LookupTags> Ask(const ledger::LookupKey& key, const std::string& purpose,
@@ -57,7 +57,7 @@ class TagAsker {
   std::shared_ptr<HeadWatch> watch_;                             // It knows the silent nodes.
   std::string answered_;                                         // the node that has given the last answer
   std::map<std::string, std::shared_ptr<api::Client>> clients_;  // by the node's name
-  Background<void> connecting_;
+  Background<absl::Status> connecting_;
 };
 
 }  // namespace symbolon

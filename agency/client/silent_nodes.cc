@@ -52,6 +52,12 @@ absl::Status SilentNodes::Check(const std::string& node) {
   return absl::UnavailableError(node + " has stopped answering, and is asked again as soon as it returns");
 }
 
+bool SilentNodes::IsSuspected(const std::string& node) {
+  const absl::MutexLock lock(&mutex_);
+  const auto found = suspects_.find(node);
+  return found != suspects_.end() && found->second.is_probed;
+}
+
 uint64_t SilentNodes::count() {
   const absl::MutexLock lock(&mutex_);
   return count_;

@@ -35,6 +35,8 @@ class SilentNodes {
   void Observe(const std::string& node, Time began, const absl::Status& result);
   // Fails with Unavailable if the node is silent. The probes end when nobody has asked this for five minutes.
   absl::Status Check(const std::string& node);
+  // Returns whether the node is silent, or is being probed.
+  bool IsSuspected(const std::string& node);
   // Returns how often a node has turned out to be silent.
   uint64_t count();
 

@@ -18,6 +18,7 @@ HeadSigner::HeadSigner(uint64_t self, const Digest& network, const SigningKey* l
       stopped_file_(std::move(stopped_file)) {
   if (!disk_->Exists(stopped_file_)) return;
   const auto why = disk_->Read(stopped_file_, 4096);
+  if (absl::IsNotFound(why.status())) return;  // Exists also says yes after a disk error.
   Stop(why.ok() ? *why : std::string(why.status().message()));
 }
 

@@ -14,8 +14,9 @@ namespace symbolon::node {
 // A damaged file counts as none, because a wrong digit could shut a healthy peer out.
 absl::Status PeerMemory::Load() {
   constexpr size_t kMaxFileBytes = 1 << 20;
-  if (!disk_->Exists(file_)) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::string text, disk_->Read(file_, kMaxFileBytes));
+  const absl::StatusOr<Bytes> read = disk_->Read(file_, kMaxFileBytes);
+  if (!read.ok()) return absl::IsNotFound(read.status()) ? absl::OkStatus() : read.status();
+  const Bytes& text = *read;
   const std::string rest = text.substr(text.find('\n') + 1);
   if (!text.starts_with(ToHex(Sha256(rest)))) return absl::OkStatus();
   saved_ = rest;

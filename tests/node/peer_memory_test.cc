@@ -7,6 +7,8 @@
 #include <filesystem>
 #include <fstream>
 
+#include "tests/storage/support/simulated_disk.h"
+
 namespace symbolon::node {
 namespace {
 
@@ -35,6 +37,28 @@ TEST(PeerMemoryTest, OnlyADiskThatHasGoneBackIsRemembered) {
   std::ofstream(file, std::ios::app) << "1 1 1 1\n";
   EXPECT_THAT(reopen().rolled_back(), ::testing::IsEmpty()) << "a damaged file shuts nobody out";
   std::filesystem::remove(file);
+}
+
+TEST(PeerMemoryTest, AFailingDiskIsReported) {
+  storage::SimulatedDisk disk;
+  DataFolder data(&disk);
+  PeerMemory memory(&disk, &data, "/data/PEERS");
+  memory.Hear(1, {.incarnation = 5, .mark_writes = 90});
+  disk.FailFrom(1, storage::Fault::kError);
+  EXPECT_FALSE(memory.Save().ok());
+  data.Retry();
+  EXPECT_FALSE(data.failure().ok());
+  disk.Heal();
+  data.Retry();
+  EXPECT_TRUE(data.failure().ok());
+  ASSERT_TRUE(memory.Save().ok());
+
+  PeerMemory next(&disk, &data, "/data/PEERS");
+  disk.FailReads(true);
+  EXPECT_FALSE(next.Load().ok());
+  disk.FailReads(false);
+  EXPECT_TRUE(next.Load().ok());
+  EXPECT_TRUE(next.Hear(1, {.incarnation = 5, .mark_writes = 50}));
 }
 
 }  // namespace

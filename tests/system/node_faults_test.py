@@ -1,8 +1,8 @@
 """After a fault of one of its files, a node heals, or stops and says why. It never looks well while it cannot answer.
 
 The sweep fails a task's first file operation at the node, then its second, and so on to the last: once, and from that point
-on. RocksDB's files have their own tests in tests/storage, and those of a fork are in tests/node/other_history_test.cc.
-CI draws a few of these points, and scripts/long-tests runs them all.
+on. RocksDB's files have their own tests in tests/storage. The files that need peers are in tests/node/other_history_test.cc
+and peer_memory_test.cc. CI draws a few of these points, and scripts/long-tests runs them all.
 """
 import base64
 import itertools
@@ -142,7 +142,7 @@ class Files(FaultyNode):
         return fetch(f'{self.web}/add-checkpoint', f'old {old}\n\n{self.checkpoint}'.encode())[0] == 200
 
     def test_a_start(self):
-        """It reads all files, and writes PLACE, MARK, PEERS and the journal."""
+        """It reads all files, and writes PLACE, MARK and the journal."""
         def works():
             return self.passport_is_red() and self.serves_list() and self.admits_client()
         self.assertTrue(works())
