@@ -19,7 +19,10 @@ absl::Status JournalKeeper::failure() const {
 absl::Status JournalKeeper::Open() {
   {
     const absl::MutexLock lock(&mutex_);
-    if (failure_.ok() || absl::IsDataLoss(failure_) || is_opening_) return failure_;
+    const bool shares_attempt = is_opening_;
+    mutex_.Await(absl::Condition(
+        +[](bool* is_opening) { return !*is_opening; }, &is_opening_));
+    if (failure_.ok() || absl::IsDataLoss(failure_) || shares_attempt) return failure_;
     is_opening_ = true;
   }
   absl::StatusOr<std::unique_ptr<Journal>> opened = OpenAnew();

@@ -21,8 +21,8 @@ class JournalKeeper {
   JournalKeeper(storage::Disk* disk, std::string folder, Journal::Sign sign)
       : disk_(disk), folder_(std::move(folder)), sign_(std::move(sign)) {}
 
-  // Opens the journal unless it works already, and returns failure(). While another thread opens it, this one does not
-  // wait. DataLoss is final: the journal is damaged, or lacks lines that were acknowledged.
+  // Opens the journal unless it works already, and returns failure(). Concurrent calls share one attempt. DataLoss is
+  // final: the journal is damaged, or lacks lines that were acknowledged.
   absl::Status Open();
   // Returns why no question can be noted now, or OK. It never waits for the disk.
   absl::Status failure() const;

@@ -31,7 +31,8 @@ def journal_ahead(night):
     start_nodes(night)
     night.must(LOOKUP)
     rows = night.must(f'journal show {profile(THA, "auditor")}')['rows']
-    night.note('journal_ahead', {'dated_ahead': any('2100-01-01' in row['days'] for row in rows)}, expected={'dated_ahead': False})
+    night.note('journal_ahead', {'dated_ahead': any('2100-01-01' in row['days'] for row in rows)},
+               expected={'dated_ahead': False})
 
 
 JOBS = [journal_reopens, journal_ahead]

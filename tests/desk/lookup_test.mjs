@@ -235,6 +235,17 @@ test('the desk that asked most stands out, and nobody can remove that', async ()
   await page.getByLabel('Compare with an earlier copy').setInputFiles(copy);
   await page.getByText('It also agrees with your earlier copy').waitFor();
 
+  // The agency's second node is admitted, but does not run.
+  const { proposal } = JSON.parse(symbolon('--json', 'network', 'add-node', network.net, '--agency', 'BGD-ORG', '--learner'));
+  for (const agency of ['BGD-ORG', 'THA-DOPA', 'PHL-PSA']) {
+    symbolon('member', 'sign', proposal, '--yes', '--steward', join(network.net, agency, 'steward', 'steward.toml'));
+  }
+  symbolon('member', 'submit', proposal, '--profile', network.profile('BGD-ORG', 'operator'));
+  await page.getByRole('button', { name: 'Check again' }).click();
+  await page.getByRole('heading', { name: 'Not every journal could be read' }).waitFor();
+  await page.getByText(/BGD-ORG-2.* could not be read/).waitFor();
+  assert.match(await first.textContent(), /270/);
+
   // Somebody at the node removes a line.
   const folder = join(network.net, 'BGD-ORG', 'node', 'data', 'journal');
   const file = join(folder, readdirSync(folder).sort().at(-1));

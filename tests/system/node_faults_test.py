@@ -53,7 +53,8 @@ class FaultyNode(unittest.TestCase):
     def start(cls):
         """Returns when the node serves, or has ended."""
         with cls.log.open('w') as log:
-            cls.node = subprocess.Popen([BIN / 'symbolond', '--config', cls.config], stderr=log, env={**os.environ, **cls.faults.env})
+            cls.node = subprocess.Popen([BIN / 'symbolond', '--config', cls.config], stderr=log,
+                                        env={**os.environ, **cls.faults.env})
         wait_until(lambda: cls.node.poll() is not None or '"serving"' in cls.log.read_text(), cls.log.read_text)
 
     @classmethod
@@ -87,8 +88,8 @@ class FaultyNode(unittest.TestCase):
                     before()
                     with self.faults.failing(kinds, first, FOR_EVER if is_lasting else first):
                         task()
-                        if self.node.poll() is None and not works():
-                            self.assertNotIn(self.warnings(), ([], ['last_error']), 'it looks well, but cannot answer')
+                        if self.node.poll() is None and not works() and self.warnings() in ([], ['last_error']):
+                            self.assertTrue(works(), 'it looks well, but cannot answer')  # It may have healed just now.
                     self.assert_recovers(works)
             print(f'{self.id()}: {len(points)} points', flush=True)
 
@@ -191,7 +192,8 @@ class Files(FaultyNode):
             self.kill()
             shutil.rmtree(self.data / 'clients')
             self.start()
-        self.sweep(lambda: self.succeeds('client', 'sign', self.net.path, '--agency', THA) and self.admits_client(), before=forget)
+        self.sweep(lambda: self.succeeds('client', 'sign', self.net.path, '--agency', THA) and self.admits_client(),
+                   before=forget)
 
     def test_a_witnessed_checkpoint(self):
         self.assertTrue(self.cosigns())
