@@ -19,6 +19,7 @@
 #include "node/clock/network_clock.h"
 #include "node/complaints.h"
 #include "node/config.h"
+#include "node/data_folder.h"
 #include "node/kept_evidence.h"
 #include "node/log.h"
 #include "node/metrics.h"
@@ -88,6 +89,7 @@ class Context {
   NetworkClock clock{self.value(), runtime, election_timeout / 2};
   Complaints complaints{election_timeout};
   KeptEvidence evidence;
+  mutable DataFolder data{options.disk};
   Metrics metrics;
 
  private:

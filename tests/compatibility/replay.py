@@ -10,9 +10,10 @@ import shlex
 import sys
 
 import jobs
-import jobs_oversight
 import jobs_guarantees
+import jobs_journal
 import jobs_operating
+import jobs_oversight
 import jobs_proposals
 import jobs_register
 import jobs_verdicts
@@ -78,7 +79,7 @@ def run(release):
             job(night)
         for job in jobs_proposals.JOBS + jobs_verdicts.JOBS if release.name not in ('4322e32', '7c40383') else []:
             job(night)
-        for job in jobs_oversight.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
+        for job in jobs_oversight.JOBS + jobs_journal.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
             job(night)
     return night
 

@@ -7,12 +7,19 @@
 #include <filesystem>
 #include <fstream>
 
+#include "tests/storage/support/simulated_disk.h"
+
 namespace symbolon::node {
 namespace {
 
 TEST(PeerMemoryTest, OnlyADiskThatHasGoneBackIsRemembered) {
   const std::string file = ::testing::TempDir() + "peers_" + std::to_string(getpid());
-  const auto reopen = [&] { return PeerMemory(storage::OperatingSystemDisk(), file); };
+  DataFolder data(storage::OperatingSystemDisk());
+  const auto reopen = [&] {
+    PeerMemory memory(storage::OperatingSystemDisk(), &data, file);
+    EXPECT_TRUE(memory.Load().ok());
+    return memory;
+  };
   PeerMemory first = reopen();
   for (const uint64_t node : {1, 2, 3, 4})
     EXPECT_FALSE(first.Hear(node, {.incarnation = 5, .mark_writes = 90}));
@@ -30,6 +37,28 @@ TEST(PeerMemoryTest, OnlyADiskThatHasGoneBackIsRemembered) {
   std::ofstream(file, std::ios::app) << "1 1 1 1\n";
   EXPECT_THAT(reopen().rolled_back(), ::testing::IsEmpty()) << "a damaged file shuts nobody out";
   std::filesystem::remove(file);
+}
+
+TEST(PeerMemoryTest, AFailingDiskIsReported) {
+  storage::SimulatedDisk disk;
+  DataFolder data(&disk);
+  PeerMemory memory(&disk, &data, "/data/PEERS");
+  memory.Hear(1, {.incarnation = 5, .mark_writes = 90});
+  disk.FailFrom(1, storage::Fault::kError);
+  EXPECT_FALSE(memory.Save().ok());
+  data.Retry();
+  EXPECT_FALSE(data.failure().ok());
+  disk.Heal();
+  data.Retry();
+  EXPECT_TRUE(data.failure().ok());
+  ASSERT_TRUE(memory.Save().ok());
+
+  PeerMemory next(&disk, &data, "/data/PEERS");
+  disk.FailReads(true);
+  EXPECT_FALSE(next.Load().ok());
+  disk.FailReads(false);
+  EXPECT_TRUE(next.Load().ok());
+  EXPECT_TRUE(next.Hear(1, {.incarnation = 5, .mark_writes = 50}));
 }
 
 }  // namespace
