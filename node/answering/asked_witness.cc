@@ -7,6 +7,7 @@
 #include "base/status_macros.h"
 #include "ledger/checkpoint/add_checkpoint.h"
 #include "ledger/checkpoint/text_lines.h"
+#include "ledger/proofs/trust.h"
 
 namespace symbolon::node {
 namespace {
@@ -26,8 +27,8 @@ absl::Status NoCosignature(const absl::Status& why) {
 }  // namespace
 
 absl::StatusOr<std::vector<ledger::NoteSignature>> AskedWitness::Ask(const ledger::SignedNote& note,
-                                                                     uint64_t size) {
-  auto cosignatures = Exchange(note, size);
+                                                                     const Head& head, uint64_t now_ms) {
+  auto cosignatures = Exchange(note, head, now_ms);
   if (!cosignatures.ok()) {
     failures_ = std::min(failures_ + 1, kLastingFailures);
     last_failure_ = std::string(cosignatures.status().message());
@@ -36,21 +37,30 @@ absl::StatusOr<std::vector<ledger::NoteSignature>> AskedWitness::Ask(const ledge
   }
   failures_ = 0;
   contradicts_ = false;
+  unreached_size_ = 0;
   ledger::SignedNote cosigned = note;
   cosigned.signatures.insert(cosigned.signatures.end(), cosignatures->begin(), cosignatures->end());
   cosigned_ = ledger::FormatNote(cosigned).value_or(cosigned_);
   return cosignatures;
 }
 
+// This node may merely lag behind the one that has asked before. But voters never sign a smaller head after a larger one.
+absl::Status AskedWitness::WitnessIsAhead(const Head& head, uint64_t now_ms) {
+  const uint64_t known_size = std::exchange(known_size_, 0);
+  if (head.size >= unreached_size_) {
+    unreached_size_ = known_size;
+    unreached_since_ms_ = std::max(now_ms, head.signed_ms);
+  }
+  if (head.signed_ms > unreached_since_ms_ + ledger::kClocksDifferMs) return WitnessContradicts();
+  return absl::UnavailableError("it has cosigned a larger ledger already");
+}
+
 // A witness that knows another size says which. Other nodes may ask it, too.
 absl::StatusOr<std::vector<ledger::NoteSignature>> AskedWitness::Exchange(const ledger::SignedNote& note,
-                                                                          uint64_t size) {
+                                                                          const Head& head, uint64_t now_ms) {
+  const uint64_t size = head.size;
   for (int requests = 0; requests < kRequestsOfOneExchange; ++requests) {
-    if (known_size_ > size) {
-      // This node may merely lag behind the one that has asked before.
-      known_size_ = 0;
-      return absl::UnavailableError("it has cosigned a larger ledger already");
-    }
+    if (known_size_ > size) return WitnessIsAhead(head, now_ms);
     const auto proof = known_size_ == 0 ? ledger::Proof() : prove_(known_size_, size);
     if (!proof.ok()) return NoCosignature(proof.status());
     ASSIGN_OR_RETURN(Bytes body, ledger::FormatAddCheckpoint({known_size_, *proof, note}));

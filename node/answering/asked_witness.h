@@ -31,9 +31,16 @@ class AskedWitness {
   AskedWitness(ledger::VerifierKey key, Post post, Prove prove)
       : key_(std::move(key)), post_(std::move(post)), prove_(std::move(prove)) {}
 
-  // Returns the witness's cosignatures of `note`, which is a checkpoint of `size` entries. Fails with FailedPrecondition if
+  // The head that a checkpoint stands for.
+  struct Head {
+    uint64_t size = 0;
+    uint64_t signed_ms = 0;  // A majority has signed it at this time or later.
+  };
+
+  // Returns the witness's cosignatures of `note`, which is the checkpoint of `head`. Fails with FailedPrecondition if
   // the witness has cosigned a ledger that contradicts it.
-  absl::StatusOr<std::vector<ledger::NoteSignature>> Ask(const ledger::SignedNote& note, uint64_t size);
+  absl::StatusOr<std::vector<ledger::NoteSignature>> Ask(const ledger::SignedNote& note, const Head& head,
+                                                         uint64_t now_ms);
 
   const std::string& name() const { return key_.name(); }
   // Returns the newest checkpoint that the witness has cosigned, as a signed note. It is empty before the first one.
@@ -42,12 +49,16 @@ class AskedWitness {
   std::optional<api::Warning> Warning() const;
 
  private:
-  absl::StatusOr<std::vector<ledger::NoteSignature>> Exchange(const ledger::SignedNote& note, uint64_t size);
+  absl::StatusOr<std::vector<ledger::NoteSignature>> Exchange(const ledger::SignedNote& note,
+                                                              const Head& head, uint64_t now_ms);
+  absl::Status WitnessIsAhead(const Head& head, uint64_t now_ms);
 
   ledger::VerifierKey key_;
   Post post_;
   Prove prove_;
   uint64_t known_size_ = 0;  // of the checkpoint that the witness has cosigned last, for any node
+  // The first size of the witness that this node has not reached yet, and when the node has learned of it.
+  uint64_t unreached_size_ = 0, unreached_since_ms_ = 0;
   Bytes cosigned_;
   // These describe the attempts since the last cosignature.
   int failures_ = 0;

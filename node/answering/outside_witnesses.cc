@@ -68,6 +68,7 @@ void OutsideWitnesses::AddWarnings(api::NodeState& state) const {
 
 MonotonicTime OutsideWitnesses::Turn() {
   const MonotonicTime next = context_->runtime->Now() + kBetweenQuestions;
+  const uint64_t signed_ms = queries_->HeadTimeMs();  // first, so that the head is at least so new
   const auto newest = queries_->Head();
   if (!newest.ok()) return context_->runtime->Now() + std::chrono::seconds(1);  // no head is final yet
   auto note = ledger::ParseNote(newest->checkpoint);
@@ -76,7 +77,7 @@ MonotonicTime OutsideWitnesses::Turn() {
   std::vector<ledger::NoteSignature> cosignatures;
   for (size_t i = 0; i < witnesses_.size(); ++i) {
     if (context_->stopping) return kNever;
-    const auto signatures = witnesses_[i].Ask(*note, checkpoint->size);
+    const auto signatures = witnesses_[i].Ask(*note, {checkpoint->size, signed_ms}, context_->clock.NowMs());
     const absl::StatusCode last = std::exchange(last_outcomes_[i], signatures.status().code());
     if (signatures.ok()) {
       cosignatures.insert(cosignatures.end(), signatures->begin(), signatures->end());

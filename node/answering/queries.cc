@@ -165,6 +165,11 @@ absl::StatusOr<api::NewestHead> Queries::Head() const {
   return out;
 }
 
+uint64_t Queries::HeadTimeMs() const {
+  const ReadViewPtr view = state_->view();
+  return view->head ? view->head->time_ms : 0;
+}
+
 absl::Status Queries::CheckShown(uint64_t size, const char* what) const {
   const uint64_t shown = state_->view()->head_size();
   if (size <= shown) return absl::OkStatus();

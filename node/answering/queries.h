@@ -47,6 +47,8 @@ class Queries {
 
   // UNAVAILABLE before the first final head.
   absl::StatusOr<api::NewestHead> Head() const;
+  // Returns when a majority has signed the newest final head, or 0 before the first one.
+  uint64_t HeadTimeMs() const;
   absl::StatusOr<std::vector<Digest>> InclusionProof(uint64_t entry_index, uint64_t tree_size) const;
   absl::StatusOr<std::vector<Digest>> ConsistencyProof(uint64_t first_size, uint64_t second_size) const;
   absl::StatusOr<api::LedgerEntry> ReadEntry(uint64_t entry_index) const;

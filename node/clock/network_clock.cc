@@ -14,6 +14,8 @@ constexpr int64_t kLongestRoundMs = 20'000;
 constexpr int64_t kWaitForAllMs = 2000;
 // Offsets that differ by less are the same. Drift and the delays of links stay below it.
 constexpr int64_t kSameMs = 5000;
+// Clocks that have only drifted apart are a better guess than an earlier one that is hours off.
+constexpr int64_t kRoughlyAgreeMs = 600'000;
 // The year 10000. The limit keeps a liar's answer from overflowing a difference.
 constexpr uint64_t kLatestClockMs = 253'402'300'800'000;
 
@@ -23,9 +25,10 @@ bool IsSameOffset(int64_t a, int64_t b) {
 
 // Takes the majority whose clocks are closest together, as TigerBeetle does. Of two middle clocks it takes the earlier,
 // because the ledger's dates never go back.
-std::optional<int64_t> AgreedOffset(const std::vector<int64_t>& ascending, size_t majority) {
+std::optional<int64_t> AgreedOffset(const std::vector<int64_t>& ascending, size_t majority,
+                                    int64_t widest_ms) {
   std::optional<int64_t> agreed;
-  int64_t narrowest = NetworkClock::kAgreeMs + 1;
+  int64_t narrowest = widest_ms + 1;
   for (size_t first = 0; first + majority <= ascending.size(); ++first) {
     const int64_t span = ascending[first + majority - 1] - ascending[first];
     if (span >= narrowest) continue;
@@ -149,7 +152,7 @@ void NetworkClock::Decide(uint64_t number, const Round& round) {
   std::vector<int64_t> offsets;
   for (const auto& [node, offset] : round.offsets) offsets.push_back(offset);
   std::ranges::sort(offsets);
-  if (const std::optional<int64_t> agreed = AgreedOffset(offsets, voters.majority)) {
+  if (const std::optional<int64_t> agreed = AgreedOffset(offsets, voters.majority, kAgreeMs)) {
     offset_ = agreed;
     has_agreed_ = true;
     is_confirmed_ = number == rounds_.rbegin()->first;
@@ -158,9 +161,11 @@ void NetworkClock::Decide(uint64_t number, const Round& round) {
     if (!is_complete && MonotonicMs() - round.begun_ms < kWaitForAllMs) return;
     if (offsets.size() + voters.released < voters.majority) return;
     if (offsets.size() < voters.majority) {
-      is_confirmed_ = is_complete;  // Asking again would bring no more answers.
-    } else if (!has_agreed_) {
-      offset_ = offsets.front();
+      is_confirmed_ = is_complete;       // Asking again would bring no more answers.
+      if (is_complete) offset_.reset();  // Beside released voters, no round would ever correct it.
+      has_agreed_ &= !is_complete;
+    } else if (!has_agreed_ && voters.released == 0) {  // A released voter's clock might overrule the guess.
+      offset_ = AgreedOffset(offsets, voters.majority, kRoughlyAgreeMs).value_or(offsets.front());
     }
   }
   decided_round_ = number;

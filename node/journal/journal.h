@@ -54,6 +54,8 @@ class Journal {
   absl::StatusOr<Noted> Note(ledger::JournalLine line, uint32_t per_day, uint64_t known = 0);
   // Whether the disk has failed. Then this object notes nothing any more (journal_keeper.h).
   bool has_failed() const;
+  // Fails if a file cannot be read from which the quotas of this day are counted.
+  absl::Status CheckCanCount(uint32_t day) const { return CountDay(day).status(); }
   uint64_t durable_lines() const;
 
   // Of these days' files, up to what the disk has at the first call. They must not outlive the journal. last_day 0: up to today.

@@ -16,6 +16,11 @@ absl::Status JournalKeeper::failure() const {
   return failure_;
 }
 
+uint32_t JournalKeeper::failed_day() const {
+  const absl::MutexLock lock(&mutex_);
+  return failed_day_;
+}
+
 absl::Status JournalKeeper::Open() {
   {
     const absl::MutexLock lock(&mutex_);
@@ -41,6 +46,8 @@ absl::StatusOr<std::unique_ptr<Journal>> JournalKeeper::OpenAnew() const {
     return absl::DataLossError(fmt::format("{} has {} lines, but {} were acknowledged", folder_,
                                            opened->durable_lines(), failed->durable_lines()));
   }
+  // Opening reads only the newest file, which in a journal that is ahead is not today's.
+  if (const uint32_t day = failed_day(); day != 0) RETURN_IF_ERROR(opened->CheckCanCount(day));
   return opened;
 }
 
@@ -48,10 +55,12 @@ absl::StatusOr<Journal::Noted> JournalKeeper::Note(ledger::JournalLine line, uin
                                                    uint64_t known) {
   RETURN_IF_ERROR(Open());
   const std::shared_ptr<Journal> used = journal();
+  const auto day = static_cast<uint32_t>(line.time_ms / ledger::kMsOfDay);
   absl::StatusOr<Journal::Noted> noted = used->Note(std::move(line), per_day, known);
   if (!noted.ok() && used->has_failed()) {
     const absl::MutexLock lock(&mutex_);
     if (journal_ == used) failure_.Update(noted.status());
+    failed_day_ = day;
   }
   return noted;
 }

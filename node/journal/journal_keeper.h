@@ -34,6 +34,7 @@ class JournalKeeper {
 
  private:
   std::shared_ptr<Journal> journal() const;
+  uint32_t failed_day() const;
   absl::StatusOr<std::unique_ptr<Journal>> OpenAnew() const;
 
   storage::Disk* const disk_;
@@ -43,6 +44,7 @@ class JournalKeeper {
   mutable absl::Mutex mutex_;
   std::shared_ptr<Journal> journal_ ABSL_GUARDED_BY(mutex_);  // the last one that was opened, or null
   absl::Status failure_ ABSL_GUARDED_BY(mutex_) = absl::UnavailableError("the journal is not open yet");
+  uint32_t failed_day_ ABSL_GUARDED_BY(mutex_) = 0;  // of the last line that could not be noted, or 0
   bool is_opening_ ABSL_GUARDED_BY(mutex_) = false;
 };
 

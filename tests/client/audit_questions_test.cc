@@ -519,5 +519,21 @@ TEST_F(FastClockQuestions, ARepeatedDateIsDoubtedWithoutAnEarlierHead) {
   EXPECT_EQ(Then("2024-10-06T20:01"), "revoked");
 }
 
+TEST_F(FastClockQuestions, AllEntriesBetweenTheGapAndARepeatedDateAreDoubted) {
+  AppendAhead(Revocation());
+  ledger_.Wait(1000);
+  AppendAhead(
+      MakeBatch(ledger_.network(), {.agency = 0,
+                                    .sequence = ledger_.state().ExpectedSequence(TestNetwork::AgencyId(0), 1),
+                                    .count = 1,
+                                    .salt = {}}));
+  const uint64_t after_correction = ledger_.state().MakeHead().status_count;
+  ledger_.AppendBatch(1, 1);
+  ExportADayLater();
+  EXPECT_EQ(Then("2024-10-06T16:00"), "repeated_date");
+  EXPECT_EQ(Then("2024-10-06T16:00", after_correction), "repeated_date");
+  EXPECT_EQ(Then("2024-10-06T16:00", 1), "valid");
+}
+
 }  // namespace
 }  // namespace symbolon

@@ -74,6 +74,14 @@ TEST_F(AuditWithWitness, FailsWithoutACosignatureOfThisLedger) {
   EXPECT_TRUE(absl::IsInvalidArgument(Audit({}, {KeyOf("w1", ledger::SignatureType::kEd25519)}).status()));
 }
 
+TEST_F(AuditWithWitness, AMemberIsNoOutsideWitness) {
+  const std::string own =
+      "cosigning key of " + ledger_.network().genesis().registry.members().front().node->name;
+  const auto key = ledger::VerifierKey::Make("w1", ledger::SignatureType::kCosignature,
+                                             ledger::fixtures::KeyNamed(own).public_key());
+  EXPECT_THAT(Audit({}, {key->ToString()}).status().message(), ::testing::HasSubstr("no outside witness"));
+}
+
 TEST_F(AuditWithWitness, ACosignedCheckpointOfAnotherHistoryIsAFinding) {
   for (const uint64_t size : {3u, 4u, 5u}) {
     ledger::Checkpoint other = checkpoints_[size];

@@ -18,7 +18,7 @@ class AskedWitnessTest : public ::testing::Test {
   // The witness gives these answers, and is away after them. Returns the reason of the warning, if there is one.
   std::string WarningAfter(std::deque<http::Answer> answers) {
     answers_ = std::move(answers);
-    witness_.Ask(note_, kSize).IgnoreError();
+    witness_.Ask(note_, {kSize, signed_ms_}, now_ms_).IgnoreError();
     EXPECT_TRUE(answers_.empty());
     const api::Warning warning = witness_.Warning().value_or(api::Warning());
     EXPECT_EQ(warning.urgent, warning.reason == "witness_contradicts");
@@ -41,6 +41,7 @@ class AskedWitnessTest : public ::testing::Test {
   const ledger::Checkpoint checkpoint_{"log.example", kSize, Digest{1}};
   const ledger::SignedNote note_ =
       ledger::ParseNote(ledger::SignCheckpoint(checkpoint_, log_key_).value()).value();
+  uint64_t now_ms_ = 0, signed_ms_ = 0;
   std::deque<http::Answer> answers_;
   AskedWitness witness_{
       ledger::VerifierKey::Make("witness.example", ledger::SignatureType::kCosignature, key_.public_key())
@@ -60,6 +61,14 @@ TEST_F(AskedWitnessTest, AContradictionCountsAfterAFailureAndStaysUntilACosignat
 
 TEST_F(AskedWitnessTest, AnotherRootOfTheSameSizeIsAContradiction) {
   EXPECT_EQ(WarningAfter({Knows(kSize), Knows(kSize)}), "witness_contradicts");
+}
+
+TEST_F(AskedWitnessTest, ALargerLedgerIsAContradictionOnceTheVotersSignTheSmallerOneMinutesLater) {
+  EXPECT_EQ(WarningAfter({Knows(kSize + 1)}), "");
+  now_ms_ += 3'600'000;  // The node is cut off.
+  EXPECT_EQ(WarningAfter({Knows(kSize + 2)}), "");
+  signed_ms_ = now_ms_;
+  EXPECT_EQ(WarningAfter({Knows(kSize + 2)}), "witness_contradicts");
 }
 
 TEST_F(AskedWitnessTest, OtherFailuresAreNoContradictionAndWarnOnlyIfTheyLast) {

@@ -344,6 +344,23 @@ TEST(JournalKeeperTest, TheJournalHealsAfterEachFailedOperation) {
   }
 }
 
+TEST(JournalKeeperTest, AJournalThatIsAheadHasNotHealedWhileTodaysFileIsUnreadable) {
+  struct DiskWithBadFile : storage::SimulatedDisk {
+    absl::StatusOr<Bytes> Read(const std::string& path, size_t limit) const override {
+      return path == bad_file ? absl::InternalError("EIO") : SimulatedDisk::Read(path, limit);
+    }
+    std::string bad_file;
+  } disk;
+  JournalKeeper keeper(&disk, kJournalFolder, WriteHead);
+  ASSERT_TRUE(keeper.Note(AskedFor(), 10).ok());
+  ASSERT_TRUE(keeper.Note(AskedFor(1, kJournalNoon + ledger::kMsOfDay), 10).ok());
+  disk.bad_file = kJournalDayFile;
+  EXPECT_FALSE(keeper.Note(AskedFor(), 10).ok());
+  EXPECT_FALSE(keeper.Open().ok());
+  disk.bad_file.clear();
+  EXPECT_OK(keeper.Open());
+}
+
 TEST(JournalKeeperTest, AJournalThatHasLostALineStaysStopped) {
   storage::SimulatedDisk disk;
   JournalKeeper keeper(&disk, kJournalFolder, WriteHead);

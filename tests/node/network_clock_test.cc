@@ -103,6 +103,24 @@ TEST_F(NetworkClockTest, WhereVotersDisagreeItGoesByTheEarliestUntilTheyHaveAgre
   EXPECT_EQ(ErrorMs(), 0);
 }
 
+TEST_F(NetworkClockTest, ClocksThatHaveDriftedApartOutvoteOneThatIsHoursSlow) {
+  Run(seconds(1), {{2, 45'000}, {3, -3 * kHourMs}});
+  EXPECT_EQ(ErrorMs(), 0);
+}
+
+TEST_F(NetworkClockTest, ItDoesNotGuessWhileAReleasedVoterCouldDecide) {
+  Run(seconds(1), {{2, -3 * kHourMs}}, /*released=*/1);
+  EXPECT_TRUE(clock_.IsSettled());
+  EXPECT_EQ(ErrorMs(), 0);
+}
+
+TEST_F(NetworkClockTest, AfterTheOthersDowngradeItGoesByItsOwnClock) {
+  Run(seconds(1), {{2, 0}}, /*released=*/1);
+  SetOwnClock(kYearMs);
+  Run(seconds(1), {}, /*released=*/2);
+  EXPECT_EQ(ErrorMs(), kYearMs);
+}
+
 TEST_F(NetworkClockTest, ClocksThatWereWrongOneAfterTheOtherAreNoMajority) {
   Run(seconds(1), {{2, kHourMs}, {3, 0}});
   SetOwnClock(kHourMs);

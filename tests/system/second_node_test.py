@@ -113,8 +113,11 @@ class SecondNode(unittest.TestCase):
         shortened = symbolon('journal', 'verify', folder, *trust)
         self.assertEqual(shortened.code, 1)
         self.assertRegex(shortened.json['finding'], f'{SECOND}: line .* is missing')
+        older = ('--trust', net.path / 'trust.json')  # It lacks the second node.
+        self.assertIn('member trust', symbolon('journal', 'verify', folder, *older).json['error']['message'])
         shutil.rmtree(folder / SECOND)
-        self.assertEqual(nodes_in(net.must('journal', 'verify', folder, *trust, *kept)), ([FIRST], [SECOND]))
+        for bundle in trust, older:
+            self.assertEqual(nodes_in(net.must('journal', 'verify', folder, *bundle, *kept)), ([FIRST], [SECOND]))
 
 
 if __name__ == '__main__':

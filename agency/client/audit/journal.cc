@@ -58,6 +58,21 @@ absl::StatusOr<std::vector<KeptHead>> NamedHeads(const std::vector<std::string>&
   return heads;
 }
 
+// Returns the nodes AGENCY-1, AGENCY-2 and so on of which the folders among `paths` have heads.
+std::set<std::string> NodesWithKeptHeads(const std::string& agency, const std::vector<std::string>& paths) {
+  std::set<std::string> nodes;
+  for (const std::string& path : paths) {
+    std::error_code no_folder;
+    for (const auto& file : std::filesystem::directory_iterator(path, no_folder)) {
+      const std::string node = file.path().stem().string();
+      if (node.starts_with(agency + "-") &&
+          node.find_first_not_of("0123456789", agency.size() + 1) == std::string::npos)
+        nodes.insert(node);
+    }
+  }
+  return nodes;
+}
+
 // One reading of one journal, with all heads against which it is checked.
 class Checker {
  public:
@@ -90,7 +105,9 @@ class Checker {
   absl::Status Expect(const Bytes& note, const std::string& name) {
     const auto node = trust_.registry().FindNodeByName(facts_.node);
     const auto head = node ? ledger::VerifyJournalHead(note, trust_.genesis(), *node->node)
-                           : absl::NotFoundError("is of a node that is not known here");
+                           : absl::NotFoundError(
+                                 "is of a node that is not known here. If the node is new, get a newer trust "
+                                 "bundle with symbolon member trust");
     if (!head.ok()) return Annotate(head.status(), name);
     reader_.Expect(*head);
     signed_lines_ = std::max(signed_lines_, head->size);
@@ -199,12 +216,21 @@ class JournalsReading {
   absl::Status NoteAbsentJournals() {
     const auto first = trust_->registry().FindNodeByName(found_.read.front().node);
     if (!first || !source_.node.empty()) return absl::OkStatus();
+    // The trust bundle may be older than a node.
+    std::set<std::string> nodes = NodesWithKeptHeads(first->agency->id, source_.heads);
     for (const ledger::Node& node : first->agency->nodes) {
-      if (!node.IsMember() || IsMentioned(node.name)) continue;
-      ASSIGN_OR_RETURN(const std::vector<KeptHead> kept, KeptHeadsOf(node.name, named_heads_, source_.heads));
+      if (node.IsMember()) {
+        nodes.insert(node.name);
+      } else {
+        nodes.erase(node.name);
+      }
+    }
+    for (const std::string& node : nodes) {
+      if (IsMentioned(node)) continue;
+      ASSIGN_OR_RETURN(const std::vector<KeptHead> kept, KeptHeadsOf(node, named_heads_, source_.heads));
       if (kept.empty()) continue;
-      found_.unread.push_back({node.name, absl::NotFoundError(fmt::format(
-                                              "it is absent, but {} has a head of it", kept.front().file))});
+      found_.unread.push_back({node, absl::NotFoundError(fmt::format("it is absent, but {} has a head of it",
+                                                                     kept.front().file))});
     }
     return absl::OkStatus();
   }

@@ -24,13 +24,18 @@ absl::Status NotCosigned(const ledger::VerifierKey& witness, uint64_t beyond, co
         witness.name(), beyond, audit.report.entries);
   } else {
     why = fmt::format(
-        "{} a cosignature of this ledger by the witness {}: check the key, and the status of the node that "
-        "asks the "
-        "witness{}",
+        "{} a cosignature of this ledger by the witness {}. It may have cosigned another history: check the "
+        "key, and the status of the node that asks the witness{}",
         audit.of_export ? "the export lacks" : "no node that answers has", witness.name(),
         audit.of_export ? ". Then export again, with --profile" : "");
   }
   return WithReason(absl::UnavailableError(why), "not_cosigned");
+}
+
+bool IsKeyOfMember(const ledger::VerifierKey& witness, const ledger::Registry& registry) {
+  return std::ranges::any_of(registry.members(), [&](const auto& member) {
+    return member.node->cosigning_key == witness.key() || member.node->log_key == witness.key();
+  });
 }
 
 }  // namespace
@@ -45,6 +50,8 @@ absl::StatusOr<ledger::VerifierKey> ParseWitnessKey(const std::string& text) {
 
 absl::Status CheckWitness(const ledger::VerifierKey& witness, const std::vector<ledger::SignedNote>& notes,
                           const ProveConsistency& prove, Audited& audit) {
+  if (IsKeyOfMember(witness, audit.trust->registry()))
+    return absl::InvalidArgumentError(witness.name() + " is a node of this network, and no outside witness");
   ledger::AuditReport& report = audit.report;
   std::optional<Witnessed> newest;
   uint64_t beyond = 0;

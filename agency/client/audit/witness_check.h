@@ -22,7 +22,7 @@ using ProveConsistency =
 
 // Adds the witness's newest cosignature among `notes` to a sound audit. If a checkpoint that it has cosigned is no prefix of
 // the audited ledger, that becomes the audit's finding instead. Fails with Unavailable (`not_cosigned`) if it has cosigned
-// none that the audited ledger reaches.
+// none that the audited ledger reaches, and with InvalidArgument if the key is a member's.
 absl::Status CheckWitness(const ledger::VerifierKey& witness, const std::vector<ledger::SignedNote>& notes,
                           const ProveConsistency& prove, Audited& audit);
 

@@ -54,7 +54,7 @@ std::string WarnOfTooFewVoters(const ledger::Registry& now, const ledger::Regist
   return "Three voters remain. One liar can then fork the ledger, and withstanding one needs four";
 }
 
-// The registry does not say which node has the seed.
+// The registry does not say which node has the seed. A further learner takes nothing from the agency's other node.
 std::string WarnOfLookups(const ledger::Registry& now, const Action& action) {
   const auto* const add = std::get_if<ledger::AddNode>(&action);
   const auto* const remove = std::get_if<ledger::RemoveNode>(&action);
@@ -62,7 +62,9 @@ std::string WarnOfLookups(const ledger::Registry& now, const Action& action) {
   const ledger::Agency* const agency = add != nullptr ? now.FindAgency(add->agency)
                                        : removed      ? removed->agency
                                                       : nullptr;
+  const bool adds_learner = add != nullptr && add->node.kind == ledger::NodeKind::kLearner;
   if (agency == nullptr || agency->lookup.keys.empty()) return "";
+  if (adds_learner && std::ranges::any_of(agency->nodes, &ledger::Node::IsMember)) return "";
   return fmt::format(
       "Look-ups and passport checks in the records of {0} need a node of {0} that has its lookup.seed. "
       "symbolon network replace-node carries it over",

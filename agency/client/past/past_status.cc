@@ -130,8 +130,7 @@ absl::StatusOr<Json> PastStatus::DoubtAboutDate(const Event& event) const {
     if (run.MayInclude(event.entry, event.time_ms) && (is_still_ahead || run.from_ms <= period_.last_ms))
       return doubt("dated_ahead", run.from_ms);
   }
-  // The batches of one table often share a millisecond.
-  if (event.what == "attested" || event.what == "rejected") return Json();
+  if (event.what == "rejected") return Json();
   ASSIGN_OR_RETURN(const std::optional<uint64_t> gap_ms, GapBeforeRepeatedDate(archive_, event.time_ms));
   return gap_ms && *gap_ms <= period_.last_ms ? doubt("repeated_date", *gap_ms) : Json();
 }

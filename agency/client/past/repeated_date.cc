@@ -1,5 +1,8 @@
 #include "client/past/repeated_date.h"
 
+#include <set>
+#include <string>
+
 #include "base/status_macros.h"
 #include "ledger/proofs/trust.h"
 
@@ -10,13 +13,25 @@ namespace {
 constexpr uint64_t kEntriesOfFastClock = 100;
 constexpr uint64_t kFastClockLastsMs = 3'600'000;
 
-}  // namespace
+// The batches and tags of one table often share a millisecond, so they alone show nothing.
+absl::StatusOr<bool> ShowsStoppedTime(const EntryArchive& archive, uint64_t first, uint64_t end) {
+  if (end - first < 2) return false;
+  if (end - first > kEntriesOfFastClock) return true;
+  std::set<std::string> issuers;
+  for (uint64_t index = first; index < end; ++index) {
+    ASSIGN_OR_RETURN(const ArchivedEntry entry, archive.Read(index));
+    if (entry.header.kind == ledger::Kind::kTags) continue;
+    const ledger::DecodedPayload payload = ledger::DecodePayload(entry.header, {});
+    if (payload.batch() == nullptr) return true;
+    issuers.insert(payload.batch()->header.issuer);
+  }
+  return issuers.size() > 1;
+}
 
-absl::StatusOr<std::optional<uint64_t>> GapBeforeRepeatedDate(const EntryArchive& archive, uint64_t date_ms) {
-  ASSIGN_OR_RETURN(const uint64_t first, archive.FirstEntryFrom(date_ms));
-  ASSIGN_OR_RETURN(const uint64_t end, archive.FirstEntryFrom(date_ms + 1));
+// `first` is the first entry with the repeated date.
+absl::StatusOr<std::optional<uint64_t>> EarliestGapBefore(const EntryArchive& archive, uint64_t first,
+                                                          uint64_t date_ms) {
   std::optional<uint64_t> gap_ms;
-  if (end - first < 2) return gap_ms;
   uint64_t later_ms = date_ms;
   for (uint64_t index = first - 1; index > 0 && first - index <= kEntriesOfFastClock; --index) {
     ASSIGN_OR_RETURN(const ArchivedEntry entry, archive.Read(index));
@@ -25,6 +40,25 @@ absl::StatusOr<std::optional<uint64_t>> GapBeforeRepeatedDate(const EntryArchive
     if (date_ms - later_ms > kFastClockLastsMs) break;
   }
   return gap_ms;
+}
+
+}  // namespace
+
+absl::StatusOr<std::optional<uint64_t>> GapBeforeRepeatedDate(const EntryArchive& archive, uint64_t date_ms) {
+  ASSIGN_OR_RETURN(const uint64_t start, archive.FirstEntryFrom(date_ms));
+  for (uint64_t first = start; first <= archive.size() && first - start < kEntriesOfFastClock;) {
+    ASSIGN_OR_RETURN(const ArchivedEntry entry, archive.Read(first));
+    const uint64_t repeated_ms = entry.header.time_ms;
+    if (repeated_ms - date_ms > kFastClockLastsMs) break;
+    ASSIGN_OR_RETURN(const uint64_t end, archive.FirstEntryFrom(repeated_ms + 1));
+    ASSIGN_OR_RETURN(const bool has_stopped, ShowsStoppedTime(archive, first, end));
+    if (has_stopped) {
+      ASSIGN_OR_RETURN(const std::optional<uint64_t> gap_ms, EarliestGapBefore(archive, first, repeated_ms));
+      if (gap_ms && *gap_ms < date_ms) return gap_ms;
+    }
+    first = end;
+  }
+  return std::nullopt;
 }
 
 }  // namespace symbolon

@@ -11,8 +11,8 @@
 
 namespace symbolon {
 
-// If several entries have this date, and such a gap precedes them, returns the date at which the gap begins. The entries may
-// have been made at any time since then. `date_ms` must be the date of an entry.
+// If this date is a repeated one, or lies between such a gap and a repeated one, returns the date at which the gap begins. Entries
+// with this date may have been made at any time since then. `date_ms` must be the date of an entry.
 absl::StatusOr<std::optional<uint64_t>> GapBeforeRepeatedDate(const EntryArchive& archive, uint64_t date_ms);
 
 }  // namespace symbolon

@@ -36,7 +36,7 @@ enum class Fault : uint8_t {
   kPowerCut,  // the operation is under way when power fails: LosePower decides what became of it
 };
 
-class SimulatedDisk final : public Disk {
+class SimulatedDisk : public Disk {
  public:
   struct Settings {
     // Of a database's log; at this size it is turned into table files.
