@@ -134,6 +134,8 @@ void RecordReader::Convert(RowInWork& row) const {
   row.status.reset();
   row.refusals.clear();
   row.warnings.clear();
+  row.damage.clear();
+  row.has_only_status = mapping_.only_statuses;
   ReadRow(row);
   NoticeSum(row);
 }
@@ -277,12 +279,62 @@ void RecordReader::ReadRow(RowInWork& row) const {
   row.refusals_of_cells_ = row.refusals.size();
   RefuseFutureDates(mapping_, options_.today, record, row);
   warnings_->OfRow(cells, row.warnings);
+  NoteDamage(row);
   TakeFingerprints(record, row);
   TakePersonalNumbers(record, row);
   for (Refusal& refusal : row.refusals) refusal.line = row.line;
   for (Refusal& warning : row.warnings) warning.line = row.line;
   if (!row.ok())
     row.incomplete = std::make_shared<identity::Record>(*std::exchange(row.record, std::nullopt));
+}
+
+void RecordReader::NoteDamage(RowInWork& row) const {
+  for (const Refusal& warning : row.warnings) {
+    if (std::ranges::count(kWarningsOfDamage, warning.reason) == 0) continue;
+    const auto is_its_column = [&](const std::string& column) {
+      return warning.reason == identity::RejectCode::kCutLine
+                 ? positions_.at(column) + 1 == table_->header().fields.size()
+                 : column == warning.column;
+    };
+    for (const FieldMapping& field : mapping_.fields) {
+      if (field.ReportedColumn() == warning.column || std::ranges::any_of(field.columns, is_its_column))
+        row.damage.emplace_back(field.slot->number, warning.reason);
+    }
+  }
+}
+
+ImportedRow RecordReader::Salvage(const RowInWork& row) const {
+  ImportedRow best;
+  const bool is_shifted = row.cells.problem == identity::RejectCode::kWrongColumnCount;
+  if (row.mapper_ == nullptr || mapping_.statuses.empty() || (row.cells.problem && !is_shifted)) return best;
+  std::optional<RowStatus> status = row.status;
+  for (const std::string& cell : is_shifted ? row.cells.fields : std::vector<std::string>()) {
+    const identity::Canonical<Bytes> text = identity::CanonicalText(cell);
+    for (const StatusMapping& column : mapping_.statuses) {
+      // The mapping's entry for all other texts would fit any name.
+      if (text.ok() && !text->empty() && column.Find(*text) != column.Find(cell + " and more"))
+        status = std::max(status, column.Find(*text));
+    }
+  }
+  if (status != RowStatus::kSuspended && status != RowStatus::kRevoked) return best;
+  // The number may stand before or behind the place where the cells have shifted.
+  const size_t width = is_shifted ? table_->header().fields.size() : row.cells.fields.size();
+  for (const bool counts_from_end : {false, true}) {
+    std::vector<std::string> cells = row.cells.fields;
+    if (counts_from_end) std::ranges::reverse(cells);
+    cells.resize(width);
+    if (counts_from_end) std::ranges::reverse(cells);
+    ImportedRow read;
+    read.record.emplace(*mapping_.type);
+    row.mapper_->Map(cells, *read.record, read.key, read.refusals, read.warnings, row.cells.kinds);
+    if (!read.key.empty() && (!best.record || read.refusals.size() < best.refusals.size()))
+      best = std::move(read);
+  }
+  best.line = row.line;
+  best.status = status;
+  best.refusals = row.refusals;
+  best.warnings = row.warnings;
+  return best;
 }
 
 // 0012 and 12 are one number that a spreadsheet has changed, unless they belong to two people.

@@ -37,6 +37,9 @@ struct ImportedRow {
   std::vector<Refusal> warnings;                         // it is allowed, but often a mistake
   std::shared_ptr<const identity::Record> incomplete{};  // what could be read of a refused row
   RowReading reading{};
+  bool has_only_status = false;  // Mapping::only_statuses
+  // By slot, these are the warnings that an export or a spreadsheet has spoilt a value.
+  std::vector<std::pair<uint8_t, identity::RejectCode>> damage{};
 
   bool ok() const { return refusals.empty(); }
   // Returns the record's number as the register writes it.
@@ -103,6 +106,9 @@ class RecordReader {
   absl::Status FindRepeated(RowInWork& row);
   // The part of Convert that sets the status. The cells must have no problem.
   void ReadStatus(RowInWork& row) const;
+  // Reads of a refused row what it can: the key, the status and a record that may lack any value. Of a row with too many or too
+  // few cells, any cell may give the status. The result has the row's refusals, and no record if the cells cannot be told apart.
+  ImportedRow Salvage(const RowInWork& row) const;
   // A hint, a row or two before FindRepeated.
   void Expect(const RowInWork& row) const;
   // After the last row: columns that are evidently written in another way than the mapping says. If there is one, the rows
@@ -128,6 +134,7 @@ class RecordReader {
   absl::Status FollowDateOrder();
   void BeginConversion();
   void ReadRow(RowInWork& row) const;
+  void NoteDamage(RowInWork& row) const;
   void TakeFingerprints(const identity::Record& record, RowInWork& row) const;
   void TakePersonalNumbers(const identity::Record& record, RowInWork& row) const;
   absl::Status FindSharedNumbers(RowInWork& row);

@@ -458,8 +458,9 @@ const FieldMapping* Mapping::Find(const identity::Slot& slot) const {
 
 absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string& file_name) {
   ASSIGN_OR_RETURN(const TomlTable file, TomlTable::Parse(toml, file_name));
-  RETURN_IF_ERROR(file.OnlyThese({"version", "record_type", "record_version", "keep_years", "ef_sod", "sheet",
-                                  "csv", "placeholders", "fields", "status", "columns", "source"}));
+  RETURN_IF_ERROR(
+      file.OnlyThese({"version", "record_type", "record_version", "keep_years", "ef_sod", "sheet", "csv",
+                      "placeholders", "fields", "status", "columns", "source", "only_statuses"}));
   Mapping mapping;
   RETURN_IF_ERROR(ReadType(file, mapping));
   ASSIGN_OR_RETURN(const int64_t years, file.IntegerOr("keep_years", 1, 200, 0));
@@ -474,6 +475,9 @@ absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string&
   RETURN_IF_ERROR(ReadPlaceholders(file, mapping));
   RETURN_IF_ERROR(ReadFields(file, mapping));
   RETURN_IF_ERROR(ReadStatuses(file, mapping));
+  ASSIGN_OR_RETURN(mapping.only_statuses, file.BooleanOr("only_statuses", false));
+  if (mapping.only_statuses && mapping.statuses.empty())
+    return file.Error("only_statuses", "needs a column of statuses under [status]");
   RETURN_IF_ERROR(ReadKnownColumns(file, mapping));
   mapping.open_lines = LinesWith(toml, kRequiredQuestion);
   return mapping;

@@ -118,6 +118,7 @@ struct Mapping {
   KnownColumns known_columns{};    // of the table that it was made for
   bool lists_columns = false;      // no mapping of a release before 0.4.0 does
   std::string source{};            // names the register or list that its tables come from; may be empty
+  bool only_statuses = false;      // its tables change no value, and publish no valid record
   int version = 1;
 
   // Whether a row is refused for a cell that versions 1 and 2 publish with a warning.

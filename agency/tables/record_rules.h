@@ -1,6 +1,7 @@
 #pragma once
 // Plausibility checks for a new or corrected record. Some findings prevent publishing, and the others are warnings.
 
+#include <array>
 #include <cstdint>
 #include <string>
 #include <vector>
@@ -26,6 +27,13 @@ std::vector<identity::Finding> DoubtsAbout(const identity::Record& record);
 // Whether this warning prevents publishing a new version of a record. A version that is already published is not
 // affected, so that its table can still be imported.
 bool BarsNewVersion(identity::RejectCode warning);
+
+// These warnings say that an export or a spreadsheet has spoilt a value. Such a value replaces no other.
+inline constexpr std::array kWarningsOfDamage = {
+    identity::RejectCode::kDamagedLetters, identity::RejectCode::kLegacyFont,
+    identity::RejectCode::kCutLine,        identity::RejectCode::kYearAsDay,
+    identity::RejectCode::kStandInDate,    identity::RejectCode::kStandInName,
+    identity::RejectCode::kLooksLikeNone,  identity::RejectCode::kDittoMark};
 
 // Returns the reasons, if any, not to publish a record that has passed identity::Validate.
 std::vector<identity::Finding> FaultsOfNewVersion(const identity::Record& record, uint64_t now_ms);

@@ -41,6 +41,11 @@ absl::StatusOr<bool> IsCardWithNumberOfPassport(Vault& vault, const identity::Re
   });
 }
 
+// Whoever dismisses such a case refuses a reading of the row, and not its number.
+bool OnlyDoubtsMapping(const Case& one) {
+  return one.objections.size() == 1 && one.objections[0].kind == Objection::kNotForeseen;
+}
+
 }  // namespace
 
 absl::Status Admitter::Expect(const identity::Record& record, ByteView number) {
@@ -130,6 +135,7 @@ absl::StatusOr<bool> Admitter::IsOwnRevocation(RecordId version, Ending ending) 
   ASSIGN_OR_RETURN(LoggedActs::Lines actors, revokers_.About(version));
   for (LoggedActs::Lines* const lines : {&grounds, &actors})
     std::erase_if(*lines, [&](const auto& line) { return !line.first.Has(version); });
+  std::erase_if(grounds, [](const auto& line) { return line.second == "error"; });
   // An upgrade has called each revocation a clerk's whose ground shows that.
   return (grounds.empty() || ending == Ending::kUnknown) && !actors.empty() &&
          std::ranges::all_of(actors,
@@ -205,7 +211,12 @@ absl::Status Admitter::AddHeldRows(const identity::Record& record, ByteView numb
                                   ? has_values && (one.reason != kConflict || !found.merge.conflicts.empty())
                                   : !is_correction || found.known == Known::kUndecided ||
                                         (has_values && !found.merge.conflicts.empty());
-    if (one.state == Case::kDismissed && is_about_row && !is_undoing_) facts.dismissed.push_back(one);
+    if (one.state == Case::kDismissed && is_about_row && !is_undoing_ &&
+        (has_values || !OnlyDoubtsMapping(one)))
+      facts.dismissed.push_back(one);
+    facts.is_in_open_case |=
+        found.before && one.state == Case::kOpen &&
+        MarkOfValues(one.row->record) == MarkOfValues(found.unmerged ? *found.unmerged : record);
     if (found.before || (is_correction && one.state == Case::kDismissed)) continue;
     facts.was_restricted |= one.row->is_restricted;
     newest_of_source[one.source] = &one;

@@ -6,6 +6,7 @@
 #include "identity/travel_documents.h"
 #include "office/admission/expired.h"
 #include "office/admission/former_numbers.h"
+#include "office/model/listing.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/recovery/fallback.h"
@@ -15,6 +16,7 @@
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_sources.h"
 #include "tables/record_rules.h"
+#include "tables/text/cell_guess.h"
 
 namespace symbolon::office {
 namespace {
@@ -59,7 +61,17 @@ absl::Status AddTableChanges(Vault& vault, const identity::Record& row, RecordId
   };
   if (!source.IsJob() || (held.behind.empty() && std::ranges::none_of(row.type->slots, would_change)))
     return absl::OkStatus();
-  return RowSources(vault).AddTableChanges(id, held);
+  RETURN_IF_ERROR(RowSources(vault).AddTableChanges(id, held));
+  if (!source.listing) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault.records().AllVersions(id));
+  const auto has_record = [&](const IdRanges& listed) {
+    return std::ranges::any_of(versions, [&](RecordId version) { return listed.Has(version); });
+  };
+  if (!has_record(source.listing->versions)) held.tables.never_listed.set();
+  for (const auto& [slot, listed] : source.listing->with_empty_cell) {
+    if (has_record(listed)) held.tables.never_listed.set(slot);
+  }
+  return absl::OkStatus();
 }
 
 absl::StatusOr<Comparison> MatchWithHistory(Vault& vault, identity::Record& record, ByteView number,
@@ -128,9 +140,11 @@ absl::StatusOr<bool> NamesOtherTwin(Vault& vault, const identity::Record& record
 absl::Status FollowPersonalNumber(Vault& vault, identity::Record& record, Comparison& found) {
   if (found.known != Known::kOtherPerson || !vault.log().author().source.IsJob()) return absl::OkStatus();
   ASSIGN_OR_RETURN(const HeldRecord held, vault.records().Record(*found.newest));
-  for (const char* const name : {"personal_number", "birth_date"}) {
-    if (record.Get(name).empty() || record.Get(name) != held.record.Get(name)) return absl::OkStatus();
-  }
+  const auto agrees = [&](const char* name) {
+    return !record.Get(name).empty() && record.Get(name) == held.record.Get(name);
+  };
+  if (!agrees("personal_number") || (IsStandInNumber(record.Get("personal_number")) && !agrees("birth_date")))
+    return absl::OkStatus();
   RETURN_IF_ERROR(CompareWithRecord(vault, *found.newest, record, found));
   found.has_other_names = found.known == Known::kChanged;
   return absl::OkStatus();

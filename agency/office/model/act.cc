@@ -94,6 +94,18 @@ std::optional<IdRanges> IdRanges::Parse(std::string_view text) {
   return all;
 }
 
+void IdRanges::Add(const IdRanges& more) {
+  if (more.ranges_.empty()) return;
+  const bool follows = ranges_.empty() || ranges_.back().second + 1 < more.ranges_.front().first;
+  ranges_.insert(ranges_.end(), more.ranges_.begin(), more.ranges_.end());
+  if (follows) return;
+  std::ranges::sort(ranges_);
+  for (const Range& range : std::exchange(ranges_, {})) {
+    if (ranges_.empty() || ranges_.back().second + 1 < range.first) ranges_.push_back(range);
+    ranges_.back().second = std::max(ranges_.back().second, range.second);
+  }
+}
+
 std::string IdRanges::Text() const {
   std::string text;
   for (const auto& [first, last] : ranges_) {
@@ -110,7 +122,8 @@ uint64_t IdRanges::count() const {
 }
 
 bool IdRanges::Has(RecordId id) const {
-  return std::ranges::any_of(ranges_, [id](const Range& one) { return one.first <= id && id <= one.second; });
+  const auto range = std::ranges::lower_bound(ranges_, id, {}, &Range::second);
+  return range != ranges_.end() && range->first <= id;
 }
 
 std::vector<RecordId> IdRanges::First(size_t most) const {

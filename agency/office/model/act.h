@@ -153,6 +153,9 @@ class IdRanges {
   // Reads what Text returns, and returns nothing for other text.
   static std::optional<IdRanges> Parse(std::string_view text);
 
+  // Adds the ids of `more`. That is quick if they follow all others.
+  void Add(const IdRanges& more);
+
   std::string Text() const;  // An example is "3 7-12".
   uint64_t count() const;
   bool Has(RecordId id) const;

@@ -105,6 +105,14 @@ bool IsValueOf(const Source& source, const HeldRecord& held, uint8_t slot) {
          std::ranges::none_of(held.behind, [&](const auto& entry) { return entry.second.contains(slot); });
 }
 
+bool HasStatedValue(const Source& source, const HeldRecord& held, uint8_t slot) {
+  const auto is_behind = [&](const auto& entry) {
+    return source.HasId(entry.first) && entry.second.contains(slot);
+  };
+  return !held.tables.never_listed[slot] || IsValueOf(source, held, slot) || IsCorrectedByHand(held, slot) ||
+         std::ranges::any_of(held.behind, is_behind);
+}
+
 bool IsFromUndoneTable(const HeldRecord& held, uint8_t slot) {
   return held.tables.is_undone && !IsCorrectedByHand(held, slot) && LastChangeOf(held, slot) == nullptr;
 }

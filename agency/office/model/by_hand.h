@@ -21,10 +21,12 @@ void NoteValueChanges(const HeldRecord& old, std::optional<SourceId> by, HeldRec
 // Notes in a record's first version that its values are from this source.
 void NoteFirstValues(SourceId by, HeldRecord& first);
 
-// The next four functions need HeldRecord::tables.
+// The next five functions need HeldRecord::tables.
 
 // Returns the change that has given the slot its present value, or null.
 const ValueChange* LastChangeOf(const HeldRecord& held, uint8_t slot);
+// Tells whether the source has stated the slot's value, or one that somebody has changed since.
+bool HasStatedValue(const Source& source, const HeldRecord& held, uint8_t slot);
 // Tells whether the slot has its present value from this source.
 bool IsValueOf(const Source& source, const HeldRecord& held, uint8_t slot);
 // Tells whether it has that value from a publication that was undone.

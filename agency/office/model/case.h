@@ -13,7 +13,7 @@ namespace symbolon::office {
 // Values of Case::reason:
 // - other_source: Two mappings disagree about statuses or values, and may be one source.
 // - birth_was_fraud: The birth record of a valid document's holder was revoked or suspended for fraud.
-// - ended_in_other_register: Another office's table lists the record as revoked or suspended.
+// - ended_in_other_register: A table lists the record as revoked or suspended, but may not change it.
 // - sealed_but_found: The civil registry OpenCRVS has made the record confidential, but other agencies still find it.
 // - unsealed: The record is no longer confidential in OpenCRVS, but is still hidden from other offices.
 // - holder_died: The record is valid, but a clerk has confirmed its holder's death for another record.

@@ -47,6 +47,8 @@ struct TableChanges {
   std::optional<std::string> added_by{};  // the source that has published the first version
   bool is_undone = false;                 // That publication was undone.
   std::vector<ValueChange> changes{};     // the oldest first, without those that were undone
+  // The table that is being read has never listed the record with a value in these slots, except to add or change it.
+  SlotSet never_listed{};
 };
 
 // Somebody has corrected the record here, and not in the register (office/model/by_hand.h).

@@ -4,6 +4,7 @@
 
 #include <bitset>
 #include <cstdint>
+#include <memory>
 #include <set>
 #include <string>
 #include <string_view>
@@ -28,12 +29,15 @@ inline bool IsUnnamed(std::string_view name) {
   return name.starts_with(kUnnamedSource);
 }
 
+struct Listing;
+
 struct Source {
   std::string name{};  // It is empty for a clerk's own act, a form, and a call of the service.
   // The source also has these names: the one from before it was named, and those that a clerk has called the same.
   std::set<std::string> aliases{};
-  SlotSet unmapped{};  // The present mapping does not read these attributes.
-  SlotSet dropped{};   // An earlier mapping of the same table did read these ones.
+  SlotSet unmapped{};                        // The present mapping does not read these attributes.
+  SlotSet dropped{};                         // An earlier mapping of the same table did read these ones.
+  std::shared_ptr<const Listing> listing{};  // It is set only while a table is read.
 
   bool IsJob() const { return !name.empty(); }
   bool HasName(const std::string& other) const { return other == name || aliases.contains(other); }

@@ -67,7 +67,7 @@ struct TableOutcome {
   std::string refused_file;  // the file that lists the bad rows, if the good rows were published without them
   std::vector<PublishedBatch> batches;
   bool applied = false;  // The good rows have taken effect, even if others were refused.
-  // If the table was refused as a whole, its good rows would have revoked and suspended this many records.
+  // So many revocations and suspensions of published records were not applied.
   uint64_t not_revoked = 0, not_suspended = 0;
   SYMBOLON_FIELDS(rows, attested, corrected, still_suspended, unchanged, ended, left_out, revoked_attested,
                   revoked_unconfirmed, expired, refused, sums, warnings, unsearchable, refused_file, batches,

@@ -4,6 +4,7 @@
 #include "office/admission/known.h"
 #include "office/admission/other_visas.h"
 #include "office/rules/admission_words.h"
+#include "tables/text/damaged_letters.h"
 
 namespace symbolon::office {
 namespace {
@@ -57,22 +58,46 @@ absl::Status WarnOfDoubtfulVisas(Vault& vault, const Comparison& found, Surveyed
   return absl::OkStatus();
 }
 
+// A value that was damaged before may be mended in part.
+std::optional<identity::RejectCode> NewDamage(const ImportedRow& row, const Comparison& found) {
+  if (found.known != Known::kChanged || !found.before) return std::nullopt;
+  for (const auto& [slot, warning] : row.damage) {
+    const std::optional<Bytes>&before = found.before->record.values[slot], &now = row.record->values[slot];
+    if (before && before != now &&
+        (warning != identity::RejectCode::kDamagedLetters || !HasDamagedLetters(*before)))
+      return warning;
+  }
+  return std::nullopt;
+}
+
+Admission LeaveOut(SurveyedRow& row, std::vector<RecordProblem> warnings) {
+  row.status = RowStatus::kLeaveOut;
+  row.warnings.clear();
+  row.doubts = std::move(warnings);
+  return {{RowDecision::kLeaveOut}};
+}
+
 }  // namespace
 
 RowPolicy PolicyOf(const PublishOptions& options, const ImportedRow& row) {
-  return {.correct = options.correct,
-          .again = options.again,
+  return {.correct = options.correct && !row.has_only_status,
+          .again = options.again && !row.has_only_status,
           .decision = options.decision,
           .status = row.status,
           .reading = row.reading,
           .entrance = RowPolicy::kTable,
-          .changes_statuses = options.changes_statuses};
+          .changes_statuses = options.changes_statuses,
+          .changes_values = !row.has_only_status};
 }
 
 absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter* admitter,
                                    const EndedRows& ended, const PublishOptions& options, SurveyedRow& row,
                                    const Comparison& found, PublishSummary& summary) {
   const RowPolicy policy = PolicyOf(options, row);
+  row.is_correction = policy.correct;
+  if (row.has_only_status && row.status == RowStatus::kValid &&
+      (found.known == Known::kNew || found.known == Known::kUndecided))
+    return LeaveOut(row, {});
   const bool needs_facts = NeedsFacts(found, policy);
   RecordFacts facts;
   if (needs_facts) {
@@ -84,7 +109,17 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
     ASSIGN_OR_RETURN(facts.may_be_expired, statuses->WarnOfExpired(row, found, summary));
     ASSIGN_OR_RETURN(demand, statuses->DemandOf(row, found, needs_facts));
     facts.changes_status = demand && demand->NeedsPerson();
+    ASSIGN_OR_RETURN(const bool is_overruled,
+                     statuses->IsOverruled(demand, row, row.cells, RecordOfRow(found)));
+    if (is_overruled)
+      return LeaveOut(row, {{"", kCaseEndedElsewhere,
+                             "A clerk has made this record valid again, and its row has not changed since, "
+                             "so it stays valid. Mend the source, or see `symbolon records cases`."}});
+    if (found.known == Known::kOtherPerson &&
+        (row.status == RowStatus::kSuspended || row.status == RowStatus::kRevoked))
+      RETURN_IF_ERROR(statuses->AddRefused(row, row.cells, options.changes_statuses, summary).status());
   }
+  facts.damage = NewDamage(row, found);
   Admission decision = Admit(*row.record, row.warnings, found, std::move(facts), policy);
   if (row.IsLeftOut()) row.warnings.clear();
   row.doubts = decision.warnings;

@@ -9,6 +9,7 @@
 #include <span>
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/ownership.h"
@@ -73,14 +74,15 @@ struct RowToPublish : RowInWork {
 class Publisher {
  public:
   Publisher(Registrar& registrar, Vault& vault, const PublishOptions& options, const Mapping& mapping,
-            TableSource& source)
+            TableSource& source, ListedRows& listed)
       : registrar_(registrar),
         vault_(vault),
         options_(options),
         source_(source),
+        listed_(listed),
         comparer_(vault),
         visas_(vault, options, mapping),
-        statuses_(vault, source),
+        statuses_(vault, source, listed),
         revoked_rows_(&vault, options),
         run_(vault, options),
         concurrent_(registrar, vault,
@@ -115,6 +117,9 @@ class Publisher {
       for (size_t i = 0; i < rows.size(); ++i) seen[i].record = rows[i].AsRead();
       RETURN_IF_ERROR(ProtectedPeople(vault_).Add(std::move(seen)));
       return ExpectSurveyed(comparer_, rows);
+    };
+    hooks.refused = [&](const ImportedRow& row, const TableRow& cells) {
+      return statuses_.AddRefused(row, cells, options_.changes_statuses, summary_);
     };
     uint64_t at_last_turn = 0;
     hooks.between = [&](uint64_t rows, uint64_t total) {
@@ -207,6 +212,9 @@ class Publisher {
       return revoked_rows_.Publish(mapping, survey, attest);
     };
     RETURN_IF_ERROR(CarryOut(IntentOf(survey, mapping.keep_years), publish));
+    RETURN_IF_ERROR(notes_.Store(run_.name(), summary_.publication));
+    RETURN_IF_ERROR(listed_.Store([](RecordId) { return true; }));
+    RETURN_IF_ERROR(ReportUnapplied());
     if (summary_.still_suspended > 0) {  // The new values may link further documents to a fraudulent birth.
       ASSIGN_OR_RETURN(std::vector<RecordId> forged, SuspendedBy(vault_, {Cause::kFraud}));
       std::erase_if(forged, [&](RecordId id) { return id < first_unsurveyed_; });
@@ -219,20 +227,22 @@ class Publisher {
         [&] { return WriteCredentialFolder(registrar_.profile(), vault_, ids_, options_.out); });
   }
 
-  // Applies the statuses of a table whose values are refused. Returns false if there are none, or nobody confirms them.
-  absl::StatusOr<bool> PublishOnlyStatuses(const Survey& survey) {
-    if (!statuses_.HasChanges()) return false;
-    const std::string question = statuses_.Question();
-    absl::Status confirmed;
-    RETURN_IF_ERROR(concurrent_.LetOthersWork([&] {
-      if (!question.empty()) confirmed = options_.ask(summary_, question);
-      return absl::OkStatus();
-    }));
-    if (!confirmed.ok()) return false;
-    Intent intent = intent_ ? TableIntent().Finish(survey.digest, 0, 0) : Intent();
-    if (intent_) statuses_.AddTo(intent);
-    RETURN_IF_ERROR(CarryOut(intent, [](const ApplyStep&) { return absl::OkStatus(); }));
-    return true;
+  // Applies the suspensions and revocations of a table that is refused. Unless its rows only differ from their records, it
+  // may be misread. Then a missing approval is not its main fault, and does not change the job's result.
+  absl::Status PublishOnlyEndings(const Survey& survey, bool only_differs) {
+    statuses_.KeepOnlyEndings(/*only_certain=*/!only_differs, summary_);
+    ASSIGN_OR_RETURN(const bool is_confirmed, statuses_.HasChanges() ? AreStatusesConfirmed() : false);
+    absl::Status applied;
+    if (is_confirmed) {
+      Intent intent = intent_ ? TableIntent().Finish(survey.digest, 0, 0) : Intent();
+      if (intent_) statuses_.AddTo(intent);
+      applied = CarryOut(intent, [](const ApplyStep&) { return absl::OkStatus(); });
+      if (only_differs || ReasonOf(applied) != "approval_needed") RETURN_IF_ERROR(applied);
+      if (only_differs) RETURN_IF_ERROR(notes_.Store(run_.name(), summary_.publication));
+    }
+    if (!is_confirmed || !applied.ok()) statuses_.DropAll(summary_);
+    RETURN_IF_ERROR(listed_.Store([&](RecordId id) { return statuses_.Ends(id); }));
+    return ReportUnapplied(std::string(applied.message()));
   }
 
  private:
@@ -250,7 +260,22 @@ class Publisher {
       return absl::OkStatus();
     }));
     statuses_.WarnOfOtherCauses(summary_);
-    return notes_.Store(run_.name(), summary_.publication);
+    return absl::OkStatus();
+  }
+
+  absl::StatusOr<bool> AreStatusesConfirmed() {
+    const std::string question = statuses_.Question();
+    absl::Status confirmed;
+    RETURN_IF_ERROR(concurrent_.LetOthersWork([&] {
+      if (!question.empty()) confirmed = options_.ask(summary_, question);
+      return absl::OkStatus();
+    }));
+    return confirmed.ok();
+  }
+
+  absl::Status ReportUnapplied(const std::string& why = "") {
+    statuses_.unapplied().Report(summary_, why);
+    return statuses_.unapplied().OpenCases(vault_, run_.name());
   }
 
   std::string DecisionText() const {
@@ -473,6 +498,7 @@ class Publisher {
   Vault& vault_;
   const PublishOptions& options_;
   TableSource& source_;
+  ListedRows& listed_;
   Admitter admitter_{vault_, Admitter::kTable};
   EndedRows ended_rows_;
   RowComparer comparer_;
@@ -531,6 +557,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   PublishSummary summary;
   ASSIGN_OR_RETURN(const EndedRows ended, EndedRows::Read(options.file, mapping));
   std::optional<TableSource> source;
+  std::optional<ListedRows> listed;
   std::optional<OfficeLog::As> from_source;
   std::optional<Admitter> admitter;
   std::optional<RowComparer> comparer;
@@ -543,15 +570,20 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   SurveyHooks hooks;
   if (vault != nullptr) {
     ASSIGN_OR_RETURN(TableSource found, TableSource::Find(*vault, options.file, mapping));
-    from_source.emplace(vault->log(), AuthorFrom(*vault, source.emplace(std::move(found)).source()));
+    ASSIGN_OR_RETURN(ListedRows before,
+                     ListedRows::Read(*vault, mapping, source.emplace(std::move(found)).source()));
+    from_source.emplace(vault->log(), AuthorFrom(*vault, listed.emplace(std::move(before)).source()));
     admitter.emplace(*vault, Admitter::kTable);
     comparer.emplace(*vault);
     visas.emplace(*vault, options, mapping);
-    statuses.emplace(*vault, *source);
+    statuses.emplace(*vault, *source, *listed);
     numbering.emplace(*vault, options, mapping);
     run.emplace(*vault, options);
     hooks.prepare = [&](SurveyedRow& row) { PrepareComparison(*comparer, row); };
     hooks.expect = [&](std::span<const SurveyedRow> rows) { return ExpectSurveyed(*comparer, rows); };
+    hooks.refused = [&](const ImportedRow& row, const TableRow& cells) {
+      return statuses->AddRefused(row, cells, options.changes_statuses, summary);
+    };
   }
   hooks.between = [&](uint64_t rows, uint64_t total) {
     if (comparer) comparer->Pause();
@@ -595,8 +627,9 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   if (!options.guesses_confirmed) RETURN_IF_ERROR(mapping.CheckAnswered(options.mapping_file));
   if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
   ASSIGN_OR_RETURN(TableSource source, TableSource::Find(vault, options.file, mapping));
-  const OfficeLog::As from_source(vault.log(), AuthorFrom(vault, source.source()));
-  Publisher publisher(registrar, vault, options, mapping, source);
+  ASSIGN_OR_RETURN(ListedRows listed, ListedRows::Read(vault, mapping, source.source()));
+  const OfficeLog::As from_source(vault.log(), AuthorFrom(vault, listed.source()));
+  Publisher publisher(registrar, vault, options, mapping, source, listed);
   RETURN_IF_ERROR(publisher.Begin());
   ASSIGN_OR_RETURN(Survey survey, publisher.SurveyRows(mapping));
   RETURN_IF_ERROR(ApplyEarlierAnswer(&vault, mapping, survey));
@@ -607,10 +640,8 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   const uint64_t waiting = survey.held + survey.unanswered.size();
   if (survey.bad > (options.skip_bad || survey.unreadable ? 0 : waiting)) {
     if (!options.skip_bad || survey.unreadable) {
-      // A source's statuses count even if its values differ. But a table with other faults may be misread.
       const bool only_differs = !survey.unreadable && survey.bad == waiting + survey.differing;
-      ASSIGN_OR_RETURN(const bool has_applied, only_differs ? publisher.PublishOnlyStatuses(survey) : false);
-      if (!has_applied) ReportStatusesNotApplied(summary);
+      RETURN_IF_ERROR(publisher.PublishOnlyEndings(survey, only_differs));
       return std::move(summary);
     }
     summary.refused_file = BadRowsFile(options);

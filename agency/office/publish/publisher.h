@@ -139,7 +139,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
                                          const ledger::LookupRules& lookups = {});
 
 // With refusals and not skip_bad the summary comes back with refused > 0 and nothing published, unless all of them only
-// wait for a decision or an answer. If they only differ from their records, the table's statuses are applied.
+// wait for a decision or an answer. Its suspensions and revocations are applied even then.
 // Other errors: the file, mapping, vault or key cannot be used; the network cannot be reached in time (run again).
 absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const PublishOptions& options);
 

@@ -10,8 +10,10 @@
 #include "office/admission/former_numbers.h"
 #include "office/admission/known.h"
 #include "office/admission/people_check.h"
+#include "office/publish/refused_rows.h"
 #include "office/rules/admit.h"
 #include "office/rules/guarantees.h"
+#include "office/rules/holder.h"
 #include "office/rules/suspension.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/survivors.h"
@@ -21,29 +23,27 @@
 namespace symbolon::office {
 namespace {
 
+// The merge has filled in what the row does not say, and that shows nothing.
+bool NamesItsHolder(const ImportedRow& row, const Comparison& found) {
+  if (std::ranges::count(row.warnings, identity::RejectCode::kCutLine, &Refusal::reason) > 0) return false;
+  if (found.known == Known::kUnchanged) return true;
+  identity::Record stated = *row.record;
+  for (size_t slot = 0; slot < identity::kSlotCount; ++slot) {
+    if (found.merge.silent[slot]) stated.values[slot].reset();
+  }
+  return found.before && !found.is_other_twin && NamesHolder(stated, found.before->record);
+}
+
+}  // namespace
+
 // A record whose addition was undone counts as new, but may still be suspended by another table.
 RecordId RecordOfRow(const Comparison& found) {
   return found.newest.value_or(found.returning ? found.returning->version.id : kNoRecord);
 }
 
-}  // namespace
-
 std::string LinesText(std::span<const uint64_t> lines) {
   const size_t shown = std::min<size_t>(lines.size(), 20);
   return fmt::format("lines {}{}", fmt::join(lines.first(shown), ", "), shown < lines.size() ? ", ..." : "");
-}
-
-void ReportStatusesNotApplied(PublishSummary& summary) {
-  summary.not_revoked = summary.status_counts[Act::kRevoke];
-  summary.not_suspended = summary.status_counts[Act::kSuspend];
-  summary.status_counts.clear();
-  if (summary.not_revoked + summary.not_suspended == 0) return;
-  summary.sums.push_back(
-      {"", "statuses_not_applied",
-       fmt::format(
-           "The table was refused, so {} of its revocations and {} of its suspensions were not applied. "
-           "Those papers stay valid until you mend the table, or publish it with --skip-bad.",
-           summary.not_revoked, summary.not_suspended)});
 }
 
 Causes RowStatuses::Liftable(Causes causes) const {
@@ -89,6 +89,12 @@ absl::StatusOr<std::optional<RowStatuses::Demand>> RowStatuses::DemandOfCause(co
   const bool lifts = row.status == RowStatus::kValid && !own.empty();
   if (!lifts && (row.status != RowStatus::kSuspended || !AddsTo(vault_.log().author().TableCause(), own)))
     return std::nullopt;
+  ASSIGN_OR_RETURN(const bool is_unconfirmed,
+                   lifts&& row.has_only_status ? listed_.IsOnlyKnownFromHere(id) : false);
+  if (is_unconfirmed) {
+    unconfirmed_.push_back(row.line);
+    return std::nullopt;
+  }
   if (!lifts && !own.empty()) return Demand{Act::kSuspend, Demand::kOnlyNoted};
   ASSIGN_OR_RETURN(const StoredVersion stored, lifts ? ReadToMakeValid(vault_, id) : ReadStored(vault_, id));
   StatusDecisions unused;
@@ -148,25 +154,114 @@ absl::StatusOr<bool> RowStatuses::WarnOfExpired(const ImportedRow& row, const Co
   return !is_decided;
 }
 
-void RowStatuses::Add(std::optional<Demand> demand, const ImportedRow& row, const Comparison& found,
+absl::StatusOr<bool> RowStatuses::IsOverruled(const std::optional<Demand>& demand, const ImportedRow& row,
+                                              const TableRow& cells, RecordId id) {
+  if (!demand || demand->act == Act::kReinstate || demand->kind == Demand::kOnlyNoted) return false;
+  ASSIGN_OR_RETURN(const bool is_repeated, listed_.IsRepeated(row, cells, id));
+  if (is_repeated) unapplied_.AddRepeated(id, demand->act, row.line);
+  return is_repeated;
+}
+
+void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const Comparison& found,
                       const Admission& admission, PublishSummary& summary) {
   const RecordId id = RecordOfRow(found);
   if (admission.attests() && ((found.newest && found.known == Known::kEnded) || (demand && found.returning)))
     returning_.insert(id);
-  if (!demand || !admission.applies_status) return;
+  listed_.NoteValues(row, found);
+  if (!admission.applies_status) return;
+  if (row.status == RowStatus::kSuspended || row.status == RowStatus::kRevoked) {
+    const bool holds = found.known == Known::kUnchanged || found.known == Known::kChanged ||
+                       (found.known == Known::kEnded && !found.is_erased);
+    if (demand || admission.attests() || admission.action == RowDecision::kEnd) {
+      listed_.NoteEnding(row, row.cells, id);
+    } else if (holds) {
+      listed_.NoteEnding(row, row.cells, std::nullopt);
+    }
+  }
+  if (!demand) return;
   const Act act = demand->act;
   // A record whose return waits for a clerk only loses the cause.
   const bool stays_revoked = act == Act::kReinstate && found.returning && !admission.attests();
   if (demand->kind == Demand::kOnlyNoted || stays_revoked) return unasked_[act].push_back(id);
-  Changes& changes = (demand->kind == Demand::kChangesStatus ? changes_ : with_other_causes_)[act];
+  Queue(*std::move(demand), row, id, act != Act::kReinstate && NamesItsHolder(row, found), summary);
+}
+
+absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const TableRow& cells,
+                                             bool changes_statuses, PublishSummary& summary) {
+  ASSIGN_OR_RETURN(const RecordsOfRefusedRow meant, FindRecordsOfRefusedRow(vault_, row, cells));
+  const bool is_reached = meant.is_certain && changes_statuses;
+  for (const RecordId id : meant.ids) {
+    ASSIGN_OR_RETURN(std::optional<Demand> demand, DemandOfCause(row, id, /*stays_red=*/false));
+    ASSIGN_OR_RETURN(const bool is_overruled, IsOverruled(demand, row, cells, id));
+    if (is_overruled) return false;
+    if (is_reached) listed_.NoteEnding(row, cells, demand ? std::optional(id) : std::nullopt);
+    if (!demand || demand->kind == Demand::kOnlyNoted) continue;
+    if (is_reached) {
+      Queue(*std::move(demand), row, id, /*is_certain=*/true, summary);
+    } else {
+      unapplied_.Add(id, demand->act, row.line, /*needs_case=*/true);
+    }
+  }
+  return is_reached;
+}
+
+void RowStatuses::Queue(Demand demand, const ImportedRow& row, RecordId id, bool is_certain,
+                        PublishSummary& summary) {
+  const Act act = demand.act;
+  if (act != Act::kReinstate) {
+    const auto [ending, is_first] = endings_.try_emplace({id, act}, false);
+    ending->second |= is_certain;
+    if (!is_first) return;
+  }
+  Changes& changes = (demand.kind == Demand::kChangesStatus ? changes_ : with_other_causes_)[act];
   changes.ids.push_back(id);
   changes.lines.push_back(row.line);
-  if (act == Act::kReinstate) remaining_.merge(demand->remaining);
-  if (demand->kind != Demand::kChangesStatus) return;
+  if (act == Act::kReinstate) remaining_.merge(demand.remaining);
+  if (demand.kind != Demand::kChangesStatus) return;
   ++summary.status_counts[act];
   if (summary.status_changes.size() == kMaxShown) return;
   summary.status_changes.push_back({row.line, id, act, {row.key, *row.record}});
   shown_.push_back(fmt::format("{}: {}", ActName(act), WhoseIs(*row.record, row.AsRegistered())));
+}
+
+void RowStatuses::Drop(const std::function<bool(RecordId, Act)>& is_dropped, bool needs_case,
+                       PublishSummary& summary) {
+  for (auto* const part : {&changes_, &with_other_causes_}) {
+    for (const auto& [act, changes] : std::exchange(*part, {})) {
+      for (size_t i = 0; i < changes.ids.size(); ++i) {
+        const RecordId id = changes.ids[i];
+        if (!is_dropped(id, act)) {
+          (*part)[act].ids.push_back(id);
+          (*part)[act].lines.push_back(changes.lines[i]);
+        } else if (act != Act::kReinstate && part == &changes_) {
+          unapplied_.Add(id, act, changes.lines[i], needs_case);
+        }
+      }
+    }
+  }
+  for (size_t i = shown_.size(); i-- > 0;) {
+    if (!is_dropped(summary.status_changes[i].id, summary.status_changes[i].act)) continue;
+    summary.status_changes.erase(summary.status_changes.begin() + static_cast<ptrdiff_t>(i));
+    shown_.erase(shown_.begin() + static_cast<ptrdiff_t>(i));
+  }
+  summary.status_counts.clear();
+  for (const auto& [act, changes] : changes_) summary.status_counts[act] = changes.ids.size();
+  std::erase_if(endings_,
+                [&](const auto& ending) { return is_dropped(ending.first.first, ending.first.second); });
+}
+
+void RowStatuses::KeepOnlyEndings(bool only_certain, PublishSummary& summary) {
+  unasked_.erase(Act::kReinstate);
+  remaining_.clear();
+  returning_.clear();
+  const auto is_dropped = [&](RecordId id, Act act) {
+    return act == Act::kReinstate || (only_certain && !endings_.at({id, act}));
+  };
+  Drop(is_dropped, /*needs_case=*/true, summary);
+}
+
+void RowStatuses::DropAll(PublishSummary& summary) {
+  Drop([](RecordId, Act) { return true; }, /*needs_case=*/false, summary);
 }
 
 std::string RowStatuses::Question() const {
@@ -211,6 +306,12 @@ void RowStatuses::WarnOfOtherCauses(PublishSummary& summary) const {
                                             : " If that was this register with another mapping, say so in "
                                               "`symbolon records cases`, and publish again."),
          not_lifted_.size(), LinesText(not_lifted_).substr(sizeof "lines")});
+  if (!unconfirmed_.empty())
+    summary.warnings.push_back(
+        {"", "other_cause",
+         "These records stay suspended, because only this list knows them, and it carries only statuses. Its "
+         "next run lifts them once a register has listed them as valid.",
+         unconfirmed_.size(), LinesText(unconfirmed_).substr(sizeof "lines")});
   if (remaining_.empty()) return;
   summary.warnings.push_back(
       {"", "other_cause",

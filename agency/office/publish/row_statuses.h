@@ -11,8 +11,10 @@
 
 #include "office/executor/executor.h"
 #include "office/publish/concurrent_changes.h"
+#include "office/publish/listed_rows.h"
 #include "office/publish/publisher.h"
 #include "office/publish/table_source.h"
+#include "office/publish/unapplied_statuses.h"
 
 namespace symbolon::office {
 
@@ -35,7 +37,8 @@ class RowStatuses {
     }
   };
 
-  RowStatuses(Vault& vault, TableSource& source) : vault_(vault), source_(source) {}
+  RowStatuses(Vault& vault, TableSource& source, ListedRows& listed)
+      : vault_(vault), source_(source), listed_(listed) {}
 
   // Returns what the row demands, if anything. `may_return` says that the row asks to publish a revoked record again.
   absl::StatusOr<std::optional<Demand>> DemandOf(const ImportedRow& row, const Comparison& found,
@@ -46,8 +49,25 @@ class RowStatuses {
   absl::StatusOr<bool> WarnOfExpired(const ImportedRow& row, const Comparison& found,
                                      PublishSummary& summary);
   // Call it for each row. It queues the demand if the admission allows that, and counts it in `summary`.
-  void Add(std::optional<Demand> demand, const ImportedRow& row, const Comparison& found,
+  void Add(std::optional<Demand> demand, const RowInWork& row, const Comparison& found,
            const Admission& admission, PublishSummary& summary);
+  // Takes a suspended or revoked row that is refused for a mistake, or as another person's. Returns true if its status reaches
+  // its record all the same. Otherwise the records that it may mean are noted as unapplied.
+  absl::StatusOr<bool> AddRefused(const ImportedRow& row, const TableRow& cells, bool changes_statuses,
+                                  PublishSummary& summary);
+  // Tells whether a clerk has taken back what this very row has done before. The row then only gets a case.
+  absl::StatusOr<bool> IsOverruled(const std::optional<Demand>& demand, const ImportedRow& row,
+                                   const TableRow& cells, RecordId id);
+  // Call it if the table is refused. It drops the reinstatements, and with `only_certain` also the changes by rows that do
+  // not plainly name their record's holder.
+  void KeepOnlyEndings(bool only_certain, PublishSummary& summary);
+  // Notes all queued changes as unapplied, and drops them.
+  void DropAll(PublishSummary& summary);
+  // Tells whether a suspension or revocation of this record is queued.
+  bool Ends(RecordId id) const {
+    return endings_.contains({id, Act::kRevoke}) || endings_.contains({id, Act::kSuspend});
+  }
+  const UnappliedStatuses& unapplied() const { return unapplied_; }
   bool HasChanges() const { return !changes_.empty() || !with_other_causes_.empty() || !unasked_.empty(); }
 
   // Returns the question that a person has to confirm, or an empty text if no status changes.
@@ -73,11 +93,20 @@ class RowStatuses {
   // These work like DemandOf, for a record that stays revoked, and for any other.
   std::optional<Demand> DemandWhileRevoked(RowStatus status, const StoredVersion& revoked);
   absl::StatusOr<std::optional<Demand>> DemandOfCause(const ImportedRow& row, RecordId id, bool stays_red);
+  void Queue(Demand demand, const ImportedRow& row, RecordId id, bool is_certain, PublishSummary& summary);
+  // Drops the queued changes for which `is_dropped` is true.
+  void Drop(const std::function<bool(RecordId, Act)>& is_dropped, bool needs_case, PublishSummary& summary);
   absl::Status AddToPlan(Act act, RecordId newest, StatusDecisions& statuses);
   std::vector<RecordId> IdsFor(Act act) const;
 
   Vault& vault_;
   TableSource& source_;
+  ListedRows& listed_;
+  UnappliedStatuses unapplied_;
+  // For each queued suspension and revocation, this says whether a row plainly names the record's holder.
+  std::map<std::pair<RecordId, Act>, bool> endings_;
+  // The rows on these lines are valid, but only this list of statuses knows their suspended records.
+  std::vector<uint64_t> unconfirmed_;
   // These records only gain or lose this table's cause, and keep their status.
   std::map<Act, std::vector<RecordId>> unasked_;
   // The rows on these lines are valid, but another source has suspended their records.
@@ -90,14 +119,14 @@ class RowStatuses {
   std::map<Act, Changes> with_other_causes_;  // changes to records that stay suspended for other causes
   Causes remaining_;                          // the other causes of the records whose rows are valid
   std::set<RecordId> returning_;              // revoked or erased records that the table publishes again
-  // Descriptions of the first changes, for the approver.
+  // Descriptions of PublishSummary::status_changes, for the approver.
   std::vector<std::string> shown_;
 };
 
+// Returns the record whose status a row would change, or kNoRecord.
+RecordId RecordOfRow(const Comparison& found);
+
 // Returns a text such as "lines 2, 5, ...", with at most 20 numbers.
 std::string LinesText(std::span<const uint64_t> lines);
-
-// Makes the summary of a table that is refused as a whole say which of its status changes have not taken effect.
-void ReportStatusesNotApplied(PublishSummary& summary);
 
 }  // namespace symbolon::office

@@ -34,6 +34,7 @@ constexpr char kReasonsHeading[] = "⚠ What is wrong";
 
 std::string SentenceFor(std::string_view reason) {
   if (const std::string_view sentence = RowSentence(reason); !sentence.empty()) return std::string(sentence);
+  if (std::string sentence = DamageSentence(reason); !sentence.empty()) return sentence;
   if (reason == kNoBirthDate) return "These rows have no date of birth. They will be published without it.";
   return "These rows have no family name. They will be published without it.";
 }
@@ -69,6 +70,7 @@ void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::
   const bool is_kept_refused = row.ok() && other == kNeedsDecision && row.is_kept_refused;
   if (is_kept_refused) ++survey.kept_refused;
   if (row.ok() && other == kChangedSincePublished) ++survey.differing;
+  if (row.ok() && !DamageSentence(other).empty()) ++(row.is_correction ? survey.held : survey.differing);
   BadRow bad{.line = row.line};
   const auto add = [&](Refused refused) {
     bad.reasons += (bad.reasons.empty() ? "" : " ") + refused.Text();
@@ -82,7 +84,7 @@ void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::
   if (other == kNeedsDecision && !row.objections.empty() && survey.refusals.back().line == row.line)
     survey.refusals.back().why = row.objections;
   if (row.status > RowStatus::kValid && !row.ok()) {
-    add(AsRefused({row.line, "", identity::RejectCode::kStatusNotApplied}));
+    if (!row.status_applies) add(AsRefused({row.line, "", identity::RejectCode::kStatusNotApplied}));
     // The earlier row with its number would be published as valid.
     survey.unreadable |=
         std::ranges::count(row.refusals, identity::RejectCode::kDuplicateKey, &Refusal::reason) > 0;
@@ -279,6 +281,9 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
       std::string other;
       if (row.ok()) {
         ASSIGN_OR_RETURN(other, check(row));
+      } else {
+        const ImportedRow salvaged = records->Salvage(row);
+        ASSIGN_OR_RETURN(row.status_applies, salvaged.record ? hooks.refused(salvaged, row.cells) : false);
       }
       if (counts_as_valid) {
         if (!watch) watch.emplace(mapping, records->table().header().fields, records->positions());

@@ -63,6 +63,8 @@ struct SurveyedRow : RowInWork {
   std::vector<RecordProblem> doubts;  // likewise: the warnings of its admission
   std::string objections;             // likewise: why it waits
   bool is_kept_refused = false;       // likewise: a clerk has answered its case
+  bool status_applies = false;        // SurveyHooks::refused has said so
+  bool is_correction = false;         // for the RowCheck to set, if the job may replace the record's values
 };
 
 struct SurveyHooks {
@@ -72,6 +74,10 @@ struct SurveyHooks {
   std::function<absl::Status(std::span<const SurveyedRow>)> expect = [](std::span<const SurveyedRow>) {
     return absl::OkStatus();
   };
+  // Gets each suspended or revoked row that has a mistake, as RecordReader::Salvage reads it. Returns true if its status
+  // reaches its record all the same.
+  std::function<absl::StatusOr<bool>(const ImportedRow&, const TableRow&)> refused =
+      [](const ImportedRow&, const TableRow&) { return false; };
   // After every few hundred rows. `total` is an estimate, or 0.
   std::function<absl::Status(uint64_t rows, uint64_t total)> between = [](uint64_t, uint64_t) {
     return absl::OkStatus();

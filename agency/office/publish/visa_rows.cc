@@ -98,7 +98,7 @@ absl::Status VisaRows::Review(identity::Record& record, ByteView number, std::op
   if (revokes_new_zone && visa.version.standing != Standing::kValid) return absl::OkStatus();
   const bool is_about_status = row.ends || (row.OmitsOptionalData() && visa.suspended);
   // Only a clerk can tell a further visa from a changed one, or a replacement from an old export of the revoked one.
-  if (!row.ends && (visa.version.standing != Standing::kValid || !(options_.correct || is_about_status))) {
+  if (!row.ends && (visa.version.standing != Standing::kValid || !is_about_status)) {
     found.known = Known::kUndecided;
     return absl::OkStatus();
   }

@@ -6,6 +6,7 @@
 
 #include "office/rules/jurisdiction.h"
 #include "office/rules/suspension.h"
+#include "tables/record_rules.h"
 
 namespace symbolon::office {
 namespace {
@@ -17,7 +18,7 @@ constexpr std::array<std::string_view, Objection::kNames.size()> kObjectionSente
     "The row has not changed, but it is now read in another way than when it was published",
     "This may be the number of a record that was erased, or that ended before it was published",
     "This may be a record that had another number, or that was changed while the vault was lost",
-    "A record has this number and date of birth, but other names",
+    "A record has this number, and this date of birth or personal number, but other names",
     "This would remove the dissolution of a marriage",
     "The document seems to have been issued after its holder's confirmed death",
     "The holder's birth record was revoked or suspended for fraud",
@@ -92,7 +93,9 @@ std::string_view CaseSentence(std::string_view reason) {
            "come from the same register? If so, each may lift and correct what the other has said";
   if (reason == kCaseFraudulentBirth)
     return "This document is valid, but its holder's birth record was revoked or suspended for fraud";
-  if (reason == kCaseEndedElsewhere) return "Another office's table calls this record revoked or suspended";
+  if (reason == kCaseEndedElsewhere)
+    return "A table calls this record revoked or suspended, but may not change it. The table is another "
+           "office's, or its row is in doubt, or a clerk has overruled that row";
   if (reason == kCaseVisaMayHaveEnded)
     return "A table has corrected, revoked or suspended a visa with this number and holder, and may mean "
            "this one. "
@@ -147,6 +150,17 @@ std::string_view RowSentence(std::string_view reason) {
   return "";
 }
 
+std::string DamageSentence(std::string_view reason) {
+  for (const identity::RejectCode code : kWarningsOfDamage) {
+    if (reason != identity::ReasonName(code)) continue;
+    return fmt::format(
+        "This row would replace a published value with a doubtful one ({}), so it waits. {} If the row is "
+        "right, use `symbolon records correct`.",
+        reason, identity::ReasonSentence(code));
+  }
+  return "";
+}
+
 std::string ObjectionsInWords(const Objections& objections) {
   std::string text;
   for (const Objection& one : objections) {
@@ -187,6 +201,11 @@ std::vector<RecordProblem> WarningsOf(const Admission& admission, const Comparis
                         "states nothing about the former parents."});
   if (admission.action == RowDecision::kKeep && admission.objections.empty())
     warnings = WarningsOfFacts(found, {});
+  if (found.before && (found.merge.silent & ~found.source.unmapped).any() && policy.changes_values &&
+      !found.merge.keeps_others && admission.action != RowDecision::kRefuse)
+    warnings.push_back({"", "changed_by_other_source",
+                        "The record keeps values for which this row has empty cells, because this source has "
+                        "never stated them. If the row is right, use `symbolon records correct`."});
   if (admission.action == RowDecision::kKeep && admission.needs_case())
     warnings.push_back(
         {"", std::string(admission.objections[0].reason()),

@@ -31,7 +31,8 @@ RowDecision DecideRevoked(const Comparison& found, const RowPolicy& policy) {
   return {ends ? RowDecision::kEnd : RowDecision::kLeaveOut};
 }
 
-RowDecision DecideByNumber(const identity::Record& record, const Comparison& found, const RowPolicy& policy) {
+RowDecision DecideByNumber(const identity::Record& record, const Comparison& found, const RecordFacts& facts,
+                           const RowPolicy& policy) {
   const std::optional<RecordId> undecided = found.newest_is_undecided ? found.newest : std::nullopt;
   switch (found.known) {
     case Known::kNew:
@@ -41,6 +42,7 @@ RowDecision DecideByNumber(const identity::Record& record, const Comparison& fou
     case Known::kChanged: {
       if (policy.checks_digits && HaveLostDigits(found.before->record, record))
         return {RowDecision::kRefuse, identity::ReasonName(identity::RejectCode::kChangedNumber)};
+      if (facts.damage) return {RowDecision::kRefuse, identity::ReasonName(*facts.damage)};
       if (policy.correct || found.has_other_names) return {RowDecision::kAttest, "", found.newest};
       const size_t key = record.type->key_slot;
       return {RowDecision::kRefuse,
@@ -193,7 +195,11 @@ bool IsAnswered(const Applicant& row, const Objections& objections, const RowPol
 // A doubt about a published record's values is no reason to end it, so only `valid` settles that.
 RowDecision DecideDespite(const Applicant& row, const Objections& objections, RowDecision decision,
                           const RowPolicy& policy) {
-  const bool is_settled = policy.decision && !row.found.merge.is_inconsistent &&
+  // A decision that is meant for other rows must not put the former parents on a child's certificate.
+  const bool undoes_adoption = policy.entrance == RowPolicy::kTable && row.found.before &&
+                               row.found.before->former.is_confidential &&
+                               !row.found.merge.conflicts.empty() && !row.facts.is_in_open_case;
+  const bool is_settled = policy.decision && !row.found.merge.is_inconsistent && !undoes_adoption &&
                           !(row.breaches.refusal && policy.entrance == RowPolicy::kTable) &&
                           (policy.correct || !row.found.has_other_names);
   if (is_settled && policy.decision == ledger::Status::kValid) return decision;
@@ -238,12 +244,13 @@ Admission AdmitValues(const Applicant& row, std::span<const Refusal> warnings, c
   if (policy.status == RowStatus::kLeaveOut) return {{RowDecision::kLeaveOut}};
   if (found.known == Known::kOtherOffice) return {{RowDecision::kRefuse, kReasonOtherOffice}};
   if (policy.status == RowStatus::kRevoked) return {DecideRevoked(found, policy)};
+  if (found.known == Known::kChanged && !policy.changes_values) return {{RowDecision::kKeep}};
   if (KeepsItsPrecision(record, found, facts, policy)) return {{RowDecision::kKeep}};
   const bool is_refused = breaches.refusal && policy.entrance == RowPolicy::kTable;
   if (HasOnlyNewReading(record, found, reading) &&
       (is_refused || !policy.correct || policy.decision != ledger::Status::kValid))
     return {{RowDecision::kKeep}, {{Objection::kNewReading}}, {}, is_refused};
-  const RowDecision decision = DecideByNumber(record, found, policy);
+  const RowDecision decision = DecideByNumber(record, found, facts, policy);
   return decision.attests() ? AdmitVersion(row, warnings, decision, policy) : Admission{decision};
 }
 

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "office/model/by_hand.h"
+#include "office/rules/merge.h"
 
 namespace symbolon::office {
 namespace {
@@ -27,10 +28,20 @@ bool IsSilentAbout(const identity::Slot& slot, const HeldRecord& held, const ide
   if (is_latin && source.unmapped[at] && !after.values[at - 2] &&
       IsSilentAbout(after.type->slots[at - 2], held, after, source))
     return true;
-  const bool is_stated =
-      is_latin ? held.record.values[at - 2] != after.values[at - 2] : after.values[at].has_value();
-  if (!source.unmapped[at] || is_stated || IsFromUndoneTable(held, at)) return false;
+  const bool is_stated = is_latin && source.unmapped[at] ? held.record.values[at - 2] != after.values[at - 2]
+                                                         : after.values[at].has_value();
+  if (is_stated || IsFromUndoneTable(held, at)) return false;
+  if (!source.unmapped[at]) return !after.values[at] && !HasStatedValue(source, held, at);
   return !((is_latin || source.dropped[at]) && IsValueOf(source, held, at));
+}
+
+// A register whose last row had the values from after the adoption has nothing left to disclose.
+bool IsAdoptionNewTo(const Source& source, const HeldRecord& held) {
+  if (!held.former.is_confidential) return false;
+  const ValueHashes* const last = held.by_hand ? LastRowOf(*held.by_hand, source) : nullptr;
+  return last == nullptr || last->empty() || std::ranges::any_of(*last, [&](const auto& value) {
+           return value.second != HashOfValue(held.record, value.first);
+         });
 }
 
 }  // namespace
@@ -57,7 +68,7 @@ Breaches CheckGuarantees(const RecordState& before, const RecordState& after, co
         before.values->values[at] == after.values->values[at])
       continue;
     found.silent[at] = IsSilentAbout(slot, *decided.held, *after.values, who.source);
-    const bool is_adopted = decided.held->former.is_confidential;
+    const bool is_adopted = IsAdoptionNewTo(who.source, *decided.held);
     found.replaced[at] =
         !found.silent[at] &&
         (is_adopted || !std::ranges::all_of(WhoHasReplaced(*decided.held, *after.values, at), is_own));

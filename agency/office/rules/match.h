@@ -34,7 +34,7 @@ struct Comparison {
   std::shared_ptr<const StoredVersion> returning{};
   // With kChanged, this says that the change would make the record describe a person who has another record.
   bool is_other_twin = false;
-  // With kChanged, this says that the row has none of the record's names, but its personal number and date of birth.
+  // With kChanged, this says that the row has none of the record's names, but its personal number.
   bool has_other_names = false;
   bool is_erased = false;   // `newest` was erased, so its person is unknown
   bool is_expired = false;  // That happened at the end of its retention, so its attestation is not revoked.

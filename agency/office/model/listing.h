@@ -1,0 +1,17 @@
+#pragma once
+// The records that a source's tables have listed without changing them. Nothing else shows that it has stated their values.
+
+#include <cstdint>
+#include <map>
+
+#include "office/model/act.h"
+
+namespace symbolon::office {
+
+struct Listing {
+  IdRanges versions{};
+  // By slot, these are the versions that had a value there while the row's cell was empty.
+  std::map<uint8_t, IdRanges> with_empty_cell{};
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,20 @@
+#pragma once
+// Finds the record that a refused row suspends or revokes.
+
+#include <vector>
+
+#include "office/vault/vault.h"
+#include "tables/importer.h"
+
+namespace symbolon::office {
+
+struct RecordsOfRefusedRow {
+  std::vector<RecordId> ids;  // The row may mean these unrevoked records, which have its number.
+  bool is_certain = false;    // There is one, and the row plainly names its holder.
+};
+
+// The row's record may lack any value. Only records that the actor may change are found.
+absl::StatusOr<RecordsOfRefusedRow> FindRecordsOfRefusedRow(Vault& vault, const ImportedRow& row,
+                                                            const TableRow& cells);
+
+}  // namespace symbolon::office

@@ -1,0 +1,27 @@
+#pragma once
+// Gathers the suspensions and revocations of a table that are not applied, so that none is lost in silence.
+
+#include <map>
+#include <string>
+
+#include "office/publish/publisher.h"
+
+namespace symbolon::office {
+
+class UnappliedStatuses {
+ public:
+  // The row on this line would suspend or revoke the record. With `needs_case`, a clerk is asked about it.
+  void Add(RecordId id, Act act, uint64_t line, bool needs_case);
+  // Opens the cases in the name of the acting source.
+  absl::Status OpenCases(Vault& vault, const std::string& table) const;
+  // Adds the counts and a sentence to the summary. `why` is a further sentence, or empty.
+  void Report(PublishSummary& summary, const std::string& why = "") const;
+
+  // Adds a case for a repeated row, whose status a clerk has taken back. It is not counted.
+  void AddRepeated(RecordId id, Act act, uint64_t line) { to_ask_.try_emplace({id, act}, line); }
+
+ private:
+  std::map<std::pair<RecordId, Act>, uint64_t> counted_, to_ask_;  // with their lines
+};
+
+}  // namespace symbolon::office

@@ -1,0 +1,40 @@
+#pragma once
+// Stores what the rows of a source's tables have said where they have changed nothing, and so have left no other trace.
+
+#include <absl/container/flat_hash_map.h>
+
+#include <optional>
+#include <string>
+
+#include "office/model/listing.h"
+#include "office/vault/vault.h"
+
+namespace symbolon::office {
+
+// By a hash of its number, this has a short hash of each row whose suspension or revocation has taken effect.
+using RowMarks = absl::flat_hash_map<uint64_t, uint32_t>;
+
+// The class is cheap to make, and not thread-safe. All data belong to the acting office.
+class RowMemory {
+ public:
+  RowMemory(Vault& vault, const identity::RecordType& type) : vault_(vault), type_(type) {}
+
+  // A source has a listing for each set of attributes that it reads. That of `Source()` has the valid rows of all
+  // sources that carry values.
+  absl::StatusOr<Listing> ListingOf(const Source& source);
+  absl::Status AddToListing(const Source& source, const Listing& more);
+
+  absl::StatusOr<RowMarks> MarksOf(const Source& source);
+  // A change without a value removes the mark.
+  absl::Status ChangeMarks(const Source& source,
+                           const absl::flat_hash_map<uint64_t, std::optional<uint32_t>>& changes);
+
+ private:
+  std::string SettingOf(std::string_view what, const Source& source) const;
+  std::string SettingOfListing(const Source& source) const;
+
+  Vault& vault_;
+  const identity::RecordType& type_;
+};
+
+}  // namespace symbolon::office
