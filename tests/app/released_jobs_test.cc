@@ -61,14 +61,5 @@ TEST_F(ReleasedJobs, AnApprovalBindsValuesAndNoSentence) {
   EXPECT_NE(bound("+ Okafor, Ada", "1"), bound("+ Okafor, Ada", "100"));
 }
 
-TEST_F(ReleasedJobs, ARefusedTableCountsTheStatusesThatItHasNotApplied) {
-  const std::vector<Paper> rows = {Add(birth_), Paper().With({{"sex", "?!"}})};
-  EXPECT_EQ(Do(PublishTable{Table(rows, "suspended")}).not_suspended, 1U);
-  const auto refused = Do(PublishTable{Table(rows, "revoked")});
-  EXPECT_EQ(refused.not_revoked, 1U);
-  EXPECT_EQ(refused.sums.back().reason, "statuses_not_applied");
-  EXPECT_EQ(Status(birth_), "valid");
-}
-
 }  // namespace
 }  // namespace symbolon::app::walk

@@ -14,6 +14,7 @@ constexpr uint64_t kKeepYears = 80;
 std::string MappingOf(const std::string& type, const Values& example, const Layout& layout) {
   std::string text =
       fmt::format("version = 1\nrecord_type = '{}'\nrecord_version = 1\nkeep_years = {}\n", type, kKeepYears);
+  if (layout.only_statuses) text += "only_statuses = true\n";
   if (!layout.name.empty()) text += fmt::format("source = '{}'\n", layout.name);
   text += fmt::format("[csv]\nencoding = 'utf-8'\ndelimiter = ','\n[status.{}]\n", layout.heading);
   for (const char* const status : {"valid", "suspended", "revoked"})

@@ -18,6 +18,7 @@ struct Layout {
   std::string name{};           // This names the source, and is empty for an unnamed one.
   bool has_extra_word = false;  // The mapping lists a status word that no row uses.
   std::string dropped{};        // The table has this attribute's column, but the mapping does not read it.
+  bool only_statuses = false;
 };
 
 struct TableRow {

@@ -47,6 +47,11 @@ void Judge::NoteReinstatement(int record, const std::string& ground) {
   decisions_[record].suspensions.erase(ByClerk(ground));
 }
 
+void Judge::NoteReturn(int record) {
+  decisions_[record].revokers.clear();
+  decisions_[record].refused_returns.clear();
+}
+
 void Judge::NoteDuplicate(int duplicate, int survivor) {
   Decisions &ended = decisions_[duplicate], &kept = decisions_[survivor];
   ended.revokers.insert(kClerk);
@@ -80,6 +85,7 @@ void Judge::NoteDismissal(uint64_t id) {
 void Judge::CheckPublication(const Job& job, int record, const View& now) {
   Decisions& decided = decisions_[record];
   const Seen& seen = now.records[record];
+  Demand(!job.only_statuses, "1: a list of statuses makes an unknown number green; " + seen.title);
   Demand(!decided.is_refused || job.is_clerks_word,
          "2: a job publishes a row that a clerk has refused; " + seen.title);
   decided.is_hidden = job.restricts && seen.is_birth;
@@ -104,10 +110,11 @@ void Judge::CheckPublication(const Job& job, int record, const View& now) {
 void Judge::CheckReturn(const Job& job, int record, const View& now) {
   Decisions& decided = decisions_[record];
   const Seen& seen = now.records[record];
-  const bool may_lift = job.again && (IsOnly(job.source, decided.revokers) || job.decides_valid);
+  const bool may_lift =
+      job.again && !job.only_statuses && (IsOnly(job.source, decided.revokers) || job.decides_valid);
   if (seen.status == Status::kRevoked) {
-    const bool must_ask = job.again && job.is_applied && !may_lift && decided.refused_returns.empty() &&
-                          job.rows.at(record).status == Status::kValid;
+    const bool must_ask = job.again && !job.only_statuses && job.is_applied && !may_lift &&
+                          decided.refused_returns.empty() && job.rows.at(record).status == Status::kValid;
     Demand(!must_ask || HasCaseAbout(now, record),
            "2: --again meets another's revocation, and opens no case; " + seen.title);
     return;
@@ -134,13 +141,20 @@ void Judge::CheckChangedValues(const Job& job, int record, const Seen& now) cons
     Demand(is_repair || row.contains(name), "1: a source changes an attribute that it does not map" + what);
     Demand(is_repair || row.at(name) == value, "1: a record gets a value that its row does not have" + what);
     if (job.is_clerks_word) continue;
+    Demand(!job.only_statuses, "1: a list of statuses changes a value" + what);
+    const bool has_stated =
+        decided.stated.contains(job.source) && decided.stated.at(job.source).contains(name);
+    Demand(!value.empty() || has_stated || job.decides_valid,
+           "1: an empty cell removes what its source has never stated" + what);
     const auto refused = decided.refused_values.find(job.source);
     Demand(refused == decided.refused_values.end() || refused->second != row ||
                (decided.refused_evidence.at(job.source).starts_with("conflict") &&
                 !absl::StrContains(decided.refused_evidence.at(job.source), name)),
            "2: a job takes values that a clerk has refused" + what);
+    Demand(!decided.is_adopted || decided.followers.contains(job.source) ||
+               (job.decides_valid && HasCaseAbout(view_, record)),
+           "2: a job changes a value after an adoption" + what);
     if (job.decides_valid) continue;
-    Demand(!decided.is_adopted, "2: a job changes a value after an adoption" + what);
     Demand(!decided.only_by_hand.contains(name), "2: a job overwrites a clerk's correction" + what);
     const auto replacer = decided.replacers.find({name, value});
     Demand(replacer == decided.replacers.end() || replacer->second == job.source,
@@ -152,7 +166,8 @@ void Judge::CheckChangedValues(const Job& job, int record, const Seen& now) cons
 void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) const {
   const Decisions& decided = decisions_[record];
   const Seen& seen = now.records[record];
-  if (!job.is_table || !job.corrects || !job.is_applied || !seen.IsLive() || !decided.dismissed.empty())
+  if (!job.is_table || job.only_statuses || !job.corrects || !job.is_applied || !seen.IsLive() ||
+      !decided.dismissed.empty())
     return;
   // A correction that links the record to an ended one is held, and the guarantees say nothing about holds.
   const auto is_hold = [&](const auto& one) {
@@ -164,13 +179,16 @@ void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) cons
     row[job.dropped] = "";
   const auto last = decided.last_rows.find(job.source);
   for (const auto& [name, value] : row) {
-    if (seen.ValueOf(name) == value) continue;
+    const bool was_stated = last != decided.last_rows.end() && last->second.values.contains(name) &&
+                            last->second.values.at(name) == seen.ValueOf(name);
+    if (seen.ValueOf(name) == value || (value.empty() && name != job.dropped && !was_stated)) continue;
     const std::string what =
         fmt::format("; {}, {} is '{}', and not '{}'", seen.title, name, seen.ValueOf(name), value);
     Demand(!IsOnly(job.source, decided.editors), "1: an undisputed correction is not applied" + what);
     const bool is_news = !value.empty() && !decided.replacers.contains({name, value}) &&
                          last != decided.last_rows.end() && last->second.values.at(name) != value;
-    Demand(!decided.is_adopted || !is_news || HasCaseAbout(now, record),
+    Demand(!decided.is_adopted || decided.followers.contains(job.source) || !is_news ||
+               HasCaseAbout(now, record),
            "2: a change after an adoption opens no case" + what);
   }
 }
@@ -221,12 +239,37 @@ void Judge::NoteRow(const Job& job, int record, const Seen& now) {
     return row.values.contains(name) && row.values.at(name) == now.ValueOf(name);
   });
   decided.is_restricted |= job.restricts;
+  for (const auto& [name, value] : row.values) {
+    if (!value.empty()) decided.stated[job.source].insert(name);
+  }
+  if (row.values.contains("family_name") && row.values.at("family_name") == now.ValueOf("family_name"))
+    decided.followers.insert(job.source);
+}
+
+// A repeated row is no new act, and a refused table lifts nothing.
+void Judge::NoteStatus(const Job& job, int record, const View& now) {
+  Decisions& decided = decisions_[record];
+  const Row& row = job.rows.at(record);
+  if (now.records[record].status == Status::kAbsent || !row.status) return;
+  if (row.status == Status::kValid) {
+    decided.ending_rows.erase(job.source);
+    const auto own = decided.suspensions.find(job.source);
+    if (job.is_applied && own != decided.suspensions.end() && !(job.ground == "lost" && IsGrave(own->second)))
+      decided.suspensions.erase(own);
+    return;
+  }
+  const bool is_repeated =
+      job.is_table && std::exchange(decided.ending_rows[job.source], row.cells) == row.cells;
+  const bool holds =
+      row.status == Status::kRevoked ? !decided.revokers.empty() : decided.suspensions.contains(job.source);
+  if (is_repeated && !holds && view_.records[record].IsLive()) {
+    Demand(now.records[record].status != Status::kValid || HasCaseAbout(now, record) ||
+               !decided.dismissed.empty(),
+           "2: a clerk has overruled a row, and its repetition opens no case; " + now.records[record].title);
+    return;
+  }
   if (row.status == Status::kRevoked) decided.revokers.insert(job.source);
   if (row.status == Status::kSuspended) decided.suspensions.emplace(job.source, job.ground);
-  const auto own = decided.suspensions.find(job.source);
-  if (row.status == Status::kValid && own != decided.suspensions.end() &&
-      !(job.ground == "lost" && IsGrave(own->second)))
-    decided.suspensions.erase(own);
 }
 
 void Judge::NoteValues(const std::string& author, int record, const Seen& now) {
@@ -290,6 +333,19 @@ void Judge::SeeAfterAccepting(uint64_t id, const View& now) {
               now);
 }
 
+void Judge::SeeAfterDoubtfulTable(const Job& job, bool is_row_readable, bool lists_as_valid,
+                                  const View& now) {
+  const auto& [record, row] = *job.rows.begin();
+  for (size_t one = 0; one < decisions_.size(); ++one) {
+    Demand(now.records[one].values == view_.records[one].values,
+           "1: a doubtful table changes a value; " + now.records[one].title);
+  }
+  if (lists_as_valid) decisions_[record].ending_rows.erase(job.source);
+  if (is_row_readable || row.status != Status::kValid) NoteStatus(job, record, now);
+  CheckStatuses(now);
+  view_ = now;
+}
+
 void Judge::SeeAfterJob(const Job& job, const View& now) {
   for (int record = 0; record < std::ssize(decisions_); ++record) {
     const Seen &before = view_.records[record], &seen = now.records[record];
@@ -311,7 +367,10 @@ void Judge::SeeAfterJob(const Job& job, const View& now) {
     CheckSurvivor(job, record, now);
   }
   CheckNewCases(job, now);
-  for (const auto& [record, row] : job.rows) NoteRow(job, record, now.records[record]);
+  for (const auto& [record, row] : job.rows) {
+    NoteRow(job, record, now.records[record]);
+    NoteStatus(job, record, now);
+  }
   CheckStatuses(now);
   view_ = now;
 }

@@ -15,6 +15,10 @@ struct Decisions {
   std::set<std::string> revokers;
   std::optional<int> survivor;
   bool is_adopted = false;
+  std::set<std::string> followers;  // These sources have had a row with the adopted child's family name.
+  // By source, these are the cells of its last suspended or revoked row, unless it has called the record valid since.
+  std::map<std::string, std::string> ending_rows;
+  std::map<std::string, std::set<std::string>> stated;  // by source: the attributes that it has given a value
 
   std::map<std::string, std::string> authors;                            // These have set each present value.
   std::map<std::pair<std::string, std::string>, std::string> replacers;  // by attribute and former value
@@ -48,13 +52,20 @@ class Judge {
   void NoteReinstatement(int record, const std::string& ground);
   void NoteRevocation(int record) { decisions_[record].revokers.insert(kClerk); }
   void NoteRestriction(int record) { decisions_[record].is_restricted = true; }
-  void NoteAdoption(int record) { decisions_[record].is_adopted = true; }
+  void NoteAdoption(int record) {
+    decisions_[record].is_adopted = true;
+    decisions_[record].followers.clear();
+  }
+  void NoteLifting(int record, const std::string& source) { decisions_[record].suspensions.erase(source); }
+  void NoteReturn(int record);
   void NoteDuplicate(int duplicate, int survivor);
   void NoteDismissal(uint64_t id);
 
   void SeeAfterClerk(const View& now);
   void SeeAfterAccepting(uint64_t id, const View& now);
   void SeeAfterJob(const Job& job, const View& now);
+  // The job's only row, or its table, has a fault. With `lists_as_valid`, the table also calls the record valid.
+  void SeeAfterDoubtfulTable(const Job& job, bool is_row_readable, bool lists_as_valid, const View& now);
 
  private:
   // The row behind a case, and the status that its record had then.
@@ -70,6 +81,7 @@ class Judge {
   void CheckSurvivor(const Job& job, int record, const View& now) const;
   void CheckNewCases(const Job& job, const View& now);
   void NoteRow(const Job& job, int record, const Seen& now);
+  void NoteStatus(const Job& job, int record, const View& now);
   void NoteValues(const std::string& author, int record, const Seen& now);
   void CheckStatuses(const View& now) const;
 

@@ -21,19 +21,6 @@ bool Covers(const Source& source, const Entry& entry) {
   return source.type == entry.Type() && source.is_southern == (entry.office == "S");
 }
 
-Source& RegisterOf(Town& town, const Entry& entry) {
-  return *std::ranges::find_if(town.sources,
-                               [&](const Source& one) { return one.is_register && Covers(one, entry); });
-}
-
-Source& DrawList(Town& town, const Entry& entry) {
-  std::vector<Source*> lists;
-  for (Source& source : town.sources) {
-    if (!source.is_register && Covers(source, entry)) lists.push_back(&source);
-  }
-  return *town.OneOf(lists);
-}
-
 // Takes over the record's present values.
 Values Following(Town& town, const Entry& entry, Values row) {
   const app::Attributes stored = town.stage.Show(entry).value().attributes;
@@ -42,14 +29,6 @@ Values Following(Town& town, const Entry& entry, Values row) {
       value = stored.count(name) > 0 ? stored.at(name) : "";
   }
   return row;
-}
-
-std::vector<Values>& EditionsOf(Source& source, const Entry& entry) {
-  std::vector<Values>& editions = source.editions[entry.id];
-  if (!editions.empty()) return editions;
-  editions.push_back(entry.Row(false));
-  for (const std::string& name : source.omitted) editions[0].erase(name);
-  return editions;
 }
 
 // The source corrects a value, empties a cell, follows the record, or falls back to an earlier export.
@@ -90,7 +69,8 @@ void Send(Town& town, Source& source, const std::vector<const Entry*>& entries, 
           .is_table = true,
           .corrects = flags.corrects,
           .again = flags.again,
-          .decides_valid = flags.decides_valid};
+          .decides_valid = flags.decides_valid,
+          .only_statuses = source.layout.only_statuses};
   town.stage.Trace(
       fmt::format("{} sends a table: name='{}' extra_word={:d} dropped='{}' omitted={} correct={:d} "
                   "skip_bad={:d} again={:d} decide={:d}",
@@ -100,7 +80,7 @@ void Send(Town& town, Source& source, const std::vector<const Entry*>& entries, 
   for (const Entry* const entry : entries) {
     const Status status = source.statuses.try_emplace(entry->id, Status::kValid).first->second;
     rows.push_back({EditionsOf(source, *entry).back(), NameOf(status)});
-    Row& row = job.rows[entry->id] = {InLowerCase(rows.back().values), status};
+    Row& row = job.rows[entry->id] = {InLowerCase(rows.back().values), status, CellsOf(rows.back())};
     row.values.erase(job.dropped);
     town.stage.Trace(fmt::format("  {}: {} {}", entry->Title(), NameOf(status), Summary(rows.back().values)));
   }
@@ -207,6 +187,35 @@ void OverruleRegister(Town& town) {
 }
 
 }  // namespace
+
+Source& RegisterOf(Town& town, const Entry& entry) {
+  return *std::ranges::find_if(town.sources,
+                               [&](const Source& one) { return one.is_register && Covers(one, entry); });
+}
+
+Source& DrawList(Town& town, const Entry& entry) {
+  std::vector<Source*> lists;
+  for (Source& source : town.sources) {
+    if (!source.is_register && Covers(source, entry)) lists.push_back(&source);
+  }
+  return *town.OneOf(lists);
+}
+
+std::vector<Values>& EditionsOf(Source& source, const Entry& entry) {
+  std::vector<Values>& editions = source.editions[entry.id];
+  if (!editions.empty()) return editions;
+  editions.push_back(entry.Row(false));
+  for (const std::string& name : source.omitted) editions[0].erase(name);
+  return editions;
+}
+
+std::string CellsOf(const TableRow& row) {
+  return fmt::format("{} {}", row.status, row.values);
+}
+
+void SendNightly(Town& town, Source& source, const Entry& entry) {
+  Send(town, source, {&entry}, kNightly);
+}
 
 void ExportPlainly(Town& town, const Entry& entry) {
   Send(town, RegisterOf(town, entry), {&entry}, {.skips_bad = true});

@@ -87,6 +87,7 @@ void Town::AddSources() {
     if (OneIn(source.is_register ? 4 : 2)) source.layout.name = source.title;
     source.layout.has_extra_word = OneIn(2);
     if (source.is_register) continue;
+    source.layout.only_statuses = OneIn(4);
     if (!OneIn(4))
       source.ground = source.title == "Police" ? "lost" : OneOf(std::array{"court_order", "fraud"});
     if (has_silence) source.omitted.insert("personal_number");
@@ -109,7 +110,7 @@ Entry& Town::DrawAny() {
   return *Draw([](const Seen&) { return true; });
 }
 
-// The given name never changes, because a row with two other names is about another person.
+// Only DoubtSteps change the given name, because a row with two other names may be about another person.
 std::pair<std::string, std::string> Town::DrawChange(const Entry& entry) {
   const char* const name = entry.IsDocument()
                                ? "birth_place"
@@ -172,7 +173,7 @@ void Live(Stage& stage, uint64_t seed) {
   Town town(stage, seed);
   // Each history leaves some kinds of steps out, so that the others meet more often. The first kind is always there.
   std::vector<Step> urn;
-  for (const auto& steps : {TableSteps(), SingleSteps(), DeskSteps()}) {
+  for (const auto& steps : {TableSteps(), SingleSteps(), DeskSteps(), DoubtSteps()}) {
     for (const Step& step : steps)
       urn.insert(urn.end(), !urn.empty() && town.OneIn(3) ? 0 : step.weight, step);
   }

@@ -80,6 +80,15 @@ struct Step {
 std::vector<Step> TableSteps();
 std::vector<Step> SingleSteps();
 std::vector<Step> DeskSteps();
+std::vector<Step> DoubtSteps();
+
+Source& RegisterOf(Town& town, const Entry& entry);
+Source& DrawList(Town& town, const Entry& entry);
+// Returns the rows that the source has had for this entry. It has at least one.
+std::vector<Values>& EditionsOf(Source& source, const Entry& entry);
+std::string CellsOf(const TableRow& row);
+// The source sends its present row, with --correct and --skip-bad.
+void SendNightly(Town& town, Source& source, const Entry& entry);
 
 // In these, the entry's register exports its row. This one does so without --correct.
 void ExportPlainly(Town& town, const Entry& entry);

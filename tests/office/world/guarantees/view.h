@@ -47,6 +47,7 @@ struct View {
 struct Row {
   Values values;  // The source states these attributes. An empty one asks for removal.
   std::optional<Status> status{};
+  std::string cells{};  // of a table's row, read or unread
   bool operator==(const Row&) const = default;
 };
 
@@ -57,6 +58,7 @@ struct Job {
   std::string ground{};
   std::string dropped{};  // A mended mapping no longer reads this attribute.
   bool is_table = false, corrects = false, again = false, decides_valid = false, restricts = false;
+  bool only_statuses = false;   // Its mapping says that it carries no values.
   bool is_clerks_word = false;  // A clerk has accepted this very row, or has given it with --decide valid.
   // The reply says whether the job's good rows have taken effect, and whether a single record has got a warning.
   bool is_applied = true, was_warned = false;
