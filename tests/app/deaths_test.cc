@@ -66,6 +66,19 @@ TEST_F(Deaths, AMarriageLinksADeathToABirth) {
   EXPECT_EQ(Offered(death), std::set{birth.number()});
 }
 
+TEST_F(Deaths, AConfirmedOneIsAskedAgainOnlyForAnotherPersonOrDate) {
+  const Paper death = Add(Add(birth_).Death().With({{"death_place", "Trta"}}));
+  Confirm(NoticeOf(death), birth_);
+  Do(CorrectRecord{The(death), {"death_place=Trat"}});
+  EXPECT_FALSE(Waits(death));
+  EXPECT_EQ(Status(birth_), "suspended");
+  for (const char* const setting : {"death_date=2024-08-18", "birth_date=2024-08-03"}) {
+    Do(CorrectRecord{The(death), {setting}});
+    EXPECT_TRUE(Waits(death)) << setting;
+    Do(DismissNotice{NoticeOf(death)});
+  }
+}
+
 TEST_F(Deaths, SwappedTwinsComeBeforeTheClerk) {
   const Papers twins = {Add(Born("Thach, Kim")), Add(Born("Thach, Ngoc"))};
   const Paper death = Add(twins[0].Death());

@@ -21,7 +21,7 @@ inline constexpr std::string_view kOverrideLine = "overrides: ";
 // The prefix of a line in Intent::shown that gives the retention period of new records.
 inline constexpr std::string_view kKeepYearsLine = "keep_years=";
 
-// Describes what somebody is about to do. An approval is valid only for the same Binding(), clerk and reason.
+// Describes what somebody is about to do. An approval binds the clerk, the reason, and Binding() or a table's part.
 struct Intent {
   Act act = Act::kPublish;
   std::map<Act, uint64_t> counts{};  // the number of records that count towards each act's rule

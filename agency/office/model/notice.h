@@ -38,7 +38,7 @@ struct StoredNotice {
 
   // A death in this vault has these fields.
   std::optional<RecordId> record{};
-  uint64_t values = 0;  // This is a keyed hash of the record's values.
+  uint64_t values = 0;  // This is a keyed hash of the person and the date of death.
 
   // A partner's notice has these fields.
   std::string partner{};

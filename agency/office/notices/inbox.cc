@@ -1,14 +1,17 @@
 #include "office/notices/inbox.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
+#include "base/encoding.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/revocation.h"
 #include "office/notices/comparer.h"
 #include "office/notices/walk.h"
+#include "office/rules/people.h"
 #include "office/vault/log/office_log.h"
 
 namespace symbolon::office {
@@ -17,6 +20,21 @@ namespace {
 constexpr uint64_t kFollowedEveryMs = 86'400'000;
 constexpr char kDeathsWalk[] = "all deaths";
 
+// A clerk who confirms a death decides who has died, and when.
+uint64_t HashOfPersonAndDate(const Vault& vault, const identity::Record& death) {
+  const NamedPerson person = SubjectsOf(death)[0];
+  Writer out;
+  out.Vec32(death.Get("death_date")).Vec32(person.birth_date).Vec32(person.sex).Vec32(person.personal_number);
+  out.Vec32(person.birth_number).Vec32(person.mother).Vec32(person.birth_order);
+  out.Vec32(fmt::to_string(fmt::join(person.documents, " ")));
+  for (const auto& [family, given] : person.names)
+    out.Vec32(fmt::format("{}, {}", fmt::join(family, " "), fmt::join(given, " ")));
+  Bytes all = out.Take();
+  const WipeOnExit wipe(all);
+  return vault.key().first().NumberHash(all);
+}
+
+// Releases up to 0.6.0 have stored this hash instead.
 uint64_t HashOfValues(const Vault& vault, const identity::Record& record) {
   Bytes all = EncodeRecordWithSecret(record, "", {});
   const WipeOnExit wipe(all);
@@ -70,7 +88,8 @@ absl::Status Inbox::FollowOwn(StoredNotice& notice) {
                                                                  : "valid";
   const bool is_new_version = std::exchange(notice.record, newest_id) != newest_id;
   ASSIGN_OR_RETURN(const std::optional<identity::Record> death, EventOf(vault_, notice));
-  const uint64_t values = death ? HashOfValues(vault_, *death) : 0;
+  const uint64_t values = death ? HashOfPersonAndDate(vault_, *death) : 0;
+  if (death && notice.values == HashOfValues(vault_, *death)) notice.values = values;
   const uint64_t before = std::exchange(notice.values, values);
   notice.is_corrected |= is_new_version && before != values && before != 0 && values != 0;
   const bool has_other_status = std::exchange(notice.status, status) != status;

@@ -92,8 +92,6 @@ def follows_row(moment, number):
 
 
 def second_approval(moment):
-    if not moment.step.source.has_personal_number:
-        return 'approval_lapses'
     return 'approved_with_held_row' if any(row.code == 'PP' for row in moment.step.rows) else None
 
 

@@ -20,6 +20,7 @@
 #include "office/vault/staff/duplicate_requests.h"
 #include "office/vault/staff/offices.h"
 #include "office/vault/staff/staff.h"
+#include "office/vault/staff/table_approval.h"
 #include "office/vault/vault_format.h"
 #include "office/vault/vault_storage.h"
 
@@ -370,15 +371,22 @@ absl::Status Approvals::Permit(const Intent& wanted) {
     return EncodeAsked(one.asker, one.why, one.intent.Binding(unknown)) ==
            EncodeAsked(log.actor(), log.why(), intent.Binding(unknown));
   });
-  const std::string approver = same == all.end() ? "" : same->approver.name;
   ASSIGN_OR_RETURN(ApprovalState state, ReadState());
-  state.is_approved = !approver.empty();
+  state.is_approved = same != all.end() && !same->approver.name.empty();
   ASSIGN_OR_RETURN(allowed, Authorize(intent, log.actor(), state));
-  if (allowed.kind != Authorization::kMustAsk) {
-    if (same != all.end())
-      RETURN_IF_ERROR(approver.empty() ? log.EndRequest(same->number, "not_needed") : Delete(same->number));
-    if (approver.empty()) RETURN_IF_ERROR(Count(intent));
-    log.SetApprover(approver);
+  auto used = state.is_approved ? same : all.end();
+  // A part that needs no approval must not use up that of the whole.
+  if (allowed.kind == Authorization::kMustAsk) {
+    used = std::ranges::find_if(all, [&](const ApprovalRequest& one) {
+      return !one.approver.name.empty() &&
+             EncodeAsked(one.asker, one.why, {}) == EncodeAsked(log.actor(), log.why(), {}) &&
+             IsPartOfTable(intent, one.intent);
+    });
+  }
+  if (allowed.kind != Authorization::kMustAsk || used != all.end()) {
+    if (same != all.end() && same != used) RETURN_IF_ERROR(log.EndRequest(same->number, "not_needed"));
+    RETURN_IF_ERROR(used == all.end() ? Count(intent) : Delete(used->number));
+    log.SetApprover(used == all.end() ? "" : used->approver.name);
     return transaction.Commit();
   }
   const std::string& broken = allowed.broken_rule;
