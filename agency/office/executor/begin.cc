@@ -11,9 +11,12 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/governance/renew_key.h"
+#include "client/patience.h"
+#include "office/executor/round.h"
 #include "office/rules/recovery.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/recovery/fallback.h"
+#include "office/vault/recovery/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {
@@ -49,6 +52,24 @@ std::string WhatIsLost(const Lost& lost) {
                     fmt::join(changes, ", ")));
   }
   return fmt::format("{}", fmt::join(all, " "));
+}
+
+absl::Status FinishEarlierChanges(Registrar& registrar) {
+  // The vault has forgotten a batch that the ledger has rejected. That must not keep a record valid.
+  absl::Status finished = Executor(registrar).FinishPending().status();
+  if (!api::IsRejected(finished) && ReasonOf(finished) != kSigningKeyReplaced) return finished;
+  registrar.profile().note("warning: " + std::string(finished.message()));
+  return Executor(registrar).FinishPending().status();
+}
+
+// Sending what waits is retried for minutes, and a revocation should be stored before that. So this asks only once.
+absl::Status CheckOutboxCanBeSent(Registrar& registrar, Vault& vault) {
+  ASSIGN_OR_RETURN(const auto batches, vault.outbox().Pending());
+  ASSIGN_OR_RETURN(const auto endings, vault.outbox().Due(1));
+  ASSIGN_OR_RETURN(const auto suspensions, vault.outbox().DueSuspensions(ledger::kMaxStatusChanges));
+  if (batches.empty() && endings.empty() && suspensions.empty()) return absl::OkStatus();
+  api::AsOf as_of;
+  return registrar.client().GetStatus({0}, {api::Freshness::Mode::kLinearizable, 0}, &as_of).status();
 }
 
 }  // namespace
@@ -115,11 +136,15 @@ absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const 
 absl::Status BeginChange(Registrar& registrar, Vault& vault, Act act) {
   const bool attests = act == Act::kCorrect || act == Act::kReissue;
   if (attests) return BeginPublishing(registrar, vault).status();
-  // The vault has forgotten a batch that the ledger has rejected. That must not keep a record valid.
-  absl::Status finished = Executor(registrar).FinishPending().status();
-  if (!api::IsRejected(finished) && ReasonOf(finished) != kSigningKeyReplaced) return finished;
-  registrar.profile().note("warning: " + std::string(finished.message()));
-  return Executor(registrar).FinishPending().status();
+  if (!EndsValidity(act)) return FinishEarlierChanges(registrar);
+  absl::Status finished = CheckOutboxCanBeSent(registrar, vault);
+  const bool has_tried = !IsAway(finished);
+  if (has_tried) finished = FinishEarlierChanges(registrar);
+  if (!IsAway(finished)) return finished;
+  // Until a restored vault is compared with the ledger, it cannot tell which version of a record is the newest.
+  ASSIGN_OR_RETURN(const bool is_restoring, RecoveryNotes(vault).IsRestoring());
+  if (is_restoring) return has_tried ? finished : FinishEarlierChanges(registrar);
+  return vault.network().CheckNetwork(registrar.trust().network());
 }
 
 }  // namespace symbolon::office

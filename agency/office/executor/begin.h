@@ -36,7 +36,7 @@ absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault,
 
 // Call this before looking for the records that `act` will change. If `act` publishes records, this calls
 // BeginPublishing. Otherwise it only finishes pending changes, so that a wrong clock or an outdated vault cannot block
-// a revocation.
+// a revocation. While no node answers, a revocation, suspension or erasure may begin with those changes still waiting.
 absl::Status BeginChange(Registrar& registrar, Vault& vault, Act act);
 
 }  // namespace symbolon::office

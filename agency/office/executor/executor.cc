@@ -133,6 +133,7 @@ std::vector<Mutation*> Executor::ApplyRound(std::span<Mutation* const> mutations
   Round round(*this);
   RoundClaims claims;
   std::vector<Mutation*> taken, later;
+  std::optional<absl::Status> may_reinstate;
   const ReadScope reads(vault_);
   ExpectRound(vault_, mutations);
   for (Mutation* const mutation : mutations) {
@@ -141,6 +142,12 @@ std::vector<Mutation*> Executor::ApplyRound(std::span<Mutation* const> mutations
     absl::StatusOr<Decided> decided;
     mutation->status =
         CatchingExceptions([&] { return (decided = mutation->Prepare(registrar_, vault_)).status(); });
+    // ApplyTogether has begun it like a revocation, which may join the changes that wait.
+    if (decided.ok() && decided->intent.act == Act::kReinstate) {
+      if (!may_reinstate) may_reinstate = BeginChange(registrar_, vault_, Act::kReinstate);
+      mutation->status = *may_reinstate;
+      if (!mutation->status.ok()) continue;
+    }
     // What it has refused or found unchanged may be different after an earlier mutation.
     if (decided.ok() ? !claims.Claim(vault_, *decided) : !claims.ids.empty()) {
       later.push_back(mutation);

@@ -420,7 +420,8 @@ absl::StatusOr<std::vector<PublishedBatch>> Registrar::Finish() {
     ASSIGN_OR_RETURN(finished.emplace_back(), sent);
   }
   RETURN_IF_ERROR(CatchUp());
-  RETURN_IF_ERROR(AsUnsent(FlushOutbox(), "nothing new was accepted, because an earlier change"));
+  RETURN_IF_ERROR(
+      AsUnsent(FlushOutbox(), "nothing new was accepted, so repeat this later. An earlier change"));
   SignDueLists();
   return finished;
 }

@@ -10,6 +10,8 @@
 #include "base/status_macros.h"
 #include "client/audit/last_export.h"
 #include "client/governance/renew_key.h"
+#include "client/ownership.h"
+#include "client/patience.h"
 #include "client/status_change.h"
 #include "office/rules/guarantees.h"
 #include "office/rules/hold.h"
@@ -174,7 +176,7 @@ absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
   return writer_.SetStanding(to_revoke, Standing::kToRevoke);
 }
 
-absl::Status Executor::Round::Store(const Intent&, ChangePlan& plan) {
+absl::Status Executor::Round::Store(const Intent& intent, ChangePlan& plan) {
   // The binding stops compiling when the plan gets another part, so none can be overlooked here.
   auto& [statuses, to_erase, rows_to_end, format0, to_attest, ready, keep_until_ms, initial_status] = plan;
   RETURN_IF_ERROR(StoreStatuses(statuses));
@@ -185,6 +187,7 @@ absl::Status Executor::Round::Store(const Intent&, ChangePlan& plan) {
   RETURN_IF_ERROR(writer_.BlockNumbers(rows_to_end));
   if (format0) RETURN_IF_ERROR(writer_.SetStatusInFormat0(*format0->type, format0->numbers, format0->status));
   must_flush_ = true;
+  ends_validity_ |= EndsValidity(intent.act);
   Entry& entry = entries_.back();
   entry.revoked = std::move(statuses.to_revoke);
   for (HeldRecord& held : to_attest) {
@@ -268,10 +271,25 @@ absl::StatusOr<PublishedBatch> Executor::Round::Attest(Batch& batch, InitialStat
   return published;
 }
 
+// Only a node can tell that the vault is this office's, and nothing is signed before one has. A batch that still waits
+// is left to the next FinishPending, which gives it a new number if need be.
+absl::Status Executor::Round::Flush() {
+  const ledger::Agency* const agency = registrar_.trust().registry().FindAgency(registrar_.profile().agency);
+  if (ends_validity_ && !registrar_.vault_is_ours_ && agency != nullptr && HasOffices(*agency)) {
+    Patience patience(registrar_.options_.retry_for_ms);
+    absl::Status is_ours = registrar_.CheckVaultIsOurs();
+    if (IsAway(is_ours))
+      registrar_.options_.note(fmt::format("not yet: {}; trying again", std::string(is_ours.message())));
+    while (IsAway(is_ours) && patience.Wait()) is_ours = registrar_.CheckVaultIsOurs();
+    RETURN_IF_ERROR(is_ours);
+  }
+  return registrar_.FlushOutbox();
+}
+
 std::vector<Executor::Round::Entry> Executor::Round::Send() && {
   if (!must_flush_) return std::move(entries_);
   const OfficeLog::As as_last(vault_.log(), *entries_.back().author);
-  const absl::Status flushed = registrar_.FlushOutbox();
+  const absl::Status flushed = Flush();
   if (!flushed.ok()) {
     for (Entry& entry : entries_) {
       const OfficeLog::As as(vault_.log(), *entry.author);

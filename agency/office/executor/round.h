@@ -12,6 +12,11 @@
 
 namespace symbolon::office {
 
+// The vault accepts these acts even while no node answers (BeginChange).
+inline bool EndsValidity(Act act) {
+  return act == Act::kRevoke || act == Act::kSuspend || act == Act::kErase;
+}
+
 // A round groups plans about different records, so that they share ledger transactions and batches. It stores the
 // status changes, sends them to the ledger, and only then publishes new records. A new record that the ledger rejects
 // therefore cannot delay a revocation.
@@ -52,6 +57,7 @@ class Executor::Round {
   absl::Status Store(const Intent& intent, const BeginMovePlan& plan);
   absl::Status Store(const Intent& intent, const EndMovePlan& plan);
   absl::Status StoreStatuses(StatusDecisions& statuses);
+  absl::Status Flush();
   absl::StatusOr<PublishedBatch> Attest(Batch& batch, InitialStatus status);
 
   Registrar& registrar_;
@@ -61,6 +67,7 @@ class Executor::Round {
   std::map<BatchKind, Batch> batches_;
   // Whether Send must flush the vault's queue of unsent changes to the ledger.
   bool must_flush_ = false;
+  bool ends_validity_ = false;  // One of the plans may have been stored without asking a node.
 };
 
 }  // namespace symbolon::office

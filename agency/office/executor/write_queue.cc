@@ -62,7 +62,7 @@ absl::Status WriteQueue::RunJobs() {
     if (work == nullptr) continue;
     const OfficeLog::As as(vault_->log(), job->author);
     // Work that has failed may have left something pending. But if the network is away, one attempt is enough for all.
-    if (begun.ok()) begun = BeginChange(*registrar_, *vault_, Act::kRevoke);
+    if (begun.ok()) begun = BeginChange(*registrar_, *vault_, Act::kExport);
     job->status = begun;
     // The caller may have been removed while it waited.
     if (job->status.ok()) job->status = Staff(*vault_).CheckLogIn(job->author.actor);
@@ -86,7 +86,12 @@ void WriteQueue::Serve(const Gatherer<Job>::Take& take) {
 
 absl::Status WriteQueue::Await(Job job) {
   RETURN_IF_ERROR(job.author.why.Check());
-  if (gatherer_.Run(job)) return job.status;
+  // While no node answers, the jobs before this one keep trying. A change of status outwaits them.
+  const auto* const mutation = std::get_if<Mutation*>(&job.task);
+  Patience patience(mutation != nullptr && !(*mutation)->attests() ? 2 * options_.retry_for_ms : 0);
+  do {
+    if (gatherer_.Run(job)) return job.status;
+  } while (patience.Wait());
   return absl::UnavailableError("earlier calls to the office are still at work: try again");
 }
 

@@ -37,6 +37,7 @@ class WriteQueue {
   WriteQueue(std::string profile_file, OpenVault open_vault, RegistrarOptions options, Dial dial = nullptr);
 
   // Carries out the mutation and returns its status, or Unavailable if it cannot begin within kMutationBeginsWithin.
+  // A change of status waits twice as long as the registrar retries, if that is longer.
   absl::Status Run(Mutation& mutation);
   // Waits in the queue like Run, finishes the changes that earlier processes left pending, and runs `work` as `author`.
   // All other callers wait meanwhile, so `work` should be short, and must not use the queue. `work` and `warn` may run

@@ -238,7 +238,7 @@ absl::Status NoticeDecisions::CheckStands(Registrar& registrar, const ShownNotic
 absl::Status NoticeDecisions::Confirm(Registrar& registrar, uint64_t id,
                                       const std::vector<RecordId>& versions, bool by_hand) {
   if (versions.empty()) return absl::InvalidArgumentError("name the records that are to be suspended");
-  RETURN_IF_ERROR(BeginChange(registrar, vault_, Act::kSuspend));
+  RETURN_IF_ERROR(BeginChange(registrar, vault_, Act::kSettle));
   RETURN_IF_ERROR(inbox_.FollowNow(registrar.client(), registrar.trust(), {id}));
   RETURN_IF_ERROR(inbox_.Refresh(id));
   ASSIGN_OR_RETURN(const ShownNotice shown, Show(id));

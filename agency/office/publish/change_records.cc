@@ -32,6 +32,19 @@ bool BringsBack(const RecordChange& change) {
   return change.act == Act::kReissue && change.is_decided_valid;
 }
 
+// A change of status may join others that wait for the ledger. But it would miss a new version that is on its way.
+absl::Status CheckNoOtherChangeWaits(Vault& vault, Act act, const Version& version) {
+  if (version.standing == Standing::kValid) return absl::OkStatus();
+  if (version.standing == Standing::kToRevoke && (act == Act::kRevoke || act == Act::kErase))
+    return absl::OkStatus();
+  ASSIGN_OR_RETURN(const RecordId id, vault.records().NewestVersionOf(version.id));
+  ASSIGN_OR_RETURN(const Version newest, vault.records().Get(id));
+  if (version.standing == Standing::kEnded && newest.attestation) return absl::OkStatus();
+  return absl::UnavailableError(
+      "nothing was changed, because an earlier change of this record waits for the ledger. Repeat this one "
+      "when a node answers");
+}
+
 absl::StatusOr<ChangeState> ReadChangeState(Vault& vault, const RecordChange& change) {
   ChangeState state;
   const bool mends = BringsBack(change);
@@ -39,6 +52,7 @@ absl::StatusOr<ChangeState> ReadChangeState(Vault& vault, const RecordChange& ch
     RETURN_IF_ERROR(vault.records().CheckMayChange(id));
     ASSIGN_OR_RETURN(state.named.emplace_back(), ReadStored(vault, id));
     const bool attests = change.act == Act::kReissue || change.act == Act::kCorrect;
+    if (!attests) RETURN_IF_ERROR(CheckNoOtherChangeWaits(vault, change.act, state.named.back().version));
     if (change.act != Act::kReinstate &&
         !(attests && state.named.back().version.standing == Standing::kEnded))
       continue;

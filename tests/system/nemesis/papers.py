@@ -92,6 +92,6 @@ class Office:
 
 
 def revoke_during_outage(states, papers):
-    """Each paper must be of a different agency's only office. Returns when the quorum is back."""
+    """Returns when the quorum is back."""
     with states.outage(), concurrent.futures.ThreadPoolExecutor() as pool:
         list(pool.map(lambda paper: paper.office.revoke_unanswered(paper), papers))

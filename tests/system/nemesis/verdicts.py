@@ -37,8 +37,7 @@ class Run:
         self.posts = {node: Post(states, node, has_web=node.number % 2 == 0) for node in states.nodes}
 
     def round(self, fault):
-        # In an outage, an agency with several offices refuses a revocation, so none would wait.
-        nodes = [node for node in self.offices if fault != 'outage' or node != self.town.node]
+        nodes = list(self.offices)
         unwell = self.town.node if fault == 'issuer_down' else self.rng.choice(nodes)
         second, third = self.rng.sample([node for node in nodes if node != unwell], 2)
         print(f'{fault}: {unwell}', flush=True)

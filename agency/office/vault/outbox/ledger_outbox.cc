@@ -116,14 +116,15 @@ absl::StatusOr<bool> LedgerOutbox::IsUnsent(const Version& version) {
   return database_.HasRow(sql::kIsSuspensionDue, *version.attestation);
 }
 
-// Every act first sends what waits, so the entries of one kind are of one age.
+// The outbox is not ordered by age, and reading an entry's age is slow. So this looks only at the first entries.
 absl::StatusOr<std::optional<WaitingChange>> LedgerOutbox::Oldest() {
+  constexpr size_t kMostLookedAt = 20;
   ASSIGN_OR_RETURN(std::vector<RecordId> ids, Pending());
-  ASSIGN_OR_RETURN(const std::vector<DueChange> endings, Due(1));
-  if (!endings.empty()) ids.push_back(endings[0].id);
-  ASSIGN_OR_RETURN(const std::vector<AttestationNumber> suspensions, DueSuspensions(1));
-  if (!suspensions.empty()) {
-    ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault_.records().ByAttestation(suspensions[0]));
+  ASSIGN_OR_RETURN(const std::vector<DueChange> endings, Due(kMostLookedAt));
+  for (const DueChange& ending : endings) ids.push_back(ending.id);
+  ASSIGN_OR_RETURN(const std::vector<AttestationNumber> suspensions, DueSuspensions(kMostLookedAt));
+  for (const AttestationNumber attestation : suspensions) {
+    ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault_.records().ByAttestation(attestation));
     if (id) ids.push_back(*id);
   }
   std::optional<WaitingChange> oldest;

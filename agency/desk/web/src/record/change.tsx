@@ -38,9 +38,9 @@ export function outcomeOf(change: Change | 'correct', reply: Changed): Outcome {
 
 /** Whether the vault has accepted a change whose answer was an error. It then sends that change by itself. */
 async function wasAccepted({ state, attestation_number }: ShownRecord): Promise<boolean> {
-  if (state.unsent) return false; // The vault accepts nothing while an earlier change waits.
   const found = await callWithVault('records find', { attestation: [attestation_number!] }).catch(() => undefined);
-  return !!found?.records[0]?.state.unsent;
+  const now = found?.records[0]?.state;
+  return !!now?.unsent && (!state.unsent || now.status !== state.status); // An earlier change may be what waits.
 }
 
 /** Ends the draft, and shows the record as it is now. A request for approval keeps all that was typed. */
