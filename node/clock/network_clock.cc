@@ -150,6 +150,7 @@ std::optional<ClockMessage> NetworkClock::Hear(uint64_t from, const ClockMessage
 void NetworkClock::Decide(uint64_t number, const Round& round) {
   const Voters& voters = round.voters;
   std::vector<int64_t> offsets;
+  offsets.reserve(round.offsets.size());
   for (const auto& [node, offset] : round.offsets) offsets.push_back(offset);
   std::ranges::sort(offsets);
   if (const std::optional<int64_t> agreed = AgreedOffset(offsets, voters.majority, kAgreeMs)) {

@@ -32,7 +32,7 @@ class AskedWitnessTest : public ::testing::Test {
 
   absl::StatusOr<http::Answer> NextAnswer() {
     if (answers_.empty()) return absl::UnavailableError("Connection refused");
-    const http::Answer answer = answers_.front();
+    http::Answer answer = answers_.front();
     answers_.pop_front();
     return answer;
   }

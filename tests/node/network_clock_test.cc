@@ -13,7 +13,7 @@ using std::chrono::seconds;
 // Node 1 of three voters.
 class NetworkClockTest : public testing::Test {
  protected:
-  static constexpr int64_t kHourMs = 3'600'000, kYearMs = 365 * 24 * kHourMs;
+  static constexpr int64_t kHourMs = 3'600'000, kYearMs = kHourMs * 24 * 365;
   using Ahead = std::map<uint64_t, int64_t>;
 
   NetworkClockTest() { SetOwnClock(0); }
