@@ -70,7 +70,7 @@ TEST_F(Doubt, ARowWithAMistakeRevokesItsOwnRecordButOnlyWhenConfirmed) {
 
 TEST_F(Doubt, ATwinAnotherPersonalNumberAndAShiftedRowOnlyOpenACase) {
   for (const office::GivenAttributes& change :
-       std::vector<office::GivenAttributes>{{{"given_name", "Twin"}, {"sex", "?!"}},
+       std::vector<office::GivenAttributes>{{{"given_name", "Twin"}, {"personal_number", ""}, {"sex", "?!"}},
                                             {{"personal_number", NewNumber()}, {"sex", "?!"}},
                                             {{"sex", "F,F"}}}) {
     const Paper paper = Add(Paper().With({{"personal_number", NewNumber()}}));
@@ -104,41 +104,29 @@ TEST_F(Doubt, ADamagedValueReplacesNoSoundOneAndTheRefusalNamesIt) {
 }
 
 TEST_F(Doubt, AnEmptyCellRemovesOnlyWhatItsSourceHasStated) {
-  const Paper full = Add(birth_.With({{"father_given_name", "Tendai"}})),
-              emptied = full.With({{"father_given_name", ""}});
+  const Paper full = Add(birth_.With({{"father_family_name", "Tendai"}})),
+              emptied = full.With({{"father_family_name", ""}});
   for (int night = 0; night < 2; ++night) {
     EXPECT_EQ(ReasonsOf(Do(Nightly({emptied}, "valid", "Hospital")).warnings), "changed_by_other_source");
-    EXPECT_EQ(Value(full, "father_given_name"), "Tendai");
+    EXPECT_EQ(Value(full, "father_family_name"), "Tendai");
   }
   Do(Nightly({full}, "valid"));
   EXPECT_EQ(Do(Nightly({emptied}, "valid")).corrected, 1U);
-  EXPECT_EQ(Value(full, "father_given_name"), "");
+  EXPECT_EQ(Value(full, "father_family_name"), "");
 }
 
 TEST_F(Doubt, ADecisionOverridesAnAdoptionOnlyThroughAnOpenCase) {
   Do(Nightly({birth_}, "valid"));
-  CorrectRecord adoption{The(birth_), {"mother_given_name=Nicha"}};
+  CorrectRecord adoption{The(birth_), {"mother_family_name=Nicha"}};
   adoption.unlinked = true;
   Do(adoption);
-  PublishTable table = Nightly({birth_.With({{"father_given_name", "Tendai"}})}, "valid");
+  PublishTable table = Nightly({birth_.With({{"father_family_name", "Tendai"}})}, "valid");
   table.decide = "valid";
   Do(table);
-  EXPECT_EQ(Value(birth_, "father_given_name"), "");
+  EXPECT_EQ(Value(birth_, "father_family_name"), "");
   OnlyCase("conflict");
   Do(table);
-  EXPECT_EQ(Value(birth_, "father_given_name"), "Tendai");
-}
-
-TEST_F(Doubt, ARegisterThatHasFollowedAnAdoptionCorrectsAgain) {
-  Do(Nightly({birth_.With({{"mother_given_name", "Rudo"}})}, "valid"));
-  CorrectRecord adoption{The(birth_), {"mother_given_name=Nicha", "mother_given_name_latin=Nicha"}};
-  adoption.unlinked = true;
-  Do(adoption);
-  const Paper followed = birth_.With({{"mother_given_name", "Nicha"}});
-  Do(Nightly({followed}, "valid"));
-  EXPECT_EQ(Do(Nightly({followed.With({{"birth_place", "Nan"}})}, "valid")).corrected, 1U);
-  Do(Nightly({birth_.With({{"mother_given_name", "Rudo"}})}, "valid"));
-  EXPECT_EQ(Value(birth_, "mother_given_name"), "Nicha");
+  EXPECT_EQ(Value(birth_, "father_family_name"), "Tendai");
 }
 
 TEST_F(Doubt, TheSameRowDoesNotRevokeWhatAClerkHasBroughtBack) {

@@ -96,6 +96,7 @@ TEST_F(Guarantees, AnAcceptedRowBringsNoLiftedSuspensionBack) {
   Do(PoliceList(moved, "suspended"));
   PublishTable found = PoliceList(moved, "valid");
   found.correct = false;
+  found.skip_bad = true;
   Do(found);
   Do(DecideCase{OnlyCase("conflict").id, "take-row"});
   EXPECT_EQ(Status(passport), "valid");
@@ -104,7 +105,7 @@ TEST_F(Guarantees, AnAcceptedRowBringsNoLiftedSuspensionBack) {
 TEST_F(Guarantees, StatusesApplyAlthoughTheValuesAreRefused) {
   const Paper passport = AddPassport().With({{"issuing_authority", "Misspelt"}});
   const Paper fresh = Paper().Passport().With({{"issuing_authority", "Embassy"}});
-  for (const std::string status : {"suspended", "valid"}) {
+  for (const std::string status : {"suspended", "revoked"}) {
     PublishTable list{
         Table({passport.Without({"personal_number", "birth_place", "birth_registration_number"}), fresh},
               status, "alert")};
@@ -134,6 +135,7 @@ TEST_F(Guarantees, AValidRowWithAnotherGivenNameAndSexLiftsNothing) {
   for (const std::string sex : {"M", "F"}) {
     PublishTable table{Table({birth_.With({{"given_name", NewName()}, {"sex", sex}})})};
     table.correct = false;
+    table.skip_bad = true;
     Do(table);
     EXPECT_EQ(Status(birth_), sex == "M" ? "suspended" : "valid");
   }
@@ -316,7 +318,7 @@ TEST_F(Guarantees, AgainLeavesWhatAnotherLogInHasRevokedWithoutAGround) {
 TEST_F(Guarantees, ARecordReturnsWithTheLastStatusOfASourceWhoseRowHasWaited) {
   for (const std::string last : {"suspended", "valid"}) {
     const Paper passport = AddPassport();
-    Do(RevokeRecords{The(passport)}, "error");
+    Do(RevokeRecords{The(passport)}, "court_order");
     PublishTable list = PoliceList(passport, "suspended");
     list.again = true;
     Do(list);

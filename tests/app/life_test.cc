@@ -453,7 +453,6 @@ TEST_F(Life, AnAdoptionOutlastsLaterCorrectionsOfTheRegister) {
   Export(birth_);
   Do(CorrectRecord{The(birth_), {"family_name=Smyth"}, {}, true});
   for (const char* const name : {"Smyth", "Smith"}) Export(birth_.With({{"family_name", name}}));
-  Do(DecideCase{OnlyCase("conflict").id, "take-row"});
   Export(birth_);
   OnlyCase("conflict");
   EXPECT_EQ(Value(birth_, "family_name"), "Smith");

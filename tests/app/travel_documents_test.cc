@@ -103,9 +103,8 @@ TEST_F(TravelDocuments, AnErasedCardStaysBlocked) {
   EXPECT_FALSE(Do(Form(As("ID"))).ok);
 }
 
-TEST_F(TravelDocuments, ACorrectionOfOptionalDataReplacesTheVisaAndAnOldExportDoesNotReviveIt) {
+TEST_F(TravelDocuments, OtherOptionalDataCancelTheVisaAndAnOldExportDoesNotReviveIt) {
   Export(Visa("M90"));
-  EXPECT_EQ(Export(Visa("S30", "30")).corrected, 1U);
   EXPECT_EQ(Export(Visa("S30", "30"), "revoked").statuses.revoked, 1U);
   EXPECT_EQ(Export(Visa("M90")).attested, 0U);
   EXPECT_EQ(Status(passport_), "revoked");
@@ -142,15 +141,15 @@ TEST_F(TravelDocuments, ASuspensionThatOmitsOptionalDataKeepsThemInItsCorrection
   EXPECT_NE(Value(passport_, "mrz").find("EV101"), std::string::npos);
 }
 
-TEST_F(TravelDocuments, OnlyOneRowCorrectsAVisaAndOnlyIfTheJobMakesCorrections) {
-  Export(Visa("M90"));
-  TableRequest table = Table({Visa("S30"), Visa("EV102")});
-  table.correct = false;
-  EXPECT_EQ(Do(PublishTable{table}).refused, 2U);
-  table.correct = true;
-  const auto reply = Do(PublishTable{table});
-  EXPECT_EQ(reply.attested, 2U);
-  EXPECT_EQ(reply.corrected, 1U);
+TEST_F(TravelDocuments, ASecondVisaOfTheSameDayWaitsAndReplacesNone) {
+  const AttestationNumber first = Export(Visa("EV101")).batches.at(0).first_attestation;
+  TableRequest table = Table({Visa("EV102")});
+  for (const bool corrects : {false, true}) {
+    table.correct = corrects;
+    EXPECT_EQ(Do(PublishTable{table}).refused, 1U);
+  }
+  Do(DecideCase{OnlyCase("uncertain_number").id, "publish"});
+  EXPECT_EQ(StatusOf(first), "valid");
 }
 
 TEST_F(TravelDocuments, ACancellationThatFitsSeveralVisasOpensACaseForEach) {
@@ -178,7 +177,7 @@ TEST_F(TravelDocuments, ARowThatCompletesAYearOfBirthMayCorrectANameToo) {
 TEST_F(TravelDocuments, AClerkCanAcceptAHeldCorrectionOfOptionalData) {
   Export(Visa("M90").With({{"birth_place", "Nan"}}));
   Do(CorrectRecord{The(passport_), {"birth_place=Loei"}});
-  Export(Visa("S30").With({{"birth_place", "Trat"}}));
+  Export(Visa("S30").With({{"birth_place", "Trat"}}), "suspended");
   Do(DecideCase{OnlyCase("conflict").id, "accept"});
   EXPECT_NE(Value(passport_, "mrz").find("S30"), std::string::npos);
 }

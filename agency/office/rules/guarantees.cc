@@ -39,9 +39,14 @@ bool IsSilentAbout(const identity::Slot& slot, const HeldRecord& held, const ide
 bool IsAdoptionNewTo(const Source& source, const HeldRecord& held) {
   if (!held.former.is_confidential) return false;
   const ValueHashes* const last = held.by_hand ? LastRowOf(*held.by_hand, source) : nullptr;
-  return last == nullptr || last->empty() || std::ranges::any_of(*last, [&](const auto& value) {
-           return value.second != HashOfValue(held.record, value.first);
-         });
+  if (last == nullptr) return true;
+  bool has_new_value = false;
+  for (const auto& [slot, former] : held.by_hand->before) {
+    if (source.unmapped[slot]) continue;
+    if (!last->contains(slot) || last->at(slot) != HashOfValue(held.record, slot)) return true;
+    has_new_value |= held.record.values[slot].has_value();
+  }
+  return !has_new_value;
 }
 
 }  // namespace

@@ -77,9 +77,9 @@ void Reinstate(Town& town, const Entry& entry) {
 }
 
 void Revoke(Town& town, const Entry& entry) {
-  town.stage.Do(entry.office, app::RevokeRecords{The(entry)},
-                town.OneOf(std::array{"fraud", "court_order", "error"}));
-  town.judge->NoteRevocation(entry.id);
+  const std::string ground = town.OneOf(std::array{"fraud", "court_order", "error"});
+  town.stage.Do(entry.office, app::RevokeRecords{The(entry)}, ground);
+  town.judge->NoteRevocation(entry.id, ground);
 }
 
 void Restrict(Town& town, const Entry& entry) {

@@ -98,7 +98,7 @@ void OverruleSources(Town& town) {
   const Decisions& decided = town.judge->About(entry->id);
   std::string source;
   if (town.SeenOf(*entry).status == Status::kRevoked) {
-    if (decided.revokers.contains(kClerk)) return;
+    if (decided.revokers.contains(kClerk) || decided.revokers.contains(kClerkInError)) return;
     source = *decided.revokers.begin();
     app::ReissueRecord request{The(*entry)};
     request.decide = "valid";

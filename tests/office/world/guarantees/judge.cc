@@ -26,7 +26,7 @@ bool HasCaseAbout(const View& view, int record) {
 }
 
 bool IsOnly(const std::string& source, const std::set<std::string>& all) {
-  return all.size() == all.count(source);
+  return all.size() == all.count(source) + all.count(kClerkInError);
 }
 
 std::string ByClerk(const std::string& ground) {
@@ -169,6 +169,10 @@ void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) cons
   if (!job.is_table || job.only_statuses || !job.corrects || !job.is_applied || !seen.IsLive() ||
       !decided.dismissed.empty())
     return;
+  const auto ending = decided.ending_rows.find(job.source);
+  if (ending != decided.ending_rows.end() && ending->second == job.rows.at(record).cells &&
+      !(job.rows.at(record).status == Status::kSuspended && decided.suspensions.contains(job.source)))
+    return;  // A clerk has overruled this row.
   // A correction that links the record to an ended one is held, and the guarantees say nothing about holds.
   const auto is_hold = [&](const auto& one) {
     return one.second.record == record && one.second.reason == "repeats_ended" && !one.second.row.empty();

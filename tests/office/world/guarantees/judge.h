@@ -7,6 +7,8 @@
 namespace symbolon::world::guarantees {
 
 inline constexpr char kClerk[] = "clerk", kOpenCrvs[] = "OpenCRVS";
+// All acts here have one user, who may take back their own error with a table.
+inline constexpr char kClerkInError[] = "clerk, in error";
 
 // What has been decided about one record. People and sources go by the names in Job::source.
 struct Decisions {
@@ -50,7 +52,9 @@ class Judge {
   // These note a clerk's act. SeeAfterClerk must follow.
   void NoteSuspension(int record, const std::string& ground);
   void NoteReinstatement(int record, const std::string& ground);
-  void NoteRevocation(int record) { decisions_[record].revokers.insert(kClerk); }
+  void NoteRevocation(int record, const std::string& ground) {
+    decisions_[record].revokers.insert(ground == "error" ? kClerkInError : kClerk);
+  }
   void NoteRestriction(int record) { decisions_[record].is_restricted = true; }
   void NoteAdoption(int record) {
     decisions_[record].is_adopted = true;
