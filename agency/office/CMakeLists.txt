@@ -1,7 +1,8 @@
 symbolon_room(office
               COLD certificate connectors national notices pictures waiting wallet
-                   publish/answer_case.cc publish/change_records.cc publish/format0_files.cc publish/format0_import.cc
-                   publish/propose.cc publish/remembered.cc publish/undo_publication.cc registering/record_reporter.cc
+                   publish/answer_case.cc publish/change_records.cc publish/continued_source.cc publish/format0_files.cc
+                   publish/format0_import.cc publish/propose.cc publish/remembered.cc publish/undo_publication.cc
+                   registering/record_reporter.cc
                    vault/maintenance/merge.cc vault/maintenance/migration.cc vault/maintenance/rekeying.cc
                    vault/notices/notice_store.cc vault/staff/approvals.cc vault/staff/duplicate_requests.cc
               DEPENDS PkgConfig::systemd symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})

@@ -88,8 +88,10 @@ bool IsStandInName(ByteView latin_name) {
                              [](const Bytes& word) { return IsListed(" FNU LNU NFN NLN NMN XXX ", word); });
 }
 
-bool RulesOutPassport(RejectCode doubt) {
-  return doubt == RejectCode::kNotInPassports || doubt == RejectCode::kOddPassportNumber;
+// A number that is merely too long may be printed so, and must not stop the other visas of its table.
+bool RulesOutPassport(RejectCode doubt, const WrittenPassport& written) {
+  return doubt == RejectCode::kNotInPassports ||
+         (doubt == RejectCode::kOddPassportNumber && HasSignOrForeignLetter(written.number));
 }
 
 std::vector<identity::Finding> DoubtsAboutPassport(const identity::Record& visa,

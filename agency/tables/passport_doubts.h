@@ -20,7 +20,7 @@ std::vector<identity::Finding> DoubtsAboutPassport(const identity::Record& visa,
 std::vector<identity::Finding> DoubtsAboutPassport(const identity::Record& visa);
 
 // Tells whether such a doubt is certain. The others only say that the office should compare the passport.
-bool RulesOutPassport(identity::RejectCode doubt);
+bool RulesOutPassport(identity::RejectCode doubt, const WrittenPassport& written);
 
 // Tells whether passports name this canonical code as their issuer, and as their holder's nationality.
 bool IssuesPassports(ByteView country);

@@ -282,7 +282,7 @@ class RowMapper::Row {
     if (written.family_name.empty() && written.given_name.empty())
       written = {passport_number_, ValueOf(*holder.family), ValueOf(*holder.given)};
     for (const auto [slot, reason] : DoubtsAboutPassport(record_, written)) {
-      const bool refuses = RulesOutPassport(reason) && mapper_.mapping_.RefusesDoubtfulCells();
+      const bool refuses = RulesOutPassport(reason, written) && mapper_.mapping_.RefusesDoubtfulCells();
       refuses ? Refuse(*slot, ColumnBehind(slot), reason) : Warn(ColumnBehind(slot), reason);
     }
   }

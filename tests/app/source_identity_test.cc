@@ -1,5 +1,8 @@
-// Which mappings are one source, for statuses and for values alike.
+// Which mappings are one source, for suspensions and for values.
 
+#include <filesystem>
+
+#include "office/rules/identify_source.h"
 #include "tests/app/life.h"
 
 namespace symbolon::app::walk {
@@ -17,32 +20,114 @@ class OneSource : public Life {
     Edit(table.mapping, "valid = 'valid'\nsuspended = 'suspended'\nrevoked = 'revoked'\n", lines);
     return Do(PublishTable{table});
   }
+  // Publishes with a mapping that is proposed with these answers. The table's further headings have the cell "Nan".
+  void RunProposed(const Paper& paper, const std::string& cell, const std::vector<std::string>& words,
+                   const std::string& further_heading = "") {
+    const TableRequest table =
+        Table({further_heading.empty() ? paper : paper.With({{further_heading, "Nan"}})}, cell, heading_);
+    std::filesystem::remove(std::string(table.mapping));
+    std::vector<std::string> answers = {"type=birth", "unused=status:" + heading_};
+    for (const std::string& word : words)
+      answers.push_back(
+          fmt::format("status:{}:{}={}", heading_, word, word.starts_with("ok") ? "valid" : "suspended"));
+    Do(ProposeMapping{{.file = table.file, .propose = table.mapping, .answer = answers}});
+    EXPECT_TRUE(Do(PublishTable{table}).ok);
+  }
   bool HasNoCase() { return Do(ListCases()).cases.empty(); }
 
   // The tests share a vault, so each has its own layout and names.
   const std::string heading_ = "state" + NewNumber(), town_ = NewName(), police_ = NewName();
 };
 
-TEST_F(OneSource, ItStaysWhenItsMappingGainsOrLosesAWordOrGetsAName) {
-  Run(birth_, "hold", {"ok", "hold"});
-  Run(birth_, "ok", {"ok", "hold", "frozen"});
-  EXPECT_EQ(Status(birth_), "valid");
-  Run(birth_, "frozen", {"ok", "hold", "frozen"});
+TEST_F(OneSource, ARegisterLiftsNoSuspensionOfAListWithSomeOfItsWords) {
+  Run(birth_, "ok", {"ok", "lost", "hold"});
+  Run(birth_, "lost", {"lost"});
+  for (int night = 0; night < 2; ++night) EXPECT_TRUE(Run(birth_, "ok", {"ok", "lost", "hold"}).ok);
+  Do(DecideCase{OnlyCase("other_source").id, "different-sources"});
+  Run(birth_, "ok", {"ok", "lost", "hold"});
+  EXPECT_EQ(Status(birth_), "suspended");
+  EXPECT_TRUE(HasNoCase());
+}
+
+TEST_F(OneSource, AnEditedOrNamedMappingLiftsTheEarlierOnesSuspensionOnlyAfterAnAnswer) {
+  for (const std::string& name : {std::string(), town_}) {
+    const Paper born;
+    const std::string hold = "hold" + NewNumber();
+    Run(born, hold, {"ok", hold});
+    EXPECT_TRUE(Run(born, "ok", {"ok", hold, "frozen"}, name).ok);
+    EXPECT_EQ(Status(born), "suspended");
+    Do(DecideCase{OnlyCase("other_source").id, "same-source"});
+    Run(born, "ok", {"ok", hold, "frozen"}, name);
+    EXPECT_EQ(Status(born), "valid");
+  }
+}
+
+TEST_F(OneSource, AnEditedMappingLiftsItsOwnSuspensionAndTakesBackTheEarlierOnesTypo) {
   Run(birth_, "ok", {"ok"});
-  EXPECT_EQ(Status(birth_), "valid");
-  Run(birth_.With({{"family_name", "Typo"}}), "hold", {"ok", "hold"});
-  Run(birth_, "ok", {"ok", "hold"}, town_);
+  Run(birth_.With({{"family_name", "Typo"}}), "ok", {"ok"});
+  Run(birth_, "hold", {"ok", "hold"});
+  Run(birth_, "ok", {"ok", "hold"});
   EXPECT_EQ(Status(birth_) + Value(birth_, "family_name"), "valid" + birth_.values.at("family_name"));
   EXPECT_TRUE(HasNoCase());
 }
 
-TEST_F(OneSource, ItStaysWhenItsTableGainsAColumnAndThenAName) {
-  const Paper other = Paper(), wider = birth_.With({{"birth_place", "Nan"}});
-  for (const Paper& paper : {birth_, other}) Run(paper, "hold", {"ok", "hold"});
-  Run(wider, "ok", {"ok", "hold"});
-  Run(other.With({{"birth_place", "Tak"}}), "ok", {"ok", "hold"}, town_);
-  EXPECT_EQ(Status(birth_) + Status(other), "validvalid");
+TEST_F(OneSource, ARegisterThatRenamesAColumnTakesBackItsOwnMistake) {
+  const Paper born = birth_.With({{"birth_place", "Nan"}});
+  Export(born, "valid", heading_);
+  Export(born.With({{"birth_date", "2024-08-01"}}), "valid", heading_);
+  const TableRequest renamed = Table({born}, "valid", heading_);
+  Edit(renamed.file, "birth_place", "town");
+  Edit(renamed.mapping, "'birth_place'", "'town'");
+  EXPECT_TRUE(Do(PublishTable{renamed}).ok);
+  EXPECT_EQ(Value(born, "birth_date"), born.values.at("birth_date"));
   EXPECT_TRUE(HasNoCase());
+}
+
+TEST_F(OneSource, AColumnThatLeavesBothExportAndMappingLeavesTheVault) {
+  for (const std::string& name : {std::string(), town_}) {
+    const std::string heading = "state" + NewNumber(), number = NewNumber();
+    const Paper narrow, full = narrow.With({{"personal_number", number}});
+    Export(full, "valid", heading, name);
+    PublishTable without_corrections{Table({narrow}, "valid", heading, name)};
+    without_corrections.correct = false;
+    EXPECT_TRUE(Do(without_corrections).ok);
+    Export(narrow, "valid", heading, name);
+    EXPECT_EQ(Value(narrow, "personal_number"), "");
+    // If the full export goes on, the narrower one is a second table.
+    for (const Paper& row : {full, narrow}) Export(row, "valid", heading, name);
+    EXPECT_EQ(Value(narrow, "personal_number"), number);
+  }
+}
+
+TEST_F(OneSource, AMendedMappingBringsBackWhatTheWrongOneHasRevoked) {
+  Export(birth_, "valid", heading_);
+  const TableRequest wrong = Table({birth_}, "valid", heading_);
+  Edit(wrong.mapping, "valid = 'valid'", "wrong = 'valid'\n'*' = 'revoked'");
+  Do(PublishTable{wrong});
+  EXPECT_EQ(Status(birth_), "revoked");
+  Export(birth_, "valid", heading_);
+  PublishTable again{Table({birth_}, "valid", heading_)};
+  again.again = true;
+  EXPECT_TRUE(Do(again).ok);
+  EXPECT_EQ(Status(birth_), "valid");
+}
+
+TEST_F(OneSource, ANightlyProposalLiftsItsOwnSuspensionsWhenItsTableGainsAColumn) {
+  RunProposed(birth_, "hold", {"ok", "hold", "frozen"});
+  RunProposed(birth_, "ok", {"ok", "hold", "frozen"}, "birth_place");
+  EXPECT_EQ(Status(birth_) + Value(birth_, "birth_place"), "validNan");
+  EXPECT_TRUE(HasNoCase());
+}
+
+TEST_F(OneSource, ProposalsWithOtherAnswersAreOtherSources) {
+  for (int night = 0; night < 2; ++night) {
+    RunProposed(birth_, "ok", {"ok", "lost", "hold"});
+    RunProposed(birth_, "lost", {"ok", "lost"});
+  }
+  RunProposed(birth_, "ok", {"ok", "lost", "hold"});
+  EXPECT_EQ(Status(birth_), "suspended");
+  RunProposed(birth_, "ok", {"ok", "lost"});
+  EXPECT_EQ(Status(birth_), "valid");
 }
 
 TEST_F(OneSource, AnEditedMappingStillRespectsACourtsCorrection) {
@@ -107,11 +192,26 @@ TEST_F(OneSource, TheSameCaseLetsAFullExportCorrectTheDailyOne) {
   }
 }
 
-TEST_F(OneSource, AMappingFromBeforeTheUpgradeIsRecognisedToo) {
-  Run(birth_, "hold", {"ok", "hold"});
+TEST_F(OneSource, TheLastMappingOfRelease050LendsNobodyItsSuspensions) {
+  Run(birth_, "ok", {"ok", "lost", "hold"});
+  Run(birth_, "lost", {"lost"});
   Sql("DELETE FROM settings WHERE name LIKE 'mappings of sources %'");
-  Run(birth_, "ok", {"ok", "hold", "frozen"});
-  EXPECT_EQ(Status(birth_), "valid");
+  Run(birth_, "ok", {"ok", "lost", "hold", "frozen"});
+  EXPECT_EQ(Status(birth_), "suspended");
+}
+
+TEST(KnownSources, NoGuessOfRelease060NamesASuspension) {
+  const std::string first = std::string(office::kUnnamedSource) + "1",
+                    second = std::string(office::kUnnamedSource) + "2";
+  office::KnownSources known{
+      {{.name = first, .source = first, .has_own_causes = false},
+       {.name = second, .source = first, .has_own_causes = false},
+       {.name = "Town", .source = "Town", .former_name = first, .has_own_causes = false}}};
+  for (const std::string& name : {std::string("Town"), second, first}) {
+    const office::Source source = office::IdentifySource({.name = name}, known);
+    EXPECT_FALSE(source.HasName(first));
+    EXPECT_TRUE(source.HasId(office::IdOfSource(first)));
+  }
 }
 
 }  // namespace

@@ -53,16 +53,16 @@ def judge_birth(old, new, fate='valid', damage='', way='online', passport='', op
     return found.label
 
 
-def explain_lifting(edits, family='Moyo'):
-    """A register suspends a birth, edits its mapping, and calls the birth valid. Only today's programs lift the suspension."""
-    def showing(status, name='Moyo'):
-        return sources.Result('finished', False, [], {}, {'B1': sources.Record({'family_name': name}, {1: status})}, {})
+def explain_statuses(explain, edits, old, new):
+    """A register suspends a birth, edits its mapping, and calls the birth valid."""
+    def showing(status):
+        return sources.Result('finished', False, [], {}, {'B1': sources.Record({'family_name': 'Moyo'}, {1: status})}, {})
 
     source, row = Source('register', ''), Entry('B1', 'Moyo')
     lost = Export('births', source, (row.but(state='Lost'),))
     found = Export('births', dataclasses.replace(source, **edits), (row.but(state='Valid'),))
-    moment = Moment([(lost, showing('suspended'))], 1, found, showing('suspended'), showing('valid', family))
-    return sources_exceptions.explanation_from_0_5_0(moment, 'B1')
+    moment = Moment([(lost, showing('suspended'))], 1, found, showing(old), showing(new))
+    return explain(moment, 'B1')
 
 
 class Differential(unittest.TestCase):
@@ -121,12 +121,13 @@ class Differential(unittest.TestCase):
         self.assertEqual(judge_birth(old, new, options=('--cut-response',)), 'listed cut_response')
         self.assertEqual(judge_birth(old, new, options=('--wrong-response',)), 'broken')
 
-    def test_only_an_edited_mapping_explains_a_lifted_suspension(self):
+    def test_only_an_edited_mapping_explains_a_kept_suspension_and_nothing_a_lifted_one(self):
+        from_0_5_0, from_0_6_0 = sources_exceptions.explanation_from_0_5_0, sources_exceptions.explanation_from_0_6_0
         for edits in {'name': 'Register'}, {'words': (*USUAL_WORDS, 'Frozen')}:
-            self.assertEqual(explain_lifting(edits), 'edited_mapping_lifts')
-            self.assertIsNone(explain_lifting(edits, family='Other'))
+            self.assertEqual(explain_statuses(from_0_6_0, edits, 'valid', 'suspended'), 'edited_mapping_lifts')
+            self.assertIsNone(explain_statuses(from_0_5_0, edits, 'suspended', 'valid'))
         for edits in {}, {'options': '--correct'}:
-            self.assertIsNone(explain_lifting(edits))
+            self.assertIsNone(explain_statuses(from_0_6_0, edits, 'valid', 'suspended'))
 
     def test_a_known_fault_is_no_exception(self):
         self.assertFalse(set(findings.KNOWN_FAULTS) & set(differences.steps()))

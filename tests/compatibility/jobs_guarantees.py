@@ -199,7 +199,9 @@ def values(night):
 
 def edited_mappings(night):
     edited = dataclasses.replace(TOWN, more_words='frozen = "suspended"\n')
-    step(night, 'edited_mapping_lifts', edited.table(ON_HOLD), ON_HOLD, exit=0, status='valid', cases=[])
+    # Any table lifts a suspension whose source is not known.
+    status, cases = ('suspended', ['other_source']) if has_cases(night.release) else ('valid', [])
+    step(night, 'edited_mapping_lifts', edited.table(ON_HOLD), ON_HOLD, exit=0, status=status, cases=cases)
     if not has_cases(night.release):
         return
     for name, source in ('edited_mapping', edited), ('named_mapping', dataclasses.replace(edited, name='Town')):

@@ -75,6 +75,8 @@ TEST_F(VisaTables, TheLastDayIsAskedForUnlessItsHeadingNamesTheVisa) {
                 {"Valid from,Vencimiento del visado", "2026-08-14,2026-09-13", "Vencimiento del visado"},
                 // No other column can end this visa, so a job goes on while the question is open.
                 {"Valid until,Valid from", "2026-09-13,2026-08-14", "Valid until?"},
+                {"Valid from,Valid until,Validity", "2026-08-14,2031-08-14,5 years", "Valid until?"},
+                {"Valid from,Validity,Valid until", "2026-08-14,90,2026-11-11", "Valid until?"},
                 {"Valid from,Valid until,Fee", "2026-08-14,2026-09-13,25", "Valid until?"},
                 {"Applied,Valid from,Valid until,Passport expiry",
                  "2026-08-01,2026-08-14,2026-09-13,2033-02-17", "Valid until?"}};
@@ -115,8 +117,19 @@ TEST_F(VisaTables, AReleasedJobWithAFeeKeepsItsLastDay) {
   EXPECT_EQ(Source(Proposed(table), "expiry_date"), "Valid until");
 }
 
+TEST_F(VisaTables, AnUnreadColumnStaysUnreadWhenTheTableGainsAnother) {
+  const std::string table = VisaWithDays("Valid from,Visa expiry,Visa type", "2026-08-14,2026-09-13,Tourist");
+  Propose(table, {{"unused", "none"}});
+  Read(table, absl::StrReplaceAll(mapping_, {{"\ncategory =", "\n# category ="}}));
+  Remember();
+  const std::string wider =
+      VisaWithDays("Valid from,Visa expiry,Visa type,Consulate", "2026-08-14,2026-09-13,Tourist,Accra");
+  EXPECT_EQ(Source(Proposed(wider), "category"), "");
+  EXPECT_EQ(Source(Proposed(wider, {{"attribute:category", "Visa type"}}), "category"), "Visa type");
+}
+
 TEST_F(VisaTables, AnAnswerAboutTheLastDayHoldsOnlyForItsTable) {
-  const std::string table = VisaWithDays("Expiry date,Valid from,Validity", "2031-08-13,2026-08-14,1825");
+  const std::string table = VisaWithDays("Expiry date,Valid from,Validity", "2031-08-13,2026-08-14,90");
   Propose(table, {{"attribute:expiry_date", "Expiry date"}, {"unused", "none"}});
   Remember();
   EXPECT_EQ(Source(Proposed(table), "expiry_date"), "Expiry date");

@@ -101,7 +101,7 @@ bool IsValueOf(const Source& source, const HeldRecord& held, uint8_t slot) {
   if (IsCorrectedByHand(held, slot)) return false;
   if (const ValueChange* const change = LastChangeOf(held, slot)) return source.HasId(change->by);
   const std::optional<std::string>& first = held.tables.added_by;
-  return first && (first->empty() || source.HasName(*first)) &&
+  return first && (first->empty() || source.HasId(IdOfSource(*first))) &&
          std::ranges::none_of(held.behind, [&](const auto& entry) { return entry.second.contains(slot); });
 }
 

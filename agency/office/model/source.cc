@@ -7,8 +7,12 @@
 
 namespace symbolon::office {
 
+std::string LineageOf(std::string_view name) {
+  return std::string(IsUnnamed(name) ? name.substr(0, name.find('/')) : name);
+}
+
 SourceId IdOfSource(std::string_view name) {
-  const Digest hash = Sha256(name);
+  const Digest hash = Sha256(LineageOf(name));
   return Reader(View(hash), "hash").U64("source");
 }
 

@@ -1,6 +1,7 @@
 #pragma once
-// A source is a register, a list or a connector that supplies records to an office. The same definition holds for
-// values and for statuses. office/rules/identify_source.h says which mappings are one source.
+// A source is a register, a list or a connector that supplies records to an office. Suspensions go by its name, which
+// rests on no guess. Values and revocations go by its id, which a mapping shares with those that it seems to be an edit of.
+// office/rules/identify_source.h says which mappings are one source.
 
 #include <bitset>
 #include <cstdint>
@@ -13,12 +14,14 @@
 namespace symbolon::office {
 
 using SlotSet = std::bitset<identity::kSlotCount>;
-using SourceId = uint64_t;  // This is a hash of the source's name.
+using SourceId = uint64_t;  // This is a hash of the source's lineage.
 
-// A source without a name is called by this prefix, and by a hash of what its first mapping reads.
+// A source without a name is called by this prefix, and by a hash of what its mapping reads.
 inline constexpr std::string_view kUnnamedSource = "unnamed mapping ";
 inline constexpr char kOpenCrvsSource[] = "OpenCRVS";
 
+// Returns an unnamed source's name up to its first slash, which all edits of its mapping share. Other names stay whole.
+std::string LineageOf(std::string_view name);
 SourceId IdOfSource(std::string_view name);
 // Returns the id under which a clerk's own decisions are noted.
 inline SourceId IdOfClerk() {
@@ -30,13 +33,14 @@ inline bool IsUnnamed(std::string_view name) {
 
 struct Source {
   std::string name{};  // It is empty for a clerk's own act, a form, and a call of the service.
-  // The source also has these names: the one from before it was named, and those that a clerk has called the same.
+  // The values of these lineages count as its own, such as that from before it was named. They may be guessed.
   std::set<std::string> aliases{};
-  SlotSet unmapped{};  // The present mapping does not read these attributes.
-  SlotSet dropped{};   // An earlier mapping of the same table did read these ones.
+  SlotSet unmapped{};              // The present mapping does not read these attributes.
+  SlotSet dropped{};               // An earlier mapping of the same table did read these ones.
+  std::set<std::string> joined{};  // A clerk has called the sources with these names the same.
 
   bool IsJob() const { return !name.empty(); }
-  bool HasName(const std::string& other) const { return other == name || aliases.contains(other); }
+  bool HasName(const std::string& other) const { return other == name || joined.contains(other); }
   bool HasId(SourceId id) const;
   bool operator==(const Source&) const = default;
 };

@@ -8,6 +8,7 @@
 #include "base/status_macros.h"
 #include "office/certificate/provinces.h"
 #include "office/publish/column_questions.h"
+#include "office/publish/continued_source.h"
 #include "office/publish/file_source.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
@@ -66,7 +67,9 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
   if (const auto said = options.answers.find("type");
       said != options.answers.end() && options.record_type.empty())
     options.record_type = said->second;
+  std::vector<Remembered> earlier;
   if (before && (options.record_type.empty() || options.record_type == before->mapping.type->name)) {
+    earlier = {*before};
     options.before = &before->mapping;
     options.before_is_answered = before->is_answered;
     ASSIGN_OR_RETURN(options.before_covers_all_codes, CoversAllCodes(vault, before->mapping, table));
@@ -77,9 +80,13 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
     }
   } else if (!remembered.empty()) {
     ASSIGN_OR_RETURN(const Proposal guess, ProposeMapping(table, options));
+    earlier = MappingsThatFit(remembered, guess);
+    KeepColumnsUnread(earlier, guess, options);
     AddWhatWasSaid(remembered, guess, options);
   }
-  return ProposeMapping(std::move(table), options);
+  ASSIGN_OR_RETURN(Proposal proposal, ProposeMapping(std::move(table), options));
+  ContinueSource(earlier, options.answers, proposal);
+  return proposal;
 }
 
 absl::StatusOr<std::vector<NumberedRecord>> FirstRecords(const std::string& file, const Mapping& mapping) {

@@ -542,7 +542,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   std::optional<TableRun> run;
   SurveyHooks hooks;
   if (vault != nullptr) {
-    ASSIGN_OR_RETURN(TableSource found, TableSource::Find(*vault, options.file, mapping));
+    ASSIGN_OR_RETURN(TableSource found, TableSource::Find(*vault, options.file, mapping, options.correct));
     from_source.emplace(vault->log(), AuthorFrom(*vault, source.emplace(std::move(found)).source()));
     admitter.emplace(*vault, Admitter::kTable);
     comparer.emplace(*vault);
@@ -594,7 +594,7 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMappingWithAnswers(options, &vault));
   if (!options.guesses_confirmed) RETURN_IF_ERROR(mapping.CheckAnswered(options.mapping_file));
   if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
-  ASSIGN_OR_RETURN(TableSource source, TableSource::Find(vault, options.file, mapping));
+  ASSIGN_OR_RETURN(TableSource source, TableSource::Find(vault, options.file, mapping, options.correct));
   const OfficeLog::As from_source(vault.log(), AuthorFrom(vault, source.source()));
   Publisher publisher(registrar, vault, options, mapping, source);
   RETURN_IF_ERROR(publisher.Begin());

@@ -41,14 +41,14 @@ absl::Status WriteIfChanged(const std::string& file, const std::string& text) {
   return files::WriteFileAtomically(file, text, 0600);
 }
 
-// The newest first.
-std::vector<Remembered> AllRemembered(const StoredMappings& stored) {
-  std::vector<Remembered> mappings;
-  for (const StoredMapping& one : stored) {
-    absl::StatusOr<Mapping> mapping = ParseMapping(one.text, one.name);
-    if (mapping.ok()) mappings.push_back({*std::move(mapping), one.name.ends_with(kAnsweredEnding)});
-  }
-  return mappings;
+absl::StatusOr<Remembered> ParseRemembered(const StoredMapping& stored) {
+  ASSIGN_OR_RETURN(Mapping mapping, ParseMapping(stored.text, "the remembered mapping"));
+  const bool is_answered = stored.name.ends_with(kAnsweredEnding);
+  std::vector<std::string> headings;
+  for (const auto& [key, column] : mapping.known_columns) headings.push_back(column.name);
+  return Remembered{std::move(mapping), is_answered,
+                    is_answered ? stored.name : NameOfAnsweredMapping(headings),
+                    stored.text.find(kAnsweredWords) != std::string::npos};
 }
 
 // Whether the table has all columns of the field, and no other field needs one of them.
@@ -80,6 +80,15 @@ void AddTexts(const FieldMapping& said, bool is_answered, const TableSample& tab
 
 }  // namespace
 
+std::vector<Remembered> AllRemembered(const StoredMappings& stored) {
+  std::vector<Remembered> all;
+  for (const StoredMapping& one : stored) {
+    if (absl::StatusOr<Remembered> parsed = ParseRemembered(one); parsed.ok())
+      all.push_back(*std::move(parsed));
+  }
+  return all;
+}
+
 absl::StatusOr<std::optional<Remembered>> RememberedMapping(const StoredMappings& stored,
                                                             const TableSample& table) {
   std::vector<std::string> names;
@@ -92,8 +101,8 @@ absl::StatusOr<std::optional<Remembered>> RememberedMapping(const StoredMappings
   for (const bool is_answered : {true, false}) {
     const auto found = std::ranges::find(stored, MappingNameFor(names, is_answered), &StoredMapping::name);
     if (found == stored.end()) continue;
-    ASSIGN_OR_RETURN(Mapping mapping, ParseMapping(found->text, "the remembered mapping"));
-    return Remembered{std::move(mapping), is_answered};
+    ASSIGN_OR_RETURN(Remembered one, ParseRemembered(*found));
+    return one;
   }
   return std::nullopt;
 }
@@ -103,13 +112,14 @@ std::string NameOfAnsweredMapping(const std::vector<std::string>& columns) {
 }
 
 void AddWhatWasSaid(const StoredMappings& stored, const Proposal& guess, ProposalOptions& options) {
-  for (const auto& [mapping, is_answered] : AllRemembered(stored)) {
+  for (const Remembered& earlier : AllRemembered(stored)) {
+    const Mapping& mapping = earlier.mapping;
     if (mapping.type != guess.type) continue;
     options.version = std::min(options.version, mapping.version);
     for (const FieldMapping& said : mapping.fields) {
       const ProposedField* now = guess.FieldFor(*said.slot);
       if (now != nullptr && now->columns == said.columns) {
-        AddTexts(said, is_answered, guess.table, options);
+        AddTexts(said, earlier.is_answered, guess.table, options);
         continue;
       }
       const auto is_chosen = [&](const auto& one) { return one.second == said.slot->name; };
@@ -120,7 +130,7 @@ void AddWhatWasSaid(const StoredMappings& stored, const Proposal& guess, Proposa
       const bool is_last_day = IsEvisa(*guess.type) && said.slot->name == "expiry_date";
       if (is_known || is_last_day || !CanBeChosen(said, mapping, guess.table)) continue;
       for (const std::string& column : said.columns) options.chosen.emplace(column, said.slot->name);
-      AddTexts(said, is_answered, guess.table, options);
+      AddTexts(said, earlier.is_answered, guess.table, options);
     }
   }
 }

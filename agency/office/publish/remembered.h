@@ -20,7 +20,12 @@ struct Remembered {
   Mapping mapping;
   // No question was open in it. Version 0.1.0 asked none, so its files may have wrong guesses that nobody has seen.
   bool is_answered = false;
+  std::string layout{};             // NameOfAnsweredMapping of its table's headings, as far as they are known
+  bool has_answered_words = false;  // It has the comment kAnsweredWords.
 };
+
+// Returns those that can be parsed, the newest first.
+std::vector<Remembered> AllRemembered(const StoredMappings& stored);
 
 // Empty when no table with these columns was published.
 absl::StatusOr<std::optional<Remembered>> RememberedMapping(const StoredMappings& stored,

@@ -44,7 +44,8 @@ absl::Status TableNotes::AddDisagreements(const Comparison& found) {
   if (!found.before || !IsUnnamed(source_.source().name)) return absl::OkStatus();
   for (const ValueChange& change : found.before->tables.changes) {
     const bool stands_against = found.merge.kept[change.slot] || found.merge.conflicts.contains(change.slot);
-    if (stands_against && IsUnnamed(change.source) && &change == LastChangeOf(*found.before, change.slot))
+    if (stands_against && IsUnnamed(change.source) && !source_.source().HasId(change.by) &&
+        &change == LastChangeOf(*found.before, change.slot))
       RETURN_IF_ERROR(source_.NoteDisagreement(change.source, *found.newest));
   }
   return absl::OkStatus();
@@ -64,7 +65,7 @@ absl::Status TableNotes::AddSettledConflicts(const ImportedRow& row, const Compa
   for (const Case& one : earlier) {
     // A narrower table of the same source says nothing about the values in conflict.
     if (one.state == Case::kOpen && one.reason == kConflict && one.IsOfSeries(*row.record) &&
-        source_.source().HasName(one.source) &&
+        source_.source().HasId(IdOfSource(one.source)) &&
         (one.unmapped.none() || (source_.source().unmapped & ~one.unmapped).none()))
       settled_.push_back(one.id);
   }

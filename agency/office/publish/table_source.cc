@@ -19,31 +19,28 @@
 namespace symbolon::office {
 namespace {
 
-// A register stays the same when it is renumbered.
-std::string NameOfMapping(Mapping mapping) {
-  if (!mapping.source.empty()) return mapping.source;
-  std::erase_if(mapping.fields,
-                [&](const FieldMapping& field) { return field.slot->number == mapping.type->key_slot; });
-  return std::string(kUnnamedSource) + ToHex(MeaningOf(mapping)).substr(0, 8);
+KnownMapping DescribeMapping(const Mapping& mapping, const std::string& layout) {
+  return {.name = NameOfMapping(mapping),
+          .headings = layout,
+          .status_words = StatusWordsOf(mapping.statuses),
+          .slots = SlotsOf(mapping)};
 }
 
-KnownMapping DescribeMapping(const Mapping& mapping, const std::vector<std::string>& headings) {
-  KnownMapping known{
-      .name = NameOfMapping(mapping), .headings = NameOfAnsweredMapping(headings), .slots = SlotsOf(mapping)};
-  for (const StatusMapping& status : mapping.statuses) {
-    for (const auto& [word, meaning] : status.values) known.status_words.insert(status.column + "\t" + word);
-  }
-  return known;
+bool DifferInOneColumn(const Mapping& one, const Mapping& other) {
+  const auto count_own = [](const std::vector<std::string>& own, const std::vector<std::string>& others) {
+    return std::ranges::count_if(
+        own, [&](const std::string& column) { return std::ranges::count(others, column) == 0; });
+  };
+  return count_own(one.Columns(), other.Columns()) <= 1 && count_own(other.Columns(), one.Columns()) <= 1;
 }
 
-// A further column that the mapping does not read leaves the mapping's name as it was.
-std::set<std::string> NarrowerLayouts(const Mapping& mapping, const std::vector<std::string>& headings) {
-  std::set<std::string> layouts;
-  for (const std::string& column : mapping.Columns()) {
-    std::vector<std::string> others = headings;
-    if (std::erase(others, column) > 0) layouts.insert(NameOfAnsweredMapping(others));
-  }
-  return layouts;
+bool CallsValidWhatWasRevoked(const Mapping& mapping, const Mapping& earlier) {
+  return std::ranges::any_of(mapping.statuses, [&](const StatusMapping& now) {
+    const auto before = std::ranges::find(earlier.statuses, now.column, &StatusMapping::column);
+    return before != earlier.statuses.end() && std::ranges::any_of(now.values, [&](const auto& word) {
+             return word.second == RowStatus::kValid && before->Find(word.first) == RowStatus::kRevoked;
+           });
+  });
 }
 
 // A pipe can be read only once, and the survey says what is wrong with a file that cannot be read.
@@ -55,15 +52,29 @@ std::vector<std::string> HeadingsOfTable(const std::string& file, const Mapping&
   return table.ok() ? (*table)->header().fields : std::vector<std::string>();
 }
 
-// Release 0.5.0 knew its sources only by their ids, but has remembered the last mapping for each layout.
-absl::Status AddRememberedMapping(Vault& vault, const identity::RecordType& type,
-                                  const std::vector<std::string>& headings, KnownSources& known) {
-  if (std::ranges::count(known.mappings, NameOfAnsweredMapping(headings), &KnownMapping::headings) > 0)
-    return absl::OkStatus();
+// Release 0.5.0 knew its sources only by their ids, so this also adds the remembered mappings that matter to `known`.
+absl::StatusOr<SourceHints> CompareWithRemembered(Vault& vault, const Mapping& mapping,
+                                                  const std::vector<std::string>& headings,
+                                                  KnownSources& known) {
   ASSIGN_OR_RETURN(const StoredMappings stored, MappingStore(vault).Of(vault.log().office()));
+  const auto add = [&](const Mapping& earlier, const std::string& layout) {
+    if (std::ranges::count(known.mappings, layout, &KnownMapping::headings) > 0) return;
+    KnownMapping one = DescribeMapping(earlier, layout);
+    const auto same = std::ranges::find(known.mappings, one.name, &KnownMapping::name);
+    one.source = same == known.mappings.end() ? LineageOf(one.name) : same->source;
+    known.mappings.push_back(std::move(one));
+  };
+  SourceHints hints;
+  for (const Remembered& one : AllRemembered(stored)) {
+    if (one.mapping.type != mapping.type || !DifferInOneColumn(one.mapping, mapping)) continue;
+    hints.neighbours.insert(one.layout);
+    add(one.mapping, one.layout);
+  }
   const std::optional<Remembered> last = RememberedMapping(stored, headings).value_or(std::nullopt);
-  if (last && last->mapping.type == &type) IdentifySource(DescribeMapping(last->mapping, headings), known);
-  return absl::OkStatus();
+  if (!last || last->mapping.type != mapping.type) return hints;
+  add(last->mapping, NameOfAnsweredMapping(headings));
+  if (CallsValidWhatWasRevoked(mapping, last->mapping)) hints.mended = NameOfMapping(last->mapping);
+  return hints;
 }
 
 }  // namespace
@@ -81,19 +92,37 @@ Digest MeaningOf(const Mapping& mapping) {
   return Sha256(text);
 }
 
+// A register stays the same when it is renumbered.
+std::string NameOfMapping(Mapping mapping) {
+  if (!mapping.source.empty()) return mapping.source;
+  std::erase_if(mapping.fields,
+                [&](const FieldMapping& field) { return field.slot->number == mapping.type->key_slot; });
+  return std::string(kUnnamedSource) + ToHex(MeaningOf(mapping)).substr(0, 8);
+}
+
+std::set<std::string> StatusWordsOf(const std::vector<StatusMapping>& statuses) {
+  std::set<std::string> words;
+  for (const StatusMapping& status : statuses) {
+    for (const auto& [word, meaning] : status.values) words.insert(status.column + "\t" + word);
+  }
+  return words;
+}
+
 SlotSet SlotsOf(const Mapping& mapping) {
   SlotSet slots;
   for (const FieldMapping& field : mapping.fields) slots.set(field.slot->number);
   return slots;
 }
 
-absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const std::string& file, const Mapping& mapping) {
+absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const std::string& file, const Mapping& mapping,
+                                              bool corrects) {
   TableSource found(vault, *mapping.type);
   const std::vector<std::string> headings = HeadingsOfTable(file, mapping);
   ASSIGN_OR_RETURN(found.known_, RowSources(vault).Known(*mapping.type));
-  RETURN_IF_ERROR(AddRememberedMapping(vault, *mapping.type, headings, found.known_));
+  ASSIGN_OR_RETURN(SourceHints hints, CompareWithRemembered(vault, mapping, headings, found.known_));
+  hints.corrects = corrects;
   found.source_ =
-      IdentifySource(DescribeMapping(mapping, headings), found.known_, NarrowerLayouts(mapping, headings));
+      IdentifySource(DescribeMapping(mapping, NameOfAnsweredMapping(headings)), found.known_, hints);
   return found;
 }
 

@@ -15,14 +15,19 @@ namespace symbolon::office {
 // Hashes the parts of a mapping that say which rows are revoked, and where their attributes come from. Comments and the
 // retention do not count.
 Digest MeaningOf(const Mapping& mapping);
+// Returns the name that the mapping states, or else kUnnamedSource with a hash of what it reads.
+std::string NameOfMapping(Mapping mapping);
+// Returns each of the mapping's status words with its column.
+std::set<std::string> StatusWordsOf(const std::vector<StatusMapping>& statuses);
 // Returns the attributes that the mapping reads.
 SlotSet SlotsOf(const Mapping& mapping);
 
 // Not thread-safe.
 class TableSource {
  public:
-  // Identifies the source, and stores nothing.
-  static absl::StatusOr<TableSource> Find(Vault& vault, const std::string& file, const Mapping& mapping);
+  // Identifies the source, and stores nothing. `corrects` says whether the job may replace records.
+  static absl::StatusOr<TableSource> Find(Vault& vault, const std::string& file, const Mapping& mapping,
+                                          bool corrects);
 
   const Source& source() const { return source_; }
   // Stores that this source is about to supply rows with this mapping.

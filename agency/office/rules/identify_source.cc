@@ -11,14 +11,16 @@ struct StatusWords {
   std::set<std::string> all{}, newest{};
 };
 
-// A list with another name or layout that reads fewer attributes is not the register.
+// A list with another name that reads fewer attributes is not the register. With another layout, it is only if it has the
+// same status words.
 std::map<std::string, StatusWords> UnnamedSourcesLike(const KnownMapping& mapping, const KnownSources& known,
                                                       const std::set<std::string>& layouts) {
   std::map<std::string, StatusWords> sources;
   for (const KnownMapping& one : known.mappings) {
     if (!IsUnnamed(one.source) || !layouts.contains(one.headings)) continue;
-    if ((!IsUnnamed(mapping.name) || one.headings != mapping.headings) && (one.slots & ~mapping.slots).any())
-      continue;
+    const bool may_read_less = IsUnnamed(mapping.name) &&
+                               (one.headings == mapping.headings || one.status_words == mapping.status_words);
+    if (!may_read_less && (one.slots & ~mapping.slots).any()) continue;
     sources[one.source].all.insert(one.status_words.begin(), one.status_words.end());
     sources[one.source].newest = one.status_words;
   }
@@ -39,15 +41,17 @@ std::string PredecessorOf(const KnownMapping& mapping, const KnownSources& known
   return related.size() == 1 ? related[0] : "";
 }
 
-void FindSourceOf(KnownMapping& mapping, const KnownSources& known, const std::set<std::string>& narrower) {
-  const auto same = std::ranges::find(known.mappings, mapping.name, &KnownMapping::name);
-  mapping.source = same == known.mappings.end() ? mapping.name : same->source;
-  if (same != known.mappings.end() || known.have_run.contains(IdOfSource(mapping.name))) return;
+void FindLineageOf(KnownMapping& mapping, const KnownSources& known, const SourceHints& hints) {
+  const std::string own = LineageOf(mapping.name);
+  const auto same =
+      std::ranges::find(known.mappings, own, [](const auto& one) { return LineageOf(one.name); });
+  mapping.source = same == known.mappings.end() ? own : same->source;
+  if (same != known.mappings.end() || known.have_run.contains(IdOfSource(own))) return;
   std::string predecessor = PredecessorOf(mapping, known, {mapping.headings});
   const bool has_same_layout = !predecessor.empty();
-  if (!has_same_layout && IsUnnamed(mapping.name)) predecessor = PredecessorOf(mapping, known, narrower);
+  if (!has_same_layout && IsUnnamed(own)) predecessor = PredecessorOf(mapping, known, hints.neighbours);
   if (predecessor.empty()) return;
-  if (IsUnnamed(mapping.name) && has_same_layout) {
+  if (IsUnnamed(own) && has_same_layout) {
     mapping.source = predecessor;
   } else if (std::ranges::all_of(SourceNamed(predecessor, known).aliases, IsUnnamed) &&
              std::ranges::count(known.mappings, predecessor, &KnownMapping::former_name) == 0) {
@@ -55,47 +59,88 @@ void FindSourceOf(KnownMapping& mapping, const KnownSources& known, const std::s
   }
 }
 
+// Only a mapping's first run tells a lost column from a narrower table that is sent beside the full one.
+SlotSet SlotsOfLostColumn(const KnownMapping& mapping, const KnownSources& known, const SourceHints& hints) {
+  SlotSet read;
+  for (const KnownMapping& one : known.mappings) {
+    if (one.source == mapping.source && one.slots == mapping.slots) return {};
+    if ((one.source == mapping.source || one.source == mapping.former_name) &&
+        hints.neighbours.contains(one.headings) && one.status_words == mapping.status_words)
+      read |= one.slots;
+  }
+  return read & ~mapping.slots;
+}
+
+// If release 0.6.0 has noted several mappings' suspensions under one name, none of them may keep it.
+std::string NameForCauses(const KnownMapping& mapping, const KnownSources& known) {
+  const auto shares_name = [&](const KnownMapping& one) {
+    return !one.has_own_causes && one.source == mapping.name && one.name != mapping.name;
+  };
+  if (!IsUnnamed(mapping.name) ||
+      (mapping.source == LineageOf(mapping.name) && std::ranges::none_of(known.mappings, shares_name)))
+    return mapping.name;
+  return mapping.source + "/" + mapping.name.substr(kUnnamedSource.size());
+}
+
+using SourceLinks = std::vector<std::pair<std::string, std::string>>;
+
+// Two names are never one source, so a chain of links ends at a name.
+std::set<std::string> LinkedSources(const std::string& name, const SourceLinks& links) {
+  std::set<std::string> found;
+  std::vector<std::string> to_follow = {name};
+  while (!to_follow.empty()) {
+    const std::string next = std::move(to_follow.back());
+    to_follow.pop_back();
+    for (const auto& [from, to] : links) {
+      if (from != next || to.empty() || to == name || (!IsUnnamed(to) && !IsUnnamed(name))) continue;
+      if (found.insert(to).second && IsUnnamed(to)) to_follow.push_back(to);
+    }
+  }
+  return found;
+}
+
 }  // namespace
 
-Source IdentifySource(KnownMapping mapping, KnownSources& known, const std::set<std::string>& narrower) {
-  FindSourceOf(mapping, known, narrower);
-  SlotSet once_read;
-  bool is_known = false;
+Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHints& hints) {
+  FindLineageOf(mapping, known, hints);
+  mapping.dropped = SlotsOfLostColumn(mapping, known, hints);
+  const auto is_same = [&](const KnownMapping& one) {
+    return one.name == mapping.name && one.headings == mapping.headings &&
+           one.status_words == mapping.status_words && one.slots == mapping.slots;
+  };
+  if (std::ranges::none_of(known.mappings, is_same)) known.mappings.push_back(mapping);
+  const auto mended = std::ranges::find(known.mappings, hints.mended, &KnownMapping::name);
+  if (mended != known.mappings.end() && IsUnnamed(mended->source) && mended->source != mapping.source) {
+    std::string& former = std::ranges::find_if(known.mappings, is_same)->former_name;
+    if (former.empty()) former = mended->source;
+  }
   for (KnownMapping& one : known.mappings) {
     // If the former mapping still runs, then the later one is another list.
+    if (one.source == mapping.source || one.former_name == mapping.source) one.dropped &= ~mapping.slots;
     if (one.former_name == mapping.source) one.former_name.clear();
-    if (one.source != mapping.source || one.headings != mapping.headings) continue;
-    once_read |= one.slots;
-    is_known |=
-        one.name == mapping.name && one.status_words == mapping.status_words && one.slots == mapping.slots;
   }
-  if (!is_known) known.mappings.push_back(mapping);
-  Source source = SourceNamed(mapping.source, known);
+  Source source = SourceNamed(NameForCauses(mapping, known), known);
+  SlotSet once_read;
+  for (const KnownMapping& one : known.mappings) {
+    if (one.source == mapping.source && one.headings == mapping.headings) once_read |= one.slots;
+    if (hints.corrects && one.slots == mapping.slots && source.HasId(IdOfSource(one.source)))
+      once_read |= one.dropped;
+  }
   source.unmapped = ~mapping.slots;
   source.dropped = once_read & ~mapping.slots;
   return source;
 }
 
-// Two names are never one source, so a chain of answers ends at a name.
 Source SourceNamed(const std::string& name, const KnownSources& known) {
-  Source source{name};
-  std::vector<std::string> to_follow = {name};
-  const auto add = [&](const std::string& alias) {
-    if (alias.empty() || source.HasName(alias) || (!IsUnnamed(alias) && !IsUnnamed(name))) return;
-    source.aliases.insert(alias);
-    if (IsUnnamed(alias)) to_follow.push_back(alias);
-  };
-  while (!to_follow.empty()) {
-    const std::string next = std::move(to_follow.back());
-    to_follow.pop_back();
-    for (const KnownMapping& one : known.mappings) {
-      if (one.source == next) add(one.former_name);
-    }
-    for (const auto& [one, other, are_same] : known.answers) {
-      if (are_same && (one == next || other == next)) add(one == next ? other : one);
-    }
+  SourceLinks answered, likely;
+  for (const auto& [one, other, are_same] : known.answers) {
+    if (are_same) answered.insert(answered.end(), {{one, other}, {other, one}});
   }
-  return source;
+  for (const auto& [from, to] : answered) likely.emplace_back(LineageOf(from), LineageOf(to));
+  for (const KnownMapping& one : known.mappings) likely.emplace_back(one.source, one.former_name);
+  return {.name = name,
+          .aliases = LinkedSources(LineageOf(name), likely),
+          .joined = LinkedSources(name, answered)};
 }
 
 }  // namespace symbolon::office

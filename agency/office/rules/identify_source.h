@@ -16,9 +16,11 @@ struct KnownMapping {
   std::set<std::string>
       status_words{};  // Each has its column, but not its meaning, which may have been mended.
   SlotSet slots{};     // It reads these attributes.
-  // IdentifyMapping sets these two.
-  std::string source{};       // the name under which the vault notes its acts
-  std::string former_name{};  // the unnamed source that has got this name, or a further column
+  // IdentifySource sets the rest. These are guesses, so they concern no suspension.
+  std::string source{};        // the lineage under which the vault notes its values
+  std::string former_name{};   // the unnamed lineage that it has taken over, unless that has run again
+  SlotSet dropped{};           // Its table has lost the column with these attributes.
+  bool has_own_causes = true;  // Release 0.6.0 noted a mapping's suspensions under its lineage.
 
   bool operator==(const KnownMapping&) const = default;
 };
@@ -36,9 +38,15 @@ struct KnownSources {
   std::set<SourceId> have_run{};  // Release 0.5.0 kept only these ids.
 };
 
-// Finds the source of `mapping`, and adds the mapping to `known`. `narrower` has a hash of the table's headings without
-// each column that the mapping reads.
-Source IdentifySource(KnownMapping mapping, KnownSources& known, const std::set<std::string>& narrower = {});
+// What a table's other mappings suggest about its present one.
+struct SourceHints {
+  std::set<std::string> neighbours{};  // the layouts whose mappings read one column more, fewer or instead
+  std::string mended{};   // the mapping of this layout that revokes what the present one calls valid
+  bool corrects = false;  // The job may replace records.
+};
+
+// Finds the source of `mapping`, and adds the mapping to `known`.
+Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHints& hints = {});
 // Returns the source with this name, and with all its aliases.
 Source SourceNamed(const std::string& name, const KnownSources& known);
 

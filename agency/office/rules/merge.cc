@@ -153,7 +153,7 @@ void CheckConsistency(const HeldRecord& held, const identity::Record& row, RowMe
 void UpdateNotes(const HeldRecord& held, const Source& source, RowMerge& merge) {
   if (const ValueHashes* const last = LastRowOf(*held.by_hand, source))
     merge.row.insert(last->begin(), last->end());
-  if (source.IsJob()) merge.notes->last_rows[source.name] = merge.row;
+  if (source.IsJob()) merge.notes->last_rows[LineageOf(source.name)] = merge.row;
   // A row with the names from before an adoption must find its record for ever.
   if (held.former.is_confidential) return;
   for (const uint8_t slot : merge.taken) {
@@ -185,7 +185,8 @@ RowMerge MergeRow(const HeldRecord& held, const Source& source, identity::Record
 }
 
 const ValueHashes* LastRowOf(const ByHand& by_hand, const Source& source) {
-  if (by_hand.last_rows.contains(source.name)) return &by_hand.last_rows.at(source.name);
+  if (const auto own = by_hand.last_rows.find(LineageOf(source.name)); own != by_hand.last_rows.end())
+    return &own->second;
   for (const std::string& alias : source.aliases) {
     if (by_hand.last_rows.contains(alias)) return &by_hand.last_rows.at(alias);
   }

@@ -104,6 +104,7 @@ std::string StatusTables(const Proposal& proposal) {
   std::string text =
       fmt::format("\n# For each column with a status: which texts mean {}.\n[status]{}\n",
                   fmt::join(kRowStatusNames, ", "), CommentFor(proposal, Question::Kind::kUnused));
+  if (!proposal.statuses.empty()) text += fmt::format("{}\n", kAnsweredWords);
   for (const StatusMapping& status : proposal.statuses) {
     text += fmt::format("[status.{}]\n", TomlString(status.column));
     for (const auto& [from, to] : status.values) {

@@ -45,7 +45,7 @@ struct Proposal {
   // The columns fit this type better, but the agency may not issue it. It is usually null.
   const identity::RecordType* forbidden_type = nullptr;
   uint64_t keep_years = 0;  // always a guess: the law of the country decides
-  std::string source{};     // as the last mapping has named it
+  std::string source{};     // the source that it continues, unless the mapping has that name anyway
   int version = kNewestMappingVersion;
   std::vector<std::string> placeholders;
   std::vector<ProposedField> fields;  // in slot order
@@ -99,6 +99,10 @@ struct ProposalOptions {
 };
 
 absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions& given);
+
+// This comment tells a proposal from those of releases that left such texts out.
+inline constexpr std::string_view kAnsweredWords =
+    "# Answered texts are listed even if this table lacks them.";
 
 // The mapping file. Comments say what has to be checked or filled in.
 std::string MappingText(const Proposal& proposal);

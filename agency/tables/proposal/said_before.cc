@@ -77,7 +77,6 @@ void KeepWhatWasSaid(const ProposalOptions& options, Proposal& proposal) {
   const Mapping& before = *options.before;
   if (before.keep_years > 0) proposal.keep_years = before.keep_years;
   proposal.ef_sod = before.ef_sod;
-  proposal.source = before.source;
   std::erase_if(proposal.placeholders, [&](const std::string& text) {
     return std::ranges::find(before.placeholders, text) != before.placeholders.end();
   });

@@ -49,18 +49,39 @@ bool MentionsPeriods(const SampleColumn& column) {
   });
 }
 
+// Returns the days from one column's date to another's, or nothing if the row lacks one of them.
+std::optional<int64_t> DaysBetween(const ColumnFacts& first, const ColumnFacts& last,
+                                   const std::vector<ColumnFacts>& columns,
+                                   const std::vector<std::string>& row) {
+  const auto read = [&](const ColumnFacts& facts, absl::CivilDay& day) {
+    const identity::Canonical<Bytes> text = facts.date.Read(row[&facts - columns.data()]);
+    return text.ok() && absl::ParseCivilTime(*text, &day);
+  };
+  absl::CivilDay from, to;
+  return read(first, from) && read(last, to) ? std::optional<int64_t>(to - from) : std::nullopt;
+}
+
+// A period that says the same as the two dates confirms the last day. ReadStay counts the shortest months.
+bool RepeatsDates(const ColumnFacts& periods, const ColumnFacts& first, const ColumnFacts& last,
+                  const std::vector<ColumnFacts>& columns, const Proposal& proposal) {
+  const TimeUnit unit = ReadStayHeading(periods.column->name).OtherUnit().value_or(TimeUnit::kDays);
+  return std::ranges::all_of(proposal.table.rows, [&](const std::vector<std::string>& row) {
+    const std::string& cell = row[&periods - columns.data()];
+    const std::optional<StayLength> period = ReadStay(cell, unit);
+    const std::optional<int64_t> days = DaysBetween(first, last, columns, row);
+    constexpr int64_t kMostDeviation = 4;
+    return cell.empty() ||
+           (period && days && std::abs(*days - static_cast<int64_t>(period->days)) <= kMostDeviation);
+  });
+}
+
 // Passports last for years, so such a column has hardly their ends.
 bool EndsWithinAYear(const ColumnFacts& first, const ColumnFacts& last,
                      const std::vector<ColumnFacts>& columns, const Proposal& proposal) {
   constexpr int kDaysOfYear = 366;
   return std::ranges::all_of(proposal.table.rows, [&](const std::vector<std::string>& row) {
-    const auto read = [&](const ColumnFacts& facts, absl::CivilDay& day) {
-      const identity::Canonical<Bytes> text = facts.date.Read(row[&facts - columns.data()]);
-      return text.ok() && absl::ParseCivilTime(*text, &day);
-    };
-    absl::CivilDay from, to;
-    return row[&last - columns.data()].empty() ||
-           (read(first, from) && read(last, to) && to - from <= kDaysOfYear);
+    const std::optional<int64_t> days = DaysBetween(first, last, columns, row);
+    return row[&last - columns.data()].empty() || (days && *days <= kDaysOfYear);
   });
 }
 
@@ -91,7 +112,9 @@ void DoubtLastDay(const std::vector<ColumnFacts>& columns, const ProposalOptions
   bool has_periods = false, has_later_dates = false;
   bool mentions_periods = category != nullptr && MentionsPeriods(*category->column);
   for (const ColumnFacts& facts : columns) {
-    if (!IsFreeForVisa(facts, proposal)) continue;
+    if (!IsFreeForVisa(facts, proposal) ||
+        (first != nullptr && RepeatsDates(facts, *first, *last, columns, proposal)))
+      continue;
     has_periods |= HasPeriods(*facts.column);
     mentions_periods |= MentionsPeriods(*facts.column);
     has_later_dates |= HasDates(facts) &&

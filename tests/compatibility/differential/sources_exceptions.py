@@ -1,4 +1,4 @@
-"""Recognises why a step of sources.py has ended otherwise than with 0.5.0, from what was drawn and what its users can see.
+"""Recognises why a step of sources.py has ended otherwise than with a release, from what was drawn and what its users can see.
 
 Each function returns a step of differences.md, a fault of known_faults.md, or None.
 """
@@ -10,25 +10,17 @@ def lifted_suspension(moment, number):
     before, old, new = moment.before(number), moment.old.records.get(number), moment.new.records.get(number)
     if not (before and before.status == old.status == 'suspended' and new.status == 'valid'):
         return None
-    if moment.suspended_by(number) - {author_of(moment.step)}:
-        return 'lifts_other_list'
-    if moment.new.outcome == 'refused':
-        return 'refused_table_lifts'
-    if row_in(moment.step, number).state != 'Valid' or moment.old.outcome == 'refused' or not follows_row(moment, number):
-        return None
-    source = moment.step.source
-    # Each night's proposal follows that night's table, so it may be an edit, too.
-    is_edited = any(one.owner == source.owner and (source.proposes or (one.words, one.name) != (source.words, source.name))
-                    for one in moment.suspending_sources(number))
-    return 'edited_mapping_lifts' if is_edited else None
+    is_own = not moment.suspended_by(number) - {author_of(moment.step)}
+    return 'refused_table_lifts' if is_own and moment.new.outcome == 'refused' else None
 
 
-def newly_read_column(moment, number):
-    new, source = moment.new.records.get(number), moment.step.source
-    if not source.has_category or not any('category' not in record.attributes for record in moment.old.records.values()):
+def kept_suspension(moment, number):
+    """0.6.0 has lifted what another list, or another mapping of this one, had suspended."""
+    old, new, source = moment.old.records.get(number), moment.new.records.get(number), moment.step.source
+    if not (old and new and (old.status, new.status) == ('valid', 'suspended')):
         return None
-    is_refused = moment.new.outcome == 'refused' and 'changed_since_published' in moment.new.reasons
-    return 'proposal_reads_more' if is_refused or (new and 'category' in new.attributes) else None
+    mappings = {(one.name, one.words, one.has_personal_number) for one in moment.suspending_sources(number)}
+    return 'edited_mapping_lifts' if mappings - {(source.name, source.words, source.has_personal_number)} else None
 
 
 def dismissed_number(moment, number):
@@ -50,7 +42,7 @@ def waiting_values(moment, number):
         return 'cannot_take_back' if has_followed else 'after_adoption'
     if {'given_name', 'family_name'} <= set(changed):
         return 'both_names'
-    return 'replaced_value' if any(moment.last_author(number, name) != author for name in changed) else 'cannot_take_back'
+    return 'replaced_value' if any(moment.last_author(number, name) != author for name in changed) else None
 
 
 def lacking_column(moment, number):
@@ -59,7 +51,20 @@ def lacking_column(moment, number):
         return None
     if 'personal_number' in old.attributes or 'personal_number' not in new.attributes or not follows_row(moment, number):
         return None
-    return 'dropped_column_stays' if moment.last_author(number, 'personal_number') == author_of(moment.step) else 'narrower_list'
+    # Beside another list, or after it has run under the release, a narrower mapping may be a second table.
+    exports = [(place, step.source) for place, (step, _) in enumerate(moment.earlier) if isinstance(step, Export)]
+    is_in_doubt = any(one.owner != author_of(moment.step) or (place < moment.steps_before_upgrade and not one.has_personal_number)
+                      for place, one in exports)
+    return 'narrower_list' if is_in_doubt or moment.last_author(number, 'personal_number') != author_of(moment.step) else None
+
+
+def dropped_column(moment, number):
+    """0.6.0 has kept what the source itself had supplied in a column that it has lost."""
+    old, new = moment.old.records.get(number), moment.new.records.get(number)
+    if moment.step.source.has_personal_number or not (old and new) or 'personal_number' in new.attributes:
+        return None
+    is_own = 'personal_number' in old.attributes and moment.last_author(number, 'personal_number') == author_of(moment.step)
+    return 'narrower_list' if is_own and follows_row(moment, number) else None
 
 
 def two_letter_code(moment, number):
@@ -105,6 +110,12 @@ def explanation_from_0_5_0(moment, number):
         return second_approval(moment) if moment.new.asked_again else None
     if not row_in(moment.step, number):
         return None
-    recognisers = (lifted_suspension, newly_read_column, dismissed_number, waiting_values, lacking_column, two_letter_code,
+    recognisers = (lifted_suspension, dismissed_number, waiting_values, lacking_column, two_letter_code,
                    table_that_was_refused)
     return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)
+
+
+def explanation_from_0_6_0(moment, number):
+    if not isinstance(moment.step, Export) or number is None or not row_in(moment.step, number):
+        return None
+    return next(filter(None, (recognise(moment, number) for recognise in (kept_suspension, dropped_column))), None)

@@ -1,7 +1,7 @@
 """Judges the results of sources.py. A register is judged up to its first difference, because its two vaults then differ."""
 from findings import AS_GOOD, difference, kept
 from sources import TYPES
-from sources_exceptions import explanation_from_0_5_0
+from sources_exceptions import explanation_from_0_5_0, explanation_from_0_6_0
 from sources_history import Moment
 from sources_plan import Act
 
@@ -42,6 +42,7 @@ def differences_in(moment):
 
 
 def findings(version, plan, stayed, upgraded):
+    explain = {(0, 5, 0): explanation_from_0_5_0, (0, 6, 0): explanation_from_0_6_0}.get(version)
     for name in TYPES:
         steps = [step for step in plan.before + plan.after if step.register == name]
         upgrade = sum(step.register == name for step in plan.before)
@@ -51,7 +52,7 @@ def findings(version, plan, stayed, upgraded):
             found = list(differences_in(moment))
             for number, sentence in found:
                 yield difference(f'{name}, step {place}, {describe(moment.step)}: {sentence} {moment.new.reasons}',
-                                 explanation_from_0_5_0(moment, number) if version == (0, 5, 0) else None)
+                                 explain(moment, number) if explain else None)
             if found:
                 break
             yield kept('steps')

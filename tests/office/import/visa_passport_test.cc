@@ -78,14 +78,18 @@ TEST(VisaPassport, WhatNoPassportHasWarnsUnderAReleasedMappingAndIsRefusedUnderA
       {{{"passport_number", "64 № 2041778"}}, "passport_number odd_passport_number"},
       {{{"passport_number", "N° 204177"}}, "passport_number odd_passport_number"},
       {{{"passport_number", "No. 204177"}}, "passport_number odd_passport_number"},
-      {{{"passport_number", "ФЛ204177"}}, "passport_number odd_passport_number"},
-      {{{"passport_number", "U204177883"}}, "passport_number odd_passport_number"}};
+      {{{"passport_number", "ФЛ204177"}}, "passport_number odd_passport_number"}};
   for (const auto& [cells, problem] : cases) {
     EXPECT_EQ(ProblemsOf(ReadVisaRow(Typed(cells))), problem);
     EXPECT_EQ(ProblemsOf(ReadVisaRow(Typed(cells), 3)), "refused " + problem);
   }
   EXPECT_EQ(ReadVisaRow(Typed({{"passport_number", "64 № 2041778"}})).record->Get("passport_number"),
             "64NO2041778");
+}
+
+TEST(VisaPassport, ANumberThatIsOnlyTooLongStopsNoTable) {
+  EXPECT_EQ(ProblemsOf(ReadVisaRow(Typed({{"passport_number", "20417788301"}}), 3)),
+            "passport_number odd_passport_number");
 }
 
 TEST(VisaPassport, WhatAPassportMayWriteInAnotherWayOnlyWarns) {

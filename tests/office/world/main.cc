@@ -31,7 +31,7 @@ std::string Database() {
 bool PlayFixed(const std::string& name) {
   int played = 0, failed = 0;
   std::vector<FixedHistory> all = Regressions();
-  all.push_back({"quiet_year", ASingleRegisterGetsNoCaseInAYear});
+  all.push_back({"quiet_year", ASingleRegisterHasAQuietYear});
   for (const FixedHistory& history : all) {
     if (!name.empty() && name != history.name) continue;
     std::string trace;

@@ -192,7 +192,7 @@ absl::Status RecordWriter::NoteLastRow(const LastRowPlan& plan) {
   if (version.standing != Standing::kValid || version.erased || version.undecided)
     return transaction.Commit();
   ASSIGN_OR_RETURN(HeldRecord held, records_.Record(id));
-  if (row) held.by_hand.value().last_rows[source] = *row;
+  if (row) held.by_hand.value().last_rows[LineageOf(source)] = *row;
   SetBehind(held, behind);
   held.changes.insert(held.changes.end(), refused.begin(), refused.end());
   Bytes plain = EncodeHeldRecord(held);

@@ -32,7 +32,8 @@ absl::StatusOr<std::vector<KnownMapping>> ReadKnownMappings(Vault& vault, const 
   for (const Json& one : text.empty() ? Json::array() : ParseJson(text))
     all.push_back({TextField(one, "name"), TextField(one, "headings"),
                    one.value("status_words", std::set<std::string>()), one.value("slots", uint64_t{0}),
-                   TextField(one, "source"), TextField(one, "former_name")});
+                   TextField(one, "source"), TextField(one, "former_name"), one.value("dropped", uint64_t{0}),
+                   one.value("has_own_causes", false)});
   return all;
 }
 
@@ -45,6 +46,7 @@ absl::Status AddKnownMappings(Vault& vault, const std::string& setting,
   for (const KnownMapping& one : changed) {
     const auto same = std::ranges::find_if(all, [&](KnownMapping stored) {
       stored.former_name = one.former_name;
+      stored.dropped = one.dropped;
       return stored == one;
     });
     (same == all.end() ? all.emplace_back() : *same) = one;
@@ -57,7 +59,9 @@ absl::Status AddKnownMappings(Vault& vault, const std::string& setting,
                     {"status_words", one.status_words},
                     {"slots", one.slots.to_ullong()},
                     {"source", one.source},
-                    {"former_name", one.former_name}});
+                    {"former_name", one.former_name},
+                    {"dropped", one.dropped.to_ullong()},
+                    {"has_own_causes", one.has_own_causes}});
   RETURN_IF_ERROR(vault.storage().SetSealedSetting(
       setting, VaultKey::Sealed::kMappings, json.dump(-1, ' ', false, Json::error_handler_t::replace)));
   return transaction.Commit();

@@ -16,7 +16,8 @@ struct FixedHistory {
 // Each of these repeats a fault that a random history has found.
 std::vector<FixedHistory> Regressions();
 
-// One register sends weekly exports, and nobody overrules it. It gets no case, and its records follow its rows.
-void ASingleRegisterGetsNoCaseInAYear(Stage& stage);
+// One register sends weekly exports, and nobody overrules it. It is asked only whether an edited mapping is its own,
+// and its records follow its rows.
+void ASingleRegisterHasAQuietYear(Stage& stage);
 
 }  // namespace symbolon::world

@@ -8,7 +8,7 @@
 namespace symbolon::world {
 namespace {
 
-constexpr int kWeeks = 53, kWeekOfNaming = 44;
+constexpr int kWeeks = 53, kWeekOfNaming = 44, kMostQuestions = 3;
 constexpr const char* kFamilies[] = {"Bui",  "Chau",  "Dang",   "Giang", "Hoang", "Kieu",
                                      "Lam",  "Mac",   "Nghiem", "Ong",   "Phan",  "Quan",
                                      "Tieu", "Vuong", "Trinh",  "Doan",  "Luu",   "Thach"};
@@ -64,10 +64,11 @@ void ExpectRecord(Stage& stage, const TableRow& row) {
 
 }  // namespace
 
-void ASingleRegisterGetsNoCaseInAYear(Stage& stage) {
+void ASingleRegisterHasAQuietYear(Stage& stage) {
   std::mt19937_64 random(1);
   std::vector<Line> lines;
   Layout layout;
+  int questions = 0;
   for (int week = 0; week < kWeeks; ++week) {
     bool returns_some = false;
     for (Line& line : lines) returns_some |= Edit(line, random);
@@ -83,7 +84,13 @@ void ASingleRegisterGetsNoCaseInAYear(Stage& stage) {
     app::PublishTable table = stage.Table("birth", rows, layout);
     table.correct = true;
     table.again = returns_some;
-    const app::TableReport report = stage.Do("", table);
+    app::TableReport report = stage.Do("", table);
+    // A clerk says that the edited mapping is the register's. The question may come once for each pair of mappings.
+    for (const app::ShownCase& one : stage.Cases("")) {
+      if (one.reason != "other_source" || ++questions > kMostQuestions) continue;
+      stage.Do("", app::DecideCase{one.id, "same-source"});
+      report = stage.Do("", table);
+    }
     for (const app::ShownCase& one : stage.Cases(""))
       Demand(false, fmt::format("week {} opens the case {}", week, one.reason));
     Demand(report.ok, fmt::format("the export of week {} is refused", week));

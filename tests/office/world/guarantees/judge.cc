@@ -178,7 +178,7 @@ void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) cons
 void Judge::CheckSurvivor(const Job& job, int record, const View& now) const {
   const Decisions& decided = decisions_[record];
   if (!decided.survivor || job.rows.at(record).status != Status::kSuspended ||
-      decided.suspensions.contains(job.source))
+      decided.suspensions.contains(job.source + job.edition))
     return;
   const Seen& kept = now.records[*decided.survivor];
   if (kept.status != Status::kValid || !decisions_[*decided.survivor].dismissed.empty()) return;
@@ -222,8 +222,8 @@ void Judge::NoteRow(const Job& job, int record, const Seen& now) {
   });
   decided.is_restricted |= job.restricts;
   if (row.status == Status::kRevoked) decided.revokers.insert(job.source);
-  if (row.status == Status::kSuspended) decided.suspensions.emplace(job.source, job.ground);
-  const auto own = decided.suspensions.find(job.source);
+  if (row.status == Status::kSuspended) decided.suspensions.emplace(job.source + job.edition, job.ground);
+  const auto own = decided.suspensions.find(job.source + job.edition);
   if (row.status == Status::kValid && own != decided.suspensions.end() &&
       !(job.ground == "lost" && IsGrave(own->second)))
     decided.suspensions.erase(own);

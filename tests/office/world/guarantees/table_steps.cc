@@ -87,6 +87,9 @@ void Send(Town& town, Source& source, const std::vector<const Entry*>& entries, 
   }
   Job job{.source = source.title,
           .dropped = source.layout.dropped,
+          .edition = source.layout.name.empty()
+                         ? fmt::format(" {:d}{}", source.layout.has_extra_word, source.layout.dropped)
+                         : "",
           .is_table = true,
           .corrects = flags.corrects,
           .again = flags.again,

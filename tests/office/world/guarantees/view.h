@@ -56,6 +56,7 @@ struct Job {
   std::map<int, Row> rows{};  // by entry
   std::string ground{};
   std::string dropped{};  // A mended mapping no longer reads this attribute.
+  std::string edition{};  // An unnamed mapping lifts only the suspensions of the same edition.
   bool is_table = false, corrects = false, again = false, decides_valid = false, restricts = false;
   bool is_clerks_word = false;  // A clerk has accepted this very row, or has given it with --decide valid.
   // The reply says whether the job's good rows have taken effect, and whether a single record has got a warning.

@@ -1,0 +1,102 @@
+#include "office/publish/continued_source.h"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "base/sha256.h"
+#include "base/text_encoding.h"
+#include "identity/canonical/text.h"
+#include "office/publish/table_source.h"
+
+namespace symbolon::office {
+namespace {
+
+bool TableHasColumn(const TableSample& table, const std::string& name) {
+  return std::ranges::count(table.columns, ColumnKey(name),
+                            [](const SampleColumn& one) { return ColumnKey(one.name); }) > 0;
+}
+
+// "*" would hide the words of later tables, so it counts only where it is asked for.
+std::vector<StatusMapping> AnsweredStatuses(const Answers& answers, const Proposal& proposal) {
+  std::vector<StatusMapping> all;
+  for (const StatusMapping& status : proposal.statuses) {
+    const std::string start = "status:" + status.column + ":";
+    StatusMapping& answered = all.emplace_back(StatusMapping{status.column, {}});
+    for (const auto& [id, answer] : answers) {
+      const auto* const meaning = std::ranges::find(kRowStatusNames, answer);
+      if (!id.starts_with(start) || meaning == std::end(kRowStatusNames)) continue;
+      const std::string word = id.substr(start.size());
+      const identity::Canonical<Bytes> text = identity::CanonicalText(word);
+      if (status.values.contains(word) || (text.ok() && *text == word && word != StatusMapping::kAnyText))
+        answered.values[word] = static_cast<RowStatus>(meaning - kRowStatusNames);
+    }
+  }
+  return all;
+}
+
+// A narrower table is no evidence for a name that somebody has given to another.
+bool MayPassOnName(const Mapping& earlier, const TableSample& table) {
+  if (earlier.source.empty() || IsUnnamed(earlier.source)) return LineageOf(earlier.source) == earlier.source;
+  return std::ranges::all_of(earlier.known_columns, [&](const auto& one) {
+    return one.second.name.empty() || TableHasColumn(table, one.second.name);
+  });
+}
+
+}  // namespace
+
+std::vector<Remembered> MappingsThatFit(const StoredMappings& stored, const Proposal& proposal) {
+  std::vector<Remembered> all = AllRemembered(stored);
+  std::erase_if(all, [&](const Remembered& one) {
+    const auto is_there = [&](const std::string& name) { return TableHasColumn(proposal.table, name); };
+    return one.mapping.type != proposal.type || !std::ranges::all_of(one.mapping.Columns(), is_there);
+  });
+  return all;
+}
+
+void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& guess,
+                       ProposalOptions& options) {
+  for (const SampleColumn& column : guess.table.columns) {
+    const std::string key = ColumnKey(column.name);
+    const auto has_had = [&](const Remembered& one) { return one.mapping.known_columns.contains(key); };
+    const auto has_read = [&](const Remembered& one) {
+      return std::ranges::count(one.mapping.Columns(), key, ColumnKey) > 0;
+    };
+    if (guess.FieldOf(column.name) != nullptr && std::ranges::any_of(earlier, has_had) &&
+        std::ranges::none_of(earlier, has_read))
+      options.chosen.emplace(column.name, "");
+  }
+}
+
+void ContinueSource(const std::vector<Remembered>& earlier, const Answers& answers, Proposal& proposal) {
+  const std::vector<StatusMapping> answered = AnsweredStatuses(answers, proposal);
+  const std::set<std::string> without_answers = StatusWordsOf(proposal.statuses),
+                              stated = StatusWordsOf(answered);
+  for (size_t i = 0; i < answered.size(); ++i)
+    proposal.statuses[i].values.insert(answered[i].values.begin(), answered[i].values.end());
+  const std::set<std::string> words = StatusWordsOf(proposal.statuses);
+  proposal.source.clear();
+  const absl::StatusOr<Mapping> unnamed = ParseMapping(MappingText(proposal), "the proposal");
+  const std::string own = unnamed.ok() ? NameOfMapping(*unnamed) : "";
+
+  std::set<std::string> names;
+  bool has_fewer_words = false;
+  for (const Remembered& one : earlier) {
+    const std::set<std::string> known = StatusWordsOf(one.mapping.statuses);
+    // Up to release 0.6.0, a proposal had only the words that its tables had shown.
+    const bool is_older = one.mapping.lists_columns && !one.has_answered_words;
+    if (known != words && !(is_older && known == without_answers)) continue;
+    has_fewer_words |= !stated.empty() && stated != words;
+    if (MayPassOnName(one.mapping, proposal.table)) names.insert(NameOfMapping(one.mapping));
+  }
+  // A job that answers only some of the known words may be another list, which has inherited the others.
+  if (has_fewer_words && unnamed.ok()) {
+    proposal.source =
+        fmt::format("{}/{}", own, ToHex(Sha256(fmt::to_string(fmt::join(stated, "\n")))).substr(0, 8));
+  } else if (names.size() == 1 && !has_fewer_words && !names.contains(own)) {
+    proposal.source = *names.begin();
+  }
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,22 @@
+#pragma once
+// Lets a job that proposes its mapping every night stay one source (docs/specification/office.md#sources).
+
+#include <vector>
+
+#include "office/publish/remembered.h"
+
+namespace symbolon::office {
+
+// Returns the remembered mappings of the proposal's type whose columns are all in its table.
+std::vector<Remembered> MappingsThatFit(const StoredMappings& stored, const Proposal& proposal);
+
+// Chooses no attribute for the columns that `guess` reads, but that the tables of `earlier` have left unread.
+// Otherwise all their records would count as corrected.
+void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& guess,
+                       ProposalOptions& options);
+
+// Adds the answered status words that the table lacks. If exactly one source in `earlier` then has the same words, the
+// proposal gets its name. Otherwise it gets none of theirs.
+void ContinueSource(const std::vector<Remembered>& earlier, const Answers& answers, Proposal& proposal);
+
+}  // namespace symbolon::office
