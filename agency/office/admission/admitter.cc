@@ -129,15 +129,19 @@ absl::StatusOr<bool> Admitter::WasRestricted(const identity::Record& record, Byt
          lost_restrictions_->contains(RecoveryNotes(vault_).RestrictedNumberMark(record, number));
 }
 
+absl::StatusOr<bool> Admitter::HasLastingGround(RecordId version) {
+  ASSIGN_OR_RETURN(const LoggedActs::Lines grounds, revocation_grounds_.About(version));
+  return std::ranges::any_of(
+      grounds, [&](const auto& line) { return line.first.Has(version) && line.second != "error"; });
+}
+
 // Released jobs revoke a record and publish it again. That undoes nobody else's decision, unless a ground stands against it.
 absl::StatusOr<bool> Admitter::IsOwnRevocation(RecordId version, Ending ending) {
-  ASSIGN_OR_RETURN(LoggedActs::Lines grounds, revocation_grounds_.About(version));
+  ASSIGN_OR_RETURN(const bool has_ground, HasLastingGround(version));
   ASSIGN_OR_RETURN(LoggedActs::Lines actors, revokers_.About(version));
-  for (LoggedActs::Lines* const lines : {&grounds, &actors})
-    std::erase_if(*lines, [&](const auto& line) { return !line.first.Has(version); });
-  std::erase_if(grounds, [](const auto& line) { return line.second == "error"; });
+  std::erase_if(actors, [&](const auto& line) { return !line.first.Has(version); });
   // An upgrade has called each revocation a clerk's whose ground shows that.
-  return (grounds.empty() || ending == Ending::kUnknown) && !actors.empty() &&
+  return (!has_ground || ending == Ending::kUnknown) && !actors.empty() &&
          std::ranges::all_of(actors,
                              [&](const auto& line) { return line.second == vault_.log().actor().name; });
 }
@@ -153,9 +157,14 @@ absl::Status Admitter::AddRevocation(const Comparison& found, RecordFacts& facts
   if (is_own) facts.revoked_by.clear();
   ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(*found.newest));
   for (const RecordEvent& event : history) {
-    if (event.kind == RecordEvent::kRevoked && event.version == found.newest && !event.is_undone &&
-        !event.source_name.empty())
-      facts.revoked_by.insert(IdOfSource(event.source_name));
+    if (event.kind != RecordEvent::kRevoked || event.version != found.newest || event.is_undone ||
+        event.source_name.empty())
+      continue;
+    facts.revoked_by.insert(IdOfSource(event.source_name));
+    if (vault_.log().author().source.HasName(event.source_name)) continue;
+    // A mapping that only seems to be an edit of the revoking one may be another list.
+    ASSIGN_OR_RETURN(const bool has_ground, HasLastingGround(*found.newest));
+    if (has_ground) facts.revoked_by.insert(kAnotherSource);
   }
   return absl::OkStatus();
 }

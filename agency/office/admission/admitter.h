@@ -33,6 +33,7 @@ class Admitter {
 
  private:
   // Adds to `facts` who has revoked or erased the row's record.
+  absl::StatusOr<bool> HasLastingGround(RecordId version);
   absl::Status AddRevocation(const Comparison& found, RecordFacts& facts);
   // Tells whether only the present log-in has revoked this version, and has given no ground.
   absl::StatusOr<bool> IsOwnRevocation(RecordId version, Ending ending);

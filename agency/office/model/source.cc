@@ -7,9 +7,17 @@
 
 namespace symbolon::office {
 
-SourceId IdOfSource(std::string_view name) {
+std::string LineageOf(std::string_view name) {
+  return std::string(IsUnnamed(name) ? name.substr(0, name.find('/')) : name);
+}
+
+uint64_t HashOfName(std::string_view name) {
   const Digest hash = Sha256(name);
   return Reader(View(hash), "hash").U64("source");
+}
+
+SourceId IdOfSource(std::string_view name) {
+  return HashOfName(LineageOf(name));
 }
 
 bool Source::HasId(SourceId id) const {

@@ -569,7 +569,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   std::optional<TableRun> run;
   SurveyHooks hooks;
   if (vault != nullptr) {
-    ASSIGN_OR_RETURN(TableSource found, TableSource::Find(*vault, options.file, mapping));
+    ASSIGN_OR_RETURN(TableSource found, TableSource::Find(*vault, options.file, mapping, options.correct));
     ASSIGN_OR_RETURN(ListedRows before,
                      ListedRows::Read(*vault, mapping, source.emplace(std::move(found)).source()));
     from_source.emplace(vault->log(), AuthorFrom(*vault, listed.emplace(std::move(before)).source()));
@@ -626,7 +626,7 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMappingWithAnswers(options, &vault));
   if (!options.guesses_confirmed) RETURN_IF_ERROR(mapping.CheckAnswered(options.mapping_file));
   if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
-  ASSIGN_OR_RETURN(TableSource source, TableSource::Find(vault, options.file, mapping));
+  ASSIGN_OR_RETURN(TableSource source, TableSource::Find(vault, options.file, mapping, options.correct));
   ASSIGN_OR_RETURN(ListedRows listed, ListedRows::Read(vault, mapping, source.source()));
   const OfficeLog::As from_source(vault.log(), AuthorFrom(vault, listed.source()));
   Publisher publisher(registrar, vault, options, mapping, source, listed);

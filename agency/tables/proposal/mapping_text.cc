@@ -104,6 +104,7 @@ std::string StatusTables(const Proposal& proposal) {
   std::string text =
       fmt::format("\n# For each column with a status: which texts mean {}.\n[status]{}\n",
                   fmt::join(kRowStatusNames, ", "), CommentFor(proposal, Question::Kind::kUnused));
+  if (!proposal.statuses.empty()) text += fmt::format("{}\n", kAnsweredWords);
   for (const StatusMapping& status : proposal.statuses) {
     text += fmt::format("[status.{}]\n", TomlString(status.column));
     for (const auto& [from, to] : status.values) {
@@ -136,6 +137,7 @@ std::string MappingText(const Proposal& proposal) {
   const TableSettings& table = proposal.table.settings;
   std::string top = proposal.ef_sod.empty() ? "" : fmt::format("ef_sod = {}\n", TomlString(proposal.ef_sod));
   if (!proposal.source.empty()) top += fmt::format("source = {}\n", TomlString(proposal.source));
+  if (proposal.only_statuses && !proposal.statuses.empty()) top += "only_statuses = true\n";
   if (!table.sheet.empty())
     top +=
         fmt::format("sheet = {}{}\n", TomlString(table.sheet), CommentFor(proposal, Question::Kind::kSheet));

@@ -20,12 +20,14 @@ Bytes EncodeListing(const Listing& listing) {
 
 }  // namespace
 
-std::string RowMemory::SettingOf(std::string_view what, const Source& source) const {
-  return fmt::format("{} {} {} {}", what, type_.name, vault_.log().office(), IdOfSource(source.name));
+std::string RowMemory::SettingOfListing(const Source& source) const {
+  return fmt::format("listing of {} {} {} {}", type_.name, vault_.log().office(), IdOfSource(source.name),
+                     source.unmapped.to_ullong());
 }
 
-std::string RowMemory::SettingOfListing(const Source& source) const {
-  return fmt::format("{} {}", SettingOf("listing of", source), source.unmapped.to_ullong());
+// A mark keeps a suspension from applying, so it must rest on no guess about the source.
+std::string RowMemory::SettingOfMarks(const Source& source) const {
+  return fmt::format("row marks of {} {} {}", type_.name, vault_.log().office(), HashOfName(source.name));
 }
 
 absl::StatusOr<Listing> RowMemory::ListingOf(const Source& source) {
@@ -58,7 +60,7 @@ absl::Status RowMemory::AddToListing(const Source& source, const Listing& more) 
 
 absl::StatusOr<RowMarks> RowMemory::MarksOf(const Source& source) {
   ASSIGN_OR_RETURN(const Bytes stored,
-                   vault_.storage().SealedSetting(SettingOf("row marks of", source), kSealed));
+                   vault_.storage().SealedSetting(SettingOfMarks(source), kSealed));
   Reader in(stored, "marks of a source's rows");
   RowMarks marks;
   while (in.ok() && in.remaining() > 0) {
@@ -80,7 +82,7 @@ absl::Status RowMemory::ChangeMarks(const Source& source,
   }
   Writer out;
   for (const auto& [number, row] : marks) out.U64(number).U32(row);
-  RETURN_IF_ERROR(vault_.storage().SetSealedSetting(SettingOf("row marks of", source), kSealed, out.bytes()));
+  RETURN_IF_ERROR(vault_.storage().SetSealedSetting(SettingOfMarks(source), kSealed, out.bytes()));
   return transaction.Commit();
 }
 

@@ -30,7 +30,7 @@ class RowMemory {
                            const absl::flat_hash_map<uint64_t, std::optional<uint32_t>>& changes);
 
  private:
-  std::string SettingOf(std::string_view what, const Source& source) const;
+  std::string SettingOfMarks(const Source& source) const;
   std::string SettingOfListing(const Source& source) const;
 
   Vault& vault_;

@@ -86,6 +86,7 @@ void SendDoubtfulTable(Town& town) {
        .rows = {{entry->id,
                  {InLowerCase(doubtful.rows.back().values), status, CellsOf(doubtful.rows.back())}}},
        .ground = ground,
+       .edition = EditionOfMapping(source),
        .is_table = true,
        .is_applied = false},
       /*is_row_readable=*/spoil != SpoilOwnCell, /*lists_as_valid=*/spoil == RepeatRow, town.Look());
@@ -115,7 +116,7 @@ void OverruleSources(Town& town) {
     town.judge->NoteLifting(entry->id, source);
   }
   town.judge->SeeAfterClerk(town.Look());
-  Source& overruled = *std::ranges::find(town.sources, source, &Source::title);
+  Source& overruled = *std::ranges::find(town.sources, source.substr(0, source.find('/')), &Source::title);
   if (overruled.editions.contains(entry->id) && !town.OneIn(4)) SendNightly(town, overruled, *entry);
 }
 

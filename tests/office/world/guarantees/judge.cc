@@ -169,9 +169,9 @@ void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) cons
   if (!job.is_table || job.only_statuses || !job.corrects || !job.is_applied || !seen.IsLive() ||
       !decided.dismissed.empty())
     return;
-  const auto ending = decided.ending_rows.find(job.source);
+  const auto ending = decided.ending_rows.find(job.Lister());
   if (ending != decided.ending_rows.end() && ending->second == job.rows.at(record).cells &&
-      !(job.rows.at(record).status == Status::kSuspended && decided.suspensions.contains(job.source)))
+      !(job.rows.at(record).status == Status::kSuspended && decided.suspensions.contains(job.Lister())))
     return;  // A clerk has overruled this row.
   // A correction that links the record to an ended one is held, and the guarantees say nothing about holds.
   const auto is_hold = [&](const auto& one) {
@@ -200,7 +200,7 @@ void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) cons
 void Judge::CheckSurvivor(const Job& job, int record, const View& now) const {
   const Decisions& decided = decisions_[record];
   if (!decided.survivor || job.rows.at(record).status != Status::kSuspended ||
-      decided.suspensions.contains(job.source))
+      decided.suspensions.contains(job.Lister()))
     return;
   const Seen& kept = now.records[*decided.survivor];
   if (kept.status != Status::kValid || !decisions_[*decided.survivor].dismissed.empty()) return;
@@ -256,16 +256,16 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
   const Row& row = job.rows.at(record);
   if (now.records[record].status == Status::kAbsent || !row.status) return;
   if (row.status == Status::kValid) {
-    decided.ending_rows.erase(job.source);
-    const auto own = decided.suspensions.find(job.source);
+    decided.ending_rows.erase(job.Lister());
+    const auto own = decided.suspensions.find(job.Lister());
     if (job.is_applied && own != decided.suspensions.end() && !(job.ground == "lost" && IsGrave(own->second)))
       decided.suspensions.erase(own);
     return;
   }
   const bool is_repeated =
-      job.is_table && std::exchange(decided.ending_rows[job.source], row.cells) == row.cells;
+      job.is_table && std::exchange(decided.ending_rows[job.Lister()], row.cells) == row.cells;
   const bool holds =
-      row.status == Status::kRevoked ? !decided.revokers.empty() : decided.suspensions.contains(job.source);
+      row.status == Status::kRevoked ? !decided.revokers.empty() : decided.suspensions.contains(job.Lister());
   if (is_repeated && !holds && view_.records[record].IsLive()) {
     Demand(now.records[record].status != Status::kValid || HasCaseAbout(now, record) ||
                !decided.dismissed.empty(),
@@ -273,7 +273,7 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
     return;
   }
   if (row.status == Status::kRevoked) decided.revokers.insert(job.source);
-  if (row.status == Status::kSuspended) decided.suspensions.emplace(job.source, job.ground);
+  if (row.status == Status::kSuspended) decided.suspensions.emplace(job.Lister(), job.ground);
 }
 
 void Judge::NoteValues(const std::string& author, int record, const Seen& now) {
@@ -344,7 +344,7 @@ void Judge::SeeAfterDoubtfulTable(const Job& job, bool is_row_readable, bool lis
     Demand(now.records[one].values == view_.records[one].values,
            "1: a doubtful table changes a value; " + now.records[one].title);
   }
-  if (lists_as_valid) decisions_[record].ending_rows.erase(job.source);
+  if (lists_as_valid) decisions_[record].ending_rows.erase(job.Lister());
   if (is_row_readable || row.status != Status::kValid) NoteStatus(job, record, now);
   CheckStatuses(now);
   view_ = now;

@@ -66,6 +66,7 @@ void Send(Town& town, Source& source, const std::vector<const Entry*>& entries, 
   }
   Job job{.source = source.title,
           .dropped = source.layout.dropped,
+          .edition = EditionOfMapping(source),
           .is_table = true,
           .corrects = flags.corrects,
           .again = flags.again,
@@ -207,6 +208,11 @@ std::vector<Values>& EditionsOf(Source& source, const Entry& entry) {
   editions.push_back(entry.Row(false));
   for (const std::string& name : source.omitted) editions[0].erase(name);
   return editions;
+}
+
+std::string EditionOfMapping(const Source& source) {
+  const auto& layout = source.layout;
+  return layout.name.empty() ? fmt::format("/{:d}{}", layout.has_extra_word, layout.dropped) : "";
 }
 
 std::string CellsOf(const TableRow& row) {

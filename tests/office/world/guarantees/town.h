@@ -86,6 +86,7 @@ Source& RegisterOf(Town& town, const Entry& entry);
 Source& DrawList(Town& town, const Entry& entry);
 // Returns the rows that the source has had for this entry. It has at least one.
 std::vector<Values>& EditionsOf(Source& source, const Entry& entry);
+std::string EditionOfMapping(const Source& source);
 std::string CellsOf(const TableRow& row);
 // The source sends its present row, with --correct and --skip-bad.
 void SendNightly(Town& town, Source& source, const Entry& entry);

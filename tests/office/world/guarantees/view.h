@@ -57,11 +57,15 @@ struct Job {
   std::map<int, Row> rows{};  // by entry
   std::string ground{};
   std::string dropped{};  // A mended mapping no longer reads this attribute.
+  std::string edition{};  // An unnamed mapping lifts only the suspensions of the same edition.
   bool is_table = false, corrects = false, again = false, decides_valid = false, restricts = false;
   bool only_statuses = false;   // Its mapping says that it carries no values.
   bool is_clerks_word = false;  // A clerk has accepted this very row, or has given it with --decide valid.
   // The reply says whether the job's good rows have taken effect, and whether a single record has got a warning.
   bool is_applied = true, was_warned = false;
+
+  // Returns the name under which its suspensions and its repeated rows count.
+  std::string Lister() const { return source + edition; }
 };
 
 }  // namespace symbolon::world::guarantees
