@@ -64,7 +64,12 @@ std::string WarnOfLookups(const ledger::Registry& now, const Action& action) {
                                                       : nullptr;
   const bool adds_learner = add != nullptr && add->node.kind == ledger::NodeKind::kLearner;
   if (agency == nullptr || agency->lookup.keys.empty()) return "";
-  if (adds_learner && std::ranges::any_of(agency->nodes, &ledger::Node::IsMember)) return "";
+  if (adds_learner && std::ranges::any_of(agency->nodes, &ledger::Node::IsMember)) {
+    return fmt::format(
+        "This learner answers look-ups and passport checks in the records of {0} only if it has the "
+        "lookup.seed of {0}. symbolon network add-node --learner --seed gives it one",
+        agency->id);
+  }
   return fmt::format(
       "Look-ups and passport checks in the records of {0} need a node of {0} that has its lookup.seed. "
       "symbolon network replace-node carries it over",
