@@ -180,6 +180,19 @@ TEST_F(Doubt, AListOfStatusesMakesNoUnknownNumberGreen) {
   EXPECT_EQ(Status(passport), "valid");
 }
 
+TEST_F(Doubt, OnlyARefusalForFraudCoversAnotherChildWithThatNumber) {
+  for (const std::string ground : {"error", "fraud"}) {
+    const Paper ended = Add(Paper()), copy = ended.With({{"registration_number", NewNumber()}});
+    Do(RevokeRecords{The(ended)}, "fraud");
+    Do(Nightly({copy}, "valid"));
+    Do(DecideCase{OnlyCase("repeats_ended").id, "keep-refused"}, ground);
+    Do(Nightly({copy}, "valid"));
+    EXPECT_FALSE(IsPublished(copy));
+    Do(Nightly({Paper().With({{"registration_number", copy.number()}})}, "valid"));
+    EXPECT_EQ(IsPublished(copy), ground == "error");
+  }
+}
+
 TEST_F(Doubt, AgainBringsBackWhatTheSameUserHasRevokedInError) {
   Do(Nightly({birth_}, "valid"));
   Do(RevokeRecords{The(birth_)}, "error");

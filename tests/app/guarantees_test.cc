@@ -102,17 +102,17 @@ TEST_F(Guarantees, AnAcceptedRowBringsNoLiftedSuspensionBack) {
   EXPECT_EQ(Status(passport), "valid");
 }
 
-TEST_F(Guarantees, StatusesApplyAlthoughTheValuesAreRefused) {
+TEST_F(Guarantees, ARefusalOfValuesStopsALiftingButNoSuspension) {
   const Paper passport = AddPassport().With({{"issuing_authority", "Misspelt"}});
   const Paper fresh = Paper().Passport().With({{"issuing_authority", "Embassy"}});
-  for (const std::string status : {"suspended", "revoked"}) {
+  for (const std::string status : {"suspended", "valid"}) {
     PublishTable list{
         Table({passport.Without({"personal_number", "birth_place", "birth_registration_number"}), fresh},
               status, "alert")};
     list.correct = false;
     const auto done = Do(list);
     EXPECT_EQ(done.refusals.at(0).reason, "changed_since_published");
-    EXPECT_EQ(Status(passport), status);
+    EXPECT_EQ(Status(passport), "suspended");
   }
   EXPECT_EQ(Value(passport, "issuing_authority"), "");
   EXPECT_FALSE(IsPublished(fresh));
@@ -196,6 +196,7 @@ TEST_F(Guarantees, AnOldExportReversesNoAdoptionOfWhichOnlyTheBreakIsKnown) {
 }
 
 TEST_F(Guarantees, KeepingTheRecordCoversWhatTheCaseNamesAlthoughTheRecordHasChangedSince) {
+  UseNewVault();  // The shared one has more sources than a vault keeps apart.
   const auto with = [&](const std::string& place) { return birth_.With({{"birth_place", place}}); };
   Export(with("Nan"));
   Export(with("Tak"), "valid", "decree", "Court");

@@ -104,10 +104,10 @@ TEST_F(TravelDocuments, AnErasedCardStaysBlocked) {
 }
 
 TEST_F(TravelDocuments, OtherOptionalDataCancelTheVisaAndAnOldExportDoesNotReviveIt) {
-  Export(Visa("M90"));
+  const AttestationNumber first = Export(Visa("M90")).batches.at(0).first_attestation;
   EXPECT_EQ(Export(Visa("S30", "30"), "revoked").statuses.revoked, 1U);
   EXPECT_EQ(Export(Visa("M90")).attested, 0U);
-  EXPECT_EQ(Status(passport_), "revoked");
+  EXPECT_EQ(StatusOf(first), "revoked");
 }
 
 TEST_F(TravelDocuments, AFurtherVisaReplacesNoneThatHasOtherDatesOrItsOwnRow) {

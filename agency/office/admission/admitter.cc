@@ -7,6 +7,7 @@
 #include "identity/travel_documents.h"
 #include "office/admission/former_numbers.h"
 #include "office/admission/known.h"
+#include "office/vault/log/log_export.h"
 #include "office/vault/read_ahead.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/records/renewals.h"
@@ -203,6 +204,17 @@ absl::StatusOr<std::vector<Case>> Admitter::RefusalsBeforeRenumbering(const iden
   return all;
 }
 
+// Release 0.5.0 noted the ground only in the log. A refusal stands if its line cannot be found, as after a merge.
+absl::StatusOr<bool> Admitter::RefusesNumber(const Case& dismissed) {
+  if (dismissed.refuses_only_values || OnlyDoubtsMapping(dismissed)) return false;
+  if (dismissed.values_mark != 0) return true;
+  if (!dismissal_grounds_) {
+    ASSIGN_OR_RETURN(dismissal_grounds_, GroundsOfDismissals(vault_));
+  }
+  const auto ground = dismissal_grounds_->find(dismissed.id);
+  return ground == dismissal_grounds_->end() || IsGraveGround(ground->second);
+}
+
 // What other sources have decided about a held row counts, whichever of them publishes it. The refusal of a correction
 // concerns only its values, because the record lives on.
 absl::Status Admitter::AddHeldRows(const identity::Record& record, ByteView number, const Comparison& found,
@@ -220,9 +232,11 @@ absl::Status Admitter::AddHeldRows(const identity::Record& record, ByteView numb
                                   ? has_values && (one.reason != kConflict || !found.merge.conflicts.empty())
                                   : !is_correction || found.known == Known::kUndecided ||
                                         (has_values && !found.merge.conflicts.empty());
-    if (one.state == Case::kDismissed && is_about_row && !is_undoing_ &&
-        (has_values || !OnlyDoubtsMapping(one)))
-      facts.dismissed.push_back(one);
+    if (one.state == Case::kDismissed && is_about_row && !is_undoing_) {
+      ASSIGN_OR_RETURN(const bool is_refused, has_values ? true : RefusesNumber(one));
+      if (is_refused || one.values_mark == 0) facts.dismissed.push_back(one);
+      facts.is_refused |= is_refused;
+    }
     facts.is_in_open_case |=
         found.before && one.state == Case::kOpen &&
         MarkOfValues(one.row->record) == MarkOfValues(found.unmerged ? *found.unmerged : record);

@@ -34,6 +34,7 @@ class Admitter {
  private:
   // Adds to `facts` who has revoked or erased the row's record.
   absl::StatusOr<bool> HasLastingGround(RecordId version);
+  absl::StatusOr<bool> RefusesNumber(const Case& dismissed);
   absl::Status AddRevocation(const Comparison& found, RecordFacts& facts);
   // Tells whether only the present log-in has revoked this version, and has given no ground.
   absl::StatusOr<bool> IsOwnRevocation(RecordId version, Ending ending);
@@ -60,6 +61,7 @@ class Admitter {
   std::optional<std::set<std::string>> lost_restrictions_;
   // The sorted hashes of the register numbers of rows that wait for a clerk's decision. Loaded only for kTable.
   std::optional<std::vector<uint64_t>> held_numbers_;
+  std::optional<std::map<uint64_t, std::string>> dismissal_grounds_;  // loaded on first use
 };
 
 // Returns the author to whom the vault's audit log currently attributes changes, with Author::source set to `source`.

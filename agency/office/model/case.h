@@ -65,6 +65,8 @@ struct Case {
   State state = kOpen;
   // These hashes of the row's values and of its series outlast its values. They are 0 in a case from release 0.5.0.
   uint64_t values_mark = 0, series_mark = 0;
+  // A dismissal for fraud or by a court, or under release 0.6.0, refuses every row with the number. Others refuse these values.
+  bool refuses_only_values = false;
 
   // Tells whether the held row is of the same series as `other`. A passport and a card may have the same number.
   bool IsOfSeries(const identity::Record& other) const;

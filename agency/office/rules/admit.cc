@@ -299,7 +299,7 @@ Admission Admit(const identity::Record& record, std::span<const Refusal> warning
                 RecordFacts facts, const RowPolicy& policy) {
   const Breaches breaches =
       CheckGuarantees({.is_published = found.before.has_value()}, {}, {facts.source},
-                      {.revoked_by = facts.revoked_by, .is_refused = !facts.dismissed.empty()});
+                      {.revoked_by = facts.revoked_by, .is_refused = facts.is_refused});
   Admission admission = AdmitRow({record, found, facts, policy.reading, breaches}, warnings, policy);
   admission.facts = std::move(facts);
   admission.warnings = WarningsOf(admission, found, policy);

@@ -80,6 +80,7 @@ struct RecordFacts {
   Evidence revocation{};
   bool is_reissued = false;       // A clerk brings that record back with `records reissue`.
   std::vector<Case> dismissed{};  // In these cases, a clerk has refused the row.
+  bool is_refused = false;        // One of these refusals stands even if nothing else speaks against the row.
   Source source{};                // It has sent the row, and is set only with `revoked_by` or `dismissed`.
   Evidence like_number{};         // A record with a similar number, which may be the row's record.
   // The causes of suspension that deaths or other data sources have added while the record was revoked,

@@ -1,6 +1,7 @@
 #include "office/vault/log/log_export.h"
 
 #include <absl/strings/match.h>
+#include <absl/strings/strip.h>
 #include <absl/strings/numbers.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -433,6 +434,21 @@ absl::StatusOr<std::vector<std::pair<IdRanges, std::string>>> GroundsOfActs(Vaul
   RETURN_IF_ERROR(is_indexed ? ReadAbout(vault, versions, head.lines, /*with_merged=*/true, take)
                              : ReadBackwards(vault.log(), {1, head.lines}, take));
   return found;
+}
+
+absl::StatusOr<std::map<uint64_t, std::string>> GroundsOfDismissals(Vault& vault) {
+  std::map<uint64_t, std::string> grounds;
+  const auto take = [&](LogLine& line) {
+    absl::string_view detail = line.detail;
+    uint64_t id = 0;
+    if (line.act == ActName(Act::kSettle) && absl::ConsumePrefix(&detail, "case ") &&
+        absl::ConsumeSuffix(&detail, ": dismissed") && absl::SimpleAtoi(detail, &id))
+      grounds.emplace(id, line.ground);
+    return true;
+  };
+  ASSIGN_OR_RETURN(const LogHead head, vault.log().Head());
+  RETURN_IF_ERROR(ReadBackwards(vault.log(), {1, head.lines}, take));
+  return grounds;
 }
 
 absl::StatusOr<ExportedLog> ExportLog(Vault& vault, const std::string& file, const LogPart& part) {

@@ -4,6 +4,7 @@
 #include <absl/status/statusor.h>
 
 #include <cstdint>
+#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -32,6 +33,9 @@ absl::StatusOr<std::vector<LogLine>> SearchLog(Vault& vault, const LogQuery& que
 // not checked.
 absl::StatusOr<std::vector<std::pair<IdRanges, std::string>>> GroundsOfActs(
     Vault& vault, Act act, RecordId id, std::string LogLine::*field = &LogLine::ground);
+
+// Returns the ground with which a clerk has dismissed each case, by its id. It reads the whole log, and checks no access rights.
+absl::StatusOr<std::map<uint64_t, std::string>> GroundsOfDismissals(Vault& vault);
 
 // Looks up the register numbers of a line's records, because the log stores only record ids. Erased records are left
 // out. The result is empty for a line about more than ten records.

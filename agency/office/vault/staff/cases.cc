@@ -42,7 +42,7 @@ constexpr char kLastCase[] = "last case";
 identity::RecordSecret EncodeRowNotes(const Case& one) {
   Writer out;
   out.U32(static_cast<uint32_t>(one.unmapped.to_ulong())).U32(static_cast<uint32_t>(one.dropped.to_ulong()));
-  out.U8(one.ground).U64(one.values_mark).U64(one.series_mark);
+  out.U8(one.ground).U64(one.values_mark).U64(one.series_mark).U8(one.refuses_only_values ? 1 : 0);
   identity::RecordSecret notes;
   std::ranges::copy(out.bytes(), notes.data());
   return notes;
@@ -55,6 +55,7 @@ void DecodeRowNotes(const identity::RecordSecret& notes, Case& one) {
   one.ground = static_cast<Cause::Kind>(std::min<uint8_t>(in.U8("ground"), Cause::kDeath));
   one.values_mark = in.U64("values");
   one.series_mark = in.U64("series");
+  one.refuses_only_values = in.U8("reach") != 0;
 }
 
 Bytes EncodeCaseRow(const Case& one, const identity::RecordSecret& notes = {}) {
@@ -317,6 +318,7 @@ absl::Status Cases::Close(Case one, Case::State answer) {
   if (one.row) {
     one.values_mark = MarkOfValues(one.row->record);
     one.series_mark = MarkOfSeries(one.row->record);
+    one.refuses_only_values = !IsGraveGround(vault_.log().author().why.ground);
     one.row = std::make_shared<const HeldRecord>(HeldRecord{.number = one.row->number,
                                                             .record = identity::Record(*one.row->record.type),
                                                             .is_restricted = one.row->is_restricted});

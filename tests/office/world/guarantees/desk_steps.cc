@@ -118,11 +118,12 @@ void AnswerCase(Town& town) {
   const app::ShownCase& one = cases[town.Below(cases.size())];
   const bool accepts = one.can_accept && town.judge->KnowsRowOf(one.id) && town.OneIn(3);
   const app::DecideCase answer{one.id, accepts ? "accept" : "dismiss"};
-  town.stage.Trace(fmt::format("a clerk answers case {}: {}", one.id, answer.answer));
+  const std::string ground = !accepts && town.OneIn(2) ? "fraud" : "";
+  town.stage.Trace(fmt::format("a clerk answers case {}: {} {}", one.id, answer.answer, ground));
   // The record may have changed so much that the row no longer fits.
-  const bool is_done = town.stage.Try(office, answer).ok();
+  const bool is_done = town.stage.Try(office, answer, ground).ok();
   if (is_done && accepts) return town.judge->SeeAfterAccepting(one.id, town.Look());
-  if (is_done) town.judge->NoteDismissal(one.id);
+  if (is_done) town.judge->NoteDismissal(one.id, ground);
   const int record = town.judge->view().cases.at(one.id).record;
   town.judge->SeeAfterClerk(town.Look());
   if (record >= 0 && town.OneIn(2)) ExportAgain(town, town.entries[record]);

@@ -62,7 +62,7 @@ void Judge::NoteDuplicate(int duplicate, int survivor) {
   }
 }
 
-void Judge::NoteDismissal(uint64_t id) {
+void Judge::NoteDismissal(uint64_t id, const std::string& ground) {
   const OpenCase& open = view_.cases.at(id);
   if (open.record < 0) return;
   Decisions& decided = decisions_[open.record];
@@ -72,7 +72,8 @@ void Judge::NoteDismissal(uint64_t id) {
   if (!KnowsRowOf(id)) return;
   const auto& [job, status] = questions_.at(id);
   if (status == Status::kAbsent) {
-    decided.is_refused = true;
+    decided.is_refused |= ground == "fraud";
+    decided.refused_rows.insert(job.rows.at(open.record).values);
   } else if (status == Status::kRevoked) {
     decided.refused_returns.insert(job.source);
   } else {
@@ -86,7 +87,7 @@ void Judge::CheckPublication(const Job& job, int record, const View& now) {
   Decisions& decided = decisions_[record];
   const Seen& seen = now.records[record];
   Demand(!job.only_statuses, "1: a list of statuses makes an unknown number green; " + seen.title);
-  Demand(!decided.is_refused || job.is_clerks_word,
+  Demand(job.is_clerks_word || (!decided.is_refused && !decided.refused_rows.contains(job.rows.at(record).values)),
          "2: a job publishes a row that a clerk has refused; " + seen.title);
   decided.is_hidden = job.restricts && seen.is_birth;
   const std::string number = seen.ValueOf("personal_number");

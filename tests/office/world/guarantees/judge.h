@@ -29,7 +29,8 @@ struct Decisions {
       only_by_hand;  // A clerk has corrected these attributes, and no source has followed yet.
   std::map<std::string, Row> last_rows;  // by source
 
-  bool is_refused = false;                       // A clerk has dismissed its held row.
+  bool is_refused = false;                       // A clerk has dismissed its held row for fraud.
+  std::set<Values> refused_rows{};               // A clerk has dismissed these held rows.
   std::set<std::string> refused_returns;         // by source
   std::map<std::string, Values> refused_values;  // by source, while neither its row nor the record changes
   std::map<std::string, std::string> refused_evidence;  // A conflict names the attributes that it asks about.
@@ -63,7 +64,7 @@ class Judge {
   void NoteLifting(int record, const std::string& source) { decisions_[record].suspensions.erase(source); }
   void NoteReturn(int record);
   void NoteDuplicate(int duplicate, int survivor);
-  void NoteDismissal(uint64_t id);
+  void NoteDismissal(uint64_t id, const std::string& ground);
 
   void SeeAfterClerk(const View& now);
   void SeeAfterAccepting(uint64_t id, const View& now);
