@@ -206,8 +206,9 @@ absl::StatusOr<std::vector<Case>> Admitter::RefusalsBeforeRenumbering(const iden
 
 // Release 0.5.0 noted the ground only in the log. A refusal stands if its line cannot be found, as after a merge.
 absl::StatusOr<bool> Admitter::RefusesNumber(const Case& dismissed) {
-  if (dismissed.refuses_only_values || OnlyDoubtsMapping(dismissed)) return false;
-  if (dismissed.values_mark != 0) return true;
+  if (OnlyDoubtsMapping(dismissed)) return false;
+  if (dismissed.record != kNoRecord) return true;  // The answer is about a record, which stays as it is.
+  if (dismissed.values_mark != 0) return !dismissed.refuses_only_values;
   if (!dismissal_grounds_) {
     ASSIGN_OR_RETURN(dismissal_grounds_, GroundsOfDismissals(vault_));
   }
@@ -238,7 +239,7 @@ absl::Status Admitter::AddHeldRows(const identity::Record& record, ByteView numb
       facts.is_refused |= is_refused;
     }
     facts.is_in_open_case |=
-        found.before && one.state == Case::kOpen &&
+        (found.before || found.returning) && one.state == Case::kOpen &&
         MarkOfValues(one.row->record) == MarkOfValues(found.unmerged ? *found.unmerged : record);
     if (found.before || (is_correction && one.state == Case::kDismissed)) continue;
     facts.was_restricted |= one.row->is_restricted;

@@ -105,12 +105,20 @@ bool IsValueOf(const Source& source, const HeldRecord& held, uint8_t slot) {
          std::ranges::none_of(held.behind, [&](const auto& entry) { return entry.second.contains(slot); });
 }
 
+// While no source has sent a row since a clerk's correction, an empty cell is a conflict, and removes nothing by itself.
+static bool MayHaveStatedCorrectedValue(const Source& source, const HeldRecord& held, uint8_t slot) {
+  if (!IsCorrectedByHand(held, slot)) return false;
+  const ValueHashes* const last = LastRowOf(*held.by_hand, source);
+  if (last == nullptr) return held.by_hand->last_rows.empty();
+  return last->contains(slot) && last->at(slot) != Sha256("");
+}
+
 bool HasStatedValue(const Source& source, const HeldRecord& held, uint8_t slot) {
   const auto is_behind = [&](const auto& entry) {
     return source.HasId(entry.first) && entry.second.contains(slot);
   };
-  return !held.tables.never_listed[slot] || IsValueOf(source, held, slot) || IsCorrectedByHand(held, slot) ||
-         std::ranges::any_of(held.behind, is_behind);
+  return !held.tables.never_listed[slot] || IsValueOf(source, held, slot) ||
+         MayHaveStatedCorrectedValue(source, held, slot) || std::ranges::any_of(held.behind, is_behind);
 }
 
 bool IsFromUndoneTable(const HeldRecord& held, uint8_t slot) {

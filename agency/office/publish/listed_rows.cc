@@ -82,7 +82,8 @@ absl::StatusOr<bool> ListedRows::IsOnlyKnownFromHere(RecordId id) {
 
 void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found) {
   const bool is_valid = row.status <= RowStatus::kValid;
-  if (!marks_.empty() && (is_valid || found.is_erased) && marks_.erase(MarkOfNumber(row)) > 0)
+  const bool ends_mark = (is_valid && found.known != Known::kOtherPerson) || found.is_erased;
+  if (!marks_.empty() && ends_mark && marks_.erase(MarkOfNumber(row)) > 0)
     changed_marks_[MarkOfNumber(row)].reset();
   const bool has_record = found.known == Known::kUnchanged || found.known == Known::kChanged;
   if (row.has_only_status || row.IsLeftOut() || !has_record) return;

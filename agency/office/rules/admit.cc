@@ -196,8 +196,8 @@ bool IsAnswered(const Applicant& row, const Objections& objections, const RowPol
 RowDecision DecideDespite(const Applicant& row, const Objections& objections, RowDecision decision,
                           const RowPolicy& policy) {
   // A decision that is meant for other rows must not put the former parents on a child's certificate.
-  const bool undoes_adoption = policy.entrance == RowPolicy::kTable && row.found.before &&
-                               row.found.before->former.is_confidential &&
+  const std::optional<HeldRecord>& held = row.found.returning ? row.found.returning->held : row.found.before;
+  const bool undoes_adoption = policy.entrance == RowPolicy::kTable && held && held->former.is_confidential &&
                                !row.found.merge.conflicts.empty() && !row.facts.is_in_open_case;
   const bool is_settled = policy.decision && !row.found.merge.is_inconsistent && !undoes_adoption &&
                           !(row.breaches.refusal && policy.entrance == RowPolicy::kTable) &&

@@ -80,6 +80,16 @@ absl::StatusOr<std::vector<std::pair<std::string, uint64_t>>> Settings::Numbers(
   }
 }
 
+absl::StatusOr<std::vector<std::string>> Settings::Names(std::string_view word) {
+  ASSIGN_OR_RETURN(Statement get, database_.Use(sql::kSettingsWithPrefix));
+  get.Bind(0, word).Bind(1, uint64_t{INT64_MAX});
+  for (std::vector<std::string> all;;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+    all.emplace_back(get.Blob(0).substr(word.size() + 1));
+  }
+}
+
 absl::Status Settings::Set(std::string_view name, ByteView value) {
   return database_.Run(kSetSetting, name, value);
 }

@@ -235,6 +235,8 @@ class Settings {
   // Finds the settings whose names begin with `word` and a space. Returns the rest of each name, and the value.
   absl::StatusOr<std::vector<std::pair<std::string, uint64_t>>> Numbers(std::string_view word,
                                                                         uint64_t most = INT64_MAX);
+  // Returns the rest of each such name, whatever its value is.
+  absl::StatusOr<std::vector<std::string>> Names(std::string_view word);
   absl::Status Set(std::string_view name, ByteView value);
   absl::Status Set(std::string_view name, uint64_t value);
   absl::Status Remove(std::string_view name);

@@ -166,7 +166,7 @@ class Merger {
                          "SELECT first + ?1, count, time, keep_until, entry, attestation, signed, body, "
                          "receipt FROM batches"));
     RETURN_IF_ERROR(Copy(merged, "unprinted", "n", "SELECT id + ?1 FROM unprinted"));
-    RETURN_IF_ERROR(RowSources(target_).TakeOver(*source_, kWholeAgency, merged.office));
+    RETURN_IF_ERROR(RowSources(target_).TakeOver(*source_, kWholeAgency, merged.office, merged.offset));
     RETURN_IF_ERROR(RetireFormerCauses(into_));
     RETURN_IF_ERROR(Copy(merged, "causes", "nnnn",
                          "SELECT record + ?1, kind, 0, is_lifted FROM causes WHERE notice = 0"));

@@ -10,6 +10,7 @@ namespace symbolon::office {
 namespace {
 
 constexpr auto kSealed = VaultKey::Sealed::kMappings;
+constexpr char kListing[] = "listing", kMarks[] = "row marks";
 
 Bytes EncodeListing(const Listing& listing) {
   Writer out;
@@ -18,20 +19,31 @@ Bytes EncodeListing(const Listing& listing) {
   return out.Take();
 }
 
+std::string StartOfSetting(std::string_view what, const identity::RecordType& type, OfficeId office) {
+  return fmt::format("{} of {} {}", what, type.name, office);
+}
+
+IdRanges ShiftedVersions(const IdRanges& versions, uint64_t offset) {
+  IdRanges shifted;
+  for (const auto& [first, last] : versions.ranges())
+    shifted.Add(IdRanges::Span(first + offset, last - first + 1));
+  return shifted;
+}
+
 }  // namespace
 
 std::string RowMemory::SettingOfListing(const Source& source) const {
-  return fmt::format("listing of {} {} {} {}", type_.name, vault_.log().office(), IdOfSource(source.name),
-                     source.unmapped.to_ullong());
+  return fmt::format("{} {} {}", StartOfSetting(kListing, type_, vault_.log().office()),
+                     IdOfSource(source.name), source.unmapped.to_ullong());
 }
 
 // A mark keeps a suspension from applying, so it must rest on no guess about the source.
 std::string RowMemory::SettingOfMarks(const Source& source) const {
-  return fmt::format("row marks of {} {} {}", type_.name, vault_.log().office(), HashOfName(source.name));
+  return fmt::format("{} {}", StartOfSetting(kMarks, type_, vault_.log().office()), HashOfName(source.name));
 }
 
-absl::StatusOr<Listing> RowMemory::ListingOf(const Source& source) {
-  ASSIGN_OR_RETURN(const Bytes stored, vault_.storage().SealedSetting(SettingOfListing(source), kSealed));
+absl::StatusOr<Listing> RowMemory::ReadListing(const std::string& setting) {
+  ASSIGN_OR_RETURN(const Bytes stored, vault_.storage().SealedSetting(setting, kSealed));
   if (stored.empty()) return Listing();
   Reader in(stored, "listing of a source");
   const auto read_versions = [&] {
@@ -46,15 +58,15 @@ absl::StatusOr<Listing> RowMemory::ListingOf(const Source& source) {
   return listing;
 }
 
-absl::Status RowMemory::AddToListing(const Source& source, const Listing& more) {
+absl::Status RowMemory::ExtendListing(const std::string& setting, const Listing& more) {
   if (more.versions.ranges().empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
-  ASSIGN_OR_RETURN(Listing listing, ListingOf(source));
+  ASSIGN_OR_RETURN(Listing listing, ReadListing(setting));
   const Bytes before = EncodeListing(listing);
   listing.versions.Add(more.versions);
   for (const auto& [slot, versions] : more.with_empty_cell) listing.with_empty_cell[slot].Add(versions);
   if (const Bytes after = EncodeListing(listing); after != before)
-    RETURN_IF_ERROR(vault_.storage().SetSealedSetting(SettingOfListing(source), kSealed, after));
+    RETURN_IF_ERROR(vault_.storage().SetSealedSetting(setting, kSealed, after));
   return transaction.Commit();
 }
 
@@ -84,6 +96,27 @@ absl::Status RowMemory::ChangeMarks(const Source& source,
   for (const auto& [number, row] : marks) out.U64(number).U32(row);
   RETURN_IF_ERROR(vault_.storage().SetSealedSetting(SettingOfMarks(source), kSealed, out.bytes()));
   return transaction.Commit();
+}
+
+// Of two marks with one number the later one counts, so the marks can simply be appended.
+absl::Status RowMemory::TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset) {
+  Settings settings(source.storage().database());
+  const std::string listings = StartOfSetting(kListing, type_, from), marks = StartOfSetting(kMarks, type_, from);
+  ASSIGN_OR_RETURN(const std::vector<std::string> listers, settings.Names(listings));
+  for (const std::string& name : listers) {
+    ASSIGN_OR_RETURN(Listing listing, RowMemory(source, type_).ReadListing(listings + " " + name));
+    listing.versions = ShiftedVersions(listing.versions, offset);
+    for (auto& [slot, versions] : listing.with_empty_cell) versions = ShiftedVersions(versions, offset);
+    RETURN_IF_ERROR(ExtendListing(StartOfSetting(kListing, type_, to) + " " + name, listing));
+  }
+  ASSIGN_OR_RETURN(const std::vector<std::string> markers, settings.Names(marks));
+  for (const std::string& name : markers) {
+    const std::string setting = StartOfSetting(kMarks, type_, to) + " " + name;
+    ASSIGN_OR_RETURN(const Bytes own, vault_.storage().SealedSetting(setting, kSealed));
+    ASSIGN_OR_RETURN(const Bytes more, source.storage().SealedSetting(marks + " " + name, kSealed));
+    RETURN_IF_ERROR(vault_.storage().SetSealedSetting(setting, kSealed, own + more));
+  }
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon::office

@@ -21,15 +21,22 @@ class RowMemory {
 
   // A source has a listing for each set of attributes that it reads. That of `Source()` has the valid rows of all
   // sources that carry values.
-  absl::StatusOr<Listing> ListingOf(const Source& source);
-  absl::Status AddToListing(const Source& source, const Listing& more);
+  absl::StatusOr<Listing> ListingOf(const Source& source) { return ReadListing(SettingOfListing(source)); }
+  absl::Status AddToListing(const Source& source, const Listing& more) {
+    return ExtendListing(SettingOfListing(source), more);
+  }
 
   absl::StatusOr<RowMarks> MarksOf(const Source& source);
   // A change without a value removes the mark.
   absl::Status ChangeMarks(const Source& source,
                            const absl::flat_hash_map<uint64_t, std::optional<uint32_t>>& changes);
 
+  // Copies all that `source` has for the office `from`. Its record ids are higher by `offset` in this vault.
+  absl::Status TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset);
+
  private:
+  absl::StatusOr<Listing> ReadListing(const std::string& setting);
+  absl::Status ExtendListing(const std::string& setting, const Listing& more);
   std::string SettingOfMarks(const Source& source) const;
   std::string SettingOfListing(const Source& source) const;
 

@@ -9,6 +9,7 @@
 #include "office/model/by_hand.h"
 #include "office/rules/undo.h"
 #include "office/vault/sources/publications.h"
+#include "office/vault/sources/row_memory.h"
 #include "office/vault/staff/cases.h"
 #include "office/vault/vault_storage.h"
 
@@ -172,8 +173,9 @@ absl::Status RowSources::KeepLastRows(HeldRecord& next) {
   return absl::OkStatus();
 }
 
-absl::Status RowSources::TakeOver(Vault& source, OfficeId from, OfficeId to) {
+absl::Status RowSources::TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset) {
   for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
+    RETURN_IF_ERROR(RowMemory(vault_, *type).TakeOver(source, from, to, offset));
     ASSIGN_OR_RETURN(const auto noted,
                      Settings(source.storage().database()).Numbers(PrefixOfSources(*type, from)));
     for (const auto& [name, value] : noted)

@@ -26,8 +26,8 @@ class RowSources {
   absl::Status KeepLastRows(HeldRecord& next);
 
   // Call this when the office `to` takes over the records of the office `from`. It copies the data sources of `from`
-  // out of the vault `source`, which may be this vault.
-  absl::Status TakeOver(Vault& source, OfficeId from, OfficeId to);
+  // out of the vault `source`, which may be this vault. Its record ids are higher by `offset` in this vault.
+  absl::Status TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset = 0);
 
  private:
   struct Run {
