@@ -40,6 +40,17 @@ TEST_F(Doubt, ACancellationFollowsThePersonalNumberWhileOtherNamesAndBirthdayWai
   EXPECT_EQ(Status(numbered_), "revoked");
 }
 
+TEST_F(Doubt, ARowThatHasOnlyItsPersonalNumberStopsAStrictTableUntilItsCaseIsAnswered) {
+  const Paper other;
+  Do(Nightly({numbered_}, "valid"));
+  const PublishTable table{Table({numbered_.With({{"given_name", "Kelvin"}, {"birth_date", "2023-04-03"}}),
+                                  other.With({{"personal_number", NewNumber()}})})};
+  EXPECT_FALSE(Do(table).applied);
+  Do(DecideCase{OnlyCase("other_names").id, "accept"});
+  EXPECT_TRUE(Do(table).ok);
+  EXPECT_TRUE(IsPublished(other));
+}
+
 TEST_F(Doubt, ARepeatedRowStopsNoSuspension) {
   const Paper other = Add(Paper());
   const PublishTable table = Nightly({Add(birth_)}, "valid");

@@ -58,15 +58,17 @@ class Source:
     heading: str
     name: str = ''
     more_words: str = ''
+    place_heading: str = 'birth_place'
 
     def table(self, *records, status='valid', options='--correct'):
         """Writes the table and its mapping, and returns the arguments that publish them. A record may have its own `status`."""
         names = list(without(records[0], 'status'))
-        write_table('table.csv', [*names, self.heading],
+        headings = [self.place_heading if name == 'birth_place' else name for name in names]
+        write_table('table.csv', [*headings, self.heading],
                     ([*(record[name] for name in names), record.get('status', status)] for record in records))
         write('table.toml', f'source = "{self.name}"\n' * bool(self.name) +
               f'version = 1\nrecord_type = "{type_of(records[0])}"\nkeep_years = 110\n[fields]\n' +
-              ''.join(f'{name} = {{ column = "{name}" }}\n' for name in names) +
+              ''.join(f'{name} = {{ column = "{heading}" }}\n' for name, heading in zip(names, headings)) +
               f'[status.{self.heading}]\nvalid = "valid"\nsuspended = "suspended"\nrevoked = "revoked"\n{self.more_words}')
         return f'publish table.csv --mapping table.toml --yes {options} {NORTH}'
 
@@ -190,7 +192,7 @@ def values(night):
     rows = [record | {'birth_place': 'Naan', 'status': status} for record, status in zip((MISSPELT, CANCELLED, FOUND), statuses)]
     done = night.ask(POLICE.table(*rows, options=''))
     night.note('differing_values', {'exit': done.code, 'statuses': [show(night, row)['status'] for row in rows]},
-               expected={'exit': 2, 'statuses': statuses})
+               expected={'exit': 2, 'statuses': ['suspended', 'revoked', 'suspended']})
     step(night, 'after_adoption', REGISTER.table(ADOPTED | {'father_family_name': 'Firstfather'}), ADOPTED,
          exit=2, mother_family_name='Adoptive', father_family_name=None, cases=['conflict'])
     step(night, 'both_names', REGISTER.table(MARRIED | {'family_name': 'Srisuk', 'given_name': 'Nicha'}, NEWBORN), MARRIED,

@@ -44,10 +44,10 @@ def publish(night, step, table, *rows, expected=None):
     night.step(step, f'{export(table, rows)} --correct {OFFICE}', only=COUNTS, expected=expected)
 
 
-def verdict(night, step, row):
+def verdict(night, step, row, expected=None):
     if row.zone:
         write(f'{row.number}.paper', row.zone)
-    night.step(step, f'verify {row.number}.paper --linearizable {POST}', only=['answer'])
+    night.step(step, f'verify {row.number}.paper --linearizable {POST}', only=['answer'], expected=expected)
 
 
 def check_list(night, step, headings, *rows, options='', expected=None):
@@ -69,8 +69,9 @@ def approvals(night):
 
 
 def visas(night):
-    publish(night, 'visa_corrected', 'visas', CORRECTED_VISA.but(optional='S30'))
-    verdict(night, 'corrected_visa', CORRECTED_VISA)
+    publish(night, 'visa_corrected', 'visas', CORRECTED_VISA.but(optional='S30'),
+            expected={'exit': 2, 'attested': 0, 'refused': 1})
+    verdict(night, 'corrected_visa', CORRECTED_VISA, expected={'exit': 0, 'answer': 'verified'})
     publish(night, 'visa_cancelled', 'visas', CANCELLED_VISA.but(optional='', state='void'))
     verdict(night, 'cancelled_visa', CANCELLED_VISA)
     publish(night, 'visa_like_cancelled', 'visas', CANCELLED_VISA.but(optional='S30', expiry='2060-05-06'),

@@ -10,6 +10,7 @@ import shlex
 import sys
 
 import jobs
+import jobs_doubt
 import jobs_guarantees
 import jobs_journal
 import jobs_operating
@@ -74,6 +75,8 @@ def has_register(release):
 def run(release):
     with Night(BIN, release) as night:
         for job in jobs.JOBS + (jobs_register.JOBS + jobs_guarantees.JOBS if has_register(release) else []):
+            job(night)
+        for job in jobs_doubt.JOBS if release.name not in ('4322e32', '7c40383') else []:
             job(night)
         for job in jobs_operating.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
             job(night)

@@ -125,6 +125,8 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
   row.doubts = decision.warnings;
   row.objections = decision.objections.empty() ? "" : ExplainWaiting(decision);
   row.is_kept_refused = decision.is_answered;
+  row.may_be_misread = found.has_other_names && found.before && !decision.is_answered &&
+                       row.record->Get("birth_date") != found.before->record.Get("birth_date");
   if (vault == nullptr) return decision;
   RETURN_IF_ERROR(WarnOfDoubtfulVisas(*vault, found, row));
   if (demand && demand->act != Act::kReinstate && found.newest && IsEvisa(*row.record->type)) {

@@ -238,8 +238,9 @@ class Publisher {
       if (intent_) statuses_.AddTo(intent);
       applied = CarryOut(intent, [](const ApplyStep&) { return absl::OkStatus(); });
       if (only_differs || ReasonOf(applied) != "approval_needed") RETURN_IF_ERROR(applied);
-      if (only_differs) RETURN_IF_ERROR(notes_.Store(run_.name(), summary_.publication));
     }
+    if (only_differs && (is_confirmed || survey.waits_for_clerk))
+      RETURN_IF_ERROR(notes_.Store(run_.name(), summary_.publication));
     if (!is_confirmed || !applied.ok()) statuses_.DropAll(summary_);
     RETURN_IF_ERROR(listed_.Store([&](RecordId id) { return statuses_.Ends(id); }));
     return ReportUnapplied(std::string(applied.message()));

@@ -66,7 +66,10 @@ void Note(const RecordReader& records, const RowInWork* row, Refused refused, st
 void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::string& other,
                 Survey& survey) {
   ++survey.bad;
-  if (row.ok() && (other == kNeedsDecision || other == kOtherTwin)) ++survey.held;
+  if (row.ok() && (other == kNeedsDecision || other == kOtherTwin)) {
+    ++(row.may_be_misread ? survey.differing : survey.held);
+    survey.waits_for_clerk |= row.may_be_misread;
+  }
   const bool is_kept_refused = row.ok() && other == kNeedsDecision && row.is_kept_refused;
   if (is_kept_refused) ++survey.kept_refused;
   if (row.ok() && other == kChangedSincePublished) ++survey.differing;

@@ -31,6 +31,7 @@ struct Survey {
   uint64_t held = 0;                // So many bad rows only wait for a decision, and do not stop the others.
   uint64_t kept_refused = 0;        // A clerk has answered so many of those.
   uint64_t differing = 0;           // So many bad rows only differ from their records.
+  bool waits_for_clerk = false;     // One of those needs its case, although the table is refused.
   uint64_t left_out = 0;            // by their status
   std::vector<Refused> refusals;    // the first kMaxShown of each sum
   std::vector<ReasonSum> sums;      // of all refusals
@@ -63,6 +64,7 @@ struct SurveyedRow : RowInWork {
   std::vector<RecordProblem> doubts;  // likewise: the warnings of its admission
   std::string objections;             // likewise: why it waits
   bool is_kept_refused = false;       // likewise: a clerk has answered its case
+  bool may_be_misread = false;        // likewise: only its personal number fits its record, so it stops the table
   bool status_applies = false;        // SurveyHooks::refused has said so
   bool is_correction = false;         // for the RowCheck to set, if the job may replace the record's values
 };

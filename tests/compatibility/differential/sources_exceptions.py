@@ -6,12 +6,43 @@ from sources_history import author_of, row_in
 from sources_plan import MEANINGS, Export
 
 
-def lifted_suspension(moment, number):
-    before, old, new = moment.before(number), moment.old.records.get(number), moment.new.records.get(number)
-    if not (before and before.status == old.status == 'suspended' and new.status == 'valid'):
+def names_holder(moment, number):
+    """The row has the record's personal number, or its given name with its family name or its date of birth."""
+    record = moment.before(number).attributes
+    agreeing = {name for name, value in moment.stated(number).items() if record.get(name) == value}
+    return 'personal_number' in agreeing or ('given_name' in agreeing and bool(agreeing & {'family_name', 'birth_date'}))
+
+
+def reached_record(moment, number):
+    """The release has dropped a suspension or revocation, because something else was wrong with its row or its table."""
+    before, new = moment.before(number), moment.new.records.get(number)
+    stated = {MEANINGS[row.state] for row in moment.step.rows if row.number == number} - {'valid'}
+    if not (before and new.status in stated and new.status != before.status and new.attributes == before.attributes):
         return None
-    is_own = not moment.suspended_by(number) - {author_of(moment.step)}
-    return 'refused_table_lifts' if is_own and moment.new.outcome == 'refused' else None
+    refusal = moment.old.refusals.get(number)
+    if refusal not in (None, 'changed_since_published', 'needs_decision'):
+        name = 'renamed_and_cancelled' if refusal == 'other_person' else 'spoilt_row'
+        return name if names_holder(moment, number) else None
+    return 'beside_repeated_row' if moment.old.outcome == 'refused' else None
+
+
+def repeated_row(moment, number):
+    """The source has sent this very row before a clerk made the record valid again, and no other one since."""
+    before, new, row = moment.before(number), moment.new.records.get(number), row_in(moment.step, number)
+    acts = sorted(place for verb in ('reinstate', 'reissue') for place, _ in moment.acts(verb, number))
+    if not (acts and new and row.state != 'Valid' and new == before):
+        return None
+    own = [(place, row_in(step, number)) for place, (step, _) in enumerate(moment.earlier)
+           if author_of(step) == author_of(moment.step) and row_in(step, number)]
+    last = [one for place, one in own if place < acts[-1]][-1:]
+    return 'repeated_row' if last == [row] and all(one == row for place, one in own if place > acts[-1]) else None
+
+
+def refused_lifting(moment, number):
+    """0.6.0 has lifted a suspension by a table that it has refused."""
+    before, old, new = moment.before(number), moment.old.records.get(number), moment.new.records.get(number)
+    is_kept = before and new == before and (old.status, new.status) == ('valid', 'suspended')
+    return 'differing_values' if is_kept and moment.old.outcome == moment.new.outcome == 'refused' else None
 
 
 def kept_suspension(moment, number):
@@ -27,19 +58,45 @@ def dismissed_number(moment, number):
     if number not in moment.new.refusals or moment.before(number):
         return None
     for place, act in moment.acts('dismiss', number):
-        is_meant = act.ground == 'fraud' or place >= moment.steps_before_upgrade
-        return 'dismissed_row' if is_meant and act.row.person == row_in(moment.step, number).person else 'dismissal_bans_number'
+        is_same_row = act.row.but(state='') == row_in(moment.step, number).but(state='')
+        return 'dismissed_row' if act.ground == 'fraud' or (is_same_row and place >= moment.steps_before_upgrade) else None
     return None
+
+
+def freed_number(moment, number):
+    """0.6.0 has refused another row, or another reading of the row, because of a dismissal that was not for fraud."""
+    if moment.old.refusals.get(number) != 'needs_decision' or moment.before(number) or not follows_row(moment, number):
+        return None
+    row = row_in(moment.step, number)
+    for place, act in moment.acts('dismiss', number)[-1:]:
+        is_other_row = act.row.but(state='') != row.but(state='') and place >= moment.steps_before_upgrade
+        return 'dismissed_number' if row.code == 'PP' or (is_other_row and act.ground != 'fraud') else None
+    return None
+
+
+def has_followed_adoption(moment, number):
+    """An earlier row of this source has had the names from the record's last adoption, while the record had them."""
+    place, adoption = moment.acts('adopt', number)[-1]
+    rows = [row_in(step, number) for step, _ in moment.earlier[place:] if author_of(step) == author_of(moment.step)]
+    return any(row and (row.family, row.mother) == (adoption.row.family, adoption.row.mother) for row in rows)
+
+
+def own_correction(moment, number):
+    """0.6.0 has held a correction although the source has followed the adoption, or takes back its own change."""
+    changed = moment.changed_attributes(number)
+    if moment.old.refusals.get(number) != 'needs_decision' or not changed or not follows_row(moment, number):
+        return None
+    if moment.acts('adopt', number):
+        return 'followed_adoption' if has_followed_adoption(moment, number) else None
+    return 'taken_back' if all(moment.last_author(number, name) == author_of(moment.step) for name in changed) else None
 
 
 def waiting_values(moment, number):
     changed, author = moment.changed_attributes(number), author_of(moment.step)
     if moment.new.refusals.get(number) != 'needs_decision' or not changed or not follows_row(moment, number):
         return None
-    for _, adoption in moment.acts('adopt', number)[-1:]:
-        row = row_in(moment.step, number)
-        has_followed = (row.family, row.mother) == (adoption.row.family, adoption.row.mother)
-        return 'cannot_take_back' if has_followed else 'after_adoption'
+    if moment.acts('adopt', number) and not has_followed_adoption(moment, number):
+        return 'after_adoption'
     if {'given_name', 'family_name'} <= set(changed):
         return 'both_names'
     return 'replaced_value' if any(moment.last_author(number, name) != author for name in changed) else None
@@ -108,12 +165,18 @@ def explanation_from_0_5_0(moment, number):
         return second_approval(moment) if moment.new.asked_again else None
     if not row_in(moment.step, number):
         return None
-    recognisers = (lifted_suspension, dismissed_number, waiting_values, lacking_column, two_letter_code,
+    recognisers = (reached_record, repeated_row, dismissed_number, waiting_values, lacking_column, two_letter_code,
                    table_that_was_refused)
     return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)
 
 
 def explanation_from_0_6_0(moment, number):
-    if not isinstance(moment.step, Export) or number is None or not row_in(moment.step, number):
+    if not isinstance(moment.step, Export):
         return None
-    return next(filter(None, (recognise(moment, number) for recognise in (kept_suspension, dropped_column))), None)
+    if number is None:
+        # The approver of 0.6.0 has not seen that the lost column removes values.
+        return 'approved_with_held_row' if moment.new.asked_again and not moment.step.source.has_personal_number else None
+    if not row_in(moment.step, number):
+        return None
+    recognisers = (reached_record, repeated_row, refused_lifting, kept_suspension, dropped_column, freed_number, own_correction)
+    return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)

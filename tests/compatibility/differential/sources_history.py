@@ -27,7 +27,8 @@ class Moment:
 
     def stated(self, number):
         """The values of the step's row that its mapping takes as they are."""
-        left_out = ('mrz',) if self.step.source.reads_code else ('mrz', 'document_code')
+        source = self.step.source
+        left_out = ['mrz', *['document_code'] * (not source.reads_code), *['personal_number'] * (not source.has_personal_number)]
         values = values_of(row_in(self.step, number), self.step.register)
         return {name: value for name, value in values.items() if name not in left_out}
 

@@ -51,7 +51,8 @@ def findings(version, plan, stayed, upgraded):
             moment = Moment(earlier, upgrade, steps[place], stayed[name][place], upgraded[name][place])
             found = list(differences_in(moment))
             for number, sentence in found:
-                yield difference(f'{name}, step {place}, {describe(moment.step)}: {sentence} {moment.new.reasons}',
+                yield difference(f'{name}, step {place}, {describe(moment.step)}: {sentence}; '
+                                 f'{moment.old.reasons} became {moment.new.reasons}',
                                  explain(moment, number) if explain else None)
             if found:
                 break
