@@ -78,7 +78,9 @@ def visas(night):
             expected={'exit': 2, 'attested': 0, 'refused': 1})
     publish(night, 'second_visa', 'visas', FIRST_VISA.but(optional='EV102', issued='2025-01-10', expiry='2062-03-15'))
     verdict(night, 'first_visa', FIRST_VISA)
-    night.step('visa_by_number', f'lookup issuing_state=THA document_number={CORRECTED_VISA.number} --issuer THA-DOPA '
+    newest = Row('V1009', 'Okonkwo', 'V', optional='M90')
+    night.must(f'{export("visas", [newest])} {OFFICE}')
+    night.step('visa_by_number', f'lookup issuing_state=THA document_number={newest.number} --issuer THA-DOPA '
                f'--type travel_document --by document --purpose border --linearizable {POST}', only=['found'])
 
 

@@ -65,9 +65,12 @@ def dismissed_number(moment, number):
 
 def freed_number(moment, number):
     """0.6.0 has refused another row, or another reading of the row, because of a dismissal that was not for fraud."""
-    if moment.old.refusals.get(number) != 'needs_decision' or moment.before(number) or not follows_row(moment, number):
+    if moment.old.refusals.get(number) != 'needs_decision' or moment.before(number) or number not in moment.new.records:
         return None
     row = row_in(moment.step, number)
+    was_lost = any(one.number == number and one.state == 'Lost' for step, _ in moment.earlier for one in step.rows)
+    if not follows_row(moment, number) and not (was_lost and moment.new.records[number].status == 'suspended'):
+        return None
     for place, act in moment.acts('dismiss', number)[-1:]:
         is_other_row = act.row.but(state='') != row.but(state='') and place >= moment.steps_before_upgrade
         return 'dismissed_number' if row.code == 'PP' or (is_other_row and act.ground != 'fraud') else None
@@ -125,8 +128,9 @@ def dropped_column(moment, number):
 
 
 def two_letter_code(moment, number):
-    is_held = row_in(moment.step, number).code == 'PP' and not moment.step.source.reads_code and number in moment.old.refusals
-    return 'two_letter_code' if is_held and follows_row(moment, number) else None
+    was_held = any(number in result.refusals for result in (moment.old, *(result for _, result in moment.earlier)))
+    has_other_code = row_in(moment.step, number).code == 'PP' and not moment.step.source.reads_code
+    return 'two_letter_code' if was_held and has_other_code and follows_row(moment, number) else None
 
 
 def table_that_was_refused(moment, number):
