@@ -1,5 +1,6 @@
 """Unattended jobs whose tables are in doubt, or repeat what a clerk has overruled. They go on from jobs_guarantees.py."""
-from jobs_guarantees import Source, act, again, decide, step
+from jobs_guarantees import NORTH, Source, act, again, decide, step
+from register import write_table
 
 REGISTER, HOSPITAL = Source('standing', 'District'), Source('ward', 'Hospital')
 NIGHTLY = '--correct --skip-bad'
@@ -59,4 +60,17 @@ def clerks_acts(night):
     step(night, 'dismissed_number', REGISTER.table(other), other, exit=0, status='valid')
 
 
-JOBS = [endings, values, adoptions, repetitions, clerks_acts]
+def proposals(night):
+    answers = ' '.join(f'--answer status:Status:{word}={meaning}' for word, meaning in (('Good', 'valid'), ('Frozen', 'suspended')))
+    headings = ['Birth registration number', 'Surname', 'Given name', 'Sex', 'Date of birth', 'Registered on', 'Status']
+    for name, word, more in ('first', 'Good', []), ('second', 'Frozen', ['Remarks']), ('third', 'Good', ['Notes']):
+        row = ['B3600', 'Underwood', 'Ines', 'F', '2019-03-21', '2019-04-17', word, *('' for _ in more)]
+        write_table('nightly.csv', headings + more, [row])
+        night.ask(f'publish nightly.csv --propose new/{name}.toml --keep-years 110 --answer unused=none {answers} {NORTH}')
+        job = f'publish nightly.csv --mapping new/{name}.toml --yes {NORTH}'
+        if name != 'third':
+            night.must(job)
+    step(night, 'continued_proposal', job, {'registration_number': 'B3600'}, exit=0, status='valid')
+
+
+JOBS = [endings, values, adoptions, repetitions, clerks_acts, proposals]

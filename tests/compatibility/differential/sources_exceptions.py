@@ -51,7 +51,18 @@ def kept_suspension(moment, number):
     if not (old and new and (old.status, new.status) == ('valid', 'suspended')):
         return None
     mappings = {(one.name, one.words, one.has_personal_number) for one in moment.suspending_sources(number)}
+    if source.proposes and moment.has_new_layout_since_upgrade():
+        return 'edited_mapping_lifts'
     return 'edited_mapping_lifts' if mappings - {(source.name, source.words, source.has_personal_number)} else None
+
+
+def continued_proposal(moment, number):
+    """The release has taken a job's own proposal for another source, because its table had other headings."""
+    before, old, new = moment.before(number), moment.old.records.get(number), moment.new.records.get(number)
+    if not (moment.step.source.proposes and before and (old.status, new.status) == ('suspended', 'valid')):
+        return None
+    is_own = moment.suspended_by(number) == {author_of(moment.step)}
+    return 'continued_proposal' if is_own and 'other_source' in moment.old.reasons and follows_row(moment, number) else None
 
 
 def dismissed_number(moment, number):
@@ -114,7 +125,7 @@ def lacking_column(moment, number):
     # Beside another list, or after it has run under the release, a narrower mapping may be a second table.
     exports = [(place, step.source) for place, (step, _) in enumerate(moment.earlier) if isinstance(step, Export)]
     is_in_doubt = any(one.owner != author_of(moment.step) or (place < moment.steps_before_upgrade and not one.has_personal_number)
-                      for place, one in exports)
+                      for place, one in exports) or (moment.step.source.proposes and moment.has_new_layout_since_upgrade())
     return 'narrower_list' if is_in_doubt or moment.last_author(number, 'personal_number') != author_of(moment.step) else None
 
 
@@ -169,8 +180,8 @@ def explanation_from_0_5_0(moment, number):
         return second_approval(moment) if moment.new.asked_again else None
     if not row_in(moment.step, number):
         return None
-    recognisers = (reached_record, repeated_row, dismissed_number, waiting_values, lacking_column, two_letter_code,
-                   table_that_was_refused)
+    recognisers = (reached_record, repeated_row, continued_proposal, dismissed_number, waiting_values, lacking_column,
+                   two_letter_code, table_that_was_refused)
     return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)
 
 
@@ -182,5 +193,6 @@ def explanation_from_0_6_0(moment, number):
         return 'approved_with_held_row' if moment.new.asked_again and not moment.step.source.has_personal_number else None
     if not row_in(moment.step, number):
         return None
-    recognisers = (reached_record, repeated_row, refused_lifting, kept_suspension, dropped_column, freed_number, own_correction)
+    recognisers = (reached_record, repeated_row, refused_lifting, kept_suspension, continued_proposal, dropped_column,
+                   freed_number, own_correction)
     return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)

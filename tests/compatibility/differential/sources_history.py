@@ -68,6 +68,13 @@ class Moment:
                 sources.append(step.source)
         return sources
 
+    def has_new_layout_since_upgrade(self):
+        """The source's first table after the upgrade has had other headings than its last one before."""
+        steps = [*(step for step, _ in self.earlier), self.step]
+        layouts = [(place < self.steps_before_upgrade, step.source.unread, step.source.has_personal_number)
+                   for place, step in enumerate(steps) if author_of(step) == author_of(self.step)]
+        return any(one[0] and not after[0] and one[1:] != after[1:] for one, after in zip(layouts, layouts[1:]))
+
     def acts(self, verb, number):
         """Returns (place, act) for each time that a clerk has done this to the number."""
         return [(place, step) for place, (step, result) in enumerate(self.earlier)
