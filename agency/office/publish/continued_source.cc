@@ -95,7 +95,7 @@ void ContinueSource(const std::vector<Remembered>& earlier, const Answers& answe
   if (has_fewer_words && unnamed.ok()) {
     proposal.source =
         fmt::format("{}/{}", own, ToHex(Sha256(fmt::to_string(fmt::join(stated, "\n")))).substr(0, 8));
-  } else if (names.size() == 1 && !has_fewer_words && !names.contains(own)) {
+  } else if (names.size() == 1 && !has_fewer_words && (!stated.empty() || !names.contains(own))) {
     proposal.source = *names.begin();
   }
 }

@@ -121,6 +121,7 @@ absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const std::string& f
   ASSIGN_OR_RETURN(found.known_, RowSources(vault).Known(*mapping.type));
   ASSIGN_OR_RETURN(SourceHints hints, CompareWithRemembered(vault, mapping, headings, found.known_));
   hints.corrects = corrects;
+  hints.is_continued = IsUnnamed(mapping.source);
   found.source_ =
       IdentifySource(DescribeMapping(mapping, NameOfAnsweredMapping(headings)), found.known_, hints);
   return found;

@@ -82,6 +82,18 @@ std::string NameForCauses(const KnownMapping& mapping, const KnownSources& known
   return mapping.source + "/" + mapping.name.substr(kUnnamedSource.size());
 }
 
+// Under release 0.6.0, a job's proposals gained a word whenever its table showed a new one, and had one name for their causes.
+bool EndsGrowthOfWords(const KnownMapping& mapping, const KnownSources& known) {
+  const KnownMapping* last = nullptr;
+  for (const KnownMapping& one : known.mappings) {
+    if (one.has_own_causes || one.source != mapping.source) continue;
+    if (last != nullptr && (one.slots != last->slots || !std::ranges::includes(one.status_words, last->status_words)))
+      return false;
+    last = &one;
+  }
+  return last != nullptr && last->name == mapping.name;
+}
+
 using SourceLinks = std::vector<std::pair<std::string, std::string>>;
 
 // Two names are never one source, so a chain of links ends at a name.
@@ -120,6 +132,7 @@ Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHin
     if (one.former_name == mapping.source) one.former_name.clear();
   }
   Source source = SourceNamed(NameForCauses(mapping, known), known);
+  if (hints.is_continued && EndsGrowthOfWords(mapping, known)) source.joined.insert(mapping.source);
   SlotSet once_read;
   for (const KnownMapping& one : known.mappings) {
     if (one.source == mapping.source && one.headings == mapping.headings) once_read |= one.slots;

@@ -42,6 +42,7 @@ struct KnownSources {
 struct SourceHints {
   std::set<std::string> neighbours{};  // the layouts whose mappings read one column more, fewer or instead
   std::string mended{};   // the mapping of this layout that revokes what the present one calls valid
+  bool is_continued = false;  // A proposal has stated that it continues this unnamed source.
   bool corrects = false;  // The job may replace records.
 };
 

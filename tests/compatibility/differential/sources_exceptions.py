@@ -28,9 +28,9 @@ def reached_record(moment, number):
 
 def repeated_row(moment, number):
     """The source has sent this very row before a clerk made the record valid again, and no other one since."""
-    before, new, row = moment.before(number), moment.new.records.get(number), row_in(moment.step, number)
+    row = row_in(moment.step, number)
     acts = sorted(place for verb in ('reinstate', 'reissue') for place, _ in moment.acts(verb, number))
-    if not (acts and new and row.state != 'Valid' and new == before):
+    if not (acts and row.state != 'Valid' and moment.is_unchanged(number)):
         return None
     own = [(place, row_in(step, number)) for place, (step, _) in enumerate(moment.earlier)
            if author_of(step) == author_of(moment.step) and row_in(step, number)]
@@ -40,8 +40,8 @@ def repeated_row(moment, number):
 
 def refused_lifting(moment, number):
     """0.6.0 has lifted a suspension by a table that it has refused."""
-    before, old, new = moment.before(number), moment.old.records.get(number), moment.new.records.get(number)
-    is_kept = before and new == before and (old.status, new.status) == ('valid', 'suspended')
+    old, new = moment.old.records.get(number), moment.new.records.get(number)
+    is_kept = moment.is_unchanged(number) and (old.status, new.status) == ('valid', 'suspended')
     return 'differing_values' if is_kept and moment.old.outcome == moment.new.outcome == 'refused' else None
 
 
@@ -51,7 +51,8 @@ def kept_suspension(moment, number):
     if not (old and new and (old.status, new.status) == ('valid', 'suspended')):
         return None
     mappings = {(one.name, one.words, one.has_personal_number) for one in moment.suspending_sources(number)}
-    if source.proposes and moment.has_new_layout_since_upgrade():
+    shared_name = not source.name and len({one.source.words for one in moment.exports_of_release() if not one.source.name}) > 1
+    if shared_name or (source.proposes and moment.has_new_layout_since_upgrade()):
         return 'edited_mapping_lifts'
     return 'edited_mapping_lifts' if mappings - {(source.name, source.words, source.has_personal_number)} else None
 
@@ -107,13 +108,34 @@ def own_correction(moment, number):
 
 def waiting_values(moment, number):
     changed, author = moment.changed_attributes(number), author_of(moment.step)
-    if moment.new.refusals.get(number) != 'needs_decision' or not changed or not follows_row(moment, number):
+    waits = number in moment.new.refusals and 'needs_decision' in moment.new.reasons
+    if not moment.before(number) or not follows_row(moment, number):
         return None
-    if moment.acts('adopt', number) and not has_followed_adoption(moment, number):
+    if waits and moment.acts('adopt', number) and not has_followed_adoption(moment, number):
         return 'after_adoption'
+    if not waits and 'changed_by_other_source' not in moment.new.reasons:
+        return None
     if {'given_name', 'family_name'} <= set(changed):
         return 'both_names'
     return 'replaced_value' if any(moment.last_author(number, name) != author for name in changed) else None
+
+
+def skipped_lifting(moment, number):
+    """0.5.0 has kept a source's own suspension, because it has skipped the valid row for its other values."""
+    new, source = moment.new.records.get(number), moment.step.source
+    mappings = {(one.name, one.words, one.has_personal_number) for one in moment.suspending_sources(number)}
+    is_own = mappings == {(source.name, source.words, source.has_personal_number)} and 'clerk' not in moment.suspended_by(number)
+    is_skipped = number in moment.old.refusals and moment.new.outcome != 'refused' and row_in(moment.step, number).state == 'Valid'
+    return 'differing_values' if is_own and is_skipped and new.attributes == moment.before(number).attributes else None
+
+
+def changed_act(moment, number):
+    """A clerk's act has met a case or a cause that only one of the two copies has."""
+    exports = [(step, result) for step, result in moment.earlier if isinstance(step, Export)]
+    if moment.step.verb == 'accept' and any(result.refusals.get(number) == 'other_person' for _, result in exports):
+        return 'renamed_and_cancelled'
+    has_one_source = exports[-1][0].source.proposes and moment.suspended_by(number) == {'register'}
+    return 'continued_proposal' if has_one_source and 'several_causes' in moment.old.reasons else None
 
 
 def lacking_column(moment, number):
@@ -125,7 +147,7 @@ def lacking_column(moment, number):
     # Beside another list, or after it has run under the release, a narrower mapping may be a second table.
     exports = [(place, step.source) for place, (step, _) in enumerate(moment.earlier) if isinstance(step, Export)]
     is_in_doubt = any(one.owner != author_of(moment.step) or (place < moment.steps_before_upgrade and not one.has_personal_number)
-                      for place, one in exports) or (moment.step.source.proposes and moment.has_new_layout_since_upgrade())
+                      for place, one in exports) or (moment.step.source.proposes and moment.exports_of_release())
     return 'narrower_list' if is_in_doubt or moment.last_author(number, 'personal_number') != author_of(moment.step) else None
 
 
@@ -175,19 +197,19 @@ def second_approval(moment):
 def explanation_from_0_5_0(moment, number):
     """Without a number, it explains why the job has needed a second approval."""
     if not isinstance(moment.step, Export):
-        return None
+        return number and changed_act(moment, number)
     if number is None:
         return second_approval(moment) if moment.new.asked_again else None
     if not row_in(moment.step, number):
         return None
     recognisers = (reached_record, repeated_row, continued_proposal, dismissed_number, waiting_values, lacking_column,
-                   two_letter_code, table_that_was_refused)
+                   two_letter_code, skipped_lifting, table_that_was_refused)
     return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)
 
 
 def explanation_from_0_6_0(moment, number):
     if not isinstance(moment.step, Export):
-        return None
+        return number and changed_act(moment, number)
     if number is None:
         # The approver of 0.6.0 has not seen that the lost column removes values.
         return 'approved_with_held_row' if moment.new.asked_again and not moment.step.source.has_personal_number else None

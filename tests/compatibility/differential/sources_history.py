@@ -36,6 +36,13 @@ class Moment:
         record = self.before(number)
         return [name for name, value in self.stated(number).items() if record and record.attributes.get(name, value) != value]
 
+    def is_unchanged(self, number):
+        before, new = self.before(number), self.new.records.get(number)
+        return bool(before and new) and (new.status, new.attributes) == (before.status, before.attributes)
+
+    def exports_of_release(self):
+        return [step for step, _ in self.earlier[:self.steps_before_upgrade] if not isinstance(step, Act)]
+
     def last_author(self, number, attribute):
         """Who has given the attribute its present value."""
         author, value = None, None

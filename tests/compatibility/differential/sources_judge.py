@@ -7,9 +7,10 @@ from sources_plan import Act
 
 
 def state_of(result, number):
-    """What a holder can see of a record: the verdict on each paper, and the values on the newest."""
+    """What a holder can see of a record: the verdict on each paper, its status, and the values on the newest."""
     record = result.records.get(number)
-    return {paper: colour for (owner, paper), colour in result.colours.items() if owner == number}, record and record.attributes
+    colours = {paper: colour for (owner, paper), colour in result.colours.items() if owner == number}
+    return colours, record and (record.status, record.attributes)
 
 
 def describe(step):
