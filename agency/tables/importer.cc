@@ -305,18 +305,23 @@ void RecordReader::NoteDamage(RowInWork& row) const {
 
 ImportedRow RecordReader::Salvage(const RowInWork& row) const {
   ImportedRow best;
-  const bool is_shifted = row.cells.problem == identity::RejectCode::kWrongColumnCount;
-  if (row.mapper_ == nullptr || mapping_.statuses.empty() || (row.cells.problem && !is_shifted)) return best;
+  if (row.mapper_ == nullptr || mapping_.statuses.empty() ||
+      (row.cells.problem && identity::IsOfWholeFile(*row.cells.problem)))
+    return best;
+  const bool is_shifted = row.cells.problem && (row.cells.fields.size() != table_->header().fields.size() ||
+                                                row.cells.problem == identity::RejectCode::kWrongColumnCount);
   std::optional<RowStatus> status = row.status;
-  for (const std::string& cell : is_shifted ? row.cells.fields : std::vector<std::string>()) {
+  for (size_t i = 0; row.cells.problem && i < row.cells.fields.size(); ++i) {
+    const std::string& cell = row.cells.fields[i];
     const identity::Canonical<Bytes> text = identity::CanonicalText(cell);
     for (const StatusMapping& column : mapping_.statuses) {
+      if (!text.ok() || (!is_shifted && (i != positions_.at(column.column) || i == row.cells.problem_field))) continue;
       // The mapping's entry for all other texts would fit any name.
-      if (text.ok() && !text->empty() && column.Find(*text) != column.Find(cell + " and more"))
+      if (!is_shifted || (!text->empty() && column.Find(*text) != column.Find(cell + " and more")))
         status = std::max(status, column.Find(*text));
     }
   }
-  if (status != RowStatus::kSuspended && status != RowStatus::kRevoked) return best;
+  if (!status || status == RowStatus::kLeaveOut) return best;
   // The number may stand before or behind the place where the cells have shifted.
   const size_t width = is_shifted ? table_->header().fields.size() : row.cells.fields.size();
   for (const bool counts_from_end : {false, true}) {
@@ -332,6 +337,8 @@ ImportedRow RecordReader::Salvage(const RowInWork& row) const {
   }
   best.line = row.line;
   best.status = status;
+  best.is_shifted = is_shifted;
+  best.has_only_status = mapping_.only_statuses;
   best.refusals = row.refusals;
   best.warnings = row.warnings;
   return best;

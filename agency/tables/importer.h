@@ -37,6 +37,7 @@ struct ImportedRow {
   std::vector<Refusal> warnings;                         // it is allowed, but often a mistake
   std::shared_ptr<const identity::Record> incomplete{};  // what could be read of a refused row
   RowReading reading{};
+  bool is_shifted = false;       // Only Salvage sets it. The cells may stand in other columns than their own.
   bool has_only_status = false;  // Mapping::only_statuses
   // By slot, these are the warnings that an export or a spreadsheet has spoilt a value.
   std::vector<std::pair<uint8_t, identity::RejectCode>> damage{};

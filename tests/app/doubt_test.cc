@@ -170,6 +170,45 @@ TEST_F(Doubt, AnOverruledRowActsAgainAfterAValidRowOrAChangedUnreadCell) {
   EXPECT_EQ(list("suspended", "third"), "suspended");
 }
 
+TEST_F(Doubt, AListThatHasANumberTwiceRepeatsBothRows) {
+  const PublishTable list = Nightly({Add(birth_)}, "valid", "Police");
+  Append(list, "suspended," + Row(birth_));
+  Do(list);
+  Do(ReinstateRecord{The(birth_)});
+  for (int night = 0; night < 2; ++night) Do(list);
+  EXPECT_EQ(Status(birth_), "valid");
+}
+
+TEST_F(Doubt, AStrayQuotationMarkStopsNoRevocationAndAnOpenOneIsReported) {
+  const Paper born = Add(birth_.With({{"birth_place", "Nan"}}));
+  Do(Nightly({born.With({{"birth_place", "\"St Mary\" Hospital"}})}, "revoked"));
+  EXPECT_EQ(Status(born), "revoked");
+  EXPECT_THAT(ReasonsOf(Do(Nightly({born.With({{"birth_place", "\"Nan"}}), born}, "revoked")).sums),
+              HasSubstr("statuses_not_read"));
+}
+
+TEST_F(Doubt, ADamagedRowNeitherLiftsASuspensionNorReturns) {
+  for (const std::string status : {"suspended", "revoked"}) {
+    const Paper born;
+    for (const std::string& word : {std::string("valid"), status}) Do(Nightly({born}, word));
+    PublishTable table = Nightly({born.With({{"family_name", "Ib??ez"}})}, "valid");
+    table.again = true;
+    Do(table);
+    EXPECT_EQ(Status(born), status);
+  }
+}
+
+TEST_F(Doubt, NeitherAnUndoneRowNorAnotherPersonsConfirmsANumberOfAListOfStatuses) {
+  const Paper passport = birth_.Passport();
+  Do(UndoPublication{.publication = Do(Nightly({passport}, "valid")).publication.value(), .yes = true});
+  Do(OnlyStatuses(passport, "suspended"));
+  PublishTable other = Nightly({birth_.With({{"given_name", NewName()}}).Passport().With({{"document_number", passport.number()}})}, "valid");
+  other.correct = false;
+  Do(other);
+  Do(OnlyStatuses(passport, "valid"));
+  EXPECT_EQ(Status(passport), "suspended");
+}
+
 TEST_F(Doubt, AListOfStatusesChangesNoValue) {
   const Paper passport = Add(birth_.Passport().With({{"birth_place", "Nan"}}));
   for (const std::string status : {"suspended", "valid"}) {
@@ -211,6 +250,19 @@ TEST_F(Doubt, AgainBringsBackWhatTheSameUserHasRevokedInError) {
   table.again = true;
   Do(table);
   EXPECT_EQ(Status(birth_), "valid");
+}
+
+TEST_F(Doubt, AgainBringsBackNothingThatAListHasRevokedTooOrThatHasASurvivor) {
+  const Paper duplicate = Add(Paper()), survivor = Add(duplicate.Again());
+  RevokeDuplicates merging{The(duplicate)};
+  merging.survivor = Show(survivor).attestation_number;
+  Do(merging, "error");
+  Do(RevokeRecords{The(Add(birth_))}, "error");
+  Do(Nightly({birth_}, "revoked", "Police"), "fraud");
+  PublishTable table = Nightly({birth_, duplicate}, "valid");
+  table.again = true;
+  Do(table);
+  EXPECT_EQ(Status(birth_) + Status(duplicate), "revokedrevoked");
 }
 
 }  // namespace

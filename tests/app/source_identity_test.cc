@@ -119,6 +119,53 @@ TEST_F(OneSource, ANightlyProposalLiftsItsOwnSuspensionsWhenItsTableGainsAColumn
   EXPECT_TRUE(HasNoCase());
 }
 
+TEST_F(OneSource, TwoProposingListsWithEqualAnswersLiftOnlyTheirOwnSuspensions) {
+  const Paper other;
+  for (const Paper& paper : {birth_, other}) RunProposed(paper, "ok", {"ok", "lost"});
+  RunProposed(birth_, "lost", {"ok", "lost"}, "station");
+  RunProposed(birth_, "ok", {"ok", "lost"});
+  RunProposed(other, "lost", {"ok", "lost"});
+  RunProposed(other, "ok", {"ok", "lost"}, "station");
+  EXPECT_EQ(Status(birth_) + Status(other), "suspendedsuspended");
+  RunProposed(birth_, "ok", {"ok", "lost"}, "station");
+  EXPECT_EQ(Status(birth_), "valid");
+}
+
+TEST_F(OneSource, ARegistersProposalContinuesNoNarrowerList) {
+  const Paper born = Add(birth_.With({{"birth_place", "Nan"}}));
+  Run(birth_, "lost", {"ok", "lost"}, police_);
+  RunProposed(born, "ok", {"ok", "lost"});
+  EXPECT_EQ(Status(birth_), "suspended");
+}
+
+TEST_F(OneSource, AProposalContinuesNeitherOfTwoListsWithItsHeadings) {
+  RunProposed(birth_, "ok", {"ok", "lost"});
+  Run(birth_, "lost", {"ok", "lost"}, police_);
+  for (int night = 0; night < 2; ++night) RunProposed(birth_, "ok", {"ok", "lost"});
+  EXPECT_EQ(Status(birth_), "suspended");
+}
+
+TEST_F(OneSource, ARegistersProposalNeverCarriesOnlyStatuses) {
+  RunProposed(birth_, "ok", {"ok"});
+  const TableRequest list = Table({birth_}, "suspended", heading_, police_);
+  Edit(list.mapping, "version = 1", "version = 1\nonly_statuses = true");
+  Do(PublishTable{list});
+  const Paper newborn;
+  RunProposed(newborn, "ok", {"ok"});
+  EXPECT_EQ(Status(newborn), "valid");
+}
+
+TEST_F(OneSource, AnotherFileWithOneColumnLessRemovesNothing) {
+  const std::string number = NewNumber();
+  Export(birth_.With({{"personal_number", number}}), "valid", heading_);
+  PublishTable hospital{Table({birth_}, "valid", heading_)};
+  const std::filesystem::path file = std::filesystem::path(std::string(hospital.file)).replace_filename("hospital.csv");
+  std::filesystem::rename(std::string(hospital.file), file);
+  hospital.file = file.string();
+  Do(hospital);
+  EXPECT_EQ(Value(birth_, "personal_number"), number);
+}
+
 TEST_F(OneSource, ProposalsWithOtherAnswersAreOtherSources) {
   for (int night = 0; night < 2; ++night) {
     RunProposed(birth_, "ok", {"ok", "lost", "hold"});
@@ -198,6 +245,15 @@ TEST_F(OneSource, TheLastMappingOfRelease050LendsNobodyItsSuspensions) {
   Sql("DELETE FROM settings WHERE name LIKE 'mappings of sources %'");
   Run(birth_, "ok", {"ok", "lost", "hold", "frozen"});
   EXPECT_EQ(Status(birth_), "suspended");
+}
+
+TEST(KnownSources, AProposalKeepsTheSuspensionsOfRelease060IfItsWordsHaveOnlyGrown) {
+  const std::string first = std::string(office::kUnnamedSource) + "1", last = std::string(office::kUnnamedSource) + "2";
+  for (const std::string word : {"ok", "frozen"}) {
+    office::KnownSources known{{{.name = first, .status_words = {word}, .source = first, .has_own_causes = false},
+                                {.name = last, .status_words = {"ok", "lost"}, .source = first, .has_own_causes = false}}};
+    EXPECT_EQ(office::IdentifySource({.name = last}, known, {.is_continued = true}).HasName(first), word == "ok");
+  }
 }
 
 TEST(KnownSources, NoGuessOfRelease060NamesASuspension) {

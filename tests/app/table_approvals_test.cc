@@ -26,6 +26,21 @@ TEST_F(TableApprovals, OneOutlastsAChangeThatIsNoLongerNeeded) {
   EXPECT_TRUE(Do(ListRequests()).requests.empty());
 }
 
+TEST_F(TableApprovals, OneIsNotHeldUpByARowInDoubtThatItDoesNotShow) {
+  UseNewVault();
+  const Papers rows = {Paper(), Paper()};
+  Publish({rows[0]});
+  const PublishTable list{Rows({rows[0], rows[1].With({{"sex", "?!"}})}, "rr", {.skip_bad = true})};
+  DemandApproval("revoke");
+  EXPECT_EQ(ReasonOf(AsClerk("ana", list).status()), "approval_needed");
+  ASSERT_TRUE(AsClerk("ben", ApproveRequest{OnlyRequest().request, true}).ok());
+  Add(rows[1]);
+
+  EXPECT_EQ(AsClerk("ana", list).status(), absl::OkStatus());
+  EXPECT_EQ(Statuses(rows), "rv");
+  OnlyCase("ended_in_other_register");
+}
+
 // Returns the intent of a table that corrects one record, and adds another one.
 office::Intent Correcting(const std::string& place, const std::string& personal_number,
                           const std::string& newborn = "Ada", uint8_t file = 1) {

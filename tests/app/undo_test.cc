@@ -81,7 +81,7 @@ TEST_F(WrongTable, RevokedRecordsReturnWithTheirDecisions) {
   EXPECT_EQ(Undo(wrong).restored, 0U);
   EXPECT_EQ(Send("vvvvv", {.correct = true}).attested, 0U);
   EXPECT_TRUE(Says(Do(ListPublications()).publications.at(0),
-                   {{"name", "status.csv"}, {"state", "undone"}, {"revoked", 4}}));
+                   {{"name", "status.csv"}, {"state", "undone"}, {"revoked", 5}}));
   Do(EraseRecords{The(rows_[3])});
   EXPECT_EQ(First(4), "vss-");
 }

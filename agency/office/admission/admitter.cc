@@ -11,6 +11,7 @@
 #include "office/vault/read_ahead.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/records/renewals.h"
+#include "office/vault/records/survivors.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/search/number_shape.h"
 #include "office/vault/sources/publications.h"
@@ -141,8 +142,9 @@ absl::StatusOr<bool> Admitter::IsOwnRevocation(RecordId version, Ending ending) 
   ASSIGN_OR_RETURN(const bool has_ground, HasLastingGround(version));
   ASSIGN_OR_RETURN(LoggedActs::Lines actors, revokers_.About(version));
   std::erase_if(actors, [&](const auto& line) { return !line.first.Has(version); });
+  ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault_, version));
   // An upgrade has called each revocation a clerk's whose ground shows that.
-  return (!has_ground || ending == Ending::kUnknown) && !actors.empty() &&
+  return (!has_ground || ending == Ending::kUnknown) && !survivor && !actors.empty() &&
          std::ranges::all_of(actors,
                              [&](const auto& line) { return line.second == vault_.log().actor().name; });
 }

@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <map>
 
 #include "base/sha256.h"
 #include "base/text_encoding.h"
@@ -38,7 +39,7 @@ std::vector<StatusMapping> AnsweredStatuses(const Answers& answers, const Propos
 
 // A narrower table is no evidence for a name that somebody has given to another.
 bool MayPassOnName(const Mapping& earlier, const TableSample& table) {
-  if (earlier.source.empty() || IsUnnamed(earlier.source)) return LineageOf(earlier.source) == earlier.source;
+  if (earlier.source.empty() || IsUnnamed(earlier.source)) return LineageOf(earlier.source) == WithoutLayout(earlier.source);
   return std::ranges::all_of(earlier.known_columns, [&](const auto& one) {
     return one.second.name.empty() || TableHasColumn(table, one.second.name);
   });
@@ -69,7 +70,8 @@ void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& g
   }
 }
 
-void ContinueSource(const std::vector<Remembered>& earlier, const Answers& answers, Proposal& proposal) {
+void ContinueSource(const KnownSources& known_sources, const std::vector<Remembered>& earlier, bool has_same_headings,
+                    const Answers& answers, Proposal& proposal) {
   const std::vector<StatusMapping> answered = AnsweredStatuses(answers, proposal);
   const std::set<std::string> without_answers = StatusWordsOf(proposal.statuses),
                               stated = StatusWordsOf(answered);
@@ -80,23 +82,51 @@ void ContinueSource(const std::vector<Remembered>& earlier, const Answers& answe
   const absl::StatusOr<Mapping> unnamed = ParseMapping(MappingText(proposal), "the proposal");
   const std::string own = unnamed.ok() ? NameOfMapping(*unnamed) : "";
 
-  std::set<std::string> names;
+  std::map<std::string, const Remembered*> sources;
   bool has_fewer_words = false;
   for (const Remembered& one : earlier) {
     const std::set<std::string> known = StatusWordsOf(one.mapping.statuses);
     // Up to release 0.6.0, a proposal had only the words that its tables had shown.
     const bool is_older = one.mapping.lists_columns && !one.has_answered_words;
     if (known != words && !(is_older && known == without_answers)) continue;
-    proposal.only_statuses |= one.mapping.only_statuses;
     has_fewer_words |= !stated.empty() && stated != words;
-    if (MayPassOnName(one.mapping, proposal.table)) names.insert(NameOfMapping(one.mapping));
+    if (MayPassOnName(one.mapping, proposal.table) || (has_same_headings && !stated.empty() && stated == words))
+      sources.emplace(WithoutLayout(NameOfMapping(one.mapping)), &one);
   }
+  if (sources.empty() && !has_fewer_words) return;
+  const auto short_hash = [](const auto& texts) {
+    return ToHex(Sha256(fmt::to_string(fmt::join(texts, "\n")))).substr(0, 8);
+  };
   // A job that answers only some of the known words may be another list, which has inherited the others.
-  if (has_fewer_words && unnamed.ok()) {
-    proposal.source =
-        fmt::format("{}/{}", own, ToHex(Sha256(fmt::to_string(fmt::join(stated, "\n")))).substr(0, 8));
-  } else if (names.size() == 1 && !has_fewer_words && (!stated.empty() || !names.contains(own))) {
-    proposal.source = *names.begin();
+  if (has_fewer_words) {
+    if (unnamed.ok()) proposal.source = fmt::format("{}/{}", own, short_hash(stated));
+    return;
+  }
+  const std::string& name = sources.begin()->first;
+  const Remembered& one = *sources.begin()->second;
+  // Only the last mapping of each layout is remembered, but the vault knows the others' words.
+  const Source same = SourceNamed(NameOfMapping(one.mapping), known_sources);
+  const auto is_rival = [&](const KnownMapping& other) {
+    return other.status_words == words && WithoutLayout(other.name) != name && !same.HasName(other.name);
+  };
+  const bool is_only_one = sources.size() == 1 && std::ranges::none_of(known_sources.mappings, [&](const auto& other) {
+    return other.headings == one.layout && is_rival(other);
+  });
+  // Without answers, equal mappings are one source, as they are if somebody writes them.
+  if (stated.empty() && NameOfMapping(one.mapping) == own) return;
+  // A register's table also has all columns of a narrower list.
+  const bool may_be_other_list =
+      !has_same_headings && unnamed.ok() && (SlotsOf(*unnamed) & ~SlotsOf(one.mapping)).any() &&
+      (!IsUnnamed(name) || one.mapping.only_statuses || std::ranges::any_of(known_sources.mappings, is_rival));
+  std::set<std::string> headings;
+  for (const SampleColumn& column : proposal.table.columns) headings.insert(ColumnKey(column.name));
+  if (is_only_one && !may_be_other_list) {
+    proposal.only_statuses |= one.mapping.only_statuses;
+    proposal.source = has_same_headings || !IsUnnamed(name)
+                          ? NameOfMapping(one.mapping)
+                          : fmt::format("{}{}{}", name, kOtherLayout, short_hash(headings));
+  } else if (unnamed.ok() && (has_same_headings ? NameOfMapping(one.mapping) != own : sources.contains(own))) {
+    proposal.source = fmt::format("{}/{}", own, short_hash(headings));
   }
 }
 

@@ -4,6 +4,7 @@
 #include <vector>
 
 #include "office/publish/remembered.h"
+#include "office/rules/identify_source.h"
 
 namespace symbolon::office {
 
@@ -16,7 +17,8 @@ void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& g
                        ProposalOptions& options);
 
 // Adds the answered status words that the table lacks. If exactly one source in `earlier` then has the same words, the
-// proposal gets its name. Otherwise it gets none of theirs. If one with the same words carries only statuses, so does it.
-void ContinueSource(const std::vector<Remembered>& earlier, const Answers& answers, Proposal& proposal);
+// proposal gets its name. Otherwise it gets none of theirs. `has_same_headings` says that `earlier` is the mapping of this very layout.
+void ContinueSource(const KnownSources& known_sources, const std::vector<Remembered>& earlier, bool has_same_headings,
+                    const Answers& answers, Proposal& proposal);
 
 }  // namespace symbolon::office

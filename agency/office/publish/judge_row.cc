@@ -60,9 +60,14 @@ absl::Status WarnOfDoubtfulVisas(Vault& vault, const Comparison& found, Surveyed
 
 // A value that was damaged before may be mended in part.
 std::optional<identity::RejectCode> NewDamage(const ImportedRow& row, const Comparison& found) {
-  if (found.known != Known::kChanged || !found.before) return std::nullopt;
-  for (const auto& [slot, warning] : row.damage) {
-    const std::optional<Bytes>&before = found.before->record.values[slot], &now = row.record->values[slot];
+  const std::optional<HeldRecord>& held = found.returning ? found.returning->held : found.before;
+  if (!held || found.known == Known::kUnchanged) return std::nullopt;
+  for (auto [slot, warning] : row.damage) {
+    // A single name is the family name, whatever its column.
+    if (!row.record->values[slot] && row.record->type->slots[slot].name.ends_with("given_name") &&
+        !held->record.values[slot])
+      --slot;
+    const std::optional<Bytes>&before = held->record.values[slot], &now = row.record->values[slot];
     if (before && before != now &&
         (warning != identity::RejectCode::kDamagedLetters || !HasDamagedLetters(*before)))
       return warning;
@@ -97,7 +102,8 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
   row.is_correction = policy.correct;
   if (row.has_only_status && row.status == RowStatus::kValid &&
       (found.known == Known::kNew || found.known == Known::kUndecided))
-    return LeaveOut(row, {});
+    return LeaveOut(row, {{"", "unknown_number",
+                           "This row is left out, because no record has its number, and its mapping says only_statuses."}});
   const bool needs_facts = NeedsFacts(found, policy);
   RecordFacts facts;
   if (needs_facts) {

@@ -2,31 +2,19 @@
 
 #include <algorithm>
 
-#include "base/encoding.h"
 #include "base/secret.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "identity/travel_documents.h"
 #include "office/model/by_hand.h"
+#include "office/rules/holder.h"
 #include "office/vault/sources/publications.h"
 
 namespace symbolon::office {
 namespace {
 
 uint64_t MarkOfNumber(const ImportedRow& row) {
-  return MarkOfValue(Sha256(row.key + "\n" + identity::SeriesOf(*row.record)));
-}
-
-// A mended mapping may give the same cells another status. A further empty column changes nothing.
-uint32_t MarkOfRow(const ImportedRow& row, const TableRow& cells) {
-  Writer out;
-  out.U8(row.status == RowStatus::kRevoked ? 1 : 0);
-  for (const std::string& cell : cells.fields) {
-    if (!cell.empty()) out.Vec32(cell);
-  }
-  Bytes text = out.Take();
-  const WipeOnExit wipe(text);
-  return static_cast<uint32_t>(MarkOfValue(Sha256(text)));
+  return MarkOfValue(Sha256(WithoutSpelling(row.key) + "\n" + identity::SeriesOf(*row.record)));
 }
 
 }  // namespace
@@ -47,18 +35,34 @@ IdRanges ListedRows::Versions::Ranges() const {
   return ranges;
 }
 
-absl::StatusOr<ListedRows> ListedRows::Read(Vault& vault, const Mapping& mapping, const Source& source) {
+absl::StatusOr<ListedRows> ListedRows::Read(Vault& vault, const Mapping& mapping, const Source& source,
+                                            std::vector<std::string> headings) {
   ListedRows rows(vault, mapping, source);
+  rows.headings_ = std::move(headings);
+  ASSIGN_OR_RETURN(rows.unconfirmed_, rows.memory_.MarksOf({}));
   ASSIGN_OR_RETURN(Listing listing, rows.memory_.ListingOf(source));
   rows.source_.listing = std::make_shared<const Listing>(std::move(listing));
   ASSIGN_OR_RETURN(rows.marks_, mapping.statuses.empty() ? RowMarks() : rows.memory_.MarksOf(source));
   return rows;
 }
 
+// A mended mapping may give the same cells another status. Empty columns, and the order of columns, change nothing.
+uint32_t ListedRows::MarkOfRow(const ImportedRow& row, const TableRow& cells) const {
+  uint64_t mark = row.status == RowStatus::kRevoked ? 1 : 0;
+  for (size_t i = 0; i < cells.fields.size(); ++i) {
+    if (cells.fields[i].empty()) continue;
+    Bytes text = (i < headings_.size() ? headings_[i] : std::to_string(i)) + '\0' + cells.fields[i];
+    const WipeOnExit wipe(text);
+    mark += MarkOfValue(Sha256(text));
+  }
+  return static_cast<uint32_t>(mark);
+}
+
 // If an undo or the source itself has taken the status back, no clerk has decided against the row.
 absl::StatusOr<bool> ListedRows::IsRepeated(const ImportedRow& row, const TableRow& cells, RecordId id) {
   const auto mark = marks_.find(MarkOfNumber(row));
-  if (mark == marks_.end() || mark->second != MarkOfRow(row, cells)) return false;
+  if (mark == marks_.end() || std::ranges::count(mark->second, MarkOfRow(row, cells)) == 0) return false;
+  NoteEnding(row, cells, std::nullopt);
   ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
   const auto last = std::find_if(history.rbegin(), history.rend(), [&](const RecordEvent& event) {
     return event.kind != RecordEvent::kCorrected && source_.HasName(event.source_name);
@@ -67,27 +71,24 @@ absl::StatusOr<bool> ListedRows::IsRepeated(const ImportedRow& row, const TableR
   return !last->is_undone && last->kind != RecordEvent::kReinstated;
 }
 
-absl::StatusOr<bool> ListedRows::IsOnlyKnownFromHere(RecordId id) {
-  Publications publications(vault_);
-  ASSIGN_OR_RETURN(const RecordHistory history, publications.HistoryOf(id));
-  if (history.empty() || history.front().kind != RecordEvent::kAdded) return false;
-  ASSIGN_OR_RETURN(const std::string first, publications.SourceOf(history.front().publication));
-  if (!source_.HasName(first)) return false;
-  if (!listed_by_any_) {
-    ASSIGN_OR_RETURN(listed_by_any_, memory_.ListingOf({}));
-  }
-  ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_.records().AllVersions(id));
-  return std::ranges::none_of(versions, [&](RecordId one) { return listed_by_any_->versions.Has(one); });
+bool ListedRows::IsUnconfirmed(const ImportedRow& row) const {
+  return unconfirmed_.contains(MarkOfNumber(row));
 }
 
-void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found) {
+void ListedRows::NoteValid(const ImportedRow& row) {
+  if (!marks_.empty() && marks_.contains(MarkOfNumber(row))) present_marks_.try_emplace(MarkOfNumber(row));
+}
+
+void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, bool is_attested) {
   const bool is_valid = row.status <= RowStatus::kValid;
-  const bool ends_mark = (is_valid && found.known != Known::kOtherPerson) || found.is_erased;
-  if (!marks_.empty() && ends_mark && marks_.erase(MarkOfNumber(row)) > 0)
-    changed_marks_[MarkOfNumber(row)].reset();
-  const bool has_record = found.known == Known::kUnchanged || found.known == Known::kChanged;
-  if (row.has_only_status || row.IsLeftOut() || !has_record) return;
-  if (is_valid && !found.has_other_names) valid_.Add(*found.newest);
+  if ((is_valid && found.known != Known::kOtherPerson) || found.is_erased) NoteValid(row);
+  if (row.has_only_status && row.status == RowStatus::kSuspended &&
+      (found.known == Known::kNew || found.known == Known::kUndecided))
+    newly_unconfirmed_[MarkOfNumber(row)] = {0};
+  if (row.has_only_status || row.IsLeftOut()) return;
+  if (is_valid && !unconfirmed_.empty() && IsUnconfirmed(row) &&
+      (is_attested || found.known == Known::kUnchanged || (found.before && !found.has_other_names && NamesHolder(*row.record, found.before->record))))
+    confirmed_.try_emplace(MarkOfNumber(row));
   if (found.known != Known::kUnchanged) return;
   unchanged_.Add(*found.newest);
   const SlotSet empty = found.merge.silent & ~source_.unmapped;
@@ -100,23 +101,30 @@ void ListedRows::NoteEnding(const ImportedRow& row, const TableRow& cells,
                             std::optional<RecordId> waits_for) {
   const uint64_t number = MarkOfNumber(row);
   const uint32_t mark = MarkOfRow(row, cells);
-  if (const auto known = marks_.find(number); known != marks_.end() && known->second == mark) return;
-  if (waits_for) {
+  const bool is_known = marks_.contains(number) && std::ranges::count(marks_.at(number), mark) > 0;
+  if (waits_for && !is_known) {
     waiting_marks_.push_back({*waits_for, number, mark});
-  } else {
-    changed_marks_[number] = mark;
+  } else if (std::ranges::count(present_marks_[number], mark) == 0) {
+    present_marks_[number].push_back(mark);
   }
 }
 
-absl::Status ListedRows::Store(const std::function<bool(RecordId)>& has_changed) {
+absl::Status ListedRows::StoreUnconfirmed() {
+  return memory_.ChangeMarks({}, newly_unconfirmed_);
+}
+
+absl::Status ListedRows::Store(const std::function<bool(RecordId)>& has_changed, bool is_refused) {
   for (const auto& [id, number, row] : waiting_marks_) {
-    if (has_changed(id)) changed_marks_[number] = row;
+    if (has_changed(id)) present_marks_[number].push_back(row);
   }
-  RETURN_IF_ERROR(memory_.ChangeMarks(source_, changed_marks_));
+  absl::erase_if(present_marks_, [&](const auto& one) {
+    return marks_.contains(one.first) && marks_.at(one.first) == one.second;
+  });
+  RETURN_IF_ERROR(memory_.ChangeMarks(source_, present_marks_));
+  if (!is_refused) RETURN_IF_ERROR(memory_.ChangeMarks({}, confirmed_));
   Listing listing{unchanged_.Ranges()};
   for (const auto& [slot, versions] : with_empty_cell_) listing.with_empty_cell[slot] = versions.Ranges();
-  RETURN_IF_ERROR(memory_.AddToListing(source_, listing));
-  return memory_.AddToListing({}, {valid_.Ranges()});
+  return memory_.AddToListing(source_, listing);
 }
 
 }  // namespace symbolon::office

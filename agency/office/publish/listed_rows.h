@@ -14,22 +14,29 @@ namespace symbolon::office {
 // Not thread-safe.
 class ListedRows {
  public:
-  static absl::StatusOr<ListedRows> Read(Vault& vault, const Mapping& mapping, const Source& source);
+  static absl::StatusOr<ListedRows> Read(Vault& vault, const Mapping& mapping, const Source& source,
+                                         std::vector<std::string> headings);
 
   // Returns the source with its listing.
   const Source& source() const { return source_; }
   // Tells whether this suspended or revoked row has taken effect on the record before, and is no new act.
   absl::StatusOr<bool> IsRepeated(const ImportedRow& row, const TableRow& cells, RecordId id);
-  // Tells whether this source has added the record, and no source that carries values has listed it as valid.
-  absl::StatusOr<bool> IsOnlyKnownFromHere(RecordId id);
+  // Tells whether a list of statuses has sent this number before any record had it, and no register has called it valid since.
+  bool IsUnconfirmed(const ImportedRow& row) const;
+  // Returns a short hash of the row's status and cells.
+  uint32_t MarkOfRow(const ImportedRow& row, const TableRow& cells) const;
 
   // Call it for each good row.
-  void NoteValues(const ImportedRow& row, const Comparison& found);
+  void NoteValues(const ImportedRow& row, const Comparison& found, bool is_attested);
+  // Notes that the source calls a record valid, also by a row with a mistake.
+  void NoteValid(const ImportedRow& row);
   // Notes a suspended or revoked row whose status holds already, or else will hold once the table has changed `waits_for`.
   // That is kNoRecord for a row without a record.
   void NoteEnding(const ImportedRow& row, const TableRow& cells, std::optional<RecordId> waits_for);
-  // Stores the notes. `has_changed` tells whether the table has changed a record.
-  absl::Status Store(const std::function<bool(RecordId)>& has_changed);
+  // Call it before any row is published, so that no interruption lets a record count as confirmed.
+  absl::Status StoreUnconfirmed();
+  // Stores the other notes. `has_changed` tells whether the table has changed a record. A refused table confirms nothing.
+  absl::Status Store(const std::function<bool(RecordId)>& has_changed, bool is_refused);
 
  private:
   // A table may have millions of rows, in any order.
@@ -53,11 +60,11 @@ class ListedRows {
   Vault& vault_;
   RowMemory memory_;
   Source source_;
-  RowMarks marks_;
-  std::optional<Listing> listed_by_any_;  // loaded on first use
-  absl::flat_hash_map<uint64_t, std::optional<uint32_t>> changed_marks_;
+  std::vector<std::string> headings_;
+  RowMarks marks_, unconfirmed_;                       // as they were before this run
+  RowMarks present_marks_, newly_unconfirmed_, confirmed_;  // of the numbers that this table has
   std::vector<WaitingMark> waiting_marks_;
-  Versions unchanged_, valid_;
+  Versions unchanged_;
   std::map<uint8_t, Versions> with_empty_cell_;
 };
 

@@ -12,6 +12,7 @@
 #include "office/publish/file_source.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
+#include "office/vault/sources/row_sources.h"
 
 namespace symbolon::office {
 namespace {
@@ -86,7 +87,10 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
   }
   ASSIGN_OR_RETURN(Proposal proposal, ProposeMapping(std::move(table), options));
   proposal.only_statuses = options.before != nullptr && options.before->only_statuses;
-  ContinueSource(earlier, options.answers, proposal);
+  ASSIGN_OR_RETURN(const KnownSources known, vault != nullptr && proposal.type != nullptr
+                                                 ? RowSources(*vault).Known(*proposal.type)
+                                                 : KnownSources());
+  ContinueSource(known, earlier, options.before != nullptr, options.answers, proposal);
   return proposal;
 }
 

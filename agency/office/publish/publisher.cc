@@ -211,9 +211,10 @@ class Publisher {
       };
       return revoked_rows_.Publish(mapping, survey, attest);
     };
-    RETURN_IF_ERROR(CarryOut(IntentOf(survey, mapping.keep_years), publish));
+    ASSIGN_OR_RETURN(const bool is_reduced, KeepToApproval(survey, mapping.keep_years));
+    RETURN_IF_ERROR(CarryOut(IntentOf(survey, mapping.keep_years, statuses_), publish));
     RETURN_IF_ERROR(notes_.Store(run_.name(), summary_.publication));
-    RETURN_IF_ERROR(listed_.Store([](RecordId) { return true; }));
+    RETURN_IF_ERROR(listed_.Store([&](RecordId id) { return !is_reduced || statuses_.Ends(id); }, /*is_refused=*/false));
     RETURN_IF_ERROR(ReportUnapplied());
     if (summary_.still_suspended > 0) {  // The new values may link further documents to a fraudulent birth.
       ASSIGN_OR_RETURN(std::vector<RecordId> forged, SuspendedBy(vault_, {Cause::kFraud}));
@@ -242,7 +243,7 @@ class Publisher {
     if (only_differs && (is_confirmed || survey.waits_for_clerk))
       RETURN_IF_ERROR(notes_.Store(run_.name(), summary_.publication));
     if (!is_confirmed || !applied.ok()) statuses_.DropAll(summary_);
-    RETURN_IF_ERROR(listed_.Store([&](RecordId id) { return statuses_.Ends(id); }));
+    RETURN_IF_ERROR(listed_.Store([&](RecordId id) { return statuses_.Ends(id); }, /*is_refused=*/true));
     return ReportUnapplied(std::string(applied.message()));
   }
 
@@ -251,6 +252,7 @@ class Publisher {
   absl::Status CarryOut(const Intent& intent, const std::function<absl::Status(const ApplyStep&)>& publish) {
     const auto steps = [&](const ApplyStep& step) -> absl::Status {
       RETURN_IF_ERROR(source_.Note());
+      RETURN_IF_ERROR(listed_.StoreUnconfirmed());
       for (const Act act : {Act::kRevoke, Act::kSuspend})
         RETURN_IF_ERROR(statuses_.CarryOut(act, step, concurrent_));
       RETURN_IF_ERROR(publish(step));
@@ -262,6 +264,20 @@ class Publisher {
     }));
     statuses_.WarnOfOtherCauses(summary_);
     return absl::OkStatus();
+  }
+
+  // An approval from before an upgrade does not show the rows in doubt. They must not hold up what it does show.
+  absl::StatusOr<bool> KeepToApproval(const Survey& survey, uint64_t keep_years) {
+    if (!intent_ || !statuses_.HasChangesInDoubt()) return false;
+    RowStatuses others = statuses_;
+    PublishSummary unused = summary_;
+    others.DropChangesInDoubt(unused);
+    Approvals approvals(vault_, registrar_.Now());
+    ASSIGN_OR_RETURN(const bool covers_all, approvals.CoverTable(IntentOf(survey, keep_years, statuses_)));
+    ASSIGN_OR_RETURN(const bool covers_others, approvals.CoverTable(IntentOf(survey, keep_years, others)));
+    if (covers_all || !covers_others) return false;
+    statuses_.DropChangesInDoubt(summary_);
+    return true;
   }
 
   absl::StatusOr<bool> AreStatusesConfirmed() {
@@ -285,7 +301,7 @@ class Publisher {
         decided_.size(), ledger::StatusName(*options_.decision), LinesText(decided_));
   }
 
-  Intent IntentOf(const Survey& survey, uint64_t keep_years) const {
+  Intent IntentOf(const Survey& survey, uint64_t keep_years, const RowStatuses& statuses) const {
     if (!intent_) return {};
     Intent intent = intent_->Finish(survey.digest, options_.out.empty() ? 0 : survey.good, keep_years);
     if (!run_.brought_back().empty()) intent.counts[Act::kReinstate] = run_.brought_back().size();
@@ -293,7 +309,7 @@ class Publisher {
       intent.counts[Act::kCorrect] += run_.superseded();
       intent.shown.push_back(run_.Question());
     }
-    statuses_.AddTo(intent);
+    statuses.AddTo(intent);
     for (const auto& [act, count] : new_not_valid_) intent.counts[act] += count;
     revoked_rows_.AddTo(intent);
     if (decided_.empty()) return intent;
@@ -570,9 +586,9 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   std::optional<TableRun> run;
   SurveyHooks hooks;
   if (vault != nullptr) {
-    ASSIGN_OR_RETURN(TableSource found, TableSource::Find(*vault, options.file, mapping, options.correct));
-    ASSIGN_OR_RETURN(ListedRows before,
-                     ListedRows::Read(*vault, mapping, source.emplace(std::move(found)).source()));
+    ASSIGN_OR_RETURN(TableSource found, TableSource::Find(*vault, options, mapping));
+    source.emplace(std::move(found));
+    ASSIGN_OR_RETURN(ListedRows before, ListedRows::Read(*vault, mapping, source->source(), source->headings()));
     from_source.emplace(vault->log(), AuthorFrom(*vault, listed.emplace(std::move(before)).source()));
     admitter.emplace(*vault, Admitter::kTable);
     comparer.emplace(*vault);
@@ -627,8 +643,8 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMappingWithAnswers(options, &vault));
   if (!options.guesses_confirmed) RETURN_IF_ERROR(mapping.CheckAnswered(options.mapping_file));
   if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
-  ASSIGN_OR_RETURN(TableSource source, TableSource::Find(vault, options.file, mapping, options.correct));
-  ASSIGN_OR_RETURN(ListedRows listed, ListedRows::Read(vault, mapping, source.source()));
+  ASSIGN_OR_RETURN(TableSource source, TableSource::Find(vault, options, mapping));
+  ASSIGN_OR_RETURN(ListedRows listed, ListedRows::Read(vault, mapping, source.source(), source.headings()));
   const OfficeLog::As from_source(vault.log(), AuthorFrom(vault, listed.source()));
   Publisher publisher(registrar, vault, options, mapping, source, listed);
   RETURN_IF_ERROR(publisher.Begin());

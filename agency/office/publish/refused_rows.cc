@@ -12,7 +12,7 @@ absl::StatusOr<RecordsOfRefusedRow> FindRecordsOfRefusedRow(Vault& vault, const 
                                                             const TableRow& cells) {
   ASSIGN_OR_RETURN(std::vector<Candidate> candidates, CandidatesFor(vault, *row.record->type, row.key));
   RETURN_IF_ERROR(FollowFilings(vault, *row.record, row.key, candidates));
-  const bool is_misread = cells.problem || cells.doubt == identity::RejectCode::kCutLine;
+  const bool is_misread = row.is_shifted || cells.doubt == identity::RejectCode::kCutLine;
   // Without its zone, a row does not show whether it is about a passport, a card or a visa.
   const bool shows_series = row.ok() || !row.record->Get("mrz").empty();
   RecordsOfRefusedRow meant;

@@ -13,6 +13,7 @@
 #include "office/publish/column_questions.h"
 #include "office/publish/file_source.h"
 #include "office/publish/survey.h"
+#include "office/publish/table_source.h"
 #include "office/vault/sources/mapping_store.h"
 
 namespace symbolon::office {
@@ -145,7 +146,15 @@ absl::StatusOr<std::function<void(StoredMappings&)>> RememberingOf(const std::st
   for (size_t at = 0; (at = text.find(kOpenQuestion, at)) != Bytes::npos; is_answered = false)
     text.erase(at, text.find('\n', at) - at);
   const StoredMapping added{MappingNameFor(table->header().fields, is_answered), text};
-  return [added, answered = MappingNameFor(table->header().fields, true)](StoredMappings& all) {
+  return [added, answered = MappingNameFor(table->header().fields, true), only_statuses = mapping.only_statuses,
+          source = NameOfMapping(mapping)](StoredMappings& all) {
+    // A register with the same headings must not be proposed as a list of statuses.
+    const auto is_of_register = [&](const StoredMapping& one) {
+      if (one.name != added.name && one.name != answered) return false;
+      const absl::StatusOr<Remembered> before = ParseRemembered(one);
+      return before.ok() && !before->mapping.only_statuses && NameOfMapping(before->mapping) != source;
+    };
+    if (only_statuses && std::ranges::any_of(all, is_of_register)) return;
     std::erase_if(all,
                   [&](const StoredMapping& one) { return one.name == added.name || one.name == answered; });
     all.insert(all.begin(), added);

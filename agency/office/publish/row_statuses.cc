@@ -89,9 +89,7 @@ absl::StatusOr<std::optional<RowStatuses::Demand>> RowStatuses::DemandOfCause(co
   const bool lifts = row.status == RowStatus::kValid && !own.empty();
   if (!lifts && (row.status != RowStatus::kSuspended || !AddsTo(vault_.log().author().TableCause(), own)))
     return std::nullopt;
-  ASSIGN_OR_RETURN(const bool is_unconfirmed,
-                   lifts&& row.has_only_status ? listed_.IsOnlyKnownFromHere(id) : false);
-  if (is_unconfirmed) {
+  if (lifts && row.has_only_status && listed_.IsUnconfirmed(row)) {
     unconfirmed_.push_back(row.line);
     return std::nullopt;
   }
@@ -158,7 +156,7 @@ absl::StatusOr<bool> RowStatuses::IsOverruled(const std::optional<Demand>& deman
                                               const TableRow& cells, RecordId id) {
   if (!demand || demand->act == Act::kReinstate || demand->kind == Demand::kOnlyNoted) return false;
   ASSIGN_OR_RETURN(const bool is_repeated, listed_.IsRepeated(row, cells, id));
-  if (is_repeated) unapplied_.AddRepeated(id, demand->act, row.line);
+  if (is_repeated) unapplied_.AddRepeated(id, demand->act, row.line, listed_.MarkOfRow(row, cells));
   return is_repeated;
 }
 
@@ -167,7 +165,7 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
   const RecordId id = RecordOfRow(found);
   if (admission.attests() && ((found.newest && found.known == Known::kEnded) || (demand && found.returning)))
     returning_.insert(id);
-  listed_.NoteValues(row, found);
+  listed_.NoteValues(row, found, admission.attests());
   if (!admission.applies_status) return;
   if (row.status == RowStatus::kSuspended || row.status == RowStatus::kRevoked) {
     const bool holds = found.known == Known::kUnchanged || found.known == Known::kChanged ||
@@ -183,23 +181,29 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
   // A record whose return waits for a clerk only loses the cause.
   const bool stays_revoked = act == Act::kReinstate && found.returning && !admission.attests();
   if (demand->kind == Demand::kOnlyNoted || stays_revoked) return unasked_[act].push_back(id);
+  if (found.has_other_names) in_doubt_.emplace(id, act);
   Queue(*std::move(demand), row, id, act != Act::kReinstate && NamesItsHolder(row, found), summary);
 }
 
 absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const TableRow& cells,
                                              bool changes_statuses, PublishSummary& summary) {
+  if (row.status == RowStatus::kValid) {
+    if (!row.is_shifted) listed_.NoteValid(row);
+    return false;
+  }
   ASSIGN_OR_RETURN(const RecordsOfRefusedRow meant, FindRecordsOfRefusedRow(vault_, row, cells));
   const bool is_reached = meant.is_certain && changes_statuses;
   for (const RecordId id : meant.ids) {
     ASSIGN_OR_RETURN(std::optional<Demand> demand, DemandOfCause(row, id, /*stays_red=*/false));
     ASSIGN_OR_RETURN(const bool is_overruled, IsOverruled(demand, row, cells, id));
-    if (is_overruled) return false;
+    if (is_overruled) return true;
     if (is_reached) listed_.NoteEnding(row, cells, demand ? std::optional(id) : std::nullopt);
     if (!demand || demand->kind == Demand::kOnlyNoted) continue;
     if (is_reached) {
+      in_doubt_.emplace(id, demand->act);
       Queue(*std::move(demand), row, id, /*is_certain=*/true, summary);
     } else {
-      unapplied_.Add(id, demand->act, row.line, /*needs_case=*/true);
+      unapplied_.Add(id, demand->act, row.line, /*needs_case=*/true, listed_.MarkOfRow(row, cells));
     }
   }
   return is_reached;
@@ -258,6 +262,10 @@ void RowStatuses::KeepOnlyEndings(bool only_certain, PublishSummary& summary) {
     return act == Act::kReinstate || (only_certain && !endings_.at({id, act}));
   };
   Drop(is_dropped, /*needs_case=*/true, summary);
+}
+
+void RowStatuses::DropChangesInDoubt(PublishSummary& summary) {
+  Drop([&](RecordId id, Act act) { return in_doubt_.contains({id, act}); }, /*needs_case=*/true, summary);
 }
 
 void RowStatuses::DropAll(PublishSummary& summary) {

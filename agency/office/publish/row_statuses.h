@@ -51,8 +51,8 @@ class RowStatuses {
   // Call it for each row. It queues the demand if the admission allows that, and counts it in `summary`.
   void Add(std::optional<Demand> demand, const RowInWork& row, const Comparison& found,
            const Admission& admission, PublishSummary& summary);
-  // Takes a suspended or revoked row that is refused for a mistake, or as another person's. Returns true if its status reaches
-  // its record all the same. Otherwise the records that it may mean are noted as unapplied.
+  // Takes a row that is refused for a mistake, or as another person's. Returns true if its suspension or revocation reaches
+  // its record all the same, or has done so before. Otherwise the records that it may mean are noted as unapplied.
   absl::StatusOr<bool> AddRefused(const ImportedRow& row, const TableRow& cells, bool changes_statuses,
                                   PublishSummary& summary);
   // Tells whether a clerk has taken back what this very row has done before. The row then only gets a case.
@@ -61,6 +61,9 @@ class RowStatuses {
   // Call it if the table is refused. It drops the reinstatements, and with `only_certain` also the changes by rows that do
   // not plainly name their record's holder.
   void KeepOnlyEndings(bool only_certain, PublishSummary& summary);
+  // These concern the queued changes by rows in doubt, which releases up to 0.6.0 have neither made nor shown to an approver.
+  bool HasChangesInDoubt() const { return !in_doubt_.empty(); }
+  void DropChangesInDoubt(PublishSummary& summary);
   // Notes all queued changes as unapplied, and drops them.
   void DropAll(PublishSummary& summary);
   // Tells whether a suspension or revocation of this record is queued.
@@ -105,6 +108,7 @@ class RowStatuses {
   UnappliedStatuses unapplied_;
   // For each queued suspension and revocation, this says whether a row plainly names the record's holder.
   std::map<std::pair<RecordId, Act>, bool> endings_;
+  std::set<std::pair<RecordId, Act>> in_doubt_;
   // The rows on these lines are valid, but only this list of statuses knows their suspended records.
   std::vector<uint64_t> unconfirmed_;
   // These records only gain or lose this table's cause, and keep their status.

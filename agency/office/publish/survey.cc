@@ -63,6 +63,16 @@ void Note(const RecordReader& records, const RowInWork* row, Refused refused, st
   shown.push_back(std::move(refused));
 }
 
+// A quotation mark that is never closed swallows the following rows.
+bool HidesRows(const SurveyedRow& row) {
+  const auto has_lines = [](const std::string& cell) { return std::ranges::count(cell, '\n') > 0; };
+  return std::ranges::any_of(row.refusals, identity::IsOfWholeFile, &Refusal::reason) ||
+         row.cells.problem == identity::RejectCode::kRowTooLong ||
+         (row.cells.problem && row.cells.problem_field < row.cells.fields.size() &&
+          row.cells.problem != identity::RejectCode::kWrongColumnCount &&
+          has_lines(row.cells.fields[row.cells.problem_field]));
+}
+
 void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::string& other,
                 Survey& survey) {
   ++survey.bad;
@@ -83,6 +93,7 @@ void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::
     add(AsRefused(r));
     survey.unreadable |= identity::IsOfWholeFile(r.reason);
   }
+  if (HidesRows(row)) survey.first_unread_line = std::min(survey.first_unread_line.value_or(row.line), row.line);
   if (!other.empty()) add({row.line, "", other, is_kept_refused ? kKeptRefused : SentenceFor(other)});
   if (other == kNeedsDecision && !row.objections.empty() && survey.refusals.back().line == row.line)
     survey.refusals.back().why = row.objections;
@@ -305,6 +316,12 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
                          share > 0 ? static_cast<uint64_t>(static_cast<double>(cut) / share) : 0);
   };
   RETURN_IF_ERROR(pipeline.Run(*records));
+  if (survey.first_unread_line && !mapping.statuses.empty()) {
+    survey.sums.push_back({"", "statuses_not_read",
+                           fmt::format("From line {} on, some or all rows could not be read. Their revocations and "
+                                       "suspensions were not applied, so those papers stay valid until you mend the table.",
+                                       *survey.first_unread_line)});
+  }
   ForgetWhatIsUsual(survey);
   ASSIGN_OR_RETURN(const std::vector<Refusal> warnings, records->Warnings());
   for (const Refusal& w : warnings) Note(*records, nullptr, AsRefused(w), survey.warnings, survey.odd);

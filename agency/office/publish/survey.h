@@ -31,6 +31,7 @@ struct Survey {
   uint64_t held = 0;                // So many bad rows only wait for a decision, and do not stop the others.
   uint64_t kept_refused = 0;        // A clerk has answered so many of those.
   uint64_t differing = 0;           // So many bad rows only differ from their records.
+  std::optional<uint64_t> first_unread_line;  // From here on, rows may not even have been read.
   bool waits_for_clerk = false;     // One of those needs its case, although the table is refused.
   uint64_t left_out = 0;            // by their status
   std::vector<Refused> refusals;    // the first kMaxShown of each sum
@@ -76,7 +77,7 @@ struct SurveyHooks {
   std::function<absl::Status(std::span<const SurveyedRow>)> expect = [](std::span<const SurveyedRow>) {
     return absl::OkStatus();
   };
-  // Gets each suspended or revoked row that has a mistake, as RecordReader::Salvage reads it. Returns true if its status
+  // Gets each row with a status that has a mistake, as RecordReader::Salvage reads it. Returns true if its status
   // reaches its record all the same.
   std::function<absl::StatusOr<bool>(const ImportedRow&, const TableRow&)> refused =
       [](const ImportedRow&, const TableRow&) { return false; };

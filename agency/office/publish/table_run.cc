@@ -7,6 +7,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/publish/row_statuses.h"
+#include "office/publish/table_source.h"
 #include "office/rules/undo.h"
 #include "office/vault/search/number_shape.h"
 #include "office/vault/sources/publications.h"
@@ -31,7 +32,7 @@ absl::Status TableRun::Add(const ImportedRow& row, const Comparison& found, cons
 
 absl::Status TableRun::EndSurvey(const Mapping& mapping, Survey& survey) {
   publication_.type = mapping.type;
-  publication_.name = options_.name.empty() ? Path(options_.file).filename().string() : options_.name;
+  publication_.name = NameOfTable(options_);
   // The counts tell mappings apart that read the same file's statuses differently.
   publication_.source =
       (suspended_rows_ << 16 ^ survey.left_out) << 16 | uint64_t{survey.digest[0]} << 8 | survey.digest[1];

@@ -9,6 +9,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "office/publish/file_source.h"
+#include "office/publish/publisher.h"
 #include "office/publish/remembered.h"
 #include "office/vault/sources/mapping_store.h"
 #include "office/vault/sources/publications.h"
@@ -77,6 +78,21 @@ absl::StatusOr<SourceHints> CompareWithRemembered(Vault& vault, const Mapping& m
   return hints;
 }
 
+// A nightly export may have the date in its name.
+absl::StatusOr<std::set<SourceId>> SendersOfTable(Vault& vault, const std::string& table) {
+  constexpr size_t kMostPublications = 200;
+  const auto without_digits = [](std::string name) {
+    std::erase_if(name, [](char letter) { return letter >= '0' && letter <= '9'; });
+    return name;
+  };
+  ASSIGN_OR_RETURN(const std::vector<Publication> all, Publications(vault).List(0, kMostPublications));
+  std::set<SourceId> senders;
+  for (const Publication& one : all) {
+    if (without_digits(one.name) == without_digits(table)) senders.insert(IdOfSource(one.source_name));
+  }
+  return senders;
+}
+
 }  // namespace
 
 Digest MeaningOf(const Mapping& mapping) {
@@ -114,14 +130,24 @@ SlotSet SlotsOf(const Mapping& mapping) {
   return slots;
 }
 
-absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const std::string& file, const Mapping& mapping,
-                                              bool corrects) {
+std::string NameOfTable(const PublishOptions& options) {
+  return options.name.empty() ? std::filesystem::path(options.file).filename().string() : options.name;
+}
+
+absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const PublishOptions& options, const Mapping& mapping) {
   TableSource found(vault, *mapping.type);
-  const std::vector<std::string> headings = HeadingsOfTable(file, mapping);
+  const std::vector<std::string>& headings = found.headings_ = HeadingsOfTable(options.file, mapping);
   ASSIGN_OR_RETURN(found.known_, RowSources(vault).Known(*mapping.type));
   ASSIGN_OR_RETURN(SourceHints hints, CompareWithRemembered(vault, mapping, headings, found.known_));
-  hints.corrects = corrects;
+  hints.corrects = options.correct;
   hints.is_continued = IsUnnamed(mapping.source);
+  const SlotSet unread = ~SlotsOf(mapping);
+  const auto reads_more = [&](const KnownMapping& one) {
+    return hints.neighbours.contains(one.headings) && (one.slots & unread).any();
+  };
+  if (std::ranges::any_of(found.known_.mappings, reads_more)) {
+    ASSIGN_OR_RETURN(hints.senders, SendersOfTable(vault, NameOfTable(options)));
+  }
   found.source_ =
       IdentifySource(DescribeMapping(mapping, NameOfAnsweredMapping(headings)), found.known_, hints);
   return found;

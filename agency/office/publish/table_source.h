@@ -22,14 +22,19 @@ std::set<std::string> StatusWordsOf(const std::vector<StatusMapping>& statuses);
 // Returns the attributes that the mapping reads.
 SlotSet SlotsOf(const Mapping& mapping);
 
+struct PublishOptions;
+
+// Returns the name by which publications and cases call the table.
+std::string NameOfTable(const PublishOptions& options);
+
 // Not thread-safe.
 class TableSource {
  public:
-  // Identifies the source, and stores nothing. `corrects` says whether the job may replace records.
-  static absl::StatusOr<TableSource> Find(Vault& vault, const std::string& file, const Mapping& mapping,
-                                          bool corrects);
+  // Identifies the source, and stores nothing.
+  static absl::StatusOr<TableSource> Find(Vault& vault, const PublishOptions& options, const Mapping& mapping);
 
   const Source& source() const { return source_; }
+  const std::vector<std::string>& headings() const { return headings_; }
   // Stores that this source is about to supply rows with this mapping.
   absl::Status Note() const;
 
@@ -43,6 +48,7 @@ class TableSource {
 
   Vault& vault_;
   const identity::RecordType& type_;
+  std::vector<std::string> headings_;
   KnownSources known_;
   Source source_;
   std::map<std::string, std::string>

@@ -10,17 +10,19 @@
 
 namespace symbolon::office {
 
-void UnappliedStatuses::Add(RecordId id, Act act, uint64_t line, bool needs_case) {
+void UnappliedStatuses::Add(RecordId id, Act act, uint64_t line, bool needs_case, uint32_t row_mark) {
   counted_.try_emplace({id, act}, line);
-  if (needs_case) to_ask_.try_emplace({id, act}, line);
+  if (needs_case) to_ask_.try_emplace({id, act}, line, row_mark);
 }
 
 absl::Status UnappliedStatuses::OpenCases(Vault& vault, const std::string& table) const {
   size_t open = 0;
-  for (const auto& [change, line] : to_ask_) {
+  for (const auto& [change, row] : to_ask_) {
+    const auto [line, mark] = row;
+    const std::string status = change.second == Act::kRevoke ? "revoked" : "suspended";
     const Case one{.reason = kCaseEndedElsewhere,
                    .record = change.first,
-                   .evidence = change.second == Act::kRevoke ? "revoked" : "suspended",
+                   .evidence = mark == 0 ? status : fmt::format("{}, by the row with the checksum {:03x}", status, mark % 4096),
                    .origin = fmt::format("{}, line {}", table, line),
                    .source = vault.log().author().source.name};
     ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault).StateOf(one));

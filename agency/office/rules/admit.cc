@@ -251,6 +251,7 @@ Admission AdmitValues(const Applicant& row, std::span<const Refusal> warnings, c
       (is_refused || !policy.correct || policy.decision != ledger::Status::kValid))
     return {{RowDecision::kKeep}, {{Objection::kNewReading}}, {}, is_refused};
   const RowDecision decision = DecideByNumber(record, found, facts, policy);
+  if (decision.attests() && facts.damage) return {{RowDecision::kRefuse, identity::ReasonName(*facts.damage)}};
   return decision.attests() ? AdmitVersion(row, warnings, decision, policy) : Admission{decision};
 }
 
@@ -272,9 +273,10 @@ Admission AdmitRow(const Applicant& row, std::span<const Refusal> warnings, cons
   Admission admission = AdmitValues(row, warnings, policy);
   if (row.facts.changed_meanwhile && (admission.attests() || admission.version))
     return {{RowDecision::kRefuse, kChangedMeanwhile}};
+  const bool is_in_doubt = admission.action == RowDecision::kRefuse && row.facts.damage;
   const bool may_name_another = !admission.attests() && MayNameAnother(row);
   admission.applies_status =
-      policy.status != RowStatus::kValid || (policy.changes_statuses && !may_name_another);
+      policy.status != RowStatus::kValid || (policy.changes_statuses && !may_name_another && !is_in_doubt);
   return admission;
 }
 

@@ -61,6 +61,9 @@ void FindLineageOf(KnownMapping& mapping, const KnownSources& known, const Sourc
 
 // Only a mapping's first run tells a lost column from a narrower table that is sent beside the full one.
 SlotSet SlotsOfLostColumn(const KnownMapping& mapping, const KnownSources& known, const SourceHints& hints) {
+  const Source source = SourceNamed(mapping.former_name.empty() ? mapping.source : mapping.former_name, known);
+  if (IsUnnamed(mapping.name) && std::ranges::none_of(hints.senders, [&](SourceId id) { return source.HasId(id); }))
+    return {};
   SlotSet read;
   for (const KnownMapping& one : known.mappings) {
     if (one.source == mapping.source && one.slots == mapping.slots) return {};
@@ -91,7 +94,23 @@ bool EndsGrowthOfWords(const KnownMapping& mapping, const KnownSources& known) {
       return false;
     last = &one;
   }
-  return last != nullptr && last->name == mapping.name;
+  return last != nullptr && last->name == WithoutLayout(mapping.name);
+}
+
+// Returns the names under which a job's earlier proposals have suspended records. Two lists with equal answers look like one job
+// until the earlier one runs again.
+std::set<std::string> NamesOfEarlierLayouts(const KnownMapping& mapping, KnownSources& known, bool is_continued) {
+  std::set<std::string> names;
+  bool is_later = false, have_alternated = false;
+  for (KnownMapping& one : known.mappings) {
+    if (WithoutLayout(one.name) != WithoutLayout(mapping.name)) continue;
+    is_later |= one.name == mapping.name;
+    one.has_alternated |= is_later && one.name != mapping.name;
+    have_alternated |= one.has_alternated;
+    if (!is_later) names.insert(NameForCauses(one, known));
+  }
+  if (is_continued && EndsGrowthOfWords(mapping, known)) names.insert(mapping.source);
+  return have_alternated ? std::set<std::string>() : names;
 }
 
 using SourceLinks = std::vector<std::pair<std::string, std::string>>;
@@ -113,6 +132,10 @@ std::set<std::string> LinkedSources(const std::string& name, const SourceLinks& 
 
 }  // namespace
 
+std::string WithoutLayout(const std::string& name) {
+  return IsUnnamed(name) ? name.substr(0, name.find(kOtherLayout)) : name;
+}
+
 Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHints& hints) {
   FindLineageOf(mapping, known, hints);
   mapping.dropped = SlotsOfLostColumn(mapping, known, hints);
@@ -122,7 +145,7 @@ Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHin
   };
   if (std::ranges::none_of(known.mappings, is_same)) known.mappings.push_back(mapping);
   const auto mended = std::ranges::find(known.mappings, hints.mended, &KnownMapping::name);
-  if (mended != known.mappings.end() && IsUnnamed(mended->source) && mended->source != mapping.source) {
+  if (mended != known.mappings.end() && IsUnnamed(mended->source) && IsUnnamed(mapping.name) && mended->source != mapping.source) {
     std::string& former = std::ranges::find_if(known.mappings, is_same)->former_name;
     if (former.empty()) former = mended->source;
   }
@@ -132,7 +155,7 @@ Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHin
     if (one.former_name == mapping.source) one.former_name.clear();
   }
   Source source = SourceNamed(NameForCauses(mapping, known), known);
-  if (hints.is_continued && EndsGrowthOfWords(mapping, known)) source.joined.insert(mapping.source);
+  source.joined.merge(NamesOfEarlierLayouts(mapping, known, hints.is_continued));
   SlotSet once_read;
   for (const KnownMapping& one : known.mappings) {
     if (one.source == mapping.source && one.headings == mapping.headings) once_read |= one.slots;

@@ -172,8 +172,9 @@ bool IsWorthRepeating(const RecordHistory& history, RecordEvent::Kind kind, uint
     if (!suspends && event->kind != RecordEvent::kRevoked) break;
     const bool is_same_table =
         event->source == source && (event->source_name.empty() || event->source_name == source_name);
-    if (event->publication == 0 || is_same_table) return false;
-    // Each source's revocation must be known, because no other source may take it back.
+    // Each source's revocation must be known, because neither another source nor a clerk's own job may take it back.
+    if (event->publication == 0) return kind == RecordEvent::kRevoked && tables == 0;
+    if (is_same_table) return false;
     const bool is_of_other = kind == RecordEvent::kRevoked && event->source_name != source_name;
     follows_other_source |= is_of_other;
     if (!is_of_other) ++tables;

@@ -77,28 +77,26 @@ absl::StatusOr<RowMarks> RowMemory::MarksOf(const Source& source) {
   RowMarks marks;
   while (in.ok() && in.remaining() > 0) {
     const uint64_t number = in.U64("number");
-    marks[number] = in.U32("row");
+    marks[number].push_back(in.U32("row"));
   }
   RETURN_IF_ERROR(in.ExpectEnd());
   return marks;
 }
 
-absl::Status RowMemory::ChangeMarks(const Source& source,
-                                    const absl::flat_hash_map<uint64_t, std::optional<uint32_t>>& changes) {
+absl::Status RowMemory::ChangeMarks(const Source& source, const RowMarks& changes) {
   if (changes.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   ASSIGN_OR_RETURN(RowMarks marks, MarksOf(source));
-  for (const auto& [number, row] : changes) {
-    marks.erase(number);
-    if (row) marks[number] = *row;
-  }
+  for (const auto& [number, rows] : changes) marks[number] = rows;
   Writer out;
-  for (const auto& [number, row] : marks) out.U64(number).U32(row);
+  for (const auto& [number, rows] : marks) {
+    for (const uint32_t row : rows) out.U64(number).U32(row);
+  }
   RETURN_IF_ERROR(vault_.storage().SetSealedSetting(SettingOfMarks(source), kSealed, out.bytes()));
   return transaction.Commit();
 }
 
-// Of two marks with one number the later one counts, so the marks can simply be appended.
+// A number may have several marks, so they can simply be appended.
 absl::Status RowMemory::TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset) {
   Settings settings(source.storage().database());
   const std::string listings = StartOfSetting(kListing, type_, from), marks = StartOfSetting(kMarks, type_, from);

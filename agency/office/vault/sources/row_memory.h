@@ -2,6 +2,7 @@
 // Stores what the rows of a source's tables have said where they have changed nothing, and so have left no other trace.
 
 #include <absl/container/flat_hash_map.h>
+#include <absl/container/inlined_vector.h>
 
 #include <optional>
 #include <string>
@@ -11,25 +12,24 @@
 
 namespace symbolon::office {
 
-// By a hash of its number, this has a short hash of each row whose suspension or revocation has taken effect.
-using RowMarks = absl::flat_hash_map<uint64_t, uint32_t>;
+// By a hash of their number, this has a short hash of each row whose suspension or revocation has taken effect.
+using RowMarks = absl::flat_hash_map<uint64_t, absl::InlinedVector<uint32_t, 2>>;
 
 // The class is cheap to make, and not thread-safe. All data belong to the acting office.
 class RowMemory {
  public:
   RowMemory(Vault& vault, const identity::RecordType& type) : vault_(vault), type_(type) {}
 
-  // A source has a listing for each set of attributes that it reads. That of `Source()` has the valid rows of all
-  // sources that carry values.
+  // A source has a listing for each set of attributes that it reads.
   absl::StatusOr<Listing> ListingOf(const Source& source) { return ReadListing(SettingOfListing(source)); }
   absl::Status AddToListing(const Source& source, const Listing& more) {
     return ExtendListing(SettingOfListing(source), more);
   }
 
+  // The marks of `Source()` are the numbers that only lists of statuses have sent.
   absl::StatusOr<RowMarks> MarksOf(const Source& source);
-  // A change without a value removes the mark.
-  absl::Status ChangeMarks(const Source& source,
-                           const absl::flat_hash_map<uint64_t, std::optional<uint32_t>>& changes);
+  // Replaces the marks of each number in `changes`.
+  absl::Status ChangeMarks(const Source& source, const RowMarks& changes);
 
   // Copies all that `source` has for the office `from`. Its record ids are higher by `offset` in this vault.
   absl::Status TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset);

@@ -34,7 +34,7 @@ absl::StatusOr<std::vector<KnownMapping>> ReadKnownMappings(Vault& vault, const 
     all.push_back({TextField(one, "name"), TextField(one, "headings"),
                    one.value("status_words", std::set<std::string>()), one.value("slots", uint64_t{0}),
                    TextField(one, "source"), TextField(one, "former_name"), one.value("dropped", uint64_t{0}),
-                   one.value("has_own_causes", false)});
+                   one.value("has_alternated", false), one.value("has_own_causes", false)});
   return all;
 }
 
@@ -48,6 +48,7 @@ absl::Status AddKnownMappings(Vault& vault, const std::string& setting,
     const auto same = std::ranges::find_if(all, [&](KnownMapping stored) {
       stored.former_name = one.former_name;
       stored.dropped = one.dropped;
+      stored.has_alternated = one.has_alternated;
       return stored == one;
     });
     (same == all.end() ? all.emplace_back() : *same) = one;
@@ -62,6 +63,7 @@ absl::Status AddKnownMappings(Vault& vault, const std::string& setting,
                     {"source", one.source},
                     {"former_name", one.former_name},
                     {"dropped", one.dropped.to_ullong()},
+                    {"has_alternated", one.has_alternated},
                     {"has_own_causes", one.has_own_causes}});
   RETURN_IF_ERROR(vault.storage().SetSealedSetting(
       setting, VaultKey::Sealed::kMappings, json.dump(-1, ' ', false, Json::error_handler_t::replace)));

@@ -340,6 +340,21 @@ absl::StatusOr<bool> Approvals::IsUnregulated(const Intent& intent) {
   }
 }
 
+static auto FindApprovalOfTable(const std::vector<ApprovalRequest>& all, const Intent& intent, const OfficeLog& log) {
+  return std::ranges::find_if(all, [&](const ApprovalRequest& one) {
+    return !one.approver.name.empty() &&
+           EncodeAsked(one.asker, one.why, {}) == EncodeAsked(log.actor(), log.why(), {}) &&
+           IsPartOfTable(intent, one.intent);
+  });
+}
+
+absl::StatusOr<bool> Approvals::CoverTable(const Intent& intent) {
+  ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
+  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, LoadFirst());
+  RETURN_IF_ERROR(transaction.Commit());
+  return FindApprovalOfTable(all, intent, vault_.log()) != all.end();
+}
+
 absl::Status Approvals::Permit(const Intent& wanted) {
   OfficeLog& log = vault_.log();
   log.SetApprover("");
@@ -377,11 +392,7 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   auto used = state.is_approved ? same : all.end();
   // A part that needs no approval must not use up that of the whole.
   if (allowed.kind == Authorization::kMustAsk) {
-    used = std::ranges::find_if(all, [&](const ApprovalRequest& one) {
-      return !one.approver.name.empty() &&
-             EncodeAsked(one.asker, one.why, {}) == EncodeAsked(log.actor(), log.why(), {}) &&
-             IsPartOfTable(intent, one.intent);
-    });
+    used = FindApprovalOfTable(all, intent, log);
   }
   if (allowed.kind != Authorization::kMustAsk || used != all.end()) {
     if (same != all.end() && same != used) RETURN_IF_ERROR(log.EndRequest(same->number, "not_needed"));

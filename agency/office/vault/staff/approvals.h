@@ -35,6 +35,8 @@ class Approvals {
   // offices below it. A request to revoke a duplicate fails with `request_waits` if other requests revoke every
   // record that could be kept.
   absl::Status Permit(const Intent& wanted);
+  // Tells whether the actor has an approval that covers this run of a table. It changes nothing.
+  absl::StatusOr<bool> CoverTable(const Intent& intent);
 
   // Stores a request whatever the rules say, and returns its number. Whoever approves it must carry it out, and
   // delete it.

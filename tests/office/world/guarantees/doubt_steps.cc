@@ -89,7 +89,7 @@ void SendDoubtfulTable(Town& town) {
        .edition = EditionOfMapping(source),
        .is_table = true,
        .is_applied = false},
-      /*is_row_readable=*/spoil != SpoilOwnCell, /*lists_as_valid=*/spoil == RepeatRow, town.Look());
+      /*lists_as_valid=*/spoil == RepeatRow, town.Look());
 }
 
 // A paper is found although a list still calls it lost, or a register has cancelled a record by mistake.

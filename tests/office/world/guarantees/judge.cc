@@ -338,7 +338,7 @@ void Judge::SeeAfterAccepting(uint64_t id, const View& now) {
               now);
 }
 
-void Judge::SeeAfterDoubtfulTable(const Job& job, bool is_row_readable, bool lists_as_valid,
+void Judge::SeeAfterDoubtfulTable(const Job& job, bool lists_as_valid,
                                   const View& now) {
   const auto& [record, row] = *job.rows.begin();
   for (size_t one = 0; one < decisions_.size(); ++one) {
@@ -346,7 +346,7 @@ void Judge::SeeAfterDoubtfulTable(const Job& job, bool is_row_readable, bool lis
            "1: a doubtful table changes a value; " + now.records[one].title);
   }
   if (lists_as_valid) decisions_[record].ending_rows.erase(job.Lister());
-  if (is_row_readable || row.status != Status::kValid) NoteStatus(job, record, now);
+  NoteStatus(job, record, now);
   CheckStatuses(now);
   view_ = now;
 }

@@ -70,7 +70,7 @@ class Judge {
   void SeeAfterAccepting(uint64_t id, const View& now);
   void SeeAfterJob(const Job& job, const View& now);
   // The job's only row, or its table, has a fault. With `lists_as_valid`, the table also calls the record valid.
-  void SeeAfterDoubtfulTable(const Job& job, bool is_row_readable, bool lists_as_valid, const View& now);
+  void SeeAfterDoubtfulTable(const Job& job, bool lists_as_valid, const View& now);
 
  private:
   // The row behind a case, and the status that its record had then.
