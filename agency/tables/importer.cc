@@ -315,7 +315,8 @@ ImportedRow RecordReader::Salvage(const RowInWork& row) const {
     const std::string& cell = row.cells.fields[i];
     const identity::Canonical<Bytes> text = identity::CanonicalText(cell);
     for (const StatusMapping& column : mapping_.statuses) {
-      if (!text.ok() || (!is_shifted && (i != positions_.at(column.column) || i == row.cells.problem_field))) continue;
+      if (!text.ok() || (!is_shifted && (i != positions_.at(column.column) || i == row.cells.problem_field)))
+        continue;
       // The mapping's entry for all other texts would fit any name.
       if (!is_shifted || (!text->empty() && column.Find(*text) != column.Find(cell + " and more")))
         status = std::max(status, column.Find(*text));

@@ -202,7 +202,9 @@ TEST_F(Doubt, NeitherAnUndoneRowNorAnotherPersonsConfirmsANumberOfAListOfStatuse
   const Paper passport = birth_.Passport();
   Do(UndoPublication{.publication = Do(Nightly({passport}, "valid")).publication.value(), .yes = true});
   Do(OnlyStatuses(passport, "suspended"));
-  PublishTable other = Nightly({birth_.With({{"given_name", NewName()}}).Passport().With({{"document_number", passport.number()}})}, "valid");
+  PublishTable other = Nightly(
+      {birth_.With({{"given_name", NewName()}}).Passport().With({{"document_number", passport.number()}})},
+      "valid");
   other.correct = false;
   Do(other);
   Do(OnlyStatuses(passport, "valid"));

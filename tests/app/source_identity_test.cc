@@ -159,7 +159,8 @@ TEST_F(OneSource, AnotherFileWithOneColumnLessRemovesNothing) {
   const std::string number = NewNumber();
   Export(birth_.With({{"personal_number", number}}), "valid", heading_);
   PublishTable hospital{Table({birth_}, "valid", heading_)};
-  const std::filesystem::path file = std::filesystem::path(std::string(hospital.file)).replace_filename("hospital.csv");
+  const std::filesystem::path file =
+      std::filesystem::path(std::string(hospital.file)).replace_filename("hospital.csv");
   std::filesystem::rename(std::string(hospital.file), file);
   hospital.file = file.string();
   Do(hospital);
@@ -248,11 +249,14 @@ TEST_F(OneSource, TheLastMappingOfRelease050LendsNobodyItsSuspensions) {
 }
 
 TEST(KnownSources, AProposalKeepsTheSuspensionsOfRelease060IfItsWordsHaveOnlyGrown) {
-  const std::string first = std::string(office::kUnnamedSource) + "1", last = std::string(office::kUnnamedSource) + "2";
+  const std::string first = std::string(office::kUnnamedSource) + "1",
+                    last = std::string(office::kUnnamedSource) + "2";
   for (const std::string word : {"ok", "frozen"}) {
-    office::KnownSources known{{{.name = first, .status_words = {word}, .source = first, .has_own_causes = false},
-                                {.name = last, .status_words = {"ok", "lost"}, .source = first, .has_own_causes = false}}};
-    EXPECT_EQ(office::IdentifySource({.name = last}, known, {.is_continued = true}).HasName(first), word == "ok");
+    office::KnownSources known{
+        {{.name = first, .status_words = {word}, .source = first, .has_own_causes = false},
+         {.name = last, .status_words = {"ok", "lost"}, .source = first, .has_own_causes = false}}};
+    EXPECT_EQ(office::IdentifySource({.name = last}, known, {.is_continued = true}).HasName(first),
+              word == "ok");
   }
 }
 

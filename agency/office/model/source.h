@@ -41,9 +41,9 @@ struct Source {
   std::string name{};  // It is empty for a clerk's own act, a form, and a call of the service.
   // The values of these lineages count as its own, such as that from before it was named. They may be guessed.
   std::set<std::string> aliases{};
-  SlotSet unmapped{};              // The present mapping does not read these attributes.
-  SlotSet dropped{};               // An earlier mapping of the same table did read these ones.
-  std::set<std::string> joined{};  // A clerk has called the sources with these names the same.
+  SlotSet unmapped{};                        // The present mapping does not read these attributes.
+  SlotSet dropped{};                         // An earlier mapping of the same table did read these ones.
+  std::set<std::string> joined{};            // A clerk has called the sources with these names the same.
   std::shared_ptr<const Listing> listing{};  // It is set only while a table is read.
 
   bool IsJob() const { return !name.empty(); }

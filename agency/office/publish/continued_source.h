@@ -18,7 +18,7 @@ void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& g
 
 // Adds the answered status words that the table lacks. If exactly one source in `earlier` then has the same words, the
 // proposal gets its name. Otherwise it gets none of theirs. `has_same_headings` says that `earlier` is the mapping of this very layout.
-void ContinueSource(const KnownSources& known_sources, const std::vector<Remembered>& earlier, bool has_same_headings,
-                    const Answers& answers, Proposal& proposal);
+void ContinueSource(const KnownSources& known_sources, const std::vector<Remembered>& earlier,
+                    bool has_same_headings, const Answers& answers, Proposal& proposal);
 
 }  // namespace symbolon::office

@@ -102,8 +102,10 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
   row.is_correction = policy.correct;
   if (row.has_only_status && row.status == RowStatus::kValid &&
       (found.known == Known::kNew || found.known == Known::kUndecided))
-    return LeaveOut(row, {{"", "unknown_number",
-                           "This row is left out, because no record has its number, and its mapping says only_statuses."}});
+    return LeaveOut(
+        row,
+        {{"", "unknown_number",
+          "This row is left out, because no record has its number, and its mapping says only_statuses."}});
   const bool needs_facts = NeedsFacts(found, policy);
   RecordFacts facts;
   if (needs_facts) {

@@ -87,7 +87,8 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
     newly_unconfirmed_[MarkOfNumber(row)] = {0};
   if (row.has_only_status || row.IsLeftOut()) return;
   if (is_valid && !unconfirmed_.empty() && IsUnconfirmed(row) &&
-      (is_attested || found.known == Known::kUnchanged || (found.before && !found.has_other_names && NamesHolder(*row.record, found.before->record))))
+      (is_attested || found.known == Known::kUnchanged ||
+       (found.before && !found.has_other_names && NamesHolder(*row.record, found.before->record))))
     confirmed_.try_emplace(MarkOfNumber(row));
   if (found.known != Known::kUnchanged) return;
   unchanged_.Add(*found.newest);

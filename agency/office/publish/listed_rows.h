@@ -61,7 +61,7 @@ class ListedRows {
   RowMemory memory_;
   Source source_;
   std::vector<std::string> headings_;
-  RowMarks marks_, unconfirmed_;                       // as they were before this run
+  RowMarks marks_, unconfirmed_;                            // as they were before this run
   RowMarks present_marks_, newly_unconfirmed_, confirmed_;  // of the numbers that this table has
   std::vector<WaitingMark> waiting_marks_;
   Versions unchanged_;

@@ -214,7 +214,8 @@ class Publisher {
     ASSIGN_OR_RETURN(const bool is_reduced, KeepToApproval(survey, mapping.keep_years));
     RETURN_IF_ERROR(CarryOut(IntentOf(survey, mapping.keep_years, statuses_), publish));
     RETURN_IF_ERROR(notes_.Store(run_.name(), summary_.publication));
-    RETURN_IF_ERROR(listed_.Store([&](RecordId id) { return !is_reduced || statuses_.Ends(id); }, /*is_refused=*/false));
+    RETURN_IF_ERROR(
+        listed_.Store([&](RecordId id) { return !is_reduced || statuses_.Ends(id); }, /*is_refused=*/false));
     RETURN_IF_ERROR(ReportUnapplied());
     if (summary_.still_suspended > 0) {  // The new values may link further documents to a fraudulent birth.
       ASSIGN_OR_RETURN(std::vector<RecordId> forged, SuspendedBy(vault_, {Cause::kFraud}));
@@ -588,7 +589,8 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   if (vault != nullptr) {
     ASSIGN_OR_RETURN(TableSource found, TableSource::Find(*vault, options, mapping));
     source.emplace(std::move(found));
-    ASSIGN_OR_RETURN(ListedRows before, ListedRows::Read(*vault, mapping, source->source(), source->headings()));
+    ASSIGN_OR_RETURN(ListedRows before,
+                     ListedRows::Read(*vault, mapping, source->source(), source->headings()));
     from_source.emplace(vault->log(), AuthorFrom(*vault, listed.emplace(std::move(before)).source()));
     admitter.emplace(*vault, Admitter::kTable);
     comparer.emplace(*vault);

@@ -146,8 +146,8 @@ absl::StatusOr<std::function<void(StoredMappings&)>> RememberingOf(const std::st
   for (size_t at = 0; (at = text.find(kOpenQuestion, at)) != Bytes::npos; is_answered = false)
     text.erase(at, text.find('\n', at) - at);
   const StoredMapping added{MappingNameFor(table->header().fields, is_answered), text};
-  return [added, answered = MappingNameFor(table->header().fields, true), only_statuses = mapping.only_statuses,
-          source = NameOfMapping(mapping)](StoredMappings& all) {
+  return [added, answered = MappingNameFor(table->header().fields, true),
+          only_statuses = mapping.only_statuses, source = NameOfMapping(mapping)](StoredMappings& all) {
     // A register with the same headings must not be proposed as a list of statuses.
     const auto is_of_register = [&](const StoredMapping& one) {
       if (one.name != added.name && one.name != answered) return false;

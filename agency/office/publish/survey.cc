@@ -93,7 +93,8 @@ void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::
     add(AsRefused(r));
     survey.unreadable |= identity::IsOfWholeFile(r.reason);
   }
-  if (HidesRows(row)) survey.first_unread_line = std::min(survey.first_unread_line.value_or(row.line), row.line);
+  if (HidesRows(row))
+    survey.first_unread_line = std::min(survey.first_unread_line.value_or(row.line), row.line);
   if (!other.empty()) add({row.line, "", other, is_kept_refused ? kKeptRefused : SentenceFor(other)});
   if (other == kNeedsDecision && !row.objections.empty() && survey.refusals.back().line == row.line)
     survey.refusals.back().why = row.objections;
@@ -317,10 +318,11 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
   };
   RETURN_IF_ERROR(pipeline.Run(*records));
   if (survey.first_unread_line && !mapping.statuses.empty()) {
-    survey.sums.push_back({"", "statuses_not_read",
-                           fmt::format("From line {} on, some or all rows could not be read. Their revocations and "
-                                       "suspensions were not applied, so those papers stay valid until you mend the table.",
-                                       *survey.first_unread_line)});
+    survey.sums.push_back(
+        {"", "statuses_not_read",
+         fmt::format("From line {} on, some or all rows could not be read. Their revocations and "
+                     "suspensions were not applied, so those papers stay valid until you mend the table.",
+                     *survey.first_unread_line)});
   }
   ForgetWhatIsUsual(survey);
   ASSIGN_OR_RETURN(const std::vector<Refusal> warnings, records->Warnings());

@@ -28,20 +28,20 @@ struct BadRow {
 struct Survey {
   uint64_t good = 0;
   uint64_t bad = 0;
-  uint64_t held = 0;                // So many bad rows only wait for a decision, and do not stop the others.
-  uint64_t kept_refused = 0;        // A clerk has answered so many of those.
-  uint64_t differing = 0;           // So many bad rows only differ from their records.
+  uint64_t held = 0;          // So many bad rows only wait for a decision, and do not stop the others.
+  uint64_t kept_refused = 0;  // A clerk has answered so many of those.
+  uint64_t differing = 0;     // So many bad rows only differ from their records.
   std::optional<uint64_t> first_unread_line;  // From here on, rows may not even have been read.
-  bool waits_for_clerk = false;     // One of those needs its case, although the table is refused.
-  uint64_t left_out = 0;            // by their status
-  std::vector<Refused> refusals;    // the first kMaxShown of each sum
-  std::vector<ReasonSum> sums;      // of all refusals
-  std::vector<Refused> odd;         // about good rows, likewise
-  std::vector<ReasonSum> warnings;  // of all these
-  std::vector<BadRow> bad_rows;     // all
-  std::vector<NumberedRecord> examples;  // the first good ones
-  std::vector<Bytes> example_numbers;    // their numbers, as the register writes them
-  std::optional<identity::Record> seen;  // of the good rows, as NoteAttributes gathers it
+  bool waits_for_clerk = false;               // One of those needs its case, although the table is refused.
+  uint64_t left_out = 0;                      // by their status
+  std::vector<Refused> refusals;              // the first kMaxShown of each sum
+  std::vector<ReasonSum> sums;                // of all refusals
+  std::vector<Refused> odd;                   // about good rows, likewise
+  std::vector<ReasonSum> warnings;            // of all these
+  std::vector<BadRow> bad_rows;               // all
+  std::vector<NumberedRecord> examples;       // the first good ones
+  std::vector<Bytes> example_numbers;         // their numbers, as the register writes them
+  std::optional<identity::Record> seen;       // of the good rows, as NoteAttributes gathers it
   std::vector<std::string>
       columns;  // as DistinctNames gives them, up to the last that is named or in question
   std::map<std::string, ColumnCodes> questions;  // the columns with unexplained texts that may be a status
@@ -65,9 +65,9 @@ struct SurveyedRow : RowInWork {
   std::vector<RecordProblem> doubts;  // likewise: the warnings of its admission
   std::string objections;             // likewise: why it waits
   bool is_kept_refused = false;       // likewise: a clerk has answered its case
-  bool may_be_misread = false;        // likewise: only its personal number fits its record, so it stops the table
-  bool status_applies = false;        // SurveyHooks::refused has said so
-  bool is_correction = false;         // for the RowCheck to set, if the job may replace the record's values
+  bool may_be_misread = false;  // likewise: only its personal number fits its record, so it stops the table
+  bool status_applies = false;  // SurveyHooks::refused has said so
+  bool is_correction = false;   // for the RowCheck to set, if the job may replace the record's values
 };
 
 struct SurveyHooks {

@@ -134,7 +134,8 @@ std::string NameOfTable(const PublishOptions& options) {
   return options.name.empty() ? std::filesystem::path(options.file).filename().string() : options.name;
 }
 
-absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const PublishOptions& options, const Mapping& mapping) {
+absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const PublishOptions& options,
+                                              const Mapping& mapping) {
   TableSource found(vault, *mapping.type);
   const std::vector<std::string>& headings = found.headings_ = HeadingsOfTable(options.file, mapping);
   ASSIGN_OR_RETURN(found.known_, RowSources(vault).Known(*mapping.type));

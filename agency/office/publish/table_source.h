@@ -31,7 +31,8 @@ std::string NameOfTable(const PublishOptions& options);
 class TableSource {
  public:
   // Identifies the source, and stores nothing.
-  static absl::StatusOr<TableSource> Find(Vault& vault, const PublishOptions& options, const Mapping& mapping);
+  static absl::StatusOr<TableSource> Find(Vault& vault, const PublishOptions& options,
+                                          const Mapping& mapping);
 
   const Source& source() const { return source_; }
   const std::vector<std::string>& headings() const { return headings_; }

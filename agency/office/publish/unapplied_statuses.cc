@@ -20,11 +20,13 @@ absl::Status UnappliedStatuses::OpenCases(Vault& vault, const std::string& table
   for (const auto& [change, row] : to_ask_) {
     const auto [line, mark] = row;
     const std::string status = change.second == Act::kRevoke ? "revoked" : "suspended";
-    const Case one{.reason = kCaseEndedElsewhere,
-                   .record = change.first,
-                   .evidence = mark == 0 ? status : fmt::format("{}, by the row with the checksum {:03x}", status, mark % 4096),
-                   .origin = fmt::format("{}, line {}", table, line),
-                   .source = vault.log().author().source.name};
+    const Case one{
+        .reason = kCaseEndedElsewhere,
+        .record = change.first,
+        .evidence =
+            mark == 0 ? status : fmt::format("{}, by the row with the checksum {:03x}", status, mark % 4096),
+        .origin = fmt::format("{}, line {}", table, line),
+        .source = vault.log().author().source.name};
     ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault).StateOf(one));
     if (known) continue;
     RETURN_IF_ERROR(Cases(vault).Open(one));

@@ -19,10 +19,12 @@ class UnappliedStatuses {
   void Report(PublishSummary& summary, const std::string& why = "") const;
 
   // Adds a case for a repeated row, whose status a clerk has taken back. It is not counted.
-  void AddRepeated(RecordId id, Act act, uint64_t line, uint32_t row_mark) { to_ask_.try_emplace({id, act}, line, row_mark); }
+  void AddRepeated(RecordId id, Act act, uint64_t line, uint32_t row_mark) {
+    to_ask_.try_emplace({id, act}, line, row_mark);
+  }
 
  private:
-  std::map<std::pair<RecordId, Act>, uint64_t> counted_;  // with their lines
+  std::map<std::pair<RecordId, Act>, uint64_t> counted_;                      // with their lines
   std::map<std::pair<RecordId, Act>, std::pair<uint64_t, uint32_t>> to_ask_;  // with their lines and marks
 };
 

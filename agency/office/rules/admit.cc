@@ -251,7 +251,8 @@ Admission AdmitValues(const Applicant& row, std::span<const Refusal> warnings, c
       (is_refused || !policy.correct || policy.decision != ledger::Status::kValid))
     return {{RowDecision::kKeep}, {{Objection::kNewReading}}, {}, is_refused};
   const RowDecision decision = DecideByNumber(record, found, facts, policy);
-  if (decision.attests() && facts.damage) return {{RowDecision::kRefuse, identity::ReasonName(*facts.damage)}};
+  if (decision.attests() && facts.damage)
+    return {{RowDecision::kRefuse, identity::ReasonName(*facts.damage)}};
   return decision.attests() ? AdmitVersion(row, warnings, decision, policy) : Admission{decision};
 }
 
@@ -299,9 +300,8 @@ bool NeedsFacts(const Comparison& found, const RowPolicy& policy) {
 
 Admission Admit(const identity::Record& record, std::span<const Refusal> warnings, const Comparison& found,
                 RecordFacts facts, const RowPolicy& policy) {
-  const Breaches breaches =
-      CheckGuarantees({.is_published = found.before.has_value()}, {}, {facts.source},
-                      {.revoked_by = facts.revoked_by, .is_refused = facts.is_refused});
+  const Breaches breaches = CheckGuarantees({.is_published = found.before.has_value()}, {}, {facts.source},
+                                            {.revoked_by = facts.revoked_by, .is_refused = facts.is_refused});
   Admission admission = AdmitRow({record, found, facts, policy.reading, breaches}, warnings, policy);
   admission.facts = std::move(facts);
   admission.warnings = WarningsOf(admission, found, policy);

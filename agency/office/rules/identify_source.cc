@@ -61,8 +61,10 @@ void FindLineageOf(KnownMapping& mapping, const KnownSources& known, const Sourc
 
 // Only a mapping's first run tells a lost column from a narrower table that is sent beside the full one.
 SlotSet SlotsOfLostColumn(const KnownMapping& mapping, const KnownSources& known, const SourceHints& hints) {
-  const Source source = SourceNamed(mapping.former_name.empty() ? mapping.source : mapping.former_name, known);
-  if (IsUnnamed(mapping.name) && std::ranges::none_of(hints.senders, [&](SourceId id) { return source.HasId(id); }))
+  const Source source =
+      SourceNamed(mapping.former_name.empty() ? mapping.source : mapping.former_name, known);
+  if (IsUnnamed(mapping.name) &&
+      std::ranges::none_of(hints.senders, [&](SourceId id) { return source.HasId(id); }))
     return {};
   SlotSet read;
   for (const KnownMapping& one : known.mappings) {
@@ -90,7 +92,8 @@ bool EndsGrowthOfWords(const KnownMapping& mapping, const KnownSources& known) {
   const KnownMapping* last = nullptr;
   for (const KnownMapping& one : known.mappings) {
     if (one.has_own_causes || one.source != mapping.source) continue;
-    if (last != nullptr && (one.slots != last->slots || !std::ranges::includes(one.status_words, last->status_words)))
+    if (last != nullptr &&
+        (one.slots != last->slots || !std::ranges::includes(one.status_words, last->status_words)))
       return false;
     last = &one;
   }
@@ -99,7 +102,8 @@ bool EndsGrowthOfWords(const KnownMapping& mapping, const KnownSources& known) {
 
 // Returns the names under which a job's earlier proposals have suspended records. Two lists with equal answers look like one job
 // until the earlier one runs again.
-std::set<std::string> NamesOfEarlierLayouts(const KnownMapping& mapping, KnownSources& known, bool is_continued) {
+std::set<std::string> NamesOfEarlierLayouts(const KnownMapping& mapping, KnownSources& known,
+                                            bool is_continued) {
   std::set<std::string> names;
   bool is_later = false, have_alternated = false;
   for (KnownMapping& one : known.mappings) {
@@ -145,7 +149,8 @@ Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHin
   };
   if (std::ranges::none_of(known.mappings, is_same)) known.mappings.push_back(mapping);
   const auto mended = std::ranges::find(known.mappings, hints.mended, &KnownMapping::name);
-  if (mended != known.mappings.end() && IsUnnamed(mended->source) && IsUnnamed(mapping.name) && mended->source != mapping.source) {
+  if (mended != known.mappings.end() && IsUnnamed(mended->source) && IsUnnamed(mapping.name) &&
+      mended->source != mapping.source) {
     std::string& former = std::ranges::find_if(known.mappings, is_same)->former_name;
     if (former.empty()) former = mended->source;
   }

@@ -17,10 +17,11 @@ struct KnownMapping {
       status_words{};  // Each has its column, but not its meaning, which may have been mended.
   SlotSet slots{};     // It reads these attributes.
   // IdentifySource sets the rest. These are guesses, so they concern no suspension.
-  std::string source{};        // the lineage under which the vault notes its values
-  std::string former_name{};   // the unnamed lineage that it has taken over, unless that has run again
-  SlotSet dropped{};           // Its table has lost the column with these attributes.
-  bool has_alternated = false;  // An earlier layout of its proposals has run after it, so they may be two lists.
+  std::string source{};       // the lineage under which the vault notes its values
+  std::string former_name{};  // the unnamed lineage that it has taken over, unless that has run again
+  SlotSet dropped{};          // Its table has lost the column with these attributes.
+  bool has_alternated =
+      false;  // An earlier layout of its proposals has run after it, so they may be two lists.
   bool has_own_causes = true;  // Release 0.6.0 noted a mapping's suspensions under its lineage.
 
   bool operator==(const KnownMapping&) const = default;
@@ -42,10 +43,10 @@ struct KnownSources {
 // What a table's other mappings suggest about its present one.
 struct SourceHints {
   std::set<std::string> neighbours{};  // the layouts whose mappings read one column more, fewer or instead
-  std::string mended{};   // the mapping of this layout that revokes what the present one calls valid
+  std::string mended{};          // the mapping of this layout that revokes what the present one calls valid
   std::set<SourceId> senders{};  // the sources that have published a table of this name
-  bool is_continued = false;  // A proposal has stated that it continues this unnamed source.
-  bool corrects = false;  // The job may replace records.
+  bool is_continued = false;     // A proposal has stated that it continues this unnamed source.
+  bool corrects = false;         // The job may replace records.
 };
 
 // A proposal that continues an unnamed source with other headings has that source's name, this text, and a hash of the headings.

@@ -44,8 +44,8 @@ struct Proposal {
   const identity::RecordType* type = nullptr;
   // The columns fit this type better, but the agency may not issue it. It is usually null.
   const identity::RecordType* forbidden_type = nullptr;
-  uint64_t keep_years = 0;  // always a guess: the law of the country decides
-  std::string source{};     // the source that it continues, unless the mapping has that name anyway
+  uint64_t keep_years = 0;     // always a guess: the law of the country decides
+  std::string source{};        // the source that it continues, unless the mapping has that name anyway
   bool only_statuses = false;  // as in Mapping
   int version = kNewestMappingVersion;
   std::vector<std::string> placeholders;

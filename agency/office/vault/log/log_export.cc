@@ -1,8 +1,8 @@
 #include "office/vault/log/log_export.h"
 
 #include <absl/strings/match.h>
-#include <absl/strings/strip.h>
 #include <absl/strings/numbers.h>
+#include <absl/strings/strip.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 

@@ -71,8 +71,7 @@ absl::Status RowMemory::ExtendListing(const std::string& setting, const Listing&
 }
 
 absl::StatusOr<RowMarks> RowMemory::MarksOf(const Source& source) {
-  ASSIGN_OR_RETURN(const Bytes stored,
-                   vault_.storage().SealedSetting(SettingOfMarks(source), kSealed));
+  ASSIGN_OR_RETURN(const Bytes stored, vault_.storage().SealedSetting(SettingOfMarks(source), kSealed));
   Reader in(stored, "marks of a source's rows");
   RowMarks marks;
   while (in.ok() && in.remaining() > 0) {
@@ -99,7 +98,8 @@ absl::Status RowMemory::ChangeMarks(const Source& source, const RowMarks& change
 // A number may have several marks, so they can simply be appended.
 absl::Status RowMemory::TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset) {
   Settings settings(source.storage().database());
-  const std::string listings = StartOfSetting(kListing, type_, from), marks = StartOfSetting(kMarks, type_, from);
+  const std::string listings = StartOfSetting(kListing, type_, from),
+                    marks = StartOfSetting(kMarks, type_, from);
   ASSIGN_OR_RETURN(const std::vector<std::string> listers, settings.Names(listings));
   for (const std::string& name : listers) {
     ASSIGN_OR_RETURN(Listing listing, RowMemory(source, type_).ReadListing(listings + " " + name));

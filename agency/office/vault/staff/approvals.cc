@@ -340,7 +340,8 @@ absl::StatusOr<bool> Approvals::IsUnregulated(const Intent& intent) {
   }
 }
 
-static auto FindApprovalOfTable(const std::vector<ApprovalRequest>& all, const Intent& intent, const OfficeLog& log) {
+static auto FindApprovalOfTable(const std::vector<ApprovalRequest>& all, const Intent& intent,
+                                const OfficeLog& log) {
   return std::ranges::find_if(all, [&](const ApprovalRequest& one) {
     return !one.approver.name.empty() &&
            EncodeAsked(one.asker, one.why, {}) == EncodeAsked(log.actor(), log.why(), {}) &&

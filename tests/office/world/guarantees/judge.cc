@@ -87,7 +87,8 @@ void Judge::CheckPublication(const Job& job, int record, const View& now) {
   Decisions& decided = decisions_[record];
   const Seen& seen = now.records[record];
   Demand(!job.only_statuses, "1: a list of statuses makes an unknown number green; " + seen.title);
-  Demand(job.is_clerks_word || (!decided.is_refused && !decided.refused_rows.contains(job.rows.at(record).values)),
+  Demand(job.is_clerks_word ||
+             (!decided.is_refused && !decided.refused_rows.contains(job.rows.at(record).values)),
          "2: a job publishes a row that a clerk has refused; " + seen.title);
   decided.is_hidden = job.restricts && seen.is_birth;
   const std::string number = seen.ValueOf("personal_number");
@@ -338,8 +339,7 @@ void Judge::SeeAfterAccepting(uint64_t id, const View& now) {
               now);
 }
 
-void Judge::SeeAfterDoubtfulTable(const Job& job, bool lists_as_valid,
-                                  const View& now) {
+void Judge::SeeAfterDoubtfulTable(const Job& job, bool lists_as_valid, const View& now) {
   const auto& [record, row] = *job.rows.begin();
   for (size_t one = 0; one < decisions_.size(); ++one) {
     Demand(now.records[one].values == view_.records[one].values,
