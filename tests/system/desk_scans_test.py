@@ -7,7 +7,8 @@ import re
 import unittest
 import urllib.parse
 
-from network import ONE_NODE, THREE_NODES, Network, decide, preloading, start, wait_until, write_births
+from leaks import tapping
+from network import ONE_NODE, THREE_NODES, Network, decide, start, wait_until, write_births
 
 AGENCY, RECORD = 'THA-DOPA', '910-2567-00002'
 HTTP2_PREFACE = b'PRI * HTTP/2.0'  # A client begins each connection to a node with it.
@@ -58,10 +59,9 @@ class DeskScansTest(unittest.TestCase):
     def later_scans_open_no_connection(self, net, code):
         """Starts a desk, and counts the connections that it opens after its first scan, even if it closes them again."""
         profile, sent = net.profile(AGENCY, 'verifier'), net.folder / 'sent'
-        tap = {**preloading(os.environ['SYMBOLON_TLS_TAP_LIBRARY']), 'SYMBOLON_TLS_TAP': str(sent)}
         lists_fetched = profile.parent / 'statuslists/asked'
         lists_fetched.unlink(missing_ok=True)
-        with contextlib.closing(Desk(profile, env=tap)) as desk:
+        with contextlib.closing(Desk(profile, env=tapping(sent))) as desk:
             # A new desk fetches the snapshot and then the status lists, each on a connection of its own.
             wait_until(lists_fetched.exists, 'the status lists')
             self.assertEqual(desk.scan(code), ('accepted', False))

@@ -12,7 +12,7 @@ import time
 import unittest
 import unittest.mock
 
-from leak_test import forms
+from leaks import assert_no_leaks, tapping
 from mirror_test import WALL_CLOCK
 from network import BIN, ONE_NODE, SAMPLES, Network, contents, long_test, preloading, symbolon, wait_for_text, wait_until, write_births
 from opencrvs import ADDS_SEAL, CLIENT, REINSTATE, REMOVES_SEAL, REVOKE, SCOPES, SECRET, WITHOUT_SEALED, Conflict, OpenCrvs, post
@@ -89,8 +89,7 @@ time_zone = "Asia/Dhaka"
         self.start_registry()
 
     def start_registry(self):
-        self.start('--config', self.config,
-                   env={**preloading(os.environ['SYMBOLON_TLS_TAP_LIBRARY']), 'SYMBOLON_TLS_TAP': str(self.captured)})
+        self.start('--config', self.config, env=tapping(self.captured))
 
     def restart_with(self, more_settings):
         self.kill()
@@ -199,10 +198,7 @@ class Registry(WithRegistry):
         sent = self.captured.read_bytes()
         self.assertIn(b'symbolon.v1.Publishing', sent, 'the tap does not see requests')
         looked_at = {'what was sent to the node': sent, 'the log': self.log.read_bytes(), **contents(self.net.path)}
-        for value in PERSONAL:
-            for disguise in forms(value):
-                for place, data in looked_at.items():
-                    self.assertNotIn(disguise, data, f'{value} found in {place}')
+        assert_no_leaks(PERSONAL, looked_at)
 
     def test_a_revocation_suspends_until_it_is_undone(self):
         self.registrar.write_text(self.registrar.read_text().replace('https://registry.example/status', open_web_port(self.net) + '/statuslists'))

@@ -1,4 +1,4 @@
-// Preloaded into a client by leak_test.py: appends every byte that is about to be encrypted to the file named by
+// Preloaded into a program by leaks.py: appends every byte that is about to be encrypted to the file named by
 // SYMBOLON_TLS_TAP, so that the test sees what leaves the process.
 #define _GNU_SOURCE
 #include <dlfcn.h>
