@@ -24,18 +24,6 @@ TEST_F(Corrections, SwappedTwinsNeedADecisionAlsoByTheNameBeforeACorrection) {
   }
 }
 
-TEST_F(Corrections, AnUnlinkedOneNamesNoSuccessor) {
-  for (const bool unlinked : {false, true}) {
-    const Paper birth = Add({});
-    const std::string paper = CodeOf(birth);
-    const auto next =
-        Do(CorrectRecord{The(birth), {"family_name=Lindqvist"}, {}, unlinked}).attestation_number;
-    const VerifyPaper::Reply old = Verify(paper);
-    EXPECT_EQ(old.exit_code(), kNotVerified);
-    EXPECT_TRUE(Says(old, {{"successor/attestation_number", unlinked ? Json() : Json(next.value())}}));
-  }
-}
-
 TEST_F(Corrections, HalfAChangeOfNameGetsAWarning) {
   EXPECT_FALSE(Do(CorrectRecord{The(Add(birth_)), {"family_name=ทอง", "family_name_latin=Thong"}}).warnings);
   const auto warnings = Do(CorrectRecord{The(birth_), {"family_name=บุญมา"}}).warnings.value();

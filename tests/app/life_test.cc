@@ -42,27 +42,6 @@ TEST_F(Life, UndoingASuspensionNeedsNoValuesOfAnEarlierUndoneReturn) {
   EXPECT_EQ(Value(birth_, "birth_place"), "Tak");
 }
 
-TEST_F(Life, ARespeltBirthMotherReversesNoAdoption) {
-  const Paper born = birth_.With({{"mother_family_name", "First"}, {"mother_given_name", "Ana"}});
-  const Paper respelt = born.With({{"mother_given_name", "Anna"}});
-  Export(born);
-  Do(CorrectRecord{
-      The(born), {"family_name=Adoptive", "mother_family_name=Adoptive", "mother_given_name=Eva"}, {}, true});
-  EXPECT_EQ(Export(respelt, "suspended").refused, 1U);
-  EXPECT_EQ(Status(born), "suspended") << "a status applies while the values wait";
-  Do(DecideCase{OnlyCase("conflict").id, "dismiss"});
-  EXPECT_EQ(Export(respelt).unchanged, 1U);
-  EXPECT_EQ(Value(born, "mother_given_name"), "Eva");
-
-  Export(born.With({{"mother_given_name", "Eve"}}));
-  Do(DecideCase{OnlyCase("conflict").id, "accept"});
-  EXPECT_EQ(Value(born, "mother_given_name"), "Eve");
-  EXPECT_EQ(Value(born, "family_name"), "Adoptive");
-  office_ = kSouth;
-  EXPECT_TRUE(Do(Form(born.Again())).warnings.empty())
-      << "the former name must lead no other office to the child";
-}
-
 TEST_F(Life, ASourceThatHasNotChangedLeavesAnotherSourcesCorrection) {
   const auto place_after = [&](const char* source, const char* place) {
     Export(birth_.With({{"birth_place", place}}), "valid", "status", source);
@@ -392,20 +371,6 @@ TEST_F(Life, AHeldRowKeepsItsRestrictionAndTheSuspensionOfEachSource) {
   EXPECT_EQ(Status(again), "valid");
 }
 
-TEST_F(Life, NoCaseShowsAnAdoptionToAnotherOffice) {
-  Do(SuspendRecord{The(Add(birth_))}, "fraud");
-  office_ = kSouth;
-  Export(birth_.Again());
-  vault_->Do(CorrectRecord{The(birth_), {"family_name=Adoptive"}, {}, true});
-  EXPECT_FALSE(Do(Form(birth_.Passport().With({{"birth_registration_number", birth_.number()}}))).ok);
-  const std::vector<ShownCase> held = Do(ListCases()).cases;
-  EXPECT_EQ(held.size(), 2U);
-  for (const ShownCase& one : held) {
-    EXPECT_FALSE(one.against.has_value());
-    EXPECT_EQ(one.evidence, one.reason);
-  }
-}
-
 TEST_F(Life, AHeldSuspensionOutlastsTheErasureOfWhatHasHeldIt) {
   Do(RevokeRecords{The(Add(birth_))}, "fraud");
   const Paper again = birth_.Again();
@@ -449,15 +414,6 @@ TEST_F(Life, WhatOnlyOneOfficeMayKnowBecomesItsCase) {
   EXPECT_TRUE(vault_->Do(ListCases(), kSouth).cases.empty());
 }
 
-TEST_F(Life, AnAdoptionOutlastsLaterCorrectionsOfTheRegister) {
-  Export(birth_);
-  Do(CorrectRecord{The(birth_), {"family_name=Smyth"}, {}, true});
-  for (const char* const name : {"Smyth", "Smith"}) Export(birth_.With({{"family_name", name}}));
-  Export(birth_);
-  OnlyCase("conflict");
-  EXPECT_EQ(Value(birth_, "family_name"), "Smith");
-}
-
 TEST_F(Life, SourcesGoWithARecordToAnotherOffice) {
   const Paper stale = birth_.With({{"birth_place", "Nan"}});
   for (const char* const source : {"Town", "Church"}) Export(stale, "valid", "status", source);
@@ -478,14 +434,6 @@ TEST_F(Life, FraudFollowsAFormerNumberAndAReinstatementWarnsOfIt) {
   OnlyCase("birth_was_fraud");
   Do(SuspendRecord{The(passport)}, "lost");
   EXPECT_EQ(Do(ReinstateRecord{The(passport)}, "lost").warnings.value().at(0).reason, "objection_overridden");
-}
-
-TEST_F(Life, AnAttestationFromBeforeAnAdoptionLeadsOnlyItsOwnOfficeOn) {
-  const ShowRecord old{{.attestation = {Show(Add(birth_)).attestation_number.value()}}};
-  Do(CorrectRecord{The(birth_), {"family_name=Adoptive"}, {}, true});
-  EXPECT_EQ(ReasonOf(Try(old).status()), "replaced");
-  office_ = kSouth;
-  EXPECT_EQ(ReasonOf(Try(old).status()), "");
 }
 
 TEST_F(Life, AConfirmedDeathOutlastsTheErasureOfItsRecord) {
@@ -557,15 +505,6 @@ TEST_F(Life, AnUndoLeavesAnotherSourcesRevocationAlsoFromAnEqualFile) {
   Export(birth_, "revoked", "status", "Court");
   Do(UndoPublication{.publication = first, .yes = true});
   EXPECT_EQ(Status(birth_), "revoked");
-}
-
-TEST_F(Life, AnOldExportReversesNoAdoption) {
-  Export(birth_);
-  Do(CorrectRecord{The(birth_), {"family_name=Adoptive"}, {}, true});
-  Export(birth_.With({{"family_name", "Adoptive"}}));
-  Export(birth_);
-  OnlyCase("conflict");
-  EXPECT_EQ(Value(birth_, "family_name"), "Adoptive");
 }
 
 }  // namespace

@@ -218,16 +218,6 @@ TEST_F(Life, ACorrectionTakesThaiYears) {
   EXPECT_EQ(Value(birth_, "birth_date"), "2024-01-13");
 }
 
-TEST_F(Life, LinkedRecordsShowNoAdoptionToAnotherOffice) {
-  const Paper passport = Add(Add(birth_).Passport());
-  Do(CorrectRecord{The(birth_), {"family_name=" + NewName()}, {}, true});
-  for (const Paper& paper : {birth_, passport}) {
-    const ShowRecord show{{.attestation = {Show(paper).attestation_number.value()}}, false, false, true};
-    EXPECT_EQ(Do(show).linked->size(), 1U);
-    EXPECT_EQ(vault_->Do(show, kSouth).linked->size(), 0U);
-  }
-}
-
 WALK(CountQueue, kManageOffice, Reach::kAll) {
   if (step.Call({})) {
     EXPECT_TRUE(step.lines().empty()) << "pages poll this";

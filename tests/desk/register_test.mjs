@@ -313,14 +313,14 @@ test('a clerk undoes what a thief has revoked', async () => {
   assert.equal(JSON.parse(symbolon('--json', 'records', 'show', number, ...own)).status, 'valid');
 });
 
-test('a clerk repeats an adoption that a restore has lost, and its correction is unlinked', async () => {
+test('a clerk repeats an adoption that a restore has lost', async () => {
   const file = (name) => join(network.folder, name);
   const own = ['--profile', network.profile('BGD-ORG', 'registrar')];
   const passphrase = ['--backup-passphrase-file', file('passphrase')];
   const json = (...args) => JSON.parse(symbolon('--json', ...args, ...own));
   symbolon('records', 'backup', '--out', file('before-adoption'), ...passphrase, ...own);
   const { number } = json('records', 'show', '--id', '2');
-  symbolon('records', 'correct', number, '--unlinked', '--set', 'mother_given_name=Joy', '--yes', ...own);
+  symbolon('records', 'correct', number, '--adoption', '--set', 'mother_given_name=Joy', '--yes', ...own);
   for (const name of ['', '-wal', '-shm']) rmSync(join(own[1], `../records.vault${name}`), { force: true });
   symbolon('records', 'restore', file('before-adoption'), ...passphrase, ...own);
   symbolon('records', 'waiting', '--revoke-lost', '--yes', ...own);
@@ -332,7 +332,7 @@ test('a clerk repeats an adoption that a restore has lost, and its correction is
   await button(page, 'Continue to the correction').click();
   await page.getByLabel('Mother: given names', { exact: true }).fill('Joy');
   await button(page, 'Continue').click();
-  assert(await page.getByLabel('as after an adoption').isChecked());
+  assert(await page.getByRole('radio', { name: /^Adoption The ledger/ }).isChecked());
   await button(page, 'Correct this record').click();
   await page.waitForURL(/#records\/\d+$/);
   assert.equal(json('records', 'show', number).attributes.mother_given_name, 'Joy');

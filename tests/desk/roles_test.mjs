@@ -198,32 +198,35 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     await other.says('trouble.other_office');
   });
 
-  day('the tick for an adoption outlasts a step back, a reload and a return, and the approver sees it', async () => {
+  day('the kind of an adoption outlasts a step back, a reload and a return, and the approver sees it', async () => {
     office('clerk', 'rule', 'correct', '--above', '0');
     const [ana, ben] = [await logIn('ana'), await logIn('ben')];
+    const choice = (kind) => ana.page.getByRole('radio', { name: ana.words[`records.${kind}`] + ' ' + ana.words[`records.${kind}_shows`], exact: true });
+    const submit = async (kind) => {
+      await ana.press('staff.ask');
+      await ben.task('to_approve');
+      await ben.says(`records.${kind}_shows`);
+      assert.deepEqual(office('clerk', 'requests').requests.map(({ adoption, unlinked }) => [adoption, unlinked]), [[true, kind === 'unlinked']]);
+    };
     await find(ana, 'S-12');
     await ana.press('records.correct');
     await ana.page.fill('#family_name', 'Adoptive');
     await ana.press('records.go_on');
-    await ana.field('records.unlinked').check();
-    await ana.look('correction');
+    assert(await choice('ordinary').isChecked());
+    await choice('unlinked').check();
     await ana.press('lookup.change');
     await ana.page.reload();
-    const submitTicked = async () => {
-      await ana.press('records.go_on');
-      assert(await ana.field('records.unlinked').isChecked());
-      await ana.press('staff.ask');
-    };
-    await submitTicked();
-    await ben.task('to_approve');
-    await ben.says('records.unlinked');
-    await ben.look('adoption');
+    await ana.press('records.go_on');
+    await submit('unlinked');
     await ben.press('approvals.reject');
     await ana.task('returned');
     await ana.press('start.edit_again');
-    await submitTicked();
-    assert.deepEqual(office('clerk', 'requests').requests.map(({ unlinked }) => unlinked), [true]);
-    await ben.task('to_approve');
+    await ana.press('records.go_on');
+    assert(await choice('unlinked').isChecked());
+    await choice('adoption').check();
+    await ana.look('correction');
+    await submit('adoption');
+    await ben.look('adoption');
     await ben.press('approvals.carry_out');
   });
 

@@ -209,6 +209,14 @@ class ClerkCalls(notices_test.Offices):
         self.assertTrue(self.change('approve', second, request=request)['carriedOut'])
         self.assertEqual(self.status(self.birth), 'revoked')
 
+        self.must(THA, 'clerk', 'rule', 'correct')
+        adoption = {'attestationNumber': other, 'attributes': {'family_name': 'Banda'}, 'adoption': True}
+        self.assertEqual(self.error('correct', **adoption), (400, 'approval_needed'))
+        asked, = self.call('list-approvals', second)['requests']
+        self.assertEqual((asked['adoption'], asked['unlinked']), (True, False))
+        self.call('approve', second, request=asked['request'])
+        self.assertEqual(self.call('correct', **adoption)['outcome'], 'OUTCOME_UNCHANGED')
+
 
 if __name__ == '__main__':
     unittest.main(verbosity=2)

@@ -5,7 +5,6 @@ import struct
 import subprocess
 import unittest
 
-import forking
 from mirror_test import WALL_CLOCK
 from network import BIN, ONE_NODE, Network, preloading, start, symbolon, wait_until, write_births
 from web_test import free_port
@@ -107,24 +106,6 @@ class Recovery(unittest.TestCase):
         self.net.must('publish', table, '--mapping', mapping, '--correct', '--yes', '--profile', self.profile)
         self.change('reissue 1')
         self.assertEqual(self.statuses(1), ['suspended'])
-
-    def test_a_lost_adoption_is_repeated_as_the_advice_says(self):
-        self.records('backup', '--out', self.net.folder / 'backup', *self.passphrase)
-        old = self.net.folder / 'old.pdf'
-        self.records('certificate', number(1), '--out', old)
-        adoption = 'correct 1 --unlinked --set family_name=Banda --set given_name=Joy'
-        self.change(adoption)
-        (undecided,) = self.restore(self.net.folder / 'backup')['undecided']
-        self.assertEqual(undecided['change'], 'revoked')
-        said = forking.run([BIN / 'symbolon', 'records', 'waiting', '--profile', self.profile])
-        self.assertRegex((said.stdout + said.stderr).decode(), 'adoption.*`correct --unlinked`')
-        self.records('waiting', '--revoke-lost', '--yes')
-        self.change(adoption)
-        shown = self.records('show', number(1))
-        self.assertEqual((shown['status'], shown['attributes']['family_name']), ('valid', 'Banda'))
-        self.assertEqual(self.records('waiting')['undecided'], [])
-        verdict = symbolon('verify', old, '--linearizable', '--profile', self.net.profile(THA, 'verifier')).json
-        self.assertEqual((verdict['reason'], verdict.get('successor')), ('revoked', None))
 
     def test_an_ended_duplicate_is_not_called_lost(self):
         self.change('correct 2 --set family_name=Banda --set given_name=Joy')

@@ -13,6 +13,7 @@
 #include "office/publish/publisher.h"
 #include "office/publish/table_intent.h"
 #include "office/registering/given_records.h"
+#include "office/rules/decide.h"
 #include "office/vault/staff/approvals.h"
 #include "office/vault/staff/staff.h"
 
@@ -37,7 +38,8 @@ absl::StatusOr<RequestView> ViewRequest(Context& context, const office::Approval
       request.number,     TimeText(request.time_ms), request.asker.name,    std::string(ActName(intent.act)),
       request.why.ground, request.why.reason,        intent.records.Text(), intent.shown,
       intent.is_whole,    request.approver.name,     intent.CountsText()};
-  view.unlinked = intent.content == "unlinked";
+  view.adoption = office::AdoptionIn(intent) != office::Adoption::kNone;
+  view.unlinked = office::AdoptionIn(intent) == office::Adoption::kUnlinked;
   view.status = OpenRequestOf(request, context.caller().actor()).status;
   for (std::string& line : view.shown) {
     if (!line.starts_with(office::kOverrideLine)) continue;

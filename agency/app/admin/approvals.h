@@ -42,11 +42,12 @@ struct RequestView {
   std::vector<NewRecord> new_records{};  // in the order of the lines of `shown` that begin with "+"
   // Whether the caller made this request, and can execute it with FinishRequest once it is approved.
   bool may_finish = false;
-  // If true, this correction revokes the old certificate without naming its successor.
+  bool adoption = false;  // whether this correction is an adoption
+  // If true, this adoption revokes the old certificate without naming its successor.
   bool unlinked = false;
   std::string status{};  // as in OpenRequest
   SYMBOLON_FIELDS(request, time, clerk, act, counts, ground, reason, ids, more_records, records, shown,
-                  carries_out, approver, new_records, may_finish, unlinked, status);
+                  carries_out, approver, new_records, may_finish, unlinked, status, adoption);
 };
 
 // Returns the requests, the oldest first.

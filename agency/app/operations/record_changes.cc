@@ -104,16 +104,15 @@ ChangeReply ReplyToChange(Context& context, Act act, const office::ChangeOutcome
 }
 
 // The executor finds the record itself, so this needs no further connection to the vault.
-absl::StatusOr<ChangeReply> ChangeRepeatably(Context& context, const ChangeRequest& request, Act act,
-                                             const office::GivenAttributes& corrected = {},
-                                             const std::string& cause = "",
-                                             const std::string& reference = "") {
+absl::StatusOr<ChangeReply> ChangeRepeatably(Context& context, const ChangeRequest& request,
+                                             const office::RecordChange& change,
+                                             const office::GivenAttributes& corrected = {}) {
   if (request.attestation.size() != 1)
     return absl::InvalidArgumentError("a repeatable change takes one attestation");
-  office::GivenChange mutation(act, request.attestation[0], corrected, cause, reference);
+  office::GivenChange mutation(change, request.attestation[0], corrected);
   RETURN_IF_ERROR(context.Submit(mutation));
   const office::RecordOutcome& changed = mutation.changed();
-  ChangeReply reply{.act = act, .warnings = changed.warnings, .is_new = changed.is_new};
+  ChangeReply reply{.act = change.act, .warnings = changed.warnings, .is_new = changed.is_new};
   if (changed.attestation) reply.attestation_number = *changed.attestation;
   if (!mutation.outcome().causes.empty()) reply.causes = CauseNames(mutation.outcome().causes);
   return reply;
@@ -242,14 +241,15 @@ absl::StatusOr<FormCheck> CheckCorrection::Run(Context& context) const {
 }
 
 absl::StatusOr<ChangeReply> CorrectRecord::Run(Context& context) const {
-  if (repeatable) return ChangeRepeatably(context, *this, Act::kCorrect, attributes);
+  office::RecordChange change{Act::kCorrect};
+  if (adoption) change.adoption = office::Adoption::kLinked;
+  if (unlinked) change.adoption = office::Adoption::kUnlinked;
+  if (repeatable) return ChangeRepeatably(context, *this, change, attributes);
   if (set.empty()) return absl::InvalidArgumentError("--set is required");
   context.SaveIfApprovalNeeded(*this);
-  return ChangeSelected(context, *this,
-                        {.act = Act::kCorrect,
-                         .settings = WithGregorianYears(set),
-                         .is_unlinked = unlinked,
-                         .is_decided_valid = decide == "valid"});
+  change.settings = WithGregorianYears(set);
+  change.is_decided_valid = decide == "valid";
+  return ChangeSelected(context, *this, change);
 }
 
 absl::StatusOr<ChangeReply> ReissueRecord::Run(Context& context) const {
@@ -258,19 +258,21 @@ absl::StatusOr<ChangeReply> ReissueRecord::Run(Context& context) const {
 }
 
 absl::StatusOr<ChangeReply> SuspendRecord::Run(Context& context) const {
-  if (repeatable) return ChangeRepeatably(context, *this, Act::kSuspend, {}, "", reference);
+  const office::RecordChange change{.act = Act::kSuspend, .reference = reference};
+  if (repeatable) return ChangeRepeatably(context, *this, change);
   context.SaveIfApprovalNeeded(*this);
-  return ChangeSelected(context, *this, {.act = Act::kSuspend, .reference = reference});
+  return ChangeSelected(context, *this, change);
 }
 
 absl::StatusOr<ChangeReply> ReinstateRecord::Run(Context& context) const {
-  if (repeatable) return ChangeRepeatably(context, *this, Act::kReinstate, {}, cause, reference);
+  const office::RecordChange change{.act = Act::kReinstate, .cause = cause, .reference = reference};
+  if (repeatable) return ChangeRepeatably(context, *this, change);
   context.SaveIfApprovalNeeded(*this);
-  return ChangeSelected(context, *this, {.act = Act::kReinstate, .cause = cause, .reference = reference});
+  return ChangeSelected(context, *this, change);
 }
 
 absl::StatusOr<ChangeReply> RevokeRecords::Run(Context& context) const {
-  if (repeatable) return ChangeRepeatably(context, *this, Act::kRevoke);
+  if (repeatable) return ChangeRepeatably(context, *this, {Act::kRevoke});
   context.SaveIfApprovalNeeded(*this);
   return ChangeSelected(context, *this, {Act::kRevoke});
 }

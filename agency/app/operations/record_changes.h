@@ -65,10 +65,14 @@ struct CorrectRecord : ChangeRequest {
   static constexpr Policy kPolicy{"records correct", Right::kCorrect, Audit::kChange, kAddsPeople};
   std::vector<std::string> set{};        // ATTRIBUTE=VALUE
   office::GivenAttributes attributes{};  // replaces `set` in a repeatable request
-  bool unlinked = false;  // the old certificate is revoked without a successor, as after an adoption
+  // Like `adoption`, but the old certificate is revoked without a successor. That makes it stand out on the ledger.
+  bool unlinked = false;
   // Set to "valid" to accept a correction that would otherwise be held for a clerk's decision.
   std::string decide{};
-  SYMBOLON_MORE_FIELDS(ChangeRequest, set, unlinked, decide);
+  // The vault keeps the former identity from other offices, and lets no job bring it back. The ledger shows an
+  // ordinary correction, unless `unlinked` is set too.
+  bool adoption = false;
+  SYMBOLON_MORE_FIELDS(ChangeRequest, set, unlinked, decide, adoption);
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 

@@ -36,17 +36,21 @@ RecordNumbers NumbersOfView(const RecordView& view) {
 std::pair<const char*, const char*> WordsFor(office::ChangeByOthers change, bool ends_revoked) {
   if (change == office::ChangeByOthers::kReinstated)
     return {"reinstated", "`reinstate` confirms that, `suspend` undoes it"};
-  // By design, the ledger cannot tell an unlinked correction from a revocation.
+  // A lost version that was unlinked leaves only a revocation. Repeating it links nothing, because the ledger takes no
+  // second revocation.
   if (change == office::ChangeByOthers::kRevoked)
     return {"revoked",
-            "`revoke` or `erase` confirms that, `reissue` undoes it. An adoption looks the same: repeat it "
-            "with `correct --unlinked`"};
+            "`revoke` or `erase` confirms that, `reissue` undoes it. If it was an unlinked adoption, "
+            "repeat it with `correct --adoption`"};
   if (change == office::ChangeByOthers::kDuplicate)
     return {"ended as a duplicate", "`revoke` or `erase` confirms that, `reissue` undoes it"};
-  if (!ends_revoked) return {"replaced", "the new version is lost: `correct` or `reissue` it"};
+  if (!ends_revoked)
+    return {
+        "replaced",
+        "the new version is lost: `correct` or `reissue` it. Repeat an adoption with `correct --adoption`"};
   return {"replaced, then revoked",
           "perhaps by an earlier recovery. `revoke` or `erase` confirms that, `correct` or `reissue` undoes "
-          "it. Repeat an adoption with `correct --unlinked`"};
+          "it. Repeat an adoption with `correct --adoption`"};
 }
 
 constexpr size_t kMostListedAsWaiting = 20;

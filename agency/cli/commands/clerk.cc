@@ -68,7 +68,12 @@ std::vector<std::string> RequestLines(const app::RequestView& request) {
   if (!request.ground.empty()) lines.push_back("  ground: " + office::CausesInWords({request.ground}));
   if (!request.reason.empty()) lines.push_back("  reason: " + request.reason);
   for (const std::string& shown : request.shown) lines.push_back("  " + shown);
-  if (request.unlinked) lines.emplace_back("  unlinked: the old certificate will not lead to the new one");
+  if (request.unlinked) {
+    lines.emplace_back("  unlinked: the old certificate will not lead to the new one");
+    lines.emplace_back("  warning: every reader of the ledger can tell this from an ordinary correction");
+  } else if (request.adoption) {
+    lines.emplace_back("  adoption: the ledger will show an ordinary correction");
+  }
   for (const auto& [type, attributes] : request.new_records) {
     lines.push_back("  the new " + type + " has:");
     for (const auto& [name, value] : attributes) lines.push_back(fmt::format("    {}: {}", name, value));

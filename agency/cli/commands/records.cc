@@ -209,7 +209,7 @@ struct ChangeArguments {
   app::ChangeRequest request;
   std::vector<std::string> settings;               // correct
   std::string decide;                              // correct
-  bool unlinked = false;                           // correct
+  bool adoption = false, unlinked = false;         // correct
   std::optional<app::AttestationNumber> survivor;  // revoke
   bool all = false;                                // reissue
   std::string cause;                               // reinstate
@@ -223,7 +223,13 @@ absl::StatusOr<ExitCode> ChangeChosen(const Console& console, ChangeArguments o,
   const auto call = [&](const auto& request) {
     return CallAndPrint(console, o.office, request, PrintChange);
   };
-  if (act == Act::kCorrect) return call(app::CorrectRecord{o.request, o.settings, {}, o.unlinked, o.decide});
+  if (o.unlinked)
+    Remark(
+        "warning: with --unlinked, every reader of the ledger can tell this from an ordinary correction, and "
+        "can still match the old certificate with the new one. Use --adoption, unless a law forbids the "
+        "link");
+  if (act == Act::kCorrect)
+    return call(app::CorrectRecord{o.request, o.settings, {}, o.unlinked, o.decide, o.adoption});
   if (act == Act::kReissue) return call(app::ReissueRecord{o.request, o.decide});
   if (act == Act::kSuspend) return call(app::SuspendRecord{o.request, o.reference});
   if (act == Act::kReinstate) return call(app::ReinstateRecord{o.request, o.cause, o.reference});
@@ -245,8 +251,13 @@ void AddRecordChanges(CLI::App& records, Context& context) {
     return command;
   };
   CLI::App* const correct = change("correct", "Replace a record with a corrected version", Act::kCorrect);
-  correct->add_flag("--unlinked", o->unlinked,
-                    "The old certificate does not lead to the new one, as after an adoption");
+  correct->add_flag("--adoption", o->adoption,
+                    "Protect the former identity in the vault; the ledger shows an ordinary correction");
+  correct
+      ->add_flag(
+          "--unlinked", o->unlinked,
+          "Like --adoption, but the old certificate names no successor, which stands out on the ledger")
+      ->excludes("--adoption");
   correct->add_option("--decide", o->decide, "If it waits for a decision (needs_decision)")
       ->check(CLI::IsMember({"valid"}));
   correct->add_option("--set", o->settings, "ATTRIBUTE=VALUE; may be repeated")->required();

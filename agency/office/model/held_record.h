@@ -77,7 +77,8 @@ struct HeldRecord {
   bool is_restricted = false;        // by a clerk's mark
   // The following members describe a version that is about to be stored.
   std::shared_ptr<const Author> author{};  // If this is null, the vault's actor is the author.
-  bool is_unlinked = false;                // The ledger is not told which version it replaces.
+  bool is_adoption = false;                // It makes the former identities confidential.
+  bool is_unlinked = false;                // The ledger is not told which version this adoption replaces.
   std::vector<RecordId> to_compare{};      // These are its possible duplicates.
   bool is_revoked_in_register = false;     // OpenCRVS has revoked it, so it is suspended at once.
   Objections overrides{};                  // A clerk has overridden these objections.

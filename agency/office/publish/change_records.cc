@@ -403,7 +403,7 @@ absl::StatusOr<ChangeOutcome> ApproveChange(Registrar& registrar, Vault& vault, 
                       .ids = intent.records.First(SIZE_MAX),
                       .ground = asked.why.ground,
                       .was_requested = true,
-                      .is_unlinked = intent.content == "unlinked",
+                      .adoption = AdoptionIn(intent),
                       .is_decided_valid = intent.counts.contains(Act::kReinstate)};
   std::tie(change.cause, change.reference) = CausesAndReferenceIn(intent.content);
   for (const std::string& line : intent.shown)

@@ -167,8 +167,8 @@ absl::Status NoteAttested(Vault& vault, const HeldRecord& held, RecordOutcome& o
 }
 
 // Whether a version that has not ended has these values already.
-absl::StatusOr<bool> HasSettings(Vault& vault, RecordId id, const GivenAttributes& corrected,
-                                 const std::vector<std::string>& settings) {
+absl::StatusOr<bool> HasCorrection(Vault& vault, RecordId id, const GivenAttributes& corrected,
+                                   const RecordChange& change) {
   ASSIGN_OR_RETURN(HeldRecord held, vault.records().Record(id));
   for (const auto& [name, value] : corrected) {
     if (const std::optional<RecordProblem> problem = WhyNotGiven(*held.record.type, name))
@@ -176,7 +176,9 @@ absl::StatusOr<bool> HasSettings(Vault& vault, RecordId id, const GivenAttribute
                         problem->reason);
   }
   const identity::Record before = held.record;
-  RETURN_IF_ERROR(SetAttributes(settings, held));
+  RETURN_IF_ERROR(SetAttributes(change.settings, held));
+  // An ordinary correction to the same values has not protected the child.
+  if (change.adoption != Adoption::kNone && !held.former.is_confidential) return false;
   return held.record.values == before.values;
 }
 
@@ -377,11 +379,8 @@ absl::Status PublishMutation::Finish(Vault& vault, absl::Status applied) {
   return applied;
 }
 
-GivenChange::GivenChange(Act act, AttestationNumber attestation, GivenAttributes corrected, std::string cause,
-                         std::string reference)
-    : RecordMutation({.act = act, .cause = std::move(cause), .reference = std::move(reference)}),
-      attestation_(attestation),
-      corrected_(std::move(corrected)) {
+GivenChange::GivenChange(RecordChange change, AttestationNumber attestation, GivenAttributes corrected)
+    : RecordMutation(std::move(change)), attestation_(attestation), corrected_(std::move(corrected)) {
   for (const auto& [name, value] : corrected_) change_.settings.push_back(fmt::format("{}={}", name, value));
 }
 
@@ -395,7 +394,7 @@ absl::StatusOr<Decided> GivenChange::Prepare(Registrar& registrar, Vault& vault)
   const Version& newer = successor ? *successor : version;
   is_so_already_ = act == Act::kRevoke && now == ledger::Status::kRevoked && !successor;
   if (act == Act::kCorrect && newer.standing == Standing::kValid) {
-    ASSIGN_OR_RETURN(is_so_already_, HasSettings(vault, newer.id, corrected_, change_.settings));
+    ASSIGN_OR_RETURN(is_so_already_, HasCorrection(vault, newer.id, corrected_, change_));
   }
   changed_ = {newer.attestation};
   if (is_so_already_) {

@@ -69,8 +69,8 @@ class PublishMutation final : public Mutation {
 // it, and with the reason `replaced` if another version has taken its place.
 class GivenChange final : public RecordMutation {
  public:
-  GivenChange(Act act, AttestationNumber attestation, GivenAttributes corrected, std::string cause = "",
-              std::string reference = "");
+  // The attestation and `corrected` take the place of the change's `ids` and `settings`.
+  GivenChange(RecordChange change, AttestationNumber attestation, GivenAttributes corrected);
 
   absl::StatusOr<Decided> Prepare(Registrar& registrar, Vault& vault) override;
   absl::Status Finish(Vault& vault, absl::Status applied) override;

@@ -20,6 +20,9 @@
 namespace symbolon::office {
 namespace {
 
+// Stored approval requests have these as their Intent::content.
+constexpr char kLinkedAdoption[] = "adoption", kUnlinkedAdoption[] = "unlinked";
+
 absl::Status NotAllowed(std::string_view reason, const std::string& sentence) {
   return WithReason(absl::FailedPreconditionError(sentence), reason);
 }
@@ -150,7 +153,8 @@ absl::Status DecideReplacement(const RecordChange& change, ChangeState state, ui
   RETURN_IF_ERROR(CheckMayReplace(change, one));
   const HeldRecord& held = *one.held;
   HeldRecord next = NextVersion(one);
-  next.is_unlinked = change.is_unlinked;
+  next.is_adoption = change.adoption != Adoption::kNone;
+  next.is_unlinked = change.adoption == Adoption::kUnlinked;
   if (change.act == Act::kCorrect) {
     RETURN_IF_ERROR(SetAttributes(change.settings, next));
     if (next.record.values == held.record.values)
@@ -187,6 +191,12 @@ absl::Status DecideReplacement(const RecordChange& change, ChangeState state, ui
 
 }  // namespace
 
+Adoption AdoptionIn(const Intent& intent) {
+  if (intent.act != Act::kCorrect) return Adoption::kNone;
+  if (intent.content == kUnlinkedAdoption) return Adoption::kUnlinked;
+  return intent.content == kLinkedAdoption ? Adoption::kLinked : Adoption::kNone;
+}
+
 absl::StatusOr<Decided> Decide(const RecordChange& change, ChangeState state, uint64_t now_ms) {
   const bool ends = change.act == Act::kRevoke || change.act == Act::kErase;
   if (change.ids.empty() || (!ends && change.ids.size() > 1))
@@ -195,7 +205,8 @@ absl::StatusOr<Decided> Decide(const RecordChange& change, ChangeState state, ui
   decided.intent.shown = change.settings;
   decided.intent.shown.insert(decided.intent.shown.end(), change.overrides.begin(), change.overrides.end());
   decided.intent.is_whole = true;
-  if (change.is_unlinked) decided.intent.content = "unlinked";
+  if (change.adoption != Adoption::kNone)
+    decided.intent.content = change.adoption == Adoption::kLinked ? kLinkedAdoption : kUnlinkedAdoption;
   for (const StoredVersion& one : state.named) {
     ASSIGN_OR_RETURN(decided.outcome.attestations.emplace_back(), RequireAttestation(one.version));
     if (one.version.erased && !change.was_requested)

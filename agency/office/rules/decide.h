@@ -17,6 +17,16 @@
 
 namespace symbolon::office {
 
+// Tells whether a correction is an adoption. Both kinds of adoption have the same effects in the vault.
+enum class Adoption : uint8_t {
+  kNone,
+  kLinked,    // The ledger shows it like any correction.
+  kUnlinked,  // The ledger revokes the old version without a successor, which makes the adoption stand out.
+};
+
+// Returns the kind of adoption that an approval request asks for.
+Adoption AdoptionIn(const Intent& intent);
+
 struct RecordChange {
   Act act = Act::kRevoke;
   std::vector<RecordId> ids{};          // only a revocation or an erasure may name more than one
@@ -27,7 +37,7 @@ struct RecordChange {
   // True if the change comes from an approval request. `settings` then holds the request's Intent::shown, and `cause`
   // its Intent::content.
   bool was_requested = false;
-  bool is_unlinked = false;  // the ledger does not link the old certificate to the new version
+  Adoption adoption = Adoption::kNone;
   // A clerk has decided to publish the new version, even if it would be held for review or its record is revoked.
   bool is_decided_valid = false;
   std::string reference{};  // the clerk's file reference for the suspension that begins or ends

@@ -182,6 +182,7 @@ absl::Status RegistrarCalls::Correct(Call& call, const pb::CorrectRequest& reque
   ASSIGN_OR_RETURN(const auto print, CertificatesOf(request.certificate()));
   app::CorrectRecord correct;
   correct.attributes.insert(request.attributes().begin(), request.attributes().end());
+  correct.adoption = request.adoption();
   RETURN_IF_ERROR(ChangeOnce(call, "correct", correct, request, reply));
   return Annotate(AddReports(call, {&reply}, print),
                   "the record is corrected, but its certificate is not made");

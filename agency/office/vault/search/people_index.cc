@@ -310,12 +310,14 @@ absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::FindByFormerIdentity(const
 
 // What a wrong table has said, or a death that named the wrong person, links nobody.
 absl::Status PeopleIndex::KeepFormerIdentity(HeldRecord& next) {
-  if (!next.replaces || !ProvesIdentity(*next.record.type)) return absl::OkStatus();
+  if (!next.replaces) return absl::OkStatus();
   const absl::StatusOr<HeldRecord> old = vault_.records().Record(*next.replaces);
   if (!old.ok()) return absl::IsNotFound(old.status()) ? absl::OkStatus() : old.status();
   FormerIdentities& former = next.former;
-  former = {old->former.marks, old->former.keys,
-            old->former.is_confidential || former.is_confidential || next.is_unlinked};
+  former.is_confidential |= old->former.is_confidential || next.is_adoption;
+  if (!ProvesIdentity(*next.record.type)) return absl::OkStatus();
+  former.marks = old->former.marks;
+  former.keys = old->former.keys;
   const NamedPerson before = SubjectsOf(old->record)[0];
   const std::set<uint64_t> then = IdentityMarks(before), now = IdentityMarks(SubjectsOf(next.record)[0]);
   if (then == now) return absl::OkStatus();

@@ -16,7 +16,7 @@ namespace symbolon::office {
 class Vault;
 
 // A newly added record needs no row in `publication_events`, because `publication_batches` covers its first version.
-// `unlinked` lists the versions whose successor is kept secret from the ledger, as after an adoption.
+// `unlinked` lists the versions whose successor is kept secret from the ledger, by `records correct --unlinked`.
 inline constexpr char kPublicationSchema[] = R"(
 CREATE TABLE IF NOT EXISTS publications (publication INTEGER PRIMARY KEY, time INTEGER NOT NULL, office INTEGER NOT NULL,
   type INTEGER NOT NULL, state INTEGER NOT NULL, source INTEGER NOT NULL, was_partial INTEGER NOT NULL, sealed BLOB NOT NULL);

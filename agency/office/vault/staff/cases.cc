@@ -345,7 +345,7 @@ absl::Status Cases::DeleteSupersededRows(uint64_t key, const std::string& source
   for (const Case& one : all) {
     if (one.state == Case::kDismissed) continue;
     if (one.row && one.state == Case::kOpen && one.reason == kConflict && one.record != kNoRecord &&
-        one.source != source && !now.is_unlinked) {
+        one.source != source && !now.is_adoption) {
       identity::Record row = one.row->record;
       MergeRow(now, {.name = one.source, .unmapped = one.unmapped}, row);
       if (row.values != now.record.values) continue;

@@ -48,7 +48,7 @@ void Adopt(Town& town) {
   town.stage.Trace(fmt::format("the family {} adopts the child of the {}", family, entry.Title()));
   app::CorrectRecord request{
       The(entry), {"family_name=" + family, "mother_family_name=" + family, "father_family_name="}};
-  request.unlinked = true;
+  (town.OneIn(2) ? request.unlinked : request.adoption) = true;
   if (town.stage.Try(entry.office, request, "court_order").ok()) town.judge->NoteAdoption(entry.id);
   town.judge->SeeAfterClerk(town.Look());
   if (town.OneIn(2)) ExportChange(town, entry);

@@ -1,5 +1,5 @@
 // "#records" searches, "#records/158" shows a record, and "#records/158/correct" changes it. The number is that of its
-// attestation, which says nothing about the person. "#records/158/correct/unlinked" begins a correction as an adoption.
+// attestation, which says nothing about the person. "#records/158/correct/adoption" begins a correction as an adoption.
 import { useEffect, useState } from 'preact/hooks';
 import type { About } from '../desk';
 import { useLoad } from '../parts/attempt';

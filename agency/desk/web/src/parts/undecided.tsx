@@ -18,8 +18,8 @@ const CHOICES: Record<string, Choice[]> = {
   replaced: ['reissue', 'revoke'],
   'replaced, then revoked': ['revoke', 'erase', 'reissue'],
 };
-// An adoption is an unlinked correction, which the ledger cannot tell from a revocation.
-const MAY_BE_ADOPTION = ['revoked', 'replaced, then revoked'];
+// The ledger shows an adoption like any correction, or like a revocation if it was unlinked.
+const MAY_BE_ADOPTION = ['revoked', 'replaced', 'replaced, then revoked'];
 const MOST_SHOWN = 20;
 
 function Item({ record, onDecided }: { record: UndecidedRecord; onDecided: () => void }) {
@@ -30,7 +30,7 @@ function Item({ record, onDecided }: { record: UndecidedRecord; onDecided: () =>
       // A form cannot show the values of a hidden record, so an adopted child's record is first brought back.
       const reply = await callWithVault(`records ${chosen === 'adoption' ? 'reissue' : chosen!}`, { attestation: [record.attestation_number], yes: true });
       onDecided();
-      if (chosen === 'adoption') goTo(`records/${reply.attestation_number}/correct/unlinked`);
+      if (chosen === 'adoption') goTo(`records/${reply.attestation_number}/correct/adoption`);
     });
   return (
     <li aria-busy={busy}>

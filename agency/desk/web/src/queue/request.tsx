@@ -18,6 +18,7 @@ import { PassphrasePart } from '../parts/passphrase_part';
 import { Trouble } from '../parts/trouble';
 import { causeNames, MOST_CHARACTERS, SayWhy } from '../parts/why';
 import { isFinal } from '../record/change';
+import { SayCorrectionKind } from '../record/correction_kind';
 import { valuesIn } from '../record/draft';
 import { Doubts } from '../record/form';
 import { type Key, number, readableName, t, time, word } from '../words';
@@ -39,7 +40,7 @@ export const actName = (act: string) => (STAFF_CHANGES[act] ? t(STAFF_CHANGES[ac
 
 const OVERRIDES = 'overrides: ';
 // The request itself shows these fields of its call. Any other is listed, so that a new option cannot be overlooked.
-const SHOWN_OPTIONS = ['words', 'attestation', 'id', 'notice', 'yes', 'type', 'attributes', 'set', 'answer', 'survivor', 'keep_years', 'restricted', 'unlinked', 'decide', 'cause', 'reference'];
+const SHOWN_OPTIONS = ['words', 'attestation', 'id', 'notice', 'yes', 'type', 'attributes', 'set', 'answer', 'survivor', 'keep_years', 'restricted', 'adoption', 'unlinked', 'decide', 'cause', 'reference'];
 
 /** A row of a table, as the request has it: "PENA<CRUZ, ANA, 2024-01-12; birth_place: Quito → Ibarra". */
 const readable = (line: string) =>
@@ -166,7 +167,7 @@ export function RequestTask({ id, onDone }: { id: number; onDone: (outcome: Outc
           <strong>{t('approvals.despite')}</strong> {objectionsIn(line, !asked.check?.against)}
         </p>
       ))}
-      {asked.unlinked && <p class="notice">{t('records.unlinked')}</p>}
+      {asked.adoption && <SayCorrectionKind of={asked} />}
       <ul class="rows">
         {linesOf(asked).map((line, at) => (
           <li key={at}>{line}</li>

@@ -8,12 +8,13 @@ import { Busy } from '../parts/busy';
 import { asRegistered, labelOf, whose } from '../parts/catalogue';
 import { Changes } from '../parts/comparison';
 import type { Draft } from '../parts/drafts';
-import { ChoiceEntry, TextEntry, Tick, whyOfField } from '../parts/form';
+import { ChoiceEntry, TextEntry, whyOfField } from '../parts/form';
 import { addressParts, finishAt, type Outcome } from '../parts/page_request';
 import { Trouble } from '../parts/trouble';
 import { callWithVault } from '../parts/vault';
 import { AskWhy, causeName, causeNames } from '../parts/why';
 import { t, word } from '../words';
+import { AskCorrectionKind } from './correction_kind';
 import { callIn, settingsOf, useDraft, type Values, valuesIn } from './draft';
 import { asTyped, attributesOf } from './fields';
 import { RecordForm, useNeedsApproval } from './form';
@@ -73,9 +74,10 @@ const ifReplaced = (onReplaced: Props['onReplaced']) => async (error: DeskError)
 export function Correction({ about, record, kept, onReplaced }: Props) {
   const [type, attestation] = [record.record_type, record.attestation_number!];
   const first = callIn(kept?.text);
-  if (addressParts()[3] === 'unlinked') first.request.unlinked ??= true;
+  if (addressParts()[3] === 'adoption') first.request.adoption ??= true;
+  if (addressParts()[3] === 'unlinked') first.request.unlinked ??= true; // Release 0.6.0 has used this address.
   const draft = useDraft('records correct', kept?.form ?? `correct ${attestation}`, first, () => ({ attestation }));
-  const { unlinked = false, decide } = draft.request;
+  const { decide } = draft.request;
   const needsApproval = useNeedsApproval(about.user && 'correct');
   const before = asTyped(record);
   const typed = valuesIn(draft.request.set);
@@ -96,7 +98,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
     <>
       {whoseIs}
       <Changes type={type} before={asRegistered(record)} after={attributes} />
-      <Tick label={t('records.unlinked')} checked={unlinked} onTick={(ticked) => draft.change({ unlinked: ticked })} />
+      <AskCorrectionKind of={draft.request} onChange={draft.change} />
       {about.user && <AskWhy why={draft.why} onChange={(why) => draft.change({}, why)} />}
       <FinalWarning>
         <p>{t('records.correct_what')}</p>
