@@ -43,9 +43,8 @@ absl::StatusOr<bool> IsEmptyVault(const ClientProfile& profile, const AskPassphr
 // The copy opens with the backup's passphrase, and from then on with the key file.
 absl::Status AdoptBackup(Context& context, const PlaceBackup& request, const std::string& file) {
   const office::Opener opener = OpenerOf(context.profile(), request.backup_passphrase);
-  const auto opened = office::Vault::Open(file, opener, /*create=*/false);
-  RETURN_IF_ERROR(Annotate(opened.status(), request.backup));
-  office::Vault& vault = **opened;
+  ASSIGN_OR_RETURN(const auto opened, office::VaultBackups::Unpack(request.backup, opener, file));
+  office::Vault& vault = *opened;
   office::Actor actor = context.caller().actor();
   if (!request.clerk.empty()) {
     ASSIGN_OR_RETURN(std::string passphrase, request.clerk_passphrase());
@@ -140,12 +139,12 @@ absl::StatusOr<Done> PlaceBackup::Run(Context& context) const {
   }
   const std::string unfinished = profile.vault_file + ".unfinished";
   std::error_code error;
-  std::filesystem::copy_file(backup, unfinished, std::filesystem::copy_options::overwrite_existing, error);
-  if (error) return absl::NotFoundError(fmt::format("copying {}: {}", backup, error.message()));
-  std::filesystem::permissions(
-      unfinished, std::filesystem::perms::owner_read | std::filesystem::perms::owner_write, error);
+  const auto remove_unfinished = [&] {
+    for (const char* const ending : {"", "-wal", "-shm"}) std::filesystem::remove(unfinished + ending, error);
+  };
+  remove_unfinished();  // A restore may have been killed.
   if (absl::Status opened = AdoptBackup(context, *this, unfinished); !opened.ok()) {
-    std::filesystem::remove(unfinished, error);
+    remove_unfinished();
     if (!absl::IsDataLoss(opened)) return opened;
     return absl::DataLossError(backup +
                                " is cut off or damaged, or is no backup: copy it again, or take another");

@@ -94,15 +94,20 @@ Secret<32> VaultKey::Derived(Purpose purpose) const {
   return own;
 }
 
-Bytes VaultKey::SealedWith(const Secret<32>& outer, ByteView about) const {
+Bytes VaultKey::Unlocked() const {
   Bytes all;
-  const WipeOnExit wipe(all);
   for (const VaultKey* key = this; key != nullptr; key = key->former()) all.append(key_.size(), '\0');
   size_t at = all.size();
   for (const VaultKey* key = this; key != nullptr; key = key->former()) {
     at -= key_.size();
     std::memcpy(&all[at], key->key_.data(), key_.size());
   }
+  return all;
+}
+
+Bytes VaultKey::SealedWith(const Secret<32>& outer, ByteView about) const {
+  Bytes all = Unlocked();
+  const WipeOnExit wipe(all);
   return SealBytes(outer, about, all);
 }
 

@@ -47,6 +47,10 @@ class VaultKey {
   // InvalidArgument when it is the wrong passphrase or file.
   static absl::StatusOr<VaultKey> Unlock(ByteView locked, const Opener& opener);
   static bool NeedsPassphrase(ByteView locked);
+  // Returns this key after all its predecessors, in the clear. The caller must encrypt and wipe them.
+  Bytes Unlocked() const;
+  // Reads and wipes those bytes. Returns nothing if they are no keys.
+  static std::optional<VaultKey> From(std::optional<Bytes> plain);
 
   static constexpr size_t kSealBytes = 40;  // Sealing adds so many.
 
@@ -137,7 +141,6 @@ class VaultKey {
   };
 
   explicit VaultKey(Secret<32> key, std::shared_ptr<const VaultKey> former = nullptr);
-  static std::optional<VaultKey> From(std::optional<Bytes> plain);
   Secret<32> Derived(Purpose purpose) const;
   // Seals this key after all its predecessors.
   Bytes SealedWith(const Secret<32>& outer, ByteView about) const;

@@ -1,6 +1,5 @@
 #include "office/vault/database/sqlite.h"
 
-#include <absl/strings/str_replace.h>
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sqlite3.h>
@@ -36,8 +35,10 @@ absl::Status ErrorOf(sqlite3* connection, const char* otherwise = kTemporaryFile
     case SQLITE_AUTH:
       return KeyIsReplaced();
     case SQLITE_CORRUPT:
-    case SQLITE_NOTADB:
       return absl::DataLossError(what + ": restore a backup of it");
+    case SQLITE_NOTADB:
+      return absl::DataLossError(
+          what + ": restore a backup of it. A backup itself opens only with `symbolon records restore`");
     case SQLITE_FULL:
       return absl::ResourceExhaustedError(what + ": free some space and run the same command again");
     case SQLITE_CANTOPEN:
@@ -151,7 +152,8 @@ class Sqlite final : public Database {
   }
 
   absl::Status Open(const char* path, int more_flags, const std::string& settings) {
-    const int flags = SQLITE_OPEN_READWRITE | SQLITE_OPEN_EXRESCODE | SQLITE_OPEN_NOMUTEX | more_flags;
+    const int flags =
+        SQLITE_OPEN_READWRITE | SQLITE_OPEN_EXRESCODE | SQLITE_OPEN_NOMUTEX | SQLITE_OPEN_URI | more_flags;
     if (sqlite3_open_v2(path, &connection_, flags, nullptr) != SQLITE_OK)
       return ErrorOf(connection_, file_.c_str());
     sqlite3_busy_timeout(connection_, kWaitForOthersMs);
@@ -209,8 +211,9 @@ class Sqlite final : public Database {
   // prevent it; then the next erasure does it.
   absl::Status PurgeDeleted() override { return Execute("PRAGMA wal_checkpoint(TRUNCATE)"); }
 
-  absl::Status CopyInto(const std::string& file) {
-    return ExecuteOutOfTurn(fmt::format("VACUUM INTO '{}'", absl::StrReplaceAll(file, {{"'", "''"}})));
+  absl::Status CopyInto(VirtualFile& file) {
+    return WithSqliteUri(
+        file, [this](const std::string& uri) { return ExecuteOutOfTurn("VACUUM INTO '" + uri + "'"); });
   }
 
  private:
@@ -262,7 +265,7 @@ absl::StatusOr<std::unique_ptr<Database>> OpenTemporarySqlite() {
   return database;
 }
 
-absl::Status CopySqlite(Database& database, const std::string& file) {
+absl::Status CopySqlite(Database& database, VirtualFile& file) {
   return dynamic_cast<Sqlite&>(database).CopyInto(file);
 }
 
@@ -297,10 +300,6 @@ absl::Status FreezeSqlite(Database& database) {
                                      change, table)));
   }
   return absl::OkStatus();
-}
-
-absl::Status CloseSqliteAsOneFile(std::unique_ptr<Database> database) {
-  return database->Execute("PRAGMA journal_mode = DELETE");
 }
 
 }  // namespace symbolon::office

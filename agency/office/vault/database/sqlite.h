@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "office/vault/database/database.h"
+#include "office/vault/database/virtual_file.h"
 
 namespace symbolon::office {
 
@@ -19,13 +20,10 @@ absl::StatusOr<std::unique_ptr<Database>> OpenTemporarySqlite();
 // Reads the whole file. DataLoss: it is damaged.
 absl::Status CheckSqlitePages(const std::string& file);
 
-// Writes all of it into an empty file.
-absl::Status CopySqlite(Database& database, const std::string& file);
+// Writes all of it into an empty file, without what was deleted. It sees one state, and others may write meanwhile.
+absl::Status CopySqlite(Database& database, VirtualFile& file);
 absl::StatusOr<std::vector<std::string>> SqliteTables(Database& database);
 // From now on nothing changes this vault, not even an earlier release that has it open.
 absl::Status FreezeSqlite(Database& database);
-
-// Leaves all of a database in its one file, to be moved. It must have no other connection.
-absl::Status CloseSqliteAsOneFile(std::unique_ptr<Database> database);
 
 }  // namespace symbolon::office

@@ -2,18 +2,16 @@
 
 #include <cerrno>
 #include <cstdio>
-#include <filesystem>
-#include <utility>
 
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
-#include "office/vault/database/sqlite.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/retention.h"
+#include "office/vault/recovery/backup_file.h"
 #include "office/vault/recovery/recovery_notes.h"
 #include "office/vault/vault.h"
 #include "office/vault/vault_storage.h"
@@ -50,22 +48,25 @@ absl::Status VaultBackups::BackUp(const std::string& file, ByteView passphrase) 
     return absl::FailedPreconditionError(
         "the vault is moving to a successor network: finish `symbolon records reattest` first");
   if (files::FileExists(file)) return absl::AlreadyExistsError(file + " exists: name another file");
-  ASSIGN_OR_RETURN(const Bytes locked, vault_.key().LockWithPassphrase(passphrase));
-  const std::string unfinished = file + ".unfinished";
-  RETURN_IF_ERROR(files::WriteFileAtomically(unfinished, "", 0600));  // nobody else may read what comes
-  RETURN_IF_ERROR(vault_.log().Note({Act::kBackUp}));
   const uint64_t time_ms = NowMs();
-  RETURN_IF_ERROR(CopySqlite(database_, unfinished));
-  ASSIGN_OR_RETURN(std::unique_ptr<Database> copy, OpenSqlite(unfinished, false));
-  copy->BindKey(vault_.key().Mark());  // A re-keying may have begun meanwhile.
-  RETURN_IF_ERROR(Settings(*copy).Set("key", locked));
-  RETURN_IF_ERROR(Settings(*copy).Set("backup", time_ms));
-  RETURN_IF_ERROR(Settings(*copy).Remove("backup failure"));
-  RETURN_IF_ERROR(CloseSqliteAsOneFile(std::move(copy)));
-  if (std::rename(unfinished.c_str(), file.c_str()) != 0)
-    return files::ErrnoStatus(errno, "renaming", unfinished);
-  RETURN_IF_ERROR(files::SyncDirectory(std::filesystem::absolute(file).parent_path().string()));
+  RETURN_IF_ERROR(WriteBackupFile(database_, vault_.key(), time_ms, file, passphrase,
+                                  [this] { return vault_.log().Note({Act::kBackUp}); }));
   return Settings(database_).Set("backup", time_ms);  // the log also has those that failed
+}
+
+absl::StatusOr<std::unique_ptr<Vault>> VaultBackups::Unpack(const std::string& file, const Opener& opener,
+                                                            const std::string& into) {
+  ASSIGN_OR_RETURN(const std::optional<UnpackedBackup> unpacked,
+                   UnpackBackupFile(file, opener.ask_passphrase, into));
+  Opener with_key = opener;
+  if (unpacked) with_key.known = &unpacked->key;
+  absl::StatusOr<std::unique_ptr<Vault>> vault = Vault::Open(into, with_key, /*create=*/false);
+  RETURN_IF_ERROR(Annotate(vault.status(), file));
+  if (!unpacked) return vault;
+  // The copy was made before the vault could note that it had succeeded.
+  RETURN_IF_ERROR(Settings((*vault)->storage().database()).Set("backup", unpacked->time_ms));
+  RETURN_IF_ERROR((*vault)->backups().SetBackupFailure(""));
+  return vault;
 }
 
 absl::StatusOr<uint64_t> VaultBackups::LastBackupMs() {

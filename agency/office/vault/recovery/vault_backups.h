@@ -3,6 +3,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <memory>
 #include <string>
 
 #include "office/vault/database/database.h"
@@ -10,6 +11,7 @@
 namespace symbolon::office {
 
 class Vault;
+struct Opener;
 
 class VaultBackups {
  public:
@@ -17,8 +19,12 @@ class VaultBackups {
 
   // Fails with FailedPrecondition for a vault on a database server, which makes its own backups.
   absl::Status CheckIsFile() const;
-  // Writes a copy that opens with the passphrase. Fails with AlreadyExists rather than overwrite a file.
+  // Writes a copy that the passphrase encrypts whole. Fails with AlreadyExists rather than overwrite a file.
   absl::Status BackUp(const std::string& file, ByteView passphrase);
+  // Turns a backup of any release into the new file `into`, and opens that. The opener asks for the backup's passphrase.
+  // Call NoteRestored and ChangeLock next, or remove `into` after an error. DataLoss: it is cut off, altered or no backup.
+  static absl::StatusOr<std::unique_ptr<Vault>> Unpack(const std::string& file, const Opener& opener,
+                                                       const std::string& into);
   // Returns when the last backup was written, or 0 if there was none.
   absl::StatusOr<uint64_t> LastBackupMs();
   // Returns why the last scheduled backup failed, or an empty text if it succeeded.
