@@ -5,7 +5,7 @@ import struct
 import subprocess
 
 import jobs
-from workplace import KEN, write
+from workplace import KEN, THA, read, write
 
 
 def full_output(night):
@@ -22,6 +22,14 @@ def two_values(night):
 def unreachable_address(night):
     night.step('unreachable_address', f'member propose address 2 0.0.0.0:4100 --out new/address {jobs.OFFICE}', only=[],
                expected={'exit': 2})
+
+
+def empty_backup(night):
+    folder = f'network/{THA}/registrar'
+    write(f'{folder}/emptied.toml', 'vault = "emptied.vault"\n' + read(f'{folder}/client.toml'))
+    write('new/empty.backup', '')
+    night.step('empty_backup', f'records restore new/empty.backup --backup-passphrase-file passphrase --profile {folder}/emptied.toml',
+               only=[], expected={'exit': 3})
 
 
 def unchecked_nodes(night):
@@ -42,4 +50,4 @@ def lost_data(night):
     night.ask('network up network')
 
 
-JOBS = [full_output, two_values, unreachable_address, unchecked_nodes, lost_data]
+JOBS = [full_output, two_values, unreachable_address, empty_backup, unchecked_nodes, lost_data]
