@@ -79,7 +79,7 @@ def violations(root):
                 yield f'{path.relative_to(root)}: searches the text of an error; decide by its code or reason'
             if parent.name == 'agency' and not file.startswith(MAY_CHANGE_RECORDS) and CHANGES_RECORDS.search(code):
                 yield f'{path.relative_to(root)}: changes records; make a plan for the executor'
-            if file != 'office/vault/database/sqlite.cc' and re.search(r'\bsqlite3|\b(PRAGMA|VACUUM)\b', code):
+            if not re.match(r'office/vault/database/sqlite.*cc', file) and re.search(r'\bsqlite3|\b(PRAGMA|VACUUM)\b', code):
                 yield f'{path.relative_to(root)}: knows SQLite; use office/vault/database/database.h'
             if file.startswith(('client/judge/', 'client/verdict/')) and re.search(r'\b(files|http)::|\bapi::Client\b', code):
                 yield f'{path.relative_to(root)}: the judge asks for evidence, and never fetches it'

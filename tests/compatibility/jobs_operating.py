@@ -28,8 +28,8 @@ def empty_backup(night):
     folder = f'network/{THA}/registrar'
     write(f'{folder}/emptied.toml', 'vault = "emptied.vault"\n' + read(f'{folder}/client.toml'))
     write('new/empty.backup', '')
-    night.step('empty_backup', f'records restore new/empty.backup --backup-passphrase-file passphrase --profile {folder}/emptied.toml',
-               only=[], expected={'exit': 3})
+    restore = f'records restore new/empty.backup --backup-passphrase-file passphrase --profile {folder}/emptied.toml'
+    night.step('empty_backup', restore, only=[], expected={'exit': 3})
 
 
 def unchecked_nodes(night):

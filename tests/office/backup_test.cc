@@ -28,7 +28,7 @@ class VaultBackup : public testing::Test {
     vault_ = *Vault::Open(folder_ + "/vault", {folder_ + "/key", {}}, true, SystemUser());
     database_ = *vault_->Connect();
   }
-  ~VaultBackup() override { std::filesystem::remove_all(folder_); }
+  void TearDown() override { std::filesystem::remove_all(folder_); }
 
   std::string File() const { return folder_ + "/out/backup"; }
   static Bytes Content(const std::string& file) { return files::ReadWholeFile(file, 1 << 30).value(); }

@@ -140,7 +140,8 @@ absl::StatusOr<Done> PlaceBackup::Run(Context& context) const {
   const std::string unfinished = profile.vault_file + ".unfinished";
   std::error_code error;
   const auto remove_unfinished = [&] {
-    for (const char* const ending : {"", "-wal", "-shm"}) std::filesystem::remove(unfinished + ending, error);
+    for (const char* const ending : {"", "-wal", "-shm", "-journal"})
+      std::filesystem::remove(unfinished + ending, error);
   };
   remove_unfinished();  // A restore may have been killed.
   if (absl::Status opened = AdoptBackup(context, *this, unfinished); !opened.ok()) {

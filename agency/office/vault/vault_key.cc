@@ -174,10 +174,6 @@ std::optional<VaultKey> VaultKey::UnsealKey(uint64_t number, ByteView sealed) co
   return From(Unseal(Sealed::kMergedKey, number, sealed));
 }
 
-Bytes VaultKey::Seal(uint64_t id, ByteView plain) const {
-  return SealBytes(records_, Writer().U64(id).bytes(), plain);
-}
-
 std::vector<VaultKey::Nonce> VaultKey::DrawNonces(size_t count) {
   std::vector<Nonce> nonces(count);
   randombytes_buf(nonces.data(), count * sizeof(Nonce));

@@ -54,13 +54,12 @@ class VaultKey {
 
   static constexpr size_t kSealBytes = 40;  // Sealing adds so many.
 
-  // Only this key and this id open it again. DataLoss when somebody has changed it or moved it.
-  Bytes Seal(uint64_t id, ByteView plain) const;
-  absl::StatusOr<Bytes> Unseal(uint64_t id, ByteView sealed) const;
   // A batch saves system calls by drawing its nonces together. Use each of them once, and keep none for later.
   using Nonce = std::array<uint8_t, crypto_aead_xchacha20poly1305_ietf_NPUBBYTES>;
   static std::vector<Nonce> DrawNonces(size_t count);
-  Bytes Seal(uint64_t id, ByteView plain, const Nonce& nonce) const;
+  // Only this key and this id open it again. DataLoss when somebody has changed it or moved it.
+  Bytes Seal(uint64_t id, ByteView plain, const Nonce& nonce = DrawNonces(1).front()) const;
+  absl::StatusOr<Bytes> Unseal(uint64_t id, ByteView sealed) const;
 
   // The same for what is no record. Nothing when somebody has changed it or moved it. The numbers are part of the format.
   enum class Sealed : uint8_t {

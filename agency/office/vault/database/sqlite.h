@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "office/vault/database/database.h"
-#include "office/vault/database/virtual_file.h"
+#include "office/vault/database/sqlite_virtual_file.h"
 
 namespace symbolon::office {
 

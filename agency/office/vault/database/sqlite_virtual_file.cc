@@ -1,4 +1,4 @@
-#include "office/vault/database/virtual_file.h"
+#include "office/vault/database/sqlite_virtual_file.h"
 
 #include <fmt/format.h>
 #include <sqlite3.h>
