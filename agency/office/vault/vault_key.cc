@@ -94,15 +94,20 @@ Secret<32> VaultKey::Derived(Purpose purpose) const {
   return own;
 }
 
-Bytes VaultKey::SealedWith(const Secret<32>& outer, ByteView about) const {
+Bytes VaultKey::Unlocked() const {
   Bytes all;
-  const WipeOnExit wipe(all);
   for (const VaultKey* key = this; key != nullptr; key = key->former()) all.append(key_.size(), '\0');
   size_t at = all.size();
   for (const VaultKey* key = this; key != nullptr; key = key->former()) {
     at -= key_.size();
     std::memcpy(&all[at], key->key_.data(), key_.size());
   }
+  return all;
+}
+
+Bytes VaultKey::SealedWith(const Secret<32>& outer, ByteView about) const {
+  Bytes all = Unlocked();
+  const WipeOnExit wipe(all);
   return SealBytes(outer, about, all);
 }
 
@@ -167,10 +172,6 @@ Bytes VaultKey::SealKey(uint64_t number, const VaultKey& other) const {
 
 std::optional<VaultKey> VaultKey::UnsealKey(uint64_t number, ByteView sealed) const {
   return From(Unseal(Sealed::kMergedKey, number, sealed));
-}
-
-Bytes VaultKey::Seal(uint64_t id, ByteView plain) const {
-  return SealBytes(records_, Writer().U64(id).bytes(), plain);
 }
 
 std::vector<VaultKey::Nonce> VaultKey::DrawNonces(size_t count) {

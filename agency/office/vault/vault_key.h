@@ -47,16 +47,19 @@ class VaultKey {
   // InvalidArgument when it is the wrong passphrase or file.
   static absl::StatusOr<VaultKey> Unlock(ByteView locked, const Opener& opener);
   static bool NeedsPassphrase(ByteView locked);
+  // Returns this key after all its predecessors, in the clear. The caller must encrypt and wipe them.
+  Bytes Unlocked() const;
+  // Reads and wipes those bytes. Returns nothing if they are no keys.
+  static std::optional<VaultKey> From(std::optional<Bytes> plain);
 
   static constexpr size_t kSealBytes = 40;  // Sealing adds so many.
 
-  // Only this key and this id open it again. DataLoss when somebody has changed it or moved it.
-  Bytes Seal(uint64_t id, ByteView plain) const;
-  absl::StatusOr<Bytes> Unseal(uint64_t id, ByteView sealed) const;
   // A batch saves system calls by drawing its nonces together. Use each of them once, and keep none for later.
   using Nonce = std::array<uint8_t, crypto_aead_xchacha20poly1305_ietf_NPUBBYTES>;
   static std::vector<Nonce> DrawNonces(size_t count);
-  Bytes Seal(uint64_t id, ByteView plain, const Nonce& nonce) const;
+  // Only this key and this id open it again. DataLoss when somebody has changed it or moved it.
+  Bytes Seal(uint64_t id, ByteView plain, const Nonce& nonce = DrawNonces(1).front()) const;
+  absl::StatusOr<Bytes> Unseal(uint64_t id, ByteView sealed) const;
 
   // The same for what is no record. Nothing when somebody has changed it or moved it. The numbers are part of the format.
   enum class Sealed : uint8_t {
@@ -137,7 +140,6 @@ class VaultKey {
   };
 
   explicit VaultKey(Secret<32> key, std::shared_ptr<const VaultKey> former = nullptr);
-  static std::optional<VaultKey> From(std::optional<Bytes> plain);
   Secret<32> Derived(Purpose purpose) const;
   // Seals this key after all its predecessors.
   Bytes SealedWith(const Secret<32>& outer, ByteView about) const;
