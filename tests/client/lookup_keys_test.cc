@@ -74,9 +74,36 @@ TEST_F(LookupKeysTest, TheGuidesQuotasForNineteenPartnersFitTheLimitOfRows) {
   for (const char* const type : {"birth", "death", "identity_document", "travel_document"})
     agency_.record_types.push_back(identity::FindRecordType(type)->type);
   ASSERT_EQ(Change(change).status(), absl::OkStatus());
+  EXPECT_FALSE(FindOpenQuotas(agency_, agency_.lookup));
   AllowTagging(agency_.id, agency_.lookup);
   EXPECT_TRUE(CheckLookupRules(agency_.lookup).ok());
   EXPECT_THAT(guide, HasSubstr("| in all | " + std::to_string(agency_.lookup.budgets.size()) + " |"));
+}
+
+TEST_F(LookupKeysTest, QuotasThatOpenRefugeesOrDeathsToAllAreFoundAndTheirRemedyEndsThem) {
+  const auto open = [&] { return FindOpenQuotas(agency_, agency_.lookup); };
+  ASSERT_TRUE(
+      Change({.add = {"all:all"}, .budgets = {"all:birth:all:border:500", "VNM-XNC:all:all:border:5"}}).ok());
+  ASSERT_TRUE(Change({.budgets = {"all:death:all:border:500"}}).ok());
+  EXPECT_FALSE(open()) << "the agency issues no deaths";
+  for (const char* const type : {"death", "protection_status"})
+    agency_.record_types.push_back(identity::FindRecordType(type)->type);
+  EXPECT_THAT(open().value().what, HasSubstr("your deaths,"));
+  ASSERT_TRUE(Change({.add = {"protection_status:birth_year_only"},
+                      .budgets = {"all:all:all:border:500", "all:protection_status:birth_year_only:visa:1"}})
+                  .ok());
+  EXPECT_THAT(open().value().what, HasSubstr("your deaths and protection statuses,"));
+
+  const std::string remedy = open()->remedy;
+  const std::regex budget(R"(--budget (\S+))");
+  LookupChange end;
+  for (std::sregex_iterator found(remedy.begin(), remedy.end(), budget), last; found != last; ++found)
+    end.budgets.push_back((*found)[1]);
+  ASSERT_TRUE(Change(end).ok());
+  EXPECT_FALSE(open());
+  EXPECT_EQ(BudgetOf(agency_.lookup, "VNM-XNC", identity::FindRecordType("death")->type,
+                     identity::FindLookupProfile("strict")->id, "border"),
+            5u);
 }
 
 TEST_F(LookupKeysTest, KeysAreReplacedWithAnOverlap) {

@@ -134,6 +134,11 @@ test('a steward permits look-ups on a page, and older records are found', async 
   await page.getByText('None: refused').waitFor();
   symbolon('member', 'list', '--profile', registrar);
   assert.throws(find);
+
+  await page.getByLabel('Who may search').selectOption('all');
+  await page.locator('select#type').selectOption('death');
+  await press('Continue');
+  await page.getByText('a state could find people who have fled from it').waitFor();
 });
 
 longTest('somebody whose birthday nobody knows is found where that is permitted', async () => {

@@ -12,6 +12,7 @@ import unittest
 
 from network import BIN, ONE_NODE, ROOT, Network, start, symbolon, wait_until, write_births
 from postgres import Postgres
+from records_test import at_terminal
 
 sys.path.append(str(ROOT / 'tests/service'))
 from served import Served  # noqa: E402
@@ -111,6 +112,31 @@ class Tagging(unittest.TestCase):
             self.assertIn(f'"tagged":{4000 - own},'.encode(), other.communicate()[0])
         self.assertTrue(0 < own < 4000, own)
         self.assertEqual([self.check(1), self.check(4000), self.check(4001)], ['one', 'one', 'nobody'])
+
+
+class OpenQuotas(unittest.TestCase):
+    def test_a_person_is_asked_and_a_job_is_warned_before_deaths_are_open_to_all(self):
+        with Network(ONE_NODE.replace('["birth"]', '["birth", "death"]')) as net:
+            registrar = '--profile', net.profile('THA-DOPA', 'registrar')
+            permit = 'member', 'lookup-keys', '--steward', net.path / 'THA-DOPA/steward/steward.toml', *registrar, '--budget'
+
+            def doctor():
+                done = symbolon('doctor', *registrar)
+                return done.code, 'open_quota' in [one['reason'] for one in done.json['warnings']]
+
+            def asked(answer, *arguments):
+                code, seen = at_terminal(answer, *permit, *arguments)
+                return code, 'warning: A quota lets every agency' in seen, 'Type yes' in seen
+
+            self.assertEqual(asked('no', 'all:all:all:border:500'), (2, True, True))
+            well, is_open = doctor()
+            self.assertFalse(is_open)
+            self.assertEqual(asked('yes', 'all:all:all:border:500'), (0, True, True))
+            self.assertEqual(doctor(), (well, True))
+            self.assertEqual(asked('no', 'all:all:all:border:600'), (0, True, False))
+            self.assertEqual(asked('no', 'all:all:all:border:0', '--budget', 'all:birth:all:border:9'), (0, False, False))
+            self.assertEqual(asked('no', 'all:death:all:visa:5', '--yes'), (0, True, False))
+            self.assertEqual([one['reason'] for one in net.must(*permit, 'all:death:all:school:5')['warnings']], ['open_quota'])
 
 
 if __name__ == '__main__':

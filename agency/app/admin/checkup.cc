@@ -17,6 +17,7 @@
 #include "client/documents/list_cache.h"
 #include "client/documents/status_list.h"
 #include "client/files.h"
+#include "client/governance/lookup_keys.h"
 #include "client/offline/sync_lists.h"
 #include "client/online/freshness.h"
 #include "client/own_certificate.h"
@@ -71,6 +72,8 @@ void CheckKeys(const ClientProfile& profile, const ledger::Trust& trust, Checkup
                    "member renew-key");
   }
   const ledger::Agency* const agency = trust.registry().FindAgency(profile.agency);
+  if (const auto open = agency == nullptr ? std::nullopt : FindOpenQuotas(*agency, agency->lookup))
+    checkup.Warn("lookups", OpenQuotas::kReason, open->what, open->remedy);
   for (const uint16_t type : agency == nullptr ? std::vector<uint16_t>() : agency->record_types) {
     const auto keys = office::LoadLookupKeys(profile, trust, type);
     if (keys.ok() || checkup.Has("lookup_seed")) continue;

@@ -399,12 +399,19 @@ absl::StatusOr<ExitCode> CheckRotation(const Console& console, const std::string
 }
 
 absl::StatusOr<ExitCode> Lookups(const Console& console, const std::string& profile,
-                                 const std::string& steward, const LookupChange& change) {
+                                 const std::string& steward, const LookupChange& change, bool yes) {
   // A rotation after a theft must not depend on its estimate.
   const absl::StatusOr<Json> price = change.next_epoch ? SayPriceOfRotation(console, profile) : Json();
   if (!price.ok())
     Remark("warning: the cost of the rotation is not known: " + std::string(price.status().message()));
-  ASSIGN_OR_RETURN(const LookupChanged changed, ChangeLookups(profile, steward, change, Remark));
+  Json warnings = Json::array();
+  const auto on_open = [&](const OpenQuotas& open, bool are_new) {
+    Remark(fmt::format("warning: {} {}", open.what, open.remedy));
+    warnings.push_back({{"reason", OpenQuotas::kReason}, {"what", open.what}, {"remedy", open.remedy}});
+    if (!are_new || yes || !IsPersonThere(console)) return absl::OkStatus();
+    return Confirm(console, "Open these records to every agency?", "add --yes");
+  };
+  ASSIGN_OR_RETURN(const LookupChanged changed, ChangeLookups(profile, steward, change, Remark, on_open));
   if (changed.entry_index != 0) console.Good(fmt::format("decided in entry {}", changed.entry_index));
   const Json lookups = ListLookups(console, changed.rules);
   if (changed.new_seed) {
@@ -416,6 +423,7 @@ absl::StatusOr<ExitCode> Lookups(const Console& console, const std::string& prof
   console.Line("  then: symbolon records tag, so that what was published before is found, too");
   Json reply = {
       {"ok", true}, {"lookups", lookups}, {"seed", changed.seed_file}, {"new_seed", changed.new_seed}};
+  reply["warnings"] = warnings;
   if (change.next_epoch) reply["rotation"] = price.value_or(Json());
   console.Object(reply);
   return kOk;
@@ -497,8 +505,11 @@ void AddMember(CLI::App& app, Context& context) {
   lookup->add_flag_function(
       "--visas-only,!--no-visas-only", [change](int64_t said) { change->visas_only = said > 0; },
       "Declare that the agency has no passports or cards, so that posts do not ask it about them");
+  lookup->add_flag("--yes", *yes,
+                   "Do not ask before a quota opens protection statuses or deaths to every agency");
   OnRun(lookup, context, [=](const Console& console) {
-    return *only_checks ? CheckRotation(console, *profile) : Lookups(console, *profile, *steward, *change);
+    return *only_checks ? CheckRotation(console, *profile)
+                        : Lookups(console, *profile, *steward, *change, *yes);
   });
 
   CLI::App* list = member->add_subcommand(

@@ -252,9 +252,9 @@ void CheckUnreached(const ClientProfile& profile, const std::vector<NodeHead>& h
 void CheckBundleSize(const ledger::Trust& trust, Checkup& checkup) {
   const std::string warning = WarnOfBundleSize(trust.followed_bytes());
   if (warning.empty()) return;
-  checkup.Warn(
-      "members", "large_trust_bundle", warning + ".",
-      "Quotas for `all` make it grow more slowly: docs/operating/governance.md#the-size-of-the-trust-bundle");
+  checkup.Warn("members", "large_trust_bundle", warning + ".",
+               "Passport quotas for `all` make it grow more slowly: "
+               "docs/operating/governance.md#the-size-of-the-trust-bundle");
 }
 
 // A monitor may run as a user who must not write the post's files, so a missing right is only a warning.

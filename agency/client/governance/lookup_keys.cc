@@ -2,9 +2,11 @@
 
 #include <absl/strings/str_split.h>
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <charconv>
+#include <set>
 
 #include "base/status_macros.h"
 #include "client/described_person.h"
@@ -165,6 +167,35 @@ void AllowTagging(const std::string& agency, LookupRules& rules) {
   SortLookupRules(rules);
 }
 
+std::optional<OpenQuotas> FindOpenQuotas(const ledger::Agency& agency, const LookupRules& rules) {
+  OpenQuotas open;
+  std::set<std::string> kinds, refusals;
+  for (const auto& [name, plural] :
+       {std::pair("protection_status", "protection statuses"), {"death", "deaths"}}) {
+    const uint16_t type = identity::FindRecordType(name)->type;
+    for (const LookupBudget& row : rules.budgets) {
+      const LookupProfile* const profile = identity::FindLookupProfile(row.profile);
+      if (!row.asker.empty() || row.per_day == 0 || row.record_type != type || !agency.MayIssue(type) ||
+          profile == nullptr)
+        continue;
+      open.rows.push_back(row);
+      kinds.insert(plural);
+      refusals.insert(fmt::format("--budget all:{}:{}:{}:0", name,
+                                  profile->on_by_default ? kAll : profile->name, row.purpose));
+    }
+  }
+  if (open.rows.empty()) return std::nullopt;
+  open.what = fmt::format(
+      "A quota lets every agency look up your {}, including agencies that join later. So a state can find "
+      "people who have "
+      "fled from it, and you cannot see whom it has searched for.",
+      fmt::join(kinds, " and "));
+  open.remedy = fmt::format(
+      "Give quotas only to agencies that you name, and end this one: symbolon member lookup-keys {}",
+      fmt::join(refusals, " "));
+  return open;
+}
+
 absl::StatusOr<LookupRules> ChangedLookupRules(const ledger::Agency& agency, const LookupChange& change,
                                                const Secret<32>& newest_seed) {
   LookupRules rules = agency.lookup;
@@ -205,7 +236,8 @@ absl::StatusOr<LookupRules> ChangedLookupRules(const ledger::Agency& agency, con
 }
 
 absl::StatusOr<LookupChanged> ChangeLookups(const std::string& profile_file, const std::string& steward_file,
-                                            const LookupChange& change, const Note& note) {
+                                            const LookupChange& change, const Note& note,
+                                            const OnOpenQuotas& on_open) {
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file));
   if (OfficeOf(profile) != 0) {
     return absl::FailedPreconditionError(
@@ -231,6 +263,12 @@ absl::StatusOr<LookupChanged> ChangeLookups(const std::string& profile_file, con
     if (row.asker.empty() || now.trust.registry().FindAgency(row.asker) != nullptr) continue;
     return absl::NotFoundError(
         fmt::format("{} is no member of the network: symbolon member list has them all", row.asker));
+  }
+  if (const auto open = FindOpenQuotas(*agency, changed.rules); open && on_open) {
+    const bool are_new = std::ranges::any_of(open->rows, [&](const LookupBudget& row) {
+      return BudgetOf(agency->lookup, row.asker, row.record_type, row.profile, row.purpose) == 0;
+    });
+    RETURN_IF_ERROR(on_open(*open, are_new));
   }
   changed.new_seed &= !change.visas_only.has_value() || !changed.rules.keys.empty();
   if (changed.new_seed) RETURN_IF_ERROR(files::WriteSeedFile(changed.seed_file, seeds));

@@ -3,6 +3,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <functional>
 #include <optional>
 #include <string>
 #include <vector>
@@ -33,6 +34,20 @@ absl::StatusOr<ledger::LookupRules> ChangedLookupRules(const ledger::Agency& age
 // The agency's offices have no seed, and ask its node for their tags. Gives them a budget for each kind of key that has none yet.
 void AllowTagging(const std::string& agency, ledger::LookupRules& rules);
 
+// Quotas that let every agency look up protection statuses or deaths. A state of origin could find its refugees by them.
+struct OpenQuotas {
+  static constexpr char kReason[] = "open_quota";
+  std::vector<ledger::LookupBudget> rows;
+  std::string what, remedy;  // sentences for the agency
+};
+
+// Returns nothing if `rules` have no such quota for a record type that the agency issues.
+std::optional<OpenQuotas> FindOpenQuotas(const ledger::Agency& agency, const ledger::LookupRules& rules);
+
+// Hears of the open quotas before the new rules are signed, and stops the change with an error. `are_new` is false if the
+// agency has them all already.
+using OnOpenQuotas = std::function<absl::Status(const OpenQuotas& open, bool are_new)>;
+
 struct LookupChanged {
   ledger::LookupRules rules;
   uint64_t entry_index = 0;  // of the decision; 0: none was needed
@@ -42,6 +57,7 @@ struct LookupChanged {
 
 // Makes a seed if one is needed, lets the steward sign the new rules, and hands them in. Whatever breaks off: the same call goes on.
 absl::StatusOr<LookupChanged> ChangeLookups(const std::string& profile_file, const std::string& steward_file,
-                                            const LookupChange& change, const Note& note);
+                                            const LookupChange& change, const Note& note,
+                                            const OnOpenQuotas& on_open = {});
 
 }  // namespace symbolon

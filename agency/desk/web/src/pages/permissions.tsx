@@ -25,6 +25,7 @@ const TAGGING = 'tagging'; // what the agency's own offices ask for
 const MOST_PER_DAY = 1_000_000;
 const PURPOSES = ['registration', 'border', 'visa'];
 const OTHER = '*';
+const DELICATE_TYPES = ['protection_status', 'death'];
 const WAYS = ['strict', 'no_place', 'name_set', 'one_family_name', 'short_name', 'heard', 'parents', 'personal_number', 'document', 'zone', 'birth_year_only', 'certificate'];
 
 const askerName = (asker: string) => (asker === ALL ? t('permit.everybody') : agencyName(asker));
@@ -169,6 +170,7 @@ export function Permissions({ about }: { about: About }) {
           <Heading of={asked}>{t('permit.check')}</Heading>
           <Said rule={asked} />
           {asked.perDay !== '0' && <p class="notice">{t('permit.warning')}</p>}
+          {asked.asker === ALL && DELICATE_TYPES.includes(asked.type) && asked.perDay !== '0' && <p class="notice">{t('permit.open')}</p>}
           {asked.ways.includes('birth_year_only') && asked.perDay !== '0' && <p class="notice">{t('permit.guessing')}</p>}
           <div class="choices">
             <button type="button" disabled={busy} onClick={() => decide(asked)}>
