@@ -274,6 +274,24 @@ TEST_F(Visas, AThousandCopiesOfAPassportNeedOneStatus) {
   EXPECT_EQ(std::ranges::count(answers, "valid", &visas::VisaAnswer::answer), 999);
 }
 
+TEST_F(Visas, ACarrierCannotTrySeveralBirthdaysInOneCall) {
+  Add(visa_);
+  const auto ask = [&](std::vector<visas::VisaQuery> queries) {
+    const Principal carrier = Principal::NamedToken(vault_->Member("token-N"), {"visas"});
+    std::string said;
+    const auto reply = vault_->server().Call(carrier, AnswerVisas{{std::move(queries), day_}}).value();
+    for (const auto& one : reply.visas) said += one.answer + " ";
+    return said;
+  };
+  const std::string number = passport_.number();
+  EXPECT_EQ(ask({Query(), {"TH", absl::AsciiStrToLower(number), "2024-08-03"}, {"THA", "X1", "2024-08-04"}}),
+            "not_checked not_checked ask_the_state ");
+  EXPECT_EQ(ask({Query(), Query(), {"THA", number, "2024-02-08"}}), "valid valid ask_the_state ")
+      << "a list may leave open which number is the day";
+  EXPECT_EQ(ask({Query(), {"THA", number, "2023-02-08"}, {"THA", number, "2024-08-XX"}}),
+            "not_checked not_checked not_checked ");
+}
+
 TEST_F(Visas, ImpossibleTermsAreRefused) {
   EXPECT_EQ(Do(Form(visa_.With({{"valid_from", "2030-06-01"}}))).refusals.at(0).reason, "before_first_day");
   EXPECT_EQ(Do(Form(visa_.With({{"stay_days", "0"}}))).refusals.at(0).reason, "bad_stay");

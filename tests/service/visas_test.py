@@ -41,7 +41,7 @@ class Visas(unittest.TestCase):
 
     def test_a_carrier_learns_three_answers_within_its_quota_and_the_log_no_passport(self):
         self.must('records', 'revoke', 'EV2600001', '--yes')
-        self.assertEqual(self.ask(JOERG, BEN, {**JOERG, 'birthDate': '1975-11-24'}),
+        self.assertEqual(self.ask(JOERG, BEN, {**JOERG, 'state': 'FRA'}),
                          [{'answer': 'valid'}, {'answer': 'ask_the_state'}, {'answer': 'ask_the_state'}])
         (line,) = self.must('log', 'show', '--act', 'look_up')['lines']
         self.assertRegex(json.dumps(line), 'Airline.*visa 3')

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <map>
 #include <set>
 
 #include "app/operations/records.h"
@@ -77,6 +78,31 @@ visas::VisaAnswer AnswerWithStatuses(const office::StoredVisas& stored,
   return {.answer = visas::kValid, .category = fmt::to_string(fmt::join(categories, "; "))};
 }
 
+// Returns the places of the queries whose passport comes with several dates of birth. Two that differ only in the order of
+// day and month count as one, because a passenger list with 03/04/1980 is asked for with both.
+std::vector<size_t> GuessedQueries(std::span<const visas::VisaQuery> queries) {
+  struct Asked {
+    std::set<std::pair<std::string, std::set<std::string>>>
+        dates;  // the year, and the month and day in any order
+    std::vector<size_t> places;
+  };
+  std::map<std::pair<std::string, std::string>, Asked> passports;
+  for (size_t i = 0; i < queries.size(); ++i) {
+    const auto read = visas::ReadVisaQuery(queries[i]);
+    const auto* const query = std::get_if<visas::VisaQuery>(&read);
+    if (query == nullptr) continue;
+    const std::string& born = query->birth_date;
+    Asked& asked = passports[{query->state, query->number}];
+    asked.dates.emplace(born.substr(0, 4), std::set{born.substr(5, 2), born.substr(8, 2)});
+    asked.places.push_back(i);
+  }
+  std::vector<size_t> guessed;
+  for (const auto& [passport, asked] : passports) {
+    if (asked.dates.size() > 1) guessed.insert(guessed.end(), asked.places.begin(), asked.places.end());
+  }
+  return guessed;
+}
+
 // The search checks the caller's right to read records, and logs what it shows. The answer stands without it.
 void AddVisaRecords(Context& context, const visas::VisaQuery& passport, VisasRequest::Reply& reply) {
   const auto found = context.application().Call(
@@ -129,6 +155,9 @@ absl::StatusOr<VisasRequest::Reply> AnswerVisas::Run(Context& context) const {
     if (context.caller().channel() == Channel::kService) answers.back().reason.clear();
   }
   for (size_t i = 0; i < passports.size(); ++i) reply.visas[i] = answers[stored.of_query[i]];
+  if (context.caller().channel() == Channel::kService) {
+    for (const size_t i : GuessedQueries(passports)) reply.visas[i] = {visas::kNotChecked};
+  }
   return WithUnreadableNamed(*this, std::move(reply));
 }
 
