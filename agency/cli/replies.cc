@@ -18,7 +18,10 @@ void PrintErasure(const Console& console, const app::ChangeReply& reply) {
   console.Good(fmt::format("Erased on {}: the {} {}.", TimeText(NowMs()),
                            numbers.size() == 1 ? "record with attestation" : "records with attestations",
                            fmt::join(numbers, ", ")));
-  console.Line("  Its secret is destroyed, so nobody can show the record any more.");
+  console.Line(
+      "  The vault can no longer show or print it. A paper that was handed out is refused, but still proves "
+      "what it "
+      "says, and leads to the record's history in the ledger.");
   if (reply.had_reason)
     console.Line("  Your reason is destroyed with it. The log keeps what you gave as --ground.");
   if (reply.has_lookup_tags) {
@@ -31,6 +34,10 @@ void PrintErasure(const Console& console, const app::ChangeReply& reply) {
           ? "  The database's log and backups still have it for a while "
             "(docs/operating/national.md#what-the-database-knows)."
           : "  Older backups still have it: make a new one (symbolon records backup), and delete them.");
+  console.Line(
+      "  Erasing reaches no file outside the vault. Delete the record from your tables, from refused-*.csv, "
+      "from done/ "
+      "and refused/ of a watched folder, and from saved certificates and exports.");
 }
 
 void PrintNumbers(const Console& console, const app::RecordNumbers& record, const std::string& remark) {

@@ -21,9 +21,11 @@ namespace {
 
 constexpr auto kLookEvery = std::chrono::milliseconds(500);
 constexpr auto kLongestPause = std::chrono::seconds(30);
+constexpr auto kDeleteEvery = std::chrono::minutes(10);
 constexpr char kEventsPart[] = "records of OpenCRVS";
 constexpr char kListsPart[] = "status lists";
 constexpr char kFolderPart[] = "watched folder";
+constexpr char kOldTablesPart[] = "old tables of the watched folder";
 
 // Members use those that are declared before them.
 class ConnectorDaemon {
@@ -55,6 +57,7 @@ class ConnectorDaemon {
       if (worker_) Compare();
       if (signer_) well &= Report(kListsPart, WorkOnLists());
       if (folder_) well &= Report(kFolderPart, WorkOnFolder());
+      if (folder_) DeleteOldTables();
       pause = well ? kLookEvery : std::min<std::chrono::milliseconds>(2 * pause, kLongestPause);
       std::this_thread::sleep_for(pause);
     }
@@ -160,6 +163,14 @@ class ConnectorDaemon {
     return absl::OkStatus();
   }
 
+  // A file that cannot be deleted does not slow down publishing.
+  void DeleteOldTables() {
+    const auto now = std::chrono::steady_clock::now();
+    if (settings_.watch->keep_days == 0 || now < next_deletion_) return;
+    next_deletion_ = now + kDeleteEvery;
+    Report(kOldTablesPart, folder_->DeleteOldFiles(NowMs()));
+  }
+
   // Reports a failure only when it is new. Returns whether the part works.
   bool Report(const std::string& part, const absl::Status& status) {
     health_.Set(part, status);
@@ -179,6 +190,7 @@ class ConnectorDaemon {
   const ConnectorOutput& output_;
   const Principal follower_, printer_, watcher_;
   std::unique_ptr<office::WatchedFolder> folder_;
+  std::chrono::steady_clock::time_point next_deletion_;
   std::unique_ptr<office::OpenCrvsEvents> events_;
   std::shared_ptr<office::EventQueue> queue_;
   std::optional<office::EventWorker> worker_;

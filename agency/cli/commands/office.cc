@@ -57,6 +57,11 @@ void AddOffice(CLI::App& app, Context& context) {
   auto* watch =
       office->add_option("--watch", o->watch.folder, "Publish the tables that are put into this directory");
   auto* mapping = office->add_option("--mapping", o->watch.mapping_file, "Mapping file (TOML) for them");
+  office
+      ->add_option("--keep-days", o->watch.keep_days,
+                   "Delete finished tables and their reports after so many days (default: never)")
+      ->check(CLI::Range(int64_t{1}, office::WatchSettings::kMostKeepDays))
+      ->needs(watch);
   watch->needs(mapping);
   mapping->needs(watch);
   AddBackupSchedule(*office, o->backups);

@@ -67,10 +67,12 @@ class SettingsReader {
     }
     if (file.Has("watch")) {
       ASSIGN_OR_RETURN(const TomlTable table, file.Table("watch"));
-      RETURN_IF_ERROR(table.OnlyThese({"folder", "mapping"}));
+      RETURN_IF_ERROR(table.OnlyThese({"folder", "mapping", "keep_days"}));
       settings.watch.emplace();
       ASSIGN_OR_RETURN(settings.watch->folder, File(table, "folder"));
       ASSIGN_OR_RETURN(settings.watch->mapping_file, File(table, "mapping"));
+      ASSIGN_OR_RETURN(settings.watch->keep_days,
+                       table.IntegerOr("keep_days", 1, WatchSettings::kMostKeepDays, 0));
     }
     return settings;
   }

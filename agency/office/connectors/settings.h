@@ -23,6 +23,8 @@ struct OpenCrvsSettings {
 struct WatchSettings {
   std::string folder;
   std::string mapping_file;
+  static constexpr int64_t kMostKeepDays = 36'500;
+  uint64_t keep_days = 0;  // how long finished tables and their reports stay; 0: for ever
 };
 
 struct OfficeSettings {

@@ -2,6 +2,7 @@
 
 #include <absl/strings/match.h>
 #include <fmt/format.h>
+#include <sys/stat.h>
 
 #include <algorithm>
 #include <fstream>
@@ -133,6 +134,32 @@ absl::StatusOr<std::string> WatchedFolder::Next() {
   seen_ = std::move(now);
   if (complete.empty()) return complete;
   return MoveTo(Below(kPublishing), complete);
+}
+
+absl::Status WatchedFolder::DeleteOldFiles(uint64_t now_ms) const {
+  constexpr uint64_t kSecondsOfDay = 86'400;
+  absl::Status status;
+  if (settings_.keep_days == 0) return status;
+  const auto note = [&](const Path& path, const std::error_code& error) {
+    if (error)
+      status.Update(absl::FailedPreconditionError(
+          fmt::format("deleting old files: {}: {}", path.string(), error.message())));
+  };
+  for (const char* const name : {kDone, kRefused}) {
+    std::error_code unlisted;
+    for (const auto& entry : std::filesystem::directory_iterator(Below(name), unlisted)) {
+      struct stat file = {};
+      if (lstat(entry.path().c_str(), &file) != 0 || S_ISDIR(file.st_mode)) continue;
+      // Moving a file sets its ctime. Its mtime may be as old as the export.
+      if (static_cast<uint64_t>(file.st_ctime) + settings_.keep_days * kSecondsOfDay > now_ms / 1000)
+        continue;
+      std::error_code error;
+      std::filesystem::remove(entry.path(), error);
+      note(entry.path(), error);
+    }
+    note(Below(name), unlisted);
+  }
+  return status;
 }
 
 absl::StatusOr<PublishSummary> WatchedFolder::Publish(

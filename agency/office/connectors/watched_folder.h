@@ -34,6 +34,8 @@ class WatchedFolder {
   // `view` gets the stored records whose numbers are about to be written into a file.
   absl::StatusOr<PublishSummary> Publish(const std::string& file, Registrar& registrar, Vault& vault,
                                          const std::function<absl::Status(const std::vector<Twice>&)>& view);
+  // Deletes the files that were moved to done/ or refused/ more than `keep_days` ago. A failure does not spare the others.
+  absl::Status DeleteOldFiles(uint64_t now_ms) const;
 
  private:
   struct Seen {
