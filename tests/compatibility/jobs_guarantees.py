@@ -264,18 +264,24 @@ def restrictions(night):
         night.note(name, result, expected={'restricted': office == NORTH, 'found': 'nobody'})
 
 
-def opencrvs(night):
-    def declaration(born):
-        return {'child.name': {'firstname': born['given_name'], 'surname': born['family_name']}, 'child.gender': 'female',
-                'child.dob': born['birth_date']}
+def declaration(born):
+    return {'child.name': {'firstname': born['given_name'], 'surname': born['family_name']}, 'child.gender': 'female',
+            'child.dob': born['birth_date']}
 
-    crvs = OpenCrvs(pathlib.Path('new').resolve(), None)
-    night.callback(crvs.close)
+
+def sync_with(crvs):
+    """Writes the settings for this mock, and returns the arguments that follow it."""
     write('new/opencrvs.secret', SECRET + '\n', 0o600)
     write('new/opencrvs.pem', crvs.public_key.decode())
     write('new/office.toml', f'[opencrvs]\nauth = "{crvs.url}/auth"\nevents = "{crvs.url}/api/events"\nclient_id = "{CLIENT}"\n'
           'client_secret_file = "opencrvs.secret"\npublic_key = "opencrvs.pem"\nkeep_years = 110\ntime_zone = "UTC"\n')
-    sync = f'office sync --config new/office.toml --yes {NORTH}'
+    return f'office sync --config new/office.toml --yes {NORTH}'
+
+
+def opencrvs(night):
+    crvs = OpenCrvs(pathlib.Path('new').resolve(), None)
+    night.callback(crvs.close)
+    sync = sync_with(crvs)
     event = crvs.register(number(IN_OPENCRVS), declaration(IN_OPENCRVS), at='2024-06-01T05:00:00.000Z')
     crvs.correct(event, declaration(IN_OPENCRVS | {'given_name': 'Miriam'}))
     step(night, 'opencrvs_correction', sync, IN_OPENCRVS,

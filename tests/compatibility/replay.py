@@ -10,6 +10,7 @@ import shlex
 import sys
 
 import jobs
+import jobs_disclosures
 import jobs_doubt
 import jobs_guarantees
 import jobs_journal
@@ -83,6 +84,8 @@ def run(release):
         for job in jobs_proposals.JOBS + jobs_verdicts.JOBS if release.name not in ('4322e32', '7c40383') else []:
             job(night)
         for job in jobs_oversight.JOBS + jobs_journal.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
+            job(night)
+        for job in jobs_disclosures.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
             job(night)
     return night
 

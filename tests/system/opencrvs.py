@@ -3,6 +3,8 @@
 The rules are those of opencrvs-core v2.0.0 (packages/commons/src/events/state, packages/events/src/router/event), and for custom
 actions those of the reference country (opencrvs-farajaland, src/events/birth). Assignments, edits and rejected declarations are
 left out. Sealing, and the filter of a scope by flags, follow the guide "Sealed records" in OpenCRVS's documentation.
+Any configured action may add a flag on a condition (state/flags.ts). An action need not wait for the search index
+(`refresh` in packages/events/src/service/indexing/indexing.ts).
 """
 import base64
 import copy
@@ -26,6 +28,7 @@ SCOPES = ('type=record.read&event=birth,death', 'type=record.search&event=birth,
 REVOKE, REINSTATE = 'REVOKE_REGISTRATION', 'REINSTATE_REVOKE_REGISTRATION'
 # A country chooses the names of the actions that add and remove the flag `sealed`.
 ADDS_SEAL, REMOVES_SEAL = 'CLOSE_FILE', 'OPEN_FILE'
+FOUNDLING = {'child.foundling': True}  # With this in the declaration, REGISTER adds the flag.
 WITHOUT_SEALED = '&flags.noneOf=sealed'  # follows a scope
 STATUS_AFTER = {'CREATE': 'CREATED', 'NOTIFY': 'NOTIFIED', 'DECLARE': 'DECLARED', 'REGISTER': 'REGISTERED', 'ARCHIVE': 'ARCHIVED'}
 AVAILABLE = {
@@ -36,6 +39,9 @@ AVAILABLE = {
     'REGISTERED': {'PRINT_CERTIFICATE', 'REQUEST_CORRECTION', 'APPROVE_CORRECTION', 'REJECT_CORRECTION', 'CUSTOM'},
     'ARCHIVED': {'CUSTOM'},
 }
+# Only these move `updatedAt` (updateActions in state/utils.ts).
+UPDATING = {'CREATE', 'NOTIFY', 'EDIT', 'DECLARE', 'REGISTER', 'REJECT', 'ARCHIVE', 'PRINT_CERTIFICATE', 'REQUEST_CORRECTION',
+            'APPROVE_CORRECTION', 'REJECT_CORRECTION', 'CUSTOM'}
 # For all others OpenCRVS asks the country's configuration first.
 UNCONFIRMED = {'CREATE', 'MARK_AS_DUPLICATE'}
 
@@ -56,6 +62,8 @@ def flags_of(event):
     flags = set()
     for action in accepted(event):
         name = action.get('customActionType', action['type'])
+        if name == 'REGISTER' and any(FOUNDLING.items() <= one.get('declaration', {}).items() for one in event['actions']):
+            flags.add('sealed')
         for flag, sets, clears in (('revoked', REVOKE, [REINSTATE]),
                                    ('sealed', ADDS_SEAL, [REMOVES_SEAL]),
                                    ('correction-requested', 'REQUEST_CORRECTION', ['APPROVE_CORRECTION', 'REJECT_CORRECTION']),
@@ -100,7 +108,7 @@ def index_of(event):
     actions = accepted(event)
     registered = [{'acceptedAt': a['createdAt'], 'registrationNumber': a['registrationNumber']} for a in actions if a['type'] == 'REGISTER']
     return {'id': event['id'], 'type': event['type'], 'status': status_of(event), 'flags': sorted(flags_of(event)),
-            'createdAt': actions[0]['createdAt'], 'updatedAt': actions[-1]['createdAt'],
+            'createdAt': actions[0]['createdAt'], 'updatedAt': [a for a in actions if a['type'] in UPDATING][-1]['createdAt'],
             'legalStatuses': {'REGISTERED': registered[0]} if registered else {}}
 
 
@@ -151,6 +159,8 @@ class OpenCrvs:
         self.office, self.events = office, {}
         self.scopes = SCOPES  # of the client; a token has those of the time when it was given
         self.trouble = {}  # beginning of a path: the status with which it is answered
+        self.fails_to_find_one = False  # A search for an id is answered with 503.
+        self.indexed = None  # While the index lags, these are the events as the search knows them.
         self.most_results = 10_000  # offset and limit together
         self.names_event = itertools.cycle([True, False])
         self.paths = itertools.cycle(PATHS)
@@ -182,6 +192,10 @@ class OpenCrvs:
     def close(self):
         self.server.shutdown()
         self.server.server_close()
+
+    def freeze_index(self):
+        """The search shows no later action until `indexed` is None again."""
+        self.indexed = copy.deepcopy(self.events)
 
     def log_clients_out(self):
         """Tokens of clients live for some minutes."""
@@ -226,8 +240,11 @@ class OpenCrvs:
             return 500, {}
         together = {'and': all, 'or': any}[request['query']['type']]
         clauses = request['query']['clauses']
+        if self.fails_to_find_one and any('id' in clause for clause in clauses):
+            return 503, {}
+        known = list((self.events if self.indexed is None else self.indexed).values())
         # Leaving out other ids first keeps a search for one event quick.
-        events = [event for event in list(self.events.values()) if together(one.get('id', event['id']) == event['id'] for one in clauses)]
+        events = [event for event in known if together(one.get('id', event['id']) == event['id'] for one in clauses)]
         found = [index for index in (index_of(event) for event in events if shows(scopes, event))
                  if together(matches(index, clause) for clause in clauses)]
         for order in reversed(request.get('sort', [{'field': 'updatedAt', 'direction': 'desc'}])):

@@ -11,11 +11,12 @@ import subprocess
 import time
 import unittest
 import unittest.mock
+import uuid
 
 from leak_test import forms
 from mirror_test import WALL_CLOCK
 from network import BIN, ONE_NODE, SAMPLES, Network, contents, long_test, preloading, symbolon, wait_for_text, wait_until, write_births
-from opencrvs import ADDS_SEAL, CLIENT, REINSTATE, REMOVES_SEAL, REVOKE, SCOPES, SECRET, WITHOUT_SEALED, Conflict, OpenCrvs, post
+from opencrvs import ADDS_SEAL, CLIENT, FOUNDLING, REINSTATE, REMOVES_SEAL, REVOKE, SCOPES, SECRET, WITHOUT_SEALED, Conflict, OpenCrvs, post
 from web_test import free_port, open_web_port
 
 ISSUER = 'THA-DOPA'
@@ -30,7 +31,7 @@ PERSONAL = ['Ayesha Siddika', 'AYESHA<SIDDIKA', 'Tanveer', 'TANVEER', 'Marie-ThÃ
 
 class Office(unittest.TestCase):
     def setUp(self):
-        self.net = Network(ONE_NODE)
+        self.net = Network(ONE_NODE.replace('["birth"]', '["birth", "death"]'))
         self.net.__enter__()
         self.addCleanup(self.net.__exit__)
         self.registrar = self.net.profile(ISSUER, 'registrar')
@@ -391,6 +392,80 @@ class Registry(WithRegistry):
         self.assertEqual(self.cases(), [('sealed_but_found', 'S1', True)])
         self.assertFalse(self.is_tagged('S2'))
 
+    def declare(self, day, more=None):
+        """Returns a function that registers the birth."""
+        event = {'id': str(uuid.uuid4()), 'type': 'birth'}
+        self.crvs.act(event, {'type': 'CREATE', 'createdAt': '2024-08-20T05:00:00.000Z'})
+        child = {**BIRTH, 'child.dob': f'2023-0{day}-0{day}', 'child.nid': None, **(more or {})}
+        self.crvs.act(event, {'type': 'DECLARE', 'declaration': child})
+        return lambda: self.crvs.act(event, {'type': 'REGISTER', 'registrationNumber': f'S{day}'})
+
+    def found(self, *days):
+        """Returns the days of those births that a look-up finds."""
+        return [day for day in days if symbolon(
+            'lookup', '--issuer', ISSUER, '--type=birth', '--by=no_place', '--purpose=registration', '--linearizable', 'family_name=Rahman',
+            'given_name=Ayesha Siddika', 'sex=F', f'birth_date=2023-0{day}-0{day}', '--profile', self.registrar).json['found'] != 'nobody']
+
+    def test_tags_wait_while_the_search_lags_or_fails(self):
+        self.allow_look_ups()
+        outdated = self.declare(1), self.declare(2, FOUNDLING)
+        self.settle()
+        self.crvs.freeze_index()
+        for register in *outdated, self.declare(3), self.declare(4, FOUNDLING):
+            register()
+        self.published('S1', 'S2', 'S3', 'S4')
+        self.crvs.fails_to_find_one = True
+        for register in self.declare(5), self.declare(6, FOUNDLING), self.declare(7):
+            register()
+        self.published('S5', 'S6', 'S7')
+        for act in ('restrict', 'S2'), ('unrestrict', 'S2'), ('restrict', 'S7'), ('tag',):
+            self.must('records', *act)
+        self.assertEqual(self.found(*range(1, 8)), [])
+
+        self.crvs.indexed, self.crvs.fails_to_find_one = None, False
+        self.settle()
+        self.assertEqual(self.found(*range(1, 8)), [1, 3, 5])
+        self.assertEqual([day for day in range(1, 8) if self.must('records', 'show', f'S{day}')['restricted']], [2, 4, 6, 7])
+        self.assertEqual(self.cases(), [])
+
+    def test_a_seal_that_the_search_shows_late_still_restricts(self):
+        event = self.birth(1)
+        self.settle()
+        self.crvs.freeze_index()
+        self.crvs.custom(event, ADDS_SEAL)
+        actions = self.crvs.events[event['id']]['actions']
+        wait_until(lambda: [action['type'] for action in actions[-2:]] == ['READ', 'READ'], 'a second reading')
+        self.crvs.indexed = None
+        self.settle()
+        self.assertTrue(self.must('records', 'show', 'S1')['restricted'])
+
+    def test_a_later_sync_gives_the_tags_that_have_waited(self):
+        self.without_triggers()
+        self.allow_look_ups()
+        self.birth(1)
+        corrected = self.birth(2)
+        self.crvs.custom(self.birth(3), REVOKE)
+        self.crvs.fails_to_find_one = True
+        done = symbolon('office', 'sync', '--config', self.config, '--profile', self.registrar, '--yes', '--attest-revoked')
+        self.assertRegex(done.out + done.err, 'no look-up tags yet.*: 2')
+        self.assertEqual((done.json['published'], self.standing('S3')), (2, []))
+        self.crvs.correct(corrected, {'child.dob': '2023-04-04'})
+        self.assertEqual(self.sync('--yes', code=1)['corrected'], 1)
+        self.must('records', 'rekey', '--yes')
+        self.assertEqual(self.found(1, 2, 4), [])
+        self.crvs.fails_to_find_one = False
+        self.sync('--yes')
+        self.assertEqual((self.found(1, 2, 3, 4), self.status('S3')), ([1, 4], 'suspended'))
+
+    def test_a_sealed_death_gets_no_tags(self):
+        self.without_triggers()
+        self.must('member', 'lookup-keys', '--steward', self.registrar.parents[1] / 'steward/steward.toml',
+                  '--budget', f'{ISSUER}:death:no_place:registration:100')
+        self.crvs.register('D1', DEATH, 'death')
+        self.crvs.custom(self.crvs.register('D2', {**DEATH, 'deceased.dob': '1940-02-02'}, 'death'), ADDS_SEAL)
+        self.sync('--yes')
+        self.assertEqual([self.is_tagged('D1'), self.is_tagged('D2')], [True, False])
+
     def test_a_client_that_gets_no_flags_still_publishes_but_gives_no_tags_in_doubt(self):
         self.allow_look_ups()
         for day, scopes in (1, SCOPES[:1]), (3, (SCOPES[0], SCOPES[1] + WITHOUT_SEALED)):
@@ -732,6 +807,26 @@ class Folder(Office):
         (inbox / 'births.csv').write_text('nothing that the mapping knows\n')
         wait_until((inbox / 'refused' / 'births.txt').exists, 'the reason')
         self.assertIn('No line at the top has the expected names', (inbox / 'refused' / 'births.txt').read_text())
+
+    def test_finished_tables_are_deleted_after_their_days(self):
+        inbox, clock = self.net.folder / 'inbox', self.net.folder / 'clock'
+        files = [inbox / 'done/births.csv', inbox / 'refused/refused-births.csv', inbox / 'notes.txt']
+        for file in files:
+            file.parent.mkdir(parents=True, exist_ok=True)
+            file.write_text('personal')
+            os.utime(file, (0, 0))  # An export may be much older than its publication.
+        csv, mapping = write_births(self.net.folder, 1)
+        config = self.net.folder / 'office.toml'
+        config.write_text(f'[watch]\nfolder = "inbox"\nmapping = "{mapping}"\nkeep_days = 2\n')
+        self.start('--config', config)
+        shutil.copy(csv, inbox / 'new.csv')
+        wait_until((inbox / 'done/new.csv').exists, 'the file')
+        self.assertTrue(all(file.exists() for file in files))
+        self.kill()
+        clock.write_bytes(struct.pack('=q', 49 * 3600 * 10**9))
+        self.start('--watch', inbox, '--mapping', mapping, '--keep-days=2',
+                   env={**preloading(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(clock)})
+        wait_until(lambda: [file.name for file in inbox.rglob('*.*')] == ['notes.txt'], 'the deletion')
 
 
 if __name__ == '__main__':

@@ -16,10 +16,10 @@ namespace {
 
 constexpr char kFlagWithheld[] =
     "OpenCRVS does not tell this client whether an event is sealed. A published record is then restricted "
-    "only by "
-    "restrict_actions, and a new one that may be sealed is published as restricted. Give the client the "
-    "scope "
-    "record.search for all areas and for sealed records, and run `symbolon office sync`.";
+    "only by restrict_actions, and a new one is published as restricted if there is a sign of a seal. "
+    "Without the scope "
+    "record.search, one that is sealed as it is registered gets permanent look-up tags. Give the client that "
+    "scope for all areas and for sealed records, and run `symbolon office sync`.";
 constexpr char kSealedExcluded[] =
     "This client's scope record.search leaves out sealed records, so a record that OpenCRVS seals after its "
     "publication is not restricted here. Remove that filter in OpenCRVS, and run `symbolon office sync` "
@@ -88,6 +88,13 @@ absl::StatusOr<SyncReply> SyncRegister::Run(Context& context) const {
   Reply reply;
   reply.stopped = office::SyncWithOpenCrvs(context.vault(), *events, client, options, reply);
   if (client.search_excludes_sealed()) context.options().warn(kSealedExcluded);
+  if (reply.records.untagged > 0) {
+    context.options().warn(
+        fmt::format("Records that have no look-up tags yet, because OpenCRVS's search has not told whether "
+                    "they are sealed: {}. "
+                    "The connector tags them later, and so does `symbolon office sync` without --since.",
+                    reply.records.untagged));
+  }
   WarnOfUnattested(context, reply.records);
   return reply;
 }

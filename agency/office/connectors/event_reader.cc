@@ -7,9 +7,14 @@
 #include "base/status_macros.h"
 #include "office/connectors/reconciler.h"
 #include "office/vault/maintenance/check_store.h"
+#include "office/vault/outbox/tag_limits.h"
 
 namespace symbolon::office {
 namespace {
+
+constexpr char kSearchIsBehind[] = "OpenCRVS's search does not show its last change yet";
+constexpr char kSearchLacksEvent[] =
+    "OpenCRVS's search does not show it. Has this client the scope record.search for all areas?";
 
 // The count includes requests and their answers, so it grows with each new action that has one of these names.
 uint64_t CountCustomActions(const documents::Json& event, const std::vector<std::string>& names) {
@@ -28,21 +33,28 @@ absl::StatusOr<RegisteredEvent> EventReader::Read(const std::string& id) {
   ASSIGN_OR_RETURN(RegisteredEvent event, events_.Read(json));
   if (event.state == RegisteredEvent::State::kNotRegistered) return event;
 
-  // OpenCRVS updates its index before it answers a read, so a flag that is requested now is not older than the event.
-  const absl::StatusOr<SealFlag> asked = AskForFlag(id, *documents::FindString(json, "type"));
-  // Only a custom action that the settings do not name can have sealed the event unnoticed.
-  if (!asked.ok() && event.other_actions.empty()) return event;
-  // The revocation of a published record adds no tags, and must not wait for the search.
-  if (!asked.ok() && event.state != RegisteredEvent::State::kRegistered) {
+  // Any action can add the flag, and OpenCRVS does not wait for its index. So only an up-to-date result rules out a seal.
+  const absl::StatusOr<SealFlag> asked = AskForFlag(id, *documents::FindString(json, "type"), event.updated);
+  if (!asked.ok()) {
+    event.seal_doubt = std::string(asked.status().message());
+    if (event.other_actions.empty()) return event;
+    if (event.state == RegisteredEvent::State::kRegistered) return asked.status();
+    // The revocation of a published record must not wait for the search.
     ASSIGN_OR_RETURN(const std::optional<Version> version,
                      FindRegistration(vault_, *event.type, event.row.key));
     if (version) return event;
+    return asked.status();
   }
-  ASSIGN_OR_RETURN(SealFlag flag, asked);
+  SealFlag flag = *asked;
+  if (flag == SealFlag::kOutdated) event.seal_doubt = kSearchIsBehind;
   if (flag == SealFlag::kWithheld) {
     has_missed_flag_ = true;
-    ASSIGN_OR_RETURN(const bool is_in_doubt, IsNewAndMayBeSealed(event));
-    if (!is_in_doubt) return event;
+    ASSIGN_OR_RETURN(const bool is_new, IsNew(event));
+    if (!is_new) return event;
+    if (event.other_actions.empty() && !client_.search_excludes_sealed()) {
+      if (may_search_) event.seal_doubt = kSearchLacksEvent;
+      return event;
+    }
     flag = SealFlag::kSet;
   }
 
@@ -59,18 +71,19 @@ absl::StatusOr<RegisteredEvent> EventReader::Read(const std::string& id) {
   return event;
 }
 
-absl::StatusOr<SealFlag> EventReader::AskForFlag(const std::string& id, const std::string& type) {
+absl::StatusOr<SealFlag> EventReader::AskForFlag(const std::string& id, const std::string& type,
+                                                 absl::Time updated) {
   if (!may_search_) return SealFlag::kWithheld;
-  absl::StatusOr<SealFlag> flag = client_.GetSealFlag(id, type);
+  absl::StatusOr<SealFlag> flag = client_.GetSealFlag(id, type, updated);
   // A client that only follows triggers needs no scope for searching.
   may_search_ = !absl::IsPermissionDenied(flag.status());
   if (!may_search_) return SealFlag::kWithheld;
   return flag;
 }
 
-// A country seals a registration by a custom action. Such an action is no sign if the settings say what it does.
-absl::StatusOr<bool> EventReader::IsNewAndMayBeSealed(const RegisteredEvent& event) {
-  if (!event.row.ok() || (event.other_actions.empty() && !client_.search_excludes_sealed())) return false;
+absl::StatusOr<bool> EventReader::IsNew(const RegisteredEvent& event) {
+  ASSIGN_OR_RETURN(const bool waits, TagLimits(vault_).AwaitsSeal(*event.type, event.row.key));
+  if (waits || !event.row.ok()) return waits;
   ASSIGN_OR_RETURN(const std::optional<Version> version,
                    FindRegistration(vault_, *event.type, event.row.key));
   return !version;

@@ -22,16 +22,20 @@ class EventReader {
   EventReader(Vault& vault, const OpenCrvsEvents& events, OpenCrvsClient& client, bool is_dry_run = false)
       : vault_(vault), events_(events), client_(client), is_dry_run_(is_dry_run) {}
 
-  // Fails if the request for the event or for its flag fails. If the client's scopes withhold only the flag, an event
-  // that the vault lacks counts as sealed if there is a sign that it may be, because look-up tags are permanent.
+  // Sets `seal_doubt` if the search for the flag fails, is outdated, or lacks a new event. A client that may not search
+  // at all gets no such doubt, because it would never end.
+  //
+  // A custom action that the settings do not name is a sign of a seal. With such a sign, a failed search fails the call,
+  // and a new event counts as sealed if its flag is withheld.
   absl::StatusOr<RegisteredEvent> Read(const std::string& id);
 
   // Tells whether the client's scopes have withheld the flag of a registered event.
   bool has_missed_flag() const { return has_missed_flag_; }
 
  private:
-  absl::StatusOr<SealFlag> AskForFlag(const std::string& id, const std::string& type);
-  absl::StatusOr<bool> IsNewAndMayBeSealed(const RegisteredEvent& event);
+  absl::StatusOr<SealFlag> AskForFlag(const std::string& id, const std::string& type, absl::Time updated);
+  // Tells whether the vault lacks the event's record, or has it with tags that wait.
+  absl::StatusOr<bool> IsNew(const RegisteredEvent& event);
 
   Vault& vault_;
   const OpenCrvsEvents& events_;

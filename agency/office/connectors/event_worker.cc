@@ -41,7 +41,12 @@ absl::Status EventWorker::Work(Vault& vault, const OpenRegistrar& open_registrar
 
 absl::Status EventWorker::Follow(const std::vector<QueuedEvent>& due, EventReader& reader,
                                  Reconciler& reconciler, SyncSummary& done) {
-  std::vector<std::pair<const QueuedEvent*, uint64_t>> taken;  // and within how long to look again; 0: never
+  struct Taken {
+    const QueuedEvent* event;
+    uint64_t again_ms;    // within how long to look again; 0: never
+    std::string problem;  // to show meanwhile
+  };
+  std::vector<Taken> taken;
   absl::Status asked;
   for (const QueuedEvent& event : due) {
     absl::StatusOr<RegisteredEvent> found = reader.Read(event.id);
@@ -55,16 +60,22 @@ absl::Status EventWorker::Follow(const std::vector<QueuedEvent>& due, EventReade
     }
     // OpenCRVS sends no trigger when a request is accepted later.
     const bool undecided = found->undecided && NowMs() < event.since_ms + kDecidedWithinMs;
-    taken.emplace_back(&event, !undecided ? 0 : found->revocation_undecided ? kOneHourMs : kOneDayMs);
+    taken.push_back({&event, !undecided ? 0 : found->revocation_undecided ? kOneHourMs : kOneDayMs, ""});
+    if (!found->seal_doubt.empty()) {
+      taken.back().again_ms = kOneHourMs;
+      // It is normal that the search lags by a second.
+      if (NowMs() > event.since_ms + kOneMinuteMs)
+        taken.back().problem = "it may be sealed: " + found->seal_doubt;
+    }
     RETURN_IF_ERROR(reconciler.Take(event.id, *std::move(found)));
   }
   const absl::Status finished = reconciler.Finish();
-  for (const auto& [event, again_ms] : taken) {
+  for (const auto& [event, again_ms, doubt] : taken) {
     if (const auto problem = reconciler.problems().find(event->id); problem != reconciler.problems().end()) {
       const uint64_t at_most_ms = !finished.ok() ? kOneMinuteMs : again_ms != 0 ? again_ms : kOneDayMs;
       RETURN_IF_ERROR(PostponeFor(*event, at_most_ms, problem->second, done));
     } else if (finished.ok()) {
-      RETURN_IF_ERROR(again_ms != 0 ? PostponeFor(*event, again_ms, "", done) : queue_.Remove(*event));
+      RETURN_IF_ERROR(again_ms != 0 ? PostponeFor(*event, again_ms, doubt, done) : queue_.Remove(*event));
     }
   }
   return finished.ok() ? asked : finished;

@@ -191,7 +191,8 @@ absl::StatusOr<documents::Json> OpenCrvsClient::Search(const std::string& query)
       fmt::format("{}/events/search gives no list of events", settings_.events));
 }
 
-absl::StatusOr<SealFlag> OpenCrvsClient::GetSealFlag(const std::string& id, const std::string& type) {
+absl::StatusOr<SealFlag> OpenCrvsClient::GetSealFlag(const std::string& id, const std::string& type,
+                                                     absl::Time updated) {
   const documents::Json clause = {{"id", id}, {"eventType", type}};
   const documents::Json query = {{"query", {{"type", "and"}, {"clauses", documents::Json::array({clause})}}},
                                  {"limit", 1},
@@ -199,7 +200,12 @@ absl::StatusOr<SealFlag> OpenCrvsClient::GetSealFlag(const std::string& id, cons
   ASSIGN_OR_RETURN(const documents::Json answer, Search(query.dump()));
   for (const documents::Json& result : answer.at("results")) {
     const std::string* found = documents::FindString(result, "id");
-    if (found != nullptr && *found == id) return HasSealFlag(result) ? SealFlag::kSet : SealFlag::kNotSet;
+    if (found == nullptr || *found != id) continue;
+    if (HasSealFlag(result)) return SealFlag::kSet;
+    // All actions of an imported event may have the same time.
+    const ListedEvent listed = ReadListed(result, id);
+    const bool is_registered = listed.status == "REGISTERED" || !listed.registration_number.empty();
+    return is_registered && TimeIn(&result, "updatedAt") >= updated ? SealFlag::kNotSet : SealFlag::kOutdated;
   }
   return SealFlag::kWithheld;
 }

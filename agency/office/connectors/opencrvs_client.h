@@ -27,7 +27,8 @@ struct ListedEvent {
 enum class SealFlag : uint8_t {
   kSet,
   kNotSet,    // An OpenCRVS that has no flags gives this answer too.
-  kWithheld,  // The client's scope keeps the event out of the results.
+  kWithheld,  // The results lack the event, because of the client's scope or because the event is very new.
+  kOutdated,  // The results show an earlier state of the event, which has no such flag.
 };
 
 // A walk through the events of one type, in the order in which they were created.
@@ -52,8 +53,9 @@ class OpenCrvsClient {
   // the client's scope hides the event.
   absl::StatusOr<documents::Json> GetEvent(const std::string& id);
 
-  // Searches for one event of this type, because only search results have flags.
-  absl::StatusOr<SealFlag> GetSealFlag(const std::string& id, const std::string& type);
+  // Searches for one event of this type, because only search results have flags. The event is a registered one,
+  // and was last changed at the time `updated`.
+  absl::StatusOr<SealFlag> GetSealFlag(const std::string& id, const std::string& type, absl::Time updated);
 
   // Tells whether the latest token has a scope for searching that leaves out sealed events.
   bool search_excludes_sealed() const { return search_excludes_sealed_; }

@@ -241,6 +241,33 @@ bool IsKnownActionType(const std::string& type) {
   return HasAction(known, type);
 }
 
+// Returns the event's `updatedAt` as OpenCRVS computes it for its index (getActionUpdateMetadata in packages/commons).
+absl::Time UpdatedAt(const Actions& actions) {
+  static const std::vector<std::string> updating = {"CREATE",
+                                                    "NOTIFY",
+                                                    "EDIT",
+                                                    "DECLARE",
+                                                    "REGISTER",
+                                                    "REJECT",
+                                                    "ARCHIVE",
+                                                    "PRINT_CERTIFICATE",
+                                                    "REQUEST_CORRECTION",
+                                                    "APPROVE_CORRECTION",
+                                                    "REJECT_CORRECTION",
+                                                    "CUSTOM"};
+  std::string time;
+  for (const documents::Json* action : actions.Accepted()) {
+    if (!HasAction(updating, TextOf(*action, "type"))) continue;
+    const documents::Json* original = actions.Named(*action, "originalActionId");
+    time = TextOf(original != nullptr && TextOf(*original, "status") == "Accepted" ? *original : *action,
+                  "createdAt");
+  }
+  absl::Time at;
+  std::string why;
+  if (!absl::ParseTime(absl::RFC3339_full, time, &at, &why)) return absl::InfiniteFuture();
+  return absl::FromUnixMillis(absl::ToUnixMillis(at));
+}
+
 // A registration in the evening has another date in UTC.
 std::string DateIn(const absl::TimeZone& zone, const std::string& time) {
   absl::Time at;
@@ -311,6 +338,7 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const documents::Json& even
   result.state = ended ? State::kEnded : !revocations.empty() ? State::kRevoked : State::kRegistered;
   result.corrected = SlotsThatDiffer(records.mapping(), states);
   result.type = form->type;
+  result.updated = UpdatedAt(actions);
   EventCells& cells = states.back();
   cells[kRegistrationNumber] = number;
   cells[kRegistrationDate] = date;

@@ -195,6 +195,7 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
         "the record by hand",
         fmt::join(found.unknown_actions, ", "));
   if (found.is_sealed && state.stored) RETURN_IF_ERROR(FollowSeal(*found.is_sealed, *state.stored));
+  RETURN_IF_ERROR(ReleaseTags(found, state.stored));
   if (const auto plan = PlanLastRow(state.found); plan && registrar_ != nullptr)
     RETURN_IF_ERROR(Executor::ApplyLocal(vault_, *plan));
   if (decision.notes_revocation && registrar_ != nullptr && !state.acts_for)
@@ -293,7 +294,20 @@ absl::Status Reconciler::FollowSeal(bool is_sealed, const StoredVersion& stored)
   return Cases(vault_).Open({kCaseSealedButFound, id, kNoRecord, fmt::to_string(fmt::join(profiles, ", "))});
 }
 
-// Returns nothing if the record must wait for a clerk.
+absl::Status Reconciler::ReleaseTags(const RegisteredEvent& found,
+                                     const std::optional<StoredVersion>& stored) {
+  if (registrar_ == nullptr) return absl::OkStatus();
+  TagLimits limits(vault_);
+  if (found.seal_doubt.empty()) {
+    return limits.EndWaitForSeal(*found.type, found.row.key,
+                                 stored && stored->held ? std::optional(stored->version.id) : std::nullopt);
+  }
+  ASSIGN_OR_RETURN(const bool waits, limits.AwaitsSeal(*found.type, found.row.key));
+  done_.untagged += waits && stored ? 1 : 0;
+  return absl::OkStatus();
+}
+
+// Returns nothing if the record must wait for a clerk, or for OpenCRVS's search.
 absl::StatusOr<std::optional<HeldRecord>> Reconciler::VersionOf(const Waiting& waiting, Reconciled& done) {
   const auto& [event, found, known] = waiting;
   const OfficeLog::As from_source(vault_.log(), AuthorOfEvent(vault_, found));
@@ -306,6 +320,13 @@ absl::StatusOr<std::optional<HeldRecord>> Reconciler::VersionOf(const Waiting& w
                   .is_restricted = found.is_sealed == true};
   ASSIGN_OR_RETURN(const Admission admission,
                    Admitter(vault_).Judge(held.record, held.number, known, policy));
+  const bool may_be_sealed = !found.seal_doubt.empty() && !admission.version && found.is_sealed != true;
+  // A clerk's answer would publish all tags. So would the end of the wait, although a revoked record gets only some.
+  if (may_be_sealed &&
+      (admission.attests() ? found.state != RegisteredEvent::State::kRegistered : admission.waits())) {
+    problems_[event] = "it may be sealed: " + found.seal_doubt;
+    return std::nullopt;
+  }
   if (admission.attests()) {
     for (const RecordProblem& warning : admission.warnings) ++done.warnings[warning.reason];
     if (admission.facts.duplicate && found.state == RegisteredEvent::State::kRegistered)
@@ -314,6 +335,11 @@ absl::StatusOr<std::optional<HeldRecord>> Reconciler::VersionOf(const Waiting& w
     if (found.state == RegisteredEvent::State::kEnded) held.standing = Standing::kToRevoke;
     held.is_revoked_in_register = found.state == RegisteredEvent::State::kRevoked;
     CompleteVersion(known, admission, held);
+    held.withholds_tags |= may_be_sealed || found.is_sealed == true;
+    if (may_be_sealed && registrar_ != nullptr) {
+      RETURN_IF_ERROR(TagLimits(vault_).AwaitSeal(*found.type, held.number));
+      ++done.untagged;
+    }
     return held;
   }
   if (admission.waits()) problems_.emplace(event, ExplainWaiting(admission));

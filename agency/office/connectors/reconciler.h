@@ -73,6 +73,8 @@ class Reconciler {
   // Hides a record from other offices if OpenCRVS has sealed it (marked it as confidential). If a hidden record is
   // unsealed, it asks a clerk to decide.
   absl::Status FollowSeal(bool is_sealed, const StoredVersion& stored);
+  // Queues the look-up tags that have waited, once there is no doubt about the seal. Call it after FollowSeal.
+  absl::Status ReleaseTags(const RegisteredEvent& found, const std::optional<StoredVersion>& stored);
   absl::Status Publish(const std::vector<Waiting>& batch, std::optional<OfficeId> office,
                        const ApplyStep& step);
 

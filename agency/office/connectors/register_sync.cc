@@ -12,6 +12,7 @@
 #include "identity/canonical/register_number.h"
 #include "office/connectors/event_reader.h"
 #include "office/vault/maintenance/check_store.h"
+#include "office/vault/outbox/tag_limits.h"
 #include "office/vault/records/filings.h"
 
 namespace symbolon::office {
@@ -111,7 +112,7 @@ class RegisterSync {
       // A table may have published it without its zeros, or it is filed under another number or office by now.
       return newest || (may_differ && Filings(vault_).is_used());
     }
-    return !version || may_differ;
+    return !version || may_differ ? true : TagLimits(vault_).AwaitsSeal(type, *number);
   }
 
   // The batch key is held for one page, so that the service has its turn in between.
@@ -134,7 +135,8 @@ class RegisterSync {
       }
       if (catch_up_ && found->is_sealed != true) continue;
       for (const std::string& action : found->other_actions) ++summary_.other_actions[action];
-      if (found->undecided && queue_) RETURN_IF_ERROR(queue_->Add(id, NowMs()));
+      if ((found->undecided || !found->seal_doubt.empty()) && queue_)
+        RETURN_IF_ERROR(queue_->Add(id, NowMs()));
       RETURN_IF_ERROR(reconciler.Take(id, *std::move(found), options_.publish_new));
     }
     RETURN_IF_ERROR(reconciler.Finish());

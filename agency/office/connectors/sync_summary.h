@@ -21,8 +21,9 @@ struct Reconciled {
   // The next three fields count records that were left unchanged.
   uint64_t different = 0;   // different from OpenCRVS, although OpenCRVS shows no correction
   uint64_t ended_here = 0;  // valid in OpenCRVS, but the office has suspended, revoked or erased them
-  uint64_t revoked_unconfirmed = 0;          // not published, because they were already revoked on arrival
-  uint64_t restricted = 0;                   // hidden from other offices, because OpenCRVS has sealed them
+  uint64_t revoked_unconfirmed = 0;  // not published, because they were already revoked on arrival
+  uint64_t restricted = 0;           // hidden from other offices, because OpenCRVS has sealed them
+  uint64_t untagged = 0;  // read while their look-up tags wait, because OpenCRVS may have sealed them
   std::map<std::string, uint64_t> warnings;  // counts of the admission's warnings, by reason
   SYMBOLON_FIELDS(published, corrected, revoked, suspended, reinstated);
 

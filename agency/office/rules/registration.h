@@ -9,6 +9,8 @@
 //   revoked        is suspended. If it is not published yet, the office must confirm that first.
 //   reinstated     becomes valid again, unless the office itself has suspended it.
 
+#include <absl/time/time.h>
+
 #include <cstdint>
 #include <optional>
 #include <set>
@@ -42,6 +44,10 @@ struct RegisteredEvent {
   ImportedRow row;
   // Whether OpenCRVS has sealed the event as confidential. It is unset if the event was never sealed.
   std::optional<bool> is_sealed;
+  // Says why OpenCRVS may have sealed the event unnoticed, so that it must be read again. It is empty without such doubt.
+  std::string seal_doubt;
+  // A search is up to date if it shows the event as updated at this time or later.
+  absl::Time updated = absl::InfiniteFuture();
   std::set<std::string> unknown_actions;  // unrecognised built-in action types since the registration
 };
 

@@ -45,7 +45,7 @@ inline bool IsTaggedAfterStatus(const HeldRecord& next) {
 // keeps getting tags. Otherwise a look-up of its valid document would find only a replaced version.
 inline TagScope ScopeOfNewVersion(const HeldRecord& next, TagScope before, bool changes_network) {
   if (before >= TagScope::kNone || (changes_network && IsRevokedAtOnce(next))) return before;
-  if (!next.replaces && (next.is_restricted || next.withholds_tags) && next.record.type->name == "birth")
+  if (!next.replaces && (next.withholds_tags || (next.is_restricted && next.record.type->name == "birth")))
     return TagScope::kNone;
   if (next.is_revoked_in_register) return TagScope::kNumberUntilReinstated;
   return IsRevokedAtOnce(next) ? TagScope::kPaperNumber : TagScope::kAll;

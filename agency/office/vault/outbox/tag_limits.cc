@@ -1,5 +1,7 @@
 #include "office/vault/outbox/tag_limits.h"
 
+#include <fmt/format.h>
+
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "identity/canonical/number.h"
@@ -9,6 +11,15 @@
 #include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
+namespace {
+
+// The note goes by the number, because it is older than the record, and must outlast corrections.
+std::string SealWaitSetting(const Vault& vault, const identity::RecordType& type, ByteView number) {
+  return fmt::format("tags wait {}",
+                     vault.key().first().NumberHash(fmt::format("tags wait:{}:{}", type.name, number)));
+}
+
+}  // namespace
 
 TagLimits::TagLimits(Vault& vault) : vault_(vault), database_(vault.storage().database()) {}
 
@@ -86,7 +97,31 @@ absl::StatusOr<bool> TagLimits::FindsAsRevoked(RecordId id) {
   return batch.header.has_tags() ? true : database_.HasRow("SELECT 1 FROM tagging WHERE first = ?", first);
 }
 
+absl::Status TagLimits::AwaitSeal(const identity::RecordType& type, ByteView number) {
+  return Settings(database_).Set(SealWaitSetting(vault_, type, number), "");
+}
+
+absl::StatusOr<bool> TagLimits::AwaitsSeal(const identity::RecordType& type, ByteView number) {
+  return Settings(database_).Has(SealWaitSetting(vault_, type, number));
+}
+
+absl::Status TagLimits::EndWaitForSeal(const identity::RecordType& type, ByteView number,
+                                       std::optional<RecordId> newest) {
+  ASSIGN_OR_RETURN(const bool waits, AwaitsSeal(type, number));
+  if (!waits) return absl::OkStatus();
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  RETURN_IF_ERROR(Settings(database_).Remove(SealWaitSetting(vault_, type, number)));
+  if (!newest) return transaction.Commit();
+  ASSIGN_OR_RETURN(const HeldRecord held, vault_.records().Record(*newest));
+  ASSIGN_OR_RETURN(const auto originals, PeopleIndex(vault_).RestrictedBirthsOf(SubjectsOf(held.record)[0]));
+  if (!held.is_restricted && originals.empty()) RETURN_IF_ERROR(Lift(*newest));
+  return transaction.Commit();
+}
+
 absl::Status TagLimits::Lift(RecordId id) {
+  ASSIGN_OR_RETURN(const HeldRecord held, vault_.records().Record(id));
+  ASSIGN_OR_RETURN(const bool waits, AwaitsSeal(*held.record.type, held.number));
+  if (waits) return absl::OkStatus();
   return database_.Run("UPDATE tag_limits SET scope = 0, is_due = 1 WHERE id = ? AND scope IN (2, 3)", id);
 }
 

@@ -45,8 +45,16 @@ class TagLimits {
 
   // Stores the limits of a new batch, and returns its versions that are revoked at once (IsRevokedAtOnce).
   absl::StatusOr<std::vector<RecordId>> Add(const VaultBatch& batch);
-  // Queues the tags that were withheld because the version was restricted.
+  // Queues the tags that were withheld because the version was restricted, unless they wait for OpenCRVS.
   absl::Status Lift(RecordId id);
+  // These write and read the note that the tags of the record with this number wait until OpenCRVS tells whether it has
+  // sealed the event. Write it before you store the record with `withholds_tags`.
+  absl::Status AwaitSeal(const identity::RecordType& type, ByteView number);
+  absl::StatusOr<bool> AwaitsSeal(const identity::RecordType& type, ByteView number);
+  // Removes that note, if there is one. It then queues the tags of the record's `newest` version, unless that is restricted
+  // or may be the copy of a restricted birth.
+  absl::Status EndWaitForSeal(const identity::RecordType& type, ByteView number,
+                              std::optional<RecordId> newest);
   // Queues the tags that were withheld because OpenCRVS, the civil registration system, had revoked the record.
   absl::Status Reinstate(RecordId id);
   // Marks the queued tags of these versions as published.
