@@ -204,6 +204,7 @@ class InFiles(Offices):
         self.must(THA, 'publish', *record.table(self.own), '--correct', '--yes')
         for command, *more in [('correct', '--set', f'{record.free_text}={self.markers.word()}'),
                                ('correct', '--set', f'{record.free_text}={self.markers.word()}', '--unlinked'),
+                               ('correct', '--set', f'{record.free_text}={self.markers.word()}', '--adoption'),
                                ('reissue',), ('suspend', '--reference', self.reasons.word()), ('reinstate',)]:
             self.records(command, record.number, *more, '--reason', self.reasons.word(), '--yes')
 
