@@ -77,6 +77,10 @@ class Visas(unittest.TestCase):
             return {one['name']: one['visa']['answer'] for one in people if 'visa' in one}
         self.assertEqual(visas(), {})
         self.assertEqual(visas('--visa-for', 'THA', '--on', DAY), {'Mueller': 'valid', 'Martin': 'ask_the_state'})
+        without_child = table.read_text()
+        table.write_text(without_child + 'Kind,14/03/2021,C01X00T47,DEU\n')
+        self.assertEqual(visas('--visa-for', 'THA', '--on', DAY), {'Mueller': 'valid', 'Martin': 'ask_the_state', 'Kind': 'ask_the_state'})
+        table.write_text(without_child)
         at_post = Served(self.post)
         self.addCleanup(at_post.end)
         files = [{'content': base64.b64encode(table.read_bytes()).decode()}]

@@ -424,6 +424,20 @@ class Registry(WithRegistry):
         self.assertEqual([day for day in range(1, 8) if self.must('records', 'show', f'S{day}')['restricted']], [2, 4, 6, 7])
         self.assertEqual(self.cases(), [])
 
+    def test_neither_a_refused_search_nor_a_new_number_ends_the_wait(self):
+        self.without_triggers()
+        self.allow_look_ups()
+        for day in 1, 2:
+            self.declare(day, FOUNDLING)()
+        self.crvs.fails_to_find_one = True
+        self.sync('--yes')
+        for act in ('correct', 'S2', '--set=registration_number=S22', '--yes'), ('restrict', 'S22'), ('unrestrict', 'S22'), ('tag',):
+            self.must('records', *act)
+        self.crvs.fails_to_find_one, search = False, self.crvs.search
+        self.crvs.search = lambda body, *rest: (403, {}) if '"id"' in json.dumps(body['query']) else search(body, *rest)
+        symbolon('office', 'sync', '--config', self.config, '--profile', self.registrar, '--yes')
+        self.assertEqual(self.found(1, 2), [])
+
     def test_a_seal_that_the_search_shows_late_still_restricts(self):
         event = self.birth(1)
         self.settle()

@@ -156,7 +156,8 @@ absl::StatusOr<VisasRequest::Reply> AnswerVisas::Run(Context& context) const {
   }
   for (size_t i = 0; i < passports.size(); ++i) reply.visas[i] = answers[stored.of_query[i]];
   if (context.caller().channel() == Channel::kService) {
-    for (const size_t i : GuessedQueries(passports)) reply.visas[i] = {visas::kNotChecked};
+    for (const size_t i : GuessedQueries(passports))
+      reply.visas[i] = {visas::kNotChecked, "several_birth_dates"};
   }
   return WithUnreadableNamed(*this, std::move(reply));
 }

@@ -25,7 +25,7 @@ struct VisasRequest {
 
 // Answers from this agency's records, and reports "valid" only with a fresh status from the ledger. If the caller uses
 // an API token, the call counts against the token's quota, and the answers give no reason but "bad_input". A
-// passport that such a caller names with several dates of birth is not checked.
+// passport that such a caller names with several dates of birth gets the reason "several_birth_dates".
 struct AnswerVisas : VisasRequest {
   static constexpr Policy kPolicy{"visas answer", Right::kCheckVisas, Audit::kLookUp, kIsUrgent};
   absl::StatusOr<Reply> Run(Context& context) const;

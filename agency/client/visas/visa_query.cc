@@ -23,6 +23,7 @@ std::string SentenceOf(const VisaAnswer& answer) {
        "No valid eVisa was found, so ask the state. The traveller may need none, or have another kind of "
        "visa."},
       {kNotChecked, "The eVisa could not be checked."},
+      {"several_birth_dates", "The eVisa was not checked: ask for each date of birth in a call of its own."},
       {"revoked", "The eVisa was revoked."},
       {"suspended", "The eVisa is suspended."},
       {"expired", "The eVisa has expired by that day."},
@@ -72,10 +73,10 @@ absl::StatusOr<std::string> ReadDestination(const std::string& text) {
   return absl::InvalidArgumentError("write the destination as the code of a state, such as THA");
 }
 
-absl::StatusOr<std::vector<VisaAnswer>> AskVisaService(const VisaService& service,
-                                                       const std::string& destination,
-                                                       std::span<const VisaQuery> queries,
-                                                       const std::string& day) {
+static absl::StatusOr<std::vector<VisaAnswer>> CallVisaService(const VisaService& service,
+                                                               const std::string& destination,
+                                                               std::span<const VisaQuery> queries,
+                                                               const std::string& day) {
   if (!files::FileExists(service.token_file))
     return absl::NotFoundError(service.token_file +
                                " is missing: it needs the token that the visas' issuer has given you");
@@ -104,6 +105,29 @@ absl::StatusOr<std::vector<VisaAnswer>> AskVisaService(const VisaService& servic
         identity::CanonicalText(said == kValid ? TextField(one, "category") : "");
     if (!category.ok()) answers.back() = {kNotChecked};
     if (category.ok() && !category->empty()) answers.back().category = *category;
+  }
+  return answers;
+}
+
+// A child may travel on a parent's passport, but the service checks only one date of birth for a passport in each call.
+absl::StatusOr<std::vector<VisaAnswer>> AskVisaService(const VisaService& service,
+                                                       const std::string& destination,
+                                                       std::span<const VisaQuery> queries,
+                                                       const std::string& day) {
+  std::map<std::pair<std::string, std::string>, std::map<std::string, size_t>> call_of_date;
+  std::map<size_t, std::vector<size_t>> places_of_call;
+  for (size_t i = 0; i < queries.size(); ++i) {
+    const auto read = ReadVisaQuery(queries[i]);
+    const VisaQuery& query = std::holds_alternative<VisaQuery>(read) ? std::get<VisaQuery>(read) : queries[i];
+    auto& calls = call_of_date[{query.state, query.number}];
+    places_of_call[calls.try_emplace(query.birth_date, calls.size()).first->second].push_back(i);
+  }
+  std::vector<VisaAnswer> answers(queries.size());
+  for (const auto& [call, places] : places_of_call) {
+    std::vector<VisaQuery> part;
+    for (const size_t i : places) part.push_back(queries[i]);
+    ASSIGN_OR_RETURN(const std::vector<VisaAnswer> some, CallVisaService(service, destination, part, day));
+    for (size_t i = 0; i < places.size(); ++i) answers[places[i]] = some[i];
   }
   return answers;
 }

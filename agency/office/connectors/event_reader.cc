@@ -52,7 +52,9 @@ absl::StatusOr<RegisteredEvent> EventReader::Read(const std::string& id) {
     ASSIGN_OR_RETURN(const bool is_new, IsNew(event));
     if (!is_new) return event;
     if (event.other_actions.empty() && !client_.search_excludes_sealed()) {
-      if (may_search_) event.seal_doubt = kSearchLacksEvent;
+      // One refusal by a gateway must not end a wait that an earlier search has begun.
+      ASSIGN_OR_RETURN(const bool waits, TagLimits(vault_).AwaitsSeal(*event.type, event.row.key));
+      if (may_search_ || waits) event.seal_doubt = kSearchLacksEvent;
       return event;
     }
     flag = SealFlag::kSet;

@@ -23,7 +23,7 @@ class EventReader {
       : vault_(vault), events_(events), client_(client), is_dry_run_(is_dry_run) {}
 
   // Sets `seal_doubt` if the search for the flag fails, is outdated, or lacks a new event. A client that may not search
-  // at all gets no such doubt, because it would never end.
+  // at all begins no such doubt, because it would never end.
   //
   // A custom action that the settings do not name is a sign of a seal. With such a sign, a failed search fails the call,
   // and a new event counts as sealed if its flag is withheld.

@@ -48,7 +48,10 @@ absl::StatusOr<ListedRows> ListedRows::Read(Vault& vault, const Mapping& mapping
 
 // A mended mapping may give the same cells another status. Empty columns, and the order of columns, change nothing.
 uint32_t ListedRows::MarkOfRow(const ImportedRow& row, const TableRow& cells) const {
-  uint64_t mark = row.status == RowStatus::kRevoked ? 1 : 0;
+  // Behind a new row with its number, the same cells may report a second loss.
+  const bool follows_another =
+      std::ranges::count(row.refusals, identity::RejectCode::kDuplicateKey, &Refusal::reason) > 0;
+  uint64_t mark = (row.status == RowStatus::kRevoked ? 1 : 0) + (follows_another ? 2 : 0);
   for (size_t i = 0; i < cells.fields.size(); ++i) {
     if (cells.fields[i].empty()) continue;
     Bytes text = (i < headings_.size() ? headings_[i] : std::to_string(i)) + '\0' + cells.fields[i];

@@ -60,6 +60,10 @@ def kept_suspension(moment, number):
 def continued_proposal(moment, number):
     """The release has taken a job's own proposal for another source, because its table had other headings."""
     before, old, new = moment.before(number), moment.old.records.get(number), moment.new.records.get(number)
+    is_stale = 'changed_by_other_source' in moment.old.reasons and moment.new.refusals.get(number) == 'changed_since_published'
+    authors = {moment.last_author(number, name) for name in moment.changed_attributes(number)}
+    if moment.step.source.proposes and is_stale and authors == {author_of(moment.step)} and moment.is_unchanged(number):
+        return 'continued_proposal'
     if not (moment.step.source.proposes and before and (old.status, new.status) == ('suspended', 'valid')):
         return None
     is_own = moment.suspended_by(number) == {author_of(moment.step)}
@@ -77,12 +81,9 @@ def dismissed_number(moment, number):
 
 def freed_number(moment, number):
     """0.6.0 has refused another row, or another reading of the row, because of a dismissal that was not for fraud."""
-    if moment.old.refusals.get(number) != 'needs_decision' or moment.before(number) or number not in moment.new.records:
+    if moment.old.refusals.get(number) != 'needs_decision' or moment.before(number) or not follows_row(moment, number):
         return None
     row = row_in(moment.step, number)
-    was_lost = any(one.number == number and one.state == 'Lost' for step, _ in moment.earlier for one in step.rows)
-    if not follows_row(moment, number) and not (was_lost and moment.new.records[number].status == 'suspended'):
-        return None
     for place, act in moment.acts('dismiss', number)[-1:]:
         is_other_row = act.row.but(state='') != row.but(state='') and place >= moment.steps_before_upgrade
         return 'dismissed_number' if row.code == 'PP' or (is_other_row and act.ground != 'fraud') else None
@@ -186,6 +187,8 @@ def follows_row(moment, number):
     statuses = {MEANINGS[row.state], before and before.status}
     if row.state == 'Valid' and moment.suspended_by(number) - {author_of(moment.step)}:
         statuses.remove('valid')
+    if not before and any(one.number == number and one.state == 'Lost' for step, _ in moment.earlier for one in step.rows):
+        statuses.add('suspended')  # A held row's suspension stays with its number.
     return new.status in statuses and all(new.attributes.get(name) in (value, before and before.attributes.get(name))
                                           for name, value in moment.stated(number).items())
 

@@ -13,6 +13,8 @@
 namespace symbolon::office {
 namespace {
 
+constexpr char kLiftLimit[] = "UPDATE tag_limits SET scope = 0, is_due = 1 WHERE id = ? AND scope IN (2, 3)";
+
 // The note goes by the number, because it is older than the record, and must outlast corrections.
 std::string SealWaitSetting(const Vault& vault, const identity::RecordType& type, ByteView number) {
   return fmt::format("tags wait {}",
@@ -114,15 +116,18 @@ absl::Status TagLimits::EndWaitForSeal(const identity::RecordType& type, ByteVie
   if (!newest) return transaction.Commit();
   ASSIGN_OR_RETURN(const HeldRecord held, vault_.records().Record(*newest));
   ASSIGN_OR_RETURN(const auto originals, PeopleIndex(vault_).RestrictedBirthsOf(SubjectsOf(held.record)[0]));
-  if (!held.is_restricted && originals.empty()) RETURN_IF_ERROR(Lift(*newest));
+  if (!held.is_restricted && originals.empty()) RETURN_IF_ERROR(database_.Run(kLiftLimit, *newest));
   return transaction.Commit();
 }
 
 absl::Status TagLimits::Lift(RecordId id) {
   ASSIGN_OR_RETURN(const HeldRecord held, vault_.records().Record(id));
   ASSIGN_OR_RETURN(const bool waits, AwaitsSeal(*held.record.type, held.number));
-  if (waits) return absl::OkStatus();
-  return database_.Run("UPDATE tag_limits SET scope = 0, is_due = 1 WHERE id = ? AND scope IN (2, 3)", id);
+  // After a clerk has corrected the number, any of the notes may be this record's.
+  const bool has_other_number = held.by_hand && held.by_hand->before.contains(held.record.type->key_slot);
+  ASSIGN_OR_RETURN(const std::vector<std::string> notes,
+                   has_other_number ? Settings(database_).Names("tags wait") : std::vector<std::string>());
+  return waits || !notes.empty() ? absl::OkStatus() : database_.Run(kLiftLimit, id);
 }
 
 absl::Status TagLimits::Reinstate(RecordId id) {

@@ -81,15 +81,15 @@ void SendDoubtfulTable(Town& town) {
   table.skip_bad = doubtful.skips_bad;
   const std::string ground = status == Status::kValid ? "" : source.ground;
   town.stage.Do(entry->office, table, ground);
+  const std::string cells = (spoil == RepeatRow ? "found, and then " : "") + CellsOf(doubtful.rows.back());
   town.judge->SeeAfterDoubtfulTable(
       {.source = source.title,
-       .rows = {{entry->id,
-                 {InLowerCase(doubtful.rows.back().values), status, CellsOf(doubtful.rows.back())}}},
+       .rows = {{entry->id, {InLowerCase(doubtful.rows.back().values), status, cells}}},
        .ground = ground,
        .edition = EditionOfMapping(source),
        .is_table = true,
        .is_applied = false},
-      /*lists_as_valid=*/spoil == RepeatRow, town.Look());
+      town.Look());
 }
 
 // A paper is found although a list still calls it lost, or a register has cancelled a record by mistake.

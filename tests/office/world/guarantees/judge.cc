@@ -49,6 +49,7 @@ void Judge::NoteReinstatement(int record, const std::string& ground) {
 
 void Judge::NoteReturn(int record) {
   decisions_[record].revokers.clear();
+  decisions_[record].is_overruled_anew = true;
   decisions_[record].refused_returns.clear();
 }
 
@@ -67,6 +68,7 @@ void Judge::NoteDismissal(uint64_t id, const std::string& ground) {
   if (open.record < 0) return;
   Decisions& decided = decisions_[open.record];
   decided.dismissed.insert(open);
+  decided.is_overruled_anew &= open.reason != "ended_in_other_register";
   // A refused answer may have opened this case in place of a job's.
   if (!KnowsRowOf(id) && !open.row.empty()) decided.refused_returns.insert(kClerk);
   if (!KnowsRowOf(id)) return;
@@ -220,6 +222,7 @@ void Judge::CheckNewCases(const Job& job, const View& now) {
     const Seen& seen = view_.records[open.record];
     const bool is_named = job.rows.contains(open.record);
     // A held row states all its facts. Any other case may have new ones if the job says something new.
+    if (open.reason == "ended_in_other_register" && decisions_[open.record].is_overruled_anew) continue;
     const bool has_same_facts =
         seen.status == Status::kAbsent ||
         (is_repetition && (open.row.empty() || decisions_[open.record].refused_values.contains(job.source)));
@@ -339,13 +342,12 @@ void Judge::SeeAfterAccepting(uint64_t id, const View& now) {
               now);
 }
 
-void Judge::SeeAfterDoubtfulTable(const Job& job, bool lists_as_valid, const View& now) {
+void Judge::SeeAfterDoubtfulTable(const Job& job, const View& now) {
   const auto& [record, row] = *job.rows.begin();
   for (size_t one = 0; one < decisions_.size(); ++one) {
     Demand(now.records[one].values == view_.records[one].values,
            "1: a doubtful table changes a value; " + now.records[one].title);
   }
-  if (lists_as_valid) decisions_[record].ending_rows.erase(job.Lister());
   NoteStatus(job, record, now);
   CheckStatuses(now);
   view_ = now;

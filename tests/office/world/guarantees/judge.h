@@ -29,9 +29,10 @@ struct Decisions {
       only_by_hand;  // A clerk has corrected these attributes, and no source has followed yet.
   std::map<std::string, Row> last_rows;  // by source
 
-  bool is_refused = false;                       // A clerk has dismissed its held row for fraud.
-  std::set<Values> refused_rows{};               // A clerk has dismissed these held rows.
-  std::set<std::string> refused_returns;         // by source
+  bool is_overruled_anew = false;         // A clerk has overruled a source since the last answer about that.
+  bool is_refused = false;                // A clerk has dismissed its held row for fraud.
+  std::set<Values> refused_rows{};        // A clerk has dismissed these held rows.
+  std::set<std::string> refused_returns;  // by source
   std::map<std::string, Values> refused_values;  // by source, while neither its row nor the record changes
   std::map<std::string, std::string> refused_evidence;  // A conflict names the attributes that it asks about.
   std::set<OpenCase> dismissed;
@@ -61,7 +62,10 @@ class Judge {
     decisions_[record].is_adopted = true;
     decisions_[record].followers.clear();
   }
-  void NoteLifting(int record, const std::string& source) { decisions_[record].suspensions.erase(source); }
+  void NoteLifting(int record, const std::string& source) {
+    decisions_[record].is_overruled_anew = true;
+    decisions_[record].suspensions.erase(source);
+  }
   void NoteReturn(int record);
   void NoteDuplicate(int duplicate, int survivor);
   void NoteDismissal(uint64_t id, const std::string& ground);
@@ -70,7 +74,7 @@ class Judge {
   void SeeAfterAccepting(uint64_t id, const View& now);
   void SeeAfterJob(const Job& job, const View& now);
   // The job's only row, or its table, has a fault. With `lists_as_valid`, the table also calls the record valid.
-  void SeeAfterDoubtfulTable(const Job& job, bool lists_as_valid, const View& now);
+  void SeeAfterDoubtfulTable(const Job& job, const View& now);
 
  private:
   // The row behind a case, and the status that its record had then.
