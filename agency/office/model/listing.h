@@ -1,5 +1,5 @@
 #pragma once
-// The records that a source's tables have listed without changing them. Nothing else shows that it has stated their values.
+// The records that a source's tables have listed. If they have changed none, nothing else shows that it has stated their values.
 
 #include <cstdint>
 #include <map>
@@ -10,7 +10,7 @@ namespace symbolon::office {
 
 struct Listing {
   IdRanges versions{};
-  // By slot, these are the versions that had a value there while the row's cell was empty.
+  // By slot, these are the versions that had a value there that the row did not state, as with an empty cell.
   std::map<uint8_t, IdRanges> with_empty_cell{};
 };
 

@@ -93,11 +93,20 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
       (is_attested || found.known == Known::kUnchanged ||
        (found.before && !found.has_other_names && NamesHolder(*row.record, found.before->record))))
     confirmed_.try_emplace(MarkOfNumber(row));
-  if (found.known != Known::kUnchanged) return;
-  unchanged_.Add(*found.newest);
-  const SlotSet empty = found.merge.silent & ~source_.unmapped;
-  for (uint8_t slot = 0; empty.any() && slot < identity::kSlotCount; ++slot) {
-    if (empty[slot]) with_empty_cell_[slot].Add(*found.newest);
+  const std::optional<HeldRecord>& held = found.returning ? found.returning->held : found.before;
+  if (found.known == Known::kUnchanged && !found.before) listed_.Add(*found.newest);
+  if (!held || !found.newest || found.has_other_names || found.is_other_twin) return;
+  listed_.Add(*found.newest);
+  // Unless the row takes effect, it has not stated the values that differ from its own.
+  SlotSet unstated = found.merge.silent;
+  const identity::Record& stated = found.unmerged ? *found.unmerged : *row.record;
+  for (uint8_t slot = 0; found.known != Known::kUnchanged && !is_attested && slot < identity::kSlotCount;
+       ++slot)
+    unstated[slot] =
+        unstated[slot] || (stated.values[slot] && stated.values[slot] != held->record.values[slot]);
+  unstated &= ~source_.unmapped;
+  for (uint8_t slot = 0; unstated.any() && slot < identity::kSlotCount; ++slot) {
+    if (unstated[slot]) with_empty_cell_[slot].Add(*found.newest);
   }
 }
 
@@ -126,7 +135,7 @@ absl::Status ListedRows::Store(const std::function<bool(RecordId)>& has_changed,
   });
   RETURN_IF_ERROR(memory_.ChangeMarks(source_, present_marks_));
   if (!is_refused) RETURN_IF_ERROR(memory_.ChangeMarks({}, confirmed_));
-  Listing listing{unchanged_.Ranges()};
+  Listing listing{listed_.Ranges()};
   for (const auto& [slot, versions] : with_empty_cell_) listing.with_empty_cell[slot] = versions.Ranges();
   return memory_.AddToListing(source_, listing);
 }

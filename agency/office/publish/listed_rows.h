@@ -64,7 +64,7 @@ class ListedRows {
   RowMarks marks_, unconfirmed_;                            // as they were before this run
   RowMarks present_marks_, newly_unconfirmed_, confirmed_;  // of the numbers that this table has
   std::vector<WaitingMark> waiting_marks_;
-  Versions unchanged_;
+  Versions listed_;
   std::map<uint8_t, Versions> with_empty_cell_;
 };
 

@@ -351,9 +351,12 @@ absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, StatusDecisions& s
   ASSIGN_OR_RETURN(const Version version, vault_.records().Get(newest));
   if (version.standing == Standing::kValid) return absl::OkStatus();
   ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault_, newest));
-  // The source may only have got a name since it suspended the record.
+  // The source may only have got a name, or an edited mapping, since it suspended the record.
   ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault_, newest));
-  const bool is_news = LiftableCauses(suspension.causes, {source_.source()}).empty();
+  const bool is_news = std::ranges::none_of(suspension.causes, [&](const Cause& cause) {
+    return cause.kind == Cause::kTable &&
+           (cause.source.empty() || source_.source().HasId(IdOfSource(SourceOfCause(cause))));
+  });
   return survivor || !is_news ? absl::OkStatus() : OpenCasesForSurvivors(vault_, newest);
 }
 

@@ -26,7 +26,7 @@ absl::Status UnappliedStatuses::OpenCases(Vault& vault, const std::string& table
         .evidence =
             mark == 0 ? status : fmt::format("{}, by the row with the checksum {:03x}", status, mark % 4096),
         .origin = fmt::format("{}, line {}", table, line),
-        .source = vault.log().author().source.name};
+        .source = mark == 0 ? vault.log().author().source.name : ""};
     ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault).StateOf(one));
     if (known) continue;
     RETURN_IF_ERROR(Cases(vault).Open(one));

@@ -13,7 +13,7 @@ class UnappliedStatuses {
   // The row on this line would suspend or revoke the record. With `needs_case`, a clerk is asked about it, once for
   // each `row_mark`.
   void Add(RecordId id, Act act, uint64_t line, bool needs_case, uint32_t row_mark = 0);
-  // Opens the cases in the name of the acting source.
+  // Opens the cases. One about a known row is not opened again if its source gets another name.
   absl::Status OpenCases(Vault& vault, const std::string& table) const;
   // Adds the counts and a sentence to the summary. `why` is a further sentence, or empty.
   void Report(PublishSummary& summary, const std::string& why = "") const;

@@ -61,9 +61,10 @@ def corrected_verdict(check, old, new):
     is_cautious = colour(new) == 'amber' or (expects_visa and is_refused_as_no_visa(new))
     if not is_cautious:
         return None
-    if expects_visa and 'holder' in old:
+    if expects_visa and ('holder' in old or is_refused_as_no_visa(new)):
         return 'certificate_as_visa'
-    if check.way == 'offline earlier' and old.get('reason') == 'bad_signature' and any(map(is_good_document, check.papers)):
+    has_wrong_clock = check.way.endswith(('earlier', 'later'))
+    if has_wrong_clock and old.get('reason') == 'bad_signature' and any(map(is_good_document, check.papers)):
         return 'slow_clock'
     return 'cut_response' if '--cut-response' in check.options and old.get('reason') == 'challenge_failed' else None
 
@@ -97,6 +98,9 @@ def findings(version, plan, stayed, upgraded):
     for (situation, place), old in stayed.items():
         check, new = plan.checks[situation][place], upgraded[situation, place]
         failed = has_failed(old, new)
+        # Each copy has printed its own new papers, and the quickest voters have signed them.
+        if not failed and any(paper.is_new for paper in check.papers) and any('--distrust' in one for one in check.options):
+            continue
         if not failed and all(itertools.starmap(keeps_promise, itertools.zip_longest(colours(old), colours(new)))):
             yield kept(colours(old)[0])
             continue

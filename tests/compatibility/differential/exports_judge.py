@@ -1,4 +1,5 @@
 """Judges the results of exports.py."""
+import collections
 import dataclasses
 
 from exports import Result
@@ -75,6 +76,26 @@ def rows_until(night, plan):
     return [row for jobs in plan.nights[:night + 1] for export in jobs.exports for row in export.rows]
 
 
+def waiting_visa(old, new, plan):
+    """A valid row has had other optional data than its visa, so it waits. Only its suspension or cancellation takes effect."""
+    rows = rows_until(old.night, plan)
+    numbers = {row.number for row in rows for other in rows
+               if (row.number, row.issued) == (other.number, other.issued) and row.optional != other.optional and row.state != 'void'}
+    if old.row is None:
+        has_such_row = any(row.number in numbers for row in old.exported)
+        return 'visa_corrected' if has_such_row and (new.value == 'applied' or new.asked_again) else None
+    current = [row for row in plan.nights[old.night].current if (row.number, row.issued) == (old.row.number, old.row.issued)]
+    may_be_green = all(row.state == 'ok' for row in current) or old.value == 'green'
+    return 'corrected_visa' if old.row.number in numbers and (new.value != 'green' or may_be_green) else None
+
+
+def is_kept_suspended(new, upgraded):
+    """The paper's last valid row has come in a table that was refused, which lifts nothing."""
+    jobs = [one for one in upgraded.values() if one.exported and one.night <= new.night and new.row and
+            any(row.number == new.row.number and row.state == 'ok' for row in one.exported)]
+    return new.value == 'red' and bool(jobs) and jobs[-1].value == 'refused'
+
+
 def exception_from_0_4_0(old, new, plan):
     if reads_missed_expiry(old, new):
         return 'six_digits_expired'
@@ -109,7 +130,8 @@ def exception_from_0_5_0(old, new, plan):
 
 
 # Each returns the step of differences.md that allows a change, if there is one.
-EXCEPTIONS = {(0, 4, 0): exception_from_0_4_0, (0, 5, 0): exception_from_0_5_0}
+EXCEPTIONS = collections.defaultdict(list, {(0, 4, 0): [exception_from_0_4_0, waiting_visa],
+                                            (0, 5, 0): [exception_from_0_5_0, waiting_visa], (0, 6, 0): [waiting_visa]})
 
 
 def valid_beside_unpublished_visa(results, plan):
@@ -138,5 +160,7 @@ def findings(version, plan, stayed, upgraded):
             yield kept(old.value)
         elif new.travellers and new.value == 'green' and (new.night, new.row.number) in shared_numbers:
             yield difference(sentence, 'second_visa')
+        elif old.value in ('green', 'expired') and is_kept_suspended(new, upgraded):
+            yield difference(sentence, 'differing_values')
         else:
-            yield difference(sentence, EXCEPTIONS[version](old, new, plan) if version in EXCEPTIONS else None)
+            yield difference(sentence, next(filter(None, (allows(old, new, plan) for allows in EXCEPTIONS[version])), None))

@@ -153,7 +153,8 @@ void Judge::CheckChangedValues(const Job& job, int record, const Seen& now) cons
     const auto refused = decided.refused_values.find(job.source);
     Demand(refused == decided.refused_values.end() || refused->second != row ||
                (decided.refused_evidence.at(job.source).starts_with("conflict") &&
-                !absl::StrContains(decided.refused_evidence.at(job.source), name)),
+                !absl::StrContains(decided.refused_evidence.at(job.source), "(" + name) &&
+                !absl::StrContains(decided.refused_evidence.at(job.source), " " + name)),
            "2: a job takes values that a clerk has refused" + what);
     Demand(!decided.is_adopted || decided.followers.contains(job.source) ||
                (job.decides_valid && HasCaseAbout(view_, record)),
