@@ -69,7 +69,8 @@ absl::Status AddTableChanges(Vault& vault, const identity::Record& row, RecordId
   };
   if (!has_record(source.listing->versions)) held.tables.never_listed.set();
   for (const auto& [slot, listed] : source.listing->with_empty_cell) {
-    if (has_record(listed)) held.tables.never_listed.set(slot);
+    if (has_record(listed))
+      held.tables.never_listed.set(slot % Listing::kStatedLater, slot < Listing::kStatedLater);
   }
   return absl::OkStatus();
 }

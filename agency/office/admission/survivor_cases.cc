@@ -40,7 +40,7 @@ absl::Status AddCasesOfSurvivor(Vault& vault, RecordId duplicate, const identity
                 .record = *id,
                 .evidence = std::string(kRowStatusNames[static_cast<size_t>(of_row)]),
                 .origin = IsUnnamed(source.name) ? "" : source.name,
-                .source = source.name};
+                .source = LineageOf(source.name)};
   };
   if (status == RowStatus::kValid) cases.to_withdraw.push_back(about(RowStatus::kSuspended));
   if (status == RowStatus::kSuspended) cases.to_withdraw.push_back(about(RowStatus::kValid));

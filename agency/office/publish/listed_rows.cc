@@ -105,6 +105,10 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
     unstated[slot] =
         unstated[slot] || (stated.values[slot] && stated.values[slot] != held->record.values[slot]);
   unstated &= ~source_.unmapped;
+  for (const auto& [slot, versions] : source_.listing->with_empty_cell) {
+    if (slot < Listing::kStatedLater && stated.values[slot] && !unstated[slot])
+      with_empty_cell_[slot + Listing::kStatedLater].Add(*found.newest);
+  }
   for (uint8_t slot = 0; unstated.any() && slot < identity::kSlotCount; ++slot) {
     if (unstated[slot]) with_empty_cell_[slot].Add(*found.newest);
   }

@@ -89,11 +89,17 @@ def waiting_visa(old, new, plan):
     return 'corrected_visa' if old.row.number in numbers and (new.value != 'green' or may_be_green) else None
 
 
-def is_kept_suspended(new, upgraded):
-    """The paper's last valid row has come in a table that was refused, which lifts nothing."""
+def kept_suspension(new, upgraded, plan):
+    """The paper's last valid row has lifted nothing. Its table was refused, or 0.6.0 has taken it for one source with another."""
     jobs = [one for one in upgraded.values() if one.exported and one.night <= new.night and new.row and
             any(row.number == new.row.number and row.state == 'ok' for row in one.exported)]
-    return new.value == 'red' and bool(jobs) and jobs[-1].value == 'refused'
+    if new.value != 'red' or not jobs:
+        return None
+    if jobs[-1].value == 'refused':
+        return 'differing_values'
+    was_lost = any(row.number == new.row.number and row.state == 'lost' for row in rows_until(plan.upgrade_night - 1, plan))
+    has_similar_table = sum(table.name != 'births' for table in plan.tables) > 1
+    return 'edited_mapping_lifts' if was_lost and has_similar_table and 'other_source' in jobs[-1].reasons else None
 
 
 def exception_from_0_4_0(old, new, plan):
@@ -160,7 +166,7 @@ def findings(version, plan, stayed, upgraded):
             yield kept(old.value)
         elif new.travellers and new.value == 'green' and (new.night, new.row.number) in shared_numbers:
             yield difference(sentence, 'second_visa')
-        elif old.value in ('green', 'expired') and is_kept_suspended(new, upgraded):
-            yield difference(sentence, 'differing_values')
+        elif old.value in ('green', 'expired') and (name := kept_suspension(new, upgraded, plan)):
+            yield difference(sentence, name)
         else:
             yield difference(sentence, next(filter(None, (allows(old, new, plan) for allows in EXCEPTIONS[version])), None))
