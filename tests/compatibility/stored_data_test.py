@@ -35,7 +35,8 @@ class StoredData(unittest.TestCase):
                 if lacks_audit_index:
                     self.check_the_audit_state_answers_questions(stored)
                 if RELEASE_FOR_FORMAT.get(vault_format, release.name) == release.name:
-                    self.check_the_vault_stays_whole_when_it_gets_large(stored, vault_format // 100 * 100 + 3)
+                    # The questions have published an event of OpenCRVS whose tags wait. Releases before 0.4.0 would add them.
+                    self.check_the_vault_stays_whole_when_it_gets_large(stored, max(vault_format // 100, 1) * 100 + 3)
 
     def check_the_audit_state_answers_questions(self, stored):
         """The release has kept no entries, so the first question replays them."""

@@ -61,7 +61,7 @@ def corrected_verdict(check, old, new):
     is_cautious = colour(new) == 'amber' or (expects_visa and is_refused_as_no_visa(new))
     if not is_cautious:
         return None
-    if expects_visa and ('holder' in old or is_refused_as_no_visa(new)):
+    if expects_visa and ('holder' in old or (is_refused_as_no_visa(new) and colour(old) != 'red')):
         return 'certificate_as_visa'
     has_wrong_clock = check.way.endswith(('earlier', 'later'))
     if has_wrong_clock and old.get('reason') == 'bad_signature' and any(map(is_good_document, check.papers)):
