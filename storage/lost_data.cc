@@ -2,14 +2,18 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 
 namespace symbolon::storage {
 namespace {
 
+constexpr char kMarker[] = "DATA_LOST";
+
 std::string MarkerPath(const std::string& dir) {
-  return dir + "/DATA_LOST";
+  return dir + "/" + kMarker;
 }
 
 }  // namespace
@@ -21,8 +25,11 @@ absl::Status MarkLostData(Disk& disk, const std::string& dir, const std::string&
 }
 
 absl::Status CheckNoLostData(const Disk& disk, const std::string& dir) {
-  // Exists() also holds for a file in a directory that this user may not enter.
-  if (!disk.Exists(MarkerPath(dir)) || !disk.List(dir).ok()) return absl::OkStatus();
+  if (!disk.Exists(MarkerPath(dir))) return absl::OkStatus();
+  // Exists() also holds after a disk error, and in a directory that this user may not enter. The opening explains the latter.
+  const absl::StatusOr<std::vector<std::string>> names = disk.List(dir);
+  if (!names.ok()) return absl::IsPermissionDenied(names.status()) ? absl::OkStatus() : names.status();
+  if (std::ranges::find(*names, kMarker) == names->end()) return absl::OkStatus();
   return WithReason(
       absl::FailedPreconditionError(fmt::format(
           "this node has lost durable data (see {}), as happens when a snapshot or a backup is restored. It "

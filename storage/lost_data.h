@@ -16,7 +16,7 @@ inline constexpr char kDataLost[] = "data_lost";
 // Creates the file DATA_LOST in `dir`, durably. It holds `why`, or nothing if the disk is full.
 [[nodiscard]] absl::Status MarkLostData(Disk& disk, const std::string& dir, const std::string& why);
 
-// FailedPrecondition, with the remedy, if `dir` has that file.
+// FailedPrecondition, with the remedy, if `dir` has that file. A disk error is returned as it is.
 absl::Status CheckNoLostData(const Disk& disk, const std::string& dir);
 
 }  // namespace symbolon::storage

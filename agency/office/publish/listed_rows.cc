@@ -71,7 +71,9 @@ absl::StatusOr<bool> ListedRows::IsRepeated(const ImportedRow& row, const TableR
     return event.kind != RecordEvent::kCorrected && source_.HasName(event.source_name);
   });
   if (last == history.rend()) return history.empty() || !history.front().is_undone;
-  return !last->is_undone && last->kind != RecordEvent::kReinstated;
+  // A clerk's run of the table may have another office, and so has not cleared these marks.
+  const bool has_returned = last->kind == RecordEvent::kReturned && last->publication != 0;
+  return !last->is_undone && last->kind != RecordEvent::kReinstated && !has_returned;
 }
 
 bool ListedRows::IsUnconfirmed(const ImportedRow& row) const {
