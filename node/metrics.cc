@@ -50,6 +50,11 @@ Metrics::Metrics()
                       .Name("symbolon_leader_lies_total")
                       .Help("How often a leader has sent this node other entries than the other voters.")
                       .Register(*registry)
-                      .Add({})) {}
+                      .Add({})),
+      peer_messages(prometheus::BuildCounter()
+                        .Name("symbolon_peer_messages_total")
+                        .Help("Messages of the consensus protocol that other nodes have sent to this one.")
+                        .Register(*registry)
+                        .Add({})) {}
 
 }  // namespace symbolon::node

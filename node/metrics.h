@@ -24,6 +24,7 @@ struct Metrics {
   prometheus::Counter& lookups;
   prometheus::Counter& refused_lookups;
   prometheus::Counter& leader_lies;
+  prometheus::Counter& peer_messages;
 };
 
 }  // namespace symbolon::node

@@ -20,7 +20,3 @@ add_custom_command(
   VERBATIM)
 target_sources(symbolon_office PRIVATE ${reader}.cc)
 symbolon_generates(symbolon_office ${reader}.cc)
-if(IPSEC_MB)
-  target_link_libraries(symbolon_office PRIVATE ${IPSEC_MB})
-  target_compile_definitions(symbolon_office PUBLIC SYMBOLON_HAS_IPSEC_MB)
-endif()

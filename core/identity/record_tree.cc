@@ -8,6 +8,7 @@
 #include <cstring>
 
 #include "base/encoding.h"
+#include "base/hash_many.h"
 #include "base/labels.h"
 #include "ledger/merkle/hash.h"
 
@@ -83,34 +84,32 @@ void AppendAttributeLeaf(TypeId type, uint8_t slot, const Digest& salt, ByteView
 }
 
 absl::StatusOr<RecordTree> RecordTree::Build(const Record& record, const RecordSecret& secret) {
-  return FromSalts(record, SaltDeriver(secret, TypeIdOf(*record.type)).All());
-}
-
-absl::StatusOr<RecordTree> RecordTree::FromSalts(const Record& record, const Salts& salts) {
   size_t size = 0;
   for (const Slot& slot : record.type->slots) {
     const std::optional<Bytes>& value = record.values[slot.number];
     if (absl::Status status = CheckValue(slot, value); !status.ok()) return status;
-    size += LeafSize(slot.name, value);
+    size += 1 + LeafSize(slot.name, value);  // A leaf is hashed behind a zero byte.
   }
   Bytes leaves(size, '\0');
   const WipeOnExit wipe(leaves);
   const TypeId type = TypeIdOf(*record.type);
+  const Salts salts = AllSalts(secret, type);
   char* leaf = leaves.data();
   Digest salt;
-  RecordTree tree;
+  std::array<ByteView, kSlotCount> inputs;
   for (const Slot& slot : record.type->slots) {
     const std::optional<ByteView> value = record.values[slot.number];
-    const size_t length = LeafSize(slot.name, value);
     std::memcpy(salt.data(), salts.data() + slot.number * salt.size(), salt.size());
-    WriteLeaf(type, slot.number, salt, slot.name, value, leaf);
-    tree.nodes_[kSlotCount + slot.number] = ledger::LeafHash(ByteView(leaf, length));
-    leaf += length;
+    WriteLeaf(type, slot.number, salt, slot.name, value, leaf + 1);
+    inputs[slot.number] = ByteView(leaf, 1 + LeafSize(slot.name, value));
+    leaf += inputs[slot.number].size();
   }
   sodium_memzero(salt.data(), salt.size());
-  for (size_t node = kSlotCount - 1; node > 0; --node) {
-    tree.nodes_[node] = ledger::NodeHash(tree.nodes_[2 * node], tree.nodes_[2 * node + 1]);
-  }
+  RecordTree tree;
+  const std::span nodes(tree.nodes_);
+  Sha256Many(inputs, nodes.subspan(kSlotCount));
+  for (size_t width = kSlotCount; width > 1; width /= 2)
+    ledger::HashPairs(nodes.subspan(width, width), nodes.subspan(width / 2, width / 2));
   return tree;
 }
 

@@ -37,7 +37,6 @@ class RecordTree {
   // Returns InvalidArgument, with the name of the slot, when a value is empty or longer than 65535 bytes, or
   // when a reserved slot has one.
   static absl::StatusOr<RecordTree> Build(const Record& record, const RecordSecret& secret);
-  static absl::StatusOr<RecordTree> FromSalts(const Record& record, const Salts& salts);
 
   // As far as a presentation tells: from the leaf hashes of its slots, which ascend, and its multiproof. Such a tree can make
   // the multiproof of some of these slots, and of no others.

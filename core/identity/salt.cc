@@ -4,6 +4,8 @@
 #include <array>
 #include <cstring>
 
+#include "base/hash_many.h"
+
 namespace symbolon::identity {
 
 HmacSha512::HmacSha512(ByteView key) {
@@ -47,13 +49,15 @@ Digest SaltDeriver::Salt(uint8_t slot) const {
   return salt;
 }
 
-Salts SaltDeriver::All() const {
-  Salts all;
+Salts AllSalts(const RecordSecret& secret, TypeId type) {
+  std::array<SaltInput, kSlotCount> inputs{};
+  std::array<ByteView, kSlotCount> messages;
   for (size_t slot = 0; slot < kSlotCount; ++slot) {
-    Digest salt = Salt(static_cast<uint8_t>(slot));
-    std::ranges::copy(salt, all.data() + slot * salt.size());
-    sodium_memzero(salt.data(), salt.size());
+    inputs[slot] = SaltInputOf(type, static_cast<uint8_t>(slot));
+    messages[slot] = View(inputs[slot]);
   }
+  Salts all;
+  TruncatedHmacSha512Many(secret, messages, all.data());
   return all;
 }
 

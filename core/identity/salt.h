@@ -49,11 +49,13 @@ class SaltDeriver {
   SaltDeriver(const RecordSecret& secret, TypeId type);
 
   Digest Salt(uint8_t slot) const;
-  Salts All() const;
 
  private:
   HmacSha512 hmac_;
   TypeId type_;
 };
+
+// Derives the same salts for all slots at once, which is faster.
+Salts AllSalts(const RecordSecret& secret, TypeId type);
 
 }  // namespace symbolon::identity

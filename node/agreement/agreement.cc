@@ -192,6 +192,7 @@ ConsensusView Agreement::view() const {
 // ---- from and to other nodes
 
 void Agreement::Deliver(consensus::Message message) {
+  context_->metrics.peer_messages.Increment();
   if (context_->failed() || context_->rolled_back.Get()->contains(message.from.value())) return;
   const auto warn = [&](RateLimit& limit, const char* event, const absl::Status& why) {
     if (!limit.Allow(context_->runtime->Now())) return;

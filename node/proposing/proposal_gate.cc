@@ -10,12 +10,25 @@ constexpr size_t kEnoughBytes = size_t{64} << 10;
 
 }  // namespace
 
-void ProposalGate::Add(size_t bytes, Task proposal) {
+ProposalGate::ProposalGate(Runtime* runtime, Post post)
+    : runtime_(runtime),
+      post_(std::move(post)),
+      worker_(runtime->NewWorker(WorkerKind::kAnswers, [this] { return EndGatheringIfDue(); })) {}
+
+void ProposalGate::Stop() {
+  worker_->Stop();
+  Open();
+}
+
+void ProposalGate::Add(Client client, size_t bytes, Task proposal) {
   {
     const std::lock_guard lock(mutex_);
     waiting_.push_back(std::move(proposal));
-    bytes_ += bytes;
-    if (closed_ && bytes_ < kEnoughBytes) return;
+    waiting_bytes_ += bytes;
+    expected_.erase(client);
+    waiting_clients_.insert(std::move(client));
+    const bool waits = state_ == State::kInRound || (state_ == State::kGathering && !expected_.empty());
+    if (waits && waiting_bytes_ < kEnoughBytes) return;
   }
   Open();
 }
@@ -24,12 +37,41 @@ void ProposalGate::OnHead(uint64_t size) {
   {
     const std::lock_guard lock(mutex_);
     head_ = size;
-    if (!closed_ || head_ < last_) return;
   }
+  EndRoundIfCovered();
+}
+
+void ProposalGate::EndRoundIfCovered() {
+  bool gathers = false;
+  {
+    const std::lock_guard lock(mutex_);
+    if (state_ != State::kInRound || head_ < last_) return;
+    const MonotonicTime now = runtime_->Now();
+    is_quick_ = now - opened_ < kQuickRound;
+    gathers = is_quick_ && !expected_.empty() && expected_.size() + waiting_clients_.size() >= kFewestBusyClients;
+    if (gathers) state_ = State::kGathering;
+    gathers_until_ = now + (now - opened_);
+  }
+  if (gathers) return worker_->Wake();
   Open();
 }
 
+MonotonicTime ProposalGate::EndGatheringIfDue() {
+  {
+    const std::lock_guard lock(mutex_);
+    if (state_ != State::kGathering) return kNever;
+    if (runtime_->Now() < gathers_until_) return gathers_until_;
+  }
+  Open();
+  return kNever;
+}
+
 void ProposalGate::OnTick() {
+  {
+    const std::lock_guard lock(mutex_);
+    if (state_ != State::kInRound || (is_quick_ && runtime_->Now() - opened_ < kQuickRound)) return;
+    is_quick_ = false;
+  }
   Open();
 }
 
@@ -38,10 +80,12 @@ void ProposalGate::Open() {
   {
     const std::lock_guard lock(mutex_);
     proposals.swap(waiting_);
-    bytes_ = 0;
-    closed_ = !proposals.empty();
+    expected_ = std::exchange(waiting_clients_, {});
+    waiting_bytes_ = 0;
+    state_ = proposals.empty() ? State::kOpen : State::kInRound;
     last_ = UINT64_MAX;
-    if (!closed_) return;
+    opened_ = runtime_->Now();
+    if (proposals.empty()) return;
   }
   const auto shared = std::make_shared<const std::vector<Task>>(std::move(proposals));
   if (!post_([this, shared](consensus::Raft* raft) { Run(*shared, raft); })) Run(*shared, nullptr);
@@ -52,9 +96,8 @@ void ProposalGate::Run(const std::vector<Task>& proposals, consensus::Raft* raft
   {
     const std::lock_guard lock(mutex_);
     last_ = raft == nullptr ? 0 : raft->last().index.value();
-    if (!closed_ || head_ < last_) return;
   }
-  Open();
+  EndRoundIfCovered();
 }
 
 }  // namespace symbolon::node

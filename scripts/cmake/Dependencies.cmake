@@ -21,6 +21,8 @@ pkg_check_modules(curl REQUIRED IMPORTED_TARGET libcurl)
 pkg_check_modules(p11kit REQUIRED IMPORTED_TARGET p11-kit-1)
 pkg_check_modules(systemd REQUIRED IMPORTED_TARGET libsystemd)
 pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
+# intel-ipsec-mb exists only for x86-64. Without it, hashing is slower.
+find_library(IPSEC_MB IPSec_MB)
 
 if(SYMBOLON_NODE_ONLY)
   return()
@@ -35,5 +37,3 @@ pkg_check_modules(pangocairo REQUIRED IMPORTED_TARGET pangocairo)
 pkg_check_modules(zip REQUIRED IMPORTED_TARGET libzip)
 pkg_check_modules(expat REQUIRED IMPORTED_TARGET expat)
 pkg_check_modules(uchardet REQUIRED IMPORTED_TARGET uchardet)
-# intel-ipsec-mb exists only for x86-64. Without it, publishing is slower.
-find_library(IPSEC_MB IPSec_MB)

@@ -20,6 +20,10 @@ target_include_directories(symbolon_bench_proto SYSTEM PUBLIC ${bench_generated}
 target_link_libraries(symbolon_bench_proto PUBLIC protobuf::libprotobuf gRPC::grpc++)
 symbolon_generates(symbolon_bench_proto ${bench_sources})
 
+add_library(call_counts MODULE EXCLUDE_FROM_ALL preload/call_counts.cc)
+target_link_libraries(call_counts PRIVATE PkgConfig::sodium ${CMAKE_DL_LIBS})
+target_compile_features(call_counts PRIVATE cxx_std_20)
+
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
 add_executable(symbolon-bench EXCLUDE_FROM_ALL ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)
 # In a unity build the files of a group share a translation unit. Those of different groups may use the same names.
@@ -34,7 +38,9 @@ bench_unit(beside_etcd "borders|bulk|etcd_.*|grpc_channel|main|office.*|options|
 bench_unit(aged "aged.*|busy_office|postgres_server|tagging")
 bench_unit(loads "bulk_symbolon|growth|load|locks|steady_load|symbolon_network|test_batches|turns|verifiers|writes")
 target_link_libraries(symbolon-bench PRIVATE symbolon_cli symbolon_lookup symbolon_node symbolon_bench_proto GTest::gtest)
+add_dependencies(symbolon-bench call_counts)
 target_compile_definitions(symbolon-bench PRIVATE SYMBOLON_BUILD_TYPE="${CMAKE_BUILD_TYPE}"
+  SYMBOLON_CALL_COUNTS_LIBRARY="$<TARGET_FILE:call_counts>"
   SYMBOLON_DESK_TESTS="${CMAKE_SOURCE_DIR}/tests/desk"
   SYMBOLON_POSTGRES_SCRIPT="${CMAKE_SOURCE_DIR}/scripts/postgres"
   OPENSSL_SUPPRESS_DEPRECATED)  # its contexts on the stack are the fastest reference

@@ -13,13 +13,12 @@
 #include "tests/bench/symbolon_network.h"
 #include "tests/bench/test_batches.h"
 #include "tests/bench/turns.h"
+#include "tests/bench/verifiers.h"
 
 namespace symbolon::bench {
 namespace {
 
 constexpr uint32_t kBatch = ledger::kMaxBatchCount;  // what `symbolon publish` sends
-constexpr int kStreams = 4;
-constexpr uint64_t kStreamChunk = 4096;
 
 using Connections = std::vector<std::unique_ptr<api::Client>>;
 
@@ -95,25 +94,15 @@ absl::StatusOr<Load> RunVerify(const Connections& connections, api::Freshness fr
   return out;
 }
 
-absl::Status RunStreams(const Connections& connections, double seconds, pid_t pid, BulkSymbolon& out) {
-  std::vector<Client> load;
-  for (int i = 0; i < kStreams; ++i) {
-    load.push_back([&, i](uint64_t) -> absl::Status {
-      std::vector<uint64_t> numbers;
-      for (uint64_t n = 0; n < kStreamChunk; ++n) numbers.push_back(RandomNumber(out.attestations));
-      absl::Status first;
-      const auto on_reply = [&](size_t, const absl::StatusOr<api::Verified>& reply) {
-        if (first.ok()) first = reply.status();
-      };
-      RETURN_IF_ERROR(connections[i % connections.size()]->VerifyMany(numbers, {}, on_reply));
-      return first;
-    });
-  }
+absl::Status RunStreams(const Options& options, const SymbolonNetwork& network, const std::string& agency,
+                        BulkSymbolon& out) {
+  ASSIGN_OR_RETURN(const auto verifiers, Verifiers::Connect(network, agency, options.clients));
+  ASSIGN_OR_RETURN(const pid_t pid, network.Pid(agency));
+  const auto start = std::chrono::steady_clock::now();
   const double cpu = CpuSeconds(pid);
-  ASSIGN_OR_RETURN(const Load done, RunSeconds(load, seconds));
-  const double answers = static_cast<double>(done.requests * kStreamChunk);
-  out.stream_per_second = answers / done.seconds;
-  out.stream_cpu_us = (CpuSeconds(pid) - cpu) / answers * 1e6;
+  ASSIGN_OR_RETURN(const uint64_t answers, verifiers->AskInStreams(out.attestations, options.read_seconds));
+  out.stream_per_second = static_cast<double>(answers) / SecondsSince(start);
+  out.stream_cpu_us = (CpuSeconds(pid) - cpu) / static_cast<double>(answers) * 1e6;
   return absl::OkStatus();
 }
 
@@ -168,7 +157,7 @@ absl::Status Read(const Options& options, SymbolonNetwork& network, BulkSymbolon
   ASSIGN_OR_RETURN(out.verify_linearizable,
                    RunVerify(connections, {.mode = api::Freshness::Mode::kLinearizable}, options.read_seconds,
                              out.attestations, pid, out.verify_linearizable_cpu_us));
-  RETURN_IF_ERROR(RunStreams(connections, options.read_seconds / 2.0, pid, out));
+  RETURN_IF_ERROR(RunStreams(options, network, agency, out));
   ASSIGN_OR_RETURN(const std::vector<pid_t> pids, network.Pids());
   out.memory_after_reading = LargestMemory(pids);
   return absl::OkStatus();

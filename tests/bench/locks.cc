@@ -2,8 +2,6 @@
 
 #include "base/status_macros.h"
 #include "ledger/entries/batch_limits.h"
-#include "provision/process.h"
-#include "tests/bench/program.h"
 #include "tests/bench/symbolon_network.h"
 #include "tests/bench/test_batches.h"
 #include "tests/bench/turns.h"
@@ -16,21 +14,8 @@ using Networks = std::vector<std::unique_ptr<SymbolonNetwork>>;
 // Each client sends `each` batches of `count` attestations.
 absl::StatusOr<std::vector<Outcome>> LoadAll(const Networks& networks, uint64_t each, uint32_t count) {
   std::vector<Contender> contenders;
-  std::atomic<uint64_t> again{0};
   for (const auto& network : networks) {
-    Contender& contender = contenders.emplace_back();
-    ASSIGN_OR_RETURN(contender.nodes, network->Pids());
-    for (Issuer& issuer : network->issuers()) {
-      ASSIGN_OR_RETURN(const std::shared_ptr<api::Client> client,
-                       network->Connect(issuer.agency, "registrar"));
-      // Only the first client sends all of its batches, so the next load begins after what the others have sent.
-      ASSIGN_OR_RETURN(issuer.next_sequence, client->NextSequence(issuer.agency, issuer.key_id));
-      ASSIGN_OR_RETURN(auto batches,
-                       MakeBatches(issuer, network->trust().network(), RequestsForTurns(each), count));
-      contender.clients.emplace_back([&again, client, batches = std::move(batches)](uint64_t n) {
-        return Send(*client, batches[n], again);
-      });
-    }
+    ASSIGN_OR_RETURN(contenders.emplace_back(), MakeWriters(*network, network->issuers().size(), each, count));
   }
   return RunByTurns(contenders, each);
 }
@@ -45,12 +30,7 @@ absl::Status MeasureLocks(const Options& options, const std::string& folder, Rep
                      SymbolonNetwork::Start(folder + name, options.clients,
                                             {"KEN-CRS", "PHL-PSA", "THA-DOPA", "VNM-XNC"}));
   }
-  if (!options.before.empty()) {
-    const Path before = networks[0]->folder();
-    RETURN_IF_ERROR(networks[0]->Stop());
-    RETURN_IF_ERROR(
-        RunToItsEnd({Path(options.before) / "symbolon", "network", "up", before}, before / "up.log"));
-  }
+  if (!options.before.empty()) RETURN_IF_ERROR(networks[0]->RestartWith(options.before));
   RETURN_IF_ERROR(networks[2]->DecideOnOneLiar());
 
   const auto clients = static_cast<uint64_t>(options.clients);

@@ -21,6 +21,7 @@
 #include "provision/up.h"
 #include "storage/store.h"
 #include "tests/bench/ports.h"
+#include "tests/bench/program.h"
 #include "tests/bench/sites.h"
 
 namespace symbolon::bench {
@@ -100,6 +101,15 @@ SymbolonNetwork::~SymbolonNetwork() {
 
 absl::Status SymbolonNetwork::Stop() {
   return cli::NetworkDown(folder_);
+}
+
+absl::Status SymbolonNetwork::RestartWith(const std::string& programs, std::vector<std::string> environment) {
+  RETURN_IF_ERROR(Stop());
+  ASSIGN_OR_RETURN(const Path program, SymbolonIn(programs));
+  std::vector<std::string> words = std::move(environment);
+  words.insert(words.begin(), "/usr/bin/env");
+  words.insert(words.end(), {program, "network", "up", folder_});
+  return RunToItsEnd(words, folder_ / "up.log");
 }
 
 absl::Status SymbolonNetwork::Create(int issuers, const std::string& plan_text) {

@@ -49,6 +49,9 @@ class SymbolonNetwork {
   absl::Status DecideOnOneLiar();
   // SIGTERM to all nodes, also those added since, so that they flush. They do not come back.
   absl::Status Stop();
+  // Starts the nodes anew, with the programs in this folder or else those beside the benchmark. Each word of `environment`
+  // is NAME=VALUE.
+  absl::Status RestartWith(const std::string& programs, std::vector<std::string> environment = {});
 
   const Path& folder() const { return folder_; }
   const std::vector<std::string>& agencies() const { return agencies_; }

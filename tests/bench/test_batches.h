@@ -9,6 +9,7 @@
 #include "api/client.h"
 #include "base/bytes.h"
 #include "tests/bench/symbolon_network.h"
+#include "tests/bench/turns.h"
 
 namespace symbolon::bench {
 
@@ -30,5 +31,8 @@ absl::StatusOr<std::vector<ReadyBatch>> MakeBatches(Issuer& issuer, const Digest
 // Sends the same bytes until there is a definite answer, as registrars do. Counts in `again` all but the
 // first time.
 absl::Status Send(api::Client& client, const ReadyBatch& batch, std::atomic<uint64_t>& again);
+
+// The first `clients` issuers of the network, each with the batches of `count` attestations for RunByTurns(…, each).
+absl::StatusOr<Contender> MakeWriters(SymbolonNetwork& network, size_t clients, uint64_t each, uint32_t count);
 
 }  // namespace symbolon::bench

@@ -46,6 +46,7 @@ absl::StatusOr<std::vector<Outcome>> TakeTurns(std::span<const Contender> conten
       std::vector<Client> clients;
       for (const Client& client : std::span(contenders[i].clients).first(width))
         clients.emplace_back([&](uint64_t n) { return client(first + from + n); });
+      ASSIGN_OR_RETURN(const Figures before, contenders[i].counters());
       const double cpu = CpuSeconds(contenders[i].nodes), client_cpu = CpuSeconds(getpid());
       ASSIGN_OR_RETURN(loads[i].emplace_back(), RunCount(clients, to - from));
       outcomes[i].rates.push_back(loads[i].back().per_second());
@@ -53,6 +54,10 @@ absl::StatusOr<std::vector<Outcome>> TakeTurns(std::span<const Contender> conten
       const double to_us = 1e6 / static_cast<double>(each * width);
       outcomes[i].cpu_us += (CpuSeconds(contenders[i].nodes) - cpu) * to_us;
       outcomes[i].client_cpu_us += (CpuSeconds(getpid()) - client_cpu) * to_us;
+      ASSIGN_OR_RETURN(const Figures after, contenders[i].counters());
+      outcomes[i].counts.resize(after.size());
+      for (size_t c = 0; c < after.size(); ++c)
+        outcomes[i].counts[c] += (after[c] - before[c]) / static_cast<double>(each * width);
     }
   }
   for (size_t i = 0; i < contenders.size(); ++i) outcomes[i].load = SumOfTurns(loads[i]);
@@ -76,6 +81,7 @@ absl::StatusOr<std::vector<Outcome>> RunByTurns(std::span<const Contender> conte
   for (size_t i = 0; i < outcomes.size(); ++i) {
     outcomes[i].alone = alone[i].load;
     outcomes[i].waits_ms = alone[i].waits_ms;
+    outcomes[i].counts_alone = alone[i].counts;
   }
   return outcomes;
 }

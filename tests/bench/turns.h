@@ -11,10 +11,14 @@
 
 namespace symbolon::bench {
 
+using Figures = std::vector<double>;
+
 // A running system. Its clients get each request number once, from 0.
 struct Contender {
   std::vector<Client> clients;
   std::vector<pid_t> nodes;
+  // Returns the present values of counters that only grow.
+  std::function<absl::StatusOr<Figures>()> counters = [] { return Figures(); };
 };
 
 struct Outcome {
@@ -23,6 +27,7 @@ struct Outcome {
   double cpu_us = 0;  // processor time of the nodes per request
   double client_cpu_us = 0;
   std::vector<double> rates, waits_ms;  // of each turn: requests a second, and the median of the lone client
+  Figures counts, counts_alone;         // how much each counter has grown per request
 };
 
 // How many requests a client must have, to send `each` of them beside the others.
@@ -35,7 +40,6 @@ absl::StatusOr<std::vector<Outcome>> RunByTurns(std::span<const Contender> conte
 Row WithTurns(Row row, const std::vector<double>& values, const std::vector<double>& references);
 
 enum Side : uint8_t { kMeasured, kReference };
-using Figures = std::vector<double>;
 // Measures one side once, and gives a figure for each row. Turns count from 0.
 using Turn = std::function<absl::StatusOr<Figures>(Side side, uint64_t turn)>;
 

@@ -20,6 +20,8 @@ class Verifiers {
 
   // For so many seconds. There are `attestations` in the ledger.
   absl::StatusOr<Load> Ask(uint64_t attestations, double seconds);
+  // Four of them each ask `each` times for 4,096 numbers with VerifyMany. Returns the number of answers.
+  absl::StatusOr<uint64_t> AskInStreams(uint64_t attestations, uint64_t each);
 
   // Of all that were asked.
   uint64_t requests() const { return requests_; }

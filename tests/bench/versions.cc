@@ -7,6 +7,7 @@
 #include "tests/bench/national.h"
 #include "tests/bench/office.h"
 #include "tests/bench/postgres_server.h"
+#include "tests/bench/process_stats.h"
 #include "tests/bench/program.h"
 #include "tests/bench/served.h"
 #include "tests/bench/symbolon_network.h"
@@ -26,9 +27,7 @@ class Installation {
   absl::Status Start(const Path& folder, const std::string& programs, int clients) {
     programs_ = programs;
     ASSIGN_OR_RETURN(network_, SymbolonNetwork::StartRecommended(folder, clients));
-    RETURN_IF_ERROR(network_->Stop());
-    ASSIGN_OR_RETURN(const Path program, SymbolonIn(programs));
-    RETURN_IF_ERROR(RunToItsEnd({program, "network", "up", folder}, folder / "up.log"));
+    RETURN_IF_ERROR(network_->RestartWith(programs));
     ASSIGN_OR_RETURN(const std::string leader, network_->Leader());
     followers_ = network_->agencies();
     std::erase(followers_, leader);
@@ -58,6 +57,20 @@ class Installation {
     ASSIGN_OR_RETURN(const uint64_t attestations, network_->Attestations(followers_[0]));
     ASSIGN_OR_RETURN(const Load load, verifiers_->Ask(attestations, kShortTurnSeconds));
     return load.per_second();
+  }
+
+  // Returns the answers for each second of the node's processor time.
+  absl::StatusOr<double> StreamAtNode(uint64_t each) {
+    ASSIGN_OR_RETURN(const uint64_t attestations, network_->Attestations(followers_[0]));
+    ASSIGN_OR_RETURN(const pid_t node, network_->Pid(followers_[0]));
+    const double before = CpuSeconds(node);
+    ASSIGN_OR_RETURN(const uint64_t answers, verifiers_->AskInStreams(attestations, each));
+    return static_cast<double>(answers) / (CpuSeconds(node) - before);
+  }
+
+  absl::StatusOr<double> LargestPeakMiB() const {
+    ASSIGN_OR_RETURN(const std::vector<pid_t> nodes, network_->Pids());
+    return static_cast<double>(LargestMemory(nodes).peak) / (1 << 20);
   }
 
   absl::StatusOr<double> Audit() {
@@ -140,6 +153,28 @@ absl::Status CompareLedgers(const Options& options, const std::string& folder, R
   return absl::OkStatus();
 }
 
+absl::Status CompareLargeLedgers(const Options& options, const std::string& folder, Report& report) {
+  BothVersions both{options, report};
+  RETURN_IF_ERROR(both.Start(folder));
+  constexpr uint64_t kWeight = 4, kWriters = 8;
+  const uint64_t each = options.attestations / (options.turns * kWeight * kWriters * ledger::kMaxBatchCount) + 1;
+  both.Measure("attestations in batches, while the ledger fills", kWeight, &Installation::Write, kWriters, each,
+               ledger::kMaxBatchCount);
+  both.Measure("answers of VerifyMany, by the node's processor time", kWeight, &Installation::StreamAtNode, 1);
+  both.Measure("verifications at a node of that ledger", kWeight, &Installation::VerifyAtNode);
+  ASSIGN_OR_RETURN(const double memory, both.sides[kMeasured].LargestPeakMiB());
+  ASSIGN_OR_RETURN(const double memory_before, both.sides[kReference].LargestPeakMiB());
+  report.Add({.what = "peak memory of the largest node after all that",
+              .against = "the programs of --before",
+              .unit = "MiB",
+              .value = memory,
+              .reference = memory_before,
+              .lower_is_better = true,
+              .at_least = 1.15,
+              .aim = 1});
+  return absl::OkStatus();
+}
+
 // These need networks of their own, because an office refuses to work beside attestations that its vault lacks.
 absl::Status CompareOffices(const Options& options, const std::string& folder, Report& report) {
   std::filesystem::create_directories(folder);
@@ -158,6 +193,8 @@ absl::Status CompareOffices(const Options& options, const std::string& folder, R
 absl::Status MeasureVersions(const Options& options, const std::string& folder, Report& report) {
   RunPart(options, "versions.ledger", report,
           [&] { return CompareLedgers(options, folder + "/ledger", report); });
+  RunPart(options, "versions.large", report,
+          [&] { return CompareLargeLedgers(options, folder + "/large", report); });
   RunPart(options, "versions.office", report,
           [&] { return CompareOffices(options, folder + "/office", report); });
   return absl::OkStatus();

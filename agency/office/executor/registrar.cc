@@ -21,12 +21,12 @@
 #include "files/atomic_file.h"
 #include "files/lock.h"
 #include "files/token.h"
+#include "identity/record_tree.h"
 #include "identity/commit.h"
 #include "identity/visa.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/status_change.h"
 #include "ledger/state/verdict.h"
-#include "office/executor/commitment.h"
 #include "office/executor/lookup_tags.h"
 #include "office/executor/publish_lists.h"
 #include "office/rules/issuer.h"
@@ -100,6 +100,11 @@ std::vector<uint32_t> Shuffled(size_t count) {
   size_t used = 0;
   return identity::RandomPermutation(static_cast<uint32_t>(count),
                                      [&] { return used < count ? words[used++] : randombytes_random(); });
+}
+
+absl::StatusOr<Digest> CommitmentOf(const identity::Record& record, const identity::RecordSecret& secret) {
+  ASSIGN_OR_RETURN(const identity::RecordTree tree, identity::RecordTree::Build(record, secret));
+  return tree.commitment();
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "base/encoding.h"
+#include "base/hash_many.h"
 #include "base/labels.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
@@ -16,7 +17,7 @@ namespace {
 
 constexpr size_t kEncodedTagSize = 2 + 32;
 
-// A leaf of one of the two trees on the stack, with the byte 0 that RFC 6962 puts before leaves. Thousands
+// A leaf of one of the two trees, with the byte 0 that RFC 6962 puts before leaves. Thousands
 // are hashed for each batch, by every node and in every audit.
 template <size_t kContent>
 class LeafBuffer {
@@ -58,19 +59,24 @@ Digest RootOf(std::span<Digest> hashes) {
   return hashes.empty() ? EmptyRoot() : hashes[0];
 }
 
-// Hashes the leaves group by group, so that a batch's thousands of leaf hashes never leave the processor's cache.
+// Overwrites the hashes. Groups are aligned, so whole levels can be hashed at once.
+std::vector<Digest> ReduceToGroupRoots(std::span<Digest> hashes) {
+  for (size_t width = 1; width < kBatchGroupSize; width *= 2) hashes = HashLevel(hashes);
+  return {hashes.begin(), hashes.end()};
+}
+
 template <typename Leaf, typename Fill>
-std::vector<Digest> GroupRootsOf(size_t leaves, Fill fill) {
-  std::vector<Digest> roots;
-  roots.reserve((leaves + kBatchGroupSize - 1) / kBatchGroupSize);
-  Leaf leaf;
-  std::array<Digest, kBatchGroupSize> group;
-  for (size_t first = 0; first < leaves; first += kBatchGroupSize) {
-    const size_t size = std::min<size_t>(kBatchGroupSize, leaves - first);
-    for (size_t i = 0; i < size; ++i) group[i] = Sha256(fill(static_cast<uint32_t>(first + i), leaf));
-    roots.push_back(RootOf(std::span(group).first(size)));
+std::vector<Digest> GroupRootsOf(size_t count, Fill fill) {
+  constexpr size_t kAtOnce = 128;
+  std::vector<Digest> hashes(count);
+  std::vector<Leaf> leaves(std::min(count, kAtOnce));
+  std::array<ByteView, kAtOnce> inputs;
+  for (size_t first = 0; first < count; first += kAtOnce) {
+    const size_t size = std::min(kAtOnce, count - first);
+    for (size_t i = 0; i < size; ++i) inputs[i] = fill(static_cast<uint32_t>(first + i), leaves[i]);
+    Sha256Many(std::span(inputs).first(size), std::span(hashes).subspan(first, size));
   }
-  return roots;
+  return ReduceToGroupRoots(hashes);
 }
 
 using CommitmentLeaf = LeafBuffer<sizeof(Digest)>;
@@ -98,12 +104,7 @@ ByteView WriteTagLeaf(uint32_t position, std::span<const LookupTag> sorted_tags,
 
 std::vector<Digest> GroupRoots(std::span<const Digest> hashes) {
   std::vector<Digest> roots(hashes.begin(), hashes.end());
-  size_t count = 0;
-  for (size_t first = 0; first < roots.size(); first += kBatchGroupSize) {
-    roots[count++] =
-        RootOf(std::span(roots).subspan(first, std::min<size_t>(kBatchGroupSize, roots.size() - first)));
-  }
-  return {roots.begin(), roots.begin() + static_cast<ptrdiff_t>(count)};
+  return ReduceToGroupRoots(roots);
 }
 
 void WriteTags(std::span<const LookupTag> tags, Writer& out) {

@@ -25,13 +25,11 @@ inline Digest NodeHash(const Digest& left, const Digest& right) {
   return Sha256(ByteView(input, sizeof input));
 }
 
+// Sets parents[i] to the hash of children 2i and 2i + 1. Both may begin at the same address.
+void HashPairs(std::span<const Digest> children, std::span<Digest> parents);
+
 // Overwrites the start of `level` with the level above it, and returns that part. The last of an odd number moves up as it is.
-inline std::span<Digest> HashLevel(std::span<Digest> level) {
-  const size_t pairs = level.size() / 2;
-  for (size_t i = 0; i < pairs; ++i) level[i] = NodeHash(level[2 * i], level[2 * i + 1]);
-  if (level.size() % 2 != 0) level[pairs] = level.back();
-  return level.first(level.size() - pairs);
-}
+std::span<Digest> HashLevel(std::span<Digest> level);
 
 // The root of the tree without leaves: H("").
 inline constexpr Digest kEmptyRoot = {0xe3, 0xb0, 0xc4, 0x42, 0x98, 0xfc, 0x1c, 0x14, 0x9a, 0xfb, 0xf4,

@@ -6,6 +6,7 @@
 #include <cassert>
 #include <cstring>
 
+#include "base/hash_many.h"
 #include "base/labels.h"
 #include "ledger/merkle/hash.h"
 
@@ -48,7 +49,13 @@ Digest GroupRoot(const std::vector<StatusChunk>& chunks, uint64_t chunk_number,
   const uint64_t first = chunk_number - index;
   std::array<Digest, kChunksInGroup> nodes;
   std::span<Digest> level = std::span(nodes).first(std::min<uint64_t>(kChunksInGroup, chunks.size() - first));
-  for (size_t i = 0; i < level.size(); ++i) level[i] = StatusLeafHash(first + i, chunks[first + i]);
+  std::array<StatusLeaf, kChunksInGroup> leaves;
+  std::array<ByteView, kChunksInGroup> inputs;
+  for (size_t i = 0; i < level.size(); ++i) {
+    leaves[i] = MakeStatusLeaf(first + i, chunks[first + i]);
+    inputs[i] = ByteView(leaves[i].data(), leaves[i].size());
+  }
+  Sha256Many(std::span(inputs).first(level.size()), level);
   for (; level.size() > 1; level = HashLevel(level), index /= 2) {
     if (path != nullptr && (index ^ 1) < level.size()) path->push_back(level[index ^ 1]);
   }
