@@ -162,6 +162,14 @@ class GrpcPeer final : public Peer {
   // False, and `done` is untouched, if the stream does not take the transaction.
   bool ForwardOnStream(const Transaction& transaction, Done<Forwarded>& done);
 
+  void FlushForwards() override {
+    {
+      const std::lock_guard lock(mutex_);
+      forwards_.Hurry();
+    }
+    WriteNext();
+  }
+
   void Send(const consensus::Message& message) override {
     Enqueue(message);
     WriteNext();
@@ -410,11 +418,7 @@ void GrpcPeer::WatchForwards() {
       gpr_time_add(gpr_now(GPR_CLOCK_MONOTONIC), gpr_time_from_millis(kForwardPause.count(), GPR_TIMESPAN));
   forward_alarm_->Set(due, [this](bool) {
     EndForwards(std::chrono::steady_clock::now(), "did not answer in time");
-    {
-      const std::lock_guard lock(mutex_);
-      forwards_.Hurry();
-    }
-    WriteNext();
+    FlushForwards();
     const std::lock_guard lock(mutex_);
     WatchForwards();
   });
@@ -603,6 +607,7 @@ class TwoLinks final : public Peer {
   void Forward(const Transaction& transaction, Done<Forwarded> done) override {
     if (!urgent_->ForwardOnStream(transaction, done)) bulk_->Forward(transaction, std::move(done));
   }
+  void FlushForwards() override { urgent_->FlushForwards(); }
   void FetchHead(Done<NewestHead> done) override { bulk_->FetchHead(std::move(done)); }
   void FetchMembers(uint64_t after_index, const Done<MembershipState>& done) override {
     bulk_->FetchMembers(after_index, done);

@@ -55,6 +55,8 @@ class Peer {
   virtual void SendBefore(const consensus::Message& message, const consensus::Message& /*next*/) {
     Send(message);
   }
+  // Sends the forwarded transactions that wait for another message to travel with.
+  virtual void FlushForwards() {}
   // Whether a reachable node answers questions about its clock. Releases before 0.7.0 would log them as faults.
   virtual bool TellsClock() const { return true; }
 };

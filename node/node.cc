@@ -98,6 +98,7 @@ absl::Status RunningNode::Start() {
                     .send = [this](uint64_t node,
                                    const HeadMessage& message) { agreement_->SendAboutHeads(node, message); },
                     .no_heads = [this] { agreement_->DistrustLeader(); }});
+  proposing_->Start();
   RETURN_IF_ERROR(answering_->Listen());
   if (agreement_ == nullptr) {
     static_cast<Follower&>(*others_).Start([this] { OnTick(nullptr); });

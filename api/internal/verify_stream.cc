@@ -121,6 +121,7 @@ void VerifyStream::Advance() {
   bool read = false;
   absl::Status refused;
   const v1::VerifyManyReply* write = nullptr;
+  grpc::WriteOptions options;
   {
     const std::lock_guard lock(mutex_);
     if (finished_) return;
@@ -133,6 +134,8 @@ void VerifyStream::Advance() {
       if (!writing_ && !replies_.empty()) {
         writing_ = true;
         write = &replies_.front();
+        // A packet costs more than a proof. The last reply of a row takes the others along.
+        if (replies_.size() > 1) options.set_buffer_hint();
       }
     }
   }
@@ -142,7 +145,7 @@ void VerifyStream::Advance() {
     return;
   }
   if (read) StartRead(&request_);
-  if (write != nullptr) StartWrite(write);
+  if (write != nullptr) StartWrite(write, options);
 }
 
 }  // namespace symbolon::api::internal

@@ -95,7 +95,11 @@ Submissions::Callbacks Answering::MakeCallbacks() {
                             PlacementDone done) { ForwardTo(leader, transaction, std::move(done)); },
           .judge = [this](const auto& transaction, auto done) { Judge(transaction, std::move(done)); },
           .find_applied = [this](uint64_t index) { return FindApplied(index); },
-          .receipt = [this](uint64_t index) { return queries_.Receipt(index); }};
+          .receipt = [this](uint64_t index) { return queries_.Receipt(index); },
+          .flush =
+              [this](consensus::NodeId leader) {
+                if (const auto peer = others_->FindPeer(leader)) peer->FlushForwards();
+              }};
 }
 
 absl::Status Answering::Listen() {

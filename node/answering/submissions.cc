@@ -94,6 +94,7 @@ void Submissions::Add(const Pointer& submission) {
 void Submissions::Route(const Pointer& submission) {
   const auto leader = callbacks_.leader();
   std::shared_ptr<const api::Transaction> transaction;
+  bool all_have_returned = false;
   {
     std::lock_guard lock(mutex_);
     if (submission->phase == Phase::kEnded) return;
@@ -104,6 +105,7 @@ void Submissions::Route(const Pointer& submission) {
     }
     submission->phase = Phase::kPlacing;
     transaction = submission->transaction;
+    all_have_returned = returning_ > 0 && --returning_ == 0;
   }
   auto placed = [this, submission, transaction,
                  forwarded = *leader != self_](const absl::StatusOr<Placement>& placement) {
@@ -119,6 +121,7 @@ void Submissions::Route(const Pointer& submission) {
     callbacks_.propose_here(*transaction, std::move(placed));
   } else {
     callbacks_.forward(*leader, *transaction, std::move(placed));
+    if (all_have_returned) callbacks_.flush(*leader);
   }
 }
 
@@ -200,6 +203,7 @@ void Submissions::OnPublished(uint64_t index) {
     for (auto it = in_log_.begin(); it != end; ++it) {
       for (const Pointer& submission : it->second) shown.emplace_back(it->first, submission);
     }
+    if (!shown.empty()) returning_ = shown.size();
   }
   for (const auto& [at, submission] : shown) ResolveAt(at, submission);
 }

@@ -58,6 +58,9 @@ class Submissions {
     // The entry at an index that is shown already; nullopt when it is not shown yet.
     std::function<absl::StatusOr<std::optional<AppliedEntry>>(uint64_t index)> find_applied;
     std::function<absl::StatusOr<Bytes>(uint64_t index)> receipt;
+    // As many transactions have been forwarded as the last head has answered. The leader's gate waits for these
+    // (node/proposing/proposal_gate.h), so they should leave now.
+    std::function<void(consensus::NodeId)> flush = [](consensus::NodeId) {};
   };
 
   Submissions(consensus::NodeId self, Runtime* runtime, std::chrono::milliseconds timeout,
@@ -119,6 +122,7 @@ class Submissions {
   std::vector<Pointer> parked_ ABSL_GUARDED_BY(mutex_);                      // no leader to send it to
   std::map<uint64_t, std::vector<Pointer>> in_log_ ABSL_GUARDED_BY(mutex_);  // by index
   std::multimap<MonotonicTime, Pointer> all_ ABSL_GUARDED_BY(mutex_);        // by deadline
+  size_t returning_ ABSL_GUARDED_BY(mutex_) = 0;  // clients that the last head has answered, and that may send again
   bool stopped_ ABSL_GUARDED_BY(mutex_) = false;
 };
 

@@ -17,10 +17,16 @@ ProposalGate::ProposalGate(Runtime* runtime, Post post)
 
 void ProposalGate::Stop() {
   worker_->Stop();
-  Open();
+  std::vector<Task> proposals;
+  {
+    const std::lock_guard lock(mutex_);
+    proposals = Open();
+  }
+  Propose(std::move(proposals));
 }
 
 void ProposalGate::Add(Client client, size_t bytes, Task proposal) {
+  std::vector<Task> proposals;
   {
     const std::lock_guard lock(mutex_);
     waiting_.push_back(std::move(proposal));
@@ -29,8 +35,9 @@ void ProposalGate::Add(Client client, size_t bytes, Task proposal) {
     waiting_clients_.insert(std::move(client));
     const bool waits = state_ == State::kInRound || (state_ == State::kGathering && !expected_.empty());
     if (waits && waiting_bytes_ < kEnoughBytes) return;
+    proposals = Open();
   }
-  Open();
+  Propose(std::move(proposals));
 }
 
 void ProposalGate::OnHead(uint64_t size) {
@@ -41,7 +48,19 @@ void ProposalGate::OnHead(uint64_t size) {
   EndRoundIfCovered();
 }
 
+void ProposalGate::OnTick() {
+  std::vector<Task> proposals;
+  {
+    const std::lock_guard lock(mutex_);
+    if (state_ != State::kInRound || (is_quick_ && runtime_->Now() - opened_ < kQuickRound)) return;
+    is_quick_ = false;
+    proposals = Open();
+  }
+  Propose(std::move(proposals));
+}
+
 void ProposalGate::EndRoundIfCovered() {
+  std::vector<Task> proposals;
   bool gathers = false;
   {
     const std::lock_guard lock(mutex_);
@@ -49,44 +68,40 @@ void ProposalGate::EndRoundIfCovered() {
     const MonotonicTime now = runtime_->Now();
     is_quick_ = now - opened_ < kQuickRound;
     gathers = is_quick_ && !expected_.empty() && expected_.size() + waiting_clients_.size() >= kFewestBusyClients;
-    if (gathers) state_ = State::kGathering;
-    gathers_until_ = now + (now - opened_);
+    if (gathers) {
+      state_ = State::kGathering;
+      gathers_until_ = now + (now - opened_);
+    } else {
+      proposals = Open();
+    }
   }
-  if (gathers) return worker_->Wake();
-  Open();
+  if (gathers) worker_->Wake();
+  Propose(std::move(proposals));
 }
 
 MonotonicTime ProposalGate::EndGatheringIfDue() {
+  std::vector<Task> proposals;
   {
     const std::lock_guard lock(mutex_);
     if (state_ != State::kGathering) return kNever;
     if (runtime_->Now() < gathers_until_) return gathers_until_;
+    proposals = Open();
   }
-  Open();
+  Propose(std::move(proposals));
   return kNever;
 }
 
-void ProposalGate::OnTick() {
-  {
-    const std::lock_guard lock(mutex_);
-    if (state_ != State::kInRound || (is_quick_ && runtime_->Now() - opened_ < kQuickRound)) return;
-    is_quick_ = false;
-  }
-  Open();
+std::vector<ProposalGate::Task> ProposalGate::Open() {
+  state_ = waiting_.empty() ? State::kOpen : State::kInRound;
+  expected_ = std::exchange(waiting_clients_, {});
+  waiting_bytes_ = 0;
+  last_ = UINT64_MAX;
+  opened_ = runtime_->Now();
+  return std::exchange(waiting_, {});
 }
 
-void ProposalGate::Open() {
-  std::vector<Task> proposals;
-  {
-    const std::lock_guard lock(mutex_);
-    proposals.swap(waiting_);
-    expected_ = std::exchange(waiting_clients_, {});
-    waiting_bytes_ = 0;
-    state_ = proposals.empty() ? State::kOpen : State::kInRound;
-    last_ = UINT64_MAX;
-    opened_ = runtime_->Now();
-    if (proposals.empty()) return;
-  }
+void ProposalGate::Propose(std::vector<Task> proposals) {
+  if (proposals.empty()) return;
   const auto shared = std::make_shared<const std::vector<Task>>(std::move(proposals));
   if (!post_([this, shared](consensus::Raft* raft) { Run(*shared, raft); })) Run(*shared, nullptr);
 }

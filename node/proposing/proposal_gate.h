@@ -53,11 +53,11 @@ class ProposalGate {
  private:
   enum class State : uint8_t { kOpen, kInRound, kGathering };
 
-  // Ends the round if a head covers it. Returns whether the gate should open now.
-  bool EndRound() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
-  void OpenOrWatch(bool opens, bool gathers);
+  void EndRoundIfCovered();
   MonotonicTime EndGatheringIfDue();
-  void Open();
+  // Begins a round with all that waits. The caller passes the result to Propose, without the lock.
+  std::vector<Task> Open() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  void Propose(std::vector<Task> proposals);
   void Run(const std::vector<Task>& proposals, consensus::Raft* raft);
 
   Runtime* const runtime_;

@@ -37,7 +37,7 @@ Proposing::Proposing(Context* context, Applying* applying, LogTail tail, Proposa
       proposer_(&applying->state(), applying->ledger(), &applying->memo(), &applying->decoded(),
                 std::move(tail), [context] { return context->clock.NowMs(); }),
       changer_(context->self, &proposer_, &applying->state(), context->log),
-      gate_(std::move(post)) {}
+      gate_(context->runtime, std::move(post)) {}
 
 void Proposing::Propose(api::Transaction transaction, PlacementDone done) {
   if (context_->stopping || context_->failed()) return done(NodeIsStopping());
@@ -73,7 +73,8 @@ void Proposing::Propose(api::Transaction transaction, PlacementDone done) {
     if (placement.ok() && !placement->existing) disk_share_.Add(issuer, bytes);
     done(placement);
   };
-  gate_.Add(bytes, [this, transaction = *std::move(prepared), placed = std::move(placed)](
+  ProposalGate::Client client(issuer, (*prepared)->owner.key_id);
+  gate_.Add(std::move(client), bytes, [this, transaction = *std::move(prepared), placed = std::move(placed)](
                        consensus::Raft* raft) { proposer_.Propose(raft, transaction, placed); });
 }
 

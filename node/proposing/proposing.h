@@ -27,6 +27,8 @@ class Proposing {
                                                          const storage::RaftLog& log,
                                                          ProposalGate::Post post);
 
+  void Start() { gate_.Start(); }
+
   // ---- on any thread
   // `done` is called once, with the transaction's place in the log or why it has none.
   void Propose(api::Transaction transaction, PlacementDone done);
@@ -57,7 +59,7 @@ class Proposing {
   void OnTick(consensus::Raft& raft, uint8_t rules);
   // Consensus has ended: what waits is answered.
   void Stop() {
-    gate_.OnTick();
+    gate_.Stop();
     proposer_.OnLost();
   }
 

@@ -44,6 +44,12 @@ int fdatasync(int fildes) {
   COUNT_AND_CALL(syncs, fdatasync, fildes);
 }
 
+ssize_t pwrite(int fd, const void* buf, size_t n, off_t offset) {
+  static const auto real = reinterpret_cast<decltype(&pwrite)>(dlsym(RTLD_NEXT, "pwrite"));
+  if ((fcntl(fd, F_GETFL) & O_DSYNC) != 0) Count(&CallCounts::syncs);
+  return real(fd, buf, n, offset);
+}
+
 int crypto_sign_verify_detached(const unsigned char* sig, const unsigned char* m, unsigned long long mlen,
                                 const unsigned char* pk) {
   COUNT_AND_CALL(signature_checks, crypto_sign_verify_detached, sig, m, mlen, pk);
