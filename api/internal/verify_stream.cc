@@ -1,5 +1,7 @@
 #include "api/internal/verify_stream.h"
 
+#include <utility>
+
 #include "api/internal/conversion.h"
 #include "api/internal/status_conversion.h"
 
@@ -40,7 +42,7 @@ void VerifyStream::OnReadDone(bool ok) {
   if (ok && admitted.ok()) TakeRequest();
   {
     const std::lock_guard lock(mutex_);
-    reading_ = false;
+    reading_ = taking_ = false;
     if (!ok || !admitted.ok()) read_all_ = true;
     refused_ = admitted;
   }
@@ -51,6 +53,8 @@ void VerifyStream::TakeRequest() {
   {
     const std::lock_guard lock(mutex_);
     ++waiting_;
+    taking_ = true;
+    client_is_ahead_ = writing_;
   }
   const v1::VerifyManyRequest& request = request_.message;
   const uint64_t id = request.id();
@@ -116,6 +120,24 @@ void VerifyStream::OnDone() {
   const std::shared_ptr<VerifyStream> last = std::move(self_);
 }
 
+// gRPC does not tell whether another request has arrived. So the next read starts before the write, and ends first if the
+// client does not wait for each answer. One pause then keeps the writes an answer behind the reads, for as long as the row lasts.
+bool VerifyStream::WaitsForNext() {
+  if (pausing_ || !reading_ || !std::exchange(client_is_ahead_, false)) return pausing_;
+  pausing_ = true;
+  end_of_pause_ = std::make_unique<grpc::Alarm>();
+  end_of_pause_->Set(gpr_now(GPR_CLOCK_MONOTONIC), [stream = weak_from_this()](bool) {
+    const std::shared_ptr<VerifyStream> self = stream.lock();
+    if (self == nullptr) return;
+    {
+      const std::lock_guard lock(self->mutex_);
+      self->pausing_ = false;
+    }
+    self->Advance();
+  });
+  return true;
+}
+
 void VerifyStream::Advance() {
   bool finish = false;
   bool read = false;
@@ -131,11 +153,12 @@ void VerifyStream::Advance() {
       refused = refused_;
     } else if (!*broken_) {
       if (!reading_ && !read_all_ && waiting_ + replies_.size() < kWindow) reading_ = read = true;
-      if (!writing_ && !replies_.empty()) {
+      const bool has_more = replies_.size() > 1;
+      if (!writing_ && !taking_ && !replies_.empty() && (has_more || !WaitsForNext())) {
         writing_ = true;
+        client_is_ahead_ = false;
         write = &replies_.front();
-        // A packet costs more than a proof. The last reply of a row takes the others along.
-        if (replies_.size() > 1) options.set_buffer_hint();
+        if (has_more) options.set_buffer_hint();  // The last answer of the row takes the others along.
       }
     }
   }

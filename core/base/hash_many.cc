@@ -70,7 +70,8 @@ bool Sha256InLanes(IMB_MGR* manager, std::span<const ByteView> inputs, std::span
 }
 
 // The library takes an HMAC key as the hashes of its two padded blocks. Version 1.3 has no call that pads them.
-Secret<IMB_SHA512_DIGEST_SIZE_IN_BYTES> HashOfPaddedKey(IMB_MGR* manager, const Secret<32>& key, uint8_t pad) {
+Secret<IMB_SHA512_DIGEST_SIZE_IN_BYTES> HashOfPaddedKey(IMB_MGR* manager, const Secret<32>& key,
+                                                        uint8_t pad) {
   Secret<IMB_SHA_512_BLOCK_SIZE> block;
   std::fill_n(block.data(), block.size(), pad);
   for (size_t i = 0; i < key.size(); ++i) block.data()[i] ^= key.data()[i];
@@ -81,7 +82,8 @@ Secret<IMB_SHA512_DIGEST_SIZE_IN_BYTES> HashOfPaddedKey(IMB_MGR* manager, const 
 
 bool HmacInLanes(IMB_MGR* manager, const Secret<32>& key, std::span<const ByteView> messages, uint8_t* out) {
   if (manager == nullptr) return false;
-  alignas(16) const auto inner = HashOfPaddedKey(manager, key, 0x36), outer = HashOfPaddedKey(manager, key, 0x5c);
+  alignas(16) const auto inner = HashOfPaddedKey(manager, key, 0x36),
+                         outer = HashOfPaddedKey(manager, key, 0x5c);
   return RunJobs(manager, messages, out, [&](IMB_JOB& job) {
     job.hash_alg = IMB_AUTH_HMAC_SHA_512;
     job.u.HMAC = {inner.data(), outer.data()};
@@ -129,7 +131,8 @@ IMB_MGR* CheckedManager() {
 // Returns this thread's manager, or null if the engine has none here.
 IMB_MGR* ManagerOf(HashEngine engine) {
   if (engine == HashEngine::kOneByOne) return nullptr;
-  return engine == HashEngine::kAvx2 ? CheckedManager<HashEngine::kAvx2>() : CheckedManager<HashEngine::kAvx512>();
+  return engine == HashEngine::kAvx2 ? CheckedManager<HashEngine::kAvx2>()
+                                     : CheckedManager<HashEngine::kAvx512>();
 }
 
 bool HasShaInstructions() {

@@ -122,7 +122,8 @@ class Submissions {
   std::vector<Pointer> parked_ ABSL_GUARDED_BY(mutex_);                      // no leader to send it to
   std::map<uint64_t, std::vector<Pointer>> in_log_ ABSL_GUARDED_BY(mutex_);  // by index
   std::multimap<MonotonicTime, Pointer> all_ ABSL_GUARDED_BY(mutex_);        // by deadline
-  size_t returning_ ABSL_GUARDED_BY(mutex_) = 0;  // clients that the last head has answered, and that may send again
+  size_t returning_ ABSL_GUARDED_BY(mutex_) =
+      0;  // clients that the last head has answered, and that may send again
   bool stopped_ ABSL_GUARDED_BY(mutex_) = false;
 };
 

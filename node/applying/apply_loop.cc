@@ -143,7 +143,8 @@ MonotonicTime ApplyLoop::Turn() {
   }
   ++steps_;
   // Whoever waits for what was applied gets it in the next turn.
-  const MonotonicTime next = applied() != before ? kAtOnce : NextTurn(parts_.runtime->Now());
+  const bool goes_on = applied() != before || CheckSignaturesAhead();
+  const MonotonicTime next = goes_on ? kAtOnce : NextTurn(parts_.runtime->Now());
   due_ = next;
   return next;
 }
@@ -198,6 +199,21 @@ std::vector<ApplyLoop::Decoded> ApplyLoop::Decode(const std::vector<consensus::E
     out.push_back(std::move(decoded));
   }
   return out;
+}
+
+// Only the memo learns of the result, so it does not matter if the log is cut later. A leader has checked its entries already.
+bool ApplyLoop::CheckSignaturesAhead() {
+  constexpr size_t kEntriesInTurn = 8;  // A message about heads waits no longer than for these.
+  if (leadership_.leading) return false;
+  const consensus::Index first(std::max(checked_ahead_, applied()) + 1),
+      last(applied() + options_.max_range_entries);
+  const std::vector<consensus::Entry> entries = parts_.buffer->Read(first, last, SIZE_MAX, kEntriesInTurn);
+  for (const consensus::Entry& entry : entries) {
+    if (const Decoded decoded = parts_.decoded->Find(entry.data))
+      ledger::VerifyAhead(decoded->payload, state_.registry(), *parts_.memo);
+    checked_ahead_ = entry.index.value();
+  }
+  return !entries.empty();
 }
 
 absl::Status ApplyLoop::ApplyRange(uint64_t last) {

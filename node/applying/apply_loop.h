@@ -115,6 +115,8 @@ class ApplyLoop {
   void SetLeadership(Leadership leadership);
   // The end of the log, acknowledged or not. Before anybody can be told of the entries.
   void SetLogEnd(uint64_t index) { log_end_ = index; }
+  // The log has several new entries, whose signatures a follower can check while it waits for their commit.
+  void CheckSignaturesSoon() { Wake(); }
   // Whether this node's promises are whole, so that it may sign.
   void SetMaySign(bool may_sign) { may_sign_ = may_sign; }
   void Deliver(uint64_t from, HeadMessage message);
@@ -159,6 +161,8 @@ class ApplyLoop {
   // apply_loop.cc
   uint64_t applied() const { return state_.applied_index(); }
   absl::Status ApplyRange(uint64_t last);
+  // Checks a few signatures of entries that cannot be applied yet. Returns whether it has found any such entries.
+  bool CheckSignaturesAhead();
   void CompareWithSigned();
   absl::StatusOr<std::vector<consensus::Entry>> ReadRange(uint64_t first, uint64_t last) const;
   std::vector<Decoded> Decode(const std::vector<consensus::Entry>& entries) const;
@@ -204,6 +208,7 @@ class ApplyLoop {
   ledger::State state_;  // ahead of the one that readers see
   std::deque<Range> pending_;
   uint64_t applicable_ = 0;
+  uint64_t checked_ahead_ = 0;                // the last entry that CheckSignaturesAhead has seen
   bool view_is_new_ = true;                   // and nobody has been told
   bool readers_lag_ = false;                  // the store has entries that readers do not see
   std::shared_ptr<const HeadVoters> voters_;  // after the last applied entry

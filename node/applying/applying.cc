@@ -100,6 +100,8 @@ void Applying::Start(Events events) {
 void Applying::OnAppend(const std::vector<consensus::Entry>& entries) {
   buffer_.Append(entries);
   loop_.SetLogEnd(entries.back().index.value());
+  // Waking the thread costs about as much as one check.
+  if (entries.size() > 1) loop_.CheckSignaturesSoon();
 }
 
 void Applying::OnApplicable(consensus::Index index) {

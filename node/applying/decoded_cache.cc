@@ -17,6 +17,12 @@ void DecodedCache::Put(const Data& data, Decoded decoded) {
   }
 }
 
+DecodedCache::Decoded DecodedCache::Find(const Data& data) const {
+  const std::lock_guard lock(mutex_);
+  const auto found = by_data_.find(data.get());
+  return found == by_data_.end() ? nullptr : found->second->decoded;
+}
+
 DecodedCache::Decoded DecodedCache::Take(const Data& data) {
   std::lock_guard lock(mutex_);
   const auto found = by_data_.find(data.get());

@@ -25,6 +25,8 @@ class DecodedCache {
   explicit DecodedCache(size_t max_bytes) : max_bytes_(max_bytes) {}
 
   void Put(const Data& data, Decoded decoded);
+  // Returns null if it is not here.
+  Decoded Find(const Data& data) const;
   // Removes and returns it; null when it is not here.
   Decoded Take(const Data& data);
   size_t bytes() const {

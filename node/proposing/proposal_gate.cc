@@ -67,7 +67,8 @@ void ProposalGate::EndRoundIfCovered() {
     if (state_ != State::kInRound || head_ < last_) return;
     const MonotonicTime now = runtime_->Now();
     is_quick_ = now - opened_ < kQuickRound;
-    gathers = is_quick_ && !expected_.empty() && expected_.size() + waiting_clients_.size() >= kFewestBusyClients;
+    gathers =
+        is_quick_ && !expected_.empty() && expected_.size() + waiting_clients_.size() >= kFewestBusyClients;
     if (gathers) {
       state_ = State::kGathering;
       gathers_until_ = now + (now - opened_);

@@ -74,8 +74,10 @@ void Proposing::Propose(api::Transaction transaction, PlacementDone done) {
     done(placement);
   };
   ProposalGate::Client client(issuer, (*prepared)->owner.key_id);
-  gate_.Add(std::move(client), bytes, [this, transaction = *std::move(prepared), placed = std::move(placed)](
-                       consensus::Raft* raft) { proposer_.Propose(raft, transaction, placed); });
+  gate_.Add(std::move(client), bytes,
+            [this, transaction = *std::move(prepared), placed = std::move(placed)](consensus::Raft* raft) {
+              proposer_.Propose(raft, transaction, placed);
+            });
 }
 
 absl::Status Proposing::Judge(const api::Transaction& transaction) const {

@@ -207,6 +207,23 @@ TEST(LimitsTest, AClientThatDoesNotReadItsAnswersStopsBeingRead) {
   EXPECT_TRUE(stream->Finish().ok());
 }
 
+TEST(LimitsTest, NoAnswerStaysInABufferWhileItsClientWaits) {
+  TestNetwork network;
+  const auto stub = v1::Verification::NewStub(network.Channel(TestCertificates::Get().verifier));
+  grpc::ClientContext context;
+  context.set_deadline(std::chrono::system_clock::now() + std::chrono::minutes(1));
+  const auto stream = stub->VerifyMany(&context);
+  v1::VerifyManyReply reply;
+  for (int row = 1; row <= 40; ++row) {
+    for (int i = 1; i <= row; ++i) {
+      ASSERT_TRUE(stream->Write({}, i < row ? grpc::WriteOptions().set_buffer_hint() : grpc::WriteOptions()));
+    }
+    for (int i = 1; i <= row; ++i) ASSERT_TRUE(stream->Read(&reply)) << "answer " << i << " of " << row;
+  }
+  stream->WritesDone();
+  EXPECT_TRUE(stream->Finish().ok());
+}
+
 TEST(LimitsTest, WhatOneCallerTakesIsNotTakenFromOthers) {
   TestNetwork network([](ServerOptions& o) { o.max_ledger_streams = o.max_submissions_in_flight = 1; });
   network.backend().HoldReads();

@@ -37,7 +37,8 @@ class HashMany : public testing::TestWithParam<HashEngine> {
       SHA256(Data(inputs[i]), inputs[i].size(), hash.data());
       ASSERT_EQ(hashes[i], hash) << inputs[i].size() << " bytes at " << i << " of " << inputs.size();
       std::array<uint8_t, SHA512_DIGEST_LENGTH> mac{};
-      HMAC(EVP_sha512(), key.data(), static_cast<int>(key.size()), Data(inputs[i]), inputs[i].size(), mac.data(), nullptr);
+      HMAC(EVP_sha512(), key.data(), static_cast<int>(key.size()), Data(inputs[i]), inputs[i].size(),
+           mac.data(), nullptr);
       ASSERT_EQ(View(macs[i]), View(mac).substr(0, sizeof(Digest))) << inputs[i].size() << " bytes at " << i;
     }
   }
@@ -74,7 +75,8 @@ INSTANTIATE_TEST_SUITE_P(Engines, HashMany,
 TEST(HashEngines, AreUsedWhereTheProcessorHasThem) {
 #if __has_include(<intel-ipsec-mb.h>)
   EXPECT_EQ(IsAvailable(HashEngine::kAvx2), __builtin_cpu_supports("avx2") && __builtin_cpu_supports("aes"));
-  EXPECT_EQ(IsAvailable(HashEngine::kAvx512), __builtin_cpu_supports("avx512bw") && __builtin_cpu_supports("aes"));
+  EXPECT_EQ(IsAvailable(HashEngine::kAvx512),
+            __builtin_cpu_supports("avx512bw") && __builtin_cpu_supports("aes"));
 #endif
   EXPECT_TRUE(IsAvailable(HashEngine::kOneByOne));
 }

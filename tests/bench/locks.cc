@@ -15,7 +15,8 @@ using Networks = std::vector<std::unique_ptr<SymbolonNetwork>>;
 absl::StatusOr<std::vector<Outcome>> LoadAll(const Networks& networks, uint64_t each, uint32_t count) {
   std::vector<Contender> contenders;
   for (const auto& network : networks) {
-    ASSIGN_OR_RETURN(contenders.emplace_back(), MakeWriters(*network, network->issuers().size(), each, count));
+    ASSIGN_OR_RETURN(contenders.emplace_back(),
+                     MakeWriters(*network, network->issuers().size(), each, count));
   }
   return RunByTurns(contenders, each);
 }

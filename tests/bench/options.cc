@@ -65,7 +65,8 @@ const char kUsage[] =
     "  aged.{make,restart,pages,upkeep,audit,operations,starts,queue}, bulk.{echo,etcd}, "
     "tagging.{background,tags},\n"
     "  national.{registrations,distant,released,tenfold}, people.{publishing,deaths,holds,check,namesakes},\n"
-    "  audit.{export,index,pages}, tags.{search,conversion,batches,downgrade}, versions.{ledger,large,office}.\n";
+    "  audit.{export,index,pages}, tags.{search,conversion,batches,downgrade}, "
+    "versions.{ledger,large,office}.\n";
 
 bool Options::Wants(const std::string& group) const {
   if (only.empty()) return group != "versions";

@@ -76,14 +76,16 @@ absl::Status Send(api::Client& client, const ReadyBatch& batch, std::atomic<uint
   }
 }
 
-absl::StatusOr<Contender> MakeWriters(SymbolonNetwork& network, size_t clients, uint64_t each, uint32_t count) {
+absl::StatusOr<Contender> MakeWriters(SymbolonNetwork& network, size_t clients, uint64_t each,
+                                      uint32_t count) {
   Contender contender;
   ASSIGN_OR_RETURN(contender.nodes, network.Pids());
   for (Issuer& issuer : std::span(network.issuers()).first(clients)) {
     ASSIGN_OR_RETURN(const std::shared_ptr<api::Client> client, network.Connect(issuer.agency, "registrar"));
     // Only the first client sends all of its batches, so the next load begins after what the others have sent.
     ASSIGN_OR_RETURN(issuer.next_sequence, client->NextSequence(issuer.agency, issuer.key_id));
-    ASSIGN_OR_RETURN(auto batches, MakeBatches(issuer, network.trust().network(), RequestsForTurns(each), count));
+    ASSIGN_OR_RETURN(auto batches,
+                     MakeBatches(issuer, network.trust().network(), RequestsForTurns(each), count));
     contender.clients.emplace_back([client, batches = std::move(batches)](uint64_t n) {
       std::atomic<uint64_t> again = 0;
       return Send(*client, batches[n], again);

@@ -33,6 +33,7 @@ absl::StatusOr<std::vector<ReadyBatch>> MakeBatches(Issuer& issuer, const Digest
 absl::Status Send(api::Client& client, const ReadyBatch& batch, std::atomic<uint64_t>& again);
 
 // The first `clients` issuers of the network, each with the batches of `count` attestations for RunByTurns(…, each).
-absl::StatusOr<Contender> MakeWriters(SymbolonNetwork& network, size_t clients, uint64_t each, uint32_t count);
+absl::StatusOr<Contender> MakeWriters(SymbolonNetwork& network, size_t clients, uint64_t each,
+                                      uint32_t count);
 
 }  // namespace symbolon::bench

@@ -49,7 +49,9 @@ absl::StatusOr<uint64_t> Verifiers::AskInStreams(uint64_t attestations, uint64_t
       std::vector<uint64_t> numbers(kNumbers);
       for (uint64_t& number : numbers) number = RandomBelow(attestations);
       absl::Status first;
-      const auto on_reply = [&](size_t, const absl::StatusOr<api::Verified>& reply) { first.Update(reply.status()); };
+      const auto on_reply = [&](size_t, const absl::StatusOr<api::Verified>& reply) {
+        first.Update(reply.status());
+      };
       RETURN_IF_ERROR(connection->VerifyMany(numbers, {}, on_reply));
       return first;
     };

@@ -157,10 +157,12 @@ absl::Status CompareLargeLedgers(const Options& options, const std::string& fold
   BothVersions both{options, report};
   RETURN_IF_ERROR(both.Start(folder));
   constexpr uint64_t kWeight = 4, kWriters = 8;
-  const uint64_t each = options.attestations / (options.turns * kWeight * kWriters * ledger::kMaxBatchCount) + 1;
-  both.Measure("attestations in batches, while the ledger fills", kWeight, &Installation::Write, kWriters, each,
-               ledger::kMaxBatchCount);
-  both.Measure("answers of VerifyMany, by the node's processor time", kWeight, &Installation::StreamAtNode, 1);
+  const uint64_t each =
+      options.attestations / (options.turns * kWeight * kWriters * ledger::kMaxBatchCount) + 1;
+  both.Measure("attestations in batches, while the ledger fills", kWeight, &Installation::Write, kWriters,
+               each, ledger::kMaxBatchCount);
+  both.Measure("answers of VerifyMany, by the node's processor time", kWeight, &Installation::StreamAtNode,
+               1);
   both.Measure("verifications at a node of that ledger", kWeight, &Installation::VerifyAtNode);
   ASSIGN_OR_RETURN(const double memory, both.sides[kMeasured].LargestPeakMiB());
   ASSIGN_OR_RETURN(const double memory_before, both.sides[kReference].LargestPeakMiB());

@@ -32,8 +32,8 @@ absl::StatusOr<std::unique_ptr<SymbolonNetwork>> StartCounted(const std::string&
   ASSIGN_OR_RETURN(auto network, SymbolonNetwork::StartRecommended(folder, clients));
   const std::string file = CountsFile(*network);
   RETURN_IF_ERROR(files::WriteFileAtomically(file, Bytes(sizeof(CallCounts), '\0')));
-  RETURN_IF_ERROR(network->RestartWith(
-      programs, {"LD_PRELOAD=" SYMBOLON_CALL_COUNTS_LIBRARY, fmt::format("{}={}", kCallCountsVariable, file)}));
+  RETURN_IF_ERROR(network->RestartWith(programs, {"LD_PRELOAD=" SYMBOLON_CALL_COUNTS_LIBRARY,
+                                                  fmt::format("{}={}", kCallCountsVariable, file)}));
   return network;
 }
 
@@ -47,14 +47,16 @@ double MetricIn(const std::string& page, const std::string& name) {
 absl::StatusOr<Figures> CountWork(const SymbolonNetwork& network, const std::string& leader) {
   double rounds = 0, messages = 0;
   for (const std::string& agency : network.agencies()) {
-    ASSIGN_OR_RETURN(const http::Answer page, http::Ask({.url = "http://" + network.WebAddress(agency) + "/metrics"}));
+    ASSIGN_OR_RETURN(const http::Answer page,
+                     http::Ask({.url = "http://" + network.WebAddress(agency) + "/metrics"}));
     if (agency == leader) rounds = MetricIn(page.body, "symbolon_log_write_entries_count");
     messages += MetricIn(page.body, "symbolon_peer_messages_total");
   }
   ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(CountsFile(network), sizeof(CallCounts)));
   CallCounts calls{};
   std::memcpy(&calls, bytes.data(), bytes.size());
-  return Figures{rounds, messages, static_cast<double>(calls.syncs), static_cast<double>(calls.signature_checks)};
+  return Figures{rounds, messages, static_cast<double>(calls.syncs),
+                 static_cast<double>(calls.signature_checks)};
 }
 
 absl::StatusOr<Contender> CountedWriters(SymbolonNetwork& network, int clients, uint64_t each) {
@@ -86,8 +88,8 @@ void Describe(const std::string& who, int clients, const Outcome& writes, Report
   }
 }
 
-void CompareRates(int clients, const Outcome& ours, const Outcome& other, const std::string& against, double mark,
-                  Report& report) {
+void CompareRates(int clients, const Outcome& ours, const Outcome& other, const std::string& against,
+                  double mark, Report& report) {
   report.Add(WithTurns({.what = fmt::format("one attestation per request, {} clients", clients),
                         .against = against,
                         .unit = "/s",
@@ -141,7 +143,8 @@ absl::Status MeasureWrites(const Options& options, const std::string& folder, Re
     CompareWaits(ours, outcomes[1], etcd, 3.8, report);
     if (earlier) CompareWaits(ours, outcomes[2], before, 1.05, report);
     for (size_t i = 0; i < kCounted.size(); ++i)
-      report.Add(fmt::format("one attestation, one client: {} per write", kCounted.at(i)), ours.counts_alone[i], "");
+      report.Add(fmt::format("one attestation, one client: {} per write", kCounted.at(i)),
+                 ours.counts_alone[i], "");
   }
   return absl::OkStatus();
 }

@@ -139,6 +139,29 @@ TEST_P(StatusRegisterHistory, EveryNumberIsProvedAlsoAfterRestoring) {
 
 INSTANTIATE_TEST_SUITE_P(Seeds, StatusRegisterHistory, ::testing::Range(0, 12));
 
+// A register keeps fewer levels of its tree each time that it doubles, from 2^16 chunks on.
+TEST(StatusRegister, ALargeOneStillProvesItsNumbers) {
+  StatusRegister r;
+  MemoryTree tree;
+  Bytes stored;
+  for (const uint64_t chunks : {1, 1 << 16, (1 << 16) + 1, (1 << 19) + 5}) {
+    r.Append(chunks * kNumbersPerChunk - r.count(), Status::kValid);
+    r.Set(r.count() - 1, Status::kRevoked);
+    for (uint64_t chunk = tree.size(); chunk < chunks; ++chunk) {
+      tree.Append(StatusLeafHash(chunk, r.Chunk(chunk)));
+      stored.append(View(r.Chunk(chunk)));
+    }
+    ASSERT_EQ(r.Root(), tree.Root()) << chunks;
+    ASSERT_EQ(StatusRegister::Restore(r.count(), stored)->Root(), tree.Root()) << chunks;
+    for (const uint64_t chunk : {uint64_t{0}, chunks / 3, chunks - 1}) {
+      const StatusProof proof = r.Prove(chunk * kNumbersPerChunk);
+      EXPECT_TRUE(
+          VerifyInclusion(StatusLeafHash(chunk, proof.chunk), chunk, chunks, proof.path, tree.Root()).ok())
+          << "chunk " << chunk << " of " << chunks;
+    }
+  }
+}
+
 TEST(StatusRegister, ValidNumbersThatFitTouchNoChunk) {
   StatusRegister r;
   r.Append(10, Status::kValid);

@@ -31,7 +31,8 @@ class SubmissionsTest : public testing::Test {
              },
              .receipt = [](uint64_t index) -> absl::StatusOr<Bytes> {
                return Bytes("receipt ") + char('0' + index);
-             }}) {}
+             },
+             .flush = [this](NodeId) { ++flushes_; }}) {}
 
   static constexpr Digest kTransaction{1}, kAnother{2};
 
@@ -58,6 +59,7 @@ class SubmissionsTest : public testing::Test {
 
   std::optional<NodeId> leader_ = NodeId(1);
   absl::Status own_judgement_;
+  int flushes_ = 0;
   std::vector<PlacementDone> here_, forwarded_;
   std::map<uint64_t, AppliedEntry> applied_;
   std::deque<std::optional<absl::StatusOr<api::Submitted>>> results_;
@@ -73,6 +75,19 @@ TEST_F(SubmissionsTest, SuccessIsTheProposedEntryApplied) {
   EXPECT_EQ((*results_[i])->receipt, "receipt 5");
   EXPECT_EQ((*results_[i])->first_attestation, 40u);
   EXPECT_FALSE((*results_[i])->existing);
+}
+
+TEST_F(SubmissionsTest, TransactionsLeaveForTheLeaderOnceAllAnsweredClientsHaveReturned) {
+  leader_ = NodeId(2);
+  for (size_t i = 0; i < 2; ++i) {
+    Submit();
+    forwarded_[i](At(5, 2));
+  }
+  Apply(5, 2);
+  Submit();
+  EXPECT_EQ(flushes_, 0);
+  Submit();
+  EXPECT_EQ(flushes_, 1);
 }
 
 // RB-30: another entry at the same index is not success.

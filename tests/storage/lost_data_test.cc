@@ -24,7 +24,9 @@ TEST(LostData, ADiskErrorIsNoLoss) {
   // The operating system's disk says this after any error but a missing file.
   struct Doubting : SimulatedDisk {
     bool Exists(const std::string& /*path*/) const override { return true; }
-    absl::StatusOr<std::vector<std::string>> List(const std::string& /*path*/) const override { return names; }
+    absl::StatusOr<std::vector<std::string>> List(const std::string& /*path*/) const override {
+      return names;
+    }
     absl::StatusOr<std::vector<std::string>> names = std::vector<std::string>{"MARK"};
   } disk;
   EXPECT_TRUE(CheckNoLostData(disk, "data").ok());

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <bit>
 #include <cassert>
 #include <cstring>
 
@@ -39,18 +40,20 @@ StatusLeaf MakeStatusLeaf(uint64_t chunk_number, const StatusChunk& chunk) {
   return leaf;
 }
 
-// The tree within a group of chunks is not kept. It would double the memory, and takes microseconds to hash.
-constexpr size_t kChunksInGroup = 16;
+// The tree within a group of chunks is not kept, so each proof hashes it again. Groups grow with the register: the whole tree
+// of a large one would double its memory.
+constexpr size_t kMostChunksInGroup = 16;
+constexpr size_t kMostSmallGroups = size_t{1} << 16;  // Their tree takes 4 MiB.
 
 // The root of the group that has this chunk. `path` gets the chunk's way there, unless it is null.
-Digest GroupRoot(const std::vector<StatusChunk>& chunks, uint64_t chunk_number,
+Digest GroupRoot(const std::vector<StatusChunk>& chunks, uint64_t group_size, uint64_t chunk_number,
                  std::vector<Digest>* path = nullptr) {
-  size_t index = chunk_number % kChunksInGroup;
+  size_t index = chunk_number % group_size;
   const uint64_t first = chunk_number - index;
-  std::array<Digest, kChunksInGroup> nodes;
-  std::span<Digest> level = std::span(nodes).first(std::min<uint64_t>(kChunksInGroup, chunks.size() - first));
-  std::array<StatusLeaf, kChunksInGroup> leaves;
-  std::array<ByteView, kChunksInGroup> inputs;
+  std::array<Digest, kMostChunksInGroup> nodes;
+  std::span<Digest> level = std::span(nodes).first(std::min<uint64_t>(group_size, chunks.size() - first));
+  std::array<StatusLeaf, kMostChunksInGroup> leaves;
+  std::array<ByteView, kMostChunksInGroup> inputs;
   for (size_t i = 0; i < level.size(); ++i) {
     leaves[i] = MakeStatusLeaf(first + i, chunks[first + i]);
     inputs[i] = ByteView(leaves[i].data(), leaves[i].size());
@@ -85,7 +88,8 @@ absl::StatusOr<StatusRegister> StatusRegister::Restore(uint64_t count, ByteView 
   result.count_ = count;
   result.chunks_.resize(expected);
   if (expected != 0) std::memcpy(result.chunks_.data(), chunks.data(), chunks.size());
-  for (uint64_t first = 0; first < expected; first += kChunksInGroup) result.unhashed_.insert(first);
+  result.GrowGroups();
+  for (uint64_t first = 0; first < expected; first += result.group_size_) result.unhashed_.insert(first);
   result.Root();
   return result;
 }
@@ -130,13 +134,22 @@ void StatusRegister::SetNode(size_t level, uint64_t index, const Digest& hash) {
   }
 }
 
+// The level above the roots of the groups has the roots of groups of twice the size. A single root stays one.
+void StatusRegister::GrowGroups() {
+  for (; group_size_ < kMostChunksInGroup && chunks_.size() > group_size_ * kMostSmallGroups;
+       group_size_ *= 2) {
+    if (levels_.size() > 1) levels_.erase(levels_.begin());
+  }
+}
+
 Digest StatusRegister::Root() {
+  GrowGroups();
   std::vector<uint64_t> dirty(unhashed_.begin(), unhashed_.end());
-  for (uint64_t& index : dirty) index /= kChunksInGroup;
+  for (uint64_t& index : dirty) index /= group_size_;
   std::sort(dirty.begin(), dirty.end());
   dirty.erase(std::unique(dirty.begin(), dirty.end()), dirty.end());
   unhashed_.clear();
-  for (uint64_t group : dirty) SetNode(0, group, GroupRoot(chunks_, group * kChunksInGroup));
+  for (uint64_t group : dirty) SetNode(0, group, GroupRoot(chunks_, group_size_, group * group_size_));
   for (size_t level = 0; !dirty.empty() && levels_[level].size() > 1; ++level) {
     for (uint64_t& index : dirty) index /= 2;
     dirty.erase(std::unique(dirty.begin(), dirty.end()), dirty.end());
@@ -154,8 +167,9 @@ StatusProof StatusRegister::Prove(uint64_t attestation_number) const {
   assert(unhashed_.empty());
   uint64_t index = StatusChunkOf(attestation_number);
   StatusProof proof{chunks_[index], {}};
-  GroupRoot(chunks_, index, &proof.path);
-  index /= kChunksInGroup;
+  proof.path.reserve(std::bit_width(chunks_.size()));
+  if (group_size_ > 1) GroupRoot(chunks_, group_size_, index, &proof.path);
+  index /= group_size_;
   for (size_t level = 0; levels_[level].size() > 1; ++level, index /= 2) {
     const uint64_t sibling = index ^ 1;
     if (sibling < levels_[level].size()) proof.path.push_back(levels_[level][sibling]);

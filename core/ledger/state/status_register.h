@@ -1,7 +1,7 @@
 #pragma once
 // The status register: two bits for every attestation number, packed as in the IETF Token Status List, and a
 // Merkle tree over chunks of 64 bytes (docs/specification/formats.md section 8). It takes about a quarter of a byte of memory for each
-// number, tree included.
+// number, and at most 4 MiB more for the lowest levels of the tree.
 //
 // Copyable. Not thread-safe; const functions may run at the same time as each other.
 
@@ -65,10 +65,12 @@ class StatusRegister {
 
  private:
   void SetNode(size_t level, uint64_t index, const Digest& hash);
+  void GrowGroups();
   void ChunkChanged(uint64_t chunk_number);
 
   uint64_t count_ = 0;
   std::vector<StatusChunk> chunks_;
+  uint64_t group_size_ = 1;  // a power of two
   std::vector<std::vector<Digest>>
       levels_;  // [0]: roots of groups of chunks; a lone right node moves up unchanged
   absl::flat_hash_set<uint64_t> unhashed_;  // chunks whose leaf hash is out of date

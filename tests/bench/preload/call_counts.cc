@@ -29,9 +29,9 @@ void Count(uint64_t CallCounts::*counter) {
 
 }  // namespace
 
-#define COUNT_AND_CALL(counter, function, ...)                                                  \
+#define COUNT_AND_CALL(counter, function, ...)                                                   \
   static const auto real = reinterpret_cast<decltype(&(function))>(dlsym(RTLD_NEXT, #function)); \
-  Count(&CallCounts::counter);                                                                  \
+  Count(&CallCounts::counter);                                                                   \
   return real(__VA_ARGS__)
 
 extern "C" {

@@ -331,7 +331,8 @@ office::OpenCrvsSettings ServeEvent(World& world, const Entry& entry, bool is_re
   world.federation->Serve(settings.auth + "/token", R"({"access_token": "made up"})");
   world.federation->Serve(
       settings.events + "/events/search",
-      fmt::format(R"({{"total": 1, "results": [{{"id": "e", "createdAt": "{0}", "updatedAt": "{0}"}}]}})", kTime));
+      fmt::format(R"({{"total": 1, "results": [{{"id": "e", "createdAt": "{0}", "updatedAt": "{0}"}}]}})",
+                  kTime));
   world.federation->Serve(settings.events + "/events/e",
                           Json{{"type", "birth"}, {"actions", actions}}.dump());
   return settings;
