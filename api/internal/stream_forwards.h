@@ -2,8 +2,8 @@
 // Tracks the small transactions that a Raft follower forwards on its stream to the leader, until each is answered.
 //
 // The overhead of a message exceeds the cost of a transaction, so transactions are batched. A transaction is sent at
-// once only if no other transaction awaits an answer. Otherwise it is sent with the next message, because the leader is
-// busy with a consensus round and would delay it anyway (node/proposing/proposal_gate.h).
+// once only if no other transaction awaits an answer. Otherwise it is sent with the next message, or when the node
+// flushes them, because the leader collects transactions for its next round (node/proposing/proposal_gate.h).
 
 #include <chrono>
 #include <cstdint>

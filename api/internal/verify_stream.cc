@@ -1,7 +1,5 @@
 #include "api/internal/verify_stream.h"
 
-#include <utility>
-
 #include "api/internal/conversion.h"
 #include "api/internal/status_conversion.h"
 
@@ -9,6 +7,8 @@ namespace symbolon::api::internal {
 namespace {
 
 constexpr size_t kWindow = 256;  // unanswered requests of one stream
+// A client that has only a few requests in flight does not get so far ahead, and never waits for a pause.
+constexpr int kEarlyRequestsForPause = 4;
 
 v1::VerifyManyReply Failed(uint64_t id, const absl::Status& status) {
   const grpc::Status bounded = ToGrpc(status);
@@ -54,7 +54,7 @@ void VerifyStream::TakeRequest() {
     const std::lock_guard lock(mutex_);
     ++waiting_;
     taking_ = true;
-    client_is_ahead_ = writing_;
+    early_requests_ = writing_ ? early_requests_ + 1 : 0;
   }
   const v1::VerifyManyRequest& request = request_.message;
   const uint64_t id = request.id();
@@ -120,10 +120,10 @@ void VerifyStream::OnDone() {
   const std::shared_ptr<VerifyStream> last = std::move(self_);
 }
 
-// gRPC does not tell whether another request has arrived. So the next read starts before the write, and ends first if the
-// client does not wait for each answer. One pause then keeps the writes an answer behind the reads, for as long as the row lasts.
-bool VerifyStream::WaitsForNext() {
-  if (pausing_ || !reading_ || !std::exchange(client_is_ahead_, false)) return pausing_;
+// An answer may stay in gRPC's buffer only if the next one is ready. Reads and writes take turns, so after one pause that
+// holds until the requests run out. gRPC rounds the alarm's time up to the next millisecond.
+void VerifyStream::Pause() {
+  early_requests_ = 0;
   pausing_ = true;
   end_of_pause_ = std::make_unique<grpc::Alarm>();
   end_of_pause_->Set(gpr_now(GPR_CLOCK_MONOTONIC), [stream = weak_from_this()](bool) {
@@ -135,7 +135,6 @@ bool VerifyStream::WaitsForNext() {
     }
     self->Advance();
   });
-  return true;
 }
 
 void VerifyStream::Advance() {
@@ -153,12 +152,16 @@ void VerifyStream::Advance() {
       refused = refused_;
     } else if (!*broken_) {
       if (!reading_ && !read_all_ && waiting_ + replies_.size() < kWindow) reading_ = read = true;
+      const bool may_write = !writing_ && !taking_;
       const bool has_more = replies_.size() > 1;
-      if (!writing_ && !taking_ && !replies_.empty() && (has_more || !WaitsForNext())) {
+      if (may_write && replies_.size() == 1 && reading_ && early_requests_ >= kEarlyRequestsForPause) Pause();
+      if (may_write && !replies_.empty() && (has_more || !pausing_ || read_all_)) {
         writing_ = true;
-        client_is_ahead_ = false;
         write = &replies_.front();
-        if (has_more) options.set_buffer_hint();  // The last answer of the row takes the others along.
+        if (has_more) {
+          options.set_buffer_hint();
+          early_requests_ = 0;
+        }
       }
     }
   }
@@ -167,6 +170,7 @@ void VerifyStream::Advance() {
     Finish(*broken_ ? grpc::Status(grpc::StatusCode::CANCELLED, "the client has gone") : ToGrpc(refused));
     return;
   }
+  // The read starts first, so that a request which has arrived already ends it before the write ends.
   if (read) StartRead(&request_);
   if (write != nullptr) StartWrite(write, options);
 }

@@ -21,7 +21,7 @@ namespace symbolon::api::internal {
 // answers stops being read. Answers go out in the order in which they are ready. Thread-safe; keeps itself
 // alive.
 //
-// A packet costs more than a proof, so the answers to a row of requests share their packets.
+// A packet costs more than a proof, so answers share packets while the client sends requests without waiting.
 class VerifyStream final
     : public grpc::ServerBidiReactor<Bounded<v1::VerifyManyRequest>, v1::VerifyManyReply>,
       public std::enable_shared_from_this<VerifyStream> {
@@ -44,8 +44,8 @@ class VerifyStream final
   void Reply(v1::VerifyManyReply reply);
   // Starts what may be started now: the next read, the next write or the end of the call.
   void Advance();
-  // Whether the only ready answer should wait a moment for the next one.
-  bool WaitsForNext() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  // Holds the only ready answer back until the next one is ready, but for at most about a millisecond.
+  void Pause() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
 
   Runtime* runtime_;
   grpc::CallbackServerContext* context_;
@@ -60,10 +60,11 @@ class VerifyStream final
   size_t waiting_ ABSL_GUARDED_BY(mutex_) = 0;                       // requests that are not in replies_ yet
   std::deque<v1::VerifyManyReply> replies_ ABSL_GUARDED_BY(mutex_);  // front: being written, when writing_
   bool reading_ ABSL_GUARDED_BY(mutex_) = false;
-  bool taking_ ABSL_GUARDED_BY(mutex_) =
-      false;  // The running read has ended, and its request is being answered.
+  // The running read has ended, and its request is being answered.
+  bool taking_ ABSL_GUARDED_BY(mutex_) = false;
   bool writing_ ABSL_GUARDED_BY(mutex_) = false;
-  bool client_is_ahead_ ABSL_GUARDED_BY(mutex_) = false;  // A request has arrived during the last write.
+  // How many successive requests have arrived while an answer was written in a packet of its own.
+  int early_requests_ ABSL_GUARDED_BY(mutex_) = 0;
   bool pausing_ ABSL_GUARDED_BY(mutex_) = false;
   std::unique_ptr<grpc::Alarm> end_of_pause_ ABSL_GUARDED_BY(mutex_);
   bool read_all_ ABSL_GUARDED_BY(mutex_) = false;

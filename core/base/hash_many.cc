@@ -34,39 +34,34 @@ void HmacOneByOne(const Secret<32>& key, std::span<const ByteView> messages, uin
 }
 
 #ifdef SYMBOLON_HAS_IPSEC_MB
-// The library refuses an empty input, and counts an input's length in 16 bits.
+// The library refuses an empty input for HMAC, and counts an input's length in 16 bits.
 bool FitsLanes(ByteView input) {
   constexpr size_t kMostBytes = 60'000;
   return !input.empty() && input.size() <= kMostBytes;
 }
 
-// Submits one job for each input, of which `describe` fills in the hash. Returns false if any has failed.
-template <typename Describe>
-bool RunJobs(IMB_MGR* manager, std::span<const ByteView> inputs, uint8_t* out, const Describe& describe) {
+void DescribeHash(IMB_HASH_ALG algorithm, ByteView input, uint8_t* out, IMB_JOB& job) {
+  job.cipher_mode = IMB_CIPHER_NULL;
+  job.cipher_direction = IMB_DIR_ENCRYPT;
+  job.chain_order = IMB_ORDER_HASH_CIPHER;
+  job.hash_alg = algorithm;
+  job.src = Data(input);
+  job.hash_start_src_offset_in_bytes = 0;
+  job.msg_len_to_hash_in_bytes = input.size();
+  job.auth_tag_output = out;
+  job.auth_tag_output_len_in_bytes = sizeof(Digest);
+}
+
+// Version 1.3 of the library writes one global variable in each call, which all threads contend for. So this makes few calls.
+bool Sha256InLanes(IMB_MGR* manager, std::span<const ByteView> inputs, std::span<Digest> hashes) {
   if (manager == nullptr || !std::ranges::all_of(inputs, FitsLanes)) return false;
   size_t done = 0;
-  for (const ByteView input : inputs) {
-    IMB_JOB* job = IMB_GET_NEXT_JOB(manager);
-    job->cipher_mode = IMB_CIPHER_NULL;
-    job->cipher_direction = IMB_DIR_ENCRYPT;
-    job->chain_order = IMB_ORDER_HASH_CIPHER;
-    job->src = Data(input);
-    job->hash_start_src_offset_in_bytes = 0;
-    job->msg_len_to_hash_in_bytes = input.size();
-    job->auth_tag_output = out;
-    job->auth_tag_output_len_in_bytes = sizeof(Digest);
-    describe(*job);
-    out += sizeof(Digest);
-    for (job = IMB_SUBMIT_JOB(manager); job != nullptr; job = IMB_GET_COMPLETED_JOB(manager))
-      done += job->status == IMB_STATUS_COMPLETED;
+  for (size_t i = 0; i < inputs.size(); ++i) {
+    DescribeHash(IMB_AUTH_SHA_256, inputs[i], hashes[i].data(), *IMB_GET_NEXT_JOB(manager));
+    if (const IMB_JOB* const job = IMB_SUBMIT_JOB(manager)) done += job->status == IMB_STATUS_COMPLETED;
   }
   while (const IMB_JOB* const job = IMB_FLUSH_JOB(manager)) done += job->status == IMB_STATUS_COMPLETED;
   return done == inputs.size();
-}
-
-bool Sha256InLanes(IMB_MGR* manager, std::span<const ByteView> inputs, std::span<Digest> hashes) {
-  return RunJobs(manager, inputs, reinterpret_cast<uint8_t*>(hashes.data()),
-                 [](IMB_JOB& job) { job.hash_alg = IMB_AUTH_SHA_256; });
 }
 
 // The library takes an HMAC key as the hashes of its two padded blocks. Version 1.3 has no call that pads them.
@@ -81,13 +76,21 @@ Secret<IMB_SHA512_DIGEST_SIZE_IN_BYTES> HashOfPaddedKey(IMB_MGR* manager, const 
 }
 
 bool HmacInLanes(IMB_MGR* manager, const Secret<32>& key, std::span<const ByteView> messages, uint8_t* out) {
-  if (manager == nullptr) return false;
+  if (manager == nullptr || !std::ranges::all_of(messages, FitsLanes)) return false;
   alignas(16) const auto inner = HashOfPaddedKey(manager, key, 0x36),
                          outer = HashOfPaddedKey(manager, key, 0x5c);
-  return RunJobs(manager, messages, out, [&](IMB_JOB& job) {
-    job.hash_alg = IMB_AUTH_HMAC_SHA_512;
-    job.u.HMAC = {inner.data(), outer.data()};
-  });
+  // NOLINTNEXTLINE(bugprone-invalid-enum-default-initialization): the loop sets all that a hash reads.
+  std::array<IMB_JOB, 32> jobs{};
+  while (!messages.empty()) {
+    const auto count = static_cast<uint32_t>(std::min(jobs.size(), messages.size()));
+    for (size_t i = 0; i < count; ++i, out += sizeof(Digest)) {
+      DescribeHash(IMB_AUTH_HMAC_SHA_512, messages[i], out, jobs[i]);
+      jobs[i].u.HMAC = {inner.data(), outer.data()};
+    }
+    if (IMB_SUBMIT_HASH_BURST(manager, jobs.data(), count, IMB_AUTH_HMAC_SHA_512) != count) return false;
+    messages = messages.subspan(count);
+  }
+  return true;
 }
 
 // The library has other code for each kind of processor. Wrong hashes would fork a ledger, or make papers that never
@@ -118,6 +121,7 @@ Manager MakeManager(HashEngine engine) {
   Manager manager(fits ? alloc_mb_mgr(IMB_FLAG_SHANI_OFF) : nullptr, free_mb_mgr);
   if (manager == nullptr) return manager;
   (is_wide ? init_mb_mgr_avx512 : init_mb_mgr_avx2)(manager.get());
+  if (imb_get_errno(manager.get()) != 0) manager.reset();
   return manager;
 }
 

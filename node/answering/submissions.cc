@@ -94,7 +94,6 @@ void Submissions::Add(const Pointer& submission) {
 void Submissions::Route(const Pointer& submission) {
   const auto leader = callbacks_.leader();
   std::shared_ptr<const api::Transaction> transaction;
-  bool all_have_returned = false;
   {
     std::lock_guard lock(mutex_);
     if (submission->phase == Phase::kEnded) return;
@@ -105,7 +104,6 @@ void Submissions::Route(const Pointer& submission) {
     }
     submission->phase = Phase::kPlacing;
     transaction = submission->transaction;
-    all_have_returned = returning_ > 0 && --returning_ == 0;
   }
   auto placed = [this, submission, transaction,
                  forwarded = *leader != self_](const absl::StatusOr<Placement>& placement) {
@@ -121,8 +119,13 @@ void Submissions::Route(const Pointer& submission) {
     callbacks_.propose_here(*transaction, std::move(placed));
   } else {
     callbacks_.forward(*leader, *transaction, std::move(placed));
-    if (all_have_returned) callbacks_.flush(*leader);
+    if (CountReturn()) callbacks_.flush(*leader);
   }
+}
+
+bool Submissions::CountReturn() {
+  const std::lock_guard lock(mutex_);
+  return returning_ > 0 && --returning_ == 0;
 }
 
 void Submissions::OnPlaced(const Pointer& submission, const absl::StatusOr<Placement>& placement) {

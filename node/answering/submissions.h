@@ -104,6 +104,8 @@ class Submissions {
 
   void Add(const Pointer& submission);
   void Route(const Pointer& submission);
+  // Counts a forwarded transaction. Returns whether it was the last one that was expected.
+  bool CountReturn();
   void OnPlaced(const Pointer& submission, const absl::StatusOr<Placement>& placement);
   void AwaitApply(const Pointer& submission, const Placement& placement);
   // Ends the submission if the entry at this index, where it should be, is shown.
@@ -122,8 +124,8 @@ class Submissions {
   std::vector<Pointer> parked_ ABSL_GUARDED_BY(mutex_);                      // no leader to send it to
   std::map<uint64_t, std::vector<Pointer>> in_log_ ABSL_GUARDED_BY(mutex_);  // by index
   std::multimap<MonotonicTime, Pointer> all_ ABSL_GUARDED_BY(mutex_);        // by deadline
-  size_t returning_ ABSL_GUARDED_BY(mutex_) =
-      0;  // clients that the last head has answered, and that may send again
+  // How many clients the last head has answered that have not sent again.
+  size_t returning_ ABSL_GUARDED_BY(mutex_) = 0;
   bool stopped_ ABSL_GUARDED_BY(mutex_) = false;
 };
 

@@ -88,7 +88,12 @@ void ApplyLoop::SetApplicable(consensus::Index index) {
   Wake();
 }
 
+void ApplyLoop::CheckSignaturesSoon() {
+  if (!leads_) Wake();
+}
+
 void ApplyLoop::SetLeadership(Leadership leadership) {
+  leads_ = leadership.leading;
   {
     const std::lock_guard lock(mutex_);
     inbox_.leadership = leadership;

@@ -116,7 +116,7 @@ class ApplyLoop {
   // The end of the log, acknowledged or not. Before anybody can be told of the entries.
   void SetLogEnd(uint64_t index) { log_end_ = index; }
   // The log has several new entries, whose signatures a follower can check while it waits for their commit.
-  void CheckSignaturesSoon() { Wake(); }
+  void CheckSignaturesSoon();
   // Whether this node's promises are whole, so that it may sign.
   void SetMaySign(bool may_sign) { may_sign_ = may_sign; }
   void Deliver(uint64_t from, HeadMessage message);
@@ -235,6 +235,7 @@ class ApplyLoop {
 
   std::atomic<uint64_t> log_end_{0};
   std::atomic<bool> may_sign_{true};
+  std::atomic<bool> leads_{false};
   std::atomic<bool> is_behind_{false};
   std::atomic<MonotonicTime> due_{kNever};  // the turn that has not ended yet
   std::atomic<uint64_t> steps_{0};

@@ -1,5 +1,6 @@
 #include "node/proposing/proposal_gate.h"
 
+#include <algorithm>
 #include <utility>
 
 namespace symbolon::node {
@@ -20,6 +21,7 @@ void ProposalGate::Stop() {
   std::vector<Task> proposals;
   {
     const std::lock_guard lock(mutex_);
+    stopped_ = true;
     proposals = Open();
   }
   Propose(std::move(proposals));
@@ -31,10 +33,11 @@ void ProposalGate::Add(Client client, size_t bytes, Task proposal) {
     const std::lock_guard lock(mutex_);
     waiting_.push_back(std::move(proposal));
     waiting_bytes_ += bytes;
-    expected_.erase(client);
-    waiting_clients_.insert(std::move(client));
-    const bool waits = state_ == State::kInRound || (state_ == State::kGathering && !expected_.empty());
-    if (waits && waiting_bytes_ < kEnoughBytes) return;
+    const bool returns = answered_.busy.erase(client) + answered_.others.erase(client) > 0;
+    const bool is_busy = returns && runtime_->Now() <= returns_until_;
+    (is_busy ? waiting_clients_.busy : waiting_clients_.others).insert(std::move(client));
+    const bool waits = state_ == State::kInRound || (state_ == State::kGathering && !answered_.busy.empty());
+    if (waits && !stopped_ && waiting_bytes_ < kEnoughBytes) return;
     proposals = Open();
   }
   Propose(std::move(proposals));
@@ -45,33 +48,37 @@ void ProposalGate::OnHead(uint64_t size) {
     const std::lock_guard lock(mutex_);
     head_ = size;
   }
-  EndRoundIfCovered();
+  EndCoveredRounds();
 }
 
 void ProposalGate::OnTick() {
   std::vector<Task> proposals;
   {
     const std::lock_guard lock(mutex_);
-    if (state_ != State::kInRound || (is_quick_ && runtime_->Now() - opened_ < kQuickRound)) return;
-    is_quick_ = false;
+    if (state_ != State::kInRound) return;
+    const Round& round = rounds_.back();
+    if (round.clients.busy.size() >= kFewestBusyClients && runtime_->Now() - round.opened < kQuickRound)
+      return;
     proposals = Open();
   }
   Propose(std::move(proposals));
 }
 
-void ProposalGate::EndRoundIfCovered() {
+void ProposalGate::EndCoveredRounds() {
   std::vector<Task> proposals;
   bool gathers = false;
   {
     const std::lock_guard lock(mutex_);
-    if (state_ != State::kInRound || head_ < last_) return;
     const MonotonicTime now = runtime_->Now();
-    is_quick_ = now - opened_ < kQuickRound;
-    gathers =
-        is_quick_ && !expected_.empty() && expected_.size() + waiting_clients_.size() >= kFewestBusyClients;
+    for (; !rounds_.empty() && rounds_.front().last <= head_; rounds_.pop_front()) {
+      const auto duration = now - rounds_.front().opened;
+      answered_ = duration < kQuickRound ? std::move(rounds_.front().clients) : Clients();
+      returns_until_ = now + duration;
+    }
+    if (state_ != State::kInRound || !rounds_.empty()) return;
+    gathers = answered_.busy.size() >= kFewestBusyClients;
     if (gathers) {
       state_ = State::kGathering;
-      gathers_until_ = now + (now - opened_);
     } else {
       proposals = Open();
     }
@@ -85,7 +92,7 @@ MonotonicTime ProposalGate::EndGatheringIfDue() {
   {
     const std::lock_guard lock(mutex_);
     if (state_ != State::kGathering) return kNever;
-    if (runtime_->Now() < gathers_until_) return gathers_until_;
+    if (runtime_->Now() < returns_until_) return returns_until_;
     proposals = Open();
   }
   Propose(std::move(proposals));
@@ -94,10 +101,11 @@ MonotonicTime ProposalGate::EndGatheringIfDue() {
 
 std::vector<ProposalGate::Task> ProposalGate::Open() {
   state_ = waiting_.empty() ? State::kOpen : State::kInRound;
-  expected_ = std::exchange(waiting_clients_, {});
+  if (waiting_.empty()) return {};
+  const MonotonicTime now = runtime_->Now();
+  while (!rounds_.empty() && now - rounds_.front().opened >= kQuickRound) rounds_.pop_front();
+  rounds_.push_back({now, std::exchange(waiting_clients_, {})});
   waiting_bytes_ = 0;
-  last_ = UINT64_MAX;
-  opened_ = runtime_->Now();
   return std::exchange(waiting_, {});
 }
 
@@ -111,9 +119,10 @@ void ProposalGate::Run(const std::vector<Task>& proposals, consensus::Raft* raft
   for (const Task& proposal : proposals) proposal(raft);
   {
     const std::lock_guard lock(mutex_);
-    last_ = raft == nullptr ? 0 : raft->last().index.value();
+    const auto round = std::ranges::find(rounds_, UINT64_MAX, &Round::last);
+    if (round != rounds_.end()) round->last = raft == nullptr ? 0 : raft->last().index.value();
   }
-  EndRoundIfCovered();
+  EndCoveredRounds();
 }
 
 }  // namespace symbolon::node

@@ -7,6 +7,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <deque>
 #include <functional>
 #include <memory>
 #include <mutex>
@@ -20,11 +21,11 @@
 namespace symbolon::node {
 
 // A round begins when the gate opens, and ends when a final head covers its proposals. New proposals wait for that end, but
-// at most until the next tick of a slow round. If 64 KiB wait, they go at once.
+// at most until the next tick. If 64 KiB wait, they go at once.
 //
-// A busy client sends its next transaction as soon as it has a receipt. So after a quick round of a busy network, the gate
-// also waits for that round's clients to return. Otherwise they would form two groups, which take turns and need twice the
-// rounds. It waits no longer than the round took. Thread-safe.
+// A client is busy if its last round was quick, and it has sent again within that round's duration. Busy clients would form
+// two groups, which take turns and need twice the rounds. So no tick cuts a quick round with several of them short, and after it
+// the gate waits for their return, but no longer than the round took. Thread-safe.
 class ProposalGate {
  public:
   // Runs in the event loop's turn; with nullptr when the loop has stopped.
@@ -36,7 +37,7 @@ class ProposalGate {
 
   // A round that takes longer is slow: it waits for distant nodes or for a disk, and not for a processor.
   static constexpr std::chrono::milliseconds kQuickRound{80};
-  // With fewer clients the processors keep up, so nobody waits for the others.
+  // With fewer busy clients the processors keep up, so nobody waits for the others.
   static constexpr size_t kFewestBusyClients = 4;
 
   ProposalGate(Runtime* runtime, Post post);
@@ -52,8 +53,17 @@ class ProposalGate {
 
  private:
   enum class State : uint8_t { kOpen, kInRound, kGathering };
+  struct Clients {
+    absl::flat_hash_set<Client> busy;
+    absl::flat_hash_set<Client> others;
+  };
+  struct Round {
+    MonotonicTime opened;
+    Clients clients;
+    uint64_t last = UINT64_MAX;  // The entry of its last proposal, once the event loop has run them.
+  };
 
-  void EndRoundIfCovered();
+  void EndCoveredRounds();
   MonotonicTime EndGatheringIfDue();
   // Begins a round with all that waits. The caller passes the result to Propose, without the lock.
   std::vector<Task> Open() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
@@ -65,16 +75,15 @@ class ProposalGate {
   std::mutex mutex_;
   State state_ ABSL_GUARDED_BY(mutex_) = State::kOpen;
   std::vector<Task> waiting_ ABSL_GUARDED_BY(mutex_);
-  absl::flat_hash_set<Client> waiting_clients_ ABSL_GUARDED_BY(mutex_);
   size_t waiting_bytes_ ABSL_GUARDED_BY(mutex_) = 0;
-  // The clients of the last round that have not sent another proposal.
-  absl::flat_hash_set<Client> expected_ ABSL_GUARDED_BY(mutex_);
-  uint64_t last_ ABSL_GUARDED_BY(mutex_) = UINT64_MAX;  // the entry of that round's last proposal
+  Clients waiting_clients_ ABSL_GUARDED_BY(mutex_);
+  // The rounds that no head covers, oldest first. A slow one is forgotten when another begins.
+  std::deque<Round> rounds_ ABSL_GUARDED_BY(mutex_);
+  // The clients of the last quick round that have not sent again. They are busy if they do before `returns_until_`.
+  Clients answered_ ABSL_GUARDED_BY(mutex_);
+  MonotonicTime returns_until_ ABSL_GUARDED_BY(mutex_);
   uint64_t head_ ABSL_GUARDED_BY(mutex_) = 0;
-  MonotonicTime opened_ ABSL_GUARDED_BY(mutex_);
-  MonotonicTime gathers_until_ ABSL_GUARDED_BY(mutex_);
-  // Whether the last round was quick, and no tick has cut a round short since.
-  bool is_quick_ ABSL_GUARDED_BY(mutex_) = false;
+  bool stopped_ ABSL_GUARDED_BY(mutex_) = false;
   std::unique_ptr<Worker> worker_;
 };
 

@@ -61,7 +61,8 @@ def clerks_acts(night):
 
 
 def proposals(night):
-    answers = ' '.join(f'--answer status:Status:{word}={meaning}' for word, meaning in (('Good', 'valid'), ('Frozen', 'suspended')))
+    answers = ' '.join(f'--answer status:Status:{word}={meaning}'
+                       for word, meaning in (('Good', 'valid'), ('Frozen', 'suspended')))
     headings = ['Birth registration number', 'Surname', 'Given name', 'Sex', 'Date of birth', 'Registered on', 'Status']
     for name, word, more in ('first', 'Good', []), ('second', 'Frozen', ['Remarks']), ('third', 'Good', ['Notes']):
         row = ['B3600', 'Underwood', 'Ines', 'F', '2019-03-21', '2019-04-17', word, *('' for _ in more)]

@@ -37,6 +37,18 @@ class ProposalGateTest : public testing::Test {
     runtime_.Turn(WorkerKind::kAnswers);
   }
 
+  // Client 1 and the clients 2 to 5 take turns, until the gate has joined them in one open round.
+  void MakeFiveBusy() {
+    Send({1, 2, 3, 4, 5});
+    for (int i = 0; i < 2; ++i) {
+      EndRound();
+      Send({1});
+      EndRound();
+      Send({2, 3, 4, 5});
+    }
+    rounds_.clear();
+  }
+
   HandRuntime runtime_;
   std::deque<ProposalGate::Task> posted_;
   std::vector<int> rounds_;  // how many proposals each ended round had
@@ -47,39 +59,53 @@ class ProposalGateTest : public testing::Test {
 };
 
 TEST_F(ProposalGateTest, BusyClientsComeToShareOneRound) {
-  Send({1, 2, 3, 4, 5});
-  EndRound();
-  EXPECT_TRUE(posted_.empty());
-  Send({1});
+  MakeFiveBusy();
   EndRound();
   Send({5, 4, 3, 2, 1});
   EndRound();
-  EXPECT_THAT(rounds_, ElementsAre(1, 5, 5));
+  EXPECT_THAT(rounds_, ElementsAre(5, 5));
 }
 
 TEST_F(ProposalGateTest, FewClientsNeverWaitForEachOther) {
-  Send({1});
-  EndRound();
   Send({1, 2, 3});
-  EndRound();
-  EndRound();
-  EXPECT_THAT(rounds_, ElementsAre(1, 1, 2));
+  for (int i = 0; i < 3; ++i) {
+    EndRound();
+    Send({1});
+    EndRound();
+    Send({2, 3});
+  }
+  EXPECT_THAT(rounds_, ElementsAre(1, 2, 1, 2, 1, 2));
 }
 
-TEST_F(ProposalGateTest, DistantClientsNeverWaitForEachOther) {
-  Send({1, 2, 3, 4, 5});
+TEST_F(ProposalGateTest, NobodyWaitsInADistantNetwork) {
+  MakeFiveBusy();
   EndRound(milliseconds(200));
+  Send({1});
   EXPECT_EQ(posted_.size(), 1U);
 }
 
-TEST_F(ProposalGateTest, AClientThatDoesNotReturnCostsAtMostOneRound) {
-  Send({1, 2, 3, 4, 5});
+TEST_F(ProposalGateTest, NobodyWaitsForClientsThatWriteOnce) {
+  Send({0});
+  for (uint32_t next = 1; next < 20; next += 5) {
+    Send({next, next + 1, next + 2, next + 3, next + 4});
+    EndRound();
+    EXPECT_EQ(posted_.size(), 1U);
+  }
+}
+
+TEST_F(ProposalGateTest, ClientsThatReturnLateCostOneRoundOnce) {
+  MakeFiveBusy();
   EndRound();
+  Send({6});
   Wait(kRound - milliseconds(1));
   EXPECT_TRUE(posted_.empty());
-  Wait(milliseconds(1));
+  Wait(milliseconds(2));
+  Send({1, 2, 3, 4, 5});
   EndRound();
-  EXPECT_THAT(rounds_, ElementsAre(1, 4));
+  EndRound();
+  Send({7});
+  EndRound();
+  EXPECT_THAT(rounds_, ElementsAre(5, 1, 5, 1));
 }
 
 TEST_F(ProposalGateTest, ALargeBatchDoesNotWaitForARoundsEnd) {
@@ -88,19 +114,31 @@ TEST_F(ProposalGateTest, ALargeBatchDoesNotWaitForARoundsEnd) {
   EXPECT_EQ(posted_.size(), 2U);
 }
 
-TEST_F(ProposalGateTest, ATickEndsTheWaitBehindASlowRound) {
+TEST_F(ProposalGateTest, ATickEndsTheWaitBehindARound) {
   Send({1, 2});
+  gate_.OnTick();
+  EXPECT_EQ(posted_.size(), 2U);
+}
+
+TEST_F(ProposalGateTest, ATickSparesARoundOfBusyClientsWhileItIsQuick) {
+  MakeFiveBusy();
+  Send({6});
+  gate_.OnTick();
+  EXPECT_EQ(posted_.size(), 1U);
   runtime_.Pass(ProposalGate::kQuickRound);
   gate_.OnTick();
   EXPECT_EQ(posted_.size(), 2U);
 }
 
-TEST_F(ProposalGateTest, StoppingLetsEveryProposalThrough) {
-  Send({1, 2, 3, 4, 5});
+TEST_F(ProposalGateTest, AStoppedGateHoldsNothing) {
+  MakeFiveBusy();
   EndRound();
+  Send({1, 2, 3, 4});
   gate_.Stop();
   EndRound();
-  EXPECT_THAT(rounds_, ElementsAre(1, 4));
+  Send({5});
+  EndRound();
+  EXPECT_THAT(rounds_, ElementsAre(5, 4, 1));
 }
 
 }  // namespace

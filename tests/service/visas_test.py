@@ -79,7 +79,8 @@ class Visas(unittest.TestCase):
         self.assertEqual(visas('--visa-for', 'THA', '--on', DAY), {'Mueller': 'valid', 'Martin': 'ask_the_state'})
         without_child = table.read_text()
         table.write_text(without_child + 'Kind,14/03/2021,C01X00T47,DEU\n')
-        self.assertEqual(visas('--visa-for', 'THA', '--on', DAY), {'Mueller': 'valid', 'Martin': 'ask_the_state', 'Kind': 'ask_the_state'})
+        self.assertEqual(visas('--visa-for', 'THA', '--on', DAY),
+                         {'Mueller': 'valid', 'Martin': 'ask_the_state', 'Kind': 'ask_the_state'})
         table.write_text(without_child)
         at_post = Served(self.post)
         self.addCleanup(at_post.end)

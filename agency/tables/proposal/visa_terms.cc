@@ -69,7 +69,8 @@ bool RepeatsDates(const ColumnFacts& periods, const ColumnFacts& first, const Co
     const std::string& cell = row[&periods - columns.data()];
     const std::optional<StayLength> period = ReadStay(cell, unit);
     const std::optional<int64_t> days = DaysBetween(first, last, columns, row);
-    const int64_t most_deviation = 4 + days.value_or(0) / (4 * 365);  // ReadStay counts no leap days.
+    const int64_t most_deviation =
+        4 + days.value_or(0) / (int64_t{4} * 365);  // ReadStay counts no leap days.
     return cell.empty() ||
            (period && days && std::abs(*days - static_cast<int64_t>(period->days)) <= most_deviation);
   });

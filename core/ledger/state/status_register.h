@@ -1,7 +1,7 @@
 #pragma once
 // The status register: two bits for every attestation number, packed as in the IETF Token Status List, and a
 // Merkle tree over chunks of 64 bytes (docs/specification/formats.md section 8). It takes about a quarter of a byte of memory for each
-// number, and at most 4 MiB more for the lowest levels of the tree.
+// number. The tree adds at most 4 MiB up to 268 million numbers, and a sixteenth above that.
 //
 // Copyable. Not thread-safe; const functions may run at the same time as each other.
 

@@ -80,7 +80,8 @@ def waiting_visa(old, new, plan):
     """A valid row has had other optional data than its visa, so it waits. Only its suspension or cancellation takes effect."""
     rows = rows_until(old.night, plan)
     numbers = {row.number for row in rows for other in rows
-               if (row.number, row.issued) == (other.number, other.issued) and row.optional != other.optional and row.state != 'void'}
+               if (row.number, row.issued) == (other.number, other.issued)
+               and row.optional != other.optional and row.state != 'void'}
     if old.row is None:
         has_such_row = any(row.number in numbers for row in old.exported)
         return 'visa_corrected' if has_such_row and (new.value == 'applied' or new.asked_again) else None

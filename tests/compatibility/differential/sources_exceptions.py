@@ -126,7 +126,8 @@ def skipped_lifting(moment, number):
     new, source = moment.new.records.get(number), moment.step.source
     mappings = {(one.name, one.words, one.has_personal_number) for one in moment.suspending_sources(number)}
     is_own = mappings == {(source.name, source.words, source.has_personal_number)} and 'clerk' not in moment.suspended_by(number)
-    is_skipped = number in moment.old.refusals and moment.new.outcome != 'refused' and row_in(moment.step, number).state == 'Valid'
+    is_skipped = (number in moment.old.refusals and moment.new.outcome != 'refused'
+                  and row_in(moment.step, number).state == 'Valid')
     return 'differing_values' if is_own and is_skipped and new.attributes == moment.before(number).attributes else None
 
 

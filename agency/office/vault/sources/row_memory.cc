@@ -102,7 +102,8 @@ absl::Status RowMemory::TakeOver(Vault& source, OfficeId from, OfficeId to, uint
                     marks = StartOfSetting(kMarks, type_, from);
   ASSIGN_OR_RETURN(const std::vector<std::string> listers, settings.Names(listings));
   for (const std::string& name : listers) {
-    ASSIGN_OR_RETURN(Listing listing, RowMemory(source, type_).ReadListing(listings + " " + name));
+    ASSIGN_OR_RETURN(Listing listing,
+                     RowMemory(source, type_).ReadListing(fmt::format("{} {}", listings, name)));
     listing.versions = ShiftedVersions(listing.versions, offset);
     for (auto& [slot, versions] : listing.with_empty_cell) versions = ShiftedVersions(versions, offset);
     RETURN_IF_ERROR(ExtendListing(StartOfSetting(kListing, type_, to) + " " + name, listing));
@@ -111,7 +112,8 @@ absl::Status RowMemory::TakeOver(Vault& source, OfficeId from, OfficeId to, uint
   for (const std::string& name : markers) {
     const std::string setting = StartOfSetting(kMarks, type_, to) + " " + name;
     ASSIGN_OR_RETURN(const Bytes own, vault_.storage().SealedSetting(setting, kSealed));
-    ASSIGN_OR_RETURN(const Bytes more, source.storage().SealedSetting(marks + " " + name, kSealed));
+    ASSIGN_OR_RETURN(const Bytes more,
+                     source.storage().SealedSetting(fmt::format("{} {}", marks, name), kSealed));
     RETURN_IF_ERROR(vault_.storage().SetSealedSetting(setting, kSealed, own + more));
   }
   return absl::OkStatus();
