@@ -123,9 +123,12 @@ void Submissions::Route(const Pointer& submission) {
   }
 }
 
+// The leader can check one group while the next one arrives, and a client that stays away holds only a few others back.
 bool Submissions::CountReturn() {
+  constexpr size_t kGroup = 4;
   const std::lock_guard lock(mutex_);
-  return returning_ > 0 && --returning_ == 0;
+  if (returning_ > 0) --returning_;
+  return returning_ % kGroup == 0;
 }
 
 void Submissions::OnPlaced(const Pointer& submission, const absl::StatusOr<Placement>& placement) {

@@ -58,8 +58,8 @@ class Submissions {
     // The entry at an index that is shown already; nullopt when it is not shown yet.
     std::function<absl::StatusOr<std::optional<AppliedEntry>>(uint64_t index)> find_applied;
     std::function<absl::StatusOr<Bytes>(uint64_t index)> receipt;
-    // As many transactions have been forwarded as the last head has answered. The leader's gate waits for these
-    // (node/proposing/proposal_gate.h), so they should leave now.
+    // The forwarded transactions should leave now, because the leader's gate may wait for them
+    // (node/proposing/proposal_gate.h).
     std::function<void(consensus::NodeId)> flush = [](consensus::NodeId) {};
   };
 
@@ -104,7 +104,7 @@ class Submissions {
 
   void Add(const Pointer& submission);
   void Route(const Pointer& submission);
-  // Counts a forwarded transaction. Returns whether it was the last one that was expected.
+  // Counts a forwarded transaction. Returns whether it should leave now, with those before it.
   bool CountReturn();
   void OnPlaced(const Pointer& submission, const absl::StatusOr<Placement>& placement);
   void AwaitApply(const Pointer& submission, const Placement& placement);

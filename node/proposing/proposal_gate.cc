@@ -33,14 +33,18 @@ void ProposalGate::Add(Client client, size_t bytes, Task proposal) {
     const std::lock_guard lock(mutex_);
     waiting_.push_back(std::move(proposal));
     waiting_bytes_ += bytes;
-    const bool returns = answered_.busy.erase(client) + answered_.others.erase(client) > 0;
-    const bool is_busy = returns && runtime_->Now() <= returns_until_;
-    (is_busy ? waiting_clients_.busy : waiting_clients_.others).insert(std::move(client));
+    NoteArrival(std::move(client));
     const bool waits = state_ == State::kInRound || (state_ == State::kGathering && !answered_.busy.empty());
     if (waits && !stopped_ && waiting_bytes_ < kEnoughBytes) return;
     proposals = Open();
   }
   Propose(std::move(proposals));
+}
+
+void ProposalGate::NoteArrival(Client client) {
+  const bool returns = answered_.busy.erase(client) + answered_.others.erase(client) > 0;
+  const bool is_busy = returns && runtime_->Now() <= returns_until_;
+  (is_busy ? waiting_clients_.busy : waiting_clients_.others).insert(std::move(client));
 }
 
 void ProposalGate::OnHead(uint64_t size) {
@@ -70,13 +74,18 @@ void ProposalGate::EndCoveredRounds() {
   {
     const std::lock_guard lock(mutex_);
     const MonotonicTime now = runtime_->Now();
+    bool was_busy = false;
     for (; !rounds_.empty() && rounds_.front().last <= head_; rounds_.pop_front()) {
       const auto duration = now - rounds_.front().opened;
       answered_ = duration < kQuickRound ? std::move(rounds_.front().clients) : Clients();
       returns_until_ = now + duration;
+      was_busy = answered_.busy.size() >= kFewestBusyClients;
+      // A client may have its receipt, and be back, before the gate hears of the head.
+      for (const Client& client : std::exchange(waiting_clients_.others, {})) NoteArrival(client);
+      for (const Client& client : waiting_clients_.busy) answered_.busy.erase(client);
     }
     if (state_ != State::kInRound || !rounds_.empty()) return;
-    gathers = answered_.busy.size() >= kFewestBusyClients;
+    gathers = was_busy && !answered_.busy.empty();
     if (gathers) {
       state_ = State::kGathering;
     } else {

@@ -63,6 +63,7 @@ class ProposalGate {
     uint64_t last = UINT64_MAX;  // The entry of its last proposal, once the event loop has run them.
   };
 
+  void NoteArrival(Client client) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   void EndCoveredRounds();
   MonotonicTime EndGatheringIfDue();
   // Begins a round with all that waits. The caller passes the result to Propose, without the lock.

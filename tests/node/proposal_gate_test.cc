@@ -66,6 +66,14 @@ TEST_F(ProposalGateTest, BusyClientsComeToShareOneRound) {
   EXPECT_THAT(rounds_, ElementsAre(5, 5));
 }
 
+TEST_F(ProposalGateTest, NobodyWaitsForAClientThatIsBackBeforeTheGateHearsOfTheHead) {
+  MakeFiveBusy();
+  Send({1});
+  EndRound();
+  Send({2, 3, 4, 5});
+  EXPECT_EQ(posted_.size(), 1U);
+}
+
 TEST_F(ProposalGateTest, FewClientsNeverWaitForEachOther) {
   Send({1, 2, 3});
   for (int i = 0; i < 3; ++i) {

@@ -84,6 +84,7 @@ TEST_F(SubmissionsTest, TransactionsLeaveForTheLeaderOnceAllAnsweredClientsHaveR
     forwarded_[i](At(5, 2));
   }
   Apply(5, 2);
+  flushes_ = 0;
   Submit();
   EXPECT_EQ(flushes_, 0);
   Submit();
