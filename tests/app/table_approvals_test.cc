@@ -41,6 +41,20 @@ TEST_F(TableApprovals, OneIsNotHeldUpByARowInDoubtThatItDoesNotShow) {
   OnlyCase("ended_in_other_register");
 }
 
+TEST_F(TableApprovals, OneIsNotHeldUpByAFurtherCauseForASuspendedRecord) {
+  UseNewVault();
+  const Papers rows = {Paper(), Paper()};
+  Publish(rows, "sv");
+  const PublishTable list{Rows(rows, "sr")};
+  DemandApproval("revoke");
+  EXPECT_EQ(ReasonOf(AsClerk("ana", list).status()), "approval_needed");
+  ASSERT_TRUE(AsClerk("ben", ApproveRequest{OnlyRequest().request, true}).ok());
+  Edit(list.mapping, "draft = 'leave_out'", "blocked = 'suspended'");  // This makes it another source.
+
+  EXPECT_EQ(AsClerk("ana", list).status(), absl::OkStatus());
+  EXPECT_EQ(Statuses(rows), "sr");
+}
+
 // Returns the intent of a table that corrects one record, and adds another one.
 office::Intent Correcting(const std::string& place, const std::string& personal_number,
                           const std::string& newborn = "Ada", uint8_t file = 1) {

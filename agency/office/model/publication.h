@@ -45,6 +45,7 @@ struct RecordEvent {
   std::map<uint8_t, ChangedValue> values{};  // keyed by the attribute's slot number
   // The name of the system that the table comes from, such as "Police". It is not set for kAdded.
   std::string source_name{};
+  OfficeId office{};  // for which the table was published; it is not set for kAdded either
 };
 // The events of all versions of one record, the oldest first.
 using RecordHistory = std::vector<RecordEvent>;

@@ -72,7 +72,8 @@ absl::StatusOr<bool> ListedRows::IsRepeated(const ImportedRow& row, const TableR
   });
   if (last == history.rend()) return history.empty() || !history.front().is_undone;
   // A clerk's run of the table may have another office, and so has not cleared these marks.
-  const bool has_returned = last->kind == RecordEvent::kReturned && last->publication != 0;
+  const bool has_returned =
+      last->kind == RecordEvent::kReturned && last->publication != 0 && last->office != vault_.log().office();
   return !last->is_undone && last->kind != RecordEvent::kReinstated && !has_returned;
 }
 

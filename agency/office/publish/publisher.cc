@@ -257,6 +257,7 @@ class Publisher {
       for (const Act act : {Act::kRevoke, Act::kSuspend})
         RETURN_IF_ERROR(statuses_.CarryOut(act, step, concurrent_));
       RETURN_IF_ERROR(publish(step));
+      RETURN_IF_ERROR(statuses_.OpenCasesForReturned());
       return statuses_.CarryOut(Act::kReinstate, step, concurrent_);
     };
     RETURN_IF_ERROR(Executor(registrar_).ApplyInSteps(intent, [&](const ApplyStep& step) -> absl::Status {

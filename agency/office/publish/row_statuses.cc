@@ -181,7 +181,9 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
   // A record whose return waits for a clerk only loses the cause.
   const bool stays_revoked = act == Act::kReinstate && found.returning && !admission.attests();
   if (demand->kind == Demand::kOnlyNoted || stays_revoked) return unasked_[act].push_back(id);
-  if (found.has_other_names) in_doubt_.emplace(id, act);
+  // Release 0.6.0 may have guessed that the other cause is this source's.
+  const bool only_adds_cause = act == Act::kSuspend && demand->kind == Demand::kBesideOtherCause;
+  if (found.has_other_names || only_adds_cause) in_doubt_.emplace(id, act);
   Queue(*std::move(demand), row, id, act != Act::kReinstate && NamesItsHolder(row, found), summary);
 }
 
@@ -357,7 +359,15 @@ absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, StatusDecisions& s
     return cause.kind == Cause::kTable &&
            (cause.source.empty() || source_.source().HasId(IdOfSource(SourceOfCause(cause))));
   });
-  return survivor || !is_news ? absl::OkStatus() : OpenCasesForSurvivors(vault_, newest);
+  if (survivor || !is_news) return absl::OkStatus();
+  suspended_while_revoked_.push_back(newest);
+  return OpenCasesForSurvivors(vault_, newest);
+}
+
+absl::Status RowStatuses::OpenCasesForReturned() {
+  if (returning_.empty()) return absl::OkStatus();
+  for (const RecordId id : suspended_while_revoked_) RETURN_IF_ERROR(OpenCasesForSurvivors(vault_, id));
+  return absl::OkStatus();
 }
 
 // Two rows may be one record. Then the one that is not valid counts. And others may have a reason of their own by now.

@@ -61,7 +61,8 @@ class RowStatuses {
   // Call it if the table is refused. It drops the reinstatements, and with `only_certain` also the changes by rows that do
   // not plainly name their record's holder.
   void KeepOnlyEndings(bool only_certain, PublishSummary& summary);
-  // These concern the queued changes by rows in doubt, which releases up to 0.6.0 have neither made nor shown to an approver.
+  // These concern the queued changes that releases up to 0.6.0 may neither have made nor shown to an approver: those by rows in
+  // doubt, and a further cause for a suspended record.
   bool HasChangesInDoubt() const { return !in_doubt_.empty(); }
   void DropChangesInDoubt(PublishSummary& summary);
   // Notes all queued changes as unapplied, and drops them.
@@ -80,6 +81,8 @@ class RowStatuses {
   // Applies the collected changes of the kind `act`. Call it to revoke and suspend before the table's rows are
   // attested, and to reinstate afterwards, so that no outdated version is valid in between.
   absl::Status CarryOut(Act act, const ApplyStep& step, ConcurrentChanges& concurrent);
+  // Call this after the rows are attested. The table may have brought back the survivor of a duplicate that it suspends.
+  absl::Status OpenCasesForReturned();
   // Warns of records that stay suspended although their rows are valid.
   void WarnOfOtherCauses(PublishSummary& summary) const;
 
@@ -109,6 +112,7 @@ class RowStatuses {
   // For each queued suspension and revocation, this says whether a row plainly names the record's holder.
   std::map<std::pair<RecordId, Act>, bool> endings_;
   std::set<std::pair<RecordId, Act>> in_doubt_;
+  std::vector<RecordId> suspended_while_revoked_;
   // The rows on these lines are valid, but only this list of statuses knows their suspended records.
   std::vector<uint64_t> unconfirmed_;
   // These records only gain or lose this table's cause, and keep their status.

@@ -99,8 +99,11 @@ def has_followed_adoption(moment, number):
 
 def own_correction(moment, number):
     """0.6.0 has held a correction although the source has followed the adoption, or takes back its own change."""
-    changed = moment.changed_attributes(number)
-    if moment.old.refusals.get(number) != 'needs_decision' or not changed or not follows_row(moment, number):
+    before, new = moment.before(number), moment.new.records.get(number)
+    changed = [name for name in moment.changed_attributes(number) if new and new.attributes.get(name) != before.attributes[name]]
+    was_held = moment.old.refusals.get(number) == 'needs_decision' or (
+        moment.step.source.proposes and 'changed_by_other_source' in moment.old.reasons)
+    if not was_held or not changed or not follows_row(moment, number):
         return None
     if moment.acts('adopt', number):
         return 'followed_adoption' if has_followed_adoption(moment, number) else None

@@ -341,7 +341,7 @@ absl::Status Publications::AddEvents(RecordId id, RecordHistory& history) {
   ASSIGN_OR_RETURN(
       Statement get,
       database_.UseWith(
-          "SELECT kind, publication, state, source, former, sealed FROM publication_events LEFT JOIN "
+          "SELECT kind, publication, state, source, former, sealed, office FROM publication_events LEFT JOIN "
           "publications USING (publication) "
           "WHERE id = ? ORDER BY kind > 2, publication = 0, publication < ?, publication, kind",
           id, kFirstMergedPublication));
@@ -355,6 +355,7 @@ absl::Status Publications::AddEvents(RecordId id, RecordHistory& history) {
       Publication publication;
       ReadPublicationTexts(texts, publication);
       history.back().source_name = std::move(publication.source_name);
+      history.back().office = OfficeId(get.Integer(6));
     }
     if (get.IsNull(4)) continue;
     ASSIGN_OR_RETURN(Bytes plain, Unseal(get.Integer(1), get.Blob(4)));

@@ -112,7 +112,10 @@ void OverruleSources(Town& town) {
     app::ReinstateRecord request{The(*entry)};
     request.cause = "table";
     town.stage.Trace("a clerk lifts the table's suspension of the " + entry->Title());
-    town.stage.Do(entry->office, request);
+    // One source may have suspended a record and its duplicate, or have run for two offices. This clerk then leaves it.
+    const absl::Status lifted = town.stage.Try(entry->office, request).status();
+    if (ReasonOf(lifted) == "several_causes") return;
+    Must(lifted);
     town.judge->NoteLifting(entry->id, source);
   }
   town.judge->SeeAfterClerk(town.Look());
