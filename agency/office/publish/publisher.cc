@@ -232,7 +232,10 @@ class Publisher {
   // Applies the suspensions and revocations of a table that is refused. Unless its rows only differ from their records, it
   // may be misread. Then a missing approval is not its main fault, and does not change the job's result.
   absl::Status PublishOnlyEndings(const Survey& survey, bool only_differs) {
+    const bool had_changes = statuses_.HasChanges();
     statuses_.KeepOnlyEndings(/*only_certain=*/!only_differs, summary_);
+    // The table lifts nothing, but it shows that its source still runs. So no later list is an edit of it.
+    if (only_differs && had_changes && !statuses_.HasChanges()) RETURN_IF_ERROR(source_.Note());
     ASSIGN_OR_RETURN(const bool is_confirmed, statuses_.HasChanges() ? AreStatusesConfirmed() : false);
     absl::Status applied;
     if (is_confirmed) {
@@ -257,7 +260,6 @@ class Publisher {
       for (const Act act : {Act::kRevoke, Act::kSuspend})
         RETURN_IF_ERROR(statuses_.CarryOut(act, step, concurrent_));
       RETURN_IF_ERROR(publish(step));
-      RETURN_IF_ERROR(statuses_.OpenCasesForReturned());
       return statuses_.CarryOut(Act::kReinstate, step, concurrent_);
     };
     RETURN_IF_ERROR(Executor(registrar_).ApplyInSteps(intent, [&](const ApplyStep& step) -> absl::Status {

@@ -359,15 +359,7 @@ absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, StatusDecisions& s
     return cause.kind == Cause::kTable &&
            (cause.source.empty() || source_.source().HasId(IdOfSource(SourceOfCause(cause))));
   });
-  if (survivor || !is_news) return absl::OkStatus();
-  suspended_while_revoked_.push_back(newest);
-  return OpenCasesForSurvivors(vault_, newest);
-}
-
-absl::Status RowStatuses::OpenCasesForReturned() {
-  if (returning_.empty()) return absl::OkStatus();
-  for (const RecordId id : suspended_while_revoked_) RETURN_IF_ERROR(OpenCasesForSurvivors(vault_, id));
-  return absl::OkStatus();
+  return survivor || !is_news ? absl::OkStatus() : OpenCasesForSurvivors(vault_, newest);
 }
 
 // Two rows may be one record. Then the one that is not valid counts. And others may have a reason of their own by now.

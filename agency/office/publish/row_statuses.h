@@ -81,8 +81,6 @@ class RowStatuses {
   // Applies the collected changes of the kind `act`. Call it to revoke and suspend before the table's rows are
   // attested, and to reinstate afterwards, so that no outdated version is valid in between.
   absl::Status CarryOut(Act act, const ApplyStep& step, ConcurrentChanges& concurrent);
-  // Call this after the rows are attested. The table may have brought back the survivor of a duplicate that it suspends.
-  absl::Status OpenCasesForReturned();
   // Warns of records that stay suspended although their rows are valid.
   void WarnOfOtherCauses(PublishSummary& summary) const;
 
@@ -112,7 +110,6 @@ class RowStatuses {
   // For each queued suspension and revocation, this says whether a row plainly names the record's holder.
   std::map<std::pair<RecordId, Act>, bool> endings_;
   std::set<std::pair<RecordId, Act>> in_doubt_;
-  std::vector<RecordId> suspended_while_revoked_;
   // The rows on these lines are valid, but only this list of statuses knows their suspended records.
   std::vector<uint64_t> unconfirmed_;
   // These records only gain or lose this table's cause, and keep their status.

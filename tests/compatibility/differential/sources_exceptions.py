@@ -64,6 +64,9 @@ def continued_proposal(moment, number):
     authors = {moment.last_author(number, name) for name in moment.changed_attributes(number)}
     if moment.step.source.proposes and is_stale and authors == {author_of(moment.step)} and moment.is_unchanged(number):
         return 'continued_proposal'
+    was_split = 'other_source' in moment.old.reasons and moment.new.refusals.get(number) == 'needs_decision'
+    if moment.step.source.proposes and was_split and authors == {author_of(moment.step)} and moment.is_unchanged(number):
+        return 'continued_proposal'
     if not (moment.step.source.proposes and before and (old.status, new.status) == ('suspended', 'valid')):
         return None
     is_own = moment.suspended_by(number) == {author_of(moment.step)}
