@@ -152,6 +152,30 @@ TEST_F(Doubt, TheSameRowDoesNotRevokeWhatAClerkHasBroughtBack) {
   EXPECT_TRUE(HasNoCase());
 }
 
+TEST_F(Doubt, TheRowThatHasBroughtARecordBackDoesNotSuspendItAgainAfterAClerk) {
+  Do(Nightly({Add(birth_)}, "revoked"));
+  PublishTable list = Nightly({birth_}, "suspended");
+  list.again = true;
+  Do(list);
+  ASSERT_EQ(Status(birth_), "suspended");
+  Do(ReinstateRecord{The(birth_)});
+  Do(Nightly({birth_}, "suspended"));
+  EXPECT_EQ(Status(birth_), "valid");
+}
+
+TEST_F(Doubt, AReissueDoesNotBringBackTheLiftedSuspensionOfARowInConflict) {
+  Do(Nightly({birth_.With({{"birth_place", "Nan"}})}, "valid"));
+  Do(CorrectRecord{The(birth_), {"birth_place=Tak"}});
+  Do(Nightly({birth_.With({{"birth_place", "Trat"}})}, "suspended"));
+  OnlyCase("conflict");
+  Do(ReinstateRecord{The(birth_)});
+  Do(RevokeRecords{The(birth_)}, "error");
+  ReissueRecord back{The(birth_)};
+  back.decide = "valid";
+  Do(back, "court_order");
+  EXPECT_EQ(Status(birth_), "valid");
+}
+
 TEST_F(Doubt, AnOverruledRowActsAgainAfterAValidRowOrAChangedUnreadCell) {
   const auto list = [&](const std::string& status, const std::string& remark) {
     const PublishTable table = Nightly({birth_.With({{"remark", remark}})}, status, "Police");

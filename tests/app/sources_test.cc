@@ -62,6 +62,18 @@ TEST_F(LifeWithSources, APersonWhoseTwoRecordsAreBothRevokedComesBeforeAClerk) {
   EXPECT_EQ(Status(birth_), "valid");
 }
 
+TEST_F(LifeWithSources, ASurvivorThatReturnsBesideItsSuspendedDuplicateGetsACase) {
+  const Paper survivor = Add(Add(birth_).Again());
+  Keep(survivor);
+  From("Town", survivor, "revoked");
+  PublishTable table{Table({survivor, birth_}, "valid", "status", "Town")};
+  Edit(table.file, "valid," + Row(birth_), "suspended," + Row(birth_));
+  table.again = true;
+  Do(table);
+  EXPECT_EQ(Status(survivor), "valid");
+  OnlyCase("duplicate_ended");
+}
+
 TEST_F(LifeWithSources, EachSourceOfAnotherOfficeBringsASurvivorBeforeItsClerk) {
   const Paper survivor = Add(Add(birth_).Again());
   Keep(survivor);

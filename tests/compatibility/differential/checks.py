@@ -104,7 +104,8 @@ class Post(Trial):
     def check(self, check):
         paper, (way, days_ahead) = check.papers[0], WAYS[check.way]
         file, options = self.copy.papers[paper], f'{way} {" ".join(self.options_of(check))}'
-        with Clock('clock', days_ahead) if days_ahead else contextlib.nullcontext():
+        # A fork server keeps the file that it has first seen under a name, so each offset has its own name.
+        with Clock(f'clock{days_ahead}', days_ahead) if days_ahead else contextlib.nullcontext():
             if paper.form == 'wallet':
                 return self.ask_wallet(Wallet(file), options)
             if paper.form == 'chip files':

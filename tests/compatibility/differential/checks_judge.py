@@ -63,8 +63,8 @@ def corrected_verdict(check, old, new):
         return None
     if expects_visa and ('holder' in old or (is_refused_as_no_visa(new) and colour(old) != 'red')):
         return 'certificate_as_visa'
-    has_wrong_clock = check.way.endswith(('earlier', 'later'))
-    if has_wrong_clock and old.get('reason') == 'bad_signature' and any(map(is_good_document, check.papers)):
+    has_slow_clock = check.way.endswith('earlier')
+    if has_slow_clock and old.get('reason') == 'bad_signature' and any(map(is_good_document, check.papers)):
         return 'slow_clock'
     return 'cut_response' if '--cut-response' in check.options and old.get('reason') == 'challenge_failed' else None
 
@@ -90,7 +90,7 @@ def explanation_from_0_5_0(plan, situation, check, old, new):
     is_unconfirmed = any(one.get('part') == 'the passport' for one in new.objects) and 'green' not in colours(new)[:1]
     keeps_others = all(keeps_promise(colour(one), colour(other)) or other.get('part') == 'the passport'
                        for one, other in zip(old.objects, new.objects))
-    is_in_lines = len(old.objects) > 1 and old.code == new.code and keeps_others
+    is_in_lines = len(old.objects) > 1 and old.code > 0 and new.code > 0 and keeps_others
     return 'unconfirmed_passport' if (old.code == 0 or is_in_lines) and is_unconfirmed else None
 
 
