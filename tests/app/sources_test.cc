@@ -71,7 +71,7 @@ TEST_F(LifeWithSources, ASurvivorThatReturnsBesideItsSuspendedDuplicateGetsACase
   table.again = true;
   Do(table);
   EXPECT_EQ(Status(survivor), "valid");
-  OnlyCase("duplicate_ended");
+  EXPECT_EQ(std::ranges::count(Do(ListCases()).cases, "duplicate_ended", &ShownCase::reason), 1);
 }
 
 TEST_F(LifeWithSources, EachSourceOfAnotherOfficeBringsASurvivorBeforeItsClerk) {

@@ -245,8 +245,8 @@ absl::Status Admitter::AddHeldRows(const identity::Record& record, ByteView numb
         MarkOfValues(one.row->record) == MarkOfValues(found.unmerged ? *found.unmerged : record);
     if (found.before || (is_correction && one.state == Case::kDismissed)) continue;
     facts.was_restricted |= one.row->is_restricted;
-    // The suspension of a row in conflict has reached its record, where a clerk may have lifted it.
-    if (!is_correction || one.reason != kConflict) newest_of_source[one.source] = &one;
+    // The suspension of a held correction has reached its record, where a clerk may have lifted it.
+    if (!is_correction) newest_of_source[one.source] = &one;
   }
   for (const auto& [source, one] : newest_of_source) {
     if (one->is_suspended && !vault_.log().author().source.HasName(source))
