@@ -142,6 +142,10 @@ def changed_act(moment, number):
     exports = [(step, result) for step, result in moment.earlier if isinstance(step, Export)]
     if moment.step.verb == 'accept' and any(result.refusals.get(number) == 'other_person' for _, result in exports):
         return 'renamed_and_cancelled'
+    has_lost_suspension = any(result.refusals.get(number) == 'other_person' and row_in(step, number).state == 'Lost'
+                              for step, result in exports)
+    if moment.step.verb == 'reinstate' and has_lost_suspension and 'several_causes' in moment.new.reasons:
+        return 'renamed_and_cancelled'
     has_one_source = exports[-1][0].source.proposes and moment.suspended_by(number) == {'register'}
     return 'continued_proposal' if has_one_source and 'several_causes' in moment.old.reasons else None
 

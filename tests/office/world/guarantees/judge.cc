@@ -218,7 +218,13 @@ void Judge::CheckNewCases(const Job& job, const View& now) {
     const auto& last = decisions_[row.first].last_rows;
     return last.contains(job.source) && last.at(job.source) == row.second;
   });
+  // A mapping that has got its first name may be another list, whose suspension no clerk has dismissed.
+  const bool has_new_suspension = std::ranges::any_of(job.rows, [&](const auto& row) {
+    return row.second.status == Status::kSuspended &&
+           !decisions_[row.first].suspensions.contains(job.Lister());
+  });
   for (const auto& [id, open] : now.cases) {
+    if (open.reason == "duplicate_ended" && has_new_suspension) continue;
     if (open.record < 0 || (view_.cases.contains(id) && view_.cases.at(id) == open)) continue;
     const Seen& seen = view_.records[open.record];
     const bool is_named = job.rows.contains(open.record);
