@@ -1,5 +1,6 @@
 // Doubt about a row or its table stops everything except a suspension or revocation.
 
+#include "office/vault/vault_storage.h"
 #include "tests/app/life.h"
 
 namespace symbolon::app::walk {
@@ -67,6 +68,22 @@ TEST_F(Doubt, ARenumberedRowStopsNoRevocation) {
   Append(table, "revoked," + Row(other));
   EXPECT_EQ(ReasonsOf(Do(table).sums), "new_numbering");
   EXPECT_EQ(Status(other), "revoked");
+}
+
+TEST_F(Doubt, ARefusedTableRevokesARecordWhoseRegistrationOpenCrvsHasRevoked) {
+  Add(birth_);
+  {
+    const auto vault = vault_->Open();
+    const uint64_t hash =
+        vault->register_notes().RevokedHash(*identity::FindRecordType("birth"), birth_.number(), {}).value();
+    ASSERT_TRUE(office::Settings(vault->storage().database()).Set(fmt::format("revoked {}", hash), 1).ok());
+  }
+  ASSERT_EQ(Do(Nightly({birth_.With({{"birth_place", "Tak"}})}, "valid", "Court")).ended, 1U);
+  const Paper repeated;
+  const PublishTable table{Table({birth_}, "revoked")};
+  for (int i = 0; i < 2; ++i) Append(table, "valid," + Row(repeated));
+  EXPECT_FALSE(Do(table).ok);
+  EXPECT_EQ(Status(birth_), "revoked");
 }
 
 TEST_F(Doubt, ARowWithAMistakeRevokesItsOwnRecordButOnlyWhenConfirmed) {

@@ -7,6 +7,7 @@
 #include "office/admission/expired.h"
 #include "office/admission/former_numbers.h"
 #include "office/model/listing.h"
+#include "office/rules/holder.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/recovery/fallback.h"
@@ -312,7 +313,10 @@ absl::StatusOr<Comparison> CompareWithVault(Vault& vault, identity::Record& reco
   const bool is_unpublished =
       found.known == Known::kNew || (found.known == Known::kUndecided && !found.newest_is_undecided);
   if (is_unpublished && (status == RowStatus::kSuspended || status == RowStatus::kRevoked)) return found;
-  return Comparison{Known::kRevokedInRegister, found.newest, {}};
+  Comparison revoked{Known::kRevokedInRegister, found.newest, {}};
+  revoked.names_holder = found.before && !found.is_other_twin &&
+                         NamesHolder(found.unmerged ? *found.unmerged : record, found.before->record);
+  return revoked;
 }
 
 }  // namespace symbolon::office

@@ -26,7 +26,7 @@ namespace {
 // The merge has filled in what the row does not say, and that shows nothing.
 bool NamesItsHolder(const ImportedRow& row, const Comparison& found) {
   if (std::ranges::count(row.warnings, identity::RejectCode::kCutLine, &Refusal::reason) > 0) return false;
-  if (found.known == Known::kUnchanged) return true;
+  if (found.known == Known::kUnchanged || found.names_holder) return true;
   identity::Record stated = *row.record;
   for (size_t slot = 0; slot < identity::kSlotCount; ++slot) {
     if (found.merge.silent[slot]) stated.values[slot].reset();

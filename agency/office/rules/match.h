@@ -34,6 +34,8 @@ struct Comparison {
   std::shared_ptr<const StoredVersion> returning{};
   // With kChanged, this says that the change would make the record describe a person who has another record.
   bool is_other_twin = false;
+  // This is set only with kRevokedInRegister, which has no `before`: the row plainly names the record's holder.
+  bool names_holder = false;
   // With kChanged, this says that the row has none of the record's names, but its personal number.
   bool has_other_names = false;
   bool is_erased = false;   // `newest` was erased, so its person is unknown
