@@ -77,6 +77,8 @@ def correction(check, old, new):
     if len(after) < len(before) and is_refused_as_no_visa(after[-1]):  # The refusal has ended a file of lines.
         last = len(after) - 1
         before = [*before[:last], next((one for one in before[last:] if corrected_verdict(check, one, after[-1])), before[last])]
+    if check.entrance == 'follows' and len(after) < len(before) and corrected_verdict(check, before[0], after[0]) == 'slow_clock':
+        before = [before[0], *before[2:]]  # A visa that is no longer red waits for its passport, and both get one verdict.
     if len(before) != len(after):
         return None
     names = [corrected_verdict(check, one, other) for one, other in zip(before, after)

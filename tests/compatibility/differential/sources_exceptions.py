@@ -211,7 +211,7 @@ def second_approval(moment):
 def explanation_from_0_5_0(moment, number):
     """Without a number, it explains why the job has needed a second approval."""
     if not isinstance(moment.step, Export):
-        return number and changed_act(moment, number)
+        return changed_act(moment, number or moment.step.row.number)
     if number is None:
         return second_approval(moment) if moment.new.asked_again else None
     if not row_in(moment.step, number):
@@ -223,7 +223,7 @@ def explanation_from_0_5_0(moment, number):
 
 def explanation_from_0_6_0(moment, number):
     if not isinstance(moment.step, Export):
-        return number and changed_act(moment, number)
+        return changed_act(moment, number or moment.step.row.number)
     if number is None:
         # The approver of 0.6.0 has not seen that the lost column removes values.
         return 'approved_with_held_row' if moment.new.asked_again and not moment.step.source.has_personal_number else None
