@@ -143,6 +143,17 @@ TEST_F(Doubt, AnEmptyCellRemovesOnlyWhatItsSourceHasStated) {
   EXPECT_EQ(Value(full, "father_family_name"), "");
 }
 
+TEST_F(Doubt, AnEmptyCellStatesNothingWhileItsRecordIsRevoked) {
+  const Paper born = Add(birth_.With({{"birth_place", "Nan"}})), without = born.With({{"birth_place", ""}});
+  Do(RevokeRecords{The(born)}, "error");
+  Do(Nightly({without}, "suspended", "Police"));
+  ReissueRecord back{The(born)};
+  back.decide = "valid";
+  Do(back, "court_order");
+  Do(Nightly({without}, "suspended", "Police"));
+  EXPECT_EQ(Value(born, "birth_place"), "Nan");
+}
+
 TEST_F(Doubt, ADecisionOverridesAnAdoptionOnlyThroughAnOpenCase) {
   Do(Nightly({birth_}, "valid"));
   CorrectRecord adoption{The(birth_), {"mother_family_name=Nicha"}};

@@ -159,7 +159,8 @@ TEST_F(RecoveryTest, ALostEndOfTheLogComesBackFromTheLeader) {
 // A bit that changed before it got its checksum: RocksDB calls it whole, and it makes no sense. What the log is known to hold
 // committed is applied at once, before a start needs memory for each entry (LV-19).
 TEST_F(RecoveryTest, StateThatMakesNoSenseIsMadeAgain) {
-  Publish(3);
+  Publish(2);
+  Publish(1);  // The log notes a commit only with its next write, and a late node may get all entries in one.
   const int node = NotTheLeader();
   ASSERT_TRUE(net_.StopNode(node).ok());
   {

@@ -107,6 +107,9 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
        ++slot)
     unstated[slot] =
         unstated[slot] || (stated.values[slot] && stated.values[slot] != held->record.values[slot]);
+  // The row of a revoked record is not merged, so its empty cells do not count as silent yet.
+  for (uint8_t slot = 0; found.returning && !is_attested && slot < identity::kSlotCount; ++slot)
+    unstated[slot] = unstated[slot] || !stated.values[slot];
   unstated &= ~source_.unmapped;
   for (const auto& [slot, versions] : source_.listing->with_empty_cell) {
     if (slot < Listing::kStatedLater && stated.values[slot] && !unstated[slot])
