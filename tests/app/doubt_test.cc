@@ -1,5 +1,7 @@
 // Doubt about a row or its table stops everything except a suspension or revocation.
 
+#include <gmock/gmock.h>
+
 #include "office/vault/vault_storage.h"
 #include "tests/app/life.h"
 
