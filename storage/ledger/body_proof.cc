@@ -72,22 +72,15 @@ absl::StatusOr<std::vector<Digest>> ReadRun(const Store& store, uint64_t entry_i
   return database.Damaged(name + ", or one behind it, is missing or has another length");
 }
 
-// One level up. The hash over item `except` is left out.
-void HashPairs(std::vector<Digest>& hashes, size_t except = SIZE_MAX) {
-  const size_t pairs = hashes.size() / 2;
-  for (size_t i = 0; i < pairs; ++i) {
-    if (i != except / 2) hashes[i] = ledger::NodeHash(hashes[2 * i], hashes[2 * i + 1]);
-  }
-  const bool is_odd = hashes.size() % 2 != 0;  // the last one moves up as it is
-  if (is_odd) hashes[pairs] = hashes.back();
-  hashes.resize(pairs + (is_odd ? 1 : 0));
+void MoveUp(std::vector<Digest>& hashes) {
+  hashes.resize(ledger::HashLevel(hashes).size());
 }
 
 // The path of one hash in the small tree over a tile, nearest sibling first.
 void AppendPath(std::vector<Digest> hashes, uint32_t index, std::vector<Digest>* path) {
   for (; hashes.size() > 1; index /= 2) {
     if ((index ^ 1) < hashes.size()) path->push_back(hashes[index ^ 1]);
-    HashPairs(hashes, index);
+    MoveUp(hashes);
   }
 }
 
@@ -134,7 +127,7 @@ absl::StatusOr<UpperHashes> ReadUpperHashes(const Store& store, uint64_t entry_i
                                                        (count + kBodyTileWidth - 1) / kBodyTileWidth));
   for (uint32_t size = kBodyTileWidth; size < kLargestGroup; size *= 2) {
     if (size == group_size) upper.groups = hashes;
-    HashPairs(hashes);
+    MoveUp(hashes);
   }
   upper.top = hashes;  // a copy has no spare capacity
   return upper;

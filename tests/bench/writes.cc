@@ -19,8 +19,10 @@
 namespace symbolon::bench {
 namespace {
 
-constexpr size_t kRequestBytes = 280;  // of one signed attestation with its tag
-constexpr int kCrowdFactor = 4;        // the second load has so many times the clients
+// This is the size of one signed attestation with its tag.
+constexpr size_t kRequestBytes = 280;
+// The second load has so many times the clients.
+constexpr int kCrowdFactor = 4;
 constexpr std::array kCounted = {"rounds", "peer messages", "syncs", "signature checks"};
 
 Path CountsFile(const SymbolonNetwork& network) {
