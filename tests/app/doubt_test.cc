@@ -156,6 +156,18 @@ TEST_F(Doubt, AnEmptyCellStatesNothingWhileItsRecordIsRevoked) {
   EXPECT_EQ(Value(born, "birth_place"), "Nan");
 }
 
+TEST_F(Doubt, ARowThatRevokesStatesItsValuesButNotItsEmptyCells) {
+  const Paper born = Add(birth_.With({{"birth_place", "Nan"}, {"father_family_name", "Tendai"}})),
+              listed = born.With({{"father_family_name", ""}});
+  Do(Nightly({listed}, "revoked", "Court"));
+  ReissueRecord back{The(born)};
+  back.decide = "valid";
+  Do(back, "court_order");
+  Do(Nightly({listed.With({{"birth_place", ""}})}, "valid", "Court"));
+  EXPECT_EQ(Value(born, "birth_place"), "");
+  EXPECT_EQ(Value(born, "father_family_name"), "Tendai");
+}
+
 TEST_F(Doubt, ADecisionOverridesAnAdoptionOnlyThroughAnOpenCase) {
   Do(Nightly({birth_}, "valid"));
   CorrectRecord adoption{The(birth_), {"mother_family_name=Nicha"}};

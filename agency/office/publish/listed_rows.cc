@@ -92,7 +92,7 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
   if (row.has_only_status && row.status == RowStatus::kSuspended &&
       (found.known == Known::kNew || found.known == Known::kUndecided))
     newly_unconfirmed_[MarkOfNumber(row)] = {0};
-  if (row.has_only_status || row.IsLeftOut()) return;
+  if (row.has_only_status || row.status == RowStatus::kLeaveOut) return;
   if (is_valid && !unconfirmed_.empty() && IsUnconfirmed(row) &&
       (is_attested || found.known == Known::kUnchanged ||
        (found.before && !found.has_other_names && NamesHolder(*row.record, found.before->record))))
@@ -104,13 +104,12 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
   // Unless the row takes effect, it has not stated the values that differ from its own.
   SlotSet unstated = found.merge.silent;
   const identity::Record& stated = found.unmerged ? *found.unmerged : *row.record;
-  for (uint8_t slot = 0; found.known != Known::kUnchanged && !is_attested && slot < identity::kSlotCount;
-       ++slot)
-    unstated[slot] =
-        unstated[slot] || (stated.values[slot] && stated.values[slot] != held->record.values[slot]);
-  // The row of a revoked record is not merged, so its empty cells do not count as silent yet.
-  for (uint8_t slot = 0; found.returning && !is_attested && slot < identity::kSlotCount; ++slot)
-    unstated[slot] = unstated[slot] || !stated.values[slot];
+  // The values of a row that revokes, or whose record is revoked, are not applied. So no empty cell is silent yet.
+  const bool is_ending = found.returning || row.status == RowStatus::kRevoked;
+  for (uint8_t slot = 0; !is_attested && slot < identity::kSlotCount; ++slot) {
+    const bool differs = found.known != Known::kUnchanged && stated.values[slot] != held->record.values[slot];
+    if (stated.values[slot] ? differs : is_ending) unstated.set(slot);
+  }
   unstated &= ~source_.unmapped;
   for (const auto& [slot, versions] : source_.listing->with_empty_cell) {
     if (slot < Listing::kStatedLater && stated.values[slot] && !unstated[slot])
