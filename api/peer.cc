@@ -20,6 +20,7 @@
 #include "api/internal/conversion.h"
 #include "api/internal/deliver_call.h"
 #include "api/internal/link_backoff.h"
+#include "api/internal/message_kinds.h"
 #include "api/internal/status_conversion.h"
 #include "api/internal/stream_forwards.h"
 #include "base/status_macros.h"
@@ -44,41 +45,6 @@ constexpr int kPingPeriodMs = 1000;
 constexpr int kMostSilentPeriods = 3;
 // The longest that a forwarded transaction waits for a message to travel with.
 constexpr std::chrono::milliseconds kForwardPause(20);
-
-size_t Weight(const consensus::Message& message) {
-  size_t bytes = 64;
-  if (const auto* append = std::get_if<consensus::AppendRequest>(&message.body)) {
-    for (const consensus::Entry& entry : append->entries) bytes += entry.bytes();
-  }
-  return bytes;
-}
-
-// On a slow line a leader sends an append again that still waits.
-bool IsSameAppend(const consensus::Message& a, const consensus::Message& b) {
-  const auto* x = std::get_if<consensus::AppendRequest>(&a.body);
-  const auto* y = std::get_if<consensus::AppendRequest>(&b.body);
-  return x != nullptr && y != nullptr && a.term == b.term && !x->entries.empty() && x->prev == y->prev &&
-         x->entries.size() == y->entries.size();
-}
-
-bool IsAppend(const consensus::Message& message) {
-  return std::holds_alternative<consensus::AppendRequest>(message.body);
-}
-
-// A follower applies nothing before its leader names a size. So this can wait for that message, or else for a heartbeat.
-bool IsOnlyProof(const consensus::Message& message) {
-  const auto* request = std::get_if<consensus::SignRequest>(&message.body);
-  return request != nullptr && !request->again && request->certificate == nullptr && request->named.empty();
-}
-
-// Whether it asks for nothing but an ACK of the few entries in `next`, which nobody can give before those arrive.
-bool AsksOnlyAbout(const consensus::Message& message, const consensus::Message& next) {
-  constexpr size_t kFewBytes = 64 << 10;
-  const auto* request = std::get_if<consensus::SignRequest>(&message.body);
-  const auto* append = std::get_if<consensus::AppendRequest>(&next.body);
-  return request != nullptr && append != nullptr && !request->again && request->certificate == nullptr &&
-         request->named.index == append->prev.index + append->entries.size() && Weight(next) < kFewBytes;
-}
 
 // What calls are made with. Those under way do not need it any more.
 struct Stubs {
@@ -177,7 +143,7 @@ class GrpcPeer final : public Peer {
 
   // It leaves with the next message that is sent, at the latest.
   void Enqueue(const consensus::Message& message) {
-    const size_t weight = Weight(message);
+    const size_t weight = internal::Weight(message);
     const std::lock_guard lock(mutex_);
     if (!open_ || queued_bytes_ + weight > options_.max_queued_bytes || IsRepeated(message)) return;
     queue_.push_back(message);
@@ -211,7 +177,7 @@ class GrpcPeer final : public Peer {
 
  private:
   bool IsRepeated(const consensus::Message& message) const ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
-    return !queue_.empty() && IsSameAppend(queue_.back(), message);
+    return !queue_.empty() && internal::IsSameAppend(queue_.back(), message);
   }
   void CancelCalls() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_) {
     given_up_ = true;
@@ -262,8 +228,9 @@ class GrpcPeer final : public Peer {
       if (!queue_.empty()) {
         message = std::move(queue_.front());
         queue_.pop_front();
-        queued_bytes_ -= Weight(*message);
-        waits_for_next = !IsAppend(*message) && (!queue_.empty() || IsOnlyProof(*message));
+        queued_bytes_ -= internal::Weight(*message);
+        waits_for_next =
+            !internal::IsAppend(*message) && (!queue_.empty() || internal::IsOnlyProof(*message));
       }
       forwards = forwards_.TakeUnsent();
       // The ping is an empty transaction, which every release that takes forwards refuses at once.
@@ -587,12 +554,12 @@ class TwoLinks final : public Peer {
 
   void Send(const consensus::Message& message) override {
     // Appends without entries, too: they must not overtake the others.
-    (IsAppend(message) ? bulk_ : urgent_)->Send(message);
+    (internal::IsAppend(message) ? bulk_ : urgent_)->Send(message);
   }
   // A packet costs both sides more than the messages in it.
   void SendBefore(const consensus::Message& message, const consensus::Message& next) override {
-    if (AsksOnlyAbout(message, next)) return bulk_->Enqueue(message);
-    if (!IsAppend(message) && !IsAppend(next)) return urgent_->Enqueue(message);
+    if (internal::AsksOnlyAbout(message, next)) return bulk_->Enqueue(message);
+    if (!internal::IsAppend(message) && !internal::IsAppend(next)) return urgent_->Enqueue(message);
     Send(message);
   }
   bool Reachable() const override { return urgent_->Reachable() && bulk_->Reachable(); }

@@ -9,8 +9,8 @@
 #include "app/table.h"
 #include "base/error_reason.h"
 #include "client/files.h"
-#include "office/vault/staff/approvals.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/approvals/approvals.h"
+#include "office/vault/offices/offices.h"
 
 namespace symbolon::app {
 namespace {

@@ -7,7 +7,7 @@
 
 #include "cli/verify.h"
 #include "client/files.h"
-#include "client/validity.h"
+#include "client/verdict/validity.h"
 
 namespace symbolon::cli {
 namespace {
@@ -16,10 +16,10 @@ using identity::PresentationResult;
 
 // "attestation 45: valid, as 5 nodes signed 2 s ago. Taken into the ledger 2026-12-24 02:28:45 UTC"
 std::string DescribeRecord(const PresentationResult& record) {
-  if (!record.facts) return std::string(ledger::VerdictSentence(record.reason));
+  if (!record.facts) return std::string(record.reason.sentence());
   const identity::PresentationFacts& f = *record.facts;
   const std::string replaced =
-      record.reason == ledger::Verdict::kReplaced ? ", and replaced by a newer certificate" : "";
+      record.reason == PaperReason::kReplaced ? ", and replaced by a newer certificate" : "";
   return fmt::format("attestation {}: {}{}, as {} nodes signed {} ago. Taken into the ledger {}",
                      *f.attestation_number, ledger::StatusName(*f.status), replaced, f.head.signers.size(),
                      AgeText(f.age_ms), TimeText(f.attested_at_ms));
@@ -99,7 +99,7 @@ void Print(const Console& console, const std::vector<LookupFinding>& findings, b
     };
     for (const PresentationResult& record : finding.records) {
       line(DescribeRecord(record));
-      if (record.answer() == identity::Answer::kStatusUnknown) line(ledger::VerdictSentence(record.reason));
+      if (record.answer() == identity::Answer::kStatusUnknown) line(record.reason.sentence());
     }
     if (!finding.by.empty())
       line(of_certificate ? fmt::format("confirms {}", fmt::join(finding.confirmed, ", "))

@@ -6,7 +6,7 @@
 #include "app/core/application.h"
 #include "app/core/record_view.h"
 #include "cli/console.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "identity/record.h"
 #include "office/model/act.h"
 

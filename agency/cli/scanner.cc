@@ -6,8 +6,8 @@
 #include <array>
 #include <cerrno>
 
-#include "client/check_address.h"
-#include "client/scan.h"
+#include "client/profile/check_address.h"
+#include "client/scans/scan.h"
 #include "identity/presentation.h"
 
 namespace symbolon::cli {

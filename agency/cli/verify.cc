@@ -6,7 +6,7 @@
 #include "cli/office.h"
 #include "client/files.h"
 #include "client/judge/check_seal.h"
-#include "client/validity.h"
+#include "client/verdict/validity.h"
 #include "client/verify/unconfirmed.h"
 #include "office/certificate/words.h"
 
@@ -23,7 +23,7 @@ constexpr uint64_t kFreshMs = 20'000;
 std::string_view ReasonInWords(const PresentationResult& result) {
   if (result.part == seals::kAboutPassport)
     return "The paper is genuine, but its passport is not confirmed as valid.";
-  if (result.reason != ledger::Verdict::kRevoked) return ledger::VerdictSentence(result.reason);
+  if (result.reason != PaperReason::kRevoked) return result.reason.sentence();
   // Only a node can tell whether there is a successor.
   return result.facts && !result.facts->revoked_at_ms ? "The record's issuer has revoked or replaced it."
                                                       : "The record's issuer has revoked it.";
@@ -31,13 +31,13 @@ std::string_view ReasonInWords(const PresentationResult& result) {
 
 // "The sentence. (reason: what it is about)"
 std::string Why(const PresentationResult& result) {
-  return fmt::format("{} ({}{}{})", ReasonInWords(result), ledger::VerdictName(result.reason),
+  return fmt::format("{} ({}{}{})", ReasonInWords(result), result.reason.name(),
                      result.part.empty() ? "" : ": ", result.part);
 }
 
-std::string_view DoubtInWords(ledger::Verdict reason) {
-  if (reason == ledger::Verdict::kPassportDiffers) return "NOT AS IN THE PASSPORT";
-  return reason == ledger::Verdict::kRecordExpired ? "EXPIRED" : "NOT KNOWN TO BE VALID NOW";
+std::string_view DoubtInWords(PaperReason reason) {
+  if (reason == PaperReason::kPassportDiffers) return "NOT AS IN THE PASSPORT";
+  return reason == PaperReason::kRecordExpired ? "EXPIRED" : "NOT KNOWN TO BE VALID NOW";
 }
 
 // Prints "Title: Child (a; b), Mother (c)", or nothing without lines.

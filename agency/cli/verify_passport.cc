@@ -13,33 +13,29 @@
 namespace symbolon::cli {
 namespace {
 
-using ledger::Verdict;
-
 void PrintPassportVerdict(const Console& console, const identity::PresentationResult& result,
                           const passports::Finding& finding) {
   const auto doubtful = [&](std::string_view heading) {
-    console.Doubtful(fmt::format("{}: {} ({}{}{})", heading, ledger::VerdictSentence(result.reason),
-                                 ledger::VerdictName(result.reason), result.part.empty() ? "" : ": ",
-                                 result.part));
+    console.Doubtful(fmt::format("{}: {} ({}{}{})", heading, result.reason.sentence(), result.reason.name(),
+                                 result.part.empty() ? "" : ": ", result.part));
   };
-  switch (result.reason) {
-    case Verdict::kAccepted:
+  switch (result.reason.code()) {
+    case PaperReason::kAccepted:
       return console.Good(fmt::format("VERIFIED{}: the whole zone matches a valid record",
                                       finding.expired ? ", but EXPIRED" : ""));
-    case Verdict::kRevoked:
-    case Verdict::kSuspended:
+    case PaperReason::kRevoked:
+    case PaperReason::kSuspended:
       return console.Bad(fmt::format("NOT VERIFIED: the office has {0} the document with this {1} ({0})",
-                                     ledger::VerdictName(result.reason),
-                                     finding.zone_matches ? "zone" : "number"));
-    case Verdict::kNumberOnly:
+                                     result.reason.name(), finding.zone_matches ? "zone" : "number"));
+    case PaperReason::kNumberOnly:
       return doubtful("ONLY THE NUMBER MATCHES");
-    case Verdict::kPassportExpired:
+    case PaperReason::kPassportExpired:
       return doubtful("EXPIRED");
-    case Verdict::kNotRegistered:
+    case PaperReason::kNotRegistered:
       return doubtful("NOT REGISTERED");
-    case Verdict::kStateNoMember:
+    case PaperReason::kStateNoMember:
       return doubtful("NO MEMBER");
-    case Verdict::kOfficeNotAsked:
+    case PaperReason::kOfficeNotAsked:
       return doubtful("COULD NOT ASK");
     default:
       return Print(console, identity::PresentationResult{result.reason, result.part, std::nullopt});
@@ -55,7 +51,7 @@ std::string PassportCheckInWords(const std::optional<identity::PresentationResul
   if (check->answer() == identity::Answer::kVerified) return "its state has a valid record of it";
   return fmt::format("{}: {}",
                      check->answer() == identity::Answer::kNotVerified ? "NOT VALID" : "not checked",
-                     ledger::VerdictSentence(check->reason));
+                     check->reason.sentence());
 }
 
 }  // namespace
@@ -101,8 +97,9 @@ void PrintPassport(const Console& console, const identity::PresentationResult& r
     console.Line("  next: if one of these purposes is yours, name it with --purpose");
   } else if (finding.why == passports::Why::kZoneDiffers) {
     console.Line("  next: read the zone again, and inspect the document itself");
-  } else if (result.answer() == identity::Answer::kNotChecked && result.reason != Verdict::kChipNotChecked &&
-             result.reason != Verdict::kChallengeUnanswered) {
+  } else if (result.answer() == identity::Answer::kNotChecked &&
+             result.reason != PaperReason::kChipNotChecked &&
+             result.reason != PaperReason::kChallengeUnanswered) {
     console.Line("  next: this does not show a forgery: inspect the document itself");
   }
 }
@@ -119,8 +116,8 @@ void PrintPassportBeside(const Console& console, const passports::Zone& zone,
 void PrintHolder(const Console& console, const identity::PresentationResult& result,
                  const CheckedHolder& holder) {
   const auto line = std::bind_front(PrintPassportLine, std::cref(console));
-  if (holder.record_reason != Verdict::kAccepted && holder.record_reason != result.reason)
-    line("without the passport", std::string(ledger::VerdictSentence(holder.record_reason)));
+  if (holder.record_reason != PaperReason::kAccepted && holder.record_reason != result.reason)
+    line("without the passport", std::string(holder.record_reason.sentence()));
   if (!holder.passport) return;
   const HolderMatch& match = holder.match;
   console.Line(match.matches

@@ -35,7 +35,7 @@ absl::StatusOr<ledger::SignedHead> ReadHead(ByteView bytes, const ledger::Trust&
                                             const std::string& name);
 
 // A trust bundle (trust.json): what a verifier without network goes by. Decisions that were verified before are not verified
-// again (client/verified_members.h).
+// again (client/trust/verified_members.h).
 absl::StatusOr<ledger::Trust> ReadTrustFile(const std::string& file);
 // The same for a desk that cannot ask anybody. It remembers, beside the file, the newest bundle that was ever there. An older one that
 // is put in its place does not count: whoever brings it may want keys back that have ended, or an agency that was suspended.

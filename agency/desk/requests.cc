@@ -12,7 +12,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 
 namespace symbolon::desk {
 namespace {

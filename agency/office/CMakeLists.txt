@@ -1,10 +1,10 @@
 symbolon_room(office
-              COLD certificate connectors national notices pictures waiting wallet
-                   publish/answer_case.cc publish/change_records.cc publish/continued_source.cc publish/format0_files.cc
-                   publish/format0_import.cc publish/propose.cc publish/remembered.cc publish/undo_publication.cc
+              COLD answers certificate connectors format0 national notices pictures undo waiting wallet
+                   changes/change_records.cc publish/continued_source.cc publish/propose.cc publish/remembered.cc
                    registering/record_reporter.cc
                    vault/maintenance/merge.cc vault/maintenance/migration.cc vault/maintenance/rekeying.cc
-                   vault/notices/notice_store.cc vault/staff/approvals.cc vault/staff/duplicate_requests.cc
+                   vault/notices/notice_store.cc vault/approvals/approvals.cc vault/approvals/duplicate_requests.cc
+                   vault/approvals/request_text.cc
               DEPENDS PkgConfig::systemd symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})
 # These are loaded when they are needed (certificate/drawing_libraries.h, vault/database/postgres_link.h).
 target_include_directories(symbolon_office SYSTEM PUBLIC ${rsvg_INCLUDE_DIRS} ${pangocairo_INCLUDE_DIRS} ${libpq_INCLUDE_DIRS})

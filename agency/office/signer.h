@@ -5,7 +5,7 @@
 #include "client/documents/revoked_signers.h"
 #include "client/documents/signer.h"
 #include "client/files.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 
 namespace symbolon::office {
 

@@ -8,7 +8,7 @@
 #include "client/governance/founder.h"
 #include "client/governance/requests.h"
 #include "client/json.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 #include "ledger/entries/action_words.h"

@@ -9,7 +9,7 @@
 #include <string>
 #include <vector>
 
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "provision/layout.h"
 
 namespace symbolon::cli {

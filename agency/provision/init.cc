@@ -5,7 +5,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/governance/proposal_file.h"
-#include "client/training.h"
+#include "client/trust/training.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "provision/free_ports.h"

@@ -9,7 +9,7 @@
 
 #include "api/tls.h"
 #include "base/bytes.h"
-#include "client/connect.h"
+#include "client/nodes/connect.h"
 #include "ledger/entries/governance.h"
 #include "provision/layout.h"
 

@@ -5,8 +5,8 @@
 
 #include "api/signing_request.h"
 #include "base/status_macros.h"
-#include "client/connect.h"
 #include "client/json.h"
+#include "client/nodes/connect.h"
 #include "client/offices/roster.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"

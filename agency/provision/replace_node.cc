@@ -8,11 +8,11 @@
 #include <variant>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
 #include "client/governance/admission.h"
 #include "client/governance/propose.h"
 #include "client/governance/submit.h"
-#include "client/patience.h"
+#include "client/nodes/connect.h"
+#include "client/nodes/patience.h"
 #include "files/atomic_file.h"
 #include "files/lock.h"
 #include "provision/hand_over.h"

@@ -11,12 +11,12 @@
 #include <thread>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
 #include "client/governance/founder.h"
 #include "client/governance/proposal_file.h"
 #include "client/governance/propose.h"
 #include "client/governance/submit.h"
 #include "client/json.h"
+#include "client/nodes/connect.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "provision/node_folder.h"

@@ -53,8 +53,8 @@ Verdict PublicVerdict(const absl::StatusOr<CheckedPaper>& paper) {
   }
   const identity::PresentationResult& result = *paper->result;
   verdict.answer = PublicAnswer(result.answer());
-  verdict.reason = ledger::VerdictName(result.reason);
-  verdict.sentence = ledger::VerdictSentence(result.reason);
+  verdict.reason = result.reason.name();
+  verdict.sentence = result.reason.sentence();
   verdict.detail = Visible(result.part);
   verdict.offline = paper->fell_back;
   verdict.json = Dump(PaperJson(*paper));

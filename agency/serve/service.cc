@@ -4,10 +4,10 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/bearer_tokens.h"
 #include "client/files.h"
-#include "client/patience.h"
-#include "client/web_certificate.h"
+#include "client/nodes/patience.h"
+#include "client/profile/bearer_tokens.h"
+#include "client/profile/web_certificate.h"
 #include "files/atomic_file.h"
 #include "serve/internal/callers.h"
 #include "serve/internal/grpc_front.h"

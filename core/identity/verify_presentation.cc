@@ -42,7 +42,6 @@ Checked<PresentationFacts> ProveBy(const ledger::AttestationProof& proof, const 
 Checked<PresentationFacts> ProveBy(ledger::SignedStatement said, const Presentation& p,
                                    const ledger::Trust& trust, const ledger::HeadPolicy& policy) {
   constexpr char kPart[] = "statement";
-  if (said.signatures.empty()) return Refusal{Verdict::kNeedsNode, kPart};
   PresentationFacts facts;
   ledger::Statement& statement = said.statement;
   facts.record_type = FindRecordType(statement.record_type, statement.version);
@@ -77,57 +76,58 @@ void AddIssuer(const ledger::Trust& trust, PresentationFacts& facts) {
   if (trust.date()) facts.trust_time_ms = trust.date()->time_ms;
 }
 
-Verdict JudgeStatus(const PresentationFacts& facts, const VerifyOptions& options) {
-  if (!facts.status) return Verdict::kStatusUnknown;
-  if (*facts.status == ledger::Status::kRevoked) return Verdict::kRevoked;
-  if (*facts.status == ledger::Status::kSuspended) return Verdict::kSuspended;
-  if (facts.issuer_suspended) return Verdict::kIssuerSuspended;
+PaperReason JudgeStatus(const PresentationFacts& facts, const VerifyOptions& options) {
+  if (!facts.status) return PaperReason::kStatusUnknown;
+  if (*facts.status == ledger::Status::kRevoked) return PaperReason::kRevoked;
+  if (*facts.status == ledger::Status::kSuspended) return PaperReason::kSuspended;
+  if (facts.issuer_suspended) return PaperReason::kIssuerSuspended;
   // Stolen keys of former voters can deceive a verifier whose trust bundle is old.
   if (facts.trust_time_ms.value_or(options.now_ms) + options.max_trust_age_ms < options.now_ms) {
-    return Verdict::kTrustTooOld;
+    return PaperReason::kTrustTooOld;
   }
   const uint64_t newest_ms = std::max(facts.head.time_ms, facts.trust_time_ms.value_or(0));
   if (newest_ms > options.now_ms + ledger::kClocksDifferMs) return Verdict::kHeadFromFuture;
-  return facts.age_ms > options.max_status_age_ms ? Verdict::kTooOld : Verdict::kAccepted;
+  return facts.age_ms > options.max_status_age_ms ? PaperReason::kTooOld : PaperReason::kAccepted;
 }
 
 Answer PresentationResult::answer() const {
-  switch (reason) {
-    case Verdict::kAccepted:
+  if (reason == Verdict::kHeadFromFuture) return Answer::kStatusUnknown;
+  // An unknown record type may be one of a newer program.
+  for (const PaperReason unchecked :
+       {Verdict::kVotersUnknown, Verdict::kTrustOutdated, Verdict::kRulesUnknown, Verdict::kUnknownRecordType,
+        Verdict::kSignerDistrusted}) {
+    if (reason == unchecked) return Answer::kNotChecked;
+  }
+  switch (reason.code()) {
+    case PaperReason::kAccepted:
       return Answer::kVerified;
-    case Verdict::kStatusUnknown:
-    case Verdict::kTrustTooOld:
-    case Verdict::kHeadFromFuture:
-    case Verdict::kTooOld:
-    case Verdict::kIssuerSuspended:
-    case Verdict::kPassportExpired:
-    case Verdict::kRecordExpired:
-    case Verdict::kOfficesDisagree:
-    case Verdict::kFormerNetwork:
-    case Verdict::kSignerExpired:
-    case Verdict::kPassportNeeded:
-    case Verdict::kPassportDiffers:
-    case Verdict::kNotYetValid:
-    case Verdict::kVisaPassportExpired:
-    case Verdict::kOtherDestination:
+    case PaperReason::kStatusUnknown:
+    case PaperReason::kTrustTooOld:
+    case PaperReason::kTooOld:
+    case PaperReason::kIssuerSuspended:
+    case PaperReason::kPassportExpired:
+    case PaperReason::kRecordExpired:
+    case PaperReason::kOfficesDisagree:
+    case PaperReason::kFormerNetwork:
+    case PaperReason::kSignerExpired:
+    case PaperReason::kPassportNeeded:
+    case PaperReason::kPassportDiffers:
+    case PaperReason::kNotYetValid:
+    case PaperReason::kVisaPassportExpired:
+    case PaperReason::kOtherDestination:
       return Answer::kStatusUnknown;
-    case Verdict::kVotersUnknown:
-    case Verdict::kTrustOutdated:
-    case Verdict::kRulesUnknown:
-    case Verdict::kUnknownRecordType:  // of a newer program, perhaps
-    case Verdict::kNumberOnly:
-    case Verdict::kNotRegistered:
-    case Verdict::kStateNoMember:
-    case Verdict::kOfficeNotAsked:
-    case Verdict::kNeedsNode:
-    case Verdict::kSignerDistrusted:
-    case Verdict::kChipNotChecked:
-    case Verdict::kChallengeUnanswered:
-    case Verdict::kSealNotChecked:
-    case Verdict::kReaderFailed:
+    case PaperReason::kNumberOnly:
+    case PaperReason::kNotRegistered:
+    case PaperReason::kStateNoMember:
+    case PaperReason::kOfficeNotAsked:
+    case PaperReason::kNeedsNode:
+    case PaperReason::kChipNotChecked:
+    case PaperReason::kChallengeUnanswered:
+    case PaperReason::kSealNotChecked:
+    case PaperReason::kReaderFailed:
       return Answer::kNotChecked;
-    case Verdict::kMalformedPresentation:
-    case Verdict::kBadZone:
+    case PaperReason::kMalformedPresentation:
+    case PaperReason::kBadZone:
       return Answer::kUnreadable;
     default:
       return Answer::kNotVerified;
@@ -136,6 +136,9 @@ Answer PresentationResult::answer() const {
 
 PresentationResult VerifyPresentation(const Presentation& p, const ledger::Trust& trust,
                                       const VerifyOptions& options) {
+  const auto* const said = std::get_if<ledger::SignedStatement>(&p.proof);
+  if (said != nullptr && said->signatures.empty())
+    return {PaperReason::kNeedsNode, "statement", std::nullopt};
   Checked<PresentationFacts> proved = Prove(p, trust, {.signatures = options.signatures});
   if (!proved.ok()) return {proved.reason(), proved.refusal().part, std::nullopt};
   PresentationFacts& facts = *proved;

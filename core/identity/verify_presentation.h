@@ -9,9 +9,9 @@
 
 #include "base/bytes.h"
 #include "identity/catalogue/catalogue.h"
+#include "identity/paper_reason.h"
 #include "identity/presentation.h"
 #include "ledger/proofs/trust.h"
-#include "ledger/state/verdict.h"
 
 namespace symbolon::identity {
 
@@ -59,8 +59,8 @@ enum class Answer : uint8_t {
 };
 
 struct PresentationResult {
-  ledger::Verdict reason = ledger::Verdict::kMalformedPresentation;  // kAccepted: verified
-  std::string part;                                                  // as in ledger::Refusal
+  PaperReason reason = PaperReason::kMalformedPresentation;  // kAccepted: verified
+  std::string part;                                          // as in ledger::Refusal
   // Set when the record is proved, whatever its status: nothing unproved is ever shown.
   std::optional<PresentationFacts> facts;
   // Nodes that are proved to have signed a false statement about it.
@@ -73,7 +73,7 @@ struct PresentationResult {
 void AddIssuer(const ledger::Trust& trust, PresentationFacts& facts);
 
 // What the status in the facts means for what was asked; kAccepted: it is valid, and that is known well enough.
-ledger::Verdict JudgeStatus(const PresentationFacts& facts, const VerifyOptions& options);
+PaperReason JudgeStatus(const PresentationFacts& facts, const VerifyOptions& options);
 
 // Checks every part and says the first that fails. The presentation is one that DecodePresentation or
 // Present has made.

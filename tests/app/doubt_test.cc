@@ -2,7 +2,7 @@
 
 #include <gmock/gmock.h>
 
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
 #include "tests/app/life.h"
 
 namespace symbolon::app::walk {

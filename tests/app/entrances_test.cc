@@ -1,6 +1,6 @@
 // Gives the same situations to every entrance of an office, and to its preview.
 
-#include "client/connect.h"
+#include "client/nodes/connect.h"
 #include "office/connectors/reconciler.h"
 #include "office/connectors/watched_folder.h"
 #include "tests/app/life.h"

@@ -1,6 +1,6 @@
 // While no node answers, an office accepts every revocation, and calls none of them done.
 
-#include "client/patience.h"
+#include "client/nodes/patience.h"
 #include "tests/app/small_office.h"
 
 namespace symbolon::app::walk {

@@ -1,7 +1,8 @@
 // The work queue, and what clerks, approvers and supervisors see when they open a task.
 
 #include "client/files.h"
-#include "office/vault/log/log_export.h"
+#include "office/vault/audit/log_export.h"
+#include "office/vault/audit/log_search.h"
 #include "office/vault/log/repeated_readings.h"
 #include "tests/app/life.h"
 

@@ -1,5 +1,6 @@
 // Checks that the tables and commands of an unattended job achieve what they did with earlier releases.
 
+#include "office/vault/approvals/request_text.h"
 #include "tests/app/life.h"
 
 namespace symbolon::app::walk {
@@ -55,7 +56,7 @@ TEST_F(ReleasedJobs, ACorrectedRowIsNeverCalledUnchanged) {
 
 TEST_F(ReleasedJobs, AnApprovalBindsValuesAndNoSentence) {
   const auto bound = [](const std::string& sentence, const std::string& years) {
-    return office::Intent{.shown = {sentence, "values: {}", "keep_years=" + years}}.Binding().shown;
+    return office::BindingOf({.shown = {sentence, "values: {}", "keep_years=" + years}}).shown;
   };
   EXPECT_EQ(bound("+ Okafor, Ada, OKAFOR, ADA", "100"), bound("+ Okafor, Ada", "100"));
   EXPECT_NE(bound("+ Okafor, Ada", "1"), bound("+ Okafor, Ada", "100"));

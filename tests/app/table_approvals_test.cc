@@ -1,7 +1,7 @@
 // An approval of a table covers any part of what it has approved, and nothing else.
 
 #include "office/publish/table_intent.h"
-#include "office/vault/staff/table_approval.h"
+#include "office/vault/approvals/table_approval.h"
 #include "tests/app/small_office.h"
 #include "tests/identity/records.h"
 

@@ -5,7 +5,8 @@
 #include <iterator>
 
 #include "base/error_reason.h"
-#include "office/vault/log/log_export.h"
+#include "office/vault/audit/log_export.h"
+#include "office/vault/audit/log_search.h"
 #include "office/vault/log/office_log.h"
 
 namespace symbolon::app::walk {

@@ -1,6 +1,7 @@
 """Checks the layers of agency/ by following #include lines through all headers: no cycles, and no way around the application."""
 import collections
 import pathlib
+import re
 import sys
 from collections.abc import Iterable, Iterator, Mapping
 
@@ -38,9 +39,8 @@ def shortest_paths(graph: Graph, start: str) -> Iterator[list[str]]:
 
 
 def cycles(root: pathlib.Path, includes: Graph) -> Iterator[str]:
-    """A folder counts apart from its subfolders. Only those of the vault count as one, because they are parts of one class."""
+    """A folder counts apart from its subfolders."""
     folder = {file: file.rpartition('/')[0] for file in includes if (root / 'agency' / file).exists()}
-    folder.update({file: 'office/vault' for file in folder if file.startswith('office/vault/')})
     edges: dict[str, dict[str, str]] = collections.defaultdict(dict)
     for file, own in folder.items():
         for header in includes[file]:
@@ -61,10 +61,22 @@ def forbidden_paths(includes: Graph) -> Iterator[str]:
                     yield f'{" -> ".join(path)}: {advice}'
 
 
+def vault_order(root: pathlib.Path, includes: Graph) -> Iterator[str]:
+    """The architecture page lists the vault's folders from the lowest up. Its table has `Vault` itself as `vault.h`."""
+    page = (root / 'docs/design/architecture.md').read_text(encoding='utf-8')
+    order = re.findall(r'^\| `office/vault/([\w.]+)` \|', page, re.M)
+    rank = {file: order.index(part) if (part := file.split('/')[2].replace('.cc', '.h')) in order else -1
+            for file in includes if file.startswith('office/vault/')}
+    for file, own in rank.items():
+        if own < 0:
+            yield f'{file}: give its folder a place on the architecture page'
+        yield from (f'{file} includes {header}, which lies above it' for header in includes[file] if rank.get(header, 0) > own >= 0)
+
+
 def main() -> int:
     root = pathlib.Path(sys.argv[1]).resolve() if len(sys.argv) > 1 else ROOT
     includes = read_includes(root)
-    found = [*cycles(root, includes), *forbidden_paths(includes)]
+    found = [*cycles(root, includes), *forbidden_paths(includes), *vault_order(root, includes)]
     print('\n'.join(found) or 'the layers hold')
     return 1 if found else 0
 

@@ -12,6 +12,8 @@ FENCED = re.compile(r'^ *```.*?^ *```', re.M | re.S)
 LINK = re.compile(r'\]\(([^)\s]+)[^)]*\)|\b(?:src|href)="([^"]+)"|^\[[^]]+\]: +(\S+)', re.M)
 # As the source tree and as the Debian packages have them.
 NAMED_PAGE = re.compile(r'(?:\bdocs|/usr/share/doc/[\w-]+)/([\w/-]+\.md(?:#[\w-]+)?)')
+NAMED_SOURCE = re.compile(r'(?<![\w/.*<>{}-])(?:\w[\w.-]*/)*\w[\w-]*\.(?:cc|h|inc|py|tsx?|mjs|proto|cmake)\b(?![/(])')
+COMMENT = re.compile(r'(?:^|\s)(?://|#|/?\*) (.*)', re.M)
 
 
 def read(file):
@@ -72,6 +74,25 @@ class Manual(unittest.TestCase):
     def test_the_pages_that_messages_alerts_and_comments_name_exist(self):
         self.assert_all_resolve([(file, DOCS / 'any', target)
                                  for file in files(SOURCES) for target in NAMED_PAGE.findall(read(file))])
+
+    def test_the_source_files_that_pages_and_new_comments_name_exist(self):
+        """A name may be any end of a path."""
+        paths = [file.relative_to(ROOT) for file in files({'.cc', '.h', '.inc', '.py', '.ts', '.tsx', '.mjs', '.proto', '.cmake'})]
+        known = {'/'.join(path.parts[first:]) for path in paths for first in range(len(path.parts))}
+        exempt = set(read('tests/lint/exempt.txt').splitlines())
+        texts = {page.relative_to(ROOT): FENCED.sub('', read(page)) for page in files({'.md'})}
+        texts.update({path: '\n'.join(COMMENT.findall(read(path))) for path in paths if path.as_posix() not in exempt})
+        named = [(path, name) for path, text in texts.items() for name in NAMED_SOURCE.findall(text)]
+        self.assertTrue(named)
+        self.assertEqual([f'{path}: {name}' for path, name in named if name not in known], [])
+
+    def test_the_architecture_page_maps_the_folders_of_the_agency(self):
+        mapped = {name for cell, *_ in rows(section('docs/design/architecture.md', "The agency's folders"))
+                  for name in re.findall(r'`([\w/]+)`', cell)}
+        folders = {file.parent.relative_to(ROOT / 'agency').as_posix() for file in files({'.cc', '.h'})
+                   if ROOT / 'agency' in file.parents and ROOT / 'agency/sdk/include' not in file.parents}
+        self.assertEqual(folders - mapped, set())
+        self.assertEqual([name for name in mapped if not (ROOT / 'agency' / name).is_dir()], [])
 
     def test_the_index_lists_every_page(self):
         index = DOCS / 'README.md'

@@ -96,11 +96,13 @@ class Planted(unittest.TestCase):
                 self.append(f'agency/{file}', f'#include "{header}"')
         self.append('agency/desk/b.cc', '#include "../office/vault/vault.h"')
         self.append('agency/app/allowed.cc', '#include "office/vault/vault.h"')
+        self.append('agency/office/vault/log/a.cc', '#include "office/vault/cases/cases.h"')
         # These folders form a cycle, although no files do.
         for folder, other in [('tables', 'tables/x'), ('tables/x', 'tables/y'), ('tables/y', 'tables')]:
             self.append(f'agency/{folder}/a.h', '')
             self.append(f'agency/{folder}/a.cc', f'#include "{other}/a.h"')
         output = self.assert_finds('layers', [*map(' -> '.join, chains), 'desk/b.cc -> office/vault/vault.h',
+                                              'log/a.cc includes office/vault/cases/cases.h, which lies above',
                                               'a cycle of folders: .*tables/x/a.cc includes tables/y/a.h'])
         self.assertNotIn('allowed.cc', output)
 
@@ -131,8 +133,10 @@ class Planted(unittest.TestCase):
         self.append('node/planted.cc', f'// {pathlib.Path("docs", "gone.md")}\n"symbolon_unlisted_total"')
         self.replace('README.md', ' attestations/s', '0 attestations/s')
         self.append('undrawn/a.cc', '')
+        self.append('agency/office/unmapped/a.cc', '// See moved' + '.h.')
         self.assert_finds('manual', ['no-such-heading', 'planted.cc: gone.md', 'FAIL: test_the_index_lists_every_page',
-                                     'FAIL: test_the_figures', 'symbolon_unlisted_total', 'undrawn'])
+                                     'FAIL: test_the_figures', 'symbolon_unlisted_total', 'undrawn', 'office/unmapped',
+                                     'a.cc: moved.h'])
 
 
 if __name__ == '__main__':

@@ -7,7 +7,7 @@ AGENCY = pathlib.Path(__file__).resolve().parents[2] / 'agency'
 VAULT = AGENCY / 'office/vault'
 MOST_PUBLIC_METHODS = 30
 # These write records. A merge needs a WritePermit too, and the functions that store causes need the raw database.
-WRITERS = ('record_writer', 'merge.cc', 'causes', 'notice_store.cc', 'vault_backups.cc', 'vault_format.cc')
+WRITERS = ('record_writer', 'merge.cc', 'causes', 'notice_store.cc', 'vault_backups.cc', 'schema.cc')
 WRITES = re.compile(r'(INTO |UPDATE |DELETE FROM |Insert\(")(records|batches|owners|holds|undecided|causes|due_suspensions)\b')
 
 
@@ -63,7 +63,8 @@ class VaultClasses(unittest.TestCase):
         self.assertEqual([(path.name, name) for path, text in sources(AGENCY).items() for name in local.findall(text)], [])
 
     def test_only_the_vault_uses_its_storage(self):
-        users = [path for path, text in sources(AGENCY).items() if re.search(r'vault_storage\.h"|[.>]storage\(\)', text)]
+        raw = re.compile(r'vault_storage\.h"|[.>](storage|record_index|filings_cache|ended_numbers_filter)\(\)')
+        users = [path for path, text in sources(AGENCY).items() if raw.search(text)]
         self.assertEqual({(VAULT in path.parents, path.suffix) for path in users}, {(True, '.cc')})
 
     def test_rekeying_knows_every_table_and_every_kind_of_sealed_value(self):
@@ -76,7 +77,7 @@ class VaultClasses(unittest.TestCase):
 
     def test_only_the_writers_have_statements_that_change_records(self):
         found = [path for path, text in sources(AGENCY).items() if WRITES.search(text)]
-        self.assertIn(VAULT / 'records/record_writer.cc', found)
+        self.assertIn(VAULT / 'writing/record_writer.cc', found)
         self.assertEqual([path for path in found if VAULT not in path.parents or not path.name.startswith(WRITERS)], [])
 
 

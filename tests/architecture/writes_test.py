@@ -33,7 +33,7 @@ STATEMENTS = {
 }
 HEAD = """#include <bit>
 #include "office/executor/round.h"
-#include "office/vault/records/record_writer.h"
+#include "office/vault/writing/record_writer.h"
 using namespace symbolon::office;
 #line 1 "planted"
 """

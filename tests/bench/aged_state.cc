@@ -9,7 +9,7 @@
 #include "app/registering/operations.h"
 #include "app/table.h"
 #include "base/status_macros.h"
-#include "client/connect.h"
+#include "client/nodes/connect.h"
 #include "files/atomic_file.h"
 #include "office/notices/decisions.h"
 #include "office/registering/given_records.h"

@@ -4,7 +4,7 @@
 
 #include "base/status_macros.h"
 #include "client/audit/audit.h"
-#include "client/connect.h"
+#include "client/nodes/connect.h"
 #include "ledger/auditor.h"
 #include "ledger/entries/decoded_entry.h"
 #include "tests/bench/audit_floor.h"

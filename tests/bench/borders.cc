@@ -11,7 +11,7 @@
 #include <thread>
 
 #include "base/status_macros.h"
-#include "client/patience.h"
+#include "client/nodes/patience.h"
 #include "ledger/entries/batch_limits.h"
 #include "tests/bench/etcd_cluster.h"
 #include "tests/bench/etcd_items.h"

@@ -12,8 +12,8 @@
 #include <thread>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
 #include "client/files.h"
+#include "client/nodes/connect.h"
 #include "ledger/entries/batch_limits.h"
 #include "provision/add_mirror.h"
 #include "provision/add_node.h"

@@ -7,7 +7,7 @@
 #include <random>
 
 #include "base/status_macros.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "office/vault/vault.h"
 #include "tests/bench/load.h"
 #include "tests/bench/office.h"

@@ -75,7 +75,7 @@ void AddAgainstMark(const std::string& what, double bytes, double mark, const st
 absl::Status ExpectRevokedAt(const offline::Post& post, const std::string& paper) {
   PaperChecker checker({.bundle = post.bundle}, NoNote);
   ASSIGN_OR_RETURN(const CheckedPaper checked, checker.Check(paper, {}));
-  if (checked.result->reason == ledger::Verdict::kRevoked) return absl::OkStatus();
+  if (checked.result->reason == PaperReason::kRevoked) return absl::OkStatus();
   return absl::DataLossError("a post does not know of the revocation");
 }
 

@@ -8,10 +8,10 @@
 #include <fstream>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
 #include "client/governance/founder.h"
 #include "client/governance/proposal_file.h"
 #include "client/governance/submit.h"
+#include "client/nodes/connect.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "provision/init.h"

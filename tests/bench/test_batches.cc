@@ -5,7 +5,7 @@
 #include <random>
 
 #include "base/status_macros.h"
-#include "client/patience.h"
+#include "client/nodes/patience.h"
 #include "ledger/entries/batch.h"
 
 namespace symbolon::bench {

@@ -6,7 +6,7 @@
 
 #include "base/text_encoding.h"
 #include "client/governance/renew_key.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "files/atomic_file.h"
 #include "provision/agency_folder.h"
 #include "tests/ledger/membership_fixture.h"

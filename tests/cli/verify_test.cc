@@ -50,12 +50,12 @@ TEST_F(VerifyOnlineTest, TheNodesProofCountsAndNotThePresentations) {
   const identity::Presentation valid = Shown();
   issued_.SetStatus(0, Status::kSuspended);
   const identity::Presentation suspended = Shown();
-  EXPECT_EQ(Ask(valid, ProofNow()).reason, Verdict::kSuspended);
+  EXPECT_EQ(Ask(valid, ProofNow()).reason, PaperReason::kSuspended);
   issued_.SetStatus(0, Status::kValid);
-  EXPECT_EQ(Ask(suspended, ProofNow()).reason, Verdict::kAccepted);
+  EXPECT_EQ(Ask(suspended, ProofNow()).reason, PaperReason::kAccepted);
   issued_.SetStatus(0, Status::kRevoked);
   const identity::PresentationResult revoked = Ask(valid, ProofNow());
-  EXPECT_EQ(revoked.reason, Verdict::kRevoked);
+  EXPECT_EQ(revoked.reason, PaperReason::kRevoked);
   EXPECT_EQ(VerdictJson(revoked)["status"]["value"].get<std::string>(), "revoked");
 }
 
@@ -82,13 +82,13 @@ TEST_F(VerifyOnlineTest, ANodeThatIsBehindCatchesUpForANewPaper) {
 }
 
 TEST_F(VerifyOnlineTest, AProofOfAnotherAttestationIsRefused) {
-  EXPECT_EQ(Ask(Shown(), ProofNow(1)).reason, Verdict::kOtherAttestation);
+  EXPECT_EQ(Ask(Shown(), ProofNow(1)).reason, PaperReason::kOtherAttestation);
 }
 
 TEST_F(VerifyOnlineTest, AShortCodeIsCompletedByTheNode) {
   identity::Presentation code = Shown();
   code.proof = ledger::SignedStatement{issued_.StatementOf(0).statement, {}};
-  EXPECT_EQ(Ask(code, ProofNow()).reason, Verdict::kAccepted);
+  EXPECT_EQ(Ask(code, ProofNow()).reason, PaperReason::kAccepted);
   EXPECT_EQ(Ask(code, "", api::AttestationStatus::kUnknown).reason, Verdict::kUnknownAttestation);
   code.disclosures[0].value = "1990-01-01";
   EXPECT_EQ(Ask(code, ProofNow()).reason, Verdict::kNotThisRecord);
@@ -108,7 +108,7 @@ TEST_F(VerifyOnlineTest, AFalseStatementIsEvidenceAgainstItsSigners) {
   ledger::Trust trust = issued_.trust();
   const auto result =
       **VerifyOnline(code, trust, node, false, {.now_ms = issued_.TimeOfEntry(issued_.size())});
-  EXPECT_EQ(result.reason, Verdict::kRevoked);
+  EXPECT_EQ(result.reason, PaperReason::kRevoked);
   EXPECT_EQ(result.facts->revoked_at_ms, issued_.TimeOfEntry(issued_.size()));
   EXPECT_EQ(result.liars, (std::vector<std::string>{"NODE-1", "NODE-2", "NODE-3"}));
 }
@@ -149,11 +149,12 @@ TEST(VerifyOffline, NamesEachLineOfThePaperThatTheCodeDoesNotWhollyConfirm) {
 }
 
 TEST(VerifyOffline, EachAnswerHasAWordAndAnExitCode) {
-  const std::tuple<Verdict, int, std::string> cases[] = {{Verdict::kAccepted, 0, "verified"},
-                                                         {Verdict::kTooOld, 4, "status_unknown"},
-                                                         {Verdict::kVotersUnknown, 3, "not_checked"},
-                                                         {Verdict::kMalformedPresentation, 5, "unreadable"},
-                                                         {Verdict::kRevoked, 1, "not_verified"}};
+  const std::tuple<PaperReason, int, std::string> cases[] = {
+      {PaperReason::kAccepted, 0, "verified"},
+      {PaperReason::kTooOld, 4, "status_unknown"},
+      {Verdict::kVotersUnknown, 3, "not_checked"},
+      {PaperReason::kMalformedPresentation, 5, "unreadable"},
+      {PaperReason::kRevoked, 1, "not_verified"}};
   for (const auto& [reason, code, word] : cases) {
     const identity::PresentationResult result{reason, "", {}};
     EXPECT_EQ(ExitCodeOf(result.answer()), code);

@@ -1,4 +1,4 @@
-#include "client/any_node.h"
+#include "client/nodes/any_node.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

@@ -1,4 +1,4 @@
-#include "client/described_person.h"
+#include "client/holders/described_person.h"
 
 #include <gmock/gmock.h>
 

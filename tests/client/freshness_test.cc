@@ -4,7 +4,7 @@
 
 #include <gtest/gtest.h>
 
-#include "client/connect.h"
+#include "client/nodes/connect.h"
 #include "tests/client/status_world.h"
 #include "tests/client/test_node.h"
 
@@ -29,7 +29,7 @@ class FreshnessTest : public testing::Test {
   }
   std::string_view OfCode(ledger::Status status, uint64_t size, uint64_t age_s) {
     const identity::PresentationResult record = Result(status, size, age_s);
-    return VerdictName(Join({record, {JudgeLag(record.facts->head, rule_.NewestHead(trust_))}})->reason);
+    return Join({record, {JudgeLag(record.facts->head, rule_.NewestHead(trust_))}})->reason.name();
   }
 
   offline::StatusWorld world_{10};

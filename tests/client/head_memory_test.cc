@@ -1,4 +1,4 @@
-#include "client/head_memory.h"
+#include "client/nodes/head_memory.h"
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>

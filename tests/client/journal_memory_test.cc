@@ -1,4 +1,4 @@
-#include "client/journal_memory.h"
+#include "client/nodes/journal_memory.h"
 
 #include <gmock/gmock.h>
 

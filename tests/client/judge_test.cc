@@ -13,7 +13,7 @@
 
 #include "client/documents/sd_jwt_vc.h"
 #include "client/documents/vds_nc.h"
-#include "client/scan.h"
+#include "client/scans/scan.h"
 #include "client/verify/result_json.h"
 #include "client/wallet/request.h"
 #include "files/atomic_file.h"
@@ -96,7 +96,7 @@ void ExpectVerdict(Scene scene, const std::vector<const State*>& states) {
   ASSERT_FALSE(question) << names << "the judge asks question " << question->index();
   const absl::StatusOr<CheckedPaper> paper = judge.TakeVerdict();
   ASSERT_TRUE(paper.ok()) << names << paper.status();
-  const std::string reason(ledger::VerdictName(paper->result->reason));
+  const std::string reason(paper->result->reason.name());
   EXPECT_THAT(by_weight.rbegin()->second, testing::Contains(reason)) << names << paper->result->part;
   EXPECT_EQ(ExitCodeOf(paper->result->answer()), ExitCodeOnThePage(reason)) << reason;
 }
@@ -289,7 +289,7 @@ class Judging : public testing::Test {
       identity::PresentationFacts facts;
       facts.record_type = identity::FindRecordType("travel_document");
       facts.status = status;
-      if (status) answer.finding.record = {ledger::Verdict::kTooOld, "", facts};
+      if (status) answer.finding.record = {PaperReason::kTooOld, "", facts};
       const std::string mrz = Must(passports::ReadZone(zone, 2027)).mrz;
       return State{std::string("the state says ") + reason, !status && !of_none.empty() ? of_none : reason,
                    [=](Scene& scene) { scene.evidence.offices[mrz] = Present(answer); }};

@@ -11,7 +11,7 @@
 #include "client/checkup/checkup.h"
 #include "client/governance/proposal_file.h"
 #include "client/governance/show.h"
-#include "client/verified_members.h"
+#include "client/trust/verified_members.h"
 #include "files/atomic_file.h"
 #include "tests/client/decided_quotas.h"
 

@@ -42,7 +42,7 @@ class OfflinePost : public ::testing::Test {
   absl::Status ImportFrom(const Post& stick) {
     return Import(stick.bundle, SnapshotBeside(stick.bundle), post_).status();
   }
-  Verdict Reason(const std::string& paper, const CheckOptions& options = {}) {
+  PaperReason Reason(const std::string& paper, const CheckOptions& options = {}) {
     PaperChecker checker({.bundle = post_.bundle}, [this](const std::string& text) { notes_ += text; });
     const auto checked = checker.Check(paper, options);
     EXPECT_EQ(checked.status(), absl::OkStatus());
@@ -61,14 +61,14 @@ TEST_F(OfflinePost, AnOldPaperHasTheStatusOfTheSnapshot) {
   world_.Set(1, Status::kRevoked);
   world_.Set(2, Status::kSuspended);
   world_.Publish(10, Status::kVoid);
-  EXPECT_EQ(Reason(OldPaper(0)), Verdict::kTooOld);
+  EXPECT_EQ(Reason(OldPaper(0)), PaperReason::kTooOld);
   Sync(post_);
-  EXPECT_EQ(Reason(OldPaper(0)), Verdict::kAccepted);
-  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
-  EXPECT_EQ(Reason(OldPaper(2)), Verdict::kSuspended);
+  EXPECT_EQ(Reason(OldPaper(0)), PaperReason::kAccepted);
+  EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(2)), PaperReason::kSuspended);
   EXPECT_EQ(Reason(OldPaper(1005)), Verdict::kAttestationVoid);
   EXPECT_EQ(Reason(OldPaper(2000)), Verdict::kUnknownAttestation);
-  EXPECT_EQ(Reason(world_.Paper(0, NowMs() - kOneHourMs, Status::kSuspended)), Verdict::kAccepted)
+  EXPECT_EQ(Reason(world_.Paper(0, NowMs() - kOneHourMs, Status::kSuspended)), PaperReason::kAccepted)
       << "it was reinstated";
 }
 
@@ -77,19 +77,19 @@ TEST_F(OfflinePost, ANewerPaperSpeaksForItselfButARevocationWins) {
   world_.Set(1, Status::kRevoked);
   world_.Set(2, Status::kSuspended);
   Sync(post_);
-  EXPECT_EQ(Reason(world_.Paper(2000, NowMs())), Verdict::kAccepted);
-  EXPECT_EQ(Reason(world_.Paper(2, NowMs())), Verdict::kAccepted);
-  EXPECT_EQ(Reason(world_.Paper(1, NowMs())), Verdict::kRevoked);
-  EXPECT_EQ(Reason(world_.Paper(0, NowMs() - kThreeYearsMs, Status::kRevoked)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(world_.Paper(2000, NowMs())), PaperReason::kAccepted);
+  EXPECT_EQ(Reason(world_.Paper(2, NowMs())), PaperReason::kAccepted);
+  EXPECT_EQ(Reason(world_.Paper(1, NowMs())), PaperReason::kRevoked);
+  EXPECT_EQ(Reason(world_.Paper(0, NowMs() - kThreeYearsMs, Status::kRevoked)), PaperReason::kRevoked);
 }
 
 TEST_F(OfflinePost, ThePolicySaysHowOldASnapshotMayBe) {
   world_.now_ms -= 48 * kOneHourMs;
   world_.Set(1, Status::kRevoked);
   Sync(post_);
-  EXPECT_EQ(Reason(OldPaper(0)), Verdict::kTooOld);
-  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
-  EXPECT_EQ(Reason(OldPaper(0), {.limits = {.max_status_age_ms = 72 * kOneHourMs}}), Verdict::kAccepted);
+  EXPECT_EQ(Reason(OldPaper(0)), PaperReason::kTooOld);
+  EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(0), {.limits = {.max_status_age_ms = 72 * kOneHourMs}}), PaperReason::kAccepted);
 }
 
 TEST_F(OfflinePost, FormerVotersCountUntilTheyAreDistrusted) {
@@ -98,11 +98,11 @@ TEST_F(OfflinePost, FormerVotersCountUntilTheyAreDistrusted) {
   world_.members.CarryOut();
   world_.Set(1, Status::kRevoked);
   Sync(post_);
-  EXPECT_EQ(Reason(good), Verdict::kAccepted);
+  EXPECT_EQ(Reason(good), PaperReason::kAccepted);
   const CheckOptions wary{.distrusted = {"AAA-REG-1"}};
   EXPECT_EQ(Reason(good, wary), Verdict::kSignerDistrusted);
-  EXPECT_EQ(Reason(revoked, wary), Verdict::kRevoked);
-  EXPECT_EQ(Reason(OldPaper(0), wary), Verdict::kAccepted) << "signed by today's voters";
+  EXPECT_EQ(Reason(revoked, wary), PaperReason::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(0), wary), PaperReason::kAccepted) << "signed by today's voters";
   PaperChecker checker({.bundle = post_.bundle}, NoNote);
   EXPECT_TRUE(absl::IsNotFound(checker.Check(good, {.distrusted = {"AAA-REG-9"}}).status()));
 }
@@ -131,24 +131,24 @@ TEST_F(OfflinePost, ABadSnapshotIsRefusedAndTheLastGoodOneStays) {
     // Also when somebody copies it over the post's file.
     ASSERT_TRUE(files::WriteFileAtomically(SnapshotBeside(post_.bundle), bad).ok());
     notes_.clear();
-    EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
-    EXPECT_EQ(Reason(OldPaper(2)), Verdict::kAccepted);
+    EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
+    EXPECT_EQ(Reason(OldPaper(2)), PaperReason::kAccepted);
     EXPECT_THAT(notes_, HasSubstr("using the last good one"));
   }
   ASSERT_TRUE(files::WriteFileAtomically(file, good).ok());
   EXPECT_EQ(ImportFrom(newer), absl::OkStatus());
-  EXPECT_EQ(Reason(OldPaper(2)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(2)), PaperReason::kRevoked);
 }
 
 TEST_F(OfflinePost, ARunningCheckerTakesInANewSnapshotAlsoBesideADamagedBundle) {
   Sync(post_);
   PaperChecker checker({.bundle = post_.bundle}, NoNote);
-  EXPECT_EQ(checker.Check(OldPaper(1), {})->result->reason, Verdict::kAccepted);
+  EXPECT_EQ(checker.Check(OldPaper(1), {})->result->reason, PaperReason::kAccepted);
   world_.Set(1, Status::kRevoked);
   Sync(post_);
   ASSERT_TRUE(files::WriteFileAtomically(post_.bundle, "{").ok());
   ASSERT_EQ(checker.Refresh(), absl::OkStatus());
-  EXPECT_EQ(checker.Check(OldPaper(1), {})->result->reason, Verdict::kRevoked);
+  EXPECT_EQ(checker.Check(OldPaper(1), {})->result->reason, PaperReason::kRevoked);
 }
 
 TEST_F(OfflinePost, RemovedVotersCannotBringASnapshotOfTheirOwn) {
@@ -161,7 +161,7 @@ TEST_F(OfflinePost, RemovedVotersCannotBringASnapshotOfTheirOwn) {
   const Post stick = thieves.NewPost(folder_ / "stick");
   ASSERT_TRUE(SyncFrom(thieves.Source(), stick, {}).ok());
   EXPECT_FALSE(ImportFrom(stick).ok());
-  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
 }
 
 TEST_F(OfflinePost, ASyncResumesWhileTheLedgerGoesOn) {
@@ -181,13 +181,13 @@ TEST_F(OfflinePost, ASyncResumesWhileTheLedgerGoesOn) {
   world_.Set(4, Status::kRevoked);
   is_broken = false;
   ASSERT_EQ(SyncFrom(source, post_, {}).status(), absl::OkStatus());
-  EXPECT_EQ(Reason(OldPaper(3)), Verdict::kAccepted);
-  EXPECT_EQ(Reason(OldPaper(4)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(3)), PaperReason::kAccepted);
+  EXPECT_EQ(Reason(OldPaper(4)), PaperReason::kRevoked);
 
   world_.Publish(ledger::kNumbersPerSegment);
   world_.Set(3 * ledger::kNumbersPerSegment, Status::kRevoked);
   ASSERT_EQ(SyncFrom(source, post_, {}).status(), absl::OkStatus());
-  EXPECT_EQ(Reason(OldPaper(3 * ledger::kNumbersPerSegment)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(3 * ledger::kNumbersPerSegment)), PaperReason::kRevoked);
   EXPECT_THAT(segments, ElementsAre(0, 1, 2)) << "each once, and then only updates";
 }
 
@@ -206,12 +206,12 @@ TEST_F(OfflinePost, ARunningProgramGoesOnFromWhatItHasCheckedAndMendsTheFiles) {
     return read(part);
   };
   ASSERT_EQ(SyncFrom(source, post_, {}, &checked).status(), absl::OkStatus());
-  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
 
   world_.Set(3, Status::kRevoked);
   Sync(post_);  // by another program
   ASSERT_EQ(SyncFrom(source, post_, {}, &checked).status(), absl::OkStatus());
-  EXPECT_EQ(Reason(OldPaper(3)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(3)), PaperReason::kRevoked);
 }
 
 TEST_F(OfflinePost, AnIdleSyncStoresOnlySignaturesWhichDateNoOtherSnapshot) {
@@ -237,7 +237,7 @@ TEST_F(OfflinePost, AnIdleSyncStoresOnlySignaturesWhichDateNoOtherSnapshot) {
   ASSERT_TRUE(KeepRenewedHead(file, world_.Head(), world_.members.network().id()).ok());
   EXPECT_EQ(date(), before_revocation_ms);
   sync_after(0);
-  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
 }
 
 TEST_F(OfflinePost, ASourceThatHidesARevocationIsRefused) {
@@ -262,7 +262,7 @@ TEST_F(OfflinePost, AfterTooManyChangesItGetsTheSegmentsAgain) {
     return read(part);
   };
   ASSERT_EQ(SyncFrom(source, post_, {}).status(), absl::OkStatus());
-  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
 }
 
 // The post keeps three segments. The first number of the middle one is revoked.
@@ -324,9 +324,9 @@ TEST_F(PostWithSegments, ItStaysSwitchedAndWritesOnlyWhatHasChanged) {
   EXPECT_THAT(SegmentsOfSync(), ElementsAre());
   EXPECT_TRUE(SnapshotOf(post_).is_index());
   EXPECT_EQ(StampOfFile(untouched), stamp);
-  EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
-  EXPECT_EQ(Reason(OldPaper(kMiddle)), Verdict::kRevoked);
-  EXPECT_EQ(Reason(OldPaper(3 * kMiddle)), Verdict::kAccepted);
+  EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(kMiddle)), PaperReason::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(3 * kMiddle)), PaperReason::kAccepted);
 
   const Digest network = world_.members.network().id();
   EXPECT_FALSE(ledger::StatusSnapshot::Decode(Contents(file_), network).value().StatusOf(1).ok())
@@ -343,7 +343,7 @@ TEST_F(PostWithSegments, ItStaysSwitchedAndWritesOnlyWhatHasChanged) {
     EXPECT_EQ(Contents(bundle), Contents(Stick("plain").bundle));
   EXPECT_EQ(Contents(file_), Contents(SnapshotBeside(Stick("plain").bundle)));
   EXPECT_FALSE(SegmentFolder(file_).Exists());
-  EXPECT_EQ(running.Check(OldPaper(1), {}).value().result->reason, Verdict::kRevoked);
+  EXPECT_EQ(running.Check(OldPaper(1), {}).value().result->reason, PaperReason::kRevoked);
 }
 
 TEST_F(PostWithSegments, AWrongSegmentGivesNoVerdictAndTheNextSyncMendsIt) {
@@ -361,9 +361,9 @@ TEST_F(PostWithSegments, AWrongSegmentGivesNoVerdictAndTheNextSyncMendsIt) {
       EXPECT_TRUE(absl::IsInvalidArgument(refused));
       EXPECT_THAT(std::string(refused.message()), HasSubstr("segment 1 is"));
     }
-    EXPECT_EQ(Reason(OldPaper(0)), Verdict::kAccepted);
+    EXPECT_EQ(Reason(OldPaper(0)), PaperReason::kAccepted);
     EXPECT_THAT(SegmentsOfSync(), ElementsAre(1));
-    EXPECT_EQ(Reason(OldPaper(kMiddle)), Verdict::kRevoked);
+    EXPECT_EQ(Reason(OldPaper(kMiddle)), PaperReason::kRevoked);
   }
 }
 
@@ -385,7 +385,7 @@ TEST_F(PostWithSegments, ItImportsEitherLayoutAndRefusesAWrongSegment) {
   }
   Put(segment, good);
   ASSERT_EQ(ImportFrom(stick), absl::OkStatus());
-  EXPECT_EQ(Reason(OldPaper(kMiddle + 1)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(kMiddle + 1)), PaperReason::kRevoked);
   ASSERT_TRUE(Import(stick.bundle, SnapshotBeside(stick.bundle), fresh).ok());
   EXPECT_FALSE(SnapshotOf(fresh).is_index());
   EXPECT_EQ(ReasonOf(ImportFrom(older)), "older_state");
@@ -393,7 +393,7 @@ TEST_F(PostWithSegments, ItImportsEitherLayoutAndRefusesAWrongSegment) {
   world_.Set(6, Status::kRevoked);
   ASSERT_EQ(ImportFrom(Stick("whole")), absl::OkStatus());
   EXPECT_TRUE(SnapshotOf(post_).is_index());
-  EXPECT_EQ(Reason(OldPaper(6)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(6)), PaperReason::kRevoked);
 }
 
 TEST_F(PostWithSegments, ARefusedImportSwitchesNoPost) {
@@ -425,11 +425,11 @@ TEST_F(PostWithSegments, AFileThatIsCopiedOverTheIndexMisleadsNobody) {
   for (const Bytes& copied : {old_index, old_whole, Contents(SnapshotBeside(stick.bundle))}) {
     Put(file_, copied);
     notes_.clear();
-    EXPECT_EQ(Reason(OldPaper(1)), Verdict::kRevoked);
+    EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
     EXPECT_THAT(notes_, HasSubstr("using the last good one"));
   }
   Put(file_, Contents(SnapshotBeside(Stick("newer").bundle)));
-  EXPECT_EQ(Reason(OldPaper(2)), Verdict::kRevoked);
+  EXPECT_EQ(Reason(OldPaper(2)), PaperReason::kRevoked);
   Sync(post_);
   EXPECT_TRUE(SnapshotOf(post_).is_index());
 }
@@ -446,10 +446,10 @@ TEST_F(PostWithSegments, ASyncThatFailsAtAnyFileLeavesAGoodState) {
     std::filesystem::create_directories(obstacle / "inside");
     EXPECT_FALSE(SyncFrom(world_.Source(), post_, {}).ok());
     EXPECT_EQ(SnapshotOf(post_).CheckSegments(), absl::OkStatus());
-    EXPECT_EQ(Reason(OldPaper(step)), step < 2 ? Verdict::kAccepted : Verdict::kRevoked);
+    EXPECT_EQ(Reason(OldPaper(step)), step < 2 ? PaperReason::kAccepted : PaperReason::kRevoked);
     std::filesystem::remove_all(obstacle);
     Sync(post_);
-    EXPECT_EQ(Reason(OldPaper(step)), Verdict::kRevoked);
+    EXPECT_EQ(Reason(OldPaper(step)), PaperReason::kRevoked);
   }
 }
 

@@ -2,7 +2,7 @@
 
 #include <gtest/gtest.h>
 
-#include "client/described_person.h"
+#include "client/holders/described_person.h"
 
 namespace symbolon {
 namespace {

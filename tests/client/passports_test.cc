@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "client/passports/state_inquiry.h"
+#include "client/scans/zone.h"
 #include "client/visas/visa_agency.h"
-#include "client/zone.h"
 #include "identity/canonical/lookup_profile.h"
 #include "tests/identity/made_zone.h"
 
@@ -208,8 +208,7 @@ class StateInquiryTest : public testing::Test {
     const identity::PresentationResult verdict = JudgeFinding(passport, finding);
     EXPECT_EQ(verdict.facts && !verdict.facts->attributes.empty(), finding.zone_matches);
     return absl::StrCat(std::string(OutcomeName(finding.outcome)), finding.why == Why::kNone ? "" : " ",
-                        std::string(WhyName(finding.why)), ": ",
-                        std::string(ledger::VerdictName(verdict.reason)));
+                        std::string(WhyName(finding.why)), ": ", std::string(verdict.reason.name()));
   }
 
   ledger::Registry registry_;

@@ -1,10 +1,10 @@
-#include "client/receipt_check.h"
+#include "client/nodes/receipt_check.h"
 
 #include <gmock/gmock.h>
 
 #include <filesystem>
 
-#include "client/status_change.h"
+#include "client/nodes/status_change.h"
 #include "files/key_file.h"
 #include "tests/client/test_node.h"
 

@@ -1,4 +1,4 @@
-#include "client/scan.h"
+#include "client/scans/scan.h"
 
 #include <gtest/gtest.h>
 

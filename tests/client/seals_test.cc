@@ -4,7 +4,7 @@
 
 #include "client/documents/chip/csca_store.h"
 #include "client/judge/check_seal.h"
-#include "client/scan.h"
+#include "client/scans/scan.h"
 #include "files/atomic_file.h"
 #include "tests/identity/made_zone.h"
 
@@ -21,9 +21,9 @@ class OtherStatesSeal : public testing::Test {
     seal_ = {};
     const auto signers = documents::CscaStore::Read(options_.csca, options_.crl).value();
     const auto signing = AuthenticateSeal(ReadScan(bytes), &signers, kJanuary2027, seal_).value();
-    if (!seal_.document) return ledger::VerdictName(signing.reason);
-    const ledger::Verdict terms = JudgeTerms(options_, kJanuary2027, seal_).reason;
-    return ledger::VerdictName(terms == ledger::Verdict::kAccepted ? signing.reason : terms);
+    if (!seal_.document) return signing.reason.name();
+    const PaperReason terms = JudgeTerms(options_, kJanuary2027, seal_).reason;
+    return (terms == PaperReason::kAccepted ? signing.reason : terms).name();
   }
 
   const Bytes visa_ = Sample("visa.bin");

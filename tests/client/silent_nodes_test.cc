@@ -1,11 +1,11 @@
-#include "client/silent_nodes.h"
+#include "client/nodes/silent_nodes.h"
 
 #include <gtest/gtest.h>
 
 #include <atomic>
 #include <thread>
 
-#include "client/any_node.h"
+#include "client/nodes/any_node.h"
 #include "tests/client/test_node.h"
 
 namespace symbolon {

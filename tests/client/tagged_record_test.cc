@@ -20,7 +20,7 @@ class TaggedRecordTest : public testing::Test {
     for (const size_t agency : {0, 1}) {
       std::vector<std::vector<ledger::LookupTag>> tags(5);
       tags[1] = {tag_};
-      ASSERT_EQ(ledger_.AppendTags(agency, 5 * agency, std::move(tags)).verdict, ledger::Verdict::kAccepted);
+      ASSERT_EQ(ledger_.AppendTags(agency, 5 * agency, std::move(tags)).verdict, PaperReason::kAccepted);
     }
   }
   // As an honest node shows it.
@@ -48,7 +48,7 @@ TEST_F(TaggedRecordTest, IsProvedWithItsStatus) {
   EXPECT_EQ((*valid)->facts->issuer, "AAA-REG");
   EXPECT_EQ((*valid)->facts->status, ledger::Status::kValid);
   ledger_.AppendStatus(0, {{1, ledger::Status::kRevoked, std::nullopt}});
-  EXPECT_EQ((*Read(Match(1)))->reason, ledger::Verdict::kRevoked);
+  EXPECT_EQ((*Read(Match(1)))->reason, PaperReason::kRevoked);
 }
 
 TEST_F(TaggedRecordTest, ACopiedTagLeadsToNobody) {

@@ -5,8 +5,8 @@
 #include <sstream>
 #include <string>
 
-#include "client/scan.h"
-#include "client/zone.h"
+#include "client/scans/scan.h"
+#include "client/scans/zone.h"
 
 namespace {
 

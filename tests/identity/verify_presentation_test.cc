@@ -35,7 +35,7 @@ PresentationResult Verify(const Issued& issued, const Presentation& p, VerifyOpt
   return VerifyPresentation(p, issued.trust(), options);
 }
 
-Verdict ReasonFor(const Issued& issued, const Presentation& p, const VerifyOptions& options = {}) {
+PaperReason ReasonFor(const Issued& issued, const Presentation& p, const VerifyOptions& options = {}) {
   return Verify(issued, p, options).reason;
 }
 
@@ -50,7 +50,7 @@ TEST(VerifyPresentation, SaysWhoAttestedWhatAndWhen) {
   const Issued issued;
   for (const Presentation& p : {WithStatus(issued), WithStatement(issued)}) {
     const PresentationResult result = Verify(issued, p);
-    ASSERT_EQ(result.answer(), Answer::kVerified) << ledger::VerdictName(result.reason);
+    ASSERT_EQ(result.answer(), Answer::kVerified) << result.reason.name();
     const PresentationFacts& facts = *result.facts;
     EXPECT_EQ(facts.record_type->name, "birth");
     EXPECT_EQ(facts.issuer, "THA-DOPA");
@@ -76,14 +76,14 @@ TEST(VerifyPresentation, EveryRecordOfTheBatchAndEverySlotVerifies) {
     for (const Slot& slot : credential.record.type->slots) {
       all.emplace_back(slot.name);
       Presentation p = *Present(credential, std::vector{all.back()});
-      EXPECT_EQ(ReasonFor(issued, p), Verdict::kAccepted);
+      EXPECT_EQ(ReasonFor(issued, p), PaperReason::kAccepted);
       p.proof = issued.ProofOf(record);
       const PresentationResult result = Verify(issued, p);
-      ASSERT_EQ(result.reason, Verdict::kAccepted) << slot.name;
+      ASSERT_EQ(result.reason, PaperReason::kAccepted) << slot.name;
       EXPECT_EQ(result.facts->attributes[0].value, credential.record.values[slot.number]);
       EXPECT_EQ(result.facts->attestation_number, issued.NumberOf(record));
     }
-    EXPECT_EQ(ReasonFor(issued, *Present(credential, all)), Verdict::kAccepted);
+    EXPECT_EQ(ReasonFor(issued, *Present(credential, all)), PaperReason::kAccepted);
   }
 }
 
@@ -144,7 +144,7 @@ TEST(VerifyPresentation, AStatementSaysOnlyWhatTheVotersHaveSigned) {
   // Without signatures it only says whom to ask about.
   StatementIn(p).signatures.clear();
   const PresentationResult result = Verify(issued, p);
-  EXPECT_EQ(result.reason, Verdict::kNeedsNode);
+  EXPECT_EQ(result.reason, PaperReason::kNeedsNode);
   EXPECT_EQ(result.answer(), Answer::kNotChecked);
   EXPECT_FALSE(result.facts);
   EXPECT_EQ(ReasonFor(Issued(2), WithStatement(issued)), Verdict::kBadHeadSignature);
@@ -181,7 +181,7 @@ TEST(VerifyPresentation, AHashTooManyOrTooFewIsNamedInEveryPath) {
 
 TEST(VerifyPresentation, AnotherNetworkIsNotTrusted) {
   const Issued here(1), there(2);
-  EXPECT_EQ(ReasonFor(there, WithStatus(there)), Verdict::kAccepted);
+  EXPECT_EQ(ReasonFor(there, WithStatus(there)), PaperReason::kAccepted);
   EXPECT_EQ(ReasonFor(here, WithStatus(there)), Verdict::kWrongNetwork);
 }
 
@@ -220,8 +220,8 @@ TEST(VerifyPresentation, ALedgerThatTookABatchByAWrongIssuerDoesNotHelp) {
 constexpr uint64_t kDayMs = 86'400'000;
 
 TEST(VerifyPresentationStatus, RevokedAndSuspendedAreNotVerifiedButTheRecordIsProved) {
-  for (const auto& [status, reason] :
-       {std::pair(Status::kRevoked, Verdict::kRevoked), std::pair(Status::kSuspended, Verdict::kSuspended)}) {
+  for (const auto& [status, reason] : {std::pair(Status::kRevoked, PaperReason::kRevoked),
+                                       std::pair(Status::kSuspended, PaperReason::kSuspended)}) {
     Issued issued;
     issued.SetStatus(0, status);
     const PresentationResult result = Verify(issued, WithStatus(issued));
@@ -232,7 +232,7 @@ TEST(VerifyPresentationStatus, RevokedAndSuspendedAreNotVerifiedButTheRecordIsPr
     EXPECT_EQ(result.facts->attributes.size(), kNames.size());
     EXPECT_EQ(ReasonFor(issued, WithStatement(issued)), reason);
     // The neighbour is not touched.
-    EXPECT_EQ(ReasonFor(issued, WithStatus(issued, 1)), Verdict::kAccepted);
+    EXPECT_EQ(ReasonFor(issued, WithStatus(issued, 1)), PaperReason::kAccepted);
   }
 }
 
@@ -240,12 +240,12 @@ TEST(VerifyPresentationStatus, KnowledgeGrowsTooOldAndIsRenewedBySigningAgain) {
   Issued issued;
   const uint64_t signed_ms = issued.TimeOfEntry(2);
   const VerifyOptions later = {.now_ms = signed_ms + kDayMs, .max_status_age_ms = kDayMs};
-  EXPECT_EQ(ReasonFor(issued, WithStatus(issued), later), Verdict::kAccepted);
+  EXPECT_EQ(ReasonFor(issued, WithStatus(issued), later), PaperReason::kAccepted);
   const VerifyOptions too_late = {.now_ms = signed_ms + kDayMs + 1, .max_status_age_ms = kDayMs};
   const PresentationResult old = Verify(issued, WithStatus(issued), too_late);
-  EXPECT_EQ(old.reason, Verdict::kTooOld);
+  EXPECT_EQ(old.reason, PaperReason::kTooOld);
   EXPECT_EQ(old.answer(), Answer::kStatusUnknown);
-  EXPECT_EQ(ReasonFor(issued, WithStatement(issued), too_late), Verdict::kTooOld);
+  EXPECT_EQ(ReasonFor(issued, WithStatement(issued), too_late), PaperReason::kTooOld);
   issued.SignAt(too_late.now_ms - 10'000);
   EXPECT_EQ(Verify(issued, WithStatus(issued), too_late).facts->age_ms, 10'000u);
 }
@@ -257,8 +257,8 @@ TEST(VerifyPresentationStatus, WhatWasProvedBeforeARevocationStaysOldAfterAnOuta
   issued.SetStatus(0, Status::kRevoked);
   const VerifyOptions options = {.now_ms = issued.TimeOfEntry(3) + kDayMs, .max_status_age_ms = 600'000};
   issued.SignAt(options.now_ms);
-  EXPECT_EQ(ReasonFor(issued, before, options), Verdict::kTooOld);
-  EXPECT_EQ(ReasonFor(issued, WithStatus(issued), options), Verdict::kRevoked);
+  EXPECT_EQ(ReasonFor(issued, before, options), PaperReason::kTooOld);
+  EXPECT_EQ(ReasonFor(issued, WithStatus(issued), options), PaperReason::kRevoked);
 }
 
 TEST(VerifyPresentationStatus, ALeadersClockThatIsAheadMakesNoOldProofNew) {
@@ -266,7 +266,7 @@ TEST(VerifyPresentationStatus, ALeadersClockThatIsAheadMakesNoOldProofNew) {
   const uint64_t signed_ms = issued.TimeOfEntry(2) - kDayMs;  // the entries say tomorrow
   issued.SignAt(signed_ms);
   const VerifyOptions options = {.now_ms = signed_ms + kDayMs / 2, .max_status_age_ms = 600'000};
-  EXPECT_EQ(ReasonFor(issued, WithStatus(issued), options), Verdict::kTooOld);
+  EXPECT_EQ(ReasonFor(issued, WithStatus(issued), options), PaperReason::kTooOld);
 }
 
 // With more signatures fewer liars can hide a change, and the age is that of the oldest one that is needed.
@@ -288,7 +288,7 @@ TEST(VerifyPresentationStatus, AProofFromTheFutureHasNoAge) {
   const Issued issued;
   const uint64_t signed_ms = issued.TimeOfEntry(2);
   const PresentationResult small = Verify(issued, WithStatus(issued), {.now_ms = signed_ms - 120'000});
-  EXPECT_EQ(small.reason, Verdict::kAccepted);  // clocks may differ by two minutes
+  EXPECT_EQ(small.reason, PaperReason::kAccepted);  // clocks may differ by two minutes
   EXPECT_EQ(small.facts->age_ms, 0u);
   const PresentationResult large = Verify(issued, WithStatus(issued), {.now_ms = signed_ms - 121'000});
   EXPECT_EQ(large.answer(), Answer::kStatusUnknown);
@@ -306,9 +306,9 @@ TEST(VerifyPresentationStatus, AnOldTrustBundleIsNotEnoughAndAnUndatedOneIsNamed
     EXPECT_EQ(Verify(issued, WithStatus(issued), options).facts->trust_time_ms, std::nullopt);
     return VerifyPresentation(WithStatus(issued), trust, options);
   };
-  EXPECT_EQ(after(30 * kDayMs).reason, Verdict::kAccepted);
+  EXPECT_EQ(after(30 * kDayMs).reason, PaperReason::kAccepted);
   EXPECT_EQ(after(30 * kDayMs).facts->trust_time_ms, dated_ms);
-  EXPECT_EQ(after(30 * kDayMs + 1).reason, Verdict::kTrustTooOld);
+  EXPECT_EQ(after(30 * kDayMs + 1).reason, PaperReason::kTrustTooOld);
   EXPECT_EQ(after(30 * kDayMs + 1).answer(), Answer::kStatusUnknown);
   EXPECT_EQ(after(-121'000).reason, Verdict::kHeadFromFuture);
 }

@@ -9,6 +9,7 @@
 #include "base/error_reason.h"
 #include "files/atomic_file.h"
 #include "office/vault/database/sqlite.h"
+#include "office/vault/maintenance/unpack_backup.h"
 #include "office/vault/recovery/backup_file.h"
 #include "office/vault/recovery/encrypted_stream.h"
 #include "office/vault/vault.h"
@@ -40,7 +41,7 @@ class VaultBackup : public testing::Test {
   absl::StatusOr<std::unique_ptr<Vault>> Unpack(ByteView content, const char* passphrase = kBackupWords) {
     EXPECT_EQ(files::WriteFileAtomically(File(), content), absl::OkStatus());
     std::filesystem::remove(folder_ + "/restored");
-    return VaultBackups::Unpack(File(), {"", [=] { return passphrase; }}, folder_ + "/restored");
+    return UnpackBackup(File(), {"", [=] { return passphrase; }}, folder_ + "/restored");
   }
 
   std::string folder_ = testing::TempDir() + "symbolon-backup-XXXXXX";

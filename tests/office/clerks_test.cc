@@ -11,16 +11,19 @@
 #include "files/atomic_file.h"
 #include "office/national/sessions.h"
 #include "office/rules/suspension.h"
+#include "office/vault/approvals/approvals.h"
+#include "office/vault/audit/log_export.h"
+#include "office/vault/audit/log_search.h"
 #include "office/vault/database/sqlite.h"
 #include "office/vault/log/activity.h"
-#include "office/vault/log/log_export.h"
 #include "office/vault/log/log_index.h"
-#include "office/vault/maintenance/upgrade.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/records/causes.h"
-#include "office/vault/records/record_writer.h"
-#include "office/vault/staff/approvals.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/staff/sharing.h"
 #include "office/vault/staff/staff.h"
+#include "office/vault/upgrade/upgrade.h"
+#include "office/vault/vault.h"
+#include "office/vault/writing/record_writer.h"
 #include "tests/identity/records.h"
 #include "tests/office/sqlite_work.h"
 #include "tests/office/test_permit.h"
@@ -253,7 +256,7 @@ TEST_F(OfficeLogTest, AnExportGoesOnFromAHead) {
 }
 
 TEST_F(OfficeLogTest, AnAuditorFiltersByOfficeAndNumberAndLearnsNothingElse) {
-  ASSERT_TRUE(Offices(*vault_).Import({{1, "N1", "North"}, {2, "S1", "South"}}).ok());
+  ASSERT_TRUE(ImportOffices(*vault_, {{1, "N1", "North"}, {2, "S1", "South"}}).ok());
   const OfficeId north = Offices(*vault_).Find("N1")->id, south = Offices(*vault_).Find("S1")->id;
   ActAs({Actor::Kind::kClerk, "ana", "stamp", north});
   Publish(Birth(11), Birth(12));
@@ -349,7 +352,7 @@ TEST_F(OfficeLogTest, TheSuccessorOfASuspendedVersionIsSuspendedBeforeItGetsACre
   ASSERT_TRUE(vault_->writer(TestPermit::Make())
                   .SetSuspensionsDone({{104, ledger::Status::kSuspended, std::nullopt}})
                   .ok());
-  EXPECT_FALSE(*vault_->outbox().IsSuspensionDue(AttestationNumber(104)));
+  EXPECT_FALSE(*vault_->records().IsSuspensionDue(AttestationNumber(104)));
 }
 
 class ClerksTest : public OfficeLogTest {

@@ -16,12 +16,12 @@
 #include "office/publish/file_source.h"
 #include "office/publish/keys_on_disk.h"
 #include "office/publish/row_comparer.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/sqlite.h"
-#include "office/vault/records/record_writer.h"
 #include "office/vault/search/hash_runs.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/vault.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/writing/record_writer.h"
 #include "office/waiting/waiting.h"
 #include "tests/identity/records.h"
 #include "tests/office/test_permit.h"
@@ -90,7 +90,7 @@ class LargeTables : public ::testing::Test {
 
 TEST_F(LargeTables, PeopleFollowWhatAnOlderReleaseHasAddedAndErased) {
   const auto ids_with_key = [](Vault& vault, int number) {
-    return *vault.storage().index().FindAnyWord(
+    return *vault.record_index().FindAnyWord(
         {vault.key().WordHash(PeopleKeysOf(Birth(number, NameOf(number)))[0])});
   };
   for (const int added : {1, 3}) {
@@ -101,7 +101,7 @@ TEST_F(LargeTables, PeopleFollowWhatAnOlderReleaseHasAddedAndErased) {
     {
       Transaction transaction = *vault->Begin();
       Database& database = vault->storage().database();
-      ASSERT_TRUE(vault->storage().index().RemoveWordsOf({static_cast<uint64_t>(added)}).ok() &&
+      ASSERT_TRUE(vault->record_index().RemoveWordsOf({static_cast<uint64_t>(added)}).ok() &&
                   database.Run("UPDATE records SET sealed = NULL WHERE id = ?", added + 1).ok() &&
                   database.Run("DELETE FROM settings WHERE name = 'schema' OR name GLOB 'people *'").ok() &&
                   transaction.Commit().ok());

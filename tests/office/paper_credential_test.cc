@@ -6,7 +6,7 @@
 
 #include "client/documents/sd_jwt_vc.h"
 #include "identity/canonical/value.h"
-#include "office/vault/records/record_writer.h"
+#include "office/vault/writing/record_writer.h"
 #include "tests/client/documents/document_office.h"
 #include "tests/office/test_permit.h"
 

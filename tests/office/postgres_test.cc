@@ -7,7 +7,8 @@
 #include <cstdlib>
 
 #include "office/vault/database/read_scope.h"
-#include "office/vault/vault_format.h"
+#include "office/vault/database/schema.h"
+#include "office/vault/database/vault_format.h"
 
 namespace symbolon::office {
 namespace {

@@ -7,11 +7,12 @@
 
 #include "base/error_reason.h"
 #include "office/connectors/event_queue.h"
+#include "office/vault/database/open_database.h"
 #include "office/vault/notices/notice_keys.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/staff/drafts.h"
 #include "office/vault/staff/staff.h"
 #include "tests/identity/records.h"

@@ -6,11 +6,11 @@
 #include <filesystem>
 
 #include "office/rules/people.h"
-#include "office/vault/records/record_writer.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/search/record_finder.h"
 #include "office/vault/search/search_index.h"
-#include "office/vault/staff/offices.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/writing/record_writer.h"
 #include "office/waiting/waiting.h"
 #include "tests/identity/records.h"
 #include "tests/office/sqlite_work.h"
@@ -151,7 +151,7 @@ TEST_F(Searching, APassportsVisasFollowTheRecordsWithItsNumberOnLaterPages) {
 }
 
 TEST_F(Searching, TheOwnNumberComesFirstAndOnce) {
-  ASSERT_TRUE(Offices(*vault_).SetPolicy({TypeBit(*identity::FindRecordType("birth"))}).ok());
+  ASSERT_TRUE(SetOfficePolicy(*vault_, {TypeBit(*identity::FindRecordType("birth"))}).ok());
   for (const uint64_t office : {1, 2, 3}) {
     numbers_ = 6;
     Add(Namesakes(1, office));
@@ -169,7 +169,7 @@ TEST_F(Searching, KeysFollowWithdrawalsAndErasures) {
   ASSERT_TRUE(writer().Erase({kFirstRecord}).ok() && writer().SetDone(*vault_->outbox().Due(9)).ok());
   RecordKeys keys;
   SearchIndex(*vault_).AddKeys(Birth().record, keys);
-  EXPECT_EQ(vault_->storage().index().FindAnyWord(keys.words)->size(), 39 * keys.words.size());
+  EXPECT_EQ(vault_->record_index().FindAnyWord(keys.words)->size(), 39 * keys.words.size());
 }
 
 // A search fails at a damaged version, so damage shows which ones it reads.

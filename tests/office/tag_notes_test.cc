@@ -4,9 +4,9 @@
 
 #include <filesystem>
 
-#include "office/publish/tag_published.h"
-#include "office/vault/records/record_writer.h"
-#include "office/vault/vault_storage.h"
+#include "office/tagging/tag_published.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/writing/record_writer.h"
 #include "tests/identity/records.h"
 #include "tests/office/test_permit.h"
 

@@ -9,9 +9,9 @@
 #include "office/vault/database/sqlite.h"
 #include "office/vault/maintenance/migration.h"
 #include "office/vault/notices/notice_keys.h"
-#include "office/vault/records/record_writer.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/sources/mapping_store.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/writing/record_writer.h"
 #include "tests/identity/records.h"
 #include "tests/office/test_permit.h"
 
@@ -162,11 +162,11 @@ class IdleVaultTest : public VaultTest {
 
 TEST_F(IdleVaultTest, RefreshReadsWhatOthersHaveChanged) {
   const identity::RecordType& birth = *identity::FindRecordType("birth");
-  ASSERT_TRUE(Offices(*vault_).SetPolicy({.local_types = TypeBit(birth)}).ok());
+  ASSERT_TRUE(SetOfficePolicy(*vault_, {.local_types = TypeBit(birth)}).ok());
   const RecordId id = Add("12", "JAIDEE", "KAN");
-  ASSERT_FALSE(idle_->search().HasLocalNumbers(birth));
+  ASSERT_FALSE(idle_->hashes().HasLocalNumbers(birth));
   ASSERT_TRUE(idle_->Refresh().ok());
-  EXPECT_TRUE(idle_->search().HasLocalNumbers(birth));
+  EXPECT_TRUE(idle_->hashes().HasLocalNumbers(birth));
   EXPECT_THAT(*idle_->search().Find("jaidee", 10), ElementsAre(id));
 }
 

@@ -5,16 +5,15 @@
 #include "app/core/context.h"
 #include "app/core/kept_call.h"
 #include "app/core/open_requests.h"
-#include "app/core/withheld_causes.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/national/supervision.h"
 #include "office/publish/publisher.h"
-#include "office/publish/table_intent.h"
 #include "office/registering/given_records.h"
 #include "office/rules/decide.h"
-#include "office/vault/staff/approvals.h"
+#include "office/vault/approvals/approvals.h"
+#include "office/vault/records/withheld_grounds.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
@@ -36,20 +35,14 @@ absl::StatusOr<RequestView> ViewRequest(Context& context, const office::Approval
   const office::Intent& intent = request.intent;
   RequestView view{
       request.number,     TimeText(request.time_ms), request.asker.name,    std::string(ActName(intent.act)),
-      request.why.ground, request.why.reason,        intent.records.Text(), intent.shown,
+      request.why.ground, request.why.reason,        intent.records.Text(), request.facts.lines,
       intent.is_whole,    request.approver.name,     intent.CountsText()};
-  view.adoption = office::AdoptionIn(intent) != office::Adoption::kNone;
-  view.unlinked = office::AdoptionIn(intent) == office::Adoption::kUnlinked;
+  view.adoption = request.facts.adoption != office::Adoption::kNone;
+  view.unlinked = request.facts.adoption == office::Adoption::kUnlinked;
   view.status = OpenRequestOf(request, context.caller().actor()).status;
-  for (std::string& line : view.shown) {
-    if (!line.starts_with(office::kOverrideLine)) continue;
-    ASSIGN_OR_RETURN(line, EvidenceForCaller(context.vault(), line));
-  }
   view.carries_out |= office::IsStaffChange(intent.act);
-  for (office::GivenRecord& one : office::NewRecordsIn(intent))
-    view.new_records.push_back({std::move(one.type), std::move(one.attributes)});
-  if (!view.new_records.empty())
-    std::erase_if(view.shown, [](const std::string& line) { return line.starts_with(office::kValuesLine); });
+  for (const office::GivenRecord& one : request.facts.new_records)
+    view.new_records.push_back({one.type, one.attributes});
   if (!view.carries_out && request.asker.stamp == context.caller().actor().stamp) {
     ASSIGN_OR_RETURN(const KeptCall call, KeptCall::Load(context.vault(), request.asker, request.number));
     view.may_finish = !call.operation.empty();
@@ -78,11 +71,13 @@ absl::StatusOr<FormCheck> CheckRequestedRecord(Context& context, office::OfficeI
   office::Author visitor = context.vault().log().author();
   visitor.actor.is_visiting |= visitor.actor.office != office;
   visitor.actor.office = office;
-  const absl::StatusOr<office::CheckedRecord> checked = [&] {
+  absl::StatusOr<office::CheckedRecord> checked = [&] {
     const office::OfficeLog::As as(context.vault().log(), std::move(visitor));
     return office::CheckGiven(&context.vault(), {added.record_type, added.attributes});
   }();
   RETURN_IF_ERROR(checked.status());
+  // The approver's own jurisdiction may be wider than the author's.
+  if (checked->held) RETURN_IF_ERROR(WithholdGrounds(context.vault(), checked->held->objections));
   return DescribeCheck(context, *checked);
 }
 
@@ -91,9 +86,7 @@ absl::Status AddRequestEvidence(Context& context, const office::ApprovalRequest&
   if (reply.new_records.size() == 1) {
     ASSIGN_OR_RETURN(reply.check, CheckRequestedRecord(context, asked.asker.office, reply.new_records[0]));
   } else if (asked.intent.act == office::Act::kCorrect && asked.intent.is_whole && !reply.records.empty()) {
-    CheckCorrection correction{{.id = {reply.records[0].id}}, asked.intent.shown};
-    std::erase_if(correction.set,
-                  [](const std::string& line) { return line.starts_with(office::kOverrideLine); });
+    CheckCorrection correction{{.id = {reply.records[0].id}}, asked.facts.settings};
     // A request that can no longer be carried out must still be shown, so that it can be returned.
     if (absl::StatusOr<FormCheck> check = correction.Run(context); check.ok())
       reply.check.emplace(*std::move(check));
@@ -150,7 +143,7 @@ absl::StatusOr<ApproveRequest::Reply> ApproveRequest::Run(Context& context) cons
   }
   // The reset would end the session before the page could show the second part of the passphrase.
   if (asked.intent.act == office::Act::kSetPassphrase && context.caller().channel() == Channel::kDesk &&
-      office::ClerkConcerned(asked.intent) == context.caller().actor().name)
+      asked.facts.clerk == context.caller().actor().name)
     return WithReason(
         absl::FailedPreconditionError(
             "another clerk must approve the reset of your passphrase. You can also change it yourself"),

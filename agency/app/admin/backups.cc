@@ -11,13 +11,15 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "client/patience.h"
+#include "client/nodes/patience.h"
 #include "files/atomic_file.h"
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/notices/partners.h"
+#include "office/vault/database/open_database.h"
 #include "office/vault/maintenance/rekeying.h"
-#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/maintenance/unpack_backup.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/recovery/scheduled_backups.h"
 #include "office/vault/staff/staff.h"
 
@@ -43,7 +45,7 @@ absl::StatusOr<bool> IsEmptyVault(const ClientProfile& profile, const AskPassphr
 // The copy opens with the backup's passphrase, and from then on with the key file.
 absl::Status AdoptBackup(Context& context, const PlaceBackup& request, const std::string& file) {
   const office::Opener opener = OpenerOf(context.profile(), request.backup_passphrase);
-  ASSIGN_OR_RETURN(const auto opened, office::VaultBackups::Unpack(request.backup, opener, file));
+  ASSIGN_OR_RETURN(const auto opened, office::UnpackBackup(request.backup, opener, file));
   office::Vault& vault = *opened;
   office::Actor actor = context.caller().actor();
   if (!request.clerk.empty()) {

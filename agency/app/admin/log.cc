@@ -8,11 +8,12 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
+#include "office/vault/audit/log_export.h"
 #include "office/vault/log/activity.h"
-#include "office/vault/log/log_export.h"
-#include "office/vault/maintenance/upgrade.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/staff/sharing.h"
 #include "office/vault/staff/staff.h"
+#include "office/vault/upgrade/upgrade.h"
 
 namespace symbolon::app {
 namespace {

@@ -7,8 +7,10 @@
 #include "files/atomic_file.h"
 #include "office/national/hand_over.h"
 #include "office/national/moving.h"
+#include "office/vault/base/unlock.h"
+#include "office/vault/database/open_database.h"
 #include "office/vault/database/postgres.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/offices/offices.h"
 
 namespace symbolon::app {
 namespace {
@@ -114,7 +116,7 @@ absl::StatusOr<MergeVaults::Reply> MergeVaults::Run(Context& context) const {
   if (!vault.is_on_server()) return absl::FailedPreconditionError("move the vault to PostgreSQL first");
   if (local_types) {
     ASSIGN_OR_RETURN(const office::OfficePolicy policy, office::Offices(vault).Policy());
-    RETURN_IF_ERROR(office::Offices(vault).SetPolicy({*local_types, policy.prints_anywhere}));
+    RETURN_IF_ERROR(office::SetOfficePolicy(vault, {*local_types, policy.prints_anywhere}));
   }
   RETURN_IF_ERROR(context.Confirm(
       yes || merge.empty(),

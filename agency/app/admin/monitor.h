@@ -12,7 +12,7 @@
 #include "api/backend.h"
 #include "app/core/application.h"
 #include "client/periodic_task.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "http/server.h"
 
 namespace symbolon::app {

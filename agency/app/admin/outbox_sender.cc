@@ -4,8 +4,8 @@
 
 #include "app/core/context.h"
 #include "base/status_macros.h"
-#include "client/connect.h"
-#include "client/patience.h"
+#include "client/nodes/connect.h"
+#include "client/nodes/patience.h"
 #include "office/executor/executor.h"
 #include "office/executor/publish_lists.h"
 

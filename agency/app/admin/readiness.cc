@@ -7,8 +7,8 @@
 #include "app/admin/signing_key.h"
 #include "app/core/context.h"
 #include "base/error_reason.h"
-#include "client/connect.h"
 #include "client/files.h"
+#include "client/nodes/connect.h"
 #include "files/token.h"
 #include "office/vault/database/postgres.h"
 

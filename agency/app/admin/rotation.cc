@@ -6,7 +6,7 @@
 
 #include "app/core/context.h"
 #include "base/status_macros.h"
-#include "client/ownership.h"
+#include "client/profile/ownership.h"
 #include "lookup/voprf.h"
 #include "office/vault/outbox/published_counts.h"
 

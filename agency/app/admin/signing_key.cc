@@ -1,8 +1,8 @@
 #include "app/admin/signing_key.h"
 
 #include "app/core/context.h"
-#include "client/connect.h"
 #include "client/governance/renew_key.h"
+#include "client/nodes/connect.h"
 
 namespace symbolon::app {
 

@@ -9,7 +9,7 @@
 #include "client/files.h"
 #include "identity/catalogue/catalogue.h"
 #include "office/national/lists.h"
-#include "office/vault/staff/approvals.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
@@ -167,9 +167,9 @@ absl::StatusOr<SetOffices::Reply> SetOffices::Run(Context& context) const {
   ASSIGN_OR_RETURN(office::OfficePolicy policy, offices.Policy());
   if (local_types) policy.local_types = *local_types;
   if (!print.empty()) policy.prints_anywhere = print == "anywhere";
-  RETURN_IF_ERROR(offices.SetPolicy(policy));
+  RETURN_IF_ERROR(office::SetOfficePolicy(context.vault(), policy));
   if (rows.empty()) return Reply{SettingsOfOffices(policy)};
-  const absl::StatusOr<office::ImportedOffices> done = offices.Import(rows);
+  const absl::StatusOr<office::ImportedOffices> done = office::ImportOffices(context.vault(), rows);
   RETURN_IF_ERROR(Annotate(done.status(), file));
   return Reply{SettingsOfOffices(policy), done->added, done->changed, done->not_listed, table};
 }

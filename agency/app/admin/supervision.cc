@@ -12,7 +12,7 @@
 #include "office/executor/executor.h"
 #include "office/national/supervision.h"
 #include "office/vault/notices/notice_store.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/staff/staff.h"
 #include "office/waiting/workload.h"
 

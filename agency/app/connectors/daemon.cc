@@ -11,7 +11,7 @@
 #include "app/connectors/operations.h"
 #include "app/core/connections.h"
 #include "client/files.h"
-#include "client/web_certificate.h"
+#include "client/profile/web_certificate.h"
 #include "office/connectors/event_worker.h"
 #include "office/connectors/front.h"
 #include "office/connectors/watched_folder.h"

@@ -9,7 +9,7 @@
 #include "office/connectors/paper_credential.h"
 #include "office/connectors/register_sync.h"
 #include "office/connectors/watched_folder.h"
-#include "office/vault/staff/approvals.h"
+#include "office/vault/approvals/approvals.h"
 
 namespace symbolon::app {
 namespace {

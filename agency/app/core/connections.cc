@@ -1,7 +1,7 @@
 #include "app/core/connections.h"
 
 #include "base/error_reason.h"
-#include "client/connect.h"
+#include "client/nodes/connect.h"
 #include "client/verify/paper_checker.h"
 #include "office/publish/remembered.h"
 #include "office/registering/record_reporter.h"

@@ -12,7 +12,7 @@
 #include "app/core/pool.h"
 #include "base/gatherer.h"
 #include "client/offline/post_link.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "office/executor/vault_watch.h"
 #include "office/executor/write_queue.h"
 #include "office/vault/vault.h"

@@ -6,16 +6,16 @@
 
 #include "app/core/kept_call.h"
 #include "base/error_reason.h"
-#include "client/connect.h"
 #include "client/files.h"
-#include "client/patience.h"
+#include "client/nodes/connect.h"
+#include "client/nodes/patience.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "office/notices/courier.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/log/repeated_readings.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/staff/approvals.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::app {

@@ -3,7 +3,6 @@
 #include "client/files.h"
 #include "identity/canonical/register_number.h"
 #include "identity/catalogue/catalogue.h"
-#include "office/publish/table_intent.h"
 
 namespace symbolon::app {
 
@@ -22,11 +21,11 @@ absl::Status KeptCall::Store(office::Vault& vault, const office::ApprovalRequest
   draft.text = Encode(*this).dump(-1, ' ', false, Json::error_handler_t::replace);
   draft.time_ms = NowMs();
   if (asked.intent.records.count() == 1) draft.record = asked.intent.records.First(1)[0];
-  if (const std::vector<office::GivenRecord> added = office::NewRecordsIn(asked.intent); added.size() == 1) {
+  if (const std::vector<office::GivenRecord>& added = asked.facts.new_records; added.size() == 1) {
     const identity::RecordType& type = *identity::FindRecordType(added[0].type);
     const auto number =
         identity::RegisterNumberInParts(added[0].attributes.at(std::string(type.slots[type.key_slot].name)));
-    if (number.ok()) draft.number = vault.search().NumberKey(type, *number, asked.asker.office);
+    if (number.ok()) draft.number = vault.hashes().NumberKey(type, *number, asked.asker.office);
   }
   return drafts.Put(draft);
 }

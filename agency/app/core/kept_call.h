@@ -6,6 +6,7 @@
 
 #include "app/core/operation.h"
 #include "office/vault/staff/drafts.h"
+#include "office/vault/vault.h"
 
 namespace symbolon::app {
 

@@ -7,23 +7,22 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/publish/table_intent.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/staff/approvals.h"
 #include "office/waiting/duplicate_cases.h"
 
 namespace symbolon::app {
 namespace {
 
-bool OverridesObjection(const office::Intent& intent) {
-  return intent.act == office::Act::kPublish && intent.HasLine(office::kOverrideLine);
+bool OverridesObjection(const office::ApprovalRequest& request) {
+  return request.intent.act == office::Act::kPublish && !request.facts.overrides.empty();
 }
 
 // A case may close in many ways, such as a suspension of one of two duplicates. Only reading it shows them all.
 absl::StatusOr<bool> AnswersClosedCase(office::Vault& vault, office::CaseFinder& cases,
                                        const office::ApprovalRequest& request) {
   const office::Intent& intent = request.intent;
-  if (intent.is_whole || (intent.act != office::Act::kRevoke && !OverridesObjection(intent))) return false;
+  if (intent.is_whole || (intent.act != office::Act::kRevoke && !OverridesObjection(request))) return false;
   ASSIGN_OR_RETURN(const KeptCall call, KeptCall::Load(vault, request.asker, request.number));
   if (call.operation != "records decide") return false;
   const office::OfficeLog::As as(vault.log(), office::Author{request.asker});
@@ -31,11 +30,11 @@ absl::StatusOr<bool> AnswersClosedCase(office::Vault& vault, office::CaseFinder&
 }
 
 bool PublishesHeldRow(const office::ApprovalRequest& request, const office::Case& one) {
-  if (!OverridesObjection(request.intent) || request.asker.office != one.office) return false;
+  if (!OverridesObjection(request) || request.asker.office != one.office) return false;
   if (one.record != office::kNoRecord && request.intent.records.Has(one.record)) return true;
   const identity::RecordType& type = *one.row->record.type;
   const std::string key(type.slots[type.key_slot].name);
-  for (const office::GivenRecord& added : office::NewRecordsIn(request.intent)) {
+  for (const office::GivenRecord& added : request.facts.new_records) {
     const auto number = added.attributes.find(key);
     if (added.type != type.name || number == added.attributes.end()) continue;
     if (number->second == one.row->AsRegistered() || number->second == one.row->record.Get(key)) return true;

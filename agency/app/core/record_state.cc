@@ -5,7 +5,7 @@
 #include "app/core/context.h"
 #include "app/core/open_requests.h"
 #include "base/status_macros.h"
-#include "office/vault/staff/approvals.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/vault.h"
 #include "office/waiting/record_tasks.h"
 

@@ -9,10 +9,10 @@
 #include "office/model/retention.h"
 #include "office/rules/correct.h"
 #include "office/vault/database/read_scope.h"
-#include "office/vault/read_ahead.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/records/read_ahead.h"
+#include "office/vault/records/recovery_notes.h"
 
 namespace symbolon::app {
 namespace {
@@ -74,7 +74,7 @@ absl::StatusOr<std::vector<RecordView>> Context::View(const std::vector<RecordId
     return absl::InternalError(
         fmt::format("the audit rule of `{}` allows it to show no record", policy_.name));
   RETURN_IF_ERROR(OpenVault());
-  const office::ReadScope reads(vault());
+  const office::ReadScope reads = vault().CacheReads();
   office::ReadAhead(vault()).Views(ids);
   std::vector<RecordView> views;
   for (const RecordId id : ids) {
@@ -121,7 +121,7 @@ Omittable<std::vector<CauseSource>> SourcesOf(const office::Causes& causes) {
   for (const office::Cause& one : causes) {
     if (has_tables && one == office::Cause::OfTable(""))
       continue;  // A clerk lifts it together with another table's.
-    all->push_back({std::string(office::Cause::kNames[one.kind]), one.source});
+    all->push_back({std::string(office::Cause::kNames[one.kind]), one.Reference()});
   }
   return all;
 }

@@ -11,14 +11,14 @@
 
 #include "app/core/context.h"
 #include "app/operations/records.h"
-#include "client/connect.h"
 #include "client/files.h"
+#include "client/nodes/connect.h"
 #include "files/atomic_file.h"
 #include "office/admission/expired.h"
 #include "office/notices/decisions.h"
 #include "office/notices/outbox.h"
-#include "office/vault/staff/approvals.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/approvals/approvals.h"
+#include "office/vault/offices/offices.h"
 
 namespace symbolon::app {
 namespace {

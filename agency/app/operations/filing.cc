@@ -9,7 +9,7 @@
 #include "files/atomic_file.h"
 #include "office/national/hand_over.h"
 #include "office/publish/renumbering.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/offices/offices.h"
 
 namespace symbolon::app {
 namespace {

@@ -1,8 +1,9 @@
 #include "app/operations/log_entry.h"
 
 #include "app/core/context.h"
-#include "office/vault/log/log_export.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/audit/log_export.h"
+#include "office/vault/audit/log_search.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::app {

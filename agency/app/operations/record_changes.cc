@@ -4,17 +4,17 @@
 
 #include "app/core/context.h"
 #include "app/core/record_names.h"
-#include "app/core/withheld_causes.h"
 #include "base/error_reason.h"
 #include "identity/canonical/register_number.h"
 #include "office/admission/expired.h"
+#include "office/changes/change_records.h"
 #include "office/executor/publish_lists.h"
-#include "office/publish/change_records.h"
-#include "office/publish/tag_published.h"
 #include "office/publish/unsearchable.h"
 #include "office/registering/given_records.h"
 #include "office/rules/suspension.h"
-#include "office/vault/staff/offices.h"
+#include "office/tagging/tag_published.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/withheld_grounds.h"
 
 namespace symbolon::app {
 namespace {
@@ -125,7 +125,7 @@ absl::StatusOr<Omittable<std::vector<std::string>>> CausesOfSurvivor(Context& co
   Omittable<std::vector<std::string>> causes;
   ASSIGN_OR_RETURN(const auto id, context.vault().records().ByAttestation(survivor));
   if (!id) return causes;
-  ASSIGN_OR_RETURN(const std::vector<std::string> names, CausesForCaller(context.vault(), *id));
+  ASSIGN_OR_RETURN(const std::vector<std::string> names, office::VisibleCauses(context.vault(), *id));
   if (!names.empty()) causes = names;
   return causes;
 }
@@ -144,7 +144,7 @@ absl::StatusOr<std::vector<office::Version>> SelectExpired(office::Vault& vault,
   std::vector<uint64_t> keys;
   for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
     if (number.ok() && (!has_office || named.ok()) && (choice.type.empty() || choice.type == type->name))
-      keys.push_back(vault.search().NumberKey(*type, *number, has_office ? named->id : vault.log().office()));
+      keys.push_back(vault.hashes().NumberKey(*type, *number, has_office ? named->id : vault.log().office()));
   }
   return office::FindExpired(vault, keys);
 }

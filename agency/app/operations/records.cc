@@ -5,15 +5,14 @@
 #include <algorithm>
 
 #include "app/core/context.h"
-#include "app/core/withheld_causes.h"
 #include "base/error_reason.h"
 #include "base/secret.h"
 #include "client/documents/sd_jwt_vc.h"
 #include "client/documents/vds_nc.h"
 #include "client/files.h"
-#include "client/patience.h"
-#include "client/statements.h"
-#include "client/status_change.h"
+#include "client/nodes/patience.h"
+#include "client/nodes/statements.h"
+#include "client/nodes/status_change.h"
 #include "files/atomic_file.h"
 #include "identity/canonical/date.h"
 #include "office/certificate/code_path.h"
@@ -21,16 +20,17 @@
 #include "office/notices/inbox.h"
 #include "office/registering/given_json.h"
 #include "office/registering/given_records.h"
+#include "office/vault/approvals/approvals.h"
+#include "office/vault/audit/logged_acts.h"
 #include "office/vault/database/read_scope.h"
-#include "office/vault/log/logged_acts.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/records/causes.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/records/retention.h"
-#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/records/withheld_grounds.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/search/record_finder.h"
 #include "office/vault/search/search_index.h"
-#include "office/vault/staff/approvals.h"
-#include "office/vault/staff/offices.h"
 #include "office/wallet/documents.h"
 
 namespace symbolon::app {
@@ -165,8 +165,8 @@ absl::StatusOr<std::vector<RecordView>> ViewLinked(Context& context, RecordId id
 absl::StatusOr<std::string> GroundOfRevocation(office::Vault& vault, RecordId id) {
   ASSIGN_OR_RETURN(const office::Version version, vault.records().Get(id));
   if (version.standing == office::Standing::kValid) return "";
-  ASSIGN_OR_RETURN(const auto revocations, office::LoggedActs(vault, office::Act::kRevoke).About(id));
-  return revocations.empty() ? "" : revocations[0].second;
+  ASSIGN_OR_RETURN(const auto revocations, office::LoggedActs(vault, office::Act::kRevoke).WithGround(id));
+  return revocations.empty() ? "" : revocations[0].ground;
 }
 
 // A death that was registered a moment ago must be among the record's open cases. A service leaves that to its periodic
@@ -188,12 +188,7 @@ absl::StatusOr<std::vector<LogEntry>> HistoryForCaller(Context& context, RecordI
   constexpr size_t kLongestHistory = 1000;
   const office::LogQuery query{
       .record = id, .most = kLongestHistory, .ends_at_publication = true, .limits_readings_apart = true};
-  ASSIGN_OR_RETURN(std::vector<LogEntry> entries, ReadLogEntries(context, query));
-  for (LogEntry& entry : entries) {
-    if (entry.line.act != ActName(office::Act::kOverride)) continue;
-    ASSIGN_OR_RETURN(entry.line.detail, EvidenceForCaller(context.vault(), entry.line.detail));
-  }
-  return entries;
+  return ReadLogEntries(context, query);
 }
 
 AddRecord::Reply ReplyToAdd(FormCheck check, const office::CheckedRecord& checked, uint64_t keep_years,
@@ -222,10 +217,7 @@ std::string InGregorianYears(const std::string& date) {
 absl::StatusOr<FormCheck> DescribeCheck(Context& context, const office::CheckedRecord& checked) {
   FormCheck check{.refusals = checked.outcome.refusals, .warnings = checked.outcome.warnings};
   if (checked.record) check.attributes.emplace(AttributesOf(*checked.record));
-  if (checked.held) check.objections = checked.held->evidence;
-  if (checked.held && checked.held->against != office::kNoRecord) {
-    ASSIGN_OR_RETURN(check.objections, EvidenceForCaller(context.vault(), *check.objections));
-  }
+  if (checked.held) check.objections = checked.held->VisibleEvidence();
   RecordId other = checked.same_person ? checked.quoted : office::kNoRecord;
   if (checked.held) other = checked.held->against;
   if (other == office::kNoRecord || !context.caller().CheckRight(Right::kRead).ok()) return check;
@@ -243,7 +235,7 @@ absl::StatusOr<FormCheck> DescribeCheck(Context& context, const office::CheckedR
 absl::StatusOr<FindRecords::Reply> FindRecords::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault());
   ASSIGN_OR_RETURN(const office::RecordQuery query, PrepareQuery(context, *this));
-  const office::ReadScope reads(context.vault());
+  const office::ReadScope reads = context.vault().CacheReads();
   office::RecordPage page;
   if (attestation.empty() && id.empty()) {
     ASSIGN_OR_RETURN(
@@ -280,7 +272,7 @@ absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {
   reply.may_print = reply.may_change || policy.prints_anywhere;
   ASSIGN_OR_RETURN(const office::Suspension suspension, office::SuspensionOf(context.vault(), selected));
   if (!suspension.causes.empty()) {
-    ASSIGN_OR_RETURN(reply.causes, CausesForCaller(context.vault(), selected));
+    ASSIGN_OR_RETURN(reply.causes, office::VisibleCauses(context.vault(), selected));
   }
   if (reply.may_change) reply.sources = SourcesOf(suspension.causes);
   reply.deceased = HasCause(suspension.causes, office::Cause::kDeath);

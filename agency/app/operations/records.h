@@ -67,7 +67,7 @@ struct ShowRecord : RecordSelector {
   SYMBOLON_MORE_FIELDS(RecordSelector, history, newest, linked, even_offline);
   struct Reply : RecordView {
     Omittable<std::string> status{};  // according to the ledger alone
-    // Why the record is suspended, as far as the caller may know (withheld_causes.h). Revoking a record does not clear
+    // Why the record is suspended, as far as the caller may know (withheld_grounds.h). Revoking a record does not clear
     // its causes.
     Omittable<std::vector<std::string>> causes{};
     bool deceased = false;

@@ -14,7 +14,7 @@
 #include "app/operations/records.h"
 #include "base/error_reason.h"
 #include "client/files.h"
-#include "client/training.h"
+#include "client/trust/training.h"
 #include "files/atomic_file.h"
 #include "office/certificate/emblem.h"
 #include "office/certificate/printer.h"

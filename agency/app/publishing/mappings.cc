@@ -8,8 +8,8 @@
 #include "base/sha256.h"
 #include "base/text_encoding.h"
 #include "office/publish/remembered.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/sources/mapping_store.h"
-#include "office/vault/staff/offices.h"
 
 namespace symbolon::app {
 namespace {

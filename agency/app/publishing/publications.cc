@@ -6,7 +6,7 @@
 #include "app/core/context.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/publish/undo_publication.h"
+#include "office/undo/undo_publication.h"
 #include "office/vault/sources/publications.h"
 
 namespace symbolon::app {

@@ -12,14 +12,15 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "identity/canonical/iso3166.h"
+#include "office/publish/check_file.h"
 #include "office/publish/propose.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
 #include "office/publish/unsearchable.h"
 #include "office/rules/jurisdiction.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/records/retention.h"
 #include "office/vault/sources/mapping_store.h"
-#include "office/vault/staff/offices.h"
 #include "office/waiting/waiting.h"
 
 namespace symbolon::app {
@@ -184,7 +185,7 @@ absl::Status ReportOutcome(Context& context, const office::PublishSummary& s, Ta
   return ReportTwice(context, s.twice, report);
 }
 
-absl::StatusOr<office::PublishOptions> PublishOptionsOf(Context& context, const TableRequest& o) {
+absl::StatusOr<office::PublishOptions> PublishOptionsOf(const TableRequest& o) {
   if (o.file.empty()) return absl::InvalidArgumentError("FILE is required");
   if (!o.answer.empty())
     return absl::InvalidArgumentError(
@@ -209,8 +210,13 @@ absl::StatusOr<office::PublishOptions> PublishOptionsOf(Context& context, const 
   }
   if (!o.decide.empty() && !options.decision)
     return absl::InvalidArgumentError("--decide: write valid, suspended or revoked");
-  if (o.shows_checking) options.on_checking = std::bind_front(context.options().progress, "checking");
   return options;
+}
+
+office::PublishCallbacks CheckingCallbacks(Context& context, const TableRequest& request) {
+  office::PublishCallbacks callbacks;
+  if (request.shows_checking) callbacks.on_checking = std::bind_front(context.options().progress, "checking");
+  return callbacks;
 }
 
 // Counts the open questions of a proposed mapping. Returns whether one of them needs an answer.
@@ -256,21 +262,22 @@ absl::Status ConfirmRevokingLost(Context& context, bool yes, const office::Lost&
 }
 
 absl::StatusOr<office::PublishSummary> PublishInDialogue(Context& context, const TableRequest& request,
-                                                         office::PublishOptions options) {
+                                                         const office::PublishOptions& options) {
   const CallOptions& call = context.options();
-  options.on_checked = [&](const office::PublishSummary&) {
+  office::PublishCallbacks callbacks = CheckingCallbacks(context, request);
+  callbacks.on_checked = [&](const office::PublishSummary&) {
     call.progress("", 0, 0);
     return absl::OkStatus();
   };
-  options.on_rebuilding = [&](uint64_t versions) {
+  callbacks.on_rebuilding = [&](uint64_t versions) {
     if (versions > kSlowToRebuild)
       call.note("The vault gets faster indexes, once. Meanwhile other commands cannot change it.");
   };
-  options.on_progress = [&](uint64_t done, uint64_t total) {
+  callbacks.on_progress = [&](uint64_t done, uint64_t total) {
     if (done % kRowsPerProgress == 0) call.progress("publishing", done, total);
   };
   bool is_shown = false;
-  options.ask = [&](const office::PublishSummary& summary, const std::string& question) -> absl::Status {
+  callbacks.ask = [&](const office::PublishSummary& summary, const std::string& question) -> absl::Status {
     if (request.preview && !std::exchange(is_shown, true)) {
       TableReport changes;
       RETURN_IF_ERROR(ReportChangedRows(context, summary, changes));
@@ -278,10 +285,10 @@ absl::StatusOr<office::PublishSummary> PublishInDialogue(Context& context, const
     }
     return context.Confirm(request.yes, question);
   };
-  if (!request.yes) options.confirm_revoked = call.confirm;
+  if (!request.yes) callbacks.confirm_revoked = call.confirm;
   if (request.revoke_lost)
-    options.revoke_lost = std::bind_front(ConfirmRevokingLost, std::ref(context), request.yes);
-  auto summary = office::Publish(context.registrar(), context.vault(), options);
+    callbacks.revoke_lost = std::bind_front(ConfirmRevokingLost, std::ref(context), request.yes);
+  auto summary = office::Publish(context.registrar(), context.vault(), options, callbacks);
   if (summary.ok()) return summary;
   return ExplainRejectedType(summary.status(), context.registrar().trust(), context.profile().agency);
 }
@@ -355,7 +362,7 @@ void to_json(Json& json, const ProposeMapping::Reply& reply) {
 }
 
 absl::StatusOr<CheckTable::Reply> CheckTable::Run(Context& context) const {
-  ASSIGN_OR_RETURN(const office::PublishOptions options, PublishOptionsOf(context, *this));
+  ASSIGN_OR_RETURN(const office::PublishOptions options, PublishOptionsOf(*this));
   Reply reply;
   reply.checked_only = true;
   RETURN_IF_ERROR(ReportGuesses(*this, reply).status());
@@ -368,9 +375,9 @@ absl::StatusOr<CheckTable::Reply> CheckTable::Run(Context& context) const {
   if (correct) RETURN_IF_ERROR(opened);
   if (has_vault && !opened.ok())
     context.options().warn("not compared with the vault: " + std::string(opened.message()));
-  ASSIGN_OR_RETURN(
-      const office::PublishSummary summary,
-      office::CheckFile(options, has_vault && opened.ok() ? &context.vault() : nullptr, lookups));
+  ASSIGN_OR_RETURN(const office::PublishSummary summary,
+                   office::CheckFile(options, has_vault && opened.ok() ? &context.vault() : nullptr, lookups,
+                                     CheckingCallbacks(context, *this)));
   // While the vault is locked, published rows look new.
   if (trust.ok() && opened.ok()) RETURN_IF_ERROR(CheckMayIssue(context, *trust, summary));
   RETURN_IF_ERROR(ReportOutcome(context, summary, reply));
@@ -387,7 +394,7 @@ absl::StatusOr<CheckTable::Reply> CheckTable::Run(Context& context) const {
 
 absl::StatusOr<TableReport> PublishTable::Run(Context& context) const {
   const CallOptions& call = context.options();
-  ASSIGN_OR_RETURN(office::PublishOptions options, PublishOptionsOf(context, *this));
+  ASSIGN_OR_RETURN(office::PublishOptions options, PublishOptionsOf(*this));
   TableReport report;
   ASSIGN_OR_RETURN(const bool needs_answer, ReportGuesses(*this, report));
   options.guesses_confirmed = report.unchecked_guesses > 0 && (!yes || needs_answer) && call.confirm;
@@ -396,8 +403,7 @@ absl::StatusOr<TableReport> PublishTable::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.create = true}));
   context.profile().tags_later |= tag_later;
   RETURN_IF_ERROR(context.OpenRegistrar());
-  ASSIGN_OR_RETURN(const office::PublishSummary summary,
-                   PublishInDialogue(context, *this, std::move(options)));
+  ASSIGN_OR_RETURN(const office::PublishSummary summary, PublishInDialogue(context, *this, options));
   call.progress("", 0, 0);
   if (context.profile().tags_later && summary.attested > 1 &&
       !office::LookupRulesOf(context.registrar().trust(), context.profile().agency).keys.empty())

@@ -7,12 +7,12 @@
 #include "app/core/context.h"
 #include "client/audit/last_export.h"
 #include "client/files.h"
+#include "office/changes/reissue.h"
 #include "office/executor/begin.h"
-#include "office/publish/format0_import.h"
-#include "office/publish/reissue.h"
-#include "office/publish/tag_published.h"
+#include "office/format0/format0_import.h"
 #include "office/rules/jurisdiction.h"
-#include "office/vault/recovery/recovery_notes.h"
+#include "office/tagging/tag_published.h"
+#include "office/vault/records/recovery_notes.h"
 
 namespace symbolon::app {
 

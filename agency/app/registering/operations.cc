@@ -27,7 +27,7 @@ absl::Status WarnOfOpenTasksOf(Context& context, const std::vector<AttestationNu
 
 absl::StatusOr<AttestationNumber> AttestationFound(office::Vault& vault, const identity::RecordType& type,
                                                    const std::optional<office::Version>& version) {
-  if (!version && vault.search().HasLocalNumbers(type) && vault.log().office() == office::OfficeId())
+  if (!version && vault.hashes().HasLocalNumbers(type) && vault.log().office() == office::OfficeId())
     return WithReason(absl::InvalidArgumentError("such numbers repeat between offices: give `office`"),
                       "ambiguous_number");
   ASSIGN_OR_RETURN(const office::Access access, version && version->attestation

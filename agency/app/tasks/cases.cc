@@ -7,15 +7,14 @@
 
 #include "app/core/context.h"
 #include "app/core/open_requests.h"
-#include "app/core/withheld_causes.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/admission/vault_check.h"
+#include "office/answers/answer_case.h"
 #include "office/executor/begin.h"
-#include "office/publish/answer_case.h"
 #include "office/rules/admission_words.h"
-#include "office/vault/staff/cases.h"
+#include "office/vault/cases/cases.h"
 #include "office/waiting/duplicate_cases.h"
 
 namespace symbolon::app {
@@ -102,16 +101,19 @@ absl::StatusOr<std::string> AcceptOrDismiss(Context& context, uint64_t id, const
 absl::StatusOr<ShownCase> DescribeCase(office::Vault& vault, const office::Case& one,
                                        const std::map<RecordId, RecordView>& views,
                                        const std::vector<office::ApprovalRequest>& waiting) {
-  ShownCase shown{one.id,         TimeText(one.time_ms),
-                  one.reason,     std::string(office::CaseSentence(one.reason)) + ".",
-                  one.evidence,   one.origin,
-                  CanAccept(one), AnswersToCase(one)};
-  ASSIGN_OR_RETURN(shown.evidence, EvidenceForCaller(vault, one.evidence));
+  ShownCase shown{one.id,
+                  TimeText(one.time_ms),
+                  one.reason,
+                  std::string(office::CaseSentence(one.reason)) + ".",
+                  one.VisibleEvidence(),
+                  one.origin,
+                  CanAccept(one),
+                  AnswersToCase(one)};
   shown.requests = RequestsThatSettle(one, waiting, vault.log().actor());
   if (views.contains(one.record)) shown.record.emplace(views.at(one.record));
   if (views.contains(one.against) && one.against != one.record) shown.against.emplace(views.at(one.against));
   if (!one.row) return shown;
-  shown.explanation = office::ObjectionsInWords(office::DecodeObjections(shown.evidence));
+  shown.explanation = office::ObjectionsInWords(one.objections);
   ASSIGN_OR_RETURN(const identity::Record row,
                    shown.record ? office::ValuesIfAccepted(vault, one) : one.row->record);
   shown.row = {std::string(row.type->name), one.row->AsRegistered(), AttributesOf(row)};

@@ -38,7 +38,7 @@ absl::StatusOr<Done> SaveDraft::Run(Context& context) const {
   }
   const identity::RecordType* const record_type = identity::FindRecordType(type);
   if (const auto parts = identity::RegisterNumberInParts(number); record_type != nullptr && parts.ok())
-    draft.number = vault.search().NumberKey(*record_type, *parts);
+    draft.number = vault.hashes().NumberKey(*record_type, *parts);
   RETURN_IF_ERROR(drafts.Put(draft));
   RETURN_IF_ERROR(transaction.Commit());
   return Done();

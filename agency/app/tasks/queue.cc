@@ -10,8 +10,7 @@
 #include "office/national/supervision.h"
 #include "office/notices/decisions.h"
 #include "office/notices/outbox.h"
-#include "office/publish/table_intent.h"
-#include "office/vault/staff/approvals.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/staff/drafts.h"
 #include "office/waiting/duplicate_cases.h"
 #include "office/waiting/waiting.h"
@@ -37,13 +36,13 @@ TaskRow RowOfRequest(const office::ApprovalRequest& request, const office::Actor
   const office::Intent& intent = request.intent;
   TaskRow row{"approval", OpenRequestOf(request, caller).status, request.number, TimeText(request.time_ms),
               std::string(ActName(intent.act))};
-  const std::vector<office::GivenRecord> added = office::NewRecordsIn(intent);
+  const std::vector<office::GivenRecord>& added = request.facts.new_records;
   if (!added.empty()) {
     NameTask(added[0].type, added[0].attributes, row);
   } else if (intent.records.count() > 0) {
     row.record = intent.records.First(1)[0];
   } else if (office::IsStaffChange(intent.act)) {
-    row.title = office::ClerkConcerned(intent);
+    row.title = request.facts.clerk;
   }
   return row;
 }

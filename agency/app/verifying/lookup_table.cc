@@ -12,9 +12,9 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "client/described_person.h"
+#include "client/holders/described_person.h"
 #include "client/online/lookup.h"
-#include "client/validity.h"
+#include "client/verdict/validity.h"
 #include "files/atomic_file.h"
 #include "office/certificate/provinces.h"
 #include "office/publish/file_source.h"
@@ -205,7 +205,7 @@ class Asker {
     auto records = findings[0].records;
     // A correction leaves the old version behind.
     if (found == Found::kOne)
-      std::erase_if(records, [](const auto& one) { return one.reason != ledger::Verdict::kAccepted; });
+      std::erase_if(records, [](const auto& one) { return one.reason != PaperReason::kAccepted; });
     const bool names_it = records.size() == 1 && records[0].facts;
     answers_.Add(line, FoundName(found),
                  names_it ? std::to_string(*records[0].facts->attestation_number) : "");

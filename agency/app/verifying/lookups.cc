@@ -8,7 +8,7 @@
 #include "app/verifying/checking.h"
 #include "app/verifying/visas.h"
 #include "base/error_reason.h"
-#include "client/described_person.h"
+#include "client/holders/described_person.h"
 #include "client/online/lookup.h"
 #include "office/travellers/list_report.h"
 #include "office/travellers/list_visas.h"

@@ -5,7 +5,7 @@
 #include "app/verifying/checking.h"
 #include "client/documents/check_document.h"
 #include "client/files.h"
-#include "client/scan.h"
+#include "client/scans/scan.h"
 #include "office/travellers/check_list.h"
 
 namespace symbolon::app {

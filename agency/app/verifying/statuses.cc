@@ -5,8 +5,8 @@
 #include "app/core/context.h"
 #include "app/core/record_names.h"
 #include "client/files.h"
-#include "client/status_change.h"
-#include "office/publish/change_records.h"
+#include "client/nodes/status_change.h"
+#include "office/changes/change_records.h"
 
 namespace symbolon::app {
 namespace {

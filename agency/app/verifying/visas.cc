@@ -10,7 +10,7 @@
 #include "app/verifying/checking.h"
 #include "base/error_reason.h"
 #include "client/files.h"
-#include "client/patience.h"
+#include "client/nodes/patience.h"
 #include "identity/visa.h"
 #include "office/travellers/stored_visas.h"
 #include "office/vault/staff/staff.h"
@@ -64,12 +64,12 @@ visas::VisaAnswer AnswerWithStatuses(const office::StoredVisas& stored,
   std::set<std::string> categories;
   for (size_t i = 0; i < statuses.size(); ++i) {
     const identity::PresentationResult& status = *statuses[i];
-    if (status.reason == ledger::Verdict::kAccepted) {
+    if (status.reason == PaperReason::kAccepted) {
       categories.insert(stored.current[i].category);
     } else if (status.answer() != identity::Answer::kNotVerified) {
       answer = {visas::kNotChecked};
     } else if (answer.answer == visas::kAskTheState) {
-      answer.reason = status.reason == ledger::Verdict::kSuspended ? "suspended" : "revoked";
+      answer.reason = status.reason == PaperReason::kSuspended ? "suspended" : "revoked";
     }
   }
   if (categories.empty()) return answer;

@@ -15,7 +15,7 @@
 #include "client/audit/run_audit.h"
 #include "client/files.h"
 #include "client/past/past_status.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "files/atomic_file.h"
 #include "office/pictures/file_codes.h"
 

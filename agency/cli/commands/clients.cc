@@ -10,7 +10,7 @@
 #include "cli/commands/command.h"
 #include "client/governance/client_book.h"
 #include "client/offices/roster.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "provision/certificates.h"

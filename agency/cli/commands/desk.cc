@@ -15,7 +15,7 @@
 #include "cli/post_policy.h"
 #include "cli/stop_signals.h"
 #include "client/governance/proposal_file.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 
 namespace symbolon::cli {
 namespace {

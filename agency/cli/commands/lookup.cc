@@ -11,9 +11,9 @@
 #include "cli/commands/command.h"
 #include "cli/confirm.h"
 #include "cli/propose.h"
-#include "client/described_person.h"
+#include "client/holders/described_person.h"
 #include "client/online/lookup.h"
-#include "client/validity.h"
+#include "client/verdict/validity.h"
 
 namespace symbolon::cli {
 namespace {

@@ -13,7 +13,7 @@
 #include "cli/commands/command.h"
 #include "cli/confirm.h"
 #include "client/offices/registration.h"
-#include "client/ownership.h"
+#include "client/profile/ownership.h"
 #include "files/atomic_file.h"
 #include "ledger/members/genesis.h"
 #include "provision/certificates.h"

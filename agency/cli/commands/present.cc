@@ -8,9 +8,9 @@
 #include "base/text_encoding.h"
 #include "cli/commands/command.h"
 #include "cli/verify.h"
-#include "client/connect.h"
 #include "client/files.h"
-#include "client/statements.h"
+#include "client/nodes/connect.h"
+#include "client/nodes/statements.h"
 #include "client/verify/online.h"
 #include "office/certificate/code_path.h"
 

@@ -7,9 +7,9 @@
 #include "base/status_macros.h"
 #include "cli/announce_proposal.h"
 #include "cli/commands/command.h"
-#include "client/connect.h"
 #include "client/governance/agency_change.h"
 #include "client/governance/founder.h"
+#include "client/nodes/connect.h"
 #include "provision/node_folder.h"
 
 namespace symbolon::cli {

@@ -13,7 +13,7 @@
 #include "cli/periodic_tasks.h"
 #include "cli/post_policy.h"
 #include "cli/stop_signals.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "serve/service.h"
 
 namespace symbolon::cli {

@@ -15,7 +15,7 @@
 #include "client/governance/propose.h"
 #include "client/offices/roster.h"
 #include "client/offline/sync_lists.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "files/atomic_file.h"
 #include "ledger/members/offices.h"
 #include "office/signer.h"

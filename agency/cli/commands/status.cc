@@ -5,7 +5,7 @@
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/replies.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 
 namespace symbolon::cli {
 namespace {

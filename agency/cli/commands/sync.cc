@@ -19,11 +19,11 @@
 #include "cli/commands/default_profile.h"
 #include "cli/post_policy.h"
 #include "client/files.h"
+#include "client/nodes/patience.h"
 #include "client/offline/predecessors.h"
 #include "client/offline/segment_folder.h"
 #include "client/offline/snapshot_file.h"
 #include "client/offline/sync_lists.h"
-#include "client/patience.h"
 #include "desk/site.h"
 
 namespace symbolon::cli {

@@ -19,8 +19,8 @@
 #include "cli/verify_passport.h"
 #include "cli/verify_seal.h"
 #include "cli/wallet_counter.h"
-#include "client/check_address.h"
 #include "client/files.h"
+#include "client/profile/check_address.h"
 #include "office/pictures/file_codes.h"
 #include "office/pictures/limited_child.h"
 #include "office/travellers/check_list.h"
@@ -49,19 +49,19 @@ struct VerifyArguments {
 // Returns nothing where the advice for other papers holds.
 std::optional<std::string> NextStepWithPassport(const CheckedPaper& paper) {
   if (paper.result->part == seals::kAboutPassport) return "check the passport by itself to see why";
-  switch (paper.result->reason) {
-    case ledger::Verdict::kPassportNeeded:
+  switch (paper.result->reason.code()) {
+    case PaperReason::kPassportNeeded:
       return "read the passport, and give its zone with --passport";
-    case ledger::Verdict::kPassportDiffers:
+    case PaperReason::kPassportDiffers:
       return paper.seal ? "compare the visa with the passport and the person"
                         : "compare both papers with the person, and ask for proof of any change of name";
-    case ledger::Verdict::kSealNotChecked:
+    case PaperReason::kSealNotChecked:
       return paper.seal && paper.seal->kind != "other"
                  ? "inspect the document itself, and get the certificates of the state's seal signers"
                  : "inspect the document itself";
-    case ledger::Verdict::kNotYetValid:
-    case ledger::Verdict::kVisaPassportExpired:
-    case ledger::Verdict::kOtherDestination:
+    case PaperReason::kNotYetValid:
+    case PaperReason::kVisaPassportExpired:
+    case PaperReason::kOtherDestination:
       return "";
     default:
       return paper.seal && !paper.result->facts ? std::optional("") : std::nullopt;
@@ -71,43 +71,42 @@ std::optional<std::string> NextStepWithPassport(const CheckedPaper& paper) {
 std::string NextStep(const identity::PresentationResult& result, bool offline) {
   if (result.reason == ledger::Verdict::kRulesUnknown) return "";  // the reason says it
   if (result.reason == ledger::Verdict::kUnknownRecordType) return "install a newer version of this program";
-  if (result.reason == ledger::Verdict::kIssuerSuspended) {
+  if (result.reason == PaperReason::kIssuerSuspended) {
     return "only the members can end this: call the office, or ask for another document";
   }
-  if (result.reason == ledger::Verdict::kChipNotChecked) {
+  if (result.reason == PaperReason::kChipNotChecked) {
     return "this does not show a forgery: inspect the passport itself, and get the state's current "
            "certificates";
   }
-  if (result.reason == ledger::Verdict::kChallengeUnanswered)
+  if (result.reason == PaperReason::kChallengeUnanswered)
     return "this does not show a forgery: ask for what is missing, or inspect the passport itself";
-  if (result.reason == ledger::Verdict::kChallengeFailed)
+  if (result.reason == PaperReason::kChallengeFailed)
     return "make sure that this is the challenge that the chip got, and inspect the passport itself";
-  if (result.reason == ledger::Verdict::kRecordExpired) return "ask for a current document";
-  if (result.reason == ledger::Verdict::kOfficesDisagree) return "ask the issuing state before you accept it";
-  if (result.reason == ledger::Verdict::kFormerNetwork ||
-      (result.reason == ledger::Verdict::kNeedsNode && !offline))
+  if (result.reason == PaperReason::kRecordExpired) return "ask for a current document";
+  if (result.reason == PaperReason::kOfficesDisagree) return "ask the issuing state before you accept it";
+  if (result.reason == PaperReason::kFormerNetwork || (result.reason == PaperReason::kNeedsNode && !offline))
     return "ask the holder for a certificate of today's network";
-  if (result.reason == ledger::Verdict::kSignerRevoked)
+  if (result.reason == PaperReason::kSignerRevoked)
     return "ask for the printed certificate, or for a new document";
-  if (result.reason == ledger::Verdict::kSignerExpired)
+  if (result.reason == PaperReason::kSignerExpired)
     return "check this machine's clock. If it is right, ask for the printed certificate, or for a new "
            "document";
   if (result.reason == ledger::Verdict::kHeadFromFuture) return "set this machine's clock, and check again";
-  if (result.reason == ledger::Verdict::kBadZone) return "read the zone again, with all its lines";
-  if (result.reason >= ledger::Verdict::kNumberOnly && result.reason < ledger::Verdict::kBadZone)
+  if (result.reason == PaperReason::kBadZone) return "read the zone again, with all its lines";
+  if (result.reason.code() >= PaperReason::kNumberOnly && result.reason.code() < PaperReason::kBadZone)
     return "";  // PrintPassport says it
   const bool doubtful = result.answer() == identity::Answer::kStatusUnknown;
-  if (result.reason == ledger::Verdict::kNeedsNode || result.reason == ledger::Verdict::kSignerDistrusted) {
+  if (result.reason == PaperReason::kNeedsNode || result.reason == ledger::Verdict::kSignerDistrusted) {
     return "ask online, or ask the holder for a newly printed paper";
   }
-  if (result.answer() == identity::Answer::kNotChecked || result.reason == ledger::Verdict::kTrustTooOld) {
+  if (result.answer() == identity::Answer::kNotChecked || result.reason == PaperReason::kTrustTooOld) {
     return offline ? "ask online, or get a newer trust bundle (symbolon sync)" : "ask another node";
   }
   if (!doubtful) return "";
   if (result.facts && !result.facts->attestation_number) {
     return offline ? "ask online" : "ask again later, or ask the issuer";
   }
-  if (result.reason == ledger::Verdict::kTooOld && !result.part.empty())
+  if (result.reason == PaperReason::kTooOld && !result.part.empty())
     return "ask again later, and have your IT staff run symbolon doctor";
   return offline ? "ask online, or get a newer status snapshot (symbolon sync)"
                  : "ask again with --linearizable";
@@ -137,7 +136,7 @@ ExitCode SayPaper(const Console& console, const VerifyArguments& o, const Checke
   if (paper.holder) PrintHolder(console, result, *paper.holder);
   if (paper.holder_signed)
     console.Line("  The holder's key has signed for this check. That proves a key, not a face.");
-  if (!paper.not_shown.empty() && result.reason != ledger::Verdict::kNotAsAsked)
+  if (!paper.not_shown.empty() && result.reason != PaperReason::kNotAsAsked)
     console.Line(
         fmt::format("  Not shown, and perhaps not in the record: {}", fmt::join(paper.not_shown, ", ")));
   if (paper.chip) {
@@ -197,7 +196,7 @@ absl::StatusOr<ExitCode> VerifyPictureFile(const Console& console, const VerifyA
     const std::string why(codes.status().message());
     console.Doubtful("NOT CHECKED: " + why);
     console.Line("  This says nothing about the paper. Scan its code, or check the file on another machine.");
-    console.Object(PaperJson({{}, Join({{ledger::Verdict::kReaderFailed, why, std::nullopt}})}));
+    console.Object(PaperJson({{}, Join({{PaperReason::kReaderFailed, why, std::nullopt}})}));
     return AsRequired(o, kNotChecked);
   }
   if (absl::IsInvalidArgument(codes.status())) return SayNoCode(console, o, codes.status());
@@ -294,7 +293,7 @@ absl::StatusOr<ExitCode> VerifyScans(const Console& console, const VerifyArgumen
       scan.zones = is_for_visa ? scan.zones + "\n" + text : o.check.zones;
       if (!is_for_visa) scan.text = text;
       const auto reply = session.Call(scan);
-      if (joins && reply.ok() && reply->paper.result->reason == ledger::Verdict::kPassportNeeded) {
+      if (joins && reply.ok() && reply->paper.result->reason == PaperReason::kPassportNeeded) {
         waiting_visa = *reply;
         console.Note("this is a visa: now scan its passport");
       } else {

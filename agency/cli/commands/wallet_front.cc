@@ -5,8 +5,8 @@
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/stop_signals.h"
-#include "client/bearer_tokens.h"
-#include "client/web_certificate.h"
+#include "client/profile/bearer_tokens.h"
+#include "client/profile/web_certificate.h"
 #include "front/front.h"
 #include "front/sessions.h"
 

@@ -7,8 +7,8 @@
 #include "base/status_macros.h"
 #include "cli/demo/stage.h"
 #include "client/files.h"
+#include "client/nodes/statements.h"
 #include "client/offline/sync.h"
-#include "client/statements.h"
 #include "client/verify/paper_checker.h"
 #include "files/atomic_file.h"
 #include "office/certificate/code_text.h"
@@ -69,11 +69,11 @@ absl::StatusOr<std::string> Carry(const Stage& stage, const char* from, const ch
 }
 
 absl::Status TellVerdict(Stage& stage, const char* step, const char* what, const TrustSources& sources,
-                         const std::string& paper, ledger::Verdict expected) {
+                         const std::string& paper, PaperReason expected) {
   ASSIGN_OR_RETURN(const CheckedPaper checked,
                    PaperChecker(sources, Remark)
                        .Check(paper, {.linearizable = !sources.profile.empty(), .accepts_expired = true}));
-  const std::string_view reason = ledger::VerdictName(checked.result->reason);
+  const std::string_view reason = checked.result->reason.name();
   stage.tell.Step(step, checked.result->reason == expected, fmt::format("{}: {}", what, reason),
                   {{"reason", reason}});
   return absl::OkStatus();
@@ -103,16 +103,16 @@ absl::Status TellDeathAbroad(Stage& stage) {
                   {{"outcome", notice}});
   RETURN_IF_ERROR(TellVerdict(stage, "before_confirmation",
                               "nothing happens by itself. The passport in the Philippines", border, zone,
-                              ledger::Verdict::kAccepted));
+                              PaperReason::kAccepted));
   const app::ConfirmDeath confirm{
       .notice = 1, .attestation = {app::AttestationNumber{attestation}}, .yes = true};
   RETURN_IF_ERROR(stage.Call(kHomeState, confirm).status());
   RETURN_IF_ERROR(TellVerdict(stage, "deceased", "a Vietnamese clerk compares and confirms. The passport now",
-                              border, zone, ledger::Verdict::kSuspended));
+                              border, zone, PaperReason::kSuspended));
   const offline::Post post{stage.work / "post" / "trust.json", border.profile};
   RETURN_IF_ERROR(offline::SyncFromNodes(post, {}).status());
   return TellVerdict(stage, "deceased_offline", "its certificate, at the offline post after a sync",
-                     {.bundle = post.bundle}, certificate, ledger::Verdict::kSuspended);
+                     {.bundle = post.bundle}, certificate, PaperReason::kSuspended);
 }
 
 }  // namespace symbolon::cli

@@ -7,8 +7,8 @@
 #include "app/publishing/whole_vault.h"
 #include "base/status_macros.h"
 #include "cli/demo/stage.h"
-#include "client/described_person.h"
 #include "client/governance/lookup_keys.h"
+#include "client/holders/described_person.h"
 #include "client/online/lookup.h"
 
 namespace symbolon::cli {

@@ -9,9 +9,9 @@
 #include "app/operations/record_changes.h"
 #include "base/status_macros.h"
 #include "cli/demo/stage.h"
+#include "client/nodes/statements.h"
 #include "client/offline/snapshot_file.h"
 #include "client/offline/sync.h"
-#include "client/statements.h"
 #include "client/verify/paper_checker.h"
 #include "office/certificate/code_text.h"
 
@@ -42,9 +42,9 @@ absl::Status RevokeBirth(const Stage& stage) {
 }
 
 absl::Status TellOfflineCheck(Stage& stage, PaperChecker& post, const std::string& step,
-                              const std::string& what, const std::string& code, ledger::Verdict expected) {
+                              const std::string& what, const std::string& code, PaperReason expected) {
   ASSIGN_OR_RETURN(const CheckedPaper paper, post.Check(code, {}));
-  const std::string_view reason = ledger::VerdictName(paper.result->reason);
+  const std::string_view reason = paper.result->reason.name();
   stage.tell.Step(step, paper.result->reason == expected, fmt::format("{}: {}", what, reason),
                   {{"reason", reason}});
   return absl::OkStatus();
@@ -75,9 +75,9 @@ absl::Status TellOfflinePost(Stage& stage) {
   PaperChecker checker({.bundle = post.bundle}, Remark);
   RETURN_IF_ERROR(TellOfflineCheck(stage, checker, "offline_valid",
                                    "a good certificate, without asking a node", good,
-                                   ledger::Verdict::kAccepted));
+                                   PaperReason::kAccepted));
   return TellOfflineCheck(stage, checker, "offline_revoked", "one that was revoked after it was printed",
-                          revoked, ledger::Verdict::kRevoked);
+                          revoked, PaperReason::kRevoked);
 }
 
 }  // namespace symbolon::cli

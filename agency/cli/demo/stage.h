@@ -11,7 +11,7 @@
 #include "cli/call.h"
 #include "cli/demo/story.h"
 #include "cli/demo/teller.h"
-#include "client/connect.h"
+#include "client/nodes/connect.h"
 #include "identity/credential.h"
 #include "provision/layout.h"
 

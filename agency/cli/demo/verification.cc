@@ -35,10 +35,10 @@ absl::StatusOr<identity::PresentationResult> AtTheDesk(const Stage& stage,
   return *verdict;
 }
 
-absl::Status TellForgery(Stage& stage, const std::string& step, const std::string& what,
-                         ledger::Verdict expected, const identity::Presentation& forged) {
+absl::Status TellForgery(Stage& stage, const std::string& step, const std::string& what, PaperReason expected,
+                         const identity::Presentation& forged) {
   ASSIGN_OR_RETURN(const identity::PresentationResult result, AtTheDesk(stage, forged));
-  const std::string_view reason = ledger::VerdictName(result.reason);
+  const std::string_view reason = result.reason.name();
   stage.tell.Step(step, result.reason == expected, fmt::format("{}: not verified, {}", what, reason),
                   {{"verified", result.answer() == identity::Answer::kVerified}, {"reason", reason}});
   return absl::OkStatus();
@@ -53,7 +53,7 @@ absl::Status TellVerification(Stage& stage) {
   RETURN_IF_ERROR(WritePresentationFile(file.string(), presentation));
   ASSIGN_OR_RETURN(identity::Presentation shown, ReadPresentationFile(file.string()));
   ASSIGN_OR_RETURN(identity::PresentationResult result, AtTheDesk(stage, shown));
-  const std::string_view reason = ledger::VerdictName(result.reason);
+  const std::string_view reason = result.reason.name();
   if (result.answer() != identity::Answer::kVerified) {
     stage.tell.Step("verify", false, fmt::format("the Thai birth credential does not verify: {}", reason),
                     {{"reason", reason}});

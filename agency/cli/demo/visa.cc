@@ -42,22 +42,22 @@ absl::Status TellVisa(Stage& stage) {
   ASSIGN_OR_RETURN(const std::string seal, IssueSampleVisas(stage));
   const offline::Post post{stage.work / "post" / "trust.json", Profile(stage.network, "PHL-PSA", "verifier")};
   const auto check = [&](const char* step, const char* what, const char* zone,
-                         ledger::Verdict expected) -> absl::Status {
+                         PaperReason expected) -> absl::Status {
     if (Json said;
         !stage.run_command({"sync", "--profile", post.profile, "--out", stage.work / "post"}, said))
       return absl::InternalError("symbolon sync: " + said.dump());
     ASSIGN_OR_RETURN(
         const CheckedPaper checked,
         PaperChecker({.bundle = post.bundle}, Remark).Check(seal, {.seal = {zone, kDayOfArrival}}));
-    const std::string_view reason = ledger::VerdictName(checked.result->reason);
+    const std::string_view reason = checked.result->reason.name();
     stage.tell.Step(step, checked.result->reason == expected, fmt::format("{}: {}", what, reason),
                     {{"reason", reason}});
     return absl::OkStatus();
   };
   RETURN_IF_ERROR(check("visa", "the offline post reads its seal and the visitor's passport", kVisitorsZone,
-                        ledger::Verdict::kAccepted));
+                        PaperReason::kAccepted));
   RETURN_IF_ERROR(check("visa_other_passport", "the same seal with somebody else's passport", kStrangersZone,
-                        ledger::Verdict::kOtherDocument));
+                        PaperReason::kOtherDocument));
 
   ASSIGN_OR_RETURN(
       const auto asked,
@@ -69,7 +69,7 @@ absl::Status TellVisa(Stage& stage) {
   RETURN_IF_ERROR(
       stage.Call(kVisaOffice, app::RevokeRecords{{{.words = {kVisaNumber}}, /*yes=*/true}}).status());
   return check("visa_revoked", "Viet Nam revokes the visa. Its seal after the post's next sync",
-               kVisitorsZone, ledger::Verdict::kRevoked);
+               kVisitorsZone, PaperReason::kRevoked);
 }
 
 }  // namespace symbolon::cli

@@ -13,7 +13,7 @@
 #include "client/audit/export_check.h"
 #include "client/audit/forks.h"
 #include "client/observer.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "ledger/auditor.h"
 
 namespace symbolon {

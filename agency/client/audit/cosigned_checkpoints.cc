@@ -4,8 +4,8 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
 #include "client/files.h"
+#include "client/nodes/connect.h"
 #include "files/atomic_file.h"
 #include "ledger/checkpoint/checkpoint.h"
 #include "ledger/checkpoint/text_lines.h"

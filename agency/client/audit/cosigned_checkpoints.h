@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "ledger/checkpoint/signed_note.h"
 
 namespace symbolon {

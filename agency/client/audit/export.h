@@ -10,7 +10,7 @@
 #include "api/backend.h"
 #include "base/bytes.h"
 #include "client/observer.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "ledger/merkle/node_source.h"
 #include "ledger/merkle/tile.h"
 

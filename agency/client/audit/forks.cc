@@ -9,8 +9,8 @@
 #include <span>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
-#include "client/head_memory.h"
+#include "client/nodes/connect.h"
+#include "client/nodes/head_memory.h"
 #include "ledger/merkle/proof_builder.h"
 
 namespace symbolon {

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "client/audit/export.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "ledger/proofs/evidence.h"
 
 namespace symbolon {

@@ -11,7 +11,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/audit/journal_export.h"
-#include "client/connect.h"
+#include "client/nodes/connect.h"
 #include "files/atomic_file.h"
 #include "identity/canonical/lookup_profile.h"
 

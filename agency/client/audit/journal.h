@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "client/files.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "ledger/journal/journal_reader.h"
 
 namespace symbolon {

@@ -14,7 +14,7 @@
 #include "base/text_encoding.h"
 #include "client/audit/audit.h"
 #include "client/audit/chronicle.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "files/atomic_file.h"
 #include "ledger/checkpoint/checkpoint.h"
 

@@ -12,8 +12,8 @@
 #include "client/audit/cosigned_checkpoints.h"
 #include "client/audit/export.h"
 #include "client/audit/witness_check.h"
-#include "client/connect.h"
-#include "client/profile.h"
+#include "client/nodes/connect.h"
+#include "client/profile/profile.h"
 #include "files/atomic_file.h"
 #include "ledger/merkle/proof_builder.h"
 

@@ -11,7 +11,7 @@
 
 #include "api/backend.h"
 #include "client/json.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 
 namespace symbolon {
 

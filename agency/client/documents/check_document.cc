@@ -38,11 +38,11 @@ bool IsWhole(ByteView text) {
   return parts.ok() && ParseJwt(parts->jwt, kCredentialTyp).ok();
 }
 
-Verdict WhyRefused(ByteView text, const absl::Status& refused) {
-  if (ReasonOf(refused) == kHolderNotProved) return Verdict::kHolderNotProved;
+PaperReason WhyRefused(ByteView text, const absl::Status& refused) {
+  if (ReasonOf(refused) == kHolderNotProved) return PaperReason::kHolderNotProved;
   switch (refused.code()) {  // of VerifySdJwtVc and VerifyVdsNc
     case absl::StatusCode::kFailedPrecondition:
-      return Verdict::kExpired;
+      return PaperReason::kExpired;
     case absl::StatusCode::kUnimplemented:
       return Verdict::kUnknownRecordType;
     case absl::StatusCode::kPermissionDenied:
@@ -52,7 +52,7 @@ Verdict WhyRefused(ByteView text, const absl::Status& refused) {
     case absl::StatusCode::kDataLoss:
       return Verdict::kNotThisRecord;
     default:
-      return IsWhole(text) ? Verdict::kBadSignature : Verdict::kMalformedPresentation;
+      return IsWhole(text) ? PaperReason(Verdict::kBadSignature) : PaperReason::kMalformedPresentation;
   }
 }
 
@@ -61,7 +61,7 @@ identity::PresentationResult Refusal(ByteView text, const absl::Status& refused,
   if (!absl::IsInvalidArgument(refused) || !IsForeign(text, registry))
     return {WhyRefused(text, refused), std::string(refused.message()), std::nullopt};
   if (const std::string type = ForeignSealType(text); !type.empty())
-    return {Verdict::kSealNotChecked,
+    return {PaperReason::kSealNotChecked,
             "it is a VDS-NC seal of the type " + type + ", from outside this network", std::nullopt};
   return {Verdict::kWrongNetwork,
           "not a document of this network: its issuer is none of the members known here", std::nullopt};
@@ -115,7 +115,7 @@ SignedDocument ReadDocument(ByteView text, const ledger::Trust& trust, uint64_t 
   if (!reference.ok()) return {Refusal(text, reference.status(), trust.registry()), {}, std::move(notes)};
   facts.expiry_is_checked = true;
   identity::AddIssuer(trust, facts);
-  return {{Verdict::kStatusUnknown, "", std::move(facts)}, *reference, std::move(notes)};
+  return {{PaperReason::kStatusUnknown, "", std::move(facts)}, *reference, std::move(notes)};
 }
 
 }  // namespace symbolon::documents

@@ -9,8 +9,8 @@
 
 #include "api/refusal.h"
 #include "base/status_macros.h"
-#include "client/connect.h"
-#include "client/patience.h"
+#include "client/nodes/connect.h"
+#include "client/nodes/patience.h"
 
 namespace symbolon {
 namespace {

@@ -9,7 +9,7 @@
 
 #include "api/client.h"
 #include "client/governance/named_clients.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "ledger/members/client_list.h"
 #include "ledger/members/membership.h"
 

@@ -9,11 +9,11 @@
 #include <set>
 
 #include "base/status_macros.h"
-#include "client/described_person.h"
 #include "client/files.h"
 #include "client/governance/decide.h"
-#include "client/ownership.h"
-#include "client/profile.h"
+#include "client/holders/described_person.h"
+#include "client/profile/ownership.h"
+#include "client/profile/profile.h"
 #include "client/visas/visa_agency.h"
 #include "files/atomic_file.h"
 #include "files/seed_file.h"

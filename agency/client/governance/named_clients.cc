@@ -12,11 +12,11 @@
 #include "api/signing_request.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "client/connect.h"
 #include "client/files.h"
 #include "client/governance/client_book.h"
 #include "client/governance/lists_at_nodes.h"
 #include "client/governance/proposal_file.h"
+#include "client/nodes/connect.h"
 #include "files/atomic_file.h"
 
 namespace symbolon {

@@ -3,9 +3,9 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
 #include "client/governance/consequences.h"
 #include "client/governance/proposal_file.h"
+#include "client/nodes/connect.h"
 #include "ledger/entries/action_words.h"
 
 namespace symbolon {

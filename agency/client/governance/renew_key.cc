@@ -11,8 +11,8 @@
 #include "client/files.h"
 #include "client/governance/agency_change.h"
 #include "client/governance/decide.h"
-#include "client/ownership.h"
-#include "client/profile.h"
+#include "client/profile/ownership.h"
+#include "client/profile/profile.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 

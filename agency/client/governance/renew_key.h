@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "client/observer.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 
 namespace symbolon {
 

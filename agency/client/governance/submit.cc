@@ -7,9 +7,9 @@
 #include <vector>
 
 #include "base/status_macros.h"
-#include "client/patience.h"
-#include "client/profile.h"
-#include "client/receipt_check.h"
+#include "client/nodes/patience.h"
+#include "client/nodes/receipt_check.h"
+#include "client/profile/profile.h"
 #include "ledger/proofs/receipt.h"
 
 namespace symbolon {

@@ -7,7 +7,7 @@
 #include <string>
 #include <tuple>
 
-#include "client/passport_holder.h"
+#include "client/holders/passport_holder.h"
 #include "client/passports/passport.h"
 #include "identity/canonical/date.h"
 #include "identity/travel_documents.h"
@@ -94,7 +94,7 @@ VerdictPart HolderMatch::Part() const {
   if (matches) return {};
   std::vector<std::string> lines(differences.begin(), differences.end());
   for (const std::string_view line : not_disclosed) lines.push_back(fmt::format("{} not disclosed", line));
-  return {ledger::Verdict::kPassportDiffers, fmt::to_string(fmt::join(lines, ", "))};
+  return {PaperReason::kPassportDiffers, fmt::to_string(fmt::join(lines, ", "))};
 }
 
 HolderMatch MatchHolder(const identity::PresentationFacts& facts, const passports::Zone& passport) {
@@ -109,16 +109,15 @@ HolderMatch MatchHolder(const identity::PresentationFacts& facts, const passport
 }
 
 Json HolderJson(const CheckedHolder& holder) {
-  Json json = {{"matches", holder.match.matches},
-               {"record_reason", ledger::VerdictName(holder.record_reason)}};
+  Json json = {{"matches", holder.match.matches}, {"record_reason", holder.record_reason.name()}};
   if (!holder.passport) return json;
-  json.update({{"differences", holder.match.differences},
-               {"not_disclosed", holder.match.not_disclosed},
-               {"namesakes_pass", true},
-               {"passport", passports::ZoneJson(*holder.passport)},
-               {"passport_expired", holder.passport_has_expired},
-               {"passport_reason",
-                holder.passport_check ? ledger::VerdictName(holder.passport_check->reason) : "unchecked"}});
+  json.update(
+      {{"differences", holder.match.differences},
+       {"not_disclosed", holder.match.not_disclosed},
+       {"namesakes_pass", true},
+       {"passport", passports::ZoneJson(*holder.passport)},
+       {"passport_expired", holder.passport_has_expired},
+       {"passport_reason", holder.passport_check ? holder.passport_check->reason.name() : "unchecked"}});
   if (!holder.match.party.empty()) json["party"] = holder.match.party;
   return json;
 }

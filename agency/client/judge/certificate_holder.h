@@ -7,8 +7,8 @@
 #include <vector>
 
 #include "client/json.h"
+#include "client/scans/zone.h"
 #include "client/verdict/join.h"
-#include "client/zone.h"
 
 namespace symbolon {
 
@@ -28,7 +28,7 @@ struct HolderMatch {
 HolderMatch MatchHolder(const identity::PresentationFacts& facts, const passports::Zone& passport);
 
 struct CheckedHolder {
-  ledger::Verdict record_reason = ledger::Verdict::kAccepted;  // This is the verdict without the passport.
+  PaperReason record_reason = PaperReason::kAccepted;  // This is the verdict without the passport.
   // The other members are set only if the passport's zone is readable.
   std::optional<passports::Zone> passport{};
   bool passport_has_expired = false;

@@ -11,7 +11,7 @@
 #include "client/files.h"
 #include "client/judge/signer_report.h"
 #include "client/passports/passport.h"
-#include "client/scan.h"
+#include "client/scans/scan.h"
 #include "client/seals/seal_signer.h"
 #include "client/visas/visa_query.h"
 #include "identity/travel_documents.h"
@@ -22,7 +22,7 @@ namespace {
 using identity::PresentationResult;
 using ledger::Verdict;
 
-PresentationResult SealVerdict(Verdict reason, std::string part = "") {
+PresentationResult SealVerdict(PaperReason reason, std::string part = "") {
   return {reason, std::move(part), std::nullopt};
 }
 
@@ -55,20 +55,20 @@ PresentationResult JudgeSigner(const SealHeader& header, const SealSigner& found
   if (found.signature == SealSigner::Signature::kAltered)
     return SealVerdict(Verdict::kBadSignature, "the seal was altered");
   if (found.signature == SealSigner::Signature::kValid && revocation.state == Revocation::kRevoked)
-    return SealVerdict(Verdict::kSignerRevoked);
+    return SealVerdict(PaperReason::kSignerRevoked);
   if (signer.state == Signer::kNoCertificate)
     return SealVerdict(
-        Verdict::kSealNotChecked,
+        PaperReason::kSealNotChecked,
         fmt::format("--csca lacks the certificate {} of the signer {}", header.certificate, header.signer));
   if (signer.state == Signer::kOtherPurpose)
-    return SealVerdict(Verdict::kSealNotChecked, "the signer's certificate is not for such seals");
+    return SealVerdict(PaperReason::kSealNotChecked, "the signer's certificate is not for such seals");
   if (signer.state != Signer::kTrusted)
-    return SealVerdict(Verdict::kSealNotChecked, WordsFor(signer.state).text);
+    return SealVerdict(PaperReason::kSealNotChecked, WordsFor(signer.state).text);
   if (found.signature != SealSigner::Signature::kValid)
-    return SealVerdict(Verdict::kSealNotChecked, WordsFor(Signer::kOtherCountry).text);
+    return SealVerdict(PaperReason::kSealNotChecked, WordsFor(Signer::kOtherCountry).text);
   if (revocation.state == Revocation::kUnverified)
-    return SealVerdict(Verdict::kSealNotChecked, WordsFor(revocation.state).text);
-  return SealVerdict(Verdict::kStatusUnknown,
+    return SealVerdict(PaperReason::kSealNotChecked, WordsFor(revocation.state).text);
+  return SealVerdict(PaperReason::kStatusUnknown,
                      "the seal is genuine, but the state may have revoked the document since");
 }
 
@@ -93,16 +93,17 @@ VerdictPart JudgeVisa(const SealOptions& options, const CheckedSeal& seal) {
   const auto& [zone, terms] = *seal.document;
   // A sticker may count for a whole area, as Schengen visas do.
   if (seal.kind == "evisa" && !options.destination.empty() && options.destination != zone.issuing_state)
-    return {Verdict::kOtherDestination, "it is a visa for " + zone.issuing_state};
-  if (seal.day < terms->valid_from) return {Verdict::kNotYetValid, "its first day is " + terms->valid_from};
+    return {PaperReason::kOtherDestination, "it is a visa for " + zone.issuing_state};
+  if (seal.day < terms->valid_from)
+    return {PaperReason::kNotYetValid, "its first day is " + terms->valid_from};
   if (const std::string issued = seal.about.value(Json::json_pointer("/header/issued"), "");
       seal.day < issued)
-    return {Verdict::kNotYetValid, "it was issued on " + issued};
-  if (!seal.passport) return {Verdict::kPassportNeeded};
+    return {PaperReason::kNotYetValid, "it was issued on " + issued};
+  if (!seal.passport) return {PaperReason::kPassportNeeded};
   if (seal.passport->expiry_date < seal.day)
-    return {Verdict::kVisaPassportExpired, "its last day was " + seal.passport->expiry_date};
-  if (seal.differences.doubtful.empty()) return {Verdict::kAccepted};
-  return {Verdict::kPassportDiffers, fmt::to_string(fmt::join(seal.differences.doubtful, ", "))};
+    return {PaperReason::kVisaPassportExpired, "its last day was " + seal.passport->expiry_date};
+  if (seal.differences.doubtful.empty()) return {PaperReason::kAccepted};
+  return {PaperReason::kPassportDiffers, fmt::to_string(fmt::join(seal.differences.doubtful, ", "))};
 }
 
 }  // namespace
@@ -120,22 +121,23 @@ absl::StatusOr<PresentationResult> AuthenticateSeal(
     CheckedSeal& seal) {
   seal.kind = "other";
   if (IsDatastructureForBarcode(text))
-    return SealVerdict(Verdict::kSealNotChecked, "it is an ICAO Datastructure for Barcode (IDB)");
+    return SealVerdict(PaperReason::kSealNotChecked, "it is an ICAO Datastructure for Barcode (IDB)");
   const absl::StatusOr<Bytes> bytes = FromHex(HexDigitsIn(text));
   const absl::StatusOr<BinarySeal> read = bytes.ok() ? ReadBinarySeal(*bytes) : bytes.status();
-  if (!read.ok()) return SealVerdict(Verdict::kMalformedPresentation, std::string(read.status().message()));
+  if (!read.ok())
+    return SealVerdict(PaperReason::kMalformedPresentation, std::string(read.status().message()));
   const auto& [header, body] = *read;
   seal.about["header"] = HeaderJson(header);
   if (header.profile == kVisaProfile) seal.kind = "visa";
   if (header.profile == kEmergencyProfile) seal.kind = "emergency";
   PresentationResult of_other_kind = SealVerdict(
-      Verdict::kSealNotChecked, fmt::format("it is a Visible Digital Seal of {} with the profile {:04X}, "
-                                            "which is neither ICAO's visa nor its emergency document",
-                                            StateOf(header), header.profile));
+      PaperReason::kSealNotChecked, fmt::format("it is a Visible Digital Seal of {} with the profile {:04X}, "
+                                                "which is neither ICAO's visa nor its emergency document",
+                                                StateOf(header), header.profile));
   if (!body.ok())
     return seal.kind == "other"
                ? of_other_kind
-               : SealVerdict(Verdict::kMalformedPresentation, std::string(body.status().message()));
+               : SealVerdict(PaperReason::kMalformedPresentation, std::string(body.status().message()));
 
   const auto document = ReadSealedDocument(header.profile, *body, std::stoi(TimeText(now_ms)));
   ASSIGN_OR_RETURN(const documents::CscaStore* const store, signers);
@@ -146,10 +148,11 @@ absl::StatusOr<PresentationResult> AuthenticateSeal(
   seal.about.update(SignerJson(signer.check, now_ms));
   if (seal.kind == "other") return of_other_kind;
   PresentationResult verdict = JudgeSigner(header, signer);
-  if (verdict.reason != Verdict::kStatusUnknown) return verdict;
-  if (!document.ok()) return SealVerdict(Verdict::kSealNotChecked, std::string(document.status().message()));
+  if (verdict.reason != PaperReason::kStatusUnknown) return verdict;
+  if (!document.ok())
+    return SealVerdict(PaperReason::kSealNotChecked, std::string(document.status().message()));
   if (document->zone.issuing_state != StateOf(header))
-    return SealVerdict(Verdict::kSealNotChecked, "its zone names another state than its signer's");
+    return SealVerdict(PaperReason::kSealNotChecked, "its zone names another state than its signer's");
   seal.document = *document;
   return verdict;
 }
@@ -159,16 +162,16 @@ VerdictPart JudgeTerms(const SealOptions& options, uint64_t now_ms, CheckedSeal&
   seal.day = options.day.empty() ? visas::LocalDay(now_ms) : options.day;
   if (const absl::Status read = SortZones(options.zones, std::stoi(TimeText(now_ms)), seal); !read.ok()) {
     seal.passport = seal.printed = std::nullopt;
-    return {Verdict::kBadZone, std::string(read.message())};
+    return {PaperReason::kBadZone, std::string(read.message())};
   }
   if (seal.passport) seal.differences = CompareWithPassport(document, *seal.passport);
   if (seal.printed && !HasPrintedZone(document, *seal.printed)) seal.differences.decisive.emplace_back("mrz");
   if (!seal.differences.decisive.empty())
-    return {Verdict::kOtherDocument,
+    return {PaperReason::kOtherDocument,
             fmt::format("it has another {}", fmt::join(seal.differences.decisive, ", "))};
   if (document.zone.expiry_date < seal.day)
-    return {Verdict::kRecordExpired, "its last day was " + document.zone.expiry_date};
-  return document.visa ? JudgeVisa(options, seal) : VerdictPart{Verdict::kAccepted};
+    return {PaperReason::kRecordExpired, "its last day was " + document.zone.expiry_date};
+  return document.visa ? JudgeVisa(options, seal) : VerdictPart{PaperReason::kAccepted};
 }
 
 Json SealJson(const CheckedSeal& seal) {
@@ -194,8 +197,7 @@ Json SealJson(const CheckedSeal& seal) {
                      {"months", terms.stay.months},
                      {"years", terms.stay.years}}}};
   if (!terms.category.empty()) json["terms"]["category"] = terms.category;
-  json["passport_reason"] =
-      seal.passport_check ? ledger::VerdictName(seal.passport_check->reason) : "unchecked";
+  json["passport_reason"] = seal.passport_check ? seal.passport_check->reason.name() : "unchecked";
   return json;
 }
 

@@ -10,10 +10,10 @@
 #include "client/judge/certificate_holder.h"
 #include "client/judge/check_seal.h"
 #include "client/judge/chip_report.h"
+#include "client/nodes/revocation.h"
 #include "client/passports/passport.h"
-#include "client/revocation.h"
-#include "client/validity.h"
 #include "client/verdict/join.h"
+#include "client/verdict/validity.h"
 
 namespace symbolon {
 
@@ -25,7 +25,7 @@ struct PaperDetails {
   // `zone` and `passport` are set if the text is a readable machine-readable zone.
   std::optional<passports::Zone> zone = {};
   std::optional<passports::Finding> passport = {};
-  std::string_view validity = {};  // such as "expired", or empty (client/validity.h)
+  std::string_view validity = {};  // such as "expired", or empty (client/verdict/validity.h)
   // True if a node has just returned an old status, which points to a fault in the network or in this machine's clock.
   bool is_stale_online = false;
   bool is_training = false;                     // the network is a training network

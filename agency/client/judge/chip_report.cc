@@ -160,10 +160,9 @@ std::vector<std::string> ChipLines(const ChipCheck& check, uint64_t now_ms) {
 
 // What the verdict is about.
 std::string ChipPart(const ChipCheck& check) {
-  if (check.verdict == ledger::Verdict::kAccepted || check.verdict == ledger::Verdict::kChipSignerRevoked)
-    return "";
-  if (check.verdict == ledger::Verdict::kOtherDocument) return "the DTC and the files are of two chips";
-  if (check.verdict == ledger::Verdict::kChipNotChecked) {
+  if (check.verdict == PaperReason::kAccepted || check.verdict == PaperReason::kChipSignerRevoked) return "";
+  if (check.verdict == PaperReason::kOtherDocument) return "the DTC and the files are of two chips";
+  if (check.verdict == PaperReason::kChipNotChecked) {
     return check.signer.state == documents::SignerCheck::State::kTrusted
                ? WordsFor(check.revocation.state).text
                : WordsFor(check.signer.state).text;
@@ -184,14 +183,14 @@ VerdictPart CopyPart(const ChipCheck& check) {
     case CopyCheck::State::kAnswered:
       return {};
     case CopyCheck::State::kUnconfirmed:
-      return {ledger::Verdict::kChipNotChecked, WordsFor(check.signer.state).text, VerdictPart::kMissing};
+      return {PaperReason::kChipNotChecked, WordsFor(check.signer.state).text, VerdictPart::kMissing};
     case CopyCheck::State::kFailed:
-      return {ledger::Verdict::kChallengeFailed, check.copy.why};
+      return {PaperReason::kChallengeFailed, check.copy.why};
     case CopyCheck::State::kWithheld:
     case CopyCheck::State::kNotPossible:
       break;
   }
-  return {ledger::Verdict::kChallengeUnanswered, check.copy.why, VerdictPart::kMissing};
+  return {PaperReason::kChallengeUnanswered, check.copy.why, VerdictPart::kMissing};
 }
 
 void AddPicture(const ChipCheck& check, const documents::ChipContents& chip, bool with_bytes,
@@ -231,7 +230,7 @@ absl::StatusOr<ReportedChip> ReportChip(const ChipFiles& files, const documents:
     return Annotate(checked.status(), files.sod);
   if (!checked.ok()) return absl::InvalidArgumentError(checked.status().message());
   ChipReport report{ChipJson(*checked, now_ms), ChipLines(*checked, now_ms),
-                    checked->verdict == ledger::Verdict::kAccepted};
+                    checked->verdict == PaperReason::kAccepted};
   AddPicture(*checked, chip, files.with_portrait, report);
   const JoinedVerdict both =
       Join({{checked->verdict, ChipPart(*checked), std::nullopt}, {CopyPart(*checked)}});
@@ -250,13 +249,12 @@ absl::StatusOr<PassportChip> CheckPassportChip(const ChipFiles& files, const Chi
 }
 
 ChipReport PassportChip::AddTo(VerdictParts& parts) const {
-  const ledger::Verdict of_record = parts.reason();
+  const PaperReason of_record = parts.reason();
   ChipReport joined = report;
-  joined.json["reason"] = ledger::VerdictName(verdict);
-  joined.json["record_reason"] = ledger::VerdictName(of_record);
+  joined.json["reason"] = verdict.name();
+  joined.json["record_reason"] = of_record.name();
   parts.others.push_back({verdict, part, VerdictPart::kFollowing});
-  if (parts.reason() != of_record)
-    joined.lines.push_back(ChipLine("without the chip", ledger::VerdictName(of_record)));
+  if (parts.reason() != of_record) joined.lines.push_back(ChipLine("without the chip", of_record.name()));
   return joined;
 }
 
@@ -266,12 +264,12 @@ absl::StatusOr<ChipReport> CompareChip(const ChipFiles& files, const ChipEvidenc
   const auto checked = documents::CheckChip(contents, *parts.record.facts, store ? &*store : nullptr, now_ms);
   ASSIGN_OR_RETURN(ReportedChip reported, ReportChip(files, contents, checked, now_ms));
   auto& [of_chip, report] = reported;
-  const ledger::Verdict of_record = parts.reason();
-  report.json["reason"] = ledger::VerdictName(of_chip.reason);
-  report.json["record_reason"] = ledger::VerdictName(of_record);
+  const PaperReason of_record = parts.reason();
+  report.json["reason"] = of_chip.reason.name();
+  report.json["record_reason"] = of_record.name();
   // The chip's reason must not hide a doubt about the record.
-  if (of_chip.reason != ledger::Verdict::kAccepted && of_record != ledger::Verdict::kAccepted)
-    report.lines.push_back(fmt::format("  {}", ledger::VerdictSentence(of_record)));
+  if (of_chip.reason != PaperReason::kAccepted && of_record != PaperReason::kAccepted)
+    report.lines.push_back(fmt::format("  {}", of_record.sentence()));
   parts.others.push_back(std::move(of_chip));
   return std::move(report);
 }

@@ -29,7 +29,7 @@ absl::StatusOr<ChipReport> CompareChip(const ChipFiles& files, const ChipEvidenc
 // The check of a passport's chip by itself (documents::AuthenticateChip), before its zone is looked up.
 struct PassportChip {
   std::string zone;  // the one that was given, or else that of data group 1
-  ledger::Verdict verdict = ledger::Verdict::kChipNotChecked;
+  PaperReason verdict = PaperReason::kChipNotChecked;
   std::string part;  // what the verdict is about
   ChipReport report;
 

@@ -23,7 +23,7 @@ using ledger::Verdict;
 constexpr uint64_t kRestOfSecondMs = 999;  // The post dates what it knows of a list in whole seconds.
 
 PresentationResult OfRevokedSigner(const api::RevokedSigner& signer) {
-  return {Verdict::kSignerRevoked, signer.agency + " has revoked its signer", std::nullopt};
+  return {PaperReason::kSignerRevoked, signer.agency + " has revoked its signer", std::nullopt};
 }
 
 // Any member can sign a seal, but only for its own travel documents.
@@ -36,7 +36,7 @@ PresentationResult JudgeEvisaByProof(PresentationFacts facts, const Presentation
   facts.head = proved->head;
   facts.attested_at_ms = proved->attested_at_ms;
   // A replaced eVisa has always been called revoked. Without this time, fronts say that it may be either.
-  if (attested.reason == Verdict::kRevoked) facts.revoked_at_ms = proved->revoked_at_ms;
+  if (attested.reason == PaperReason::kRevoked) facts.revoked_at_ms = proved->revoked_at_ms;
   return JudgeFacts(std::move(facts), limits);
 }
 
@@ -110,7 +110,7 @@ absl::Status CheckSigner(StepContext& step) {
   const Gathered<SignerStanding>& signer = step.evidence.signer;
   RETURN_IF_ERROR(step.Await(signer, questions::Signer{*step.found.notes.signer}));
   if (!signer.is_present()) {
-    step.Add({Verdict::kStatusUnknown,
+    step.Add({PaperReason::kStatusUnknown,
               "its signer may be revoked: " + std::string(signer.failure().message()),
               VerdictPart::kMissing});
   } else if (signer->is_revoked) {
@@ -118,7 +118,7 @@ absl::Status CheckSigner(StepContext& step) {
   } else if (signer->is_overdue && step.evidence.post.has_bundle) {
     step.found.details.fell_back = true;
   } else if (signer->is_overdue) {
-    step.Add({Verdict::kTooOld, "no node has said whether its signer is revoked", VerdictPart::kMissing});
+    step.Add({PaperReason::kTooOld, "no node has said whether its signer is revoked", VerdictPart::kMissing});
   }
   return absl::OkStatus();
 }
@@ -168,7 +168,7 @@ absl::Status TakeListStatus(StepContext& step) {
 }
 
 absl::Status CheckListFreshness(StepContext& step) {
-  if (!step.found.by_list || step.record().reason != Verdict::kAccepted) return absl::OkStatus();
+  if (!step.found.by_list || step.record().reason != PaperReason::kAccepted) return absl::OkStatus();
   const ListStanding& list = step.evidence.list->standing;
   const bool is_outdated = list.kind == ListStanding::kOutdated;
   // A grace that has not begun yet shows that the clock was set back since.
@@ -177,7 +177,7 @@ absl::Status CheckListFreshness(StepContext& step) {
       list.true_until_ms <= now_ms + kRestOfSecondMs && now_ms <= list.true_until_ms + kMaxLagMs;
   // What the ledger has once said about a list also counts offline.
   if (is_outdated && !step.found.details.by_snapshot && !has_grace) {
-    step.Add({Verdict::kTooOld, "its status list lacks a change, and no newer one could be had",
+    step.Add({PaperReason::kTooOld, "its status list lacks a change, and no newer one could be had",
               VerdictPart::kMissing});
     return absl::OkStatus();
   }
@@ -187,14 +187,15 @@ absl::Status CheckListFreshness(StepContext& step) {
   step.Add(JudgeLag(lag_ms));
   step.found.details.fell_back |= is_cut_off;
   if (step.options.linearizable && (is_outdated || list.kind == ListStanding::kNoAnswer))
-    step.Add({Verdict::kTooOld, "its status list may lack the newest changes", VerdictPart::kMissing});
+    step.Add({PaperReason::kTooOld, "its status list may lack the newest changes", VerdictPart::kMissing});
   return absl::OkStatus();
 }
 
 absl::Status CheckSignedDates(StepContext& step) {
   const std::optional<documents::DateDoubt>& doubt = step.found.notes.doubt;
   if (!doubt || !step.record().facts) return absl::OkStatus();
-  constexpr Verdict kReasons[] = {Verdict::kHeadFromFuture, Verdict::kSignerExpired, Verdict::kStatusUnknown};
+  constexpr PaperReason kReasons[] = {Verdict::kHeadFromFuture, PaperReason::kSignerExpired,
+                                      PaperReason::kStatusUnknown};
   step.Add({kReasons[doubt->kind], doubt->kind == documents::DateDoubt::kSignerExpired ? "" : doubt->why});
   return absl::OkStatus();
 }
@@ -208,9 +209,9 @@ absl::Status CheckWalletQuery(StepContext& step) {
   details.holder_signed = true;
   details.not_shown = query.NotShown(facts);
   if (query.IsAnsweredBy(facts)) return absl::OkStatus();
-  step.Add({Verdict::kNotAsAsked, facts.record_type != &query.type()
-                                      ? fmt::format("it is no {}", query.type().name)
-                                      : fmt::format("it lacks {}", fmt::join(details.not_shown, ", "))});
+  step.Add({PaperReason::kNotAsAsked, facts.record_type != &query.type()
+                                          ? fmt::format("it is no {}", query.type().name)
+                                          : fmt::format("it lacks {}", fmt::join(details.not_shown, ", "))});
   return absl::OkStatus();
 }
 

@@ -18,8 +18,8 @@
 #include "client/documents/chip/chip_contents.h"
 #include "client/documents/chip/csca_store.h"
 #include "client/documents/status_list.h"
+#include "client/nodes/revocation.h"
 #include "client/passports/passport.h"
-#include "client/revocation.h"
 #include "client/verdict/status_rules.h"
 
 namespace symbolon {

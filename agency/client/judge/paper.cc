@@ -3,11 +3,11 @@
 #include <string>
 #include <utility>
 
-#include "client/check_address.h"
 #include "client/documents/check_document.h"
 #include "client/judge/check_seal.h"
-#include "client/scan.h"
-#include "client/zone.h"
+#include "client/profile/check_address.h"
+#include "client/scans/scan.h"
+#include "client/scans/zone.h"
 
 namespace symbolon {
 

@@ -15,7 +15,6 @@ namespace {
 
 using identity::Answer;
 using identity::PresentationResult;
-using ledger::Verdict;
 
 absl::StatusOr<passports::Zone> ReadZoneNow(const StepContext& step, std::string_view lines) {
   return passports::ReadZone(lines, std::stoi(TimeText(step.limits.now_ms)));
@@ -51,13 +50,13 @@ struct LookedUpZone {
            why == kOfficesDisagree;
   }
   bool IsOfNoMember() const {
-    return record.reason == Verdict::kStateNoMember || (answer != nullptr && answer->is_of_no_member);
+    return record.reason == PaperReason::kStateNoMember || (answer != nullptr && answer->is_of_no_member);
   }
 };
 
 absl::StatusOr<LookedUpZone> AskOffice(StepContext& step, std::string_view lines, bool is_optional = false) {
   absl::StatusOr<passports::Zone> zone = ReadZoneNow(step, lines);
-  if (!zone.ok()) return LookedUpZone{{Verdict::kBadZone, std::string(zone.status().message()), {}}};
+  if (!zone.ok()) return LookedUpZone{{PaperReason::kBadZone, std::string(zone.status().message()), {}}};
   const passports::Passport passport = passports::PassportOf(*zone);
   const auto known = step.evidence.offices.find(zone->mrz);
   if (known == step.evidence.offices.end()) return step.Ask(questions::Office{passport, is_optional});
@@ -134,7 +133,7 @@ absl::Status ReadEvisaTerms(StepContext& step) {
   if (!step.ShowsEvisa()) return absl::OkStatus();
   const absl::StatusOr<seals::SealedDocument> visa = seals::ReadEvisa(*step.record().facts);
   if (!visa.ok()) {
-    step.Add({Verdict::kSealNotChecked, std::string(visa.status().message())});
+    step.Add({PaperReason::kSealNotChecked, std::string(visa.status().message())});
     return absl::OkStatus();
   }
   seals::CheckedSeal seal{.kind = "evisa", .document = *visa};
@@ -206,7 +205,7 @@ absl::Status CheckValidity(StepContext& step) {
   const auto& passport = details.passport;
   const bool is_zone = std::holds_alternative<papers::Zone>(step.paper);
   details.is_training = step.evidence.post.is_training;
-  if (!is_zone && facts && step.record().reason != Verdict::kRevoked) {
+  if (!is_zone && facts && step.record().reason != PaperReason::kRevoked) {
     const ledger::Agency* const issuer = step.trust().registry().FindAgency(facts->issuer);
     details.issuer_has_left = issuer != nullptr && issuer->standing == ledger::Standing::kFormer;
   }
@@ -215,7 +214,7 @@ absl::Status CheckValidity(StepContext& step) {
   const bool zone_lacks_its_end = passport && passport->zone_matches && passport->expiry_date.empty();
   if ((!is_zone || zone_lacks_its_end) && facts) details.validity = ValidityOf(*facts, step.limits.now_ms);
   if (details.validity == kHasExpired && !step.options.accepts_expired)
-    step.Add({Verdict::kRecordExpired, "", VerdictPart::kMissing});
+    step.Add({PaperReason::kRecordExpired, "", VerdictPart::kMissing});
   return absl::OkStatus();
 }
 
@@ -230,7 +229,7 @@ absl::Status CompareHolder(StepContext& step) {
   const absl::StatusOr<passports::Zone> zone =
       ReadZoneNow(step, step.found.chip ? step.found.chip->zone : lines);
   if (!zone.ok()) {
-    step.Add({Verdict::kBadZone, std::string(zone.status().message())});
+    step.Add({PaperReason::kBadZone, std::string(zone.status().message())});
     return absl::OkStatus();
   }
   holder->passport = *zone;
@@ -250,7 +249,7 @@ absl::Status LookUpPassport(StepContext& step) {
   (seal != nullptr ? seal->passport_check : holder->passport_check) = found.record;
   step.found.details.fell_back |= found.fell_back();
   // Nobody can be asked about the passport of a state that is no member, so the visa alone decides.
-  if (found.record.reason == Verdict::kAccepted || (seal != nullptr && found.IsOfNoMember()))
+  if (found.record.reason == PaperReason::kAccepted || (seal != nullptr && found.IsOfNoMember()))
     return absl::OkStatus();
   step.Add({found.record.reason, seals::kAboutPassport,
             found.SpeaksAgainst() ? VerdictPart::kLeading : VerdictPart::kMissing});

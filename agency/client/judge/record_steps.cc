@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
 #include "client/files.h"
 #include "client/judge/steps.h"
+#include "client/nodes/connect.h"
 #include "client/verdict/node_proofs.h"
 
 namespace symbolon::steps {
@@ -34,7 +34,7 @@ absl::StatusOr<PresentationResult> JudgeCodeByNode(StepContext& step, identity::
   if (has_proof && record.ok() && record->facts && !record->facts->head.newer_registry) return record;
   if (proof.is_from_stream) return step.Ask(question);
   // Members whom the post does not know yet may have signed the proof.
-  if (has_proof && record.ok() && record->reason != Verdict::kOtherAttestation)
+  if (has_proof && record.ok() && record->reason != PaperReason::kOtherAttestation)
     RETURN_IF_ERROR(step.Demand(step.evidence.members, questions::Members{}));
   return record;
 }
@@ -70,7 +70,7 @@ absl::StatusOr<std::optional<PresentationResult>> JudgeByPredecessors(const Step
     const std::string last_status =
         record.facts->status ? fmt::format("it was valid there on {}", TimeText(record.facts->head.time_ms))
                              : "its last status there is not known";
-    return PresentationResult{Verdict::kFormerNetwork, last_status, std::move(record.facts)};
+    return PresentationResult{PaperReason::kFormerNetwork, last_status, std::move(record.facts)};
   }
   return open;
 }
@@ -93,7 +93,7 @@ absl::Status UseSnapshotInsteadOfIssuer(StepContext& step, questions::Proof proo
 }
 
 absl::Status RefuseUnreadable(StepContext& step) {
-  step.record() = {Verdict::kMalformedPresentation, std::get<papers::Unreadable>(step.paper).why,
+  step.record() = {PaperReason::kMalformedPresentation, std::get<papers::Unreadable>(step.paper).why,
                    std::nullopt};
   step.found.details.fell_back = step.evidence.post.has_profile && !step.evidence.post.is_connected;
   return absl::OkStatus();
@@ -116,7 +116,7 @@ absl::Status ProveCode(StepContext& step) {
 absl::Status ProveBareAttestation(StepContext& step) {
   const uint64_t number = std::get<papers::Attestation>(step.paper).number;
   RETURN_IF_ERROR(step.Await(step.evidence.proof, questions::Proof{number}));
-  step.record() = {Verdict::kStatusUnknown, "", std::nullopt};
+  step.record() = {PaperReason::kStatusUnknown, "", std::nullopt};
   if (step.evidence.proof.is_present())
     step.record() = ReadAttestation(number, step.evidence.proof->answer, step.trust(), step.limits)
                         .value_or(step.record());
@@ -133,7 +133,7 @@ absl::Status TakeStoredStatus(StepContext& step) {
   step.found.details.by_snapshot |= by_snapshot;
   if (const absl::Status& unread = step.evidence.stored_status->unread_refusal;
       !unread.ok() && !step.found.by_node)
-    step.Add({Verdict::kStatusUnknown, std::string(unread.message()), VerdictPart::kMissing});
+    step.Add({PaperReason::kStatusUnknown, std::string(unread.message()), VerdictPart::kMissing});
   if (step.found.by_node && facts && facts->status)
     step.found.proved = {*facts->attestation_number, *facts->status, facts->head.size, facts->head.time_ms};
   return absl::OkStatus();
@@ -183,7 +183,7 @@ absl::Status CheckFreshness(StepContext& step) {
 
 // Whoever asks an eVisa's issuer is not told the age of the answer, so the offline rules do not apply.
 absl::Status RefuseIfCutOff(StepContext& step) {
-  if (step.found.details.fell_back) step.Add({Verdict::kTooOld});
+  if (step.found.details.fell_back) step.Add({PaperReason::kTooOld});
   return absl::OkStatus();
 }
 
@@ -201,7 +201,7 @@ absl::Status NameSuccessor(StepContext& step) {
   const auto& facts = step.record().facts;
   if (!step.evidence.post.asks_nodes || !facts || !facts->attestation_number) return absl::OkStatus();
   step.found.details.is_stale_online = !step.found.details.fell_back && facts->age_ms > kOldForNodeMs;
-  if (step.record().reason != Verdict::kReplaced) return absl::OkStatus();
+  if (step.record().reason != PaperReason::kReplaced) return absl::OkStatus();
   const Gathered<NewestVersion>& newest = step.evidence.successor;
   RETURN_IF_ERROR(step.Await(newest, questions::Successor{*facts->attestation_number, facts->issuer}));
   if (!newest.is_present() || newest->attestation == facts->attestation_number) return absl::OkStatus();
@@ -217,9 +217,9 @@ absl::Status TryPredecessors(StepContext& step) {
   // The successor's lists call every former version of an eVisa revoked. That says nothing about a seal that names the
   // predecessor.
   const bool may_name_predecessor =
-      step.ShowsEvisa() && !record.facts->attestation_number && record.reason == Verdict::kRevoked;
+      step.ShowsEvisa() && !record.facts->attestation_number && record.reason == PaperReason::kRevoked;
   // A predecessor does not know that a signer was revoked later.
-  if ((record.facts && !may_name_predecessor) || record.reason == Verdict::kSignerRevoked)
+  if ((record.facts && !may_name_predecessor) || record.reason == PaperReason::kSignerRevoked)
     return absl::OkStatus();
   RETURN_IF_ERROR(step.Demand(step.evidence.predecessors, questions::Predecessors{}));
   ASSIGN_OR_RETURN(std::optional<PresentationResult> former, JudgeByPredecessors(step));

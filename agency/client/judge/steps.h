@@ -39,7 +39,7 @@ struct StepContext {
 
   identity::PresentationResult& record() { return found.parts.record; }
   void Add(VerdictPart part) {
-    if (part.reason != ledger::Verdict::kAccepted || part.kind == VerdictPart::kMissing)
+    if (part.reason != PaperReason::kAccepted || part.kind == VerdictPart::kMissing)
       found.parts.others.push_back(std::move(part));
   }
   const ledger::Trust& trust() const { return *evidence.post.trust; }

@@ -13,7 +13,7 @@
 #include "client/governance/lookup_keys.h"
 #include "client/governance/proposal_file.h"
 #include "client/governance/submit.h"
-#include "client/ownership.h"
+#include "client/profile/ownership.h"
 #include "files/atomic_file.h"
 #include "files/lock.h"
 

@@ -7,11 +7,11 @@
 
 #include "base/error_reason.h"
 #include "client/files.h"
-#include "client/head_watch.h"
 #include "client/kept_files.h"
+#include "client/nodes/head_watch.h"
+#include "client/nodes/patience.h"
 #include "client/offline/snapshot_file.h"
 #include "client/offline/sync_lists.h"
-#include "client/patience.h"
 
 namespace symbolon::offline {
 namespace {

@@ -9,7 +9,7 @@
 #include "client/audit/last_export.h"
 #include "client/files.h"
 #include "client/offline/sync_lists.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::offline {

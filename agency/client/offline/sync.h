@@ -4,7 +4,7 @@
 // older data. After an error, the files remain usable.
 //
 // The functions fail with FailedPrecondition for another network or older data, with InvalidArgument for data that the
-// voting nodes have not signed, or with a connection error (client/patience.h).
+// voting nodes have not signed, or with a connection error (client/nodes/patience.h).
 
 #include <absl/status/statusor.h>
 

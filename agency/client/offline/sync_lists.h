@@ -13,7 +13,7 @@
 #include "api/list_scope.h"
 #include "client/documents/revoked_signers.h"
 #include "client/offline/sync.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 
 namespace symbolon::offline {
 

@@ -7,8 +7,8 @@
 #include <utility>
 
 #include "base/error_reason.h"
-#include "client/connect.h"
 #include "client/files.h"
+#include "client/nodes/connect.h"
 #include "client/offline/sync.h"
 #include "client/offline/sync_lists.h"
 #include "ledger/entries/status_change.h"

@@ -17,7 +17,7 @@
 #include <vector>
 
 #include "client/documents/status_list.h"
-#include "client/head_watch.h"
+#include "client/nodes/head_watch.h"
 #include "client/offline/known_statuses.h"
 #include "client/verdict/status_rules.h"
 #include "identity/verify_presentation.h"

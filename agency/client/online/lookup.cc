@@ -7,11 +7,11 @@
 #include <thread>
 
 #include "base/status_macros.h"
-#include "client/blind_question.h"
-#include "client/connect.h"
 #include "client/files.h"
+#include "client/nodes/blind_question.h"
+#include "client/nodes/connect.h"
 #include "client/online/tagged_record.h"
-#include "client/validity.h"
+#include "client/verdict/validity.h"
 #include "identity/canonical/certificate_lines.h"
 #include "identity/canonical/other_spellings.h"
 #include "identity/travel_documents.h"
@@ -87,9 +87,9 @@ void JudgeAsPaper(const identity::Record& said, LookupFinding& finding) {
     const std::string_view as_said = ValidityOf(shown, NowMs());
     if (finding.by == "zone" || as_said == kHasExpired) finding.validity = as_said;
     VerdictParts parts{record};
-    if (is_disputed) parts.others.push_back({ledger::Verdict::kOfficesDisagree, "", VerdictPart::kMissing});
+    if (is_disputed) parts.others.push_back({PaperReason::kOfficesDisagree, "", VerdictPart::kMissing});
     if (finding.validity == kHasExpired)
-      parts.others.push_back({ledger::Verdict::kRecordExpired, "", VerdictPart::kMissing});
+      parts.others.push_back({PaperReason::kRecordExpired, "", VerdictPart::kMissing});
     record = *Join(std::move(parts));
   }
 }

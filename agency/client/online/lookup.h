@@ -10,8 +10,8 @@
 #include <string>
 #include <vector>
 
-#include "client/blind_question.h"
-#include "client/profile.h"
+#include "client/nodes/blind_question.h"
+#include "client/profile/profile.h"
 #include "identity/canonical/lookup_profile.h"
 #include "identity/record.h"
 #include "identity/verify_presentation.h"
@@ -30,7 +30,7 @@ struct LookupWish {
   std::string purpose;        // one that the issuers allow, such as "registration"
   bool linearizable = false;  // wait for everything acknowledged anywhere until now
   std::vector<identity::Record>
-      people;  // 1 to api::kMaxLookups, as far as they are known (client/described_person.h)
+      people;  // 1 to api::kMaxLookups, as far as they are known (client/holders/described_person.h)
   BeforeAsking before_asking = {};
   // Says whether the asker may not learn of this attestation of its own agency. Calls come from one other thread.
   std::function<absl::StatusOr<bool>(uint64_t attestation)> is_hidden = {};

@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
-#include "client/described_person.h"
+#include "client/holders/described_person.h"
 #include "client/online/lookup.h"
 
 namespace symbolon {

@@ -5,11 +5,11 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
 #include "client/files.h"
+#include "client/nodes/connect.h"
+#include "client/nodes/patience.h"
 #include "client/online/trait_tags.h"
-#include "client/patience.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "client/verdict/node_proofs.h"
 #include "identity/travel_documents.h"
 #include "ledger/proofs/tag_proof.h"
@@ -21,7 +21,6 @@ namespace {
 
 using identity::PresentationFacts;
 using identity::PresentationResult;
-using ledger::Verdict;
 
 }  // namespace
 
@@ -106,8 +105,8 @@ std::string_view LikeliestKind(const std::vector<PresentationResult>& matches) {
     return kept;
   };
   const std::vector<PresentationResult> passports = of_kind(identity::kPassportKind);
-  const bool are_replaced =
-      std::ranges::count(passports, Verdict::kReplaced, &PresentationResult::reason) == std::ssize(passports);
+  const bool are_replaced = std::ranges::count(passports, PaperReason::kReplaced,
+                                               &PresentationResult::reason) == std::ssize(passports);
   if (are_replaced && !of_kind(identity::kCardKind).empty()) return identity::kCardKind;
   return passports.empty() && !matches.empty() ? identity::kVisaKind : identity::kPassportKind;
 }
@@ -126,7 +125,7 @@ void KeepMatchesOfKind(std::string_view kind, std::vector<PresentationResult>& m
       if (known.attestation_number < one.facts->attestation_number) return false;
       // An older visa must not vouch for a stolen passport, and a card's replaced version is no revoked passport.
       return known.trait == kind ? one.facts->status == ledger::Status::kValid
-                                 : one.reason == Verdict::kReplaced;
+                                 : one.reason == PaperReason::kReplaced;
     });
   });
 }
@@ -137,13 +136,13 @@ bool EndsInReplacement(const std::vector<PresentationResult>& matches) {
   };
   if (matches.empty() || !std::ranges::all_of(matches, is_revoked)) return false;
   const auto number = [](const PresentationResult& one) { return one.facts->attestation_number; };
-  return std::ranges::max_element(matches, {}, number)->reason == Verdict::kReplaced;
+  return std::ranges::max_element(matches, {}, number)->reason == PaperReason::kReplaced;
 }
 
 // An office that has a valid record itself has taken its own revocation back. A successor says that it was a duplicate.
 const PresentationResult* FindDispute(const std::vector<PresentationResult>& matches) {
   for (const PresentationResult& other : matches) {
-    if (other.reason != Verdict::kRevoked && other.reason != Verdict::kSuspended) continue;
+    if (other.reason != PaperReason::kRevoked && other.reason != PaperReason::kSuspended) continue;
     const auto takes_it_back = [&](const PresentationResult& own) {
       return own.facts && own.facts->issuer == other.facts->issuer &&
              own.facts->office == other.facts->office &&

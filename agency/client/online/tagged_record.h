@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "api/client.h"
-#include "client/blind_question.h"
+#include "client/nodes/blind_question.h"
 #include "client/online/freshness.h"
 #include "identity/verify_presentation.h"
 #include "ledger/proofs/trust.h"

@@ -5,29 +5,27 @@
 namespace symbolon::passports {
 namespace {
 
-using ledger::Verdict;
-
-Verdict ReasonOf(const Finding& finding, bool accepts_expired) {
+PaperReason ReasonOf(const Finding& finding, bool accepts_expired) {
   switch (finding.outcome) {
     case Outcome::kValid:
-      return Verdict::kAccepted;
+      return PaperReason::kAccepted;
     case Outcome::kNumberOnly:
-      return Verdict::kNumberOnly;
+      return PaperReason::kNumberOnly;
     case Outcome::kExpired:
-      if (!finding.zone_matches) return Verdict::kNumberOnly;
-      return accepts_expired ? Verdict::kAccepted : Verdict::kPassportExpired;
+      if (!finding.zone_matches) return PaperReason::kNumberOnly;
+      return accepts_expired ? PaperReason::kAccepted : PaperReason::kPassportExpired;
     case Outcome::kRevoked:
-      return Verdict::kRevoked;
+      return PaperReason::kRevoked;
     case Outcome::kSuspended:
-      return Verdict::kSuspended;
+      return PaperReason::kSuspended;
     case Outcome::kNotRegistered:
-      return Verdict::kNotRegistered;
+      return PaperReason::kNotRegistered;
     case Outcome::kNoMember:
-      return Verdict::kStateNoMember;
+      return PaperReason::kStateNoMember;
     case Outcome::kNotAsked:
       break;
   }
-  return finding.zone_matches && finding.record ? finding.record->reason : Verdict::kOfficeNotAsked;
+  return finding.zone_matches && finding.record ? finding.record->reason : PaperReason::kOfficeNotAsked;
 }
 
 }  // namespace

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "client/json.h"
-#include "client/zone.h"
+#include "client/scans/zone.h"
 #include "identity/verify_presentation.h"
 
 namespace symbolon::passports {

@@ -11,10 +11,10 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/blind_question.h"
 #include "client/files.h"
+#include "client/nodes/blind_question.h"
+#include "client/nodes/patience.h"
 #include "client/online/tagged_record.h"
-#include "client/patience.h"
 #include "identity/canonical/country.h"
 #include "identity/canonical/date.h"
 #include "identity/canonical/lookup_profile.h"

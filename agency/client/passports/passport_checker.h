@@ -11,7 +11,7 @@
 #include <vector>
 
 #include "api/client.h"
-#include "client/blind_question.h"
+#include "client/nodes/blind_question.h"
 #include "client/observer.h"
 #include "client/passports/passport.h"
 #include "client/passports/state_inquiry.h"

@@ -86,14 +86,14 @@ struct Matches {
   const PresentationResult* With(Status status) const {
     const PresentationResult* best = nullptr;
     for (const PresentationResult& record : records) {
-      const bool is_better = best == nullptr || record.reason == ledger::Verdict::kAccepted;
+      const bool is_better = best == nullptr || record.reason == PaperReason::kAccepted;
       if (record.facts && record.facts->status == status && is_better) best = &record;
     }
     return best;
   }
   bool IsValidAt(const ledger::Agency& agency) const {
     return std::ranges::any_of(records, [&](const PresentationResult& record) {
-      return record.reason == ledger::Verdict::kAccepted && record.facts->issuer == agency.id;
+      return record.reason == PaperReason::kAccepted && record.facts->issuer == agency.id;
     });
   }
 
@@ -125,11 +125,11 @@ void Explain(const Obstacle& obstacle, Finding& finding) {
 Finding Matched(Outcome outcome, const PresentationResult& record, bool by_zone) {
   Finding finding{
       .outcome = outcome, .zone_matches = by_zone, .office = record.facts->issuer, .record = record};
-  if (record.facts->status != Status::kValid || record.reason == ledger::Verdict::kAccepted) return finding;
+  if (record.facts->status != Status::kValid || record.reason == PaperReason::kAccepted) return finding;
   finding.outcome = Outcome::kNotAsked;
   finding.why = Why::kStatusInDoubt;
   finding.detail = fmt::format("a record matches, but its status cannot be relied on: {}",
-                               record.part.empty() ? ledger::VerdictName(record.reason) : record.part);
+                               record.part.empty() ? record.reason.name() : record.part);
   return finding;
 }
 
@@ -165,7 +165,7 @@ Finding UnlessDisputed(const Matches& matches, Finding finding) {
   };
   Explain({Why::kOfficesDisagree, "", words(*finding.record->facts) + "; " + words(*other->facts)}, finding);
   finding.outcome = Outcome::kNotAsked;
-  finding.record = *Join({*finding.record, {{ledger::Verdict::kOfficesDisagree}}});
+  finding.record = *Join({*finding.record, {{PaperReason::kOfficesDisagree}}});
   finding.contrary = other->facts;
   return finding;
 }
@@ -241,7 +241,7 @@ Finding ConcludeForAnyKind(const Open& open) {
   Open other = open;
   other.number.records = open.of_any_kind;
   const auto has_ended = [](const PresentationResult& one) {
-    return one.reason == ledger::Verdict::kRevoked || one.reason == ledger::Verdict::kSuspended;
+    return one.reason == PaperReason::kRevoked || one.reason == PaperReason::kSuspended;
   };
   // A record from before release 0.5.0 states no kind, so it may be one more visa.
   const bool may_hide_visa = as_passport.is_kind_unknown() &&

@@ -16,11 +16,11 @@
 #include "client/judge/check_seal.h"
 #include "client/judge/paper.h"
 #include "client/past/repeated_date.h"
-#include "client/scan.h"
-#include "client/validity.h"
+#include "client/scans/scan.h"
+#include "client/scans/zone.h"
 #include "client/verdict/node_proofs.h"
+#include "client/verdict/validity.h"
 #include "client/verify/result_json.h"
-#include "client/zone.h"
 #include "identity/disclosed_commitment.h"
 
 namespace symbolon {

@@ -12,8 +12,8 @@
 #include "client/audit/audit_report.h"
 #include "client/audit/report_page.h"
 #include "client/past/past_status.h"
-#include "client/training.h"
-#include "client/validity.h"
+#include "client/trust/training.h"
+#include "client/verdict/validity.h"
 
 namespace symbolon {
 namespace {

@@ -8,7 +8,7 @@
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "base/utf8.h"
-#include "client/scan.h"
+#include "client/scans/scan.h"
 #include "identity/canonical/date.h"
 
 namespace symbolon::seals {

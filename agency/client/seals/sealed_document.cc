@@ -3,7 +3,7 @@
 #include <absl/strings/str_replace.h>
 
 #include "base/status_macros.h"
-#include "client/passport_holder.h"
+#include "client/holders/passport_holder.h"
 #include "identity/travel_documents.h"
 #include "identity/validate.h"
 #include "identity/visa.h"

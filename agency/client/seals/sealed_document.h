@@ -7,8 +7,8 @@
 #include <string>
 #include <vector>
 
+#include "client/scans/zone.h"
 #include "client/seals/binary_seal.h"
-#include "client/zone.h"
 #include "identity/verify_presentation.h"
 
 namespace symbolon::seals {

@@ -4,7 +4,7 @@ namespace symbolon {
 namespace {
 
 struct NamedPart {
-  ledger::Verdict reason;
+  PaperReason reason;
   const VerdictPart* part = nullptr;  // It is null for the record.
 };
 
@@ -16,7 +16,7 @@ NamedPart WorstOf(const VerdictParts& parts) {
     const identity::Answer before = AnswerOfReason(worst.reason), own = AnswerOfReason(part.reason);
     const bool is_amber = own != kVerified && own != kNotVerified;
     if (part.kind == VerdictPart::kMissing) {
-      if (before == kVerified) worst = {is_amber ? part.reason : ledger::Verdict::kStatusUnknown, &part};
+      if (before == kVerified) worst = {is_amber ? part.reason : PaperReason::kStatusUnknown, &part};
     } else if (own < before || (own == before && is_amber && part.kind == VerdictPart::kLeading)) {
       worst = {part.reason, &part};
     }
@@ -26,11 +26,11 @@ NamedPart WorstOf(const VerdictParts& parts) {
 
 }  // namespace
 
-identity::Answer AnswerOfReason(ledger::Verdict reason) {
+identity::Answer AnswerOfReason(PaperReason reason) {
   return identity::PresentationResult{reason, "", std::nullopt}.answer();
 }
 
-ledger::Verdict VerdictParts::reason() const {
+PaperReason VerdictParts::reason() const {
   return WorstOf(*this).reason;
 }
 

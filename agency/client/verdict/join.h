@@ -19,12 +19,12 @@ struct VerdictPart {
     kMissing,    // The check was asked for, but not answered. Any finding says more.
   };
 
-  ledger::Verdict reason = ledger::Verdict::kAccepted;
+  PaperReason reason = PaperReason::kAccepted;
   std::string detail{};
   Kind kind = kLeading;
 };
 
-identity::Answer AnswerOfReason(ledger::Verdict reason);
+identity::Answer AnswerOfReason(PaperReason reason);
 
 struct VerdictParts {
   // The first part says whether the record is genuine, and what its status is. It alone has facts.
@@ -32,7 +32,7 @@ struct VerdictParts {
   std::vector<VerdictPart> others{};
 
   // These two tell what Join would say now.
-  ledger::Verdict reason() const;
+  PaperReason reason() const;
   identity::Answer answer() const;
 };
 

@@ -6,7 +6,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/revocation.h"
+#include "client/nodes/revocation.h"
 #include "client/verdict/status_rules.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/entry_header.h"
@@ -27,12 +27,13 @@ PresentationResult VerifyAlone(const identity::Presentation& shown, const ledger
 // The receipt says when a revoked record has ended, and whether another has taken its place.
 PresentationResult WithRevocation(PresentationResult record, const Bytes& receipt,
                                   const ledger::Trust& trust) {
-  if (record.reason != Verdict::kRevoked) return record;
+  if (record.reason != PaperReason::kRevoked) return record;
   const auto revocation =
       ReadRevocation(receipt, trust, record.facts->issuer, *record.facts->attestation_number);
   if (!revocation) return record;
   record.facts->revoked_at_ms = revocation->time_ms;
-  return {revocation->successor ? Verdict::kReplaced : Verdict::kRevoked, "", std::move(record.facts)};
+  return {revocation->successor ? PaperReason::kReplaced : PaperReason::kRevoked, "",
+          std::move(record.facts)};
 }
 
 // Nobody may have signed that a record was valid after its revocation.
@@ -45,7 +46,7 @@ std::vector<std::string> LiarsIn(const PresentationResult& alone, uint64_t revok
   return liars;
 }
 
-PresentationResult WithoutStatus(PresentationResult alone, Verdict reason) {
+PresentationResult WithoutStatus(PresentationResult alone, PaperReason reason) {
   if (alone.facts) alone.facts->status.reset();
   return {reason, std::move(alone.part), std::move(alone.facts)};
 }
@@ -74,13 +75,13 @@ absl::StatusOr<PresentationResult> JudgeByAnswer(identity::Presentation& shown, 
     PresentationResult alone = VerifyAlone(shown, trust, limits);
     if (answer.status == api::AttestationStatus::kVoid)
       return WithoutStatus(std::move(alone), Verdict::kAttestationVoid);
-    if (alone.facts) return WithoutStatus(std::move(alone), Verdict::kStatusUnknown);
+    if (alone.facts) return WithoutStatus(std::move(alone), PaperReason::kStatusUnknown);
     return PresentationResult{
         Verdict::kUnknownAttestation, "the paper is altered, or of another network", {}};
   }
   ASSIGN_OR_RETURN(ledger::AttestationProof proof, ledger::DecodeAttestationProof(answer.proof));
   if (proof.attestation_number != AttestationOf(shown))
-    return PresentationResult{Verdict::kOtherAttestation, "", {}};
+    return PresentationResult{PaperReason::kOtherAttestation, "", {}};
   // Swapping the proofs saves a copy of the presentation.
   auto own_proof = std::exchange(shown.proof, std::move(proof));
   PresentationResult record =
@@ -99,7 +100,7 @@ PresentationResult JudgeNewerPaper(const identity::Presentation& shown, const le
   if (!is_too_early && record.reason != Verdict::kTooFewSignatures) return record;
   record = VerifyAlone(shown, trust, limits);
   if (!record.facts) return record;
-  return WithoutStatus(std::move(record), Verdict::kStatusUnknown);
+  return WithoutStatus(std::move(record), PaperReason::kStatusUnknown);
 }
 
 absl::Status NotProved(uint64_t number, const std::string& why) {

@@ -99,7 +99,7 @@ bool WantsNewer(const ledger::HeadFacts& status, const NewestKnownHead& newest, 
 
 VerdictPart JudgeLag(uint64_t lag_ms) {
   if (lag_ms <= kMaxLagMs) return {};
-  return {Verdict::kTooOld,
+  return {PaperReason::kTooOld,
           fmt::format("its status is {} behind the ledger, and no newer one could be had", AgeText(lag_ms)),
           VerdictPart::kMissing};
 }
@@ -113,16 +113,16 @@ VerdictParts JudgeLaggingMatch(PresentationResult record, const LaggingMatch& kn
   const identity::PresentationFacts found = *record.facts;
   ApplyNewerStatus(known.newer, limits, record);
   if (!record.facts) return {std::move(record)};
-  if (record.reason != Verdict::kRevoked) {
+  if (record.reason != PaperReason::kRevoked) {
     const VerdictPart lag = JudgeLag(record.facts->head, known.newest);
     return {std::move(record), {lag}};
   }
   // A correction revokes too, and the passport then lives on in a record that the lagging node lacks.
-  if (known.has_successor == true) return {{Verdict::kReplaced, record.part, std::move(record.facts)}};
+  if (known.has_successor == true) return {{PaperReason::kReplaced, record.part, std::move(record.facts)}};
   if (known.has_successor || !known.may_lack_records || found.status != ledger::Status::kValid)
     return {std::move(record)};
-  return {
-      {Verdict::kTooOld, "it has since been revoked or corrected, and your node does not know which", found}};
+  return {{PaperReason::kTooOld, "it has since been revoked or corrected, and your node does not know which",
+           found}};
 }
 
 }  // namespace symbolon

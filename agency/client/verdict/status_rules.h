@@ -8,7 +8,7 @@
 #include <memory>
 #include <optional>
 
-#include "client/newest_head.h"
+#include "client/nodes/newest_head.h"
 #include "client/verdict/join.h"
 #include "ledger/proofs/trust.h"
 

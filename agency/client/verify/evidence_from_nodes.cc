@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/any_node.h"
+#include "client/nodes/any_node.h"
 #include "client/verdict/node_proofs.h"
 #include "client/verify/evidence_source.h"
 

@@ -5,8 +5,8 @@
 #include <vector>
 
 #include "base/status_macros.h"
-#include "client/patience.h"
-#include "client/profile.h"
+#include "client/nodes/patience.h"
+#include "client/profile/profile.h"
 #include "client/verify/evidence_source.h"
 
 namespace symbolon {

@@ -8,8 +8,8 @@
 
 #include "base/status_macros.h"
 #include "client/documents/check_document.h"
+#include "client/nodes/patience.h"
 #include "client/offline/sync_lists.h"
-#include "client/patience.h"
 #include "client/verdict/node_proofs.h"
 #include "client/verify/chip_files.h"
 

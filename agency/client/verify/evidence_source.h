@@ -10,10 +10,10 @@
 #include <utility>
 #include <vector>
 
-#include "client/background.h"
 #include "client/judge/check_options.h"
 #include "client/judge/evidence.h"
 #include "client/judge/paper.h"
+#include "client/nodes/background.h"
 #include "client/passports/passport_checker.h"
 #include "client/verify/node_link.h"
 

@@ -36,7 +36,7 @@ inline constexpr char kSpellingsNotTried[] =
     "or hyphens: type those, or ask again tomorrow.";
 
 // Returns the first non-empty `validity` of the findings, such as "expired" or "expiry_not_disclosed"
-// (client/validity.h).
+// (client/verdict/validity.h).
 std::string_view ValidityOf(const std::vector<LookupFinding>& findings);
 
 // What `symbolon --json lookup` prints.

@@ -7,9 +7,9 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/kept_files.h"
+#include "client/nodes/patience.h"
 #include "client/offline/snapshot_file.h"
-#include "client/patience.h"
-#include "client/training.h"
+#include "client/trust/training.h"
 #include "identity/visa.h"
 
 namespace symbolon {

@@ -13,10 +13,10 @@
 #include <utility>
 #include <vector>
 
-#include "client/background.h"
-#include "client/connect.h"
 #include "client/documents/list_cache.h"
 #include "client/judge/evidence.h"
+#include "client/nodes/background.h"
+#include "client/nodes/connect.h"
 #include "client/offline/known_statuses.h"
 #include "client/offline/predecessors.h"
 #include "client/online/freshness.h"

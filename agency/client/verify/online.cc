@@ -4,7 +4,7 @@
 
 #include "base/status_macros.h"
 #include "client/judge/judge.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "client/verdict/node_proofs.h"
 
 namespace symbolon {

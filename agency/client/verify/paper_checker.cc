@@ -9,8 +9,8 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/judge/judge.h"
-#include "client/patience.h"
-#include "client/scan.h"
+#include "client/nodes/patience.h"
+#include "client/scans/scan.h"
 #include "client/verdict/node_proofs.h"
 #include "client/verify/evidence_source.h"
 #include "client/verify/result_json.h"
@@ -151,7 +151,7 @@ class PaperBatch {
 }  // namespace
 
 CheckedPaper UnreadablePaper(const absl::Status& why) {
-  return {{}, Join({{ledger::Verdict::kMalformedPresentation, std::string(why.message()), std::nullopt}})};
+  return {{}, Join({{PaperReason::kMalformedPresentation, std::string(why.message()), std::nullopt}})};
 }
 
 Json PaperJson(const CheckedPaper& paper) {
@@ -218,8 +218,7 @@ absl::StatusOr<CheckedPaper> PaperChecker::CheckWallet(const wallet::Answer& ans
   if (!answer.presentation.ok()) return UnreadablePaper(answer.presentation.status());
   // Any other paper could be a copy.
   if (!documents::IsCredential(*answer.presentation))
-    return CheckedPaper{{},
-                        Join({{ledger::Verdict::kNotAsAsked, "it is no SD-JWT credential", std::nullopt}})};
+    return CheckedPaper{{}, Join({{PaperReason::kNotAsAsked, "it is no SD-JWT credential", std::nullopt}})};
   return CheckOnePaper(papers::Document{*answer.presentation, &answer}, *source_, options);
 }
 

@@ -17,8 +17,8 @@ Json VerdictJson(const identity::PresentationResult& result) {
   Json json = {{"ok", verified},
                {"verified", verified},
                {"answer", kAnswers[static_cast<size_t>(result.answer())]},
-               {"reason", ledger::VerdictName(result.reason)},
-               {"sentence", ledger::VerdictSentence(result.reason)},
+               {"reason", result.reason.name()},
+               {"sentence", result.reason.sentence()},
                {"part", result.part}};
   if (!result.facts) return json;
   const identity::PresentationFacts& f = *result.facts;

@@ -6,8 +6,8 @@
 #include <map>
 
 #include "base/status_macros.h"
-#include "client/bearer_tokens.h"
 #include "client/json.h"
+#include "client/profile/bearer_tokens.h"
 #include "files/atomic_file.h"
 #include "http/client.h"
 #include "identity/canonical/country.h"

@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "client/field_list.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 
 namespace symbolon::visas {
 

@@ -6,7 +6,7 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "client/bearer_tokens.h"
+#include "client/profile/bearer_tokens.h"
 #include "files/atomic_file.h"
 #include "http/client.h"
 

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "client/documents/json.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 
 namespace symbolon::wallet {
 

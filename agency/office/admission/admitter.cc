@@ -7,15 +7,15 @@
 #include "identity/travel_documents.h"
 #include "office/admission/former_numbers.h"
 #include "office/admission/known.h"
-#include "office/vault/log/log_export.h"
-#include "office/vault/read_ahead.h"
+#include "office/vault/audit/log_export.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/records/renewals.h"
-#include "office/vault/records/survivors.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/read_ahead.h"
+#include "office/vault/records/recovery_notes.h"
+#include "office/vault/search/renewals.h"
 #include "office/vault/sources/publications.h"
-#include "office/vault/staff/cases.h"
+#include "office/vault/sources/survivors.h"
 
 namespace symbolon::office {
 namespace {
@@ -59,7 +59,7 @@ absl::Status Admitter::Expect(const identity::Record& record, ByteView number) {
   numbers.emplace_back(number);
   for (const OfficeId office : Filings(vault_).Lineage(type)) {
     for (const Bytes& one : numbers) {
-      const uint64_t key = vault_.search().NumberKey(type, one, office);
+      const uint64_t key = vault_.hashes().NumberKey(type, one, office);
       ahead.Number(key);
       ahead.EndedNumber(key);
       if (Filings(vault_).is_used()) ahead.EndedNumber(DoubtKey(key));
@@ -88,9 +88,8 @@ absl::StatusOr<RecordFacts> Admitter::Gather(const identity::Record& record, Byt
   if (found.before && found.newest && CompletesDate(found.before->record, record)) {
     ASSIGN_OR_RETURN(const LoggedActs::Lines overridden, overrides_.About(*found.newest));
     facts.year_was_accepted = std::ranges::any_of(overridden, [](const auto& line) {
-      const Objections accepted = DecodeObjections(line.second);
-      return HasObjection(accepted, Objection::kNotForeseen) ||
-             HasObjection(accepted, Objection::kNewReading);
+      return HasObjection(line.overridden, Objection::kNotForeseen) ||
+             HasObjection(line.overridden, Objection::kNewReading);
     });
   }
   RETURN_IF_ERROR(AddRevocation(found, facts));
@@ -132,21 +131,21 @@ absl::StatusOr<bool> Admitter::WasRestricted(const identity::Record& record, Byt
 }
 
 absl::StatusOr<bool> Admitter::HasLastingGround(RecordId version) {
-  ASSIGN_OR_RETURN(const LoggedActs::Lines grounds, revocation_grounds_.About(version));
+  ASSIGN_OR_RETURN(const LoggedActs::Lines grounds, revocations_.WithGround(version));
   return std::ranges::any_of(
-      grounds, [&](const auto& line) { return line.first.Has(version) && line.second != "error"; });
+      grounds, [&](const auto& line) { return line.records.Has(version) && line.ground != "error"; });
 }
 
 // Released jobs revoke a record and publish it again. That undoes nobody else's decision, unless a ground stands against it.
 absl::StatusOr<bool> Admitter::IsOwnRevocation(RecordId version, Ending ending) {
   ASSIGN_OR_RETURN(const bool has_ground, HasLastingGround(version));
-  ASSIGN_OR_RETURN(LoggedActs::Lines actors, revokers_.About(version));
-  std::erase_if(actors, [&](const auto& line) { return !line.first.Has(version); });
+  ASSIGN_OR_RETURN(LoggedActs::Lines actors, revocations_.About(version));
+  std::erase_if(actors, [&](const auto& line) { return !line.records.Has(version) || line.actor.empty(); });
   ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault_, version));
   // An upgrade has called each revocation a clerk's whose ground shows that.
   return (!has_ground || ending == Ending::kUnknown) && !survivor && !actors.empty() &&
          std::ranges::all_of(actors,
-                             [&](const auto& line) { return line.second == vault_.log().actor().name; });
+                             [&](const auto& line) { return line.actor == vault_.log().actor().name; });
 }
 
 // Releases before 0.5.0 did not note which table has revoked a record, so any table may take that back.

@@ -55,8 +55,7 @@ class Admitter {
   const Size size_;
   const bool is_undoing_;
   PeopleCheck people_;
-  LoggedActs overrides_{vault_, Act::kOverride, &LogLine::detail};
-  LoggedActs revokers_{vault_, Act::kRevoke, &LogLine::actor}, revocation_grounds_{vault_, Act::kRevoke};
+  LoggedActs overrides_{vault_, Act::kOverride}, revocations_{vault_, Act::kRevoke};
   // Identifies the register numbers whose restriction was lost by restoring a backup. Loaded on first use.
   std::optional<std::set<std::string>> lost_restrictions_;
   // The sorted hashes of the register numbers of rows that wait for a clerk's decision. Loaded only for kTable.

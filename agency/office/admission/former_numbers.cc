@@ -7,8 +7,8 @@
 #include "office/rules/filing.h"
 #include "office/rules/people.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/recovery_notes.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -34,7 +34,7 @@ absl::StatusOr<bool> MayBeErasedRecord(Vault& vault, const identity::Record& row
   if (version.id == kNoRecord) return true;
   if (!MayHaveExistedAt(row, version.time_ms)) return false;
   ASSIGN_OR_RETURN(const OfficeId owner, Filings(vault).OwnerOf(version.id));
-  return !vault.search().HasLocalNumbers(*row.type) ||
+  return !vault.hashes().HasLocalNumbers(*row.type) ||
          std::ranges::count(Filings(vault).Lineage(*row.type), owner) > 0;
 }
 
@@ -116,7 +116,7 @@ absl::StatusOr<Comparison> CompareWithFormerNumbers(Vault& vault, const identity
                                       one.size() < number.size() && number.find('-') == ByteView::npos));
     if (!Filings(vault).is_used()) continue;
     ASSIGN_OR_RETURN(const bool is_doubtful,
-                     RecoveryNotes(vault).IsDoubtful(vault.search().NumberKey(*row.type, number, office)));
+                     RecoveryNotes(vault).IsDoubtful(vault.hashes().NumberKey(*row.type, number, office)));
     if (is_doubtful) found.known = Known::kUndecided;
     found.may_be_erased |= is_doubtful;
   }
@@ -135,10 +135,10 @@ std::vector<uint64_t> OtherNumberKeys(Vault& vault, const identity::Record& row,
                                       const std::vector<Bytes>& shapes) {
   const std::vector<Bytes> others = RelatedNumbers(row, number, shapes);
   std::vector<uint64_t> keys;
-  if (others.empty() && !vault.search().HasLocalNumbers(*row.type)) return keys;
+  if (others.empty() && !vault.hashes().HasLocalNumbers(*row.type)) return keys;
   for (const OfficeId office : Filings(vault).Lineage(*row.type)) {
-    if (office != vault.log().office()) keys.push_back(vault.search().NumberKey(*row.type, number, office));
-    for (const Bytes& other : others) keys.push_back(vault.search().NumberKey(*row.type, other, office));
+    if (office != vault.log().office()) keys.push_back(vault.hashes().NumberKey(*row.type, number, office));
+    for (const Bytes& other : others) keys.push_back(vault.hashes().NumberKey(*row.type, other, office));
   }
   return keys;
 }

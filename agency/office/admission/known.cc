@@ -10,9 +10,9 @@
 #include "office/rules/holder.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/filings.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/recovery/fallback.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/search/number_shape.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_sources.h"
@@ -193,7 +193,7 @@ absl::StatusOr<std::vector<Candidate>> CandidatesFor(Vault& vault, const identit
   spellings.insert(spellings.end(), more.begin(), more.end());
   std::vector<Candidate> candidates;
   for (const Bytes& spelling : spellings)
-    RETURN_IF_ERROR(AddCandidates(vault, vault.search().NumberKey(type, spelling, office),
+    RETURN_IF_ERROR(AddCandidates(vault, vault.hashes().NumberKey(type, spelling, office),
                                   SeparatorsAgree(number, spelling), candidates));
   return candidates;
 }
@@ -275,7 +275,7 @@ absl::StatusOr<Comparison> CompareWithVersions(Vault& vault, identity::Record& r
                    found.newest ? vault.records().AccessTo(*found.newest) : Access::kChange);
   // An office may have taken over the agency's register without its records.
   if (access == Access::kRead && found.known == Known::kEnded &&
-      vault.search().HasLocalNumbers(*record.type)) {
+      vault.hashes().HasLocalNumbers(*record.type)) {
     ASSIGN_OR_RETURN(const OfficeId owner, Filings(vault).OwnerOf(*found.newest));
     ASSIGN_OR_RETURN(const bool is_decided,
                      RecoveryNotes(vault).HasEnded(vault.search().EndedKey(record, number)));

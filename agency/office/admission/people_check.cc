@@ -9,9 +9,10 @@
 #include "office/model/by_hand.h"
 #include "office/rules/death.h"
 #include "office/rules/undo.h"
-#include "office/vault/log/log_export.h"
+#include "office/vault/audit/log_export.h"
 #include "office/vault/notices/notice_matches.h"
 #include "office/vault/notices/notice_store.h"
+#include "office/vault/records/withheld_grounds.h"
 #include "office/vault/sources/publications.h"
 
 namespace symbolon::office {
@@ -253,11 +254,12 @@ absl::StatusOr<Evidence> PeopleCheck::EvidenceOf(RecordId id) {
     return Evidence{id};  // Other offices may read the request and the log.
   ASSIGN_OR_RETURN(std::set<std::string> grounds, GroundsOf(stored));
   grounds.erase("");
-  ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(id));
-  return Evidence{id,
-                  "attestation " + AttestationText(stored.version),
-                  {grounds.begin(), grounds.end()},
-                  access != Access::kChange};
+  Evidence evidence{id,
+                    "attestation " + AttestationText(stored.version),
+                    {grounds.begin(), grounds.end()},
+                    stored.version.attestation};
+  RETURN_IF_ERROR(WithholdGrounds(vault_, evidence));
+  return evidence;
 }
 
 // Whoever was registered anew has a valid birth for the document to rest on.
@@ -348,11 +350,11 @@ absl::Status PeopleCheck::RecallGrounds(StoredVersion& stored) {
     return one.kind == Cause::kTable && one.ground == Cause::kUnknown;
   };
   if (std::ranges::none_of(stored.causes, lacks_ground)) return absl::OkStatus();
-  ASSIGN_OR_RETURN(LoggedActs::Lines lines, suspensions_.About(stored.version.id));
+  ASSIGN_OR_RETURN(LoggedActs::Lines lines, suspensions_.WithGround(stored.version.id));
   lines.resize(std::min(lines.size(), stored.causes.size() + stored.lifted.size()));
   Cause::Kind recalled = Cause::kUnknown;
-  for (const auto& [records, ground] : lines) {
-    const Cause::Kind kind = Cause::OfGround(ground).kind;
+  for (const LoggedAct& line : lines) {
+    const Cause::Kind kind = Cause::OfGround(line.ground).kind;
     if (OutlastsFinding(kind) && !HasCause(stored.causes, kind) && !HasCause(stored.lifted, kind) &&
         recalled != Cause::kFraud)
       recalled = kind;
@@ -375,8 +377,8 @@ absl::StatusOr<std::set<std::string>> PeopleCheck::GroundsOf(StoredVersion& stor
     if (IsGraveGround(Cause::kNames[cause.ground])) grounds.emplace(Cause::kNames[cause.ground]);
   }
   if (stored.version.standing == Standing::kValid) return grounds;
-  ASSIGN_OR_RETURN(const auto revocations, revocations_.About(stored.version.id));
-  if (!revocations.empty()) grounds.insert(revocations[0].second);
+  ASSIGN_OR_RETURN(const auto revocations, revocations_.WithGround(stored.version.id));
+  if (!revocations.empty()) grounds.insert(revocations[0].ground);
   return grounds;
 }
 
@@ -386,9 +388,9 @@ absl::StatusOr<bool> PeopleCheck::WasOnlyCancelled(const StoredVersion& stored,
   if (stored.version.standing == Standing::kValid || grounds.empty() ||
       !std::ranges::all_of(grounds, IsHarmlessGround))
     return false;
-  ASSIGN_OR_RETURN(const auto revocations, revocations_.About(stored.version.id));
+  ASSIGN_OR_RETURN(const auto revocations, revocations_.WithGround(stored.version.id));
   return std::ranges::any_of(revocations,
-                             [&](const auto& line) { return line.first.Has(stored.version.id); });
+                             [&](const auto& line) { return line.records.Has(stored.version.id); });
 }
 
 // Looks at the person's records of all types. A hidden one must leave no trace.

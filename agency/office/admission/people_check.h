@@ -11,7 +11,7 @@
 #include "office/rules/admit.h"
 #include "office/rules/hold.h"
 #include "office/rules/match.h"
-#include "office/vault/log/logged_acts.h"
+#include "office/vault/audit/logged_acts.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/vault.h"
 

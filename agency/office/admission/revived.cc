@@ -7,10 +7,11 @@
 #include "office/admission/known.h"
 #include "office/model/by_hand.h"
 #include "office/rules/merge.h"
-#include "office/vault/maintenance/upgrade.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/log/log_line_facts.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/search/people_index.h"
+#include "office/vault/upgrade/upgrade.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -24,7 +25,7 @@ struct LoggedSuspensions {
   // Earlier releases lifted all causes at once, and did not log that a table suspends somebody who has died.
   void Follow(const LogLine& line) {
     if (line.act == ActName(Act::kSuspend)) {
-      if (line.detail != "as the version before") open.insert(line.ground);
+      if (!IsCarriedOver(line)) open.insert(line.ground);
       return;
     }
     was_lifted_unasked |= line.detail.empty() && (open.size() > 1 || open.contains(kGroundDeath));
@@ -41,7 +42,7 @@ absl::Status FollowSuspensions(Vault& vault, OfficeLog& log, uint64_t count, uin
                      log.Read(first, std::min(count, first + kLinesAtOnce - 1)));
     for (const LogLine& line : lines) {
       if (line.act != ActName(Act::kSuspend) && line.act != ActName(Act::kReinstate)) continue;
-      for (const RecordId id : IdRanges::Parse(line.records).value_or(IdRanges()).First(SIZE_MAX)) {
+      for (const RecordId id : RangesIn(line.records).First(SIZE_MAX)) {
         ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(id + offset));
         all[newest].Follow(line);
       }
@@ -125,7 +126,7 @@ absl::StatusOr<std::vector<uint64_t>> KeysOfOriginals(Vault& vault, const HeldRe
     for (const auto& spellings :
          {{number}, OtherSpellings(number, shapes), ErasedSpellings(vault, held.record, number)}) {
       for (const Bytes& one : spellings)
-        keys.push_back(vault.search().NumberKey(*held.record.type, one, office));
+        keys.push_back(vault.hashes().NumberKey(*held.record.type, one, office));
     }
   }
   ASSIGN_OR_RETURN(const auto before_merge, vault.search().KeysBeforeMerge(held.record, held.number));

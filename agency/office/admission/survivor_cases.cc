@@ -4,8 +4,8 @@
 #include "office/admission/known.h"
 #include "office/rules/guarantees.h"
 #include "office/rules/suspension.h"
-#include "office/vault/records/survivors.h"
-#include "office/vault/staff/cases.h"
+#include "office/vault/cases/cases.h"
+#include "office/vault/sources/survivors.h"
 
 namespace symbolon::office {
 namespace {
@@ -17,7 +17,7 @@ RecordState AfterFollowing(RecordState survivor, const Source& source, RowStatus
   if (status == RowStatus::kSuspended && own.empty()) survivor.causes.insert(Cause::OfTable(source.name));
   if (status == RowStatus::kValid)
     std::erase_if(survivor.causes,
-                  [&](const Cause& cause) { return IsInherited(cause) && own.contains(cause); });
+                  [&](const Cause& cause) { return cause.duplicate && own.contains(cause); });
   return survivor;
 }
 

@@ -8,14 +8,14 @@
 #include "office/admission/people_check.h"
 #include "office/rules/hold.h"
 #include "office/rules/match_visa.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/maintenance/check_store.h"
 #include "office/vault/notices/notice_matches.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/search/people_index.h"
-#include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
 namespace {
@@ -87,7 +87,7 @@ class Readmission {
               (one.kind == Objection::kErasedNumber || one.kind == Objection::kUncertainNumber));
     };
     return std::ranges::any_of(
-        lines, [&](const auto& line) { return std::ranges::any_of(DecodeObjections(line.second), settles); });
+        lines, [&](const auto& line) { return std::ranges::any_of(line.overridden, settles); });
   }
 
  private:
@@ -123,7 +123,7 @@ class Readmission {
 
   Vault& vault_;
   PeopleCheck people_;
-  LoggedActs overrides_{vault_, Act::kOverride, &LogLine::detail};
+  LoggedActs overrides_{vault_, Act::kOverride};
 };
 
 // Reads each record once, and asks the database only about those that share a person or a number with a record that has a history.
@@ -207,7 +207,7 @@ class VaultScan {
   }
 
   absl::Status AddDoubts(RecordId id, std::vector<Doubt>& all) {
-    const ReadScope reads(vault_);
+    const ReadScope reads = vault_.CacheReads();
     ASSIGN_OR_RETURN(const Version version, vault_.records().Get(id));
     ASSIGN_OR_RETURN(const bool is_suspended, vault_.records().IsSuspended(version.attestation));
     if (version.erased || is_suspended) return absl::OkStatus();

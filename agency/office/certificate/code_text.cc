@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/status_macros.h"
-#include "client/passport_holder.h"
+#include "client/holders/passport_holder.h"
 #include "identity/canonical/latin_name.h"
 #include "identity/present.h"
 #include "identity/travel_documents.h"

@@ -10,7 +10,7 @@
 #include "identity/canonical/text.h"
 #include "office/certificate/emblem.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {

@@ -6,17 +6,17 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/check_address.h"
 #include "client/documents/vds_nc.h"
 #include "client/files.h"
-#include "client/statements.h"
-#include "client/training.h"
+#include "client/nodes/statements.h"
+#include "client/profile/check_address.h"
+#include "client/trust/training.h"
 #include "identity/visa.h"
 #include "office/certificate/code_text.h"
 #include "office/certificate/fill.h"
 #include "office/certificate/words.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/notices/notice_store.h"
-#include "office/vault/staff/approvals.h"
 
 namespace symbolon::office {
 namespace {

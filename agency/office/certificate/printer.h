@@ -12,7 +12,7 @@
 #include <vector>
 
 #include "base/bytes.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "ledger/proofs/statement.h"
 #include "office/certificate/letterhead.h"
 #include "office/certificate/render.h"

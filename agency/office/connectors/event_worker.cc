@@ -5,8 +5,8 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/changes/change_records.h"
 #include "office/executor/executor.h"
-#include "office/publish/change_records.h"
 
 namespace symbolon::office {
 namespace {

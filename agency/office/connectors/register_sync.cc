@@ -8,7 +8,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "client/patience.h"
+#include "client/nodes/patience.h"
 #include "identity/canonical/register_number.h"
 #include "office/connectors/event_reader.h"
 #include "office/vault/maintenance/check_store.h"

@@ -171,15 +171,16 @@ absl::StatusOr<PublishSummary> WatchedFolder::Publish(
   options.skip_bad = true;
   options.changes_statuses = false;
   const Path twice = Below(kPublishing) / (kTwicePrefix + Path(file).stem().string() + ".txt");
+  PublishCallbacks callbacks;
   // Written first: what is published is not new to the next try, so that one would not find it.
-  options.on_checked = [&](const PublishSummary& checked) -> absl::Status {
+  callbacks.on_checked = [&](const PublishSummary& checked) -> absl::Status {
     RETURN_IF_ERROR(view(checked.twice));
     const std::string text = RegisteredTwice(checked);
     return text.empty() ? absl::OkStatus() : files::WriteFileAtomically(twice.string(), text, 0600);
   };
   std::error_code error;
   const uint64_t size = std::filesystem::file_size(file, error);
-  ASSIGN_OR_RETURN(PublishSummary summary, office::Publish(registrar, vault, options));
+  ASSIGN_OR_RETURN(PublishSummary summary, office::Publish(registrar, vault, options, callbacks));
   if (std::filesystem::file_size(file, error) != size) {
     return absl::UnavailableError(
         fmt::format("{} grew while it was published: the rest follows", Path(file).filename().string()));

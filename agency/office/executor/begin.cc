@@ -11,12 +11,12 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/governance/renew_key.h"
-#include "client/patience.h"
+#include "client/nodes/patience.h"
 #include "office/executor/round.h"
 #include "office/rules/recovery.h"
 #include "office/vault/log/office_log.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/recovery/fallback.h"
-#include "office/vault/recovery/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {

@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "client/patience.h"
+#include "client/nodes/patience.h"
 #include "identity/canonical/lookup_profile.h"
 #include "identity/catalogue/catalogue.h"
 #include "ledger/members/tagging.h"

@@ -8,7 +8,7 @@
 #include <string>
 #include <vector>
 
-#include "client/blind_question.h"
+#include "client/nodes/blind_question.h"
 
 namespace symbolon::office {
 

@@ -8,21 +8,22 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "client/revocation.h"
+#include "client/nodes/revocation.h"
 #include "ledger/entries/batch_limits.h"
 #include "office/executor/begin.h"
 #include "office/executor/round.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/read_ahead.h"
-#include "office/vault/records/ended_records.h"
-#include "office/vault/records/record_writer.h"
-#include "office/vault/records/record_writer_filings.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/maintenance/merged_copies.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/read_ahead.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_sources.h"
-#include "office/vault/staff/approvals.h"
 #include "office/vault/staff/staff.h"
+#include "office/vault/writing/ended_records.h"
+#include "office/vault/writing/record_writer.h"
+#include "office/vault/writing/record_writer_filings.h"
 
 namespace symbolon::office {
 namespace {
@@ -35,7 +36,7 @@ struct RoundClaims {
     std::vector<uint64_t> own_numbers;
     const auto add = [&](const HeldRecord& held) {
       own_numbers.push_back(
-          vault.search().NumberKey(*held.record.type, WithoutSpelling(held.number), held.office));
+          vault.hashes().NumberKey(*held.record.type, WithoutSpelling(held.number), held.office));
     };
     for (const HeldRecord& held : decided.plan.to_attest) add(held);
     for (const ReadyRecord& ready : decided.plan.ready) add(*ready.held);
@@ -62,7 +63,7 @@ void ExpectRound(Vault& vault, std::span<Mutation* const> mutations) {
   ReadAhead(vault).Outbox();
   for (const Mutation* const mutation : mutations) {
     const OfficeLog::As as(vault.log(), mutation->author);
-    ReadAhead(vault).Permission(mutation->author.actor);
+    ExpectPermission(vault, mutation->author.actor);
     CatchingExceptions([&] { return mutation->ExpectPrepare(vault); }).IgnoreError();
   }
 }
@@ -134,7 +135,7 @@ std::vector<Mutation*> Executor::ApplyRound(std::span<Mutation* const> mutations
   RoundClaims claims;
   std::vector<Mutation*> taken, later;
   std::optional<absl::Status> may_reinstate;
-  const ReadScope reads(vault_);
+  const ReadScope reads = vault_.CacheReads();
   ExpectRound(vault_, mutations);
   for (Mutation* const mutation : mutations) {
     if (reads.has_written()) ExpectRound(vault_, {&mutation, 1});

@@ -7,9 +7,9 @@
 #include <thread>
 
 #include "base/status_macros.h"
+#include "client/nodes/patience.h"
 #include "client/online/trait_tags.h"
-#include "client/ownership.h"
-#include "client/patience.h"
+#include "client/profile/ownership.h"
 #include "files/seed_file.h"
 #include "ledger/entries/batch_limits.h"
 #include "office/executor/blind_tags.h"

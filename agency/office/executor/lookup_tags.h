@@ -6,8 +6,8 @@
 #include <functional>
 #include <vector>
 
-#include "client/blind_question.h"
-#include "client/profile.h"
+#include "client/nodes/blind_question.h"
+#include "client/profile/profile.h"
 #include "identity/canonical/lookup_profile.h"
 #include "identity/record.h"
 #include "ledger/entries/batch.h"

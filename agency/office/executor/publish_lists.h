@@ -8,7 +8,7 @@
 
 #include "api/client.h"
 #include "client/documents/status_list.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "office/executor/registrar.h"
 #include "office/signer.h"
 #include "office/vault/vault.h"

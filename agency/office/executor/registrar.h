@@ -12,7 +12,7 @@
 
 #include "api/client.h"
 #include "base/ed25519.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "files/file_descriptor.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/status_change.h"

@@ -8,10 +8,10 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "client/ledger_clock.h"
-#include "client/patience.h"
+#include "client/nodes/ledger_clock.h"
+#include "client/nodes/patience.h"
 #include "office/executor/registrar.h"
-#include "office/vault/records/record_writer.h"
+#include "office/vault/writing/record_writer.h"
 
 namespace symbolon::office {
 

@@ -11,11 +11,11 @@
 #include "base/status_macros.h"
 #include "client/audit/export.h"
 #include "client/audit/last_export.h"
-#include "client/ownership.h"
+#include "client/profile/ownership.h"
 #include "ledger/entries/entry_header.h"
 #include "office/executor/registrar.h"
-#include "office/vault/records/record_writer.h"
-#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/records/recovery_notes.h"
+#include "office/vault/writing/record_writer.h"
 
 namespace symbolon::office {
 namespace {

@@ -8,21 +8,21 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/documents/status_list.h"
-#include "client/ownership.h"
-#include "client/patience.h"
-#include "client/revocation.h"
+#include "client/nodes/patience.h"
+#include "client/nodes/revocation.h"
+#include "client/profile/ownership.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/entry_header.h"
 #include "ledger/entries/status_change.h"
 #include "office/executor/registrar.h"
-#include "office/vault/log/logged_acts.h"
+#include "office/vault/audit/logged_acts.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/records/ended_records.h"
-#include "office/vault/records/record_writer.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/recovery/fallback.h"
 #include "office/vault/recovery/fraud_marks.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/writing/ended_records.h"
+#include "office/vault/writing/record_writer.h"
 
 namespace symbolon::office {
 namespace {
@@ -40,9 +40,8 @@ absl::Status RestrictAgain(Vault& vault, RecordWriter& writer, RecordId id, bool
   const absl::StatusOr<HeldRecord> held = vault.records().Record(id);
   if (!held.ok() || held->is_restricted)
     return absl::IsNotFound(held.status()) ? absl::OkStatus() : held.status();
-  ASSIGN_OR_RETURN(const auto liftings, only_moves
-                                            ? LoggedActs(vault, Act::kUnrestrict, &LogLine::act).About(id)
-                                            : LoggedActs::Lines());
+  ASSIGN_OR_RETURN(const auto liftings,
+                   only_moves ? LoggedActs(vault, Act::kUnrestrict).About(id) : LoggedActs::Lines());
   if (!liftings.empty()) return absl::OkStatus();
   const OfficeLog::As as(vault.log(), {{Actor::Kind::kConnector, "restore"}});
   return writer.Restrict(id, true);

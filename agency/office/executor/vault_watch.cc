@@ -3,10 +3,10 @@
 #include <algorithm>
 
 #include "base/error_reason.h"
-#include "client/connect.h"
 #include "client/files.h"
-#include "client/ownership.h"
-#include "client/receipt_check.h"
+#include "client/nodes/connect.h"
+#include "client/nodes/receipt_check.h"
+#include "client/profile/ownership.h"
 #include "ledger/entries/entry_header.h"
 #include "office/executor/executor.h"
 

@@ -9,8 +9,9 @@
 #include <mutex>
 
 #include "api/client.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "office/vault/recovery/fallback.h"
+#include "office/vault/vault.h"
 
 namespace symbolon::office {
 

@@ -3,8 +3,8 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
-#include "client/patience.h"
+#include "client/nodes/connect.h"
+#include "client/nodes/patience.h"
 #include "office/executor/begin.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/staff/staff.h"
@@ -23,7 +23,7 @@ absl::Status WriteQueue::Lock() {
   const auto now = std::chrono::steady_clock::now();
   // A restore replaces the file, and a change in the former one would be lost.
   if (registrar_ && now < opened_ + kConnectionLifetime && IsStillUsable(*vault_)) {
-    reads_.emplace(*vault_);
+    reads_.emplace(vault_->CacheReads());
     return registrar_->Relock();
   }
   const std::string former_url =
@@ -36,14 +36,14 @@ absl::Status WriteQueue::Lock() {
   };
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(profile_file_, warn));
   const auto is_as_new = [this] {
-    const ReadScope reads(*vault_);
+    const ReadScope reads = vault_->CacheReads();
     return IsStillUsable(*vault_) && vault_->Refresh().ok();
   };
   // Opening a vault on a server takes many round trips.
   if (former_url.empty() || former_url != profile.vault_url || !is_as_new()) {
     ASSIGN_OR_RETURN(vault_, open_vault_());
   }
-  reads_.emplace(*vault_);
+  reads_.emplace(vault_->CacheReads());
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, dial_ ? dial_(profile) : Connect(profile));
   ASSIGN_OR_RETURN(registrar_, Registrar::Open(profile, *vault_, std::move(client), options_));
   return absl::OkStatus();

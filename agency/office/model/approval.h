@@ -8,6 +8,7 @@
 
 #include "base/bytes.h"
 #include "office/model/act.h"
+#include "office/model/given_record.h"
 
 namespace symbolon::office {
 
@@ -21,7 +22,20 @@ inline constexpr std::string_view kOverrideLine = "overrides: ";
 // The prefix of a line in Intent::shown that gives the retention period of new records.
 inline constexpr std::string_view kKeepYearsLine = "keep_years=";
 
-// Describes what somebody is about to do. An approval binds the clerk, the reason, and Binding() or a table's part.
+// The prefix of the line in Intent::shown that names the clerk whom a change of the staff concerns.
+inline constexpr std::string_view kClerkLine = "clerk: ";
+
+// Tells whether a correction is an adoption. Both kinds of adoption have the same effects in the vault.
+enum class Adoption : uint8_t {
+  kNone,
+  kLinked,    // The ledger shows it like any correction.
+  kUnlinked,  // The ledger revokes the old version without a successor, which makes the adoption stand out.
+};
+
+// The Intent::content of a correction that is an adoption.
+inline constexpr char kLinkedAdoption[] = "adoption", kUnlinkedAdoption[] = "unlinked";
+
+// Describes what somebody is about to do. An approval binds the clerk, the reason, and the intent or a table's part.
 struct Intent {
   Act act = Act::kPublish;
   std::map<Act, uint64_t> counts{};  // the number of records that count towards each act's rule
@@ -35,10 +49,6 @@ struct Intent {
   // Returns the intent to apply `act` to these record versions.
   static Intent Of(Act act, std::vector<RecordId> ids);
   std::string CountsText() const;  // An example is "revoke 2, erase 3".
-  bool HasLine(std::string_view prefix) const;
-  // Returns what an approval binds: the intent without the lines that merely describe records, and without those that
-  // begin with one of `ignored`. Waiting requests contain the other lines, so their wording must never change.
-  Intent Binding(const std::vector<std::string_view>& ignored = {}) const;
 };
 
 // The time window of an approval rule. The rule counts the records that all clerks and system users of one office have
@@ -48,13 +58,28 @@ inline constexpr uint64_t kApprovalWindowMs = uint64_t{24} * 60 * 60 * 1000;
 inline constexpr uint64_t kRequestLastsMs = 7 * kApprovalWindowMs;
 inline constexpr size_t kMostRequestsOfAClerk = 100;
 
+// What the texts of a stored intent say. Use these instead of reading Intent::shown or Intent::content.
+struct RequestFacts {
+  // The lines for the approver, without those of `new_records`, and without withheld grounds.
+  std::vector<std::string> lines{};
+  std::vector<GivenRecord> new_records{};
+  // The stored lines that name overridden objections, and all others. Those of a correction are its NAME=VALUE.
+  std::vector<std::string> overrides{}, settings{};
+  Adoption adoption = Adoption::kNone;
+  // A reinstatement lifts these causes. It and a suspension may have the clerk's file reference.
+  std::string causes{}, reference{};
+  // A change of the staff concerns this clerk, whose log-in had this stamp. The asker has the first part of a new passphrase.
+  std::string clerk{}, clerk_stamp{}, first_part{};
+};
+
 struct ApprovalRequest {
   uint64_t number = 0;  // A request has the number of its line in the log.
   uint64_t time_ms = 0;
   Actor asker{};
   Why why{};
   Intent intent{};
-  Actor approver{};  // The name is empty while the request waits.
+  Actor approver{};      // The name is empty while the request waits.
+  RequestFacts facts{};  // Approvals::Find and Approvals::Requests fill them in.
 };
 
 // Describes a request that has ended without an approval. Requests that their authors have withdrawn are not included.
@@ -67,5 +92,8 @@ struct LapsedRequest {
   // record_changed, case_closed, record_restricted, record_handed_over, asker_gone, vault_restored or not_needed.
   std::string why;
 };
+
+// True for kAddClerk, kMoveClerk and kSetPassphrase.
+bool IsStaffChange(Act act);
 
 }  // namespace symbolon::office

@@ -68,6 +68,8 @@ struct Case {
   // A dismissal for fraud or by a court, or under release 0.6.0, refuses every row with the number. Others refuse these values.
   bool refuses_only_values = false;
 
+  // Show this in place of `evidence`.
+  std::string VisibleEvidence() const { return WithoutWithheldGrounds(evidence, objections); }
   // Tells whether the held row is of the same series as `other`. A passport and a card may have the same number.
   bool IsOfSeries(const identity::Record& other) const;
 };

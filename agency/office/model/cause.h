@@ -6,6 +6,7 @@
 #include <array>
 #include <compare>
 #include <cstdint>
+#include <optional>
 #include <set>
 #include <string>
 #include <string_view>
@@ -45,6 +46,14 @@ struct Cause {
   std::string source{};
   // The ground with which a table was published. It is kUnknown for a cause from before 0.6.0. Comparisons ignore it.
   Kind ground = kUnknown;
+  // A survivor inherits a table's cause from its duplicate. This is then the duplicate's attestation number.
+  std::optional<uint64_t> duplicate{};
+
+  // Returns what a clerk sees and names in place of `source`, such as "Police (for duplicate 12)".
+  std::string Reference() const {
+    return duplicate ? source + kForDuplicate + std::to_string(*duplicate) + ")" : source;
+  }
+  static constexpr char kForDuplicate[] = " (for duplicate ";
 
   // Returns the cause of a clerk's suspension with this Why::ground.
   static Cause OfGround(std::string_view ground, const std::string& reference = "") {
@@ -59,7 +68,7 @@ struct Cause {
   bool operator==(const Cause& other) const { return Key() == other.Key(); }
 
  private:
-  std::tuple<Kind, uint64_t, std::string_view> Key() const { return {kind, notice, source}; }
+  std::tuple<Kind, uint64_t, std::string> Key() const { return {kind, notice, Reference()}; }
 };
 
 using Causes = std::set<Cause>;
@@ -90,16 +99,6 @@ inline std::vector<std::string> CauseNames(const Causes& causes) {
 }
 
 inline constexpr size_t kMostReferenceBytes = 200;
-
-// A survivor inherits a table's cause from its duplicate with a source such as "Police (for duplicate 12)".
-inline constexpr std::string_view kForDuplicate = " (for duplicate ";
-inline bool IsInherited(const Cause& cause) {
-  return cause.kind == Cause::kTable && cause.source.find(kForDuplicate) != std::string::npos;
-}
-// Returns the name of the source whose table has set this cause, on this record or on its duplicate.
-inline std::string SourceOfCause(const Cause& cause) {
-  return cause.source.substr(0, cause.source.find(kForDuplicate));
-}
 
 struct Suspension {
   Causes causes{};

@@ -1,21 +1,15 @@
 #include "office/model/objection.h"
 
-#include <absl/strings/str_split.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 
 namespace symbolon::office {
-namespace {
 
-Evidence DecodeEvidence(const std::string& text) {
-  const size_t colon = text.find(": ");
-  if (colon == std::string::npos) return {.subject = text};
-  return {.subject = text.substr(0, colon), .grounds = absl::StrSplit(text.substr(colon + 2), ", ")};
+Evidence Evidence::OfAttributes(std::vector<std::string> names) {
+  return {.subject = fmt::to_string(fmt::join(names, ", ")), .attributes = std::move(names)};
 }
-
-}  // namespace
 
 std::string Evidence::Text() const {
   return grounds.empty() ? subject : fmt::format("{}: {}", subject, fmt::join(grounds, ", "));
@@ -41,18 +35,13 @@ std::string EncodeObjections(const Objections& all) {
   return text;
 }
 
-Objections DecodeObjections(const std::string& text) {
-  Objections all;
-  const std::vector<std::string> parts = absl::StrSplit(text, "; ", absl::SkipEmpty());
-  for (const std::string& part : parts) {
-    const size_t open = part.find(" (");
-    const auto* const name = std::ranges::find(Objection::kNames, part.substr(0, open));
-    if (name == Objection::kNames.end()) continue;
-    all.push_back({static_cast<Objection::Kind>(name - Objection::kNames.begin())});
-    if (open != std::string::npos)
-      all.back().evidence = DecodeEvidence(part.substr(open + 2, part.size() - open - 3));
+std::string WithoutWithheldGrounds(const std::string& stored, Objections all) {
+  bool withholds = false;
+  for (Objection& one : all) {
+    if (one.evidence.withholds_grounds) one.evidence.grounds.clear();
+    withholds |= one.evidence.withholds_grounds;
   }
-  return all;
+  return withholds ? EncodeObjections(all) : stored;
 }
 
 }  // namespace symbolon::office

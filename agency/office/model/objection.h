@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -16,11 +17,15 @@ struct Evidence {
   RecordId id{};                       // the contradicting record, if there is one
   std::string subject{};               // Examples are "attestation 12" and "family_name, sex".
   std::vector<std::string> grounds{};  // why that attestation was revoked or suspended
-  // The record is outside the actor's jurisdiction, so sentences leave `grounds` out. Text() keeps them, because cases
-  // and approvals are recognised by it.
+  // These two repeat what `subject` names.
+  std::optional<AttestationNumber> attestation{};
+  std::vector<std::string> attributes{};
+  // The record is outside the actor's jurisdiction (vault/records/withheld_grounds.h), so nothing may show `grounds`.
   bool withholds_grounds = false;
 
-  std::string Text() const;  // An example is "attestation 12: fraud".
+  static Evidence OfAttributes(std::vector<std::string> names);
+  // Returns the stored form, such as "attestation 12: fraud". Cases and approvals are recognised by it.
+  std::string Text() const;
 };
 
 struct Objection {
@@ -64,8 +69,9 @@ bool HasObjection(const Objections& all, Objection::Kind kind);
 // Tells whether `now` repeats `earlier`. A row that its table has ended is a record of the vault by the next run.
 bool RepeatsObjection(const Objection& now, const Objection& earlier);
 
-// These write and read the form in which cases and the log store objections. That form has no Evidence::id.
+// Returns the form in which cases and the log store objections. That form has no Evidence::id.
 std::string EncodeObjections(const Objections& all);
-Objections DecodeObjections(const std::string& text);
+// Returns a stored text of these objections as the actor may read it: encoded anew, if any ground is withheld.
+std::string WithoutWithheldGrounds(const std::string& stored, Objections all);
 
 }  // namespace symbolon::office

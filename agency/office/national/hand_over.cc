@@ -10,9 +10,9 @@
 #include "client/files.h"
 #include "identity/canonical/register_number.h"
 #include "office/admission/known.h"
+#include "office/vault/approvals/approvals.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/staff/approvals.h"
-#include "office/vault/staff/offices.h"
 
 namespace symbolon::office {
 namespace {
@@ -26,7 +26,7 @@ absl::StatusOr<Bytes> NumberAtNewOffice(Vault& vault, RecordId id, const HandOve
   if (absl::IsNotFound(held.status())) return Bytes();
   RETURN_IF_ERROR(held.status());
   ASSIGN_OR_RETURN(Bytes number, Filings(vault).FiledNumber(id, held->number));
-  for (bool is_first = true; vault.search().HasLocalNumbers(*held->record.type); is_first = false) {
+  for (bool is_first = true; vault.hashes().HasLocalNumbers(*held->record.type); is_first = false) {
     ASSIGN_OR_RETURN(const auto others, CandidatesFor(vault, *held->record.type, number, {}, plan.to));
     if (std::ranges::none_of(
             others, [&](const Candidate& one) { return one.is_close && one.stored.version.id != id; }))

@@ -6,7 +6,8 @@
 #include <string>
 #include <vector>
 
-#include "office/vault/staff/offices.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/vault.h"
 #include "tables/proposal/column_reader.h"
 
 namespace symbolon::office {

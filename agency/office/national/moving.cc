@@ -10,19 +10,19 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
-#include "client/connect.h"
 #include "client/files.h"
 #include "client/json.h"
-#include "client/ownership.h"
+#include "client/nodes/connect.h"
+#include "client/profile/ownership.h"
 #include "files/atomic_file.h"
 #include "office/admission/known.h"
 #include "office/admission/vault_check.h"
 #include "office/executor/executor.h"
 #include "office/executor/publish_lists.h"
 #include "office/publish/remembered.h"
-#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/sources/mapping_store.h"
-#include "office/vault/staff/offices.h"
 
 namespace symbolon::office {
 namespace {

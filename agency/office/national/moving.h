@@ -6,7 +6,7 @@
 #include <cstdint>
 #include <string>
 
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "office/executor/registrar.h"
 #include "office/vault/maintenance/merge.h"
 

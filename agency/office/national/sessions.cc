@@ -13,12 +13,13 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/read_ahead.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/read_ahead.h"
 #include "office/vault/staff/staff.h"
+#include "office/vault/vault.h"
 
 namespace symbolon::office {
 namespace {
@@ -130,7 +131,7 @@ absl::Status Sessions::Write(Vault& vault, std::string_view token, const Session
 
 absl::Status Sessions::Change(Vault& vault, std::string_view token, uint64_t now_ms,
                               const std::function<void(Session&)>& change) {
-  const ReadScope reads(vault);
+  const ReadScope reads = vault.CacheReads();
   Staff(vault).ExpectSession(token);
   ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
   ASSIGN_OR_RETURN(Session session, Read(vault, token, now_ms));
@@ -254,7 +255,7 @@ absl::StatusOr<std::optional<Actor>> Sessions::UserOf(std::string_view token, ui
   if (!AreNeeded()) return std::nullopt;
   if (token.empty()) return LogInNeeded("log in first");
   ASSIGN_OR_RETURN(const auto vault, open_vault_());
-  const ReadScope reads(*vault);
+  const ReadScope reads = vault->CacheReads();
   Staff(*vault).ExpectLogIn(expected);
   ReadAhead(*vault).OfficeWith(expected.office);
   ASSIGN_OR_RETURN(const Session session, Read(*vault, token, now_ms));

@@ -1,22 +1,19 @@
 #include "office/national/supervision.h"
 
 #include <absl/strings/str_replace.h>
-#include <absl/strings/str_split.h>
 
 #include <vector>
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/vault/approvals/approvals.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/staff/approvals.h"
-#include "office/vault/staff/offices.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::office {
 namespace {
-
-constexpr std::string_view kClerkLine = "clerk: ";
 
 absl::Status StaffRefusal(const char* reason, const std::string& text) {
   return WithReason(absl::FailedPreconditionError(text), reason);
@@ -45,14 +42,6 @@ absl::StatusOr<StaffMember> FindSupervised(Vault& vault, const std::string& name
 }
 
 }  // namespace
-
-bool IsStaffChange(Act act) {
-  return act == Act::kAddClerk || act == Act::kMoveClerk || act == Act::kSetPassphrase;
-}
-
-std::string ClerkConcerned(const Intent& intent) {
-  return intent.shown.at(0).substr(kClerkLine.size());
-}
 
 // The request is filed in the office concerned, so the clerks there see it. Its content is "STAMP FIRST_PART".
 absl::StatusOr<AskedStaffChange> AskForStaffChange(Vault& vault, Act act, const std::string& name,
@@ -92,13 +81,13 @@ absl::StatusOr<std::string> ApproveStaffChange(Vault& vault, uint64_t request) {
   ASSIGN_OR_RETURN(const ApprovalRequest asked, approvals.Find(request));
   RETURN_IF_ERROR(approvals.Approve(request));
   RETURN_IF_ERROR(approvals.Delete(request));
-  const std::string name = ClerkConcerned(asked.intent);
-  const std::vector<std::string> content = absl::StrSplit(asked.intent.content, ' ');
+  const std::string& name = asked.facts.clerk;
   Staff staff(vault);
   const Act act = asked.intent.act;
-  ASSIGN_OR_RETURN(
-      const bool is_unchanged,
-      act == Act::kAddClerk ? true : staff.HasValidLogIn({Actor::Kind::kClerk, name, content.at(0)}));
+  ASSIGN_OR_RETURN(const bool is_unchanged,
+                   act == Act::kAddClerk
+                       ? true
+                       : staff.HasValidLogIn({Actor::Kind::kClerk, name, asked.facts.clerk_stamp}));
   if (!is_unchanged)
     return StaffRefusal("clerk_changed",
                         "this log-in was moved, reset or removed meanwhile: reject the request");
@@ -106,7 +95,7 @@ absl::StatusOr<std::string> ApproveStaffChange(Vault& vault, uint64_t request) {
   ASSIGN_OR_RETURN(const StaffMember supervisor, staff.Get(asked.asker.name));
   const OfficeLog::As as(vault.log(), {supervisor.actor, asked.why, approver.name});
   std::string second_part = act == Act::kMoveClerk ? "" : PartOfPassphrase();
-  const std::string passphrase = content.at(1) + second_part;
+  const std::string passphrase = asked.facts.first_part + second_part;
   RETURN_IF_ERROR(act == Act::kAddClerk
                       ? staff.Add({Actor::Kind::kClerk, name, "", asked.asker.office}, passphrase)
                   : act == Act::kMoveClerk ? staff.Move(name, asked.asker.office)

@@ -16,11 +16,6 @@
 
 namespace symbolon::office {
 
-// True for kAddClerk, kMoveClerk and kSetPassphrase.
-bool IsStaffChange(Act act);
-// Returns the name of the clerk whom a requested staff change is about.
-std::string ClerkConcerned(const Intent& intent);
-
 struct AskedStaffChange {
   uint64_t request = 0;
   std::string first_part{};  // the first part of the new passphrase; empty if a clerk is moved

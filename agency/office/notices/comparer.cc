@@ -8,7 +8,7 @@
 #include "office/admission/expired.h"
 #include "office/rules/death.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/records/number_shape.h"
 
 namespace symbolon::office {
 namespace {
@@ -75,7 +75,7 @@ absl::StatusOr<std::vector<PersonMatch>> DeathComparer::ExpiredMatchesOf(const S
     spellings.emplace_back(number);
     for (const Bytes& spelling : spellings) {
       ASSIGN_OR_RETURN(const auto ids,
-                       vault_.search().WithNumberKey(vault_.search().NumberKey(type, spelling, office)));
+                       vault_.search().WithNumberKey(vault_.hashes().NumberKey(type, spelling, office)));
       for (const RecordId id : ids) {
         ASSIGN_OR_RETURN(const Version version, vault_.records().Get(id));
         if (!IsExpired(version)) continue;

@@ -12,6 +12,7 @@
 #include "office/vault/notices/notice_matches.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/search/people_index.h"
+#include "office/vault/vault.h"
 
 namespace symbolon::office {
 

@@ -12,11 +12,11 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "client/connect.h"
 #include "client/documents/jwt.h"
 #include "client/files.h"
+#include "client/nodes/connect.h"
 #include "client/offline/sync_lists.h"
-#include "client/ownership.h"
+#include "client/profile/ownership.h"
 #include "client/verify/online.h"
 #include "files/atomic_file.h"
 #include "http/client.h"
@@ -177,7 +177,7 @@ absl::StatusOr<Delivery> Courier::Take(const Partner& partner, const NoticeMessa
   ASSIGN_OR_RETURN(const JoinedVerdict joined, VerifyOnline(*std::move(shown), trust_, *client_,
                                                             /*linearizable=*/true, {.now_ms = NowMs()}));
   const identity::PresentationResult& result = *joined;
-  const std::string verdict(ledger::VerdictSentence(result.reason));
+  const std::string verdict(result.reason.sentence());
   if (result.answer() == identity::Answer::kNotChecked || result.answer() == identity::Answer::kStatusUnknown)
     return absl::UnavailableError("the ledger cannot confirm it now: " + verdict);
   if (result.answer() != identity::Answer::kVerified)

@@ -12,7 +12,7 @@
 
 #include "client/documents/revoked_signers.h"
 #include "client/documents/signer.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "office/notices/outbox.h"
 #include "office/vault/notices/notice_keys.h"
 

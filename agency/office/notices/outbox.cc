@@ -8,12 +8,12 @@
 #include "base/status_macros.h"
 #include "identity/canonical/number.h"
 #include "identity/present.h"
+#include "office/changes/change_records.h"
 #include "office/notices/protection.h"
-#include "office/publish/change_records.h"
 #include "office/rules/people.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/notice_matches.h"
-#include "office/vault/staff/approvals.h"
 
 namespace symbolon::office {
 namespace {

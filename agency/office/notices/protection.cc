@@ -10,10 +10,10 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/rules/flight.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/search/people_index.h"
-#include "office/vault/staff/approvals.h"
 
 namespace symbolon::office {
 namespace {

@@ -8,8 +8,8 @@
 
 #include "base/in_order.h"
 #include "base/status_macros.h"
-#include "client/check_address.h"
-#include "client/zone.h"
+#include "client/profile/check_address.h"
+#include "client/scans/zone.h"
 #include "files/atomic_file.h"
 #include "office/pictures/code_reader.h"
 #include "office/pictures/decoders.h"

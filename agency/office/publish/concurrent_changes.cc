@@ -4,6 +4,7 @@
 #include <iterator>
 
 #include "base/status_macros.h"
+#include "office/vault/log/log_line_facts.h"
 #include "office/vault/log/office_log.h"
 
 namespace symbolon::office {
@@ -21,7 +22,8 @@ absl::Status ConcurrentChanges::LetOthersWork(const std::function<absl::Status()
     for (const LogLine& line : lines) {
       const Act act = ActNamed(line.act).value_or(Act::kSubmit);
       if (act > Act::kErase && act != Act::kSubmit && act != Act::kHold) continue;
-      const IdRanges ids = IdRanges::Parse(line.records + " " + line.successors).value_or(IdRanges());
+      IdRanges ids = RangesIn(line.records);
+      ids.Add(RangesIn(line.successors));
       for (auto [first, last] : ids.ranges()) {
         for (auto at = changed_.upper_bound(last); at != changed_.begin() && std::prev(at)->second >= first;
              at = changed_.erase(std::prev(at))) {

@@ -11,9 +11,9 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "client/statements.h"
+#include "client/nodes/statements.h"
 #include "files/atomic_file.h"
-#include "office/publish/format0_files.h"
+#include "office/format0/format0_files.h"
 #include "office/vault/log/office_log.h"
 
 namespace symbolon::office {

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {

@@ -12,7 +12,7 @@
 #include "office/publish/file_source.h"
 #include "office/publish/survey.h"
 #include "office/rules/hold.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/records/number_shape.h"
 
 namespace symbolon::office {
 namespace {

@@ -8,7 +8,7 @@
 #include "identity/travel_documents.h"
 #include "office/model/by_hand.h"
 #include "office/rules/holder.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/records/number_shape.h"
 #include "office/vault/sources/publications.h"
 
 namespace symbolon::office {

@@ -7,6 +7,7 @@
 
 #include "office/rules/match.h"
 #include "office/vault/sources/row_memory.h"
+#include "office/vault/vault.h"
 #include "tables/importer.h"
 
 namespace symbolon::office {

@@ -12,6 +12,7 @@
 #include "office/publish/file_source.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/sources/row_sources.h"
 
 namespace symbolon::office {
@@ -88,7 +89,7 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
   ASSIGN_OR_RETURN(Proposal proposal, ProposeMapping(std::move(table), options));
   proposal.only_statuses = options.before != nullptr && options.before->only_statuses;
   ASSIGN_OR_RETURN(const KnownSources known, vault != nullptr && proposal.type != nullptr
-                                                 ? RowSources(*vault).Known(*proposal.type)
+                                                 ? KnownSourcesOf(*vault, *proposal.type)
                                                  : KnownSources());
   ContinueSource(known, earlier, options.before != nullptr, options.answers, proposal);
   return proposal;

@@ -12,7 +12,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "client/ownership.h"
+#include "client/profile/ownership.h"
 #include "files/atomic_file.h"
 #include "identity/travel_documents.h"
 #include "office/admission/known.h"
@@ -32,21 +32,22 @@
 #include "office/publish/row_pipeline.h"
 #include "office/publish/row_statuses.h"
 #include "office/publish/survey.h"
+#include "office/publish/survey_steps.h"
 #include "office/publish/table_intent.h"
 #include "office/publish/table_notes.h"
 #include "office/publish/table_numbering.h"
 #include "office/publish/table_run.h"
-#include "office/publish/tag_published.h"
 #include "office/publish/unsearchable.h"
 #include "office/publish/visa_rows.h"
+#include "office/tagging/tag_published.h"
+#include "office/vault/approvals/approvals.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/outbox/tag_notes.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/search/number_shape.h"
-#include "office/vault/staff/approvals.h"
-#include "office/vault/staff/cases.h"
+#include "office/vault/records/number_shape.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -54,30 +55,19 @@ namespace {
 
 constexpr uint64_t kMostRowsInTurn = uint64_t{4} * ledger::kMaxBatchCount;
 
-void PrepareComparison(const RowComparer& comparer, SurveyedRow& row) {
-  row.keys = comparer.KeysOf(*row.record, row.key);
-  row.stored = AsStored(*row.record, row.key);
-}
-
-absl::Status ExpectSurveyed(RowComparer& comparer, std::span<const SurveyedRow> rows) {
-  std::vector<RowComparer::Expected> good;
-  for (const SurveyedRow& row : rows) {
-    if (row.ok()) good.push_back({&*row.record, row.key, &row.keys});
-  }
-  return comparer.Expect(good);
-}
-
 struct RowToPublish : RowInWork {
   absl::StatusOr<ReadyRecord> ready;  // has the record and its number
 };
 
 class Publisher {
  public:
-  Publisher(Registrar& registrar, Vault& vault, const PublishOptions& options, const Mapping& mapping,
-            TableSource& source, ListedRows& listed)
+  Publisher(Registrar& registrar, Vault& vault, const PublishOptions& options,
+            const PublishCallbacks& callbacks, const Mapping& mapping, TableSource& source,
+            ListedRows& listed)
       : registrar_(registrar),
         vault_(vault),
         options_(options),
+        callbacks_(callbacks),
         source_(source),
         listed_(listed),
         comparer_(vault),
@@ -93,7 +83,7 @@ class Publisher {
   const std::vector<uint64_t>& waiting() const { return waiting_; }
 
   absl::Status Begin() {
-    ASSIGN_OR_RETURN(Begun begun, BeginPublishing(registrar_, vault_, options_.revoke_lost));
+    ASSIGN_OR_RETURN(Begun begun, BeginPublishing(registrar_, vault_, callbacks_.revoke_lost));
     ASSIGN_OR_RETURN(const ApprovalRules rules, Approvals(vault_, NowMs()).Rules());
     if (!rules.empty()) intent_.emplace();
     ASSIGN_OR_RETURN(first_unsurveyed_, vault_.records().NextId());
@@ -124,7 +114,7 @@ class Publisher {
     uint64_t at_last_turn = 0;
     hooks.between = [&](uint64_t rows, uint64_t total) {
       comparer_.Pause();
-      options_.on_checking(rows, total);
+      callbacks_.on_checking(rows, total);
       if (rows - at_last_turn < options_.batch_size) return absl::OkStatus();
       at_last_turn = rows;
       return concurrent_.LetOthersWork();
@@ -181,21 +171,22 @@ class Publisher {
   // A person may take long to answer.
   absl::Status Ask() {
     const bool asks = !run_.brought_back().empty() || !decided_.empty() || !statuses_.Question().empty() ||
-                      summary_.corrected > 0 || revoked_rows_.HasQuestion();
+                      summary_.corrected > 0 || (callbacks_.confirm_revoked && revoked_rows_.HasQuestion());
     return asks ? concurrent_.LetOthersWork([this] { return AskAll(); }) : absl::OkStatus();
   }
 
   absl::Status AskAll() {
-    revoked_rows_.Ask();
-    if (!run_.brought_back().empty()) RETURN_IF_ERROR(options_.ask(summary_, run_.Question()));
-    if (!decided_.empty()) RETURN_IF_ERROR(options_.ask(summary_, DecisionText()));
+    if (callbacks_.confirm_revoked) revoked_rows_.Ask(callbacks_);
+    if (!run_.brought_back().empty()) RETURN_IF_ERROR(callbacks_.ask(summary_, run_.Question()));
+    if (!decided_.empty()) RETURN_IF_ERROR(callbacks_.ask(summary_, DecisionText()));
     if (const std::string question = statuses_.Question(); !question.empty())
-      RETURN_IF_ERROR(options_.ask(summary_, question));
+      RETURN_IF_ERROR(callbacks_.ask(summary_, question));
     if (summary_.corrected == 0) return absl::OkStatus();
-    return options_.ask(summary_, fmt::format("{} {} corrected. Certificates of the old {} will be refused.",
-                                              summary_.corrected,
-                                              summary_.corrected == 1 ? "record will be" : "records will be",
-                                              summary_.corrected == 1 ? "version" : "versions"));
+    return callbacks_.ask(
+        summary_,
+        fmt::format("{} {} corrected. Certificates of the old {} will be refused.", summary_.corrected,
+                    summary_.corrected == 1 ? "record will be" : "records will be",
+                    summary_.corrected == 1 ? "version" : "versions"));
   }
 
   absl::Status PublishRows(const Mapping& mapping, const Survey& survey) {
@@ -288,7 +279,7 @@ class Publisher {
     const std::string question = statuses_.Question();
     absl::Status confirmed;
     RETURN_IF_ERROR(concurrent_.LetOthersWork([&] {
-      if (!question.empty()) confirmed = options_.ask(summary_, question);
+      if (!question.empty()) confirmed = callbacks_.ask(summary_, question);
       return absl::OkStatus();
     }));
     return confirmed.ok();
@@ -349,7 +340,7 @@ class Publisher {
   // Records are made ready ahead of their turn. But only then are they compared with the vault, which others may have changed.
   absl::Status PublishPlanned(const Mapping& mapping, const Survey& survey) {
     const files::FileDescriptor pause = PauseBackgroundTagging(registrar_.profile());
-    RETURN_IF_ERROR(vault_.search().ExpectRecords(expected_, options_.on_rebuilding));
+    RETURN_IF_ERROR(vault_.search().ExpectRecords(expected_, callbacks_.on_rebuilding));
     ASSIGN_OR_RETURN(std::unique_ptr<FileSource> source, FileSource::Open(options_.file));
     source->Follow(survey.trail);
     ASSIGN_OR_RETURN(std::unique_ptr<RecordReader> records,
@@ -388,7 +379,7 @@ class Publisher {
           RETURN_IF_ERROR(PublishGathered());
           RETURN_IF_ERROR(comparer_.Expect({expected.begin() + (&row - rows.data()) + 1, expected.end()}));
         }
-        options_.on_progress(done++, planned_);
+        callbacks_.on_progress(done++, planned_);
       }
       comparer_.Pause();
       return absl::OkStatus();
@@ -518,6 +509,7 @@ class Publisher {
   Registrar& registrar_;
   Vault& vault_;
   const PublishOptions& options_;
+  const PublishCallbacks& callbacks_;
   TableSource& source_;
   ListedRows& listed_;
   Admitter admitter_{vault_, Admitter::kTable};
@@ -553,94 +545,10 @@ class Publisher {
   PublishSummary summary_;
 };
 
-absl::Status Report(Vault* vault, Survey& survey, const Mapping& mapping, const ledger::LookupRules& lookups,
-                    PublishSummary& summary) {
-  if (survey.seen && survey.good > 0) summary.unsearchable = FindUnsearchable(*survey.seen, lookups);
-  if (vault != nullptr) RETURN_IF_ERROR(WarnOfVanishedStatus(*vault, mapping, survey));
-  summary.rows = survey.good;
-  summary.refused = survey.bad;
-  summary.kept_refused = survey.kept_refused;
-  summary.left_out = survey.left_out;
-  summary.refusals = std::move(survey.refusals);
-  summary.sums = std::move(survey.sums);
-  summary.odd = std::move(survey.odd);
-  summary.warnings.insert(summary.warnings.begin(), survey.warnings.begin(), survey.warnings.end());
-  summary.examples = std::move(survey.examples);
-  summary.example_numbers = std::move(survey.example_numbers);
-  return WarnOfRetention(vault, mapping, summary);
-}
-
 }  // namespace
 
-absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* vault,
-                                         const ledger::LookupRules& lookups) {
-  ASSIGN_OR_RETURN(const Mapping mapping, LoadMappingWithAnswers(options, vault));
-  PublishSummary summary;
-  ASSIGN_OR_RETURN(const EndedRows ended, EndedRows::Read(options.file, mapping));
-  std::optional<TableSource> source;
-  std::optional<ListedRows> listed;
-  std::optional<OfficeLog::As> from_source;
-  std::optional<Admitter> admitter;
-  std::optional<RowComparer> comparer;
-  std::optional<VisaRows> visas;
-  std::optional<RowStatuses> statuses;
-  RevokedRows revoked_rows(vault, options);
-  RETURN_IF_ERROR(revoked_rows.Begin(mapping));
-  std::optional<TableNumbering> numbering;
-  std::optional<TableRun> run;
-  SurveyHooks hooks;
-  if (vault != nullptr) {
-    ASSIGN_OR_RETURN(TableSource found, TableSource::Find(*vault, options, mapping));
-    source.emplace(std::move(found));
-    ASSIGN_OR_RETURN(ListedRows before,
-                     ListedRows::Read(*vault, mapping, source->source(), source->headings()));
-    from_source.emplace(vault->log(), AuthorFrom(*vault, listed.emplace(std::move(before)).source()));
-    admitter.emplace(*vault, Admitter::kTable);
-    comparer.emplace(*vault);
-    visas.emplace(*vault, options, mapping);
-    statuses.emplace(*vault, *source, *listed);
-    numbering.emplace(*vault, options, mapping);
-    run.emplace(*vault, options);
-    hooks.prepare = [&](SurveyedRow& row) { PrepareComparison(*comparer, row); };
-    hooks.expect = [&](std::span<const SurveyedRow> rows) { return ExpectSurveyed(*comparer, rows); };
-    hooks.refused = [&](const ImportedRow& row, const TableRow& cells) {
-      return statuses->AddRefused(row, cells, options.changes_statuses, summary);
-    };
-  }
-  hooks.between = [&](uint64_t rows, uint64_t total) {
-    if (comparer) comparer->Pause();
-    options.on_checking(rows, total);
-    return absl::OkStatus();
-  };
-  const auto compare = [&](SurveyedRow& row) -> absl::StatusOr<std::string> {
-    ASSIGN_OR_RETURN(
-        Comparison found,
-        comparer ? comparer->Compare(*row.record, row.key, row.keys, row.stored, row.status) : Comparison());
-    if (visas) RETURN_IF_ERROR(visas->Review(*row.record, row.key, row.status, found));
-    if (numbering) RETURN_IF_ERROR(numbering->Review(row, found));
-    ASSIGN_OR_RETURN(const Admission decision,
-                     JudgeRow(vault, statuses ? &*statuses : nullptr, admitter ? &*admitter : nullptr, ended,
-                              options, row, found, summary));
-    row.is_new = found.known == Known::kNew;
-    if (run) RETURN_IF_ERROR(run->Add(row, found, decision));
-    if (decision.action != RowDecision::kRefuse) RETURN_IF_ERROR(revoked_rows.Note(row, found));
-    if (row.IsLeftOut() || decision.action == RowDecision::kRefuse) return std::string(decision.reason);
-    summary.to_attest += decision.attests() ? 1 : 0;
-    summary.unchanged += decision.action == RowDecision::kKeep && !decision.needs_case() ? 1 : 0;
-    summary.ended += found.known == Known::kEnded || found.known == Known::kRevokedInRegister ? 1 : 0;
-    return "";
-  };
-  ASSIGN_OR_RETURN(Survey survey, SurveyFile(options.file, mapping, compare, hooks));
-  if (numbering) numbering->Finish(survey, summary);
-  if (run) RETURN_IF_ERROR(run->EndSurvey(mapping, survey));
-  RETURN_IF_ERROR(ApplyEarlierAnswer(vault, mapping, survey));
-  RETURN_IF_ERROR(Report(vault, survey, mapping, lookups, summary));
-  if (statuses) statuses->WarnOfOtherCauses(summary);
-  revoked_rows.Report(summary);
-  return summary;
-}
-
-absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const PublishOptions& options) {
+absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const PublishOptions& options,
+                                       const PublishCallbacks& callbacks) {
   if (std::error_code ignored; std::filesystem::is_other(options.file, ignored)) {
     return absl::InvalidArgumentError(
         options.file + " is a pipe or a device, but the table is read twice: save it as a file");
@@ -651,14 +559,14 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   ASSIGN_OR_RETURN(TableSource source, TableSource::Find(vault, options, mapping));
   ASSIGN_OR_RETURN(ListedRows listed, ListedRows::Read(vault, mapping, source.source(), source.headings()));
   const OfficeLog::As from_source(vault.log(), AuthorFrom(vault, listed.source()));
-  Publisher publisher(registrar, vault, options, mapping, source, listed);
+  Publisher publisher(registrar, vault, options, callbacks, mapping, source, listed);
   RETURN_IF_ERROR(publisher.Begin());
   ASSIGN_OR_RETURN(Survey survey, publisher.SurveyRows(mapping));
   RETURN_IF_ERROR(ApplyEarlierAnswer(&vault, mapping, survey));
   RETURN_IF_ERROR(OpenColumnQuestions(vault, options, mapping, survey));
   PublishSummary& summary = publisher.summary();
-  RETURN_IF_ERROR(
-      Report(&vault, survey, mapping, LookupRulesOf(registrar.trust(), registrar.profile().agency), summary));
+  RETURN_IF_ERROR(ReportSurvey(&vault, survey, mapping,
+                               LookupRulesOf(registrar.trust(), registrar.profile().agency), summary));
   const uint64_t waiting = survey.held + survey.unanswered.size();
   if (survey.bad > (options.skip_bad || survey.unreadable ? 0 : waiting)) {
     if (!options.skip_bad || survey.unreadable) {
@@ -669,7 +577,7 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
     summary.refused_file = BadRowsFile(options);
     RETURN_IF_ERROR(WriteBadRows(options.file, mapping, survey, summary.refused_file));
   }
-  RETURN_IF_ERROR(options.on_checked(summary));
+  RETURN_IF_ERROR(callbacks.on_checked(summary));
   RETURN_IF_ERROR(publisher.Ask());
   RETURN_IF_ERROR(publisher.PublishRows(mapping, survey));
   summary.applied = true;

@@ -23,7 +23,7 @@ class RenumberingPlanner {
     identity::Record record = *row.record;
     ASSIGN_OR_RETURN(const Comparison found, CompareWithVersions(vault_, record, row.key));
     if (found.known == Known::kOtherOffice) return kReasonOtherOffice;
-    OpenRow open{vault_.search().NumberKey(*record.type, row.key),
+    OpenRow open{vault_.hashes().NumberKey(*record.type, row.key),
                  found.is_erased ? std::nullopt : found.newest, found.known};
     std::vector<MovedRow> moved;
     // An identical record ends the search. If another row gets that record, this one waits for a decision.

@@ -10,8 +10,8 @@
 #include "office/publish/row_pipeline.h"
 #include "office/publish/table_source.h"
 #include "office/vault/outbox/tag_limits.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {
@@ -62,9 +62,9 @@ absl::Status RevokedRows::Note(SurveyedRow& row, const Comparison& found) {
   return absl::OkStatus();
 }
 
-void RevokedRows::Ask() {
+void RevokedRows::Ask(const PublishCallbacks& callbacks) {
   if (!HasQuestion()) return;
-  is_confirmed_ = options_
+  is_confirmed_ = callbacks
                       .confirm_revoked(RevokedRowsText(count_) +
                                        " With yes, this table and all later ones with this mapping attest "
                                        "such rows. Any other answer leaves them out.")

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "office/executor/executor.h"
-#include "office/publish/publisher.h"
+#include "office/publish/publish_options.h"
 #include "office/publish/survey.h"
 
 namespace symbolon::office {
@@ -22,9 +22,9 @@ class RevokedRows {
   absl::Status Begin(const Mapping& mapping);
   absl::Status Note(SurveyedRow& row, const Comparison& found);
 
-  bool HasQuestion() const { return count_ > 0 && !is_confirmed_ && options_.confirm_revoked; }
+  bool HasQuestion() const { return count_ > 0 && !is_confirmed_; }
   // Asks for the confirmation. If the person declines, the rest of the table is still published.
-  void Ask();
+  void Ask(const PublishCallbacks& callbacks);
   // Adds the confirmed rows to `intent`, the description of the import that the approval rules check.
   void AddTo(Intent& intent) const;
   // Adds to `summary` how many revoked rows are attested, or what is still needed to attest them.

@@ -6,7 +6,7 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "office/admission/former_numbers.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/records/number_shape.h"
 
 namespace symbolon::office {
 namespace {
@@ -68,7 +68,7 @@ absl::Status RowComparer::ReadAround(RecordId id) {
 
 RecordKeys RowComparer::KeysOf(const identity::Record& record, ByteView number) const {
   if (!expects_unchanged_) return vault_.search().KeysWithoutWords(record, number);
-  return {.number = vault_.search().NumberKey(*record.type, number), .person = {}, .words = {}};
+  return {.number = vault_.hashes().NumberKey(*record.type, number), .person = {}, .words = {}};
 }
 
 void RowComparer::Pause() {
@@ -109,7 +109,7 @@ absl::StatusOr<Comparison> RowComparer::Compare(identity::Record& record, ByteVi
   ++not_in_windows_;
   RETURN_IF_ERROR(BeginReading(*record.type));
   RecordKeys asked{keys.number, keys.person, {}, keys.not_before};
-  if (!asked.person) asked.person = vault_.search().PersonKey(record);
+  if (!asked.person) asked.person = vault_.hashes().PersonKey(record);
   ASSIGN_OR_RETURN(bool may_know, reading_->MayKnow(asked));
   for (const uint64_t key : OtherNumberKeys(vault_, record, number, shapes_)) {
     if (may_know) break;

@@ -15,10 +15,10 @@
 #include "office/rules/guarantees.h"
 #include "office/rules/holder.h"
 #include "office/rules/suspension.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/records/causes.h"
-#include "office/vault/records/survivors.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/staff/cases.h"
+#include "office/vault/records/recovery_notes.h"
+#include "office/vault/sources/survivors.h"
 
 namespace symbolon::office {
 namespace {
@@ -63,7 +63,7 @@ absl::StatusOr<Causes> RowStatuses::OwnCauses(const ImportedRow& row, RecordId i
   Causes own = Liftable(suspension.causes);
   for (const Cause& cause : suspension.causes) {
     if (cause.kind != Cause::kTable || own.contains(cause)) continue;
-    if (!cause.source.empty()) RETURN_IF_ERROR(source_.NoteDisagreement(SourceOfCause(cause), id));
+    if (!cause.source.empty()) RETURN_IF_ERROR(source_.NoteDisagreement(cause.source, id));
     if (not_lifted_.empty() || not_lifted_.back() != row.line) not_lifted_.push_back(row.line);
   }
   return own;
@@ -139,7 +139,7 @@ absl::StatusOr<bool> RowStatuses::WarnOfExpired(const ImportedRow& row, const Co
   if (!ends || found.known == Known::kNew) return false;
   ASSIGN_OR_RETURN(const std::vector<Bytes> shapes, vault_.shapes().NumberShapes(*row.record->type));
   std::vector<uint64_t> keys = OtherNumberKeys(vault_, *row.record, row.key, shapes);
-  keys.push_back(vault_.search().NumberKey(*row.record->type, row.key));
+  keys.push_back(vault_.hashes().NumberKey(*row.record->type, row.key));
   ASSIGN_OR_RETURN(const std::vector<Version> expired, FindExpired(vault_, keys));
   for (const Version& version : expired) {
     if (version.id != found.newest && summary.warnings.size() < kMaxShown)
@@ -357,7 +357,7 @@ absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, StatusDecisions& s
   ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault_, newest));
   const bool is_news = std::ranges::none_of(suspension.causes, [&](const Cause& cause) {
     return cause.kind == Cause::kTable &&
-           (cause.source.empty() || source_.source().HasId(IdOfSource(SourceOfCause(cause))));
+           (cause.source.empty() || source_.source().HasId(IdOfSource(cause.source)));
   });
   return survivor || !is_news ? absl::OkStatus() : OpenCasesForSurvivors(vault_, newest);
 }

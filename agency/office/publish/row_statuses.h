@@ -12,7 +12,7 @@
 #include "office/executor/executor.h"
 #include "office/publish/concurrent_changes.h"
 #include "office/publish/listed_rows.h"
-#include "office/publish/publisher.h"
+#include "office/publish/publish_options.h"
 #include "office/publish/table_source.h"
 #include "office/publish/unapplied_statuses.h"
 

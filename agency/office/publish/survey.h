@@ -11,7 +11,7 @@
 
 #include "base/bytes.h"
 #include "office/model/given_record.h"
-#include "office/publish/publisher.h"
+#include "office/publish/publish_options.h"
 #include "tables/importer.h"
 
 namespace symbolon::office {

@@ -7,7 +7,7 @@
 #include "base/sha256.h"
 #include "base/text_encoding.h"
 #include "client/json.h"
-#include "office/publish/publisher.h"
+#include "office/publish/publish_options.h"
 
 namespace symbolon::office {
 
@@ -67,17 +67,6 @@ std::string ChangedValuesText(const identity::Record& before, const identity::Re
       line += fmt::format(": {} → {}", old_value.value_or("–"), new_value.value_or("–"));
   }
   return line;
-}
-
-std::vector<GivenRecord> NewRecordsIn(const Intent& intent) {
-  std::vector<GivenRecord> all;
-  for (const std::string_view line : intent.shown) {
-    if (intent.act != Act::kPublish || !line.starts_with(kValuesLine)) continue;
-    auto values = ParseJson(line.substr(kValuesLine.size())).get<GivenAttributes>();
-    std::string type = std::move(values.extract("record_type").mapped());
-    all.push_back({std::move(type), std::move(values)});
-  }
-  return all;
 }
 
 }  // namespace symbolon::office

@@ -9,7 +9,7 @@
 #include "identity/record.h"
 #include "office/model/given_record.h"
 #include "office/model/held_record.h"
-#include "office/vault/staff/approvals.h"
+#include "office/vault/approvals/approvals.h"
 
 namespace symbolon::office {
 
@@ -36,8 +36,5 @@ class TableIntent {
 
 // Returns "; given_name: Gena → Gina" for each value that differs.
 std::string ChangedValuesText(const identity::Record& before, const identity::Record& after);
-
-// Returns the new records that an intent lists, with all values that will be stored except derived values.
-std::vector<GivenRecord> NewRecordsIn(const Intent& intent);
 
 }  // namespace symbolon::office

@@ -11,9 +11,9 @@
 #include "office/executor/executor.h"
 #include "office/rules/guarantees.h"
 #include "office/rules/hold.h"
-#include "office/vault/records/survivors.h"
-#include "office/vault/staff/cases.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/cases/cases.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/sources/survivors.h"
 
 namespace symbolon::office {
 
@@ -60,7 +60,7 @@ absl::Status TableNotes::AddSettledConflicts(const ImportedRow& row, const Compa
     ASSIGN_OR_RETURN(held_numbers_, Cases(vault_).HeldNumbers());
   }
   if (held_numbers_->empty()) return absl::OkStatus();
-  const uint64_t key = vault_.search().NumberKey(*row.record->type, row.key,
+  const uint64_t key = vault_.hashes().NumberKey(*row.record->type, row.key,
                                                  found.before ? found.before->office : std::nullopt);
   if (!std::ranges::binary_search(*held_numbers_, key)) return absl::OkStatus();
   ASSIGN_OR_RETURN(const std::vector<Case> earlier, Cases(vault_).WithNumber(key));

@@ -32,7 +32,7 @@ absl::StatusOr<std::vector<MovedRow>> MovedAmong(Vault& vault, const ImportedRow
     ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault, id));
     ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(id));
     if (!stored.held || !IsMoreThanUndoneImport(stored) || access != Access::kChange) continue;
-    if (vault.search().HasLocalNumbers(*row.record->type) && stored.held->office != vault.log().office())
+    if (vault.hashes().HasLocalNumbers(*row.record->type) && stored.held->office != vault.log().office())
       continue;
     ASSIGN_OR_RETURN(const Bytes before, Filings(vault).FiledNumber(id, stored.held->number));
     const bool is_hinted = std::ranges::count(hinted, id) > 0,

@@ -9,7 +9,7 @@
 #include "office/publish/row_statuses.h"
 #include "office/publish/table_source.h"
 #include "office/rules/undo.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/records/number_shape.h"
 #include "office/vault/sources/publications.h"
 
 namespace symbolon::office {

@@ -9,12 +9,12 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "office/publish/file_source.h"
-#include "office/publish/publisher.h"
+#include "office/publish/publish_options.h"
 #include "office/publish/remembered.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/sources/mapping_store.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_sources.h"
-#include "office/vault/staff/cases.h"
 #include "tables/importer.h"
 
 namespace symbolon::office {
@@ -138,7 +138,7 @@ absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const PublishOptions
                                               const Mapping& mapping) {
   TableSource found(vault, *mapping.type);
   const std::vector<std::string>& headings = found.headings_ = HeadingsOfTable(options.file, mapping);
-  ASSIGN_OR_RETURN(found.known_, RowSources(vault).Known(*mapping.type));
+  ASSIGN_OR_RETURN(found.known_, KnownSourcesOf(vault, *mapping.type));
   ASSIGN_OR_RETURN(SourceHints hints, CompareWithRemembered(vault, mapping, headings, found.known_));
   hints.corrects = options.correct;
   hints.is_continued = IsUnnamed(mapping.source);

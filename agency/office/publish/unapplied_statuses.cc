@@ -6,7 +6,7 @@
 
 #include "base/status_macros.h"
 #include "office/publish/row_statuses.h"
-#include "office/vault/staff/cases.h"
+#include "office/vault/cases/cases.h"
 
 namespace symbolon::office {
 

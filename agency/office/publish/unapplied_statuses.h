@@ -4,7 +4,7 @@
 #include <map>
 #include <string>
 
-#include "office/publish/publisher.h"
+#include "office/publish/publish_options.h"
 
 namespace symbolon::office {
 

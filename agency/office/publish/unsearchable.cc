@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <optional>
 
-#include "client/described_person.h"
+#include "client/holders/described_person.h"
 #include "identity/canonical/lookup_profile.h"
 
 namespace symbolon::office {

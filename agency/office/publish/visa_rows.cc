@@ -8,7 +8,7 @@
 #include "office/admission/known.h"
 #include "office/publish/file_source.h"
 #include "office/publish/survey.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/records/number_shape.h"
 
 namespace symbolon::office {
 namespace {

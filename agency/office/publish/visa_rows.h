@@ -6,7 +6,7 @@
 #include <map>
 #include <optional>
 
-#include "office/publish/publisher.h"
+#include "office/publish/publish_options.h"
 #include "office/rules/match.h"
 #include "office/rules/match_visa.h"
 

@@ -16,21 +16,21 @@
 #include "identity/travel_documents.h"
 #include "office/admission/admitter.h"
 #include "office/admission/known.h"
+#include "office/changes/change_records.h"
 #include "office/executor/executor.h"
-#include "office/publish/change_records.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/registering/json_records.h"
 #include "office/rules/admission_words.h"
 #include "office/rules/correct.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/protected_people.h"
-#include "office/vault/read_ahead.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/read_ahead.h"
 #include "office/vault/records/retention.h"
-#include "office/vault/search/number_shape.h"
 #include "office/vault/search/people_index.h"
-#include "office/vault/staff/cases.h"
-#include "office/vault/staff/offices.h"
 #include "office/waiting/waiting.h"
 
 namespace symbolon::office {
@@ -262,7 +262,7 @@ absl::StatusOr<CheckedRecord> CheckGiven(Vault* vault, const GivenRecord& given)
     return checked;
   }
   Admitter admitter(*vault);
-  const ReadScope reads(*vault);
+  const ReadScope reads = vault->CacheReads();
   RETURN_IF_ERROR(admitter.Expect(*row.record, row.key));
   ASSIGN_OR_RETURN(AdmittedRecord one, AdmitGiven(*vault, admitter, given, row, checked.outcome));
   checked.held = std::move(one.held);
@@ -295,7 +295,7 @@ absl::Status PublishMutation::ExpectPrepare(Vault& vault) const {
 
 void PublishMutation::ExpectFinish(Vault& vault) const {
   for (const auto& [place, held] : new_) {
-    ReadAhead(vault).Number(vault.search().NumberKey(*held.record.type, held.number));
+    ReadAhead(vault).Number(vault.hashes().NumberKey(*held.record.type, held.number));
     ReadAhead(vault).Person(held.record);
   }
 }

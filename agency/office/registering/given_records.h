@@ -10,10 +10,10 @@
 #include <string>
 #include <vector>
 
+#include "office/changes/change_records.h"
 #include "office/model/act.h"
 #include "office/model/case.h"
 #include "office/model/given_record.h"
-#include "office/publish/change_records.h"
 
 namespace symbolon::office {
 

@@ -5,10 +5,11 @@
 
 #include "base/status_macros.h"
 #include "office/registering/given_records.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/read_ahead.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/read_ahead.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::office {
@@ -25,7 +26,7 @@ void RecordReporter::Serve(const Gatherer<Job>::Take& take) {
   if (is_stale_.exchange(false)) vault_.reset();
   std::optional<ReadScope> reads;
   if (vault_) {
-    reads.emplace(*vault_);
+    reads.emplace(vault_->CacheReads());
     ExpectReports(jobs);
   }
   // The file from before a restore would still have records that were erased or restricted since.
@@ -126,12 +127,12 @@ absl::Status RecordReporter::Print(const std::vector<Job*>& jobs) {
     for (const RecordReport* const report : job->to_print) numbers.push_back(report->attestation.value());
   }
   const auto statements = voters_->Get(numbers);
-  const ReadScope reads(*vault_);
+  const ReadScope reads = vault_->CacheReads();
   ReadAhead ahead(*vault_);
   ahead.LogHead();
   ExpectReports(jobs);
   for (const Job* const job : jobs) {
-    ahead.Permission(job->actor);
+    ExpectPermission(*vault_, job->actor);
     ahead.Certificates(job->ids);
   }
   return vault_->InOneCommit([&] {

@@ -13,7 +13,7 @@
 #include <vector>
 
 #include "base/gatherer.h"
-#include "client/statements.h"
+#include "client/nodes/statements.h"
 #include "office/certificate/printer.h"
 #include "office/executor/write_queue.h"
 #include "office/model/given_record.h"

@@ -74,24 +74,23 @@ std::optional<Evidence> EvidenceIf(bool applies, const Evidence& evidence = {}) 
 }
 
 std::optional<Evidence> ConflictingAttributes(const Applicant& row) {
-  std::string names;
-  for (const uint8_t slot : row.found.merge.conflicts)
-    names.append(names.empty() ? "" : ", ").append(row.record.type->slots[slot].name);
-  return EvidenceIf(!names.empty(), {kNoRecord, names});
+  std::vector<std::string> names;
+  for (const uint8_t slot : row.found.merge.conflicts) names.emplace_back(row.record.type->slots[slot].name);
+  return EvidenceIf(!names.empty(), Evidence::OfAttributes(names));
 }
 
 std::optional<Evidence> UnforeseenAttributes(const Applicant& row) {
   if (row.reading.unforeseen.none()) return std::nullopt;
-  std::string names;
+  std::vector<std::string> names;
   for (const identity::Slot& slot : row.record.type->slots) {
     const bool is_published =
         row.found.before && row.found.before->record.values[slot.number] == row.record.values[slot.number];
     // Holding back an earlier expiry would keep the old certificate valid.
     const bool corrects_expiry = row.found.before && slot.name == "expiry_date";
     if (row.reading.unforeseen[slot.number] && !is_published && !corrects_expiry)
-      names.append(names.empty() ? "" : ", ").append(slot.name);
+      names.emplace_back(slot.name);
   }
-  return EvidenceIf(!names.empty(), {kNoRecord, names});
+  return EvidenceIf(!names.empty(), Evidence::OfAttributes(names));
 }
 
 bool HasOnlyNewReading(const identity::Record& record, const Comparison& found, const RowReading& reading) {

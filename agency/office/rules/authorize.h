@@ -1,6 +1,6 @@
 #pragma once
 // These pure rules say who may act in an office, and when a second clerk must approve. The class Approvals
-// (office/vault/staff/approvals.h) stores the state that they need.
+// (office/vault/approvals/approvals.h) stores the state that they need.
 
 #include <absl/status/statusor.h>
 

@@ -20,9 +20,6 @@
 namespace symbolon::office {
 namespace {
 
-// Stored approval requests have these as their Intent::content.
-constexpr char kLinkedAdoption[] = "adoption", kUnlinkedAdoption[] = "unlinked";
-
 absl::Status NotAllowed(std::string_view reason, const std::string& sentence) {
   return WithReason(absl::FailedPreconditionError(sentence), reason);
 }
@@ -190,12 +187,6 @@ absl::Status DecideReplacement(const RecordChange& change, ChangeState state, ui
 }
 
 }  // namespace
-
-Adoption AdoptionIn(const Intent& intent) {
-  if (intent.act != Act::kCorrect) return Adoption::kNone;
-  if (intent.content == kUnlinkedAdoption) return Adoption::kUnlinked;
-  return intent.content == kLinkedAdoption ? Adoption::kLinked : Adoption::kNone;
-}
 
 absl::StatusOr<Decided> Decide(const RecordChange& change, ChangeState state, uint64_t now_ms) {
   const bool ends = change.act == Act::kRevoke || change.act == Act::kErase;

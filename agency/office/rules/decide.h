@@ -17,16 +17,6 @@
 
 namespace symbolon::office {
 
-// Tells whether a correction is an adoption. Both kinds of adoption have the same effects in the vault.
-enum class Adoption : uint8_t {
-  kNone,
-  kLinked,    // The ledger shows it like any correction.
-  kUnlinked,  // The ledger revokes the old version without a successor, which makes the adoption stand out.
-};
-
-// Returns the kind of adoption that an approval request asks for.
-Adoption AdoptionIn(const Intent& intent);
-
 struct RecordChange {
   Act act = Act::kRevoke;
   std::vector<RecordId> ids{};          // only a revocation or an erasure may name more than one
@@ -94,12 +84,5 @@ absl::StatusOr<IntendedPlan> Decide(const std::vector<ledger::StatusChange>& cha
 
 // Allows revoking `duplicate` in favour of `survivor` only if that is another, unrevoked record of the same person.
 absl::Status CheckSurvivor(const StoredVersion& duplicate, const StoredVersion& survivor);
-
-// Splits the Intent::content of a suspension or reinstatement into its two lines: the causes to lift, and the clerk's
-// file reference.
-inline std::pair<std::string, std::string> CausesAndReferenceIn(const Bytes& content) {
-  const size_t end = content.find('\n');
-  return {content.substr(0, end), end == Bytes::npos ? "" : content.substr(end + 1)};
-}
 
 }  // namespace symbolon::office

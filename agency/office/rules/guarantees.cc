@@ -10,14 +10,14 @@ namespace {
 
 bool MayLift(const Initiator& who, const Cause& cause) {
   // Release 0.5.0 passed a cause to a survivor without its ground, which may have been a grave one.
-  const bool may_be_grave = !who.source.IsJob() && IsInherited(cause) && cause.ground == Cause::kUnknown;
+  const bool may_be_grave = !who.source.IsJob() && cause.duplicate && cause.ground == Cause::kUnknown;
   if (who.ground == "lost" &&
       (may_be_grave || OutlastsFinding(cause.kind == Cause::kTable ? cause.ground : cause.kind)))
     return false;
   if (!who.source.IsJob()) return true;
   if (cause.kind == Cause::kOpenCrvs) return who.source.name == kOpenCrvsSource;
   // Releases before 0.5.0 did not note which table has suspended a record.
-  return cause.kind == Cause::kTable && (cause.source.empty() || who.source.HasName(SourceOfCause(cause)));
+  return cause.kind == Cause::kTable && (cause.source.empty() || who.source.HasName(cause.source));
 }
 
 // A Latin name follows its original. A mended mapping takes back what its own table has put there.

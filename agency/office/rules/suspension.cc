@@ -59,7 +59,7 @@ absl::StatusOr<Causes> CausesWithReference(const StoredVersion& one, std::string
   known.insert(one.lifted.begin(), one.lifted.end());
   ASSIGN_OR_RETURN(const CauseKinds kinds, named.empty() ? CauseKinds() : KindsNamed(named));
   std::erase_if(known, [&](const Cause& cause) {
-    return cause.source != reference || (!kinds.empty() && !kinds.contains(cause.kind));
+    return cause.Reference() != reference || (!kinds.empty() && !kinds.contains(cause.kind));
   });
   if (const Cause own = Cause::OfGround(ground, reference); known.contains(own)) known = {own};
   if (known.empty() && !one.causes.empty())
@@ -168,8 +168,8 @@ Causes CausesForSurvivor(const StoredVersion& duplicate, const StoredVersion& su
   for (Cause cause : duplicate.causes) {
     if (cause.kind == Cause::kDuplicate || cause.kind == Cause::kOpenCrvs) continue;
     if (is_other_paper && (cause.kind == Cause::kLost || cause.kind == Cause::kTable)) continue;
-    if (cause.kind == Cause::kTable && !cause.source.empty() && !IsInherited(cause))
-      cause.source += fmt::format("{}{})", kForDuplicate, attestation % kOfPredecessor);
+    if (cause.kind == Cause::kTable && !cause.source.empty() && !cause.duplicate)
+      cause.duplicate = attestation % kOfPredecessor;
     if (!survivor.causes.contains(cause)) causes.insert(std::move(cause));
   }
   return causes == Causes{Cause{Cause::kRestore}} ? Causes() : causes;

@@ -77,7 +77,7 @@ CheckedDocument WithFinding(const ListedDocument& document, passports::Finding f
   // A list has no zones, so a valid record confirms only the number.
   const JoinedVerdict verdict = Join({passports::JudgeFinding({}, finding)});
   const bool matches =
-      verdict->reason == ledger::Verdict::kAccepted || verdict->reason == ledger::Verdict::kNumberOnly;
+      verdict->reason == PaperReason::kAccepted || verdict->reason == PaperReason::kNumberOnly;
   if (verdict->answer() == identity::Answer::kNotVerified) {
     checked.answer = ListAnswer::kNotValid;
   } else if (finding.outcome == passports::Outcome::kExpired) {
@@ -86,7 +86,7 @@ CheckedDocument WithFinding(const ListedDocument& document, passports::Finding f
     checked.reason = "unclear_expiry";
   } else if (matches) {
     checked.answer = ListAnswer::kNumberMatches;
-  } else if (verdict->reason == ledger::Verdict::kNotRegistered) {
+  } else if (verdict->reason == PaperReason::kNotRegistered) {
     checked.answer = ListAnswer::kNotFound;
   } else if (finding.outcome == passports::Outcome::kNotAsked) {
     checked.reason = passports::WhyName(finding.why);

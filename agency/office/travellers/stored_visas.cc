@@ -6,7 +6,7 @@
 
 #include "base/status_macros.h"
 #include "office/vault/database/read_scope.h"
-#include "office/vault/read_ahead.h"
+#include "office/vault/records/read_ahead.h"
 #include "office/vault/search/people_index.h"
 
 namespace symbolon::office {
@@ -69,7 +69,7 @@ absl::StatusOr<FoundVisas> FindStoredVisas(Vault& vault, std::span<const visas::
     if (passport) numbers.insert(passport->front());
   }
 
-  const ReadScope reads(vault);
+  const ReadScope reads = vault.CacheReads();
   ASSIGN_OR_RETURN(const std::vector<RecordId> ids,
                    PeopleIndex(vault).StatingAnyOf({numbers.begin(), numbers.end()}));
   ReadAhead(vault).Certificates(ids);

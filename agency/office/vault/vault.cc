@@ -7,22 +7,19 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "client/profile.h"
-#include "files/atomic_file.h"
-#include "office/vault/database/postgres.h"
+#include "office/vault/base/unlock.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/open_database.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/database/read_scope.h"
-#include "office/vault/database/sqlite.h"
-#include "office/vault/maintenance/upgrade.h"
-#include "office/vault/maintenance/upgrade_progress.h"
+#include "office/vault/database/schema.h"
+#include "office/vault/database/upgrade_progress.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/notices/notice_keys.h"
-#include "office/vault/read_ahead.h"
-#include "office/vault/records/record_writer.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/staff/cases.h"
-#include "office/vault/staff/offices.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/records/read_ahead.h"
+#include "office/vault/records/recovery_notes.h"
+#include "office/vault/upgrade/upgrade.h"
+#include "office/vault/writing/record_writer.h"
 
 namespace symbolon::office {
 namespace {
@@ -60,57 +57,10 @@ absl::Status Make(Database& database, const Opener& opener) {
 
 }  // namespace
 
-absl::StatusOr<std::unique_ptr<Database>> OpenDatabase(const std::string& place, bool create) {
-  if (IsDatabaseUrl(place)) return OpenPostgres(place);
-  if (create || files::FileExists(place)) return OpenSqlite(place, create);
-  return absl::NotFoundError(
-      place +
-      ": there is no vault. Was it lost? Then bring back a backup (symbolon records restore). "
-      "A new office gets one with its first `symbolon publish`");
-}
-
-absl::StatusOr<Bytes> LockOfVault(Database& database) {
-  ASSIGN_OR_RETURN(const std::optional<Bytes> locked, Settings(database).Get("key"));
-  if (!locked) return absl::DataLossError(database.file() + " has no key: restore a backup of it");
-  return *locked;
-}
-
-absl::StatusOr<VaultKey> UnlockDatabase(Database& database, const Opener& opener) {
-  ASSIGN_OR_RETURN(const Bytes locked, LockOfVault(database));
-  ASSIGN_OR_RETURN(const bool is_paused, Settings(database).Has(kRekeying));
-  if (is_paused) return KeyIsReplaced();
-  ASSIGN_OR_RETURN(const std::optional<uint64_t> mark, Settings(database).Number(kKeyMark));
-  const bool was_open = opener.known != nullptr, needs_file = !VaultKey::NeedsPassphrase(locked);
-  if (was_open && opener.known->Mark() == mark.value_or(0)) return opener.known->Clone();
-  if (was_open && !needs_file && !opener.ask_passphrase) return KeyIsReplaced();
-  absl::StatusOr<VaultKey> key = VaultKey::Unlock(locked, opener);
-  if (mark && needs_file && absl::IsInvalidArgument(key.status())) {
-    return WithReason(
-        absl::UnavailableError(
-            opener.key_file + " is not the vault's present key: copy the key file from the machine that ran "
-                              "`symbolon records rekey`. A restored database needs the key file of its time"),
-        "rekeying");
-  }
-  if (!key.ok() && was_open) return Annotate(KeyIsReplaced(), std::string(key.status().message()));
-  if (!absl::IsNotFound(key.status()) || !database.is_server()) return key;
-  return Annotate(key.status(), "each server needs a copy of the vault's key");
-}
-
 Vault::Vault(std::unique_ptr<Database> database, VaultKey key)
-    : database_(std::move(database)),
-      key_(std::move(key)),
-      storage_(std::make_unique<VaultStorage>(*this, *database_)),
-      search_(*this, *database_, storage_->index()) {
-  database_->BindKey(key_.Mark());
-}
+    : VaultWithSearch(std::move(database), std::move(key)) {}
 
 Vault::~Vault() = default;
-
-absl::StatusOr<std::unique_ptr<Database>> Vault::Connect() const {
-  ASSIGN_OR_RETURN(std::unique_ptr<Database> database, database_->Connect());
-  database->BindKey(key_.Mark());
-  return database;
-}
 
 RecordWriter& Vault::writer(const WritePermit& permit) {
   if (!writer_) writer_ = std::make_unique<RecordWriter>(*this, permit);
@@ -129,14 +79,14 @@ absl::StatusOr<std::unique_ptr<Vault>> Vault::Open(const std::string& place, con
   if (is_new) RETURN_IF_ERROR(Make(*database, opener));
   ASSIGN_OR_RETURN(VaultKey key, UnlockDatabase(*database, opener));
   auto vault = std::make_unique<Vault>(std::move(database), std::move(key));
-  vault->opened_for_.emplace(vault->log_, Author{std::move(actor)});
+  vault->opened_for_.emplace(vault->log(), Author{std::move(actor)});
   vault->erasures_file_ =
       ErasuresFile(vault->is_on_server() ? Path(opener.key_file).replace_extension().string() : place);
   UpgradeProgress progress(*vault->database_, is_new ? nullptr : opener.on_upgrade);
   ASSIGN_OR_RETURN(const bool lacks_additions, LacksAdditions(*vault->database_));
   RETURN_IF_ERROR(vault->Upgrade(progress, lacks_additions));
   RETURN_IF_ERROR(AddCaseTable(*vault->database_));
-  RETURN_IF_ERROR(vault->shapes_.ReadShapeless());
+  RETURN_IF_ERROR(vault->shapes().ReadShapeless());
   RETURN_IF_ERROR(vault->CheckNotRestored());
   RETURN_IF_ERROR(vault->database_->CheckKey());  // A re-keying may have begun since it was unlocked.
   RETURN_IF_ERROR(vault->Reload());
@@ -146,7 +96,7 @@ absl::StatusOr<std::unique_ptr<Vault>> Vault::Open(const std::string& place, con
 
 absl::Status Vault::Refresh() {
   if (database_->WasReplaced()) return absl::AbortedError(file() + " was moved or replaced: open it again");
-  const ReadScope reads(*database_);
+  const ReadScope reads = CacheReads();
   ReadAhead(*this).VaultState();
   database_->Expect(sql::kFormat);
   database_->Expect(sql::kSignsOfRestore);
@@ -155,7 +105,7 @@ absl::Status Vault::Refresh() {
   UpgradeProgress progress(*database_, nullptr);
   if (!is_on_server()) {  // a release that notes no shapes may have written to the file
     RETURN_IF_ERROR(Upgrade(progress, /*lacks_additions=*/false));
-    RETURN_IF_ERROR(shapes_.ReadShapeless());
+    RETURN_IF_ERROR(shapes().ReadShapeless());
   }
   RETURN_IF_ERROR(Reload());
   return is_on_server() ? absl::OkStatus() : FinishUpgrade(*this, progress);
@@ -177,49 +127,28 @@ absl::Status Vault::CheckNotRestored() {
   return absl::OkStatus();
 }
 
-absl::Status Vault::Reload() {
-  ASSIGN_OR_RETURN(const OfficePolicy policy, Offices(*this).Policy());
-  search_.set_local_types(policy.local_types);
-  RETURN_IF_ERROR(Filings(*this).Reload());
-  RETURN_IF_ERROR(ReadMergedVaults(*database_, key_, merged_));
-  RETURN_IF_ERROR(network_.ReadMoves());
-  for (MergedVault& merged : merged_)
-    merged.is_of_predecessor = merged.number <= network_.last_move().merged_before;
-  return absl::OkStatus();
-}
-
-absl::Status Vault::InOneCommit(const std::function<void()>& work) {
-  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
-  work();
-  return transaction.Commit();
-}
-
-OfficeLog Vault::MergedLog(const MergedVault& merged) {
-  return {*database_, merged.key, merged.number << kMergedShift};
-}
-
 // In a vault from before the log, the first line says which records it knows nothing about.
 absl::Status Vault::Upgrade(UpgradeProgress& progress, bool lacks_additions) {
   ASSIGN_OR_RETURN(const bool has_tables, HasAllTables(*database_));
   ASSIGN_OR_RETURN(std::optional<uint64_t> shaped, Settings(*database_).Number("shapes below"));
-  ASSIGN_OR_RETURN(RecordId next, records_.NextId());
+  ASSIGN_OR_RETURN(RecordId next, records().NextId());
   // Opening must not wait for those who write.
   if (has_tables && shaped == next.value() && !lacks_additions) return absl::OkStatus();
   if (!has_tables || lacks_additions) progress.Begin("adding tables and indexes");
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   // A batch that was committed between those two reads is no trace of an older release.
   ASSIGN_OR_RETURN(shaped, Settings(*database_).Number("shapes below"));
-  ASSIGN_OR_RETURN(next, records_.NextId());
+  ASSIGN_OR_RETURN(next, records().NextId());
   const bool is_current = has_tables && shaped == next.value();
   if (!has_tables || !(is_current || is_on_server())) RETURN_IF_ERROR(AddTables(*database_));
   if (lacks_additions) RETURN_IF_ERROR(MakeAdditions(*database_));
   if (is_current) return transaction.Commit();
-  RETURN_IF_ERROR(shapes_.LearnShapes());
+  RETURN_IF_ERROR(shapes().LearnShapes());
   RETURN_IF_ERROR(Settings(*database_).Set(kUpgradeDue, ""));
   // With a damaged head the records can still be read.
-  if (const absl::StatusOr<LogHead> head = log_.Head(); head.ok() && head->lines == 0) {
-    const OfficeLog::As as(log_, {SystemUser()});
-    RETURN_IF_ERROR(log_.Add({Act::kBeginLog, IdRanges::Span(kFirstRecord, next - kFirstRecord)}));
+  if (const absl::StatusOr<LogHead> head = log().Head(); head.ok() && head->lines == 0) {
+    const OfficeLog::As as(log(), {SystemUser()});
+    RETURN_IF_ERROR(log().Add({Act::kBeginLog, IdRanges::Span(kFirstRecord, next - kFirstRecord)}));
   }
   return transaction.Commit();
 }

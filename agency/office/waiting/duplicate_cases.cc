@@ -2,10 +2,10 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/publish/change_records.h"
+#include "office/changes/change_records.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/outbox/tag_limits.h"
 #include "office/vault/records/causes.h"
-#include "office/vault/staff/cases.h"
 
 namespace symbolon::office {
 

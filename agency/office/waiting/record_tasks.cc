@@ -6,11 +6,11 @@
 
 #include "base/status_macros.h"
 #include "office/rules/jurisdiction.h"
+#include "office/vault/cases/task_leads.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/staff/task_leads.h"
 #include "office/waiting/duplicate_cases.h"
 
 namespace symbolon::office {
@@ -72,7 +72,7 @@ absl::StatusOr<RecordTasks> FollowTaskLeads(Vault& vault, CaseFinder& cases, Rec
 }  // namespace
 
 absl::StatusOr<std::map<RecordId, RecordTasks>> TasksOfRecords(Vault& vault, std::span<const RecordId> ids) {
-  const ReadScope reads(vault);
+  const ReadScope reads = vault.CacheReads();
   ExpectTaskLeads(vault, ids);
   std::map<RecordId, TaskLeads> leads;
   for (const RecordId id : ids) {

@@ -19,11 +19,11 @@
 #include "office/publish/table_numbering.h"
 #include "office/rules/people.h"
 #include "office/vault/database/read_scope.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/read_ahead.h"
+#include "office/vault/records/read_ahead.h"
 #include "office/vault/sources/mapping_store.h"
 #include "office/vault/staff/drafts.h"
-#include "office/vault/vault_format.h"
 #include "tables/proposal/proposal.h"
 #include "tables/table/spreadsheet_text.h"
 
@@ -208,7 +208,7 @@ absl::Status Waiting::Keep(const Unpublished& head, const identity::RecordType* 
   for (const Row& row : rows) {
     std::optional<uint64_t> number;
     if (!row.number.empty()) {
-      number = vault_->search().NumberKey(*type, row.number);
+      number = vault_->hashes().NumberKey(*type, row.number);
       ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_->search().WithNumberKey(*number));
       if (!row.needs_decision && !versions.empty() &&
           absl::IsNotFound(vault_->records().Record(versions[0]).status()))
@@ -389,7 +389,7 @@ absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most, 
   ASSIGN_OR_RETURN(const auto ids, Own(kTwins, most + kMostClosedAtOnce, {}, last_id));
   std::vector<PossibleDuplicate> all;
   std::vector<uint64_t> settled;
-  std::optional<ReadScope> reads(std::in_place, *vault_);
+  std::optional<ReadScope> reads = vault_->CacheReads();
   const ReadScope own_reads(*database_);
   if (vault_->is_on_server())
     RETURN_IF_ERROR(ExpectPairs(*vault_, *database_, std::span(ids).first(std::min(most, ids.size()))));

@@ -4,11 +4,11 @@
 #include "client/files.h"
 #include "office/notices/decisions.h"
 #include "office/notices/outbox.h"
+#include "office/vault/approvals/approvals.h"
+#include "office/vault/cases/cases.h"
+#include "office/vault/cases/office_counts.h"
 #include "office/vault/records/filings.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/staff/approvals.h"
-#include "office/vault/staff/cases.h"
-#include "office/vault/staff/office_counts.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/waiting/waiting.h"
 
 namespace symbolon::office {

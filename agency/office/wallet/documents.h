@@ -10,7 +10,7 @@
 #include "client/documents/signer.h"
 #include "client/documents/status_list.h"
 #include "client/documents/vds_nc.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "office/executor/write_queue.h"
 #include "office/vault/vault.h"
 

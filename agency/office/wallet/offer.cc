@@ -18,8 +18,8 @@
 #include "http/form.h"
 #include "office/admission/known.h"
 #include "office/executor/publish_lists.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/staff/approvals.h"
 #include "office/vault/staff/staff.h"
 #include "office/wallet/documents.h"
 

@@ -9,7 +9,7 @@
 #include "base/error_reason.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "files/atomic_file.h"
 #include "serve/internal/limits.h"
 

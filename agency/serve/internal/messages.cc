@@ -129,8 +129,8 @@ absl::Status Fill(const CheckedPaper& paper, pb::Verdict& out) {
   const identity::PresentationResult& result = *paper.result;
   out.set_answer(AnswerFor(result.answer()));
   out.set_verified(out.answer() == pb::ANSWER_VERIFIED);
-  out.set_reason(std::string(ledger::VerdictName(result.reason)));
-  out.set_sentence(std::string(ledger::VerdictSentence(result.reason)));
+  out.set_reason(std::string(result.reason.name()));
+  out.set_sentence(std::string(result.reason.sentence()));
   out.set_part(AsUtf8(result.part));
   out.set_issuer_has_left(paper.issuer_has_left);
   out.set_expired(paper.validity == kHasExpired);

@@ -11,7 +11,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
-#include "client/scan.h"
+#include "client/scans/scan.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::serve::internal {

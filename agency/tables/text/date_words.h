@@ -1,5 +1,5 @@
 #pragma once
-// Recognises month names and other words in dates, using CLDR data for the languages of proposal/vocabulary.cc and of
+// Recognises month names and other words in dates, using CLDR data for the languages of text/vocabulary.cc and of
 // the supported calendars. Arguments must be normalised by Folded(): upper case, without accents and punctuation. Pure
 // and thread-safe.
 

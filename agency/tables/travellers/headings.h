@@ -1,6 +1,6 @@
 #pragma once
 // Classifies the column headings of a passenger or crew list. It knows the headings of IMO FAL forms 5 and 6, their
-// usual abbreviations, and the words in proposal/vocabulary.cc.
+// usual abbreviations, and the words in text/vocabulary.cc.
 
 #include <cstdint>
 #include <map>

@@ -63,7 +63,7 @@ export const withoutMargin = (text: string) => text.replace(/^\ufeff?[ \t\r\n]*/
 
 const isAddress = (line: string) => /^https?:\/\/[!-~]+[ \t\r\n]*$/.test(line);
 
-/** A sheet may have a second code, with the address of a check page. As WithoutWebAddresses in client/check_address.h. */
+/** A sheet may have a second code, with the address of a check page. As WithoutWebAddresses in client/profile/check_address.h. */
 export function withoutAddresses(scanned: string): string {
   if (scanned.length > MAX_TEXT || !scanned.includes('://')) return scanned;
   const kept = withoutMargin(scanned).replace(/[^\r\n]+[\r\n]?/g, (line) => (isAddress(line) ? '' : line));

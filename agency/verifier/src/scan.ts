@@ -1,4 +1,4 @@
-// What a scanner sends that acts as a keyboard, by the rules of client/scan.h (docs/specification/formats.md section 10.4).
+// What a scanner sends that acts as a keyboard, by the rules of client/scans/scan.h (docs/specification/formats.md section 10.4).
 
 const LONGEST_SCAN = 16384;
 const PREFIXES = /^([^!-\uffff]|\ufeff|\][A-Za-z][A-Za-z0-9])+/;

@@ -1,5 +1,5 @@
 #pragma once
-// Every reason for which an entry, a proof or a presentation is refused. Numbers and names are stable: they are
+// Every reason for which an entry or a proof is refused. Numbers and names are stable: they are
 // stored, exported, shown by metrics and clients, and compared by audits. docs/specification/verdicts.md has the same table, in
 // the order in which the rules are judged.
 
@@ -110,55 +110,8 @@ enum class Verdict : uint16_t {
   kHeadFromFuture = 229,
   kSignerDistrusted = 230,
 
-  // A presentation.
-  kMalformedPresentation = 240,
-  kTrustTooOld = 241,
+  // The commitment that a proof is to show. The numbers around it are those of identity/paper_reason.h.
   kNotThisRecord = 242,
-  kOtherAttestation = 243,
-  kRevoked = 244,
-  kSuspended = 245,
-  kStatusUnknown = 246,
-  kTooOld = 247,
-  kNeedsNode = 248,
-  kReplaced = 249,
-  kDg1Mismatch = 250,
-  kExpired = 251,
-  kIssuerSuspended = 252,
-  kChipNotChecked = 253,
-  kChipSignerRevoked = 254,
-
-  // A machine-readable zone.
-  kNumberOnly = 255,
-  kPassportExpired = 256,
-  kNotRegistered = 257,
-  kStateNoMember = 258,
-  kOfficeNotAsked = 259,
-  kBadZone = 260,
-  kOfficesDisagree = 261,
-
-  // A chip's response to a challenge.
-  kChallengeFailed = 262,
-  kChallengeUnanswered = 263,
-
-  kRecordExpired = 270,
-  kFormerNetwork = 271,
-  kSignerRevoked = 272,
-
-  // The answer of a wallet.
-  kHolderNotProved = 273,
-  kNotAsAsked = 274,
-
-  kSignerExpired = 275,
-  kReaderFailed = 276,
-
-  // A visa, or another state's seal.
-  kSealNotChecked = 280,
-  kOtherDocument = 281,
-  kPassportNeeded = 282,
-  kPassportDiffers = 283,
-  kNotYetValid = 284,
-  kVisaPassportExpired = 285,
-  kOtherDestination = 286,
 };
 
 struct VerdictInfo {

@@ -14,7 +14,6 @@
 namespace symbolon::documents::passports {
 namespace {
 
-using ledger::Verdict;
 using ::testing::Contains;
 using ::testing::HasSubstr;
 using ::testing::Pair;
@@ -53,19 +52,19 @@ TEST_F(ChipTest, EveryDisclosedAttributeIsCompared) {
   const auto values = SlotValues(ReadSecurityObject(sod_).value());
   const Shown all(values.begin(), values.end());
   ASSERT_EQ(all.size(), std::size(kChipSlots));
-  EXPECT_EQ(Compare({kSpecimenMrz, sod_}, all).value().verdict, Verdict::kAccepted);
+  EXPECT_EQ(Compare({kSpecimenMrz, sod_}, all).value().verdict, PaperReason::kAccepted);
   for (const auto& [slot, value] : values) {
     Shown other = all;
     other[slot] = Bytes(value.size(), '?');
     const ChipCheck check = Compare({std::nullopt, sod_}, other).value();
-    EXPECT_EQ(check.verdict, Verdict::kDg1Mismatch) << slot;
+    EXPECT_EQ(check.verdict, PaperReason::kDg1Mismatch) << slot;
     EXPECT_THAT(check.attributes, Contains(Pair(slot, ChipComparison::kDiffers)));
   }
   // A chip without the data group that the record has.
   const Bytes fewer = EfSod(Lds("sha256", {{1, hash_}}), signer_);
   const ChipCheck check =
       Compare({kSpecimenMrz, fewer}, {{"dg1_hash", hash_}, {"dg2_hash", portrait_}}).value();
-  EXPECT_EQ(check.verdict, Verdict::kDg1Mismatch);
+  EXPECT_EQ(check.verdict, PaperReason::kDg1Mismatch);
   EXPECT_EQ(check.portrait, ChipComparison::kDiffers);
 }
 
@@ -77,7 +76,7 @@ TEST_F(ChipTest, SignedKeysThatWereNotGivenAreNamed) {
 
 TEST_F(ChipTest, WhatWasNotComparedIsSaid) {
   ChipCheck check = Compare({std::nullopt, sod_}, {{"dg1_hash", hash_}, {"dg15_hash", std::nullopt}}).value();
-  EXPECT_EQ(check.verdict, Verdict::kAccepted);
+  EXPECT_EQ(check.verdict, PaperReason::kAccepted);
   EXPECT_EQ(check.portrait, ChipComparison::kNotDisclosed);
   EXPECT_EQ(check.data_group_1, ChipComparison::kNotRead);
   EXPECT_THAT(check.attributes, Contains(Pair("dg15_hash", ChipComparison::kNotInRecord)));
@@ -85,7 +84,7 @@ TEST_F(ChipTest, WhatWasNotComparedIsSaid) {
   EXPECT_EQ(check.revocation.state, Revocation::kNotChecked);
 
   check = Compare({kSpecimenMrz, std::nullopt}, {{"dg1_hash", hash_}, {"dg2_hash", portrait_}}).value();
-  EXPECT_EQ(check.verdict, Verdict::kAccepted);
+  EXPECT_EQ(check.verdict, PaperReason::kAccepted);
   EXPECT_THAT(check.attributes, Contains(Pair("dg1_hash", ChipComparison::kSame)));
   EXPECT_EQ(check.portrait, ChipComparison::kNotRead);
   EXPECT_EQ(check.signer.state, Signer::kNotRead);
@@ -96,14 +95,14 @@ TEST_F(ChipTest, TheZoneOrTheWholeObjectStandsInForTheHash) {
   other[7] = 'X';
   const Shown whole = {{"sod_hash", SlotValues(ReadSecurityObject(sod_).value())["sod_hash"]}};
   for (const Shown& shown : {whole, Shown{{"mrz", kSpecimenMrz}}}) {
-    EXPECT_EQ(Compare({kSpecimenMrz, sod_}, shown).value().verdict, Verdict::kAccepted);
-    EXPECT_EQ(Compare({other, sod_}, shown).value().verdict, Verdict::kDg1Mismatch);
+    EXPECT_EQ(Compare({kSpecimenMrz, sod_}, shown).value().verdict, PaperReason::kAccepted);
+    EXPECT_EQ(Compare({other, sod_}, shown).value().verdict, PaperReason::kDg1Mismatch);
   }
   EXPECT_EQ(Compare({other, sod_}, whole).value().portrait, ChipComparison::kSame);
-  EXPECT_EQ(Compare({std::nullopt, sod_}, {{"mrz", other}}).value().verdict, Verdict::kDg1Mismatch);
+  EXPECT_EQ(Compare({std::nullopt, sod_}, {{"mrz", other}}).value().verdict, PaperReason::kDg1Mismatch);
   const Bytes padded = sod_ + Bytes(9, '\0');
   for (const Shown& shown : {whole, Shown{{"sod_hash", HashOfLength(padded, 32)}}}) {
-    EXPECT_EQ(Compare({std::nullopt, padded}, shown).value().verdict, Verdict::kAccepted);
+    EXPECT_EQ(Compare({std::nullopt, padded}, shown).value().verdict, PaperReason::kAccepted);
   }
   EXPECT_FALSE(Compare({kSpecimenMrz, std::nullopt}, whole).ok());
   EXPECT_FALSE(Compare({kSpecimenMrz, sod_}, {{"hash_algorithm", "sha256"}}).ok());
@@ -131,7 +130,7 @@ class WholeChipTest : public ChipTest {
 };
 
 TEST_F(WholeChipTest, AnyFileThatIsNotAsSignedRefusesTheChipAndHidesItsPortrait) {
-  EXPECT_EQ(Alone(chip_).verdict, Verdict::kAccepted);
+  EXPECT_EQ(Alone(chip_).verdict, PaperReason::kAccepted);
   EXPECT_EQ(Alone(chip_).picture.value()->height, 531U);
   std::vector<ChipContents> altered(5, chip_);
   altered[0].mrz = other_mrz_;
@@ -140,27 +139,27 @@ TEST_F(WholeChipTest, AnyFileThatIsNotAsSignedRefusesTheChipAndHidesItsPortrait)
   altered[3].data_groups[11] = Tlv('\x6b', "never signed");
   altered[4].ef_sod->back() ^= 1;
   for (size_t i = 0; i < altered.size(); ++i) {
-    EXPECT_EQ(Alone(altered[i]).verdict, Verdict::kDg1Mismatch) << i;
+    EXPECT_EQ(Alone(altered[i]).verdict, PaperReason::kDg1Mismatch) << i;
     EXPECT_FALSE(Alone(altered[i]).picture) << i;
   }
 }
 
 TEST_F(WholeChipTest, ByItselfItNeedsAState) {
   const Party forger = Certify(EcKey(), {});
-  EXPECT_EQ(Alone(SignedBy(forger, other_face_)).verdict, Verdict::kChipNotChecked);
-  EXPECT_EQ(AuthenticateChip(chip_, {}, nullptr, kNowMs)->verdict, Verdict::kChipNotChecked);
+  EXPECT_EQ(Alone(SignedBy(forger, other_face_)).verdict, PaperReason::kChipNotChecked);
+  EXPECT_EQ(AuthenticateChip(chip_, {}, nullptr, kNowMs)->verdict, PaperReason::kChipNotChecked);
   const ChipCheck without_object = Alone({kSpecimenMrz, std::nullopt, chip_.data_groups});
-  EXPECT_EQ(without_object.verdict, Verdict::kChipNotChecked);
+  EXPECT_EQ(without_object.verdict, PaperReason::kChipNotChecked);
   EXPECT_FALSE(without_object.picture);
   ASSERT_EQ(store_.Add(Crl(csca_, {2}), "crl"), absl::OkStatus());
-  EXPECT_EQ(Alone(chip_).verdict, Verdict::kChipSignerRevoked);
+  EXPECT_EQ(Alone(chip_).verdict, PaperReason::kChipSignerRevoked);
 }
 
 TEST_F(WholeChipTest, TheZoneOnThePaperMustBeTheChips) {
   const ChipContents only_object = {std::nullopt, chip_.ef_sod};
   for (const ChipContents& chip : {chip_, only_object}) {
     EXPECT_EQ(Alone(chip, kSpecimenMrz).zone, ChipComparison::kSame);
-    EXPECT_EQ(Alone(chip, other_mrz_).verdict, Verdict::kDg1Mismatch);
+    EXPECT_EQ(Alone(chip, other_mrz_).verdict, PaperReason::kDg1Mismatch);
   }
   EXPECT_EQ(Alone(chip_).zone, ChipComparison::kNotRead);
   EXPECT_FALSE(AuthenticateChip(only_object, {}, &store_, kNowMs).ok());
@@ -170,10 +169,10 @@ TEST_F(WholeChipTest, BesideARecordAPortraitNeedsTheStateOrTheRecord) {
   const Shown data = {{"dg1_hash", hash_}},
               face = {{"dg1_hash", hash_}, {"dg2_hash", HashOfLength(dg2_, 32)}};
   const ChipContents forged = SignedBy(Certify(EcKey(), {}), other_face_);
-  EXPECT_EQ(Compare(forged, data)->verdict, Verdict::kChipNotChecked);
-  EXPECT_EQ(Compare(forged, face)->verdict, Verdict::kDg1Mismatch);
-  EXPECT_EQ(Compare(chip_, face)->verdict, Verdict::kAccepted);
-  EXPECT_EQ(Compare(chip_, data, {Der(csca_)})->verdict, Verdict::kAccepted);
+  EXPECT_EQ(Compare(forged, data)->verdict, PaperReason::kChipNotChecked);
+  EXPECT_EQ(Compare(forged, face)->verdict, PaperReason::kDg1Mismatch);
+  EXPECT_EQ(Compare(chip_, face)->verdict, PaperReason::kAccepted);
+  EXPECT_EQ(Compare(chip_, data, {Der(csca_)})->verdict, PaperReason::kAccepted);
 }
 
 TEST(Portrait, IsFoundInBothWrappersAndBothFormats) {
@@ -249,7 +248,7 @@ TEST_F(ChipTest, TheAlgorithmsOfRealStatesAreTrusted) {
   for (const char* curve :
        {"P-224", "P-256", "P-384", "P-521", "brainpoolP256r1", "brainpoolP384r1", "brainpoolP512r1"}) {
     const Party csca = Certify(EcKey(curve), CscaTraits());
-    EXPECT_EQ(Check(Certify(EcKey(curve), {}, &csca), {Der(csca)}).verdict, Verdict::kAccepted) << curve;
+    EXPECT_EQ(Check(Certify(EcKey(curve), {}, &csca), {Der(csca)}).verdict, PaperReason::kAccepted) << curve;
   }
   const Party rsa = Certify(RsaKey(), CscaTraits());
   for (const EVP_MD* digest : {EVP_sha1(), EVP_sha224(), EVP_sha512()}) {
@@ -302,11 +301,11 @@ TEST_F(ChipTest, ASignerForWhomNobodyAnswersIsNeitherGreenNorForged) {
       {with({.from = -50}), Signer::kSigningTime}};
   for (size_t i = 0; i < std::size(cases); ++i) {
     EXPECT_EQ(cases[i].first.signer.state, cases[i].second) << i;
-    EXPECT_EQ(cases[i].first.verdict, ledger::Verdict::kChipNotChecked) << i;
+    EXPECT_EQ(cases[i].first.verdict, PaperReason::kChipNotChecked) << i;
   }
   // That does not excuse another person's chip.
   EXPECT_EQ(Compare({std::nullopt, sod_}, {{"dg1_hash", portrait_}}, {Der(namesake)}).value().verdict,
-            Verdict::kDg1Mismatch);
+            PaperReason::kDg1Mismatch);
 }
 
 TEST_F(ChipTest, CertificatesAreReadInEveryForm) {
@@ -380,26 +379,26 @@ TEST_F(ChipTest, ARevokedSignerIsRefused) {
        {Crl(csca_, {7, 2}), Pem(Crl(csca_, {2}), "X509 CRL"), Crl(renamed, {2}), Crl(csca_, {1}),
         Crl(csca_, {2}, -10, /*delta=*/true), Crl(csca_, {}, -1) + Crl(csca_, {2})}) {
     const ChipCheck check = Check(signer_, {Der(csca_), Der(renamed), crl});
-    EXPECT_EQ(check.verdict, ledger::Verdict::kChipSignerRevoked);
+    EXPECT_EQ(check.verdict, PaperReason::kChipSignerRevoked);
     EXPECT_EQ(check.revocation.revoked_at_ms, kNowMs - 11 * kDayMs);
   }
   const Party expired = Certify(signer_.key, {.until = -1}, &csca_);
-  EXPECT_EQ(Check(expired, {Der(csca_), Crl(csca_, {2}, -300)}).verdict, ledger::Verdict::kChipSignerRevoked);
+  EXPECT_EQ(Check(expired, {Der(csca_), Crl(csca_, {2}, -300)}).verdict, PaperReason::kChipSignerRevoked);
 }
 
 TEST_F(ChipTest, OnlyAListOfTheSignersCscaCounts) {
   const Party thai = Certify(EcKey(), CscaTraits("C=TH,CN=CSCA"));
   const Party cards = Certify(EcKey(), CscaTraits("C=VN,CN=Identity cards"));
   const Party unknown = Certify(EcKey(), CscaTraits());
-  const std::tuple<Bytes, Revocation, Verdict> cases[] = {
-      {Crl(csca_, {7}), Revocation::kNotRevoked, Verdict::kAccepted},
-      {Crl(csca_, {7}, -91), Revocation::kOutdated, Verdict::kAccepted},
-      {Crl(csca_, {7}, -10, /*delta=*/true), Revocation::kNotChecked, Verdict::kAccepted},
-      {Crl(thai, {2}), Revocation::kNotChecked, Verdict::kAccepted},
-      {Crl(cards, {7}), Revocation::kNotChecked, Verdict::kAccepted},
-      {Crl(cards, {2}), Revocation::kUnverified, ledger::Verdict::kChipNotChecked},
-      {Crl(unknown, {2}), Revocation::kUnverified, ledger::Verdict::kChipNotChecked},
-      {Crl(unknown, {}), Revocation::kUnverified, ledger::Verdict::kChipNotChecked}};
+  const std::tuple<Bytes, Revocation, PaperReason> cases[] = {
+      {Crl(csca_, {7}), Revocation::kNotRevoked, PaperReason::kAccepted},
+      {Crl(csca_, {7}, -91), Revocation::kOutdated, PaperReason::kAccepted},
+      {Crl(csca_, {7}, -10, /*delta=*/true), Revocation::kNotChecked, PaperReason::kAccepted},
+      {Crl(thai, {2}), Revocation::kNotChecked, PaperReason::kAccepted},
+      {Crl(cards, {7}), Revocation::kNotChecked, PaperReason::kAccepted},
+      {Crl(cards, {2}), Revocation::kUnverified, PaperReason::kChipNotChecked},
+      {Crl(unknown, {2}), Revocation::kUnverified, PaperReason::kChipNotChecked},
+      {Crl(unknown, {}), Revocation::kUnverified, PaperReason::kChipNotChecked}};
   for (size_t i = 0; i < std::size(cases); ++i) {
     const auto& [crl, state, verdict] = cases[i];
     const ChipCheck check = Check(signer_, {Der(csca_), Der(thai), Der(cards), crl});

@@ -45,14 +45,14 @@ class ChallengedChip : public testing::Test {
   }
 
   // Returns the reason and `chip.copy`, for a passport about which the ledger says `of_record`.
-  std::string Said(const ChipFiles& files, ledger::Verdict of_record = ledger::Verdict::kAccepted) {
+  std::string Said(const ChipFiles& files, PaperReason of_record = PaperReason::kAccepted) {
     VerdictParts parts{{of_record, "", std::nullopt}};
     json_ = CheckPassportChip(files, ReadChipFiles(files).value(), std::nullopt, kNowMs)
                 .value()
                 .AddTo(parts)
                 .json;
     result_ = *Join(parts);
-    return std::string(ledger::VerdictName(result_.reason)) + " " + json_.at("copy").get<std::string>();
+    return std::string(result_.reason.name()) + " " + json_.at("copy").get<std::string>();
   }
 
   const Party csca_ = Certify(EcKey(), CscaTraits("C=UT,CN=CSCA")), signer_ = Certify(EcKey(), {}, &csca_);
@@ -66,10 +66,10 @@ class ChallengedChip : public testing::Test {
 
 TEST_F(ChallengedChip, IsGreenOnlyWithTheResponseToThisChallenge) {
   EXPECT_EQ(Said(files_), "accepted answered");
-  EXPECT_EQ(Said(files_, ledger::Verdict::kRevoked), "revoked answered");
+  EXPECT_EQ(Said(files_, PaperReason::kRevoked), "revoked answered");
   files_.challenge = "tomorrow";
   EXPECT_EQ(Said(files_), "challenge_failed failed");
-  EXPECT_EQ(Said(files_, ledger::Verdict::kOfficeNotAsked), "challenge_failed failed");
+  EXPECT_EQ(Said(files_, PaperReason::kOfficeNotAsked), "challenge_failed failed");
   EXPECT_EQ(result_.answer(), Answer::kNotVerified);
   files_.challenge.reset();
   EXPECT_EQ(Said(files_), "accepted not_checked");
@@ -116,10 +116,10 @@ TEST_F(ChallengedChip, BesideARecordNeedsTheStateOrTheRecordForItsKey) {
   identity::PresentationFacts facts;
   const auto after_disclosing = [&](const char* slot, const Bytes& file) {
     facts.attributes.push_back({identity::FindSlot(type, slot), HashOfLength(file, 32)});
-    VerdictParts parts{{ledger::Verdict::kAccepted, "", facts}};
+    VerdictParts parts{{PaperReason::kAccepted, "", facts}};
     const Json copy =
         CompareChip(files_, ReadChipFiles(files_).value(), kNowMs, parts).value().json.at("copy");
-    return std::string(ledger::VerdictName(parts.reason())) + " " + copy.get<std::string>();
+    return std::string(parts.reason().name()) + " " + copy.get<std::string>();
   };
   EXPECT_EQ(after_disclosing("dg1_hash", dg1_), "chip_not_checked not_checked");
   EXPECT_EQ(after_disclosing("dg15_hash", DataGroup15(key_)), "accepted answered");

@@ -26,7 +26,7 @@ class ForeignTest : public ::testing::Test {
   std::string ReasonFor(const std::string& text) {
     if (!IsDocument(text)) return "no document";
     const auto result = ReadDocument(text, trust_, kOfficeNow * 1000).result;
-    return std::string(ledger::VerdictName(result.reason));
+    return std::string(result.reason.name());
   }
   std::string CredentialOf(const DocumentSigner& signer) const {
     return Must(IssueSdJwtVc(DocumentOffice::Birth(), signer, {.now_s = kOfficeNow, .status = status_}));

@@ -2,8 +2,8 @@
 
 #include "client/files.h"
 #include "office/rules/decide.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/staff/approvals.h"
 
 namespace symbolon::world {
 namespace {

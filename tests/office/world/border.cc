@@ -112,9 +112,8 @@ void Border::RecheckVisa(const Entry& entry, Paper& paper) {
   // A move makes the seal of a valid visa amber, like any good code of the predecessor.
   const Verdict seen = with_passport(Kind::kPassport);
   const bool fits = paper.verdict == Verdict::kGreen ? seen == Verdict::kAmber : seen > Verdict::kAmber;
-  Demand(
-      paper.is_of_predecessor ? fits : seen == paper.verdict,
-      fmt::format("a seal is {}, unlike its record; {}", ledger::VerdictName(last_reason_), entry.Title()));
+  Demand(paper.is_of_predecessor ? fits : seen == paper.verdict,
+         fmt::format("a seal is {}, unlike its record; {}", last_reason_.name(), entry.Title()));
   Demand(with_passport(Kind::kLatePassport) > Verdict::kAmber,
          "a visa is not red with another passport; " + entry.Title());
 }

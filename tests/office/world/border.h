@@ -1,6 +1,7 @@
 #pragma once
 // A border post that keeps every paper that was ever issued, and asks the product's own verdict code about them.
 
+#include "identity/paper_reason.h"
 #include "tests/office/world/judge.h"
 #include "tests/office/world/site.h"
 
@@ -44,8 +45,8 @@ class Border {
   void Recheck(const Entry& entry, Paper& paper);
 
   Site post_;
-  ledger::Verdict last_reason_{};             // of the last call of Verify
-  std::map<int, std::vector<Paper>> papers_;  // by entry, the oldest first
+  PaperReason last_reason_ = PaperReason::kAccepted;  // of the last call of Verify
+  std::map<int, std::vector<Paper>> papers_;          // by entry, the oldest first
 };
 
 }  // namespace symbolon::world

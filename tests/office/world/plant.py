@@ -39,7 +39,7 @@ def unit(case: str) -> Test:
 
 FAULTS = {
     'a number with a space is a new record': Fault(
-        'office/vault/search/number_shape.cc', r'shape == own \|\|', 'true ||',
+        'office/vault/records/number_shape.cc', r'shape == own \|\|', 'true ||',
         unit('OfficeRules.ANumberInAnotherSpellingBringsNothingBackAlsoInAReleasedVault'),
     ),
     'a child with the same birthday is a correction': Fault(
@@ -79,7 +79,7 @@ FAULTS = {
         world('(an SD-JWT has another verdict|a seal is)'),
     ),
     'a suspension does not reach the status list': Fault(
-        'office/vault/records/record_writer_suspensions.cc', r'vault_.outbox\(\).MarkListDue\(last.id\)', 'absl::OkStatus()',
+        'office/vault/writing/record_writer_suspensions.cc', r'vault_.outbox\(\).MarkListDue\(last.id\)', 'absl::OkStatus()',
         world('(an SD-JWT has another verdict|a seal is)'),
     ),
     'a status in a table is passed over': Fault(
@@ -113,7 +113,7 @@ FAULTS = {
         world('RESOURCE_EXHAUSTED'),
     ),
     'a reissue drops a request': Fault(
-        'office/vault/staff/approvals.cc', r'!request.intent.is_whole', 'true',
+        'office/vault/approvals/approvals.cc', r'!request.intent.is_whole', 'true',
         world('a request is dropped'),
     ),
     'the end of a request is not logged': Fault(

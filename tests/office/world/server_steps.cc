@@ -3,10 +3,10 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
-#include "client/connect.h"
-#include "office/publish/change_records.h"
+#include "client/nodes/connect.h"
+#include "office/changes/change_records.h"
 #include "office/registering/given_records.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/offices/offices.h"
 #include "tests/office/world/rows.h"
 #include "tests/office/world/steps.h"
 

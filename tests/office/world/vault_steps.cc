@@ -13,7 +13,7 @@
 #include "client/offline/predecessors.h"
 #include "office/rules/jurisdiction.h"
 #include "office/vault/database/postgres.h"
-#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/records/recovery_notes.h"
 #include "tests/office/world/auditor.h"
 #include "tests/office/world/steps.h"
 

@@ -6,7 +6,7 @@
 #include <variant>
 
 #include "base/status_macros.h"
-#include "client/connect.h"
+#include "client/nodes/connect.h"
 #include "files/atomic_file.h"
 #include "ledger/entries/batch.h"
 #include "tests/system/attacker/entries.h"

@@ -91,24 +91,24 @@ absl::StatusOr<std::optional<SecurityObject>> CheckSignedFiles(const ChipContent
 }
 
 // `needs_state`: nothing else answers for what is shown of this chip.
-ledger::Verdict ChipVerdict(const ChipCheck& check, bool needs_state) {
+PaperReason ChipVerdict(const ChipCheck& check, bool needs_state) {
   using State = SignerCheck::State;
   const auto is_other = [](const auto& compared) { return compared.second == ChipComparison::kDiffers; };
   const bool differs =
       check.data_group_1 == ChipComparison::kDiffers || check.zone == ChipComparison::kDiffers ||
       std::ranges::any_of(check.attributes, is_other) || std::ranges::any_of(check.data_groups, is_other);
   const State signer = check.signer.state;
-  if (differs || signer == State::kBadSignature) return ledger::Verdict::kDg1Mismatch;
-  if (check.revocation.state == RevocationCheck::State::kRevoked) return ledger::Verdict::kChipSignerRevoked;
+  if (differs || signer == State::kBadSignature) return PaperReason::kDg1Mismatch;
+  if (check.revocation.state == RevocationCheck::State::kRevoked) return PaperReason::kChipSignerRevoked;
   const bool is_settled = signer == State::kTrusted ||
                           (!needs_state && (signer == State::kNotRead || signer == State::kNotChecked));
   return is_settled && check.revocation.state != RevocationCheck::State::kUnverified
-             ? ledger::Verdict::kAccepted
-             : ledger::Verdict::kChipNotChecked;
+             ? PaperReason::kAccepted
+             : PaperReason::kChipNotChecked;
 }
 
-bool IsWrong(ledger::Verdict verdict) {
-  return verdict == ledger::Verdict::kDg1Mismatch || verdict == ledger::Verdict::kOtherDocument;
+bool IsWrong(PaperReason verdict) {
+  return verdict == PaperReason::kDg1Mismatch || verdict == PaperReason::kOtherDocument;
 }
 
 bool HasSignedPortrait(const ChipCheck& check) {
@@ -125,8 +125,8 @@ CopyCheck CheckCopy(const ChipContents& chip, const SecurityObject* object, cons
     return std::ranges::count(check.attributes, std::pair(slot, ChipComparison::kSame)) > 0;
   };
   const bool is_confirmed =
-      check.verdict == ledger::Verdict::kAccepted && (check.signer.state == SignerCheck::State::kTrusted ||
-                                                      is_in_record("sod_hash") || is_in_record("dg15_hash"));
+      check.verdict == PaperReason::kAccepted && (check.signer.state == SignerCheck::State::kTrusted ||
+                                                  is_in_record("sod_hash") || is_in_record("dg15_hash"));
   const auto if_confirmed = [&](const CopyCheck& copy) {
     return is_confirmed ? copy : CopyCheck{kUnconfirmed};
   };
@@ -144,7 +144,7 @@ CopyCheck CheckCopy(const ChipContents& chip, const SecurityObject* object, cons
 
 void Conclude(const ChipContents& chip, const SecurityObject* object, bool needs_state, ChipCheck& check) {
   check.verdict =
-      chip.has_files_of_another_chip ? ledger::Verdict::kOtherDocument : ChipVerdict(check, needs_state);
+      chip.has_files_of_another_chip ? PaperReason::kOtherDocument : ChipVerdict(check, needs_state);
   if (!IsWrong(check.verdict) && HasSignedPortrait(check))
     check.picture = FindPortrait(chip.data_groups.at(2));
   if (chip.challenge) check.copy = CheckCopy(chip, object, check);

@@ -34,7 +34,7 @@ struct CopyCheck {
 struct ChipCheck {
   // The verdict on the files, without `copy`: kAccepted, kDg1Mismatch, kOtherDocument, kChipSignerRevoked or
   // kChipNotChecked. Only kDg1Mismatch and kOtherDocument mean that the files are wrong.
-  ledger::Verdict verdict = ledger::Verdict::kAccepted;
+  PaperReason verdict = PaperReason::kAccepted;
   // One comparison for each record attribute that comes from the security object (kChipSlots), and for the attribute
   // `mrz` if it is compared instead of `dg1_hash`.
   std::vector<std::pair<std::string_view, ChipComparison>> attributes;

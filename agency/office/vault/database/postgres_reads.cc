@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "office/vault/vault_format.h"
+#include "office/vault/database/schema.h"
 
 namespace symbolon::office {
 namespace {

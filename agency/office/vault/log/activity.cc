@@ -9,7 +9,8 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/log/log_line_facts.h"
 
 namespace symbolon::office {
 namespace {
@@ -31,9 +32,7 @@ absl::Status CountActivity(Database& database, const VaultKey& key, const LogLin
   const uint64_t who = key.NumberHash("activity " + line.act + " " + absl::AsciiStrToLower(line.actor));
   const Bytes sealed = key.Seal(VaultKey::Sealed::kActivity, who, line.act + " " + line.actor);
   const uint64_t count =
-      line.act == ActName(Act::kSearch)
-          ? 1
-          : std::max<uint64_t>(1, IdRanges::Parse(line.records).value_or(IdRanges()).count());
+      line.act == ActName(Act::kSearch) ? 1 : std::max<uint64_t>(1, RangesIn(line.records).count());
   return database.Run(
       "INSERT INTO activity VALUES (?, ?, ?, ?) ON CONFLICT (day, who) DO UPDATE SET "
       "count = activity.count + excluded.count",

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "office/vault/vault.h"
+#include "office/vault/log/vault_with_log.h"
 
 namespace symbolon::office {
 

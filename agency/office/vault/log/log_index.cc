@@ -5,6 +5,8 @@
 
 #include <set>
 
+#include "office/vault/log/log_line_facts.h"
+
 namespace symbolon::office {
 namespace {
 
@@ -20,7 +22,7 @@ uint64_t DaySubject(uint64_t time_ms) {
 
 std::set<uint64_t> RecordSubjects(const LogLine& line, uint64_t offset) {
   std::set<uint64_t> blocks;
-  const IdRanges ids = IdRanges::Parse(line.records).value_or(IdRanges());
+  const IdRanges ids = RangesIn(line.records);
   for (const auto& [first, last] : ids.ranges()) {
     for (uint64_t block = (first.value() + offset) / kIdsInSubject;
          block <= (last.value() + offset) / kIdsInSubject; ++block)

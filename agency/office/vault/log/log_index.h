@@ -5,8 +5,8 @@
 #include <span>
 
 #include "office/model/audit.h"
+#include "office/vault/base/vault_key.h"
 #include "office/vault/database/database.h"
-#include "office/vault/vault_key.h"
 
 namespace symbolon::office {
 

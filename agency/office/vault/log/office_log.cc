@@ -14,12 +14,12 @@
 #include "base/status_macros.h"
 #include "base/utf8.h"
 #include "client/files.h"
+#include "office/vault/base/merged_vault.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/database/read_scope.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/log/activity.h"
 #include "office/vault/log/log_index.h"
-#include "office/vault/maintenance/merged_vault.h"
-#include "office/vault/vault_format.h"
 
 namespace symbolon::office {
 namespace {

@@ -17,8 +17,8 @@
 #include "office/model/act.h"
 #include "office/model/audit.h"
 #include "office/rules/authorize.h"
+#include "office/vault/base/vault_key.h"
 #include "office/vault/database/database.h"
-#include "office/vault/vault_key.h"
 
 namespace symbolon::office {
 

@@ -5,18 +5,19 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "office/vault/base/merged_vault.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/log_index.h"
+#include "office/vault/log/log_line_facts.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/maintenance/merged_vault.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
 
 // The search is bounded, because a line that it misses only causes one line too many.
-absl::StatusOr<std::vector<LogLine>> RecentReadings(Vault& vault, Act act, std::string_view detail,
+absl::StatusOr<std::vector<LogLine>> RecentReadings(VaultWithLog& vault, Act act, std::string_view detail,
                                                     uint64_t now_ms) {
   constexpr uint64_t kRepeatMs = 3'600'000, kLogDayMs = 86'400'000;
   constexpr size_t kMostRecentLines = 32;
@@ -47,14 +48,14 @@ absl::StatusOr<std::vector<LogLine>> RecentReadings(Vault& vault, Act act, std::
 
 }  // namespace
 
-absl::Status NoteReadingOnce(Vault& vault, Act act, std::vector<RecordId> ids, std::string_view detail,
+absl::Status NoteReadingOnce(VaultWithLog& vault, Act act, std::vector<RecordId> ids, std::string_view detail,
                              uint64_t now_ms) {
   ASSIGN_OR_RETURN(const bool is_shared, vault.log().IsIndexed());
   if (!is_shared) return absl::OkStatus();
-  const ReadScope reads(vault);
+  const ReadScope reads = vault.CacheReads();
   ASSIGN_OR_RETURN(const std::vector<LogLine> recent, RecentReadings(vault, act, detail, now_ms));
   for (const LogLine& line : recent) {
-    const IdRanges named = IdRanges::Parse(line.records).value_or(IdRanges());
+    const IdRanges named = RangesIn(line.records);
     std::erase_if(ids, [&](RecordId id) { return named.Has(id); });
     if (ids.empty()) return absl::OkStatus();
   }

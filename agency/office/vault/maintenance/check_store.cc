@@ -3,7 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
 
 namespace symbolon::office {
 namespace {

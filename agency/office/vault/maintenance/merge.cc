@@ -15,29 +15,32 @@
 #include "client/files.h"
 #include "identity/same_person.h"
 #include "office/rules/match.h"
-#include "office/vault/log/log_export.h"
+#include "office/vault/audit/log_export.h"
+#include "office/vault/base/unlock.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/cases/cases.h"
+#include "office/vault/database/open_database.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/log/log_index.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/notices/protected_people.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/outbox/tag_limits.h"
 #include "office/vault/records/causes.h"
-#include "office/vault/records/ended_records.h"
-#include "office/vault/records/record_writer.h"
-#include "office/vault/records/record_writer_filings.h"
+#include "office/vault/records/duplicate_pairs.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/records/retention.h"
-#include "office/vault/records/survivors.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/search/number_shape.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/search/postgres_index.h"
 #include "office/vault/sources/mapping_store.h"
 #include "office/vault/sources/row_sources.h"
-#include "office/vault/staff/cases.h"
-#include "office/vault/staff/offices.h"
+#include "office/vault/sources/survivors.h"
 #include "office/vault/staff/staff.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/writing/ended_records.h"
+#include "office/vault/writing/record_writer.h"
+#include "office/vault/writing/record_writer_filings.h"
 
 namespace symbolon::office {
 
@@ -293,7 +296,7 @@ class Merger {
     for (const auto& [table, rows] :
          {std::pair("records", &records), {"written_numbers", &written}, {"owners", &owners}})
       RETURN_IF_ERROR(into_.Insert(table, *rows));
-    RETURN_IF_ERROR(target_.storage().index().Add(indexed));
+    RETURN_IF_ERROR(target_.record_index().Add(indexed));
     ASSIGN_OR_RETURN(
         Statement back,
         into_.Use("SELECT id, sealed FROM records WHERE id >= ? AND id < ? AND sealed IS NOT NULL"));
@@ -381,9 +384,9 @@ class Merger {
         for (const Bytes& spelling : spellings) {
           if (SeparatorsAgree(spelling, held.number))
             ids[RecordIndex::kNumber].emplace(
-                target_.search().NumberKey(*held.record.type, spelling, merged.office), get.Integer(0));
+                target_.hashes().NumberKey(*held.record.type, spelling, merged.office), get.Integer(0));
         }
-        if (const auto person = target_.search().PersonKey(held.record))
+        if (const auto person = target_.hashes().PersonKey(held.record))
           ids[RecordIndex::kPerson].emplace(*person, get.Integer(0));
       }
       std::set<std::pair<RecordId, RecordId>> pairs;
@@ -429,8 +432,8 @@ class Merger {
     result.conflicts.push_back(
         {is_same ? MergeConflict::kDuplicate : MergeConflict::kSameNumber, id, other_id});
     if (!is_same || !result.is_new) return absl::OkStatus();
-    return target_.storage().NoteDuplicates(
-        target_.search().NumberKey(*own.record.type, own.number, own.office), *own.office, *other);
+    return NoteDuplicates(target_, target_.hashes().NumberKey(*own.record.type, own.number, own.office),
+                          *own.office, *other);
   }
 
   Vault& target_;

@@ -9,16 +9,19 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "office/vault/base/unlock.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/postgres.h"
+#include "office/vault/database/schema.h"
 #include "office/vault/database/sqlite.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/maintenance/upgrade.h"
 #include "office/vault/records/causes.h"
-#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/search/postgres_index.h"
+#include "office/vault/staff/sharing.h"
 #include "office/vault/staff/staff.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/upgrade/upgrade.h"
 
 namespace symbolon::office {
 namespace {

@@ -6,9 +6,10 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/cases/cases.h"
+#include "office/vault/database/schema.h"
 #include "office/vault/maintenance/vault_columns.h"
-#include "office/vault/staff/cases.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -77,7 +78,7 @@ class PieceRekeyer {
       if (!more) break;
       records.emplace_back(IndexedRecord{RecordId(get.Integer(0)), {}}).keys.number = get.Integer(1);
     }
-    RETURN_IF_ERROR(vault_.storage().index().Add(records));
+    RETURN_IF_ERROR(vault_.record_index().Add(records));
     place_.rows += kRekeyedAtOnce;
     return first + kRekeyedAtOnce < end;
   }

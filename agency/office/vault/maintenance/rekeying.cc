@@ -11,13 +11,15 @@
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/vault/base/unlock.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/fence.h"
+#include "office/vault/database/schema.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/maintenance/rekeyed_rows.h"
 #include "office/vault/maintenance/vault_columns.h"
 #include "office/vault/notices/notice_keys.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/records/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {

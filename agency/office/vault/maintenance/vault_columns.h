@@ -8,8 +8,8 @@
 #include <string>
 #include <vector>
 
+#include "office/vault/base/vault_key.h"
 #include "office/vault/database/database.h"
-#include "office/vault/vault_key.h"
 
 namespace symbolon::office {
 

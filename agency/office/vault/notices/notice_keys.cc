@@ -8,15 +8,15 @@
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/vault_format.h"
 
 namespace symbolon::office {
 namespace {
 
 constexpr char kNoticeKeysSetting[] = "notice keys", kMisaddressedSetting[] = "misaddressed notice";
 
-absl::StatusOr<std::vector<NoticeKey>> ReadNoticeKeys(Vault& vault) {
+absl::StatusOr<std::vector<NoticeKey>> ReadNoticeKeys(VaultWithRecords& vault) {
   ASSIGN_OR_RETURN(Bytes plain,
                    vault.storage().SealedSetting(kNoticeKeysSetting, VaultKey::Sealed::kNoticeKeys));
   const WipeOnExit wipe(plain);
@@ -47,7 +47,8 @@ absl::Status WriteNoticeKeys(Database& database, const VaultKey& vault_key,
   return Settings(database).Set(kNoticeKeysSetting, vault_key.Seal(VaultKey::Sealed::kNoticeKeys, 0, plain));
 }
 
-absl::Status ChangeNoticeKeys(Vault& vault, const std::function<void(std::vector<NoticeKey>&)>& change) {
+absl::Status ChangeNoticeKeys(VaultWithRecords& vault,
+                              const std::function<void(std::vector<NoticeKey>&)>& change) {
   Database& database = vault.storage().database();
   ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
   ASSIGN_OR_RETURN(std::vector<NoticeKey> keys, ReadNoticeKeys(vault));
@@ -60,7 +61,7 @@ absl::Status ChangeNoticeKeys(Vault& vault, const std::function<void(std::vector
 
 }  // namespace
 
-absl::StatusOr<std::vector<NoticeKey>> LiveNoticeKeys(Vault& vault, uint64_t now_ms) {
+absl::StatusOr<std::vector<NoticeKey>> LiveNoticeKeys(VaultWithRecords& vault, uint64_t now_ms) {
   const auto has_ended = [&](const NoticeKey& key) { return key.until_ms <= now_ms; };
   ASSIGN_OR_RETURN(std::vector<NoticeKey> keys, ReadNoticeKeys(vault));
   if (std::erase_if(keys, has_ended) == 0) return keys;
@@ -69,7 +70,7 @@ absl::StatusOr<std::vector<NoticeKey>> LiveNoticeKeys(Vault& vault, uint64_t now
   return keys;
 }
 
-absl::Status ReplaceNoticeKey(Vault& vault, uint64_t now_ms, uint64_t overlap_days) {
+absl::Status ReplaceNoticeKey(VaultWithRecords& vault, uint64_t now_ms, uint64_t overlap_days) {
   RETURN_IF_ERROR(CheckIsStateWide(vault.log().actor()));
   // Without an overlap, a server whose clock is behind must not keep the keys either.
   const uint64_t end_ms = overlap_days == 0 ? 0 : now_ms + overlap_days * 86'400'000;
@@ -83,7 +84,7 @@ absl::Status ReplaceNoticeKey(Vault& vault, uint64_t now_ms, uint64_t overlap_da
   return transaction.Commit();
 }
 
-absl::Status KeepNoticeKeys(Vault& vault) {
+absl::Status KeepNoticeKeys(VaultWithRecords& vault) {
   return ChangeNoticeKeys(vault, [](const auto&) {});
 }
 
@@ -93,7 +94,7 @@ absl::Status MakeFirstNoticeKey(Database& database, const VaultKey& key) {
   return WriteNoticeKeys(database, key, keys);
 }
 
-absl::Status NoteNoticeKeyUsed(Vault& vault, const NoticeKey& used, const std::string& partner) {
+absl::Status NoteNoticeKeyUsed(VaultWithRecords& vault, const NoticeKey& used, const std::string& partner) {
   return ChangeNoticeKeys(vault, [&](std::vector<NoticeKey>& keys) {
     for (NoticeKey& key : keys) {
       if (key.seed.view() == used.seed.view()) key.used_by.insert(partner);
@@ -101,11 +102,11 @@ absl::Status NoteNoticeKeyUsed(Vault& vault, const NoticeKey& used, const std::s
   });
 }
 
-absl::Status NoteMisaddressedNotice(Vault& vault, uint64_t now_ms) {
+absl::Status NoteMisaddressedNotice(VaultWithRecords& vault, uint64_t now_ms) {
   return Settings(vault.storage().database()).Set(kMisaddressedSetting, now_ms);
 }
 
-absl::StatusOr<uint64_t> LastMisaddressedNoticeMs(Vault& vault) {
+absl::StatusOr<uint64_t> LastMisaddressedNoticeMs(VaultWithRecords& vault) {
   ASSIGN_OR_RETURN(const auto time_ms, Settings(vault.storage().database()).Number(kMisaddressedSetting));
   return time_ms.value_or(0);
 }

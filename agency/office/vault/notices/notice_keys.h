@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "office/model/notice.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 
@@ -22,21 +22,22 @@ struct NoticeKey {
 
 // Deletes the replaced keys that have expired, and returns the rest, the current key first. Call it outside a
 // transaction.
-absl::StatusOr<std::vector<NoticeKey>> LiveNoticeKeys(Vault& vault, uint64_t now_ms);
+absl::StatusOr<std::vector<NoticeKey>> LiveNoticeKeys(VaultWithRecords& vault, uint64_t now_ms);
 // Makes a new current key, and logs the replacement. Earlier keys work for at most `overlap_days`, and then partners
 // need a new address card. When the vault's key is replaced ("re-keying"), call this function last, so that the old
 // vault key cannot decrypt the new notice key.
-absl::Status ReplaceNoticeKey(Vault& vault, uint64_t now_ms, uint64_t overlap_days = kNoticeKeyOverlapDays);
+absl::Status ReplaceNoticeKey(VaultWithRecords& vault, uint64_t now_ms,
+                              uint64_t overlap_days = kNoticeKeyOverlapDays);
 // If the notice key is still derived from the vault's key, stores the notice key so that re-keying does not change it.
 // Call this function before re-keying.
-absl::Status KeepNoticeKeys(Vault& vault);
+absl::Status KeepNoticeKeys(VaultWithRecords& vault);
 // Call this within the transaction that creates a vault.
 absl::Status MakeFirstNoticeKey(Database& database, const VaultKey& key);
 // Adds `partner` to the `used_by` of the stored key `used`.
-absl::Status NoteNoticeKeyUsed(Vault& vault, const NoticeKey& used, const std::string& partner);
+absl::Status NoteNoticeKeyUsed(VaultWithRecords& vault, const NoticeKey& used, const std::string& partner);
 
 // These write and read the time at which a notice last came for a key that the vault lacks. It is 0 at first.
-absl::Status NoteMisaddressedNotice(Vault& vault, uint64_t now_ms);
-absl::StatusOr<uint64_t> LastMisaddressedNoticeMs(Vault& vault);
+absl::Status NoteMisaddressedNotice(VaultWithRecords& vault, uint64_t now_ms);
+absl::StatusOr<uint64_t> LastMisaddressedNoticeMs(VaultWithRecords& vault);
 
 }  // namespace symbolon::office

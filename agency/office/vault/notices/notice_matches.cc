@@ -4,8 +4,8 @@
 #include <set>
 
 #include "base/status_macros.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/notices/notice_store.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -27,7 +27,8 @@ bool HasSameIdentity(const identity::Record& before, const identity::Record& aft
 
 }  // namespace
 
-NoticeMatches::NoticeMatches(Vault& vault) : vault_(vault), database_(vault.storage().database()) {}
+NoticeMatches::NoticeMatches(VaultWithRecords& vault)
+    : vault_(vault), database_(vault.storage().database()) {}
 
 absl::Status NoticeMatches::Demand(uint64_t notice) {
   return database_.Run(

@@ -8,28 +8,9 @@
 #include <vector>
 
 #include "office/rules/people.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
-
-// `due_comparisons` is the queue (DueComparison).
-// `notice_matches` has a row for each record that matches a notice. `record` is the id of the record's first version.
-// Despite its name, `is_decided` has three values: 0 if the match awaits a clerk, 1 if it is decided, and 2 if a clerk
-// has decided that the record is about another person.
-// `notice_keys` indexes the notices from partner agencies by hashes of the deceased's names and numbers.
-// `dispatch_reissues` lists the record versions that are unchanged reissues of a version reported to a partner agency.
-inline constexpr char kNoticeMatchSchema[] = R"(
-CREATE TABLE IF NOT EXISTS due_comparisons (notice INTEGER PRIMARY KEY, round INTEGER NOT NULL, is_unread INTEGER NOT NULL);
-CREATE TABLE IF NOT EXISTS notice_matches (notice INTEGER, record INTEGER, is_decided INTEGER NOT NULL,
-  PRIMARY KEY (notice, record)) WITHOUT ROWID;
-CREATE INDEX IF NOT EXISTS matched_records ON notice_matches (record);
-CREATE TABLE IF NOT EXISTS notice_keys (notice INTEGER, hash INTEGER, PRIMARY KEY (notice, hash)) WITHOUT ROWID;
-CREATE INDEX IF NOT EXISTS notice_hashes ON notice_keys (hash);
-CREATE TRIGGER IF NOT EXISTS no_content AFTER UPDATE OF content ON notices WHEN new.content IS NULL
-  BEGIN DELETE FROM notice_keys WHERE notice = new.id; END;
-CREATE TABLE IF NOT EXISTS dispatch_reissues (id INTEGER PRIMARY KEY);
-CREATE TRIGGER IF NOT EXISTS not_reissued AFTER DELETE ON records BEGIN DELETE FROM dispatch_reissues WHERE id = old.id; END;
-)";
 
 // A queued comparison of one notice with the records.
 struct DueComparison {
@@ -41,7 +22,7 @@ struct DueComparison {
 // The class is cheap to make, and not thread-safe. Methods that write need a transaction.
 class NoticeMatches {
  public:
-  explicit NoticeMatches(Vault& vault);
+  explicit NoticeMatches(VaultWithRecords& vault);
 
   // These queue the comparison of one notice, and of all notices.
   absl::Status Demand(uint64_t notice);
@@ -83,7 +64,7 @@ class NoticeMatches {
  private:
   absl::Status NoteVersion(RecordId id, const HeldRecord& held);
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
 };
 

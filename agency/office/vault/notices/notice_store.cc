@@ -11,11 +11,11 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "ledger/entries/batch.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/notice_matches.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/records/causes.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -35,7 +35,7 @@ uint64_t MarkOfThread(const std::string& partner, uint64_t thread) {
 
 }  // namespace
 
-NoticeStore::NoticeStore(Vault& vault) : vault_(vault), database_(vault.storage().database()) {}
+NoticeStore::NoticeStore(VaultWithRecords& vault) : vault_(vault), database_(vault.storage().database()) {}
 
 absl::StatusOr<RecordId> NoticeStore::Position(const std::string& walk) {
   ASSIGN_OR_RETURN(const std::optional<uint64_t> id, Settings(database_).Number("walk " + walk));
@@ -46,20 +46,20 @@ absl::Status NoticeStore::SetPosition(const std::string& walk, RecordId id) {
   return Settings(database_).Set("walk " + walk, id.value());
 }
 
-absl::StatusOr<Bytes> StoredPartnerList(Vault& vault) {
+absl::StatusOr<Bytes> StoredPartnerList(VaultWithRecords& vault) {
   return vault.storage().SealedSetting("partners", VaultKey::Sealed::kPartners);
 }
 
-absl::StatusOr<std::string> LastNoticesFolder(Vault& vault) {
+absl::StatusOr<std::string> LastNoticesFolder(VaultWithRecords& vault) {
   ASSIGN_OR_RETURN(const auto folder, Settings(vault.storage().database()).Get("notices folder"));
   return folder.value_or("");
 }
 
-absl::Status SetLastNoticesFolder(Vault& vault, const std::string& folder) {
+absl::Status SetLastNoticesFolder(VaultWithRecords& vault, const std::string& folder) {
   return Settings(vault.storage().database()).Set("notices folder", folder);
 }
 
-absl::Status StorePartnerList(Vault& vault, ByteView all) {
+absl::Status StorePartnerList(VaultWithRecords& vault, ByteView all) {
   return vault.storage().SetSealedSetting("partners", VaultKey::Sealed::kPartners, all);
 }
 
@@ -362,7 +362,8 @@ absl::Status NoticeStore::NoteRestored() {
   return Settings(database_).Set(kRestoredBelow, next.value());
 }
 
-absl::Status NoticeStore::TakeOver(const WritePermit& /*permit*/, Vault& source, const MergedVault& merged) {
+absl::Status NoticeStore::TakeOver(const WritePermit& /*permit*/, VaultWithRecords& source,
+                                   const MergedVault& merged) {
   NoticeStore other(source);
   std::map<uint64_t, uint64_t> ids;
   ASSIGN_OR_RETURN(const auto all, other.database_.Integers("SELECT id FROM notices ORDER BY id"));
@@ -403,7 +404,7 @@ absl::Status NoticeStore::TakeOver(const WritePermit& /*permit*/, Vault& source,
   return restored ? Settings(database_).Set(kRestoredBelow, *restored + merged.offset) : absl::OkStatus();
 }
 
-absl::StatusOr<bool> IsDeceased(Vault& vault, RecordId id) {
+absl::StatusOr<bool> IsDeceased(VaultWithRecords& vault, RecordId id) {
   ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, id));
   return HasCause(suspension.causes, Cause::kDeath);
 }

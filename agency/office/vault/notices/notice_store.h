@@ -12,7 +12,8 @@
 #include <vector>
 
 #include "office/model/notice.h"
-#include "office/vault/vault.h"
+#include "office/model/write_permit.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 
@@ -23,7 +24,7 @@ inline constexpr char kRecordsWalk[] = "records";
 // The class is not thread-safe.
 class NoticeStore {
  public:
-  explicit NoticeStore(Vault& vault);
+  explicit NoticeStore(VaultWithRecords& vault);
 
   absl::StatusOr<Transaction> Begin() { return Transaction::Begin(database_); }
 
@@ -87,7 +88,7 @@ class NoticeStore {
   // restore.
   absl::Status NoteRestored();
   // Copies the notices of `source`, a vault that is being merged into this vault. Call it in the merge's transaction.
-  absl::Status TakeOver(const WritePermit& permit, Vault& source, const MergedVault& merged);
+  absl::Status TakeOver(const WritePermit& permit, VaultWithRecords& source, const MergedVault& merged);
 
  private:
   // Counts the batches of protection statuses (records of refugees and the like) that the vault has lost.
@@ -95,19 +96,19 @@ class NoticeStore {
   absl::StatusOr<std::vector<Dispatch>> ReadDispatches(const std::string& where,
                                                        const std::vector<uint64_t>& parameters);
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
 };
 
 // These read and write the list of partners, which notices/partners.h encodes.
-absl::StatusOr<Bytes> StoredPartnerList(Vault& vault);
-absl::Status StorePartnerList(Vault& vault, ByteView all);
+absl::StatusOr<Bytes> StoredPartnerList(VaultWithRecords& vault);
+absl::Status StorePartnerList(VaultWithRecords& vault, ByteView all);
 
 // These read and write the folder into which notices were last written, which is empty at first.
-absl::StatusOr<std::string> LastNoticesFolder(Vault& vault);
-absl::Status SetLastNoticesFolder(Vault& vault, const std::string& folder);
+absl::StatusOr<std::string> LastNoticesFolder(VaultWithRecords& vault);
+absl::Status SetLastNoticesFolder(VaultWithRecords& vault, const std::string& folder);
 
 // Tells whether the record is suspended because its person has died.
-absl::StatusOr<bool> IsDeceased(Vault& vault, RecordId id);
+absl::StatusOr<bool> IsDeceased(VaultWithRecords& vault, RecordId id);
 
 }  // namespace symbolon::office

@@ -8,10 +8,10 @@
 
 #include "base/status_macros.h"
 #include "office/rules/flight.h"
-#include "office/vault/maintenance/upgrade.h"
-#include "office/vault/maintenance/upgrade_progress.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/upgrade_progress.h"
+#include "office/vault/database/vault_format.h"
+#include "office/vault/records/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {
@@ -28,13 +28,13 @@ std::set<uint64_t> WideHashes(const VaultKey& key, const std::vector<NamedPerson
   return hashes;
 }
 
-std::string AdditionPrefix(Vault& vault) {
+std::string AdditionPrefix(VaultWithRecords& vault) {
   return fmt::format("protected {} ", RecoveryNotes(vault).NumbersMark());
 }
 
 // One damaged record must not keep the vault from opening.
-absl::StatusOr<std::vector<std::optional<HeldRecord>>> UndamagedRecords(Vault& vault, RecordId first,
-                                                                        uint64_t count) {
+absl::StatusOr<std::vector<std::optional<HeldRecord>>> UndamagedRecords(VaultWithRecords& vault,
+                                                                        RecordId first, uint64_t count) {
   auto all = vault.records().RecordsOf(first, count);
   if (!absl::IsDataLoss(all.status())) return all;
   all.emplace(count);
@@ -53,7 +53,8 @@ bool IdentityHasWord(const identity::Record& kept, const std::string& word) {
 
 }  // namespace
 
-ProtectedPeople::ProtectedPeople(Vault& vault) : vault_(vault), database_(vault.storage().database()) {}
+ProtectedPeople::ProtectedPeople(VaultWithRecords& vault)
+    : vault_(vault), database_(vault.storage().database()) {}
 
 uint64_t ProtectedPeople::MarkOf(const identity::Record& kept) const {
   Bytes plain = EncodeRecordWithSecret(kept, "", {});
@@ -286,7 +287,7 @@ absl::Status ProtectedPeople::CatchUp(UpgradeProgress& progress) {
   return transaction.Commit();
 }
 
-absl::Status ProtectedPeople::TakeOver(Vault& source, uint64_t offset) {
+absl::Status ProtectedPeople::TakeOver(VaultWithRecords& source, uint64_t offset) {
   ProtectedPeople other(source);
   ASSIGN_OR_RETURN(const auto marks, other.database_.Integers("SELECT mark FROM protected_people"));
   for (const uint64_t mark : marks) {

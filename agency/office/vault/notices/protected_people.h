@@ -9,24 +9,14 @@
 #include <vector>
 
 #include "office/rules/people.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
-
-// `mark` is a keyed hash of the identity. The trigger is needed because the ids of a batch that the ledger
-// refuses are reused.
-inline constexpr char kProtectionSchema[] = R"(
-CREATE TABLE IF NOT EXISTS protected_people (mark INTEGER PRIMARY KEY, sealed BLOB NOT NULL);
-CREATE TABLE IF NOT EXISTS protected_keys (hash INTEGER, mark INTEGER, PRIMARY KEY (hash, mark)) WITHOUT ROWID;
-CREATE TABLE IF NOT EXISTS protected_versions (id INTEGER PRIMARY KEY, mark INTEGER NOT NULL);
-CREATE INDEX IF NOT EXISTS protected_marks ON protected_versions (mark);
-CREATE TRIGGER IF NOT EXISTS unprotected AFTER DELETE ON records BEGIN DELETE FROM protected_versions WHERE id = old.id; END;
-)";
 
 // The class is cheap to make, checks no access, and is not thread-safe.
 class ProtectedPeople {
  public:
-  explicit ProtectedPeople(Vault& vault);
+  explicit ProtectedPeople(VaultWithRecords& vault);
 
   // A record to examine for protected people.
   struct Seen {
@@ -65,7 +55,7 @@ class ProtectedPeople {
   // Updates the identities for the records that older releases have added or erased. It commits in steps.
   absl::Status CatchUp(class UpgradeProgress& progress);
   // Copies the identities from `source`, a vault that is being merged into this vault. Adds `offset` to the record ids.
-  absl::Status TakeOver(Vault& source, uint64_t offset);
+  absl::Status TakeOver(VaultWithRecords& source, uint64_t offset);
 
  private:
   uint64_t MarkOf(const identity::Record& kept) const;
@@ -81,7 +71,7 @@ class ProtectedPeople {
   // the identity.
   absl::Status EraseUnlinkedLike(const identity::Record& erased);
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
 };
 

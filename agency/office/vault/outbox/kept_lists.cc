@@ -6,7 +6,7 @@
 
 #include "base/status_macros.h"
 #include "client/documents/status_list.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -22,8 +22,8 @@ ledger::StatusRuns::const_iterator FirstRunFrom(const ledger::StatusRuns& runs, 
 }
 
 // Places the changes of a few batches from this attestation on. Returns the number at which to go on.
-absl::StatusOr<uint64_t> PlaceChanges(Vault& vault, const ledger::StatusRuns& changes, uint64_t from,
-                                      ChangesByList& placed) {
+absl::StatusOr<uint64_t> PlaceChanges(VaultWithRecords& vault, const ledger::StatusRuns& changes,
+                                      uint64_t from, ChangesByList& placed) {
   ASSIGN_OR_RETURN(Statement get,
                    vault.storage().database().UseWith(
                        "SELECT first, attestation, attestation + count FROM batches WHERE attestation >= "
@@ -49,11 +49,11 @@ absl::StatusOr<uint64_t> PlaceChanges(Vault& vault, const ledger::StatusRuns& ch
 
 }  // namespace
 
-KeptLists::KeptLists(Vault& vault, Bytes stamp)
+KeptLists::KeptLists(VaultWithRecords& vault, Bytes stamp)
     : vault_(vault), database_(vault.storage().database()), stamp_(std::move(stamp)) {}
 
 // A lost batch gets its ids only after its revocation, which Apply may have passed over.
-absl::StatusOr<KeptLists> KeptLists::Open(Vault& vault) {
+absl::StatusOr<KeptLists> KeptLists::Open(VaultWithRecords& vault) {
   ASSIGN_OR_RETURN(const auto lost,
                    vault.storage().database().Integer(
                        "SELECT first FROM batches WHERE length(receipt) = 0 ORDER BY first DESC LIMIT 1"));

@@ -9,20 +9,15 @@
 #include <vector>
 
 #include "ledger/snapshot/status_runs.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
-
-inline constexpr char kKeptListsSchema[] = R"(
-CREATE TABLE IF NOT EXISTS kept_lists (list INTEGER PRIMARY KEY, sealed BLOB NOT NULL);
-CREATE INDEX IF NOT EXISTS batches_lost ON batches (first) WHERE length(receipt) = 0;
-)";
 
 class KeptLists {
  public:
   // Opens the cache. Its contents are ignored if the vault has since moved to a successor network, or has found that
   // it lost a batch of records.
-  static absl::StatusOr<KeptLists> Open(Vault& vault);
+  static absl::StatusOr<KeptLists> Open(VaultWithRecords& vault);
 
   // Returns the ledger entry up to which all cached lists are current. If it returns nullopt, do not use the cache.
   absl::StatusOr<std::optional<uint64_t>> Position();
@@ -38,9 +33,9 @@ class KeptLists {
   absl::Status Apply(const ledger::StatusRuns& changes);
 
  private:
-  KeptLists(Vault& vault, Bytes stamp);
+  KeptLists(VaultWithRecords& vault, Bytes stamp);
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
   // The prefix of every valid cache entry. It changes when the vault moves to another network or loses a batch.
   Bytes stamp_;

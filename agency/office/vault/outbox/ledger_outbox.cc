@@ -8,17 +8,18 @@
 
 #include "base/status_macros.h"
 #include "client/documents/status_list.h"
-#include "client/patience.h"
+#include "client/nodes/patience.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/log/log_index.h"
 #include "office/vault/records/causes.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 namespace {
 
 // The outbox stores no times, but the log does. An old log may have no index, and then the publication must do.
-absl::StatusOr<uint64_t> TimeOfLastChange(Vault& vault, Database& database, RecordId id) {
+absl::StatusOr<uint64_t> TimeOfLastChange(VaultWithRecords& vault, Database& database, RecordId id) {
   ASSIGN_OR_RETURN(std::vector<uint64_t> lines, LogIndex(database, vault.key()).LinesAbout(id));
   ASSIGN_OR_RETURN(const LogHead head, vault.log().Head());
   std::ranges::sort(lines, std::greater());
@@ -42,6 +43,8 @@ absl::Status AsUnsent(const absl::Status& status, std::string_view what) {
           "as soon as a node answers. Without one, run `symbolon records waiting --send`. The cause",
           what));
 }
+
+LedgerOutbox::LedgerOutbox(VaultWithRecords& vault) : vault_(vault), database_(vault.storage().database()) {}
 
 absl::StatusOr<std::vector<RecordId>> LedgerOutbox::Pending() {
   return database_.Integers<RecordId>(sql::kPendingBatches);
@@ -103,11 +106,6 @@ absl::StatusOr<std::vector<DueChange>> LedgerOutbox::Due(size_t most) {
 absl::StatusOr<std::vector<AttestationNumber>> LedgerOutbox::DueSuspensions(uint64_t most,
                                                                             AttestationNumber from) {
   return database_.Integers<AttestationNumber>(sql::kDueSuspensions, from, most);
-}
-
-absl::StatusOr<bool> LedgerOutbox::IsSuspensionDue(AttestationNumber attestation) {
-  ASSIGN_OR_RETURN(const bool is_due, database_.HasRow(sql::kIsSuspensionDue, attestation));
-  return is_due ? vault_.records().IsSuspended(attestation) : false;
 }
 
 absl::StatusOr<bool> LedgerOutbox::IsUnsent(const Version& version) {

@@ -13,7 +13,7 @@
 
 namespace symbolon::office {
 
-class Vault;
+class VaultWithRecords;
 
 // A status list older than this is signed again when a document that it covers is issued.
 inline constexpr uint64_t kListIsNewMs = 3'600'000;
@@ -29,7 +29,7 @@ absl::Status AsUnsent(const absl::Status& status, std::string_view what);
 
 class LedgerOutbox {
  public:
-  LedgerOutbox(Vault& vault, Database& database) : vault_(vault), database_(database) {}
+  explicit LedgerOutbox(VaultWithRecords& vault);
 
   // Returns the first id of each batch that has no receipt, the oldest first.
   absl::StatusOr<std::vector<RecordId>> Pending();
@@ -39,8 +39,6 @@ class LedgerOutbox {
   // Returns the attestations whose suspension or reinstatement is to be sent.
   absl::StatusOr<std::vector<AttestationNumber>> DueSuspensions(uint64_t most = INT64_MAX,
                                                                 AttestationNumber from = {});
-  // Tells whether the attestation is suspended, and the ledger may not know that yet.
-  absl::StatusOr<bool> IsSuspensionDue(AttestationNumber attestation);
   // Tells whether the ledger may lack this version, or a change of its status.
   absl::StatusOr<bool> IsUnsent(const Version& version);
   // Returns the oldest new record or status change that waits for the ledger, if there is one.
@@ -55,7 +53,7 @@ class LedgerOutbox {
   absl::StatusOr<std::map<uint64_t, uint64_t>> SignedLists();
 
  private:
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
 };
 

@@ -2,7 +2,8 @@
 
 #include "base/status_macros.h"
 #include "ledger/entries/batch.h"
-#include "office/vault/vault.h"
+#include "office/vault/database/open_database.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 

@@ -6,9 +6,9 @@
 #include "base/text_encoding.h"
 #include "identity/canonical/number.h"
 #include "ledger/entries/batch.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/search/people_index.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -16,14 +16,14 @@ namespace {
 constexpr char kLiftLimit[] = "UPDATE tag_limits SET scope = 0, is_due = 1 WHERE id = ? AND scope IN (2, 3)";
 
 // The note goes by the number, because it is older than the record, and must outlast corrections.
-std::string SealWaitSetting(const Vault& vault, const identity::RecordType& type, ByteView number) {
+std::string SealWaitSetting(const VaultWithSearch& vault, const identity::RecordType& type, ByteView number) {
   return fmt::format("tags wait {}",
                      vault.key().first().NumberHash(fmt::format("tags wait:{}:{}", type.name, number)));
 }
 
 }  // namespace
 
-TagLimits::TagLimits(Vault& vault) : vault_(vault), database_(vault.storage().database()) {}
+TagLimits::TagLimits(VaultWithSearch& vault) : vault_(vault), database_(vault.storage().database()) {}
 
 absl::StatusOr<TagScope> TagLimits::ScopeOf(RecordId id) {
   ASSIGN_OR_RETURN(const auto scope, database_.Integer("SELECT scope FROM tag_limits WHERE id = ?", id));
@@ -159,7 +159,7 @@ absl::Status TagLimits::Confirm(const Digest& mapping) {
   return transaction.Commit();
 }
 
-absl::Status TagLimits::FinishMerge(Vault& source, OfficeId office) {
+absl::Status TagLimits::FinishMerge(VaultWithSearch& source, OfficeId office) {
   ASSIGN_OR_RETURN(const bool has_limits, database_.HasRow("SELECT 1 FROM tag_limits LIMIT 1"));
   if (has_limits) RETURN_IF_ERROR(RefuseOlderPrograms(database_));
   ASSIGN_OR_RETURN(Statement get, source.storage().database().Use("SELECT mapping FROM confirmed_mappings"));

@@ -8,15 +8,9 @@
 #include <map>
 
 #include "office/rules/tag_scope.h"
-#include "office/vault/vault.h"
+#include "office/vault/search/vault_with_search.h"
 
 namespace symbolon::office {
-
-inline constexpr char kTagLimitsSchema[] = R"(
-CREATE TABLE IF NOT EXISTS tag_limits (id INTEGER PRIMARY KEY, scope INTEGER NOT NULL, is_due INTEGER NOT NULL);
-CREATE INDEX IF NOT EXISTS tags_due ON tag_limits (id) WHERE is_due = 1;
-CREATE TABLE IF NOT EXISTS confirmed_mappings (office INTEGER, mapping BLOB, PRIMARY KEY (office, mapping)) WITHOUT ROWID;
-)";
 
 struct TagLimit {
   // Says which tags the version may have: all, only the tag for its certificate or document number, or none.
@@ -30,7 +24,7 @@ struct TagLimit {
 // The class is cheap to make. It works within the caller's transaction, if there is one.
 class TagLimits {
  public:
-  explicit TagLimits(Vault& vault);
+  explicit TagLimits(VaultWithSearch& vault);
 
   absl::StatusOr<TagScope> ScopeOf(RecordId id);
   // Computes the scope for a version that is about to be stored.
@@ -65,10 +59,10 @@ class TagLimits {
   absl::StatusOr<bool> IsConfirmed(const Digest& mapping);
   absl::Status Confirm(const Digest& mapping);
   // Copies the confirmations of the merged vault `source` to `office`. Call it after copying that vault's tag limits.
-  absl::Status FinishMerge(Vault& source, OfficeId office);
+  absl::Status FinishMerge(VaultWithSearch& source, OfficeId office);
 
  private:
-  Vault& vault_;
+  VaultWithSearch& vault_;
   Database& database_;
 };
 

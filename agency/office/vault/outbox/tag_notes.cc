@@ -2,17 +2,17 @@
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
 
 namespace symbolon::office {
 
-uint64_t MarkOfKeys(const Vault& vault, const std::vector<ledger::LookupKey>& keys) {
+uint64_t MarkOfKeys(const VaultWithRecords& vault, const std::vector<ledger::LookupKey>& keys) {
   Bytes all = "look-up keys";
   for (const ledger::LookupKey& key : keys) all += View(key.key);
   return keys.empty() ? 0 : vault.key().first().NumberHash(all);
 }
 
-TagNotes::TagNotes(Vault& vault, uint64_t keys)
+TagNotes::TagNotes(VaultWithRecords& vault, uint64_t keys)
     : database_(vault.storage().database()), keys_(keys), moves_(vault.network().moves()) {}
 
 // It only sums up notes of the same database, and passes no pending batch. So it stays true after a restore, and whoever writes last.

@@ -8,7 +8,7 @@
 #include <optional>
 
 #include "ledger/proofs/trust.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 
@@ -25,13 +25,13 @@ struct BatchToTag : AttestedBatch {
 enum class TagPass : uint8_t { kOrdinaryNotBegun = 0, kOrdinary = 1, kLimited = 2, kDue = 3 };
 
 // Returns a fingerprint of all look-up keys of the agency, or 0 if it has none.
-uint64_t MarkOfKeys(const Vault& vault, const std::vector<ledger::LookupKey>& keys);
+uint64_t MarkOfKeys(const VaultWithRecords& vault, const std::vector<ledger::LookupKey>& keys);
 
 // The class is not thread-safe.
 class TagNotes {
  public:
   // `keys` is the fingerprint from MarkOfKeys. Progress that was stored under another fingerprint is ignored.
-  TagNotes(Vault& vault, uint64_t keys);
+  TagNotes(VaultWithRecords& vault, uint64_t keys);
 
   // Advances the stored position below which all batches are tagged. Take and CountAll then read only later batches.
   absl::Status RaiseWatermark();

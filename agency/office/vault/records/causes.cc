@@ -2,14 +2,16 @@
 
 #include <fmt/format.h>
 
+#include <cstdlib>
+#include <cstring>
 #include <map>
 
 #include "base/encoding.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
-#include "office/vault/vault.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/vault_format.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 namespace {
@@ -26,11 +28,24 @@ constexpr char kAfterGround = '\n';
 void WriteGrounds(const Causes& causes, Writer& out) {
   for (const Cause& cause : causes) {
     if (cause.kind == Cause::kTable && cause.ground != Cause::kUnknown)
-      out.U8(1).U8(cause.kind).Vec16(std::string(Cause::kNames[cause.ground]) + kAfterGround + cause.source);
+      out.U8(1)
+          .U8(cause.kind)
+          .Vec16(std::string(Cause::kNames[cause.ground]) + kAfterGround + cause.Reference());
   }
 }
 
-absl::Status AddCauseSources(Vault& vault, RecordIdentity record, Suspension& suspension) {
+// The vault stores Cause::Reference.
+void DecodeDuplicate(Cause& cause) {
+  const size_t end = cause.source.find(Cause::kForDuplicate);
+  if (end == std::string::npos) return;
+  Cause decoded = cause;
+  decoded.source.resize(end);
+  decoded.duplicate =
+      std::strtoull(cause.source.c_str() + end + std::strlen(Cause::kForDuplicate), nullptr, 10);
+  if (decoded.Reference() == cause.source) cause = std::move(decoded);
+}
+
+absl::Status AddCauseSources(VaultWithRecords& vault, RecordIdentity record, Suspension& suspension) {
   ASSIGN_OR_RETURN(const Bytes plain,
                    vault.storage().SealedSetting(SourcesSetting(record), VaultKey::Sealed::kCauseSources));
   const Causes kinds = suspension.causes;
@@ -46,6 +61,7 @@ absl::Status AddCauseSources(Vault& vault, RecordIdentity record, Suspension& su
     }
     if (cause.kind == Cause::kTable && grounds.contains(cause.source))
       cause.ground = grounds.at(cause.source);
+    if (cause.kind == Cause::kTable) DecodeDuplicate(cause);
     if (is_lifted) suspension.lifted.insert(cause);
     if (is_lifted || !kinds.contains({cause.kind})) continue;
     if (seen.insert(cause.kind).second) suspension.causes.erase({cause.kind});
@@ -58,7 +74,7 @@ absl::Status AddCauseSources(Vault& vault, RecordIdentity record, Suspension& su
 
 // Older releases and the recovery from the ledger store only a status. So a valid attestation has no causes, whatever rows
 // are left, and a suspended one has at least an unknown cause.
-absl::StatusOr<Suspension> SuspensionOf(Vault& vault, RecordId id) {
+absl::StatusOr<Suspension> SuspensionOf(VaultWithRecords& vault, RecordId id) {
   Suspension suspension;
   ASSIGN_OR_RETURN(const Version last, LastAttestedVersion(vault, id));
   ASSIGN_OR_RETURN(const bool is_suspended, vault.records().IsSuspended(last.attestation));
@@ -78,7 +94,7 @@ absl::StatusOr<Suspension> SuspensionOf(Vault& vault, RecordId id) {
   return suspension;
 }
 
-absl::StatusOr<std::vector<RecordId>> SuspendedBy(Vault& vault, const Cause& cause) {
+absl::StatusOr<std::vector<RecordId>> SuspendedBy(VaultWithRecords& vault, const Cause& cause) {
   ASSIGN_OR_RETURN(
       std::vector<RecordId> ids,
       vault.storage().database().Integers<RecordId>(
@@ -90,13 +106,13 @@ absl::StatusOr<std::vector<RecordId>> SuspendedBy(Vault& vault, const Cause& cau
   return ids;
 }
 
-absl::StatusOr<Version> LastAttestedVersion(Vault& vault, RecordId id) {
+absl::StatusOr<Version> LastAttestedVersion(VaultWithRecords& vault, RecordId id) {
   ASSIGN_OR_RETURN(id, vault.records().NewestVersionOf(id));
   ASSIGN_OR_RETURN(const Version newest, vault.records().Get(id));
   return newest.attestation || !newest.replaces ? newest : vault.records().Get(*newest.replaces);
 }
 
-absl::Status StoreCauses(Vault& vault, RecordIdentity record, const Suspension& suspension) {
+absl::Status StoreCauses(VaultWithRecords& vault, RecordIdentity record, const Suspension& suspension) {
   Database& database = vault.storage().database();
   RETURN_IF_ERROR(database.Run("DELETE FROM causes WHERE record = ?", record));
   RETURN_IF_ERROR(EraseCauseSources(database, record));
@@ -107,7 +123,7 @@ absl::Status StoreCauses(Vault& vault, RecordIdentity record, const Suspension& 
   for (const bool is_lifted : {false, true}) {
     for (const Cause& cause : is_lifted ? suspension.lifted : suspension.causes) {
       has_sources |= !cause.source.empty();
-      if (cause.notice == 0) sources.U8(is_lifted ? 1 : 0).U8(cause.kind).Vec16(cause.source);
+      if (cause.notice == 0) sources.U8(is_lifted ? 1 : 0).U8(cause.kind).Vec16(cause.Reference());
       if (is_lifted && !cause.source.empty()) continue;
       RETURN_IF_ERROR(database.Run("INSERT INTO causes VALUES (?, ?, ?, ?) ON CONFLICT DO NOTHING", record,
                                    uint64_t{cause.kind}, cause.notice, uint64_t{is_lifted}));
@@ -123,7 +139,7 @@ absl::Status EraseCauseSources(Database& database, RecordIdentity record) {
   return Settings(database).Remove(SourcesSetting(record));
 }
 
-absl::Status TakeOverCauseSources(Vault& vault, Vault& source, uint64_t offset) {
+absl::Status TakeOverCauseSources(VaultWithRecords& vault, VaultWithRecords& source, uint64_t offset) {
   ASSIGN_OR_RETURN(const auto records,
                    source.storage().database().Integers("SELECT DISTINCT record FROM causes"));
   for (const uint64_t record : records) {
@@ -149,6 +165,14 @@ absl::Status AddRestoreCause(Database& database) {
                         "ON CONFLICT (record, kind, notice) DO UPDATE SET is_lifted = 0 RETURNING record",
                         uint64_t{Cause::kRestore}));
   return doubted.empty() ? absl::OkStatus() : RetireFormerCauses(database);
+}
+
+absl::Status RetireFormerCauses(Database& database) {
+  ASSIGN_OR_RETURN(const bool is_retired, Settings(database).Has(kFormerCausesRetired));
+  if (is_retired) return absl::OkStatus();
+  RETURN_IF_ERROR(database.Execute("DELETE FROM table_suspensions; DELETE FROM deceased"));
+  RETURN_IF_ERROR(Settings(database).Set(kFormerCausesRetired, ""));
+  return RefuseOlderPrograms(database);
 }
 
 }  // namespace symbolon::office

@@ -4,15 +4,15 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/queries.h"
-#include "office/vault/search/number_shape.h"
-#include "office/vault/vault.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 
-Filings::Filings(Vault& vault)
-    : vault_(vault), database_(vault.storage().database()), cache_(vault.storage().filings()) {}
+Filings::Filings(VaultWithRecords& vault)
+    : vault_(vault), database_(vault.storage().database()), cache_(vault.filings_cache()) {}
 
 absl::Status Filings::Reload() {
   ASSIGN_OR_RETURN(const std::optional<uint64_t> changes, Settings(database_).Number(kRefilings));
@@ -81,7 +81,7 @@ absl::StatusOr<std::vector<RecordId>> Filings::OwnedBy(OfficeId office, RecordId
 std::vector<OfficeId> Filings::Lineage(const identity::RecordType& type,
                                        std::optional<OfficeId> office) const {
   std::vector<OfficeId> all = {office.value_or(vault_.log().office())};
-  if (!vault_.search().HasLocalNumbers(type)) return all;
+  if (!vault_.hashes().HasLocalNumbers(type)) return all;
   if (all[0] != kWholeAgency) all.push_back(kWholeAgency);
   if (const auto former = cache_.predecessors.find(all[0]); former != cache_.predecessors.end())
     all.insert(all.end(), former->second.upper_bound(kWholeAgency), former->second.end());

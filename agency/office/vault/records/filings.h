@@ -15,20 +15,8 @@
 
 namespace symbolon::office {
 
-class Vault;
+class VaultWithRecords;
 
-// `filings` has all register numbers of each renumbered record. `former_numbers` has the hashes of a version's
-// earlier numbers; the current hash is in `records`. `predecessors` lists the offices that have handed records over
-// to each office.
-inline constexpr char kFilingSchema[] = R"(
-CREATE TABLE IF NOT EXISTS filings (record INTEGER, place INTEGER, word INTEGER NOT NULL, sealed BLOB NOT NULL,
-                                    PRIMARY KEY (record, place)) WITHOUT ROWID;
-CREATE INDEX IF NOT EXISTS filing_words ON filings (word);
-CREATE TABLE IF NOT EXISTS former_numbers (id INTEGER, number INTEGER, PRIMARY KEY (id, number)) WITHOUT ROWID;
-CREATE INDEX IF NOT EXISTS former_keys ON former_numbers (number);
-CREATE TABLE IF NOT EXISTS predecessors (office INTEGER, former INTEGER, PRIMARY KEY (office, former)) WITHOUT ROWID;
-CREATE TABLE IF NOT EXISTS closed_offices (id INTEGER PRIMARY KEY);
-)";
 // This setting counts the changes of those tables.
 inline constexpr char kRefilings[] = "refilings";
 
@@ -48,7 +36,7 @@ class Filings {
     std::vector<OfficeId> closed{};
   };
 
-  explicit Filings(Vault& vault);
+  explicit Filings(VaultWithRecords& vault);
   absl::Status Reload();
   // False if no record was ever renumbered or handed over.
   bool is_used() const { return cache_.changes > 0; }
@@ -73,7 +61,7 @@ class Filings {
   absl::Status CheckIsOpen(OfficeId office) const;
 
  private:
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
   Cache& cache_;
 };

@@ -5,8 +5,8 @@
 
 #include "base/status_macros.h"
 #include "ledger/entries/batch.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/vault_format.h"
 #include "tables/proposal/proposal.h"
 
 namespace symbolon::office {
@@ -37,7 +37,7 @@ absl::StatusOr<std::vector<KeptRecord>> ReadKept(Database& database, const char*
 
 }  // namespace
 
-Retention::Retention(Vault& vault) : vault_(vault), database_(vault.storage().database()) {}
+Retention::Retention(VaultWithRecords& vault) : vault_(vault), database_(vault.storage().database()) {}
 
 absl::StatusOr<uint64_t> Retention::Period(const identity::RecordType& type) {
   ASSIGN_OR_RETURN(const std::optional<uint64_t> years, Settings(database_).Number(PeriodSetting(type)));
@@ -89,7 +89,7 @@ absl::Status Retention::PauseExpiry(uint64_t from_ms) {
   return Settings(database_).Set(kExpiryPause, std::max(until_ms, from_ms + kExpiryPauseMs));
 }
 
-absl::Status Retention::TakePauseOf(Vault& merged) {
+absl::Status Retention::TakePauseOf(VaultWithRecords& merged) {
   ASSIGN_OR_RETURN(const uint64_t until_ms, Retention(merged).PausedUntil());
   return until_ms == 0 ? absl::OkStatus() : PauseExpiry(until_ms - kExpiryPauseMs);
 }

@@ -8,22 +8,14 @@
 
 #include "absl/status/statusor.h"
 #include "office/model/retention.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
-
-// A version has a row only if its date differs from that of its batch. A record has the date of its newest version.
-inline constexpr char kRetentionSchema[] = R"(
-CREATE TABLE IF NOT EXISTS retention (id INTEGER PRIMARY KEY, until INTEGER NOT NULL);
-CREATE INDEX IF NOT EXISTS retention_ends ON retention (until);
-CREATE TRIGGER IF NOT EXISTS unkept AFTER UPDATE OF sealed ON records WHEN new.sealed IS NULL
-  BEGIN DELETE FROM retention WHERE id = new.id; END;
-)";
 
 // The class is not thread-safe. A period of 0 years means that there is none.
 class Retention {
  public:
-  explicit Retention(Vault& vault);
+  explicit Retention(VaultWithRecords& vault);
 
   // These read and set the agency's retention period in years, which applies to new records that specify no period.
   // Setting it is logged, and changes no stored date.
@@ -42,7 +34,7 @@ class Retention {
   // shortened.
   absl::Status PauseExpiry(uint64_t from_ms);
   // Adopts the pause of a vault that is being merged.
-  absl::Status TakePauseOf(Vault& merged);
+  absl::Status TakePauseOf(VaultWithRecords& merged);
   absl::StatusOr<uint64_t> PausedUntil();
 
   // Lists the records whose retention is over at this time, the earliest first. `office` selects their owner.
@@ -77,7 +69,7 @@ class Retention {
   // Returns the name of the setting in which RememberYears stores the current user's period.
   std::string OwnSetting(const identity::RecordType& type) const;
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
 };
 

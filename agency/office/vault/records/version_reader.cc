@@ -12,10 +12,10 @@
 #include "ledger/entries/batch.h"
 #include "ledger/proofs/receipt.h"
 #include "office/vault/database/queries.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/search/number_shape.h"
-#include "office/vault/staff/offices.h"
-#include "office/vault/vault.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/recovery_notes.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 
@@ -81,10 +81,9 @@ absl::StatusOr<HeldRecord> VersionReader::SettledRecord(RecordId id) {
   ASSIGN_OR_RETURN(HeldRecord held, Record(id));
   ASSIGN_OR_RETURN(const BatchRow row, BatchOf(id));
   // Until the ledger has its suspension, the voters would sign that it is valid.
-  ASSIGN_OR_RETURN(const bool waits,
-                   held.replaces&& row.first_attestation
-                       ? vault_.outbox().IsSuspensionDue(*row.first_attestation + (id - row.first))
-                       : false);
+  ASSIGN_OR_RETURN(const bool waits, held.replaces&& row.first_attestation
+                                         ? IsSuspensionDue(*row.first_attestation + (id - row.first))
+                                         : false);
   if (row.first_attestation >= AttestationNumber(kOfPredecessor))
     return absl::FailedPreconditionError("this version is of the network that has ended");
   if (!row.first_attestation || waits) {
@@ -214,6 +213,11 @@ absl::Status VersionReader::CheckMayShow(RecordId id) {
 absl::StatusOr<bool> VersionReader::IsSuspended(std::optional<AttestationNumber> attestation) {
   if (!attestation) return false;
   return Settings(database_).Has(fmt::format("suspended {}", *attestation));
+}
+
+absl::StatusOr<bool> VersionReader::IsSuspensionDue(AttestationNumber attestation) {
+  ASSIGN_OR_RETURN(const bool is_due, database_.HasRow(sql::kIsSuspensionDue, attestation));
+  return is_due ? IsSuspended(attestation) : false;
 }
 
 absl::StatusOr<std::vector<RecordId>> VersionReader::PublishedBetween(uint64_t from_ms, uint64_t to_ms) {

@@ -14,11 +14,11 @@
 
 namespace symbolon::office {
 
-class Vault;
+class VaultWithRecords;
 
 class VersionReader {
  public:
-  VersionReader(Vault& vault, Database& database) : vault_(vault), database_(database) {}
+  VersionReader(VaultWithRecords& vault, Database& database) : vault_(vault), database_(database) {}
 
   // Returns the state of a version, without personal data. Fails with NotFound for an unknown id.
   absl::StatusOr<Version> Get(RecordId id);
@@ -59,6 +59,9 @@ class VersionReader {
   // Tells whether the office itself has suspended the attestation. A version without an attestation is not suspended.
   absl::StatusOr<bool> IsSuspended(std::optional<AttestationNumber> attestation);
 
+  // Tells whether the attestation is suspended, and the ledger may not know that yet.
+  absl::StatusOr<bool> IsSuspensionDue(AttestationNumber attestation);
+
   // Valid() and Attested() list the published versions after an id. Valid() omits the versions that the office has
   // revoked, replaced or erased.
   absl::StatusOr<std::vector<DueChange>> Valid(RecordId after, size_t most) {
@@ -86,7 +89,7 @@ class VersionReader {
   absl::StatusOr<BatchRow> BatchOf(RecordId id);
   absl::StatusOr<std::vector<DueChange>> List(RecordId after, size_t most, bool only_valid);
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
 };
 

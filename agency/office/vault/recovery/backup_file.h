@@ -9,8 +9,8 @@
 #include <optional>
 #include <string>
 
+#include "office/vault/base/vault_key.h"
 #include "office/vault/database/database.h"
-#include "office/vault/vault_key.h"
 
 namespace symbolon::office {
 

@@ -20,12 +20,14 @@
 #include "files/lock.h"
 #include "identity/same_person.h"
 #include "office/rules/hold.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/database/read_scope.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/outbox/ledger_outbox.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/recovery_notes.h"
+#include "office/vault/recovery/vault_backups.h"
 #include "office/vault/staff/staff.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -87,26 +89,16 @@ absl::Status VaultBehind(std::string_view cause) {
                     "vault_behind");
 }
 
-Fallback::Fallback(Vault& vault) : vault_(vault), settings_(vault.storage().database()) {}
+Fallback::Fallback(VaultWithSearch& vault) : vault_(vault), settings_(vault.storage().database()) {}
 
 std::string Fallback::File(const char* extension) const {
   return Path(vault_.erasures_file()).replace_extension(extension);
 }
 
-// The log's first hash is sealed in the vault. Unlike the key, it is the same in all backups.
-absl::StatusOr<uint64_t> Fallback::Hash(ByteView text) {
-  if (salt_.empty()) {
-    ASSIGN_OR_RETURN(const std::vector<LogLine> lines, vault_.log().Read(1, 1));
-    salt_ = View(lines[0].hash);
-  }
-  const Digest hash = Sha256(salt_ + absl::AsciiStrToLower(std::string(text)));
-  return Reader(View(hash), "hash").U64("start");
-}
-
 // The file is read first and the settings last, so that neither a commit nor a recovery in between looks like a loss.
 absl::StatusOr<FallbackState> Fallback::State() {
   const SeenPosition seen = ReadSeen(File("seen"));
-  const ReadScope reads(vault_);
+  const ReadScope reads = vault_.CacheReads();
   vault_.storage().database().Expect(sql::kSettingsWithPrefix, Bytes("recovery"), uint64_t{INT64_MAX});
   ASSIGN_OR_RETURN(const bool lacks, LogLacks(vault_.log(), seen));
   ASSIGN_OR_RETURN(const auto numbers, settings_.Numbers("recovery"));
@@ -150,7 +142,7 @@ absl::Status Fallback::BeginRecovery() {
   RETURN_IF_ERROR(MarkBehind(state));
   ASSIGN_OR_RETURN(const uint64_t since_ms, TimeOfLastChange(vault_.log()));
   RETURN_IF_ERROR(NoteLossSince(state.recovery, since_ms));
-  RETURN_IF_ERROR(vault_.backups().NoteRestored());
+  RETURN_IF_ERROR(VaultBackups(vault_).NoteRestored());
   return RepeatRemovals();
 }
 
@@ -204,30 +196,6 @@ absl::Status Fallback::Dismiss(const std::string& item) {
   return settings_.Set(fmt::format("{} {}", item, vault_.log().office().value()), NowMs());
 }
 
-absl::Status Fallback::NoteRemoved(const std::string& name) {
-  if (!vault_.is_on_server()) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const uint64_t hash, Hash(name));
-  const uint64_t now_ms = NowMs();
-  RETURN_IF_ERROR(settings_.Set(fmt::format("removed {}", hash), now_ms));
-  return AddErasures({fmt::format("removed:{}:{}", hash, now_ms)}, vault_.erasures_file());
-}
-
-// A server that rejoins late must not remove somebody who has got the name since the recovery.
-absl::Status Fallback::NoteAdded(const std::string& name) {
-  ASSIGN_OR_RETURN(const bool was_recovered, settings_.Has("recovery ended"));
-  if (!was_recovered) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const uint64_t hash, Hash(name));
-  RETURN_IF_ERROR(TakeRemoval(name).status());
-  return settings_.Set(fmt::format("added {}", hash), NowMs());
-}
-
-absl::StatusOr<bool> Fallback::TakeRemoval(const std::string& name) {
-  ASSIGN_OR_RETURN(const uint64_t hash, Hash(name));
-  ASSIGN_OR_RETURN(const bool is_barred, settings_.Has(fmt::format("barred {}", hash)));
-  if (is_barred) RETURN_IF_ERROR(settings_.Remove(fmt::format("barred {}", hash)));
-  return is_barred;
-}
-
 absl::Status Fallback::RepeatRemovals() {
   const OfficeLog::As as(vault_.log(), {{Actor::Kind::kConnector, "restore"}});
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
@@ -256,25 +224,26 @@ absl::Status Fallback::ApplyPendingRemovals() {
   ASSIGN_OR_RETURN(const std::vector<StaffMember> members, Staff(vault_).Members());
   for (const StaffMember& one : members) {
     // The old passphrase may have been stolen, and the new one is lost.
-    ASSIGN_OR_RETURN(const uint64_t of_passphrase, Hash(PassphraseTrackingKey(one.actor.name)));
+    ASSIGN_OR_RETURN(const uint64_t of_passphrase,
+                     removals_.Hash(StaffRemovals::PassphraseTrackingKey(one.actor.name)));
     const bool has_passphrase = one.actor.kind != Actor::Kind::kService && one.subject.empty();
     if (has_passphrase && barred.contains(fmt::to_string(of_passphrase))) {
-      RETURN_IF_ERROR(TakeRemoval(PassphraseTrackingKey(one.actor.name)).status());
+      RETURN_IF_ERROR(removals_.TakeRemoval(StaffRemovals::PassphraseTrackingKey(one.actor.name)).status());
       RETURN_IF_ERROR(Staff(vault_).SetPassphrase(one.actor.name, ToHex(Secret<16>::Random().view())));
     }
-    ASSIGN_OR_RETURN(const uint64_t hash, Hash(one.actor.name));
+    ASSIGN_OR_RETURN(const uint64_t hash, removals_.Hash(one.actor.name));
     if (!barred.contains(fmt::to_string(hash))) continue;
-    RETURN_IF_ERROR(TakeRemoval(one.actor.name).status());
+    RETURN_IF_ERROR(removals_.TakeRemoval(one.actor.name).status());
     RETURN_IF_ERROR(Staff(vault_).Remove(one.actor.name));
   }
   return absl::OkStatus();
 }
 
 absl::StatusOr<uint64_t> Fallback::TraceOf(const identity::Record& record, ByteView number) {
-  ASSIGN_OR_RETURN(const uint64_t of_number, Hash(WithoutSpelling(number)));
+  ASSIGN_OR_RETURN(const uint64_t of_number, removals_.Hash(WithoutSpelling(number)));
   Bytes person = identity::PersonMark(record);
   if (person.empty()) person = fmt::format("{} {}", FirstBirthDate(record), record.Get("given_name"));
-  ASSIGN_OR_RETURN(const uint64_t of_person, Hash(person));
+  ASSIGN_OR_RETURN(const uint64_t of_person, removals_.Hash(person));
   return of_number % kTraceHalf * kTraceHalf + of_person % kTraceHalf;
 }
 
@@ -344,7 +313,7 @@ absl::StatusOr<bool> Fallback::LacksAnyOf(const std::map<uint64_t, Bytes>& batch
   ASSIGN_OR_RETURN(const bool is_restoring, RecoveryNotes(vault_).IsRestoring());
   if (submitting == checked || is_restoring) return false;
   ASSIGN_OR_RETURN(const uint64_t known_now, vault_.network().KnownSequence());
-  ASSIGN_OR_RETURN(const std::vector<AttestationNumber> due, vault_.outbox().DueSuspensions(/*most=*/1));
+  ASSIGN_OR_RETURN(const std::vector<AttestationNumber> due, LedgerOutbox(vault_).DueSuspensions(/*most=*/1));
   for (const auto& [attestation, status] : statuses) {
     ASSIGN_OR_RETURN(const std::optional<RecordId> id, vault_.records().ByAttestation(attestation));
     if (!id) continue;

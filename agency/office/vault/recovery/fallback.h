@@ -9,7 +9,8 @@
 #include <vector>
 
 #include "office/model/recovery.h"
-#include "office/vault/vault.h"
+#include "office/vault/search/vault_with_search.h"
+#include "office/vault/staff/staff_removals.h"
 
 namespace symbolon::office {
 
@@ -33,7 +34,7 @@ struct FallbackState {
 // server's local files.
 class Fallback {
  public:
-  explicit Fallback(Vault& vault);
+  explicit Fallback(VaultWithSearch& vault);
 
   // Compares the vault with what this server has seen, in two SQL statements.
   absl::StatusOr<FallbackState> State();
@@ -69,18 +70,6 @@ class Fallback {
   // Removes the task named `item` from ToEnterAgain, only for the current user's office.
   absl::Status Dismiss(const std::string& item);
 
-  // These track removed and added staff, so that removals can be replayed after a rollback. The class Staff calls
-  // them in its transactions. They do nothing for a vault in a file.
-  absl::Status NoteRemoved(const std::string& name);
-  absl::Status NoteAdded(const std::string& name);
-  // Returns a key that stands for the passphrase of the person `name`, and differs from every person's name. Pass the
-  // key to NoteRemoved when the passphrase is replaced, so that a rollback cannot make the old passphrase valid
-  // again. Pass it to NoteAdded when the person is added.
-  static std::string PassphraseTrackingKey(const std::string& name) { return name + "\npassphrase"; }
-  // Tells whether a removal of this name is still pending because the vault lacked the name during the replay. Clears
-  // the pending removal.
-  absl::StatusOr<bool> TakeRemoval(const std::string& name);
-
   // Saves a trace of each record: a short hash of its register number and person. If a rollback loses the record, the
   // trace identifies the table rows that may contain it. Call this before records are suspended, replaced, revoked or
   // erased. A failure only means that more rows are blocked from publication after a rollback.
@@ -91,7 +80,6 @@ class Fallback {
 
  private:
   std::string File(const char* extension) const;
-  absl::StatusOr<uint64_t> Hash(ByteView text);
   absl::StatusOr<uint64_t> TraceOf(const identity::Record& record, ByteView number);
   // Adds the task to re-enter the work that was done after `time_ms`.
   absl::Status NoteLossSince(uint64_t recovery, uint64_t time_ms);
@@ -102,9 +90,9 @@ class Fallback {
   // Copies the traces of lost records from this server's file to the vault.
   absl::Status GiveTraces();
 
-  Vault& vault_;
+  VaultWithSearch& vault_;
   Settings settings_;
-  Bytes salt_;
+  StaffRemovals removals_{vault_};
 };
 
 }  // namespace symbolon::office

@@ -6,11 +6,11 @@
 #include <cstdlib>
 
 #include "base/status_macros.h"
-#include "office/vault/log/logged_acts.h"
+#include "office/vault/audit/logged_acts.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/records/causes.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/staff/cases.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/records/recovery_notes.h"
 
 namespace symbolon::office {
 namespace {
@@ -22,7 +22,7 @@ struct FraudMark {
   bool stands = false;
 };
 
-FraudMark LastFraudMark(Vault& vault, const std::set<std::string>& lines, Act act,
+FraudMark LastFraudMark(VaultWithSearch& vault, const std::set<std::string>& lines, Act act,
                         AttestationNumber attestation) {
   FraudMark mark{fmt::format("fraud:{}:{}:", ActName(act), RecoveryNotes(vault).ErasureMark(attestation))};
   for (auto line = lines.lower_bound(mark.prefix); line != lines.end() && line->starts_with(mark.prefix);
@@ -33,13 +33,13 @@ FraudMark LastFraudMark(Vault& vault, const std::set<std::string>& lines, Act ac
   return mark;
 }
 
-absl::Status RepeatFraudFinding(Vault& vault, Act act, RecordId id) {
+absl::Status RepeatFraudFinding(VaultWithSearch& vault, Act act, RecordId id) {
   ASSIGN_OR_RETURN(const Version last, LastAttestedVersion(vault, id));
   ASSIGN_OR_RETURN(Suspension suspension, SuspensionOf(vault, id));
   const bool stands = act == Act::kRevoke ? last.standing != Standing::kValid : !suspension.causes.empty();
   if (last.id != id || last.erased || !stands) return absl::OkStatus();
   ASSIGN_OR_RETURN(const LoggedActs::Lines logged, LoggedActs(vault, act).About(id));
-  const bool is_logged = std::ranges::any_of(logged, [](const auto& line) { return line.second == "fraud"; });
+  const bool is_logged = std::ranges::any_of(logged, [](const auto& line) { return line.ground == "fraud"; });
   const bool has_cause =
       HasCause(suspension.causes, Cause::kFraud) || (is_logged && HasCause(suspension.causes, Cause::kTable));
   if (act == Act::kRevoke ? is_logged : has_cause) return absl::OkStatus();
@@ -60,7 +60,7 @@ absl::Status RepeatFraudFinding(Vault& vault, Act act, RecordId id) {
 
 // A backup may end at any version of a record, so each one is marked. Servers have their own files but share the log,
 // whose length therefore orders their lines.
-absl::Status NoteFraud(Vault& vault, Act act, const std::vector<RecordId>& ids) {
+absl::Status NoteFraud(VaultWithSearch& vault, Act act, const std::vector<RecordId>& ids) {
   if (ids.empty()) return absl::OkStatus();
   const bool stands = act != Act::kReinstate;
   ASSIGN_OR_RETURN(const std::set<std::string> lines, RecoveryNotes(vault).Erasures());
@@ -80,7 +80,7 @@ absl::Status NoteFraud(Vault& vault, Act act, const std::vector<RecordId>& ids) 
   return marks.empty() ? absl::OkStatus() : AddErasures(std::move(marks), vault.erasures_file());
 }
 
-absl::StatusOr<bool> LiftsLastPossibleFraud(Vault& vault, const CauseChange& lifted) {
+absl::StatusOr<bool> LiftsLastPossibleFraud(VaultWithSearch& vault, const CauseChange& lifted) {
   const auto may_be_fraud = [](const Cause& cause) {
     return cause.kind == Cause::kFraud || cause.kind == Cause::kTable;
   };
@@ -91,7 +91,8 @@ absl::StatusOr<bool> LiftsLastPossibleFraud(Vault& vault, const CauseChange& lif
   });
 }
 
-absl::Status RepeatFraud(Vault& vault, const std::set<std::string>& lines, const DueChange& version) {
+absl::Status RepeatFraud(VaultWithSearch& vault, const std::set<std::string>& lines,
+                         const DueChange& version) {
   if (lines.empty()) return absl::OkStatus();
   for (const Act act : {Act::kSuspend, Act::kRevoke}) {
     if (LastFraudMark(vault, lines, act, version.attestation).stands)

@@ -13,7 +13,8 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "files/lock.h"
-#include "office/vault/recovery/recovery_notes.h"
+#include "office/vault/records/recovery_notes.h"
+#include "office/vault/recovery/vault_backups.h"
 
 namespace symbolon::office {
 namespace {
@@ -29,7 +30,7 @@ absl::Status CopyNewErasures(const std::string& from, const std::string& into, s
 }
 
 // A name has a hash of the vault's key, so that offices can share a folder, and a count, so that a wrong clock deletes no newer one.
-absl::Status BackUpAndPrune(Vault& vault, const BackupSchedule& schedule, uint64_t now_ms,
+absl::Status BackUpAndPrune(VaultWithSearch& vault, const BackupSchedule& schedule, uint64_t now_ms,
                             std::string* stamp) {
   std::error_code error;
   if (!std::filesystem::is_directory(schedule.folder, error))
@@ -61,7 +62,7 @@ absl::Status BackUpAndPrune(Vault& vault, const BackupSchedule& schedule, uint64
   const auto path = [&](const std::string& name) {
     return (Path(schedule.folder) / (prefix + name)).string();
   };
-  RETURN_IF_ERROR(vault.backups().BackUp(path(names.back()), schedule.passphrase));
+  RETURN_IF_ERROR(VaultBackups(vault).BackUp(path(names.back()), schedule.passphrase));
   for (size_t i = 0; i + schedule.keep < names.size(); ++i) {
     std::filesystem::remove(path(names[i]), error);
     if (error) return files::ErrnoStatus(error.value(), "deleting", path(names[i]));
@@ -75,9 +76,10 @@ std::string ErasuresIn(const std::string& folder) {
   return (Path(folder) / "erasures").string();
 }
 
-absl::Status BackUpIfDue(Vault& vault, const BackupSchedule& schedule, uint64_t now_ms, std::string* stamp) {
+absl::Status BackUpIfDue(VaultWithSearch& vault, const BackupSchedule& schedule, uint64_t now_ms,
+                         std::string* stamp) {
   absl::Status status = BackUpAndPrune(vault, schedule, now_ms, stamp);
-  status.Update(vault.backups().SetBackupFailure(std::string(status.message())));
+  status.Update(VaultBackups(vault).SetBackupFailure(std::string(status.message())));
   return status;
 }
 

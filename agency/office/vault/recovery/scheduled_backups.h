@@ -8,7 +8,7 @@
 #include <string>
 
 #include "office/model/recovery.h"
-#include "office/vault/vault.h"
+#include "office/vault/search/vault_with_search.h"
 
 namespace symbolon::office {
 
@@ -19,7 +19,7 @@ std::string ErasuresIn(const std::string& folder);
 // lines of the erasures file to the folder. An error is stored in the vault until the next success
 // (VaultBackups::BackupFailure). Pass the same `stamp` to each call to skip reading the erasures file and its copy
 // while neither changes.
-absl::Status BackUpIfDue(Vault& vault, const BackupSchedule& schedule, uint64_t now_ms,
+absl::Status BackUpIfDue(VaultWithSearch& vault, const BackupSchedule& schedule, uint64_t now_ms,
                          std::string* stamp = nullptr);
 
 }  // namespace symbolon::office

@@ -8,13 +8,13 @@
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/records/causes.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/records/retention.h"
 #include "office/vault/recovery/backup_file.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/vault.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/search/vault_with_search.h"
 
 namespace symbolon::office {
 namespace {
@@ -32,6 +32,8 @@ absl::StatusOr<std::string> RetiredEnding(const std::string& key_file, bool copi
 }
 
 }  // namespace
+
+VaultBackups::VaultBackups(VaultWithSearch& vault) : vault_(vault), database_(vault.storage().database()) {}
 
 absl::Status VaultBackups::CheckIsFile() const {
   if (!vault_.is_on_server()) return absl::OkStatus();
@@ -52,21 +54,6 @@ absl::Status VaultBackups::BackUp(const std::string& file, ByteView passphrase) 
   RETURN_IF_ERROR(WriteBackupFile(database_, vault_.key(), time_ms, file, passphrase,
                                   [this] { return vault_.log().Note({Act::kBackUp}); }));
   return Settings(database_).Set("backup", time_ms);  // the log also has those that failed
-}
-
-absl::StatusOr<std::unique_ptr<Vault>> VaultBackups::Unpack(const std::string& file, const Opener& opener,
-                                                            const std::string& into) {
-  ASSIGN_OR_RETURN(const std::optional<UnpackedBackup> unpacked,
-                   UnpackBackupFile(file, opener.ask_passphrase, into));
-  Opener with_key = opener;
-  if (unpacked) with_key.known = &unpacked->key;
-  absl::StatusOr<std::unique_ptr<Vault>> vault = Vault::Open(into, with_key, /*create=*/false);
-  RETURN_IF_ERROR(Annotate(vault.status(), file));
-  if (!unpacked) return vault;
-  // The copy was made before the vault could note that it had succeeded.
-  RETURN_IF_ERROR(Settings((*vault)->storage().database()).Set("backup", unpacked->time_ms));
-  RETURN_IF_ERROR((*vault)->backups().SetBackupFailure(""));
-  return vault;
 }
 
 absl::StatusOr<uint64_t> VaultBackups::LastBackupMs() {

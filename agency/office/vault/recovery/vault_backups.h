@@ -10,21 +10,17 @@
 
 namespace symbolon::office {
 
-class Vault;
+class VaultWithSearch;
 struct Opener;
 
 class VaultBackups {
  public:
-  VaultBackups(Vault& vault, Database& database) : vault_(vault), database_(database) {}
+  explicit VaultBackups(VaultWithSearch& vault);
 
   // Fails with FailedPrecondition for a vault on a database server, which makes its own backups.
   absl::Status CheckIsFile() const;
   // Writes a copy that the passphrase encrypts whole. Fails with AlreadyExists rather than overwrite a file.
   absl::Status BackUp(const std::string& file, ByteView passphrase);
-  // Turns a backup of any release into the new file `into`, and opens that. The opener asks for the backup's passphrase.
-  // Call NoteRestored and ChangeLock next, or remove `into` after an error. DataLoss: it is cut off, altered or no backup.
-  static absl::StatusOr<std::unique_ptr<Vault>> Unpack(const std::string& file, const Opener& opener,
-                                                       const std::string& into);
   // Returns when the last backup was written, or 0 if there was none.
   absl::StatusOr<uint64_t> LastBackupMs();
   // Returns why the last scheduled backup failed, or an empty text if it succeeded.
@@ -42,7 +38,7 @@ class VaultBackups {
   absl::StatusOr<std::vector<std::string>> RetiredKeyFiles(const std::string& key_file);
 
  private:
-  Vault& vault_;
+  VaultWithSearch& vault_;
   Database& database_;
 };
 

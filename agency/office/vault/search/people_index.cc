@@ -12,14 +12,15 @@
 #include "office/model/by_hand.h"
 #include "office/model/cause.h"
 #include "office/rules/death.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/postgres.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/database/read_scope.h"
-#include "office/vault/maintenance/upgrade_progress.h"
+#include "office/vault/database/upgrade_progress.h"
+#include "office/vault/database/vault_format.h"
+#include "office/vault/records/duplicate_pairs.h"
+#include "office/vault/search/vault_with_search.h"
 #include "office/vault/sources/publications.h"
-#include "office/vault/vault.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 
@@ -181,7 +182,7 @@ absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::RestrictedBirthsOf(const N
   std::vector<PersonMatch> matches;
   if (person.personal_number.empty()) return matches;
   ASSIGN_OR_RETURN(const std::vector<RecordId> ids,
-                   vault_.storage().index().FindAnyWord(WordHashes(vault_.key(), KeysByNumber(person))));
+                   vault_.record_index().FindAnyWord(WordHashes(vault_.key(), KeysByNumber(person))));
   for (const RecordId id : std::set(ids.begin(), ids.end())) {
     absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
     if (absl::IsNotFound(held.status())) continue;
@@ -203,7 +204,7 @@ absl::StatusOr<std::vector<RecordId>> PeopleIndex::StatingAnyOf(const std::vecto
   keys.reserve(numbers.size());
   for (const Bytes& number : numbers) keys.push_back(KeyOfStated(number));
   ASSIGN_OR_RETURN(std::vector<RecordId> ids,
-                   vault_.storage().index().FindAnyWord(WordHashes(vault_.key(), keys)));
+                   vault_.record_index().FindAnyWord(WordHashes(vault_.key(), keys)));
   std::ranges::sort(ids);
   ids.erase(std::unique(ids.begin(), ids.end()), ids.end());
   return ids;
@@ -223,7 +224,7 @@ void PeopleIndex::Expect(const NamedPerson& person, const identity::Record* sour
 
 absl::StatusOr<std::vector<RecordId>> PeopleIndex::Candidates(const NamedPerson& person,
                                                               const identity::Record* source, bool by_name) {
-  RecordIndex& index = vault_.storage().index();
+  RecordIndex& index = vault_.record_index();
   if (by_name && vault_.is_on_server()) Expect(person, source);
   ASSIGN_OR_RETURN(std::vector<RecordId> ids,
                    by_name ? index.FindAnyWord(WordHashes(vault_.key(), KeysByName(person, source)))
@@ -255,7 +256,7 @@ absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::Find(const NamedPerson& pe
 
 absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::Matches(const NamedPerson& person,
                                                               const identity::Record* source, bool by_name) {
-  const ReadScope reads(vault_);
+  const ReadScope reads = vault_.CacheReads();
   ASSIGN_OR_RETURN(const std::vector<RecordId> ids, Candidates(person, source, by_name));
   for (const RecordId id : ids) vault_.storage().database().Expect(sql::kRecord, id);
   std::vector<PersonMatch> matches;
@@ -292,7 +293,7 @@ absl::StatusOr<std::vector<PersonMatch>> PeopleIndex::FindByFormerIdentity(const
   std::vector<uint64_t> hashes;
   hashes.reserve(held.former.keys.size());
   for (const uint64_t key : held.former.keys) hashes.push_back(vault_.key().FromFirstWordHash(key));
-  ASSIGN_OR_RETURN(const std::vector<RecordId> ids, vault_.storage().index().FindAnyWord(hashes));
+  ASSIGN_OR_RETURN(const std::vector<RecordId> ids, vault_.record_index().FindAnyWord(hashes));
   for (const RecordId id : std::set(ids.begin(), ids.end())) {
     absl::StatusOr<HeldRecord> other = vault_.records().Record(id);
     if (absl::IsNotFound(other.status())) continue;
@@ -406,12 +407,12 @@ absl::Status PeopleIndex::NotePairs(const HeldRecord& held, uint64_t number_key)
     ASSIGN_OR_RETURN(const Version version, vault_.records().Get(newest));
     if (version.erased) continue;
     ASSIGN_OR_RETURN(const HeldRecord other, vault_.records().Record(newest));
-    RETURN_IF_ERROR(vault_.storage().NoteDuplicates(number_key, *held.office, other));
+    RETURN_IF_ERROR(NoteDuplicates(vault_, number_key, *held.office, other));
     ASSIGN_OR_RETURN(const bool is_suspended, vault_.records().IsSuspended(version.attestation));
     if (!IsRestricted(other) || (version.standing == Standing::kValid && !is_suspended)) continue;
     RETURN_IF_ERROR(vault_.storage().database().Run(
         "INSERT INTO repeats SELECT id FROM twins WHERE one = ? AND other = ? ON CONFLICT DO NOTHING",
-        number_key, vault_.search().NumberKey(*other.record.type, other.number, other.office)));
+        number_key, vault_.hashes().NumberKey(*other.record.type, other.number, other.office)));
   }
   return absl::OkStatus();
 }
@@ -446,8 +447,8 @@ absl::Status PeopleIndex::NoteIndexedBelow(RecordId end) {
 absl::Status PeopleIndex::Reindex(RecordId first, uint64_t count) {
   ASSIGN_OR_RETURN(std::vector<IndexedRecord> records, vault_.search().KeysBetween(first, count));
   for (IndexedRecord& record : records) record.keys.number.reset();
-  RETURN_IF_ERROR(vault_.storage().index().Remove(records));
-  return vault_.storage().index().Add(records);
+  RETURN_IF_ERROR(vault_.record_index().Remove(records));
+  return vault_.record_index().Add(records);
 }
 
 absl::Status PeopleIndex::SweepErased() {
@@ -456,7 +457,7 @@ absl::Status PeopleIndex::SweepErased() {
   if (!is_due) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database));
   ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, database.Integers("SELECT id FROM unswept ORDER BY id"));
-  RETURN_IF_ERROR(vault_.storage().index().RemoveWordsOf(ids));
+  RETURN_IF_ERROR(vault_.record_index().RemoveWordsOf(ids));
   ASSIGN_OR_RETURN(
       const std::vector<RecordId> used_again,
       database.Integers<RecordId>("SELECT id FROM unswept JOIN records USING (id) WHERE sealed IS NOT NULL"));

@@ -12,20 +12,8 @@
 
 namespace symbolon::office {
 
-class Vault;
+class VaultWithSearch;
 class VaultKey;
-
-// `repeats` lists the pairs of possible duplicates (table `twins`) whose older record, when the pair was found, was
-// hidden from other offices and was also revoked or suspended. `unswept` lists the erased versions whose keys may
-// still be in the index. A trigger fills `unswept`, because older releases erase a version without removing its keys.
-inline constexpr char kPeopleSchema[] = R"(
-CREATE INDEX IF NOT EXISTS revoked_records ON records (id) WHERE standing <> 0 AND sealed IS NOT NULL;
-CREATE TABLE IF NOT EXISTS unswept (id INTEGER PRIMARY KEY);
-CREATE TRIGGER IF NOT EXISTS to_sweep AFTER UPDATE OF sealed ON records WHEN new.sealed IS NULL
-  BEGIN INSERT INTO unswept VALUES (new.id) ON CONFLICT DO NOTHING; END;
-CREATE TABLE IF NOT EXISTS repeats (pair INTEGER PRIMARY KEY);
-CREATE TRIGGER IF NOT EXISTS no_repeat AFTER DELETE ON twins BEGIN DELETE FROM repeats WHERE pair = old.id; END;
-)";
 
 // The newest version of a record of any type and office. It may be revoked or restricted.
 struct PersonMatch {
@@ -53,7 +41,8 @@ class PeopleIndex {
   // revoked, erased, suspended or corrected, or that are confirmed deaths.
   enum Namesakes : uint8_t { kAll, kWithHistory };
   static constexpr size_t kManyNamesakes = 32;
-  explicit PeopleIndex(Vault& vault, Namesakes namesakes = kAll) : vault_(vault), namesakes_(namesakes) {}
+  explicit PeopleIndex(VaultWithSearch& vault, Namesakes namesakes = kAll)
+      : vault_(vault), namesakes_(namesakes) {}
 
   // Prefetches the keys that Find will read (Database::Expect).
   void Expect(const NamedPerson& person, const identity::Record* source);
@@ -108,7 +97,7 @@ class PeopleIndex {
 
   absl::Status Reindex(RecordId first, uint64_t count);
 
-  Vault& vault_;
+  VaultWithSearch& vault_;
   const Namesakes namesakes_;
 };
 

@@ -24,13 +24,6 @@ const char* QueryOfWords(std::optional<OfficeId> office) {
 
 }  // namespace
 
-absl::Status PostgresIndex::MakeTables() {
-  return database_.Execute(
-      "DROP TABLE words; CREATE TABLE record_keys (record INTEGER PRIMARY KEY, person INTEGER, words "
-      "INTEGER[] NOT NULL);"
-      "CREATE INDEX persons ON record_keys (person); CREATE INDEX words ON record_keys USING gin (words)");
-}
-
 absl::StatusOr<std::vector<std::pair<uint64_t, uint64_t>>> PostgresIndex::Find(
     RecordIndex::By by, std::span<const uint64_t> hashes) {
   const Bytes array = BigintArray(hashes);

@@ -20,8 +20,6 @@ class PostgresIndex {
  public:
   explicit PostgresIndex(Database& database) : database_(database) {}
 
-  absl::Status MakeTables();
-
   // Returns the hash and the id of each record version that has one of `hashes`. `by` says whether these are hashes of
   // register numbers or of persons.
   absl::StatusOr<std::vector<std::pair<uint64_t, uint64_t>>> Find(RecordIndex::By by,

@@ -5,13 +5,13 @@
 #include "identity/catalogue/catalogue.h"
 #include "office/rules/hold.h"
 #include "office/rules/people.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/read_scope.h"
-#include "office/vault/read_ahead.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/read_ahead.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/search/postgres_index.h"
 #include "office/vault/search/search_index.h"
-#include "office/vault/staff/offices.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -23,7 +23,7 @@ constexpr uint64_t kWordRank = kRenumberedRank / 2;
 
 class RecordFinder {
  public:
-  RecordFinder(Vault& vault, const RecordQuery& query, std::optional<OfficeId> named)
+  RecordFinder(VaultWithSearch& vault, const RecordQuery& query, std::optional<OfficeId> named)
       : vault_(vault), query_(query), named_(named), office_(named ? named : query.office) {
     const auto number = identity::RegisterNumberInParts(query.words);
     if (number.ok() && number->find_first_of("0123456789") != Bytes::npos) number_ = *number;
@@ -37,7 +37,7 @@ class RecordFinder {
 
   absl::StatusOr<RecordPage> Run(size_t most) {
     constexpr size_t kMostAtOnce = 1024;
-    const ReadScope reads(vault_);
+    const ReadScope reads = vault_.CacheReads();
     ASSIGN_OR_RETURN(without_keys_, person_ ? SearchIndex(vault_).Position() : kNoRecord);
     RecordPage page{.named = named_};
     uint64_t below = query_.after == 0 ? UINT64_MAX : query_.after, last = 0;
@@ -68,14 +68,14 @@ class RecordFinder {
 
   absl::StatusOr<std::vector<RecordId>> WithWords(const std::vector<Bytes>& words, RecordId below,
                                                   size_t most) {
-    return vault_.storage().index().FindWords(HashesOf(words), most, below, office_);
+    return vault_.record_index().FindWords(HashesOf(words), most, below, office_);
   }
 
   void ExpectSources(RecordId below, size_t most) {
     if (passport_) PeopleIndex(vault_).ExpectStating(*passport_);
     for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
-      if (number_ && vault_.search().HasLocalNumbers(*type))
-        ReadAhead(vault_).Number(vault_.search().NumberKey(*type, *number_, office_));
+      if (number_ && vault_.hashes().HasLocalNumbers(*type))
+        ReadAhead(vault_).Number(vault_.hashes().NumberKey(*type, *number_, office_));
     }
     for (const std::vector<Bytes>& keys :
          person_ && !number_ ? person_->KeySets() : std::set{SearchWords(query_.words)}) {
@@ -90,8 +90,9 @@ class RecordFinder {
     RecordSearch& search = vault_.search();
     Database& database = vault_.storage().database();
     for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
-      if (number_ && search.HasLocalNumbers(*type))
-        all.emplace_back(kNumberedHereRank, search.WithNumberKey(search.NumberKey(*type, *number_, office_)));
+      if (number_ && vault_.hashes().HasLocalNumbers(*type))
+        all.emplace_back(kNumberedHereRank,
+                         search.WithNumberKey(vault_.hashes().NumberKey(*type, *number_, office_)));
     }
     if (number_) all.emplace_back(kRenumberedRank, Filings(vault_).Find(*number_));
     if (person_ && !number_) {
@@ -157,7 +158,7 @@ class RecordFinder {
            (!person_ || person_->Fits(held->record));
   }
 
-  Vault& vault_;
+  VaultWithSearch& vault_;
   const RecordQuery& query_;
   const std::optional<OfficeId> named_, office_;
   std::optional<Bytes> number_, passport_;
@@ -168,7 +169,7 @@ class RecordFinder {
 
 }  // namespace
 
-absl::StatusOr<RecordPage> FindPage(Vault& vault, RecordQuery query, size_t most) {
+absl::StatusOr<RecordPage> FindPage(VaultWithSearch& vault, RecordQuery query, size_t most) {
   std::optional<OfficeId> named;
   if (const size_t colon = query.words.find(':'); colon != std::string::npos) {
     const absl::StatusOr<OfficeEntry> office = Offices(vault).Find(query.words.substr(0, colon));
@@ -179,9 +180,9 @@ absl::StatusOr<RecordPage> FindPage(Vault& vault, RecordQuery query, size_t most
   return RecordFinder(vault, query, named).Run(most);
 }
 
-absl::StatusOr<RecordPage> FindPageByBirth(Vault& vault, RecordQuery query, size_t most) {
+absl::StatusOr<RecordPage> FindPageByBirth(VaultWithSearch& vault, RecordQuery query, size_t most) {
   constexpr size_t kMostOrdered = 500;
-  const ReadScope reads(vault);
+  const ReadScope reads = vault.CacheReads();
   const uint64_t first = std::exchange(query.after, 0);
   ASSIGN_OR_RETURN(const RecordPage all, FindPage(vault, query, kMostOrdered));
   if (all.next) return FindPage(vault, std::move(query), most);

@@ -1,7 +1,7 @@
 #pragma once
 // Searches a vault's records, and returns the results page by page. It writes nothing to the audit log.
 
-#include "office/vault/vault.h"
+#include "office/vault/search/vault_with_search.h"
 
 namespace symbolon::office {
 
@@ -33,9 +33,9 @@ struct RecordPage {
 
 // Returns the matching record versions, the newest first. In a search by register number, the records that the office
 // has filed under that number come before other records with that number.
-absl::StatusOr<RecordPage> FindPage(Vault& vault, RecordQuery query, size_t most);
+absl::StatusOr<RecordPage> FindPage(VaultWithSearch& vault, RecordQuery query, size_t most);
 // Orders the results by date of birth, the youngest first. The dates are encrypted, so with more than 500 results it
 // works like FindPage, and the following pages must come from FindPage.
-absl::StatusOr<RecordPage> FindPageByBirth(Vault& vault, RecordQuery query, size_t most);
+absl::StatusOr<RecordPage> FindPageByBirth(VaultWithSearch& vault, RecordQuery query, size_t most);
 
 }  // namespace symbolon::office

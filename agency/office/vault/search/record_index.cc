@@ -6,8 +6,8 @@
 
 #include "absl/strings/str_join.h"
 #include "base/status_macros.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/search/postgres_index.h"
-#include "office/vault/vault_format.h"
 
 namespace symbolon::office {
 namespace {

@@ -12,16 +12,16 @@
 #include "identity/canonical/register_number.h"
 #include "identity/same_person.h"
 #include "identity/travel_documents.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/database/read_scope.h"
-#include "office/vault/recovery/recovery_notes.h"
-#include "office/vault/search/number_shape.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/search/postgres_index.h"
 #include "office/vault/search/record_finder.h"
-#include "office/vault/staff/offices.h"
-#include "office/vault/vault.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/search/vault_with_search.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -35,15 +35,16 @@ Bytes NumberInSeries(ByteView series, ByteView number) {
 }
 
 // Returns the records that an office has ever filed under a number, including erased ones, and whether each still has it.
-absl::StatusOr<std::map<RecordId, bool>> HoldersOfNumber(Vault& vault, const identity::RecordType& type,
-                                                         ByteView number, OfficeId office) {
+absl::StatusOr<std::map<RecordId, bool>> HoldersOfNumber(VaultWithSearch& vault,
+                                                         const identity::RecordType& type, ByteView number,
+                                                         OfficeId office) {
   ASSIGN_OR_RETURN(const std::vector<Bytes> shapes, vault.shapes().NumberShapes(type));
   std::vector<Bytes> spellings = OtherSpellings(number, shapes);
   spellings.emplace_back(number);
   std::map<RecordId, bool> holders;
   for (const Bytes& spelling : spellings) {
     if (!SeparatorsAgree(number, spelling)) continue;
-    const uint64_t key = vault.search().NumberKey(type, spelling, office);
+    const uint64_t key = vault.hashes().NumberKey(type, spelling, office);
     ASSIGN_OR_RETURN(const std::vector<RecordId> ids, vault.search().WithNumberKey(key));
     ASSIGN_OR_RETURN(const bool has_ended, RecoveryNotes(vault).HasEnded(key));
     if (has_ended && ids.empty()) holders[kNoRecord] = true;
@@ -56,8 +57,8 @@ absl::StatusOr<std::map<RecordId, bool>> HoldersOfNumber(Vault& vault, const ide
 }
 
 // No status counts here, or repeating a revocation or an erasure would reach the next person with that number.
-absl::StatusOr<bool> IsMeantByNumber(Vault& vault, RecordId id, const HeldRecord& held, ByteView number,
-                                     std::optional<OfficeId> named) {
+absl::StatusOr<bool> IsMeantByNumber(VaultWithSearch& vault, RecordId id, const HeldRecord& held,
+                                     ByteView number, std::optional<OfficeId> named) {
   if (!Filings(vault).is_used()) return true;
   ASSIGN_OR_RETURN(auto others,
                    HoldersOfNumber(vault, *held.record.type, number, named.value_or(*held.office)));
@@ -104,7 +105,7 @@ absl::StatusOr<std::vector<RecordId>> RecordSearch::FindMeant(std::string_view w
     RETURN_IF_ERROR(held.status());
     ASSIGN_OR_RETURN(const Bytes filed, Filings(vault_).FiledNumber(id, held->number));
     const bool repeats =
-        HasLocalNumbers(*held->record.type) &&
+        vault_.hashes().HasLocalNumbers(*held->record.type) &&
         WithoutSpelling(held->number + " " + filed).find(WithoutSpelling(*number)) != Bytes::npos;
     if (repeats && !page.named && own != kWholeAgency && held->office != own) continue;
     ASSIGN_OR_RETURN(const bool is_meant, IsMeantByNumber(vault_, id, *held, *number, page.named));
@@ -138,7 +139,7 @@ absl::StatusOr<std::optional<RecordId>> RecordSearch::FindValid(std::string_view
 absl::StatusOr<std::vector<RecordId>> RecordSearch::WithNumber(const identity::RecordType& type,
                                                                ByteView number) {
   ASSIGN_OR_RETURN(const RecordIndex::Hold hold, index_.HoldStill());
-  ASSIGN_OR_RETURN(const std::vector<RecordId> ids, WithNumberKey(NumberKey(type, number)));
+  ASSIGN_OR_RETURN(const std::vector<RecordId> ids, WithNumberKey(vault_.hashes().NumberKey(type, number)));
   std::vector<RecordId> newest;
   for (const RecordId id : ids) {
     ASSIGN_OR_RETURN(const bool is_replaced, database_.HasRow(sql::kNextVersion, id));
@@ -154,7 +155,8 @@ absl::StatusOr<std::optional<RecordId>> RecordSearch::Newest(const identity::Rec
   std::optional<RecordId> newest;
   for (const RecordId id : found) {
     // A former number counts only if nobody else has had it.
-    ASSIGN_OR_RETURN(const bool is_filed, database_.HasRow(kIsFiledUnderKey, id, NumberKey(type, number)));
+    ASSIGN_OR_RETURN(const bool is_filed,
+                     database_.HasRow(kIsFiledUnderKey, id, vault_.hashes().NumberKey(type, number)));
     if (!is_filed) continue;
     if (!newest) newest = id;
     const absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
@@ -179,9 +181,9 @@ absl::StatusOr<std::optional<RecordId>> RecordSearch::NewestLike(const identity:
 
 uint64_t RecordSearch::EndedKey(const identity::Record& record, ByteView number,
                                 std::optional<OfficeId> office, ByteView series) const {
-  return NumberKey(*record.type,
-                   NumberInSeries(series.empty() ? identity::SeriesOf(record) : Bytes(series), number),
-                   office);
+  return vault_.hashes().NumberKey(
+      *record.type, NumberInSeries(series.empty() ? identity::SeriesOf(record) : Bytes(series), number),
+      office);
 }
 
 absl::StatusOr<std::vector<RecordId>> RecordSearch::WithNumberKey(uint64_t key) {
@@ -189,7 +191,7 @@ absl::StatusOr<std::vector<RecordId>> RecordSearch::WithNumberKey(uint64_t key) 
 }
 
 absl::StatusOr<bool> RecordSearch::HasErased(const identity::RecordType& type, ByteView number) {
-  return index_.Visit(RecordIndex::kNumber, NumberKey(type, number), [&](uint64_t id) {
+  return index_.Visit(RecordIndex::kNumber, vault_.hashes().NumberKey(type, number), [&](uint64_t id) {
     return database_.HasRow("SELECT 1 FROM records WHERE id = ? AND sealed IS NULL", id);
   });
 }
@@ -225,7 +227,8 @@ absl::StatusOr<std::optional<HeldRecord>> RecordSearch::FindDuplicate(const iden
     RETURN_IF_ERROR(other.status());
     if (other->standing != standing || other->record.type != record.type ||
         (as_actor && !MaySee(vault_.log().actor(), *other)) ||
-        (other->number == number && NumberKey(*record.type, number, other->office) == keys.number))
+        (other->number == number &&
+         vault_.hashes().NumberKey(*record.type, number, other->office) == keys.number))
       return false;
     Bytes mark = identity::PersonMark(record), other_mark = identity::PersonMark(other->record);
     const WipeOnExit wipe(mark), wipe_other(other_mark);
@@ -250,29 +253,7 @@ RecordKeys RecordSearch::KeysOf(const HeldRecord& held, std::optional<OfficeId> 
 
 RecordKeys RecordSearch::KeysWithoutWords(const identity::Record& record, ByteView number,
                                           std::optional<OfficeId> office) const {
-  return {NumberKey(*record.type, number, office), PersonKey(record), {}};
-}
-
-uint64_t RecordSearch::NumberKey(const identity::RecordType& type, ByteView number,
-                                 std::optional<OfficeId> office) const {
-  return vault_.key().NumberHash(NumberText(type, number, office));
-}
-
-std::string RecordSearch::NumberText(const identity::RecordType& type, ByteView number,
-                                     std::optional<OfficeId> office) const {
-  return NumberRange(type, office) + ':' + identity::WithoutZerosInFront(number);
-}
-
-std::optional<uint64_t> RecordSearch::PersonKey(const identity::Record& record) const {
-  Bytes mark = identity::PersonMark(record);
-  const WipeOnExit wipe(mark);
-  return mark.empty() ? std::nullopt : std::optional(vault_.key().WordHash(mark));
-}
-
-std::string RecordSearch::NumberRange(const identity::RecordType& type,
-                                      std::optional<OfficeId> office) const {
-  const OfficeId of = HasLocalNumbers(type) ? office.value_or(vault_.log().office()) : kWholeAgency;
-  return of == kWholeAgency ? std::string(type.name) : fmt::format("{}@{}", type.name, of);
+  return {vault_.hashes().NumberKey(*record.type, number, office), vault_.hashes().PersonKey(record), {}};
 }
 
 // A record that is erased or damaged is still found by its number.
@@ -298,7 +279,7 @@ absl::StatusOr<std::map<uint64_t, bool>> RecordSearch::KeysBeforeMerge(const ide
   std::map<uint64_t, bool> tried, known;
   std::vector<Bytes> spellings, former;
   for (const MergedVault& merged : vault_.merged()) {
-    const bool is_own = !HasLocalNumbers(type) || merged.office == vault_.log().office();
+    const bool is_own = !vault_.hashes().HasLocalNumbers(type) || merged.office == vault_.log().office();
     if (!merged.has_ended_numbers ||
         (!is_own && std::ranges::count(Filings(vault_).Lineage(type), merged.office) == 0) ||
         !MayHaveExistedAt(record, merged.time_ms))
@@ -371,10 +352,24 @@ absl::Status RecordSearch::ExpectRecords(uint64_t count, const std::function<voi
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   ASSIGN_OR_RETURN(const RecordId end, vault_.records().NextId());
   if (end - kFirstRecord + count <= kLargeVault) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const bool has_begun, vault_.storage().BeginRuns(on_rebuilding));
+  ASSIGN_OR_RETURN(const bool has_begun, BeginRuns(on_rebuilding));
   if (!has_begun) return absl::OkStatus();
   RETURN_IF_ERROR(transaction.Commit());
   return database_.PurgeDeleted();
+}
+
+absl::StatusOr<bool> RecordSearch::BeginRuns(const std::function<void(uint64_t)>& on_rebuilding) {
+  constexpr uint64_t kRecordsIndexedAtOnce = 32'768;
+  ASSIGN_OR_RETURN(const bool begins, index_.BeginRuns());
+  if (!begins) return false;
+  ASSIGN_OR_RETURN(const RecordId end, vault_.records().NextId());
+  on_rebuilding(end - kFirstRecord);
+  for (RecordId first = kFirstRecord; first < end; first += kRecordsIndexedAtOnce) {
+    ASSIGN_OR_RETURN(const std::vector<IndexedRecord> records, KeysBetween(first, kRecordsIndexedAtOnce));
+    RETURN_IF_ERROR(index_.Add(records));
+  }
+  RETURN_IF_ERROR(PeopleIndex(vault_).NoteIndexedBelow(end));
+  return true;
 }
 
 }  // namespace symbolon::office

@@ -5,7 +5,6 @@
 
 #include <absl/status/statusor.h>
 
-#include <atomic>
 #include <functional>
 #include <map>
 #include <optional>
@@ -20,11 +19,11 @@
 
 namespace symbolon::office {
 
-class Vault;
+class VaultWithSearch;
 
 class RecordSearch {
  public:
-  RecordSearch(Vault& vault, Database& database, RecordIndex& index)
+  RecordSearch(VaultWithSearch& vault, Database& database, RecordIndex& index)
       : vault_(vault), database_(database), index_(index) {}
 
   // Returns the versions that match all words and that the actor may see, the newest first. A word is a part of a
@@ -70,23 +69,12 @@ class RecordSearch {
   RecordKeys KeysOf(const HeldRecord& held, std::optional<OfficeId> office = {}) const;
   RecordKeys KeysWithoutWords(const identity::Record& record, ByteView number,
                               std::optional<OfficeId> office = {}) const;
-  uint64_t NumberKey(const identity::RecordType& type, ByteView number,
-                     std::optional<OfficeId> office = {}) const;
-  // Returns the text whose hash is the NumberKey.
-  std::string NumberText(const identity::RecordType& type, ByteView number,
-                         std::optional<OfficeId> office) const;
-  std::optional<uint64_t> PersonKey(const identity::Record& record) const;
-  // Names the scope in which a number is unique: "birth", or "birth@12" for office 12 if such numbers repeat.
-  std::string NumberRange(const identity::RecordType& type, std::optional<OfficeId> office) const;
   // Computes the keys of a range of stored versions, by default with KeysOf.
   absl::StatusOr<std::vector<IndexedRecord>> KeysBetween(
       RecordId first, uint64_t count, const std::function<RecordKeys(const HeldRecord&)>& keys_of = {});
   // Returns the hashes under which vaults that were merged into this vault knew the number without storing its
   // record. Each hash maps to whether the separators of the hashed spelling agree with those of `number`.
   absl::StatusOr<std::map<uint64_t, bool>> KeysBeforeMerge(const identity::Record& record, ByteView number);
-  // Tells whether different offices may use the same numbers for this type (OfficePolicy::local_types).
-  bool HasLocalNumbers(const identity::RecordType& type) const { return (local_types_ & TypeBit(type)) != 0; }
-  void set_local_types(uint64_t types) { local_types_ = types; }
 
   // A snapshot for many searches in a row. The vault must not be changed through this connection while the snapshot
   // exists.
@@ -110,12 +98,13 @@ class RecordSearch {
   // Prepares for `count` new records. A vault that becomes large has its indexes rebuilt once (record_index.h), and
   // `on_rebuilding` is then told the number of its versions.
   absl::Status ExpectRecords(uint64_t count, const std::function<void(uint64_t)>& on_rebuilding);
+  // Rebuilds the indexes as sorted runs, within a transaction. Returns false if the vault has runs already, or needs none.
+  absl::StatusOr<bool> BeginRuns(const std::function<void(uint64_t)>& on_rebuilding);
 
  private:
-  Vault& vault_;
+  VaultWithSearch& vault_;
   Database& database_;
   RecordIndex& index_;
-  std::atomic<uint64_t> local_types_ = 0;
 };
 
 }  // namespace symbolon::office

@@ -1,10 +1,10 @@
 #include "office/vault/search/search_index.h"
 
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/database/read_scope.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/search/people_index.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 
@@ -29,7 +29,7 @@ void SearchIndex::AddKeys(const identity::Record& record, RecordKeys& keys) cons
 
 absl::StatusOr<bool> SearchIndex::CatchUp(absl::FunctionRef<bool(uint64_t, uint64_t)> goes_on) {
   constexpr uint64_t kFew = 32, kInOneStep = 1000;
-  const ReadScope reads(vault_);
+  const ReadScope reads = vault_.CacheReads();
   vault_.storage().database().Expect(sql::kFirstUnsettled);
   for (bool is_first = true;; is_first = false) {
     ASSIGN_OR_RETURN(const RecordId first, Position());
@@ -63,8 +63,8 @@ absl::Status SearchIndex::Extend(RecordId first, RecordId end) {
     return one.keys.words.empty() || std::ranges::binary_search(erased, one.id);
   });
   for (IndexedRecord& record : records) record.keys.number.reset();
-  if (database.is_server()) RETURN_IF_ERROR(vault_.storage().index().Remove(records));
-  RETURN_IF_ERROR(vault_.storage().index().Add(records));
+  if (database.is_server()) RETURN_IF_ERROR(vault_.record_index().Remove(records));
+  RETURN_IF_ERROR(vault_.record_index().Add(records));
   ASSIGN_OR_RETURN(const std::string name, NameOfPosition());
   RETURN_IF_ERROR(Settings(database).Set(name, end.value()));
   return transaction.Commit();

@@ -3,14 +3,14 @@
 // record_index.h. Publishing does not add these keys. CatchUp adds them later, and a search scans the few record
 // versions that are not indexed yet.
 
-#include "office/vault/vault.h"
+#include "office/vault/search/vault_with_search.h"
 
 namespace symbolon::office {
 
 // The class is cheap to make, and not thread-safe.
 class SearchIndex {
  public:
-  explicit SearchIndex(Vault& vault) : vault_(vault) {}
+  explicit SearchIndex(VaultWithSearch& vault) : vault_(vault) {}
 
   // Returns the first version that is not indexed. That is kFirstRecord until a search first needs these keys.
   absl::StatusOr<RecordId> Position();
@@ -25,7 +25,7 @@ class SearchIndex {
   absl::StatusOr<std::string> NameOfPosition();
   absl::Status Extend(RecordId first, RecordId end);
 
-  Vault& vault_;
+  VaultWithSearch& vault_;
 };
 
 }  // namespace symbolon::office

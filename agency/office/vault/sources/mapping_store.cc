@@ -8,8 +8,9 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/json.h"
-#include "office/vault/staff/offices.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/open_database.h"
+#include "office/vault/offices/offices.h"
 
 namespace symbolon::office {
 namespace {
@@ -166,7 +167,7 @@ absl::Status MappingStore::Close(const std::string& item, bool is_no_status) {
 }
 
 // Dismissals stay behind: in the other office's tables, the same codes may be a status.
-absl::Status MappingStore::PassQuestions(Vault& source, OfficeId from, OfficeId to) {
+absl::Status MappingStore::PassQuestions(VaultWithRecords& source, OfficeId from, OfficeId to) {
   ASSIGN_OR_RETURN(ColumnQuestions open, MappingStore(source).ReadQuestions(kColumnQuestions));
   for (ColumnQuestion& one : open) {
     if (one.office != from) continue;
@@ -220,7 +221,7 @@ absl::Status MappingStore::HandOver(OfficeId from, OfficeId to) {
   return Give(to, moved, "a hand-over").status();
 }
 
-absl::Status MappingStore::TakeOver(Vault& source, OfficeId to) {
+absl::Status MappingStore::TakeOver(VaultWithRecords& source, OfficeId to) {
   ASSIGN_OR_RETURN(const StoredMappings own, MappingStore(source).Of(kWholeAgency));
   ASSIGN_OR_RETURN(const StoredMappings unassigned, MappingStore(source).Unassigned());
   RETURN_IF_ERROR(SetAside(unassigned));

@@ -11,7 +11,7 @@
 #include <string>
 
 #include "office/model/stored_mapping.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 
@@ -33,7 +33,7 @@ using ColumnQuestions = std::vector<ColumnQuestion>;
 class MappingStore {
  public:
   using Edit = std::function<void(StoredMappings&)>;
-  explicit MappingStore(Vault& vault) : vault_(vault) {}
+  explicit MappingStore(VaultWithRecords& vault) : vault_(vault) {}
 
   absl::StatusOr<StoredMappings> Of(OfficeId office);
   absl::Status Change(OfficeId office, const Edit& edit);
@@ -65,7 +65,7 @@ class MappingStore {
   // These give the office `to` the mappings of another office, or of a vault that is being merged. They run within
   // the caller's transaction.
   absl::Status HandOver(OfficeId from, OfficeId to);
-  absl::Status TakeOver(Vault& source, OfficeId to);
+  absl::Status TakeOver(VaultWithRecords& source, OfficeId to);
 
  private:
   absl::StatusOr<StoredMappings> Read(const std::string& list);
@@ -78,9 +78,9 @@ class MappingStore {
   absl::Status AddQuestion(const std::string& list, ColumnQuestion question);
   absl::Status RemoveQuestion(const std::string& item);
   // Gives the office `to` the open questions of the office `from` in `source`.
-  absl::Status PassQuestions(Vault& source, OfficeId from, OfficeId to);
+  absl::Status PassQuestions(VaultWithRecords& source, OfficeId from, OfficeId to);
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
 };
 
 }  // namespace symbolon::office

@@ -9,10 +9,10 @@
 #include "base/status_macros.h"
 #include "identity/catalogue/catalogue.h"
 #include "office/rules/undo.h"
-#include "office/vault/staff/offices.h"
-#include "office/vault/vault.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/vault_format.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 namespace {
@@ -47,7 +47,7 @@ void ReadPublicationTexts(ByteView plain, Publication& one) {
 
 }  // namespace
 
-Publications::Publications(Vault& vault)
+Publications::Publications(VaultWithRecords& vault)
     : vault_(vault), database_(vault.storage().database()), current_(vault.log().author().publication) {}
 
 absl::StatusOr<Publication> Publications::Get(uint64_t number) {

@@ -13,27 +13,12 @@
 
 namespace symbolon::office {
 
-class Vault;
-
-// A newly added record needs no row in `publication_events`, because `publication_batches` covers its first version.
-// `unlinked` lists the versions whose successor is kept secret from the ledger, by `records correct --unlinked`.
-inline constexpr char kPublicationSchema[] = R"(
-CREATE TABLE IF NOT EXISTS publications (publication INTEGER PRIMARY KEY, time INTEGER NOT NULL, office INTEGER NOT NULL,
-  type INTEGER NOT NULL, state INTEGER NOT NULL, source INTEGER NOT NULL, was_partial INTEGER NOT NULL, sealed BLOB NOT NULL);
-CREATE TABLE IF NOT EXISTS publication_batches (first INTEGER PRIMARY KEY, count INTEGER NOT NULL, added INTEGER NOT NULL,
-  publication INTEGER NOT NULL);
-CREATE INDEX IF NOT EXISTS batches_by_publication ON publication_batches (publication);
-CREATE TABLE IF NOT EXISTS publication_events (id INTEGER NOT NULL, kind INTEGER NOT NULL, publication INTEGER NOT NULL, former BLOB);
-CREATE INDEX IF NOT EXISTS events_by_version ON publication_events (id);
-CREATE INDEX IF NOT EXISTS events_by_publication ON publication_events (publication, kind);
-CREATE TABLE IF NOT EXISTS publication_numbers (number INTEGER PRIMARY KEY, publication INTEGER NOT NULL);
-CREATE TABLE IF NOT EXISTS unlinked (id INTEGER PRIMARY KEY);
-)";
+class VaultWithRecords;
 
 // The class is cheap to make.
 class Publications {
  public:
-  explicit Publications(Vault& vault);
+  explicit Publications(VaultWithRecords& vault);
 
   // Fails with NotFound unless the publication belongs to the actor's jurisdiction: the current user's office and the
   // offices below it.
@@ -90,7 +75,7 @@ class Publications {
   absl::Status Store(const Rows& events);
   absl::StatusOr<Bytes> Unseal(uint64_t number, ByteView sealed) const;
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
   // The number of the publication in progress, or 0.
   const uint64_t current_;

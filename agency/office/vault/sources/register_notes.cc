@@ -3,17 +3,20 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
-#include "office/vault/search/number_shape.h"
-#include "office/vault/vault.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
+
+RegisterNotes::RegisterNotes(VaultWithRecords& vault)
+    : vault_(vault), database_(vault.storage().database()) {}
 
 absl::StatusOr<InRegister> RegisterNotes::StandingInRegister(const identity::RecordType& type,
                                                              ByteView number,
                                                              std::optional<OfficeId> office) {
   // RecoveryNotes::LimitEndedTo asks only for erasures, and a revocation in the register is none.
-  if (vault_.storage().ended_numbers_filter() != nullptr) return InRegister::kValid;
+  if (vault_.ended_numbers_filter() != nullptr) return InRegister::kValid;
   ASSIGN_OR_RETURN(const uint64_t hash, RevokedHash(type, number, office));
   ASSIGN_OR_RETURN(const std::optional<uint64_t> standing,
                    Settings(database_).Number(fmt::format("revoked {}", hash)));
@@ -43,7 +46,7 @@ absl::StatusOr<uint64_t> RegisterNotes::RevokedHash(const identity::RecordType& 
 uint64_t RegisterNotes::Format0Hash(const identity::RecordType& type, ByteView number,
                                     std::optional<OfficeId> office) const {
   return vault_.key().NumberHash(
-      fmt::format("format 0 {}:{}", vault_.search().NumberRange(type, office), number));
+      fmt::format("format 0 {}:{}", vault_.hashes().NumberRange(type, office), number));
 }
 
 absl::Status RegisterNotes::NoteAttributeIsRead(const identity::RecordType& type,
@@ -62,7 +65,7 @@ absl::StatusOr<RecordId> RegisterNotes::FirstIdWithAttribute(const identity::Rec
 uint64_t RegisterNotes::HashOfSpelling(const identity::RecordType& type, ByteView spelling,
                                        std::optional<OfficeId> office) const {
   return vault_.key().NumberHash(
-      fmt::format("revoked {}:{}", vault_.search().NumberRange(type, office), spelling));
+      fmt::format("revoked {}:{}", vault_.hashes().NumberRange(type, office), spelling));
 }
 
 void RegisterNotes::Expect(const identity::RecordType& type, ByteView number, OfficeId office) {

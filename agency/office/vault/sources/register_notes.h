@@ -12,11 +12,11 @@
 
 namespace symbolon::office {
 
-class Vault;
+class VaultWithRecords;
 
 class RegisterNotes {
  public:
-  RegisterNotes(Vault& vault, Database& database) : vault_(vault), database_(database) {}
+  explicit RegisterNotes(VaultWithRecords& vault);
 
   // Tells whether the register has revoked the registration. `number` includes its separators.
   absl::StatusOr<InRegister> StandingInRegister(const identity::RecordType& type, ByteView number,
@@ -43,7 +43,7 @@ class RegisterNotes {
   uint64_t HashOfSpelling(const identity::RecordType& type, ByteView spelling,
                           std::optional<OfficeId> office) const;
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
 };
 

@@ -4,7 +4,7 @@
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -96,7 +96,7 @@ absl::Status RowMemory::ChangeMarks(const Source& source, const RowMarks& change
 }
 
 // A number may have several marks, so they can simply be appended.
-absl::Status RowMemory::TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset) {
+absl::Status RowMemory::TakeOver(VaultWithRecords& source, OfficeId from, OfficeId to, uint64_t offset) {
   Settings settings(source.storage().database());
   const std::string listings = StartOfSetting(kListing, type_, from),
                     marks = StartOfSetting(kMarks, type_, from);

@@ -8,7 +8,7 @@
 #include <string>
 
 #include "office/model/listing.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 
@@ -18,7 +18,7 @@ using RowMarks = absl::flat_hash_map<uint64_t, absl::InlinedVector<uint32_t, 2>>
 // The class is cheap to make, and not thread-safe. All data belong to the acting office.
 class RowMemory {
  public:
-  RowMemory(Vault& vault, const identity::RecordType& type) : vault_(vault), type_(type) {}
+  RowMemory(VaultWithRecords& vault, const identity::RecordType& type) : vault_(vault), type_(type) {}
 
   // A source has a listing for each set of attributes that it reads.
   absl::StatusOr<Listing> ListingOf(const Source& source) { return ReadListing(SettingOfListing(source)); }
@@ -32,7 +32,7 @@ class RowMemory {
   absl::Status ChangeMarks(const Source& source, const RowMarks& changes);
 
   // Copies all that `source` has for the office `from`. Its record ids are higher by `offset` in this vault.
-  absl::Status TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset);
+  absl::Status TakeOver(VaultWithRecords& source, OfficeId from, OfficeId to, uint64_t offset);
 
  private:
   absl::StatusOr<Listing> ReadListing(const std::string& setting);
@@ -40,7 +40,7 @@ class RowMemory {
   std::string SettingOfMarks(const Source& source) const;
   std::string SettingOfListing(const Source& source) const;
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   const identity::RecordType& type_;
 };
 

@@ -8,10 +8,9 @@
 #include "client/json.h"
 #include "office/model/by_hand.h"
 #include "office/rules/undo.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_memory.h"
-#include "office/vault/staff/cases.h"
-#include "office/vault/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -27,7 +26,8 @@ std::string MappingsOfSources(const identity::RecordType& type, OfficeId office)
   return fmt::format("mappings of sources {} {}", type.name, office);
 }
 
-absl::StatusOr<std::vector<KnownMapping>> ReadKnownMappings(Vault& vault, const std::string& setting) {
+absl::StatusOr<std::vector<KnownMapping>> ReadKnownMappings(VaultWithRecords& vault,
+                                                            const std::string& setting) {
   ASSIGN_OR_RETURN(const Bytes text, vault.storage().SealedSetting(setting, VaultKey::Sealed::kMappings));
   std::vector<KnownMapping> all;
   for (const Json& one : text.empty() ? Json::array() : ParseJson(text))
@@ -39,7 +39,7 @@ absl::StatusOr<std::vector<KnownMapping>> ReadKnownMappings(Vault& vault, const 
 }
 
 // Another program may have added mappings since `changed` was read. Those stay.
-absl::Status AddKnownMappings(Vault& vault, const std::string& setting,
+absl::Status AddKnownMappings(VaultWithRecords& vault, const std::string& setting,
                               const std::vector<KnownMapping>& changed) {
   ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
   ASSIGN_OR_RETURN(const std::vector<KnownMapping> before, ReadKnownMappings(vault, setting));
@@ -72,11 +72,12 @@ absl::Status AddKnownMappings(Vault& vault, const std::string& setting,
 
 }  // namespace
 
-absl::StatusOr<KnownSources> RowSources::Known(const identity::RecordType& type) {
+absl::StatusOr<KnownSources> RowSources::Known(const identity::RecordType& type,
+                                               std::vector<SourceAnswer> answers) {
   const OfficeId office = vault_.log().office();
   KnownSources known;
   ASSIGN_OR_RETURN(known.mappings, ReadKnownMappings(vault_, MappingsOfSources(type, office)));
-  ASSIGN_OR_RETURN(known.answers, Cases(vault_).SourceAnswers());
+  known.answers = std::move(answers);
   ASSIGN_OR_RETURN(const std::vector<Run> runs, RunsAt(type, office));
   for (const Run& run : runs) known.have_run.insert(run.id);
   return known;
@@ -175,7 +176,7 @@ absl::Status RowSources::KeepLastRows(HeldRecord& next) {
   return absl::OkStatus();
 }
 
-absl::Status RowSources::TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset) {
+absl::Status RowSources::TakeOver(VaultWithRecords& source, OfficeId from, OfficeId to, uint64_t offset) {
   for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
     RETURN_IF_ERROR(RowMemory(vault_, *type).TakeOver(source, from, to, offset));
     ASSIGN_OR_RETURN(const auto noted,

@@ -6,17 +6,17 @@
 #include <map>
 
 #include "office/rules/identify_source.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
 
 // Use a new object for each batch. The class is not thread-safe.
 class RowSources {
  public:
-  explicit RowSources(Vault& vault) : vault_(vault) {}
+  explicit RowSources(VaultWithRecords& vault) : vault_(vault) {}
 
-  // Returns what the acting office knows of its sources of this type.
-  absl::StatusOr<KnownSources> Known(const identity::RecordType& type);
+  // Returns what the acting office knows of its sources of this type, together with its clerks' answers about them.
+  absl::StatusOr<KnownSources> Known(const identity::RecordType& type, std::vector<SourceAnswer> answers);
   // Stores that this source of the acting office has run today, and what IdentifySource has learnt about its mapping.
   absl::Status Note(const identity::RecordType& type, const Source& source,
                     const std::vector<KnownMapping>& mappings = {});
@@ -27,7 +27,7 @@ class RowSources {
 
   // Call this when the office `to` takes over the records of the office `from`. It copies the data sources of `from`
   // out of the vault `source`, which may be this vault. Its record ids are higher by `offset` in this vault.
-  absl::Status TakeOver(Vault& source, OfficeId from, OfficeId to, uint64_t offset = 0);
+  absl::Status TakeOver(VaultWithRecords& source, OfficeId from, OfficeId to, uint64_t offset = 0);
 
  private:
   struct Run {
@@ -39,7 +39,7 @@ class RowSources {
   // Returns the 16 most recent sources of each office that may supply this record, and of the agency itself.
   absl::StatusOr<std::vector<Run>> RunsFor(const HeldRecord& held, OfficeId acting);
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   std::map<std::string, std::vector<Run>> read_;  // caches the results of RunsAt
 };
 

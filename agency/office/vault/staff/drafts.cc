@@ -7,12 +7,12 @@
 #include "base/error_reason.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/base/vault_storage.h"
 
 namespace symbolon::office {
 
 // A clerk may have the name of a system user.
-Drafts::Drafts(Vault& vault, const Actor& author)
+Drafts::Drafts(VaultWithRecords& vault, const Actor& author)
     : vault_(vault),
       database_(vault.storage().database()),
       whose_(fmt::format("drafts of {} {} {}", author.stamp.empty() ? "user" : "log-in", author.office,
@@ -97,7 +97,7 @@ absl::StatusOr<Draft> Drafts::OfRequest(uint64_t request) {
   return std::move(found[0]);
 }
 
-absl::StatusOr<bool> MayShowDraft(Vault& vault, const Draft& draft) {
+absl::StatusOr<bool> MayShowDraft(VaultWithRecords& vault, const Draft& draft) {
   if (!draft.record) return true;
   ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(*draft.record));
   ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(newest));

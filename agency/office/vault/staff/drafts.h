@@ -11,21 +11,9 @@
 #include <vector>
 
 #include "office/model/approval.h"
-#include "office/vault/vault.h"
+#include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
-
-// `mark` is the keyed hash of the author and the form's name. `number` is the keyed hash of a register number, `line`
-// is the number of a request for approval, `until` is the expiry time, and `sealed` is the encrypted draft.
-inline constexpr char kDraftSchema[] = R"(
-CREATE TABLE IF NOT EXISTS drafts (mark INTEGER PRIMARY KEY, author INTEGER NOT NULL, number INTEGER, record INTEGER,
-                                   line INTEGER, until INTEGER NOT NULL, sealed BLOB NOT NULL);
-CREATE INDEX IF NOT EXISTS draft_authors ON drafts (author);
-CREATE INDEX IF NOT EXISTS draft_numbers ON drafts (number);
-CREATE INDEX IF NOT EXISTS draft_records ON drafts (record);
-CREATE INDEX IF NOT EXISTS draft_lines ON drafts (line);
-CREATE INDEX IF NOT EXISTS draft_ends ON drafts (until);
-)";
 
 inline constexpr uint64_t kDraftLastsMs = kRequestLastsMs;  // counted from a draft's last change
 inline constexpr size_t kMostDrafts = 10'000;               // per author, not counting drafts of requests
@@ -44,7 +32,7 @@ struct Draft {
 // Reads and writes the drafts of one person in one office. Drafts survive a log-out and a change of passphrase.
 class Drafts {
  public:
-  Drafts(Vault& vault, const Actor& author);
+  Drafts(VaultWithRecords& vault, const Actor& author);
 
   // Adds the draft, or replaces the existing draft of the same form. Past a limit, it fails with `draft_too_large` or
   // `too_many_drafts`.
@@ -64,14 +52,14 @@ class Drafts {
   uint64_t MarkOf(const std::string& form) const { return vault_.key().NumberHash(whose_ + "\n" + form); }
   absl::StatusOr<std::vector<Draft>> Read(Statement rows);
 
-  Vault& vault_;
+  VaultWithRecords& vault_;
   Database& database_;
   const std::string whose_;  // identifies the author and the author's office
 };
 
 // Returns false if the draft's record is now hidden from the current user, or is erased. Older software releases did
 // not delete the drafts of an erased record.
-absl::StatusOr<bool> MayShowDraft(Vault& vault, const Draft& draft);
+absl::StatusOr<bool> MayShowDraft(VaultWithRecords& vault, const Draft& draft);
 
 // Removes everybody's drafts about these versions. Call it in the transaction that erases them.
 absl::Status DestroyDraftsOf(Database& database, const IdRanges& versions);

@@ -18,15 +18,17 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "client/profile.h"
+#include "client/profile/profile.h"
 #include "client/visible.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/open_database.h"
 #include "office/vault/database/queries.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/log/office_log.h"
-#include "office/vault/recovery/fallback.h"
+#include "office/vault/offices/offices.h"
 #include "office/vault/staff/drafts.h"
-#include "office/vault/staff/offices.h"
-#include "office/vault/vault_format.h"
-#include "office/vault/vault_storage.h"
+#include "office/vault/staff/sharing.h"
+#include "office/vault/staff/staff_removals.h"
 
 namespace symbolon::office {
 namespace {
@@ -102,7 +104,7 @@ std::string StoredRightsOf(const StaffMember& member) {
          (member.quota == 0 ? "" : fmt::format(" {}{}", kQuotaAmongRights, member.quota));
 }
 
-uint64_t SessionRow(const Vault& vault, std::string_view token) {
+uint64_t SessionRow(const VaultWithSearch& vault, std::string_view token) {
   return vault.key().NumberHash(fmt::format("session {}", token));
 }
 
@@ -130,7 +132,7 @@ absl::StatusOr<bool> HasClerks(const std::string& place) {
   return Settings(*database).Has("staff");
 }
 
-Staff::Staff(Vault& vault) : vault_(vault), database_(vault.storage().database()) {}
+Staff::Staff(VaultWithSearch& vault) : vault_(vault), database_(vault.storage().database()) {}
 
 absl::StatusOr<bool> IsShared(const std::string& place) {
   if (IsDatabaseUrl(place)) return true;
@@ -160,7 +162,7 @@ absl::Status Staff::MoveToTable() {
 }
 
 absl::Status Staff::RequireLogIn() {
-  RETURN_IF_ERROR(vault_.storage().BeginSharing());
+  RETURN_IF_ERROR(BeginSharing(vault_));
   return Settings(database_).Set("staff", vault_.key().Seal(VaultKey::Sealed::kStaff, 0, ""));
 }
 
@@ -228,8 +230,7 @@ absl::Status Staff::Store(const StaffMember& member) {
 
 absl::Status Staff::CheckRoom(bool for_service, size_t more) {
   ASSIGN_OR_RETURN(const std::vector<StaffMember> in_setting, ReadSetting());
-  if (for_service || in_setting.size() + more > kMostInSetting)
-    RETURN_IF_ERROR(vault_.storage().BeginSharing());
+  if (for_service || in_setting.size() + more > kMostInSetting) RETURN_IF_ERROR(BeginSharing(vault_));
   ASSIGN_OR_RETURN(Statement count, database_.Use("SELECT count(*) FROM staff WHERE is_service = ?"));
   RETURN_IF_ERROR(count.Bind(0, uint64_t{for_service}).Step().status());
   if (count.Integer(0) + more <= (for_service ? kMostTokens : kMostClerks)) return absl::OkStatus();
@@ -258,8 +259,8 @@ absl::Status Staff::Insert(StaffMember member) {
     RETURN_IF_ERROR(RefuseOlderPrograms(database_));  // They cannot read a supervisor's requests.
   }
   actor.stamp = NewStamp();
-  if (member.subject.empty()) RETURN_IF_ERROR(Fallback(vault_).NoteAdded(actor.name));
-  RETURN_IF_ERROR(Fallback(vault_).NoteAdded(Fallback::PassphraseTrackingKey(actor.name)));
+  if (member.subject.empty()) RETURN_IF_ERROR(StaffRemovals(vault_).NoteAdded(actor.name));
+  RETURN_IF_ERROR(StaffRemovals(vault_).NoteAdded(StaffRemovals::PassphraseTrackingKey(actor.name)));
   RETURN_IF_ERROR(Store(member));
   RETURN_IF_ERROR(RaiseFormat(database_, kFormatWithClerks));
   ASSIGN_OR_RETURN(const bool has_table, HasTable());
@@ -340,7 +341,7 @@ absl::Status Staff::UseQuota(const Actor& service, uint64_t queries, uint64_t no
 
 absl::Status Staff::Remove(const std::string& name) {
   return Change(name, [&](StaffMember& one) -> absl::Status {
-    RETURN_IF_ERROR(Fallback(vault_).NoteRemoved(one.actor.name));
+    RETURN_IF_ERROR(StaffRemovals(vault_).NoteRemoved(one.actor.name));
     RETURN_IF_ERROR(Drafts(vault_, one.actor).RemoveAll());
     one.hash.clear();
     one.is_removed = true;
@@ -362,7 +363,7 @@ absl::Status Staff::Move(const std::string& name, OfficeId to) {
     }
     if (one.actor.office == to) return absl::OkStatus();
     // A restored database would let the clerk into the former office again.
-    RETURN_IF_ERROR(Fallback(vault_).NoteRemoved(Fallback::PassphraseTrackingKey(one.actor.name)));
+    RETURN_IF_ERROR(StaffRemovals(vault_).NoteRemoved(StaffRemovals::PassphraseTrackingKey(one.actor.name)));
     RETURN_IF_ERROR(Drafts(vault_, one.actor).RemoveAll());
     one.actor.office = to;
     one.actor.stamp = NewStamp();
@@ -383,7 +384,7 @@ absl::Status Staff::SetPassphrase(const std::string& name, std::string_view pass
   ASSIGN_OR_RETURN(const std::string hash, HashOfPassphrase(passphrase));
   return Change(name, [&](StaffMember& one) -> absl::Status {
     RETURN_IF_ERROR(CheckHasPassphrase(one));
-    RETURN_IF_ERROR(Fallback(vault_).NoteRemoved(Fallback::PassphraseTrackingKey(one.actor.name)));
+    RETURN_IF_ERROR(StaffRemovals(vault_).NoteRemoved(StaffRemovals::PassphraseTrackingKey(one.actor.name)));
     one = {one.actor, hash};
     one.actor.stamp = NewStamp();
     return vault_.log().Add({Act::kSetPassphrase, {}, one.actor.name});
@@ -409,7 +410,7 @@ absl::StatusOr<Actor> Staff::Admit(Actor person, const std::string& subject) {
   ASSIGN_OR_RETURN(const std::optional<StaffMember> earlier, ReadRow(row));
   if (earlier && earlier->subject == subject) person.name = earlier->actor.name;
   ASSIGN_OR_RETURN(std::optional<StaffMember> known, Find(person.name));
-  ASSIGN_OR_RETURN(const bool was_removed, known ? false : Fallback(vault_).TakeRemoval(person.name));
+  ASSIGN_OR_RETURN(const bool was_removed, known ? false : StaffRemovals(vault_).TakeRemoval(person.name));
   if (was_removed) {
     RETURN_IF_ERROR(Store(known.emplace(StaffMember{person, "", subject, {}, /*is_removed=*/true})));
     RETURN_IF_ERROR(Settings(database_).Set(setting, RowOf(person.name)));

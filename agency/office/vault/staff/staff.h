@@ -15,7 +15,7 @@
 #include "office/model/act.h"
 #include "office/model/organization.h"
 #include "office/rules/authorize.h"
-#include "office/vault/vault.h"
+#include "office/vault/search/vault_with_search.h"
 
 namespace symbolon::office {
 
@@ -45,7 +45,7 @@ absl::StatusOr<bool> IsShared(const std::string& place);
 // Names that differ only in the case of Latin letters are the same. An auditor has no office.
 class Staff {
  public:
-  explicit Staff(Vault& vault);
+  explicit Staff(VaultWithSearch& vault);
 
   // Adds a clerk or an auditor. From then on, releases that keep no log refuse the vault. Adding a supervisor makes
   // it a shared vault, which releases before 0.4.0 refuse.
@@ -119,7 +119,7 @@ class Staff {
   // Changes a member in one transaction. Fails with NotFound if nobody has the name.
   absl::Status Change(const std::string& name, const std::function<absl::Status(StaffMember&)>& change);
 
-  Vault& vault_;
+  VaultWithSearch& vault_;
   Database& database_;
 };
 

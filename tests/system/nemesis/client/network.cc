@@ -1,7 +1,7 @@
 #include "tests/system/nemesis/client/network.h"
 
 #include "base/status_macros.h"
-#include "client/connect.h"
+#include "client/nodes/connect.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::history {

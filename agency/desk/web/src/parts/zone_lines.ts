@@ -1,5 +1,5 @@
 // A passport reader types the lines of a machine-readable zone with Enter between them. This waits for the last one, by the rules
-// of ZoneJoiner in client/zone.h. The program reads and judges them.
+// of ZoneJoiner in client/scans/zone.h. The program reads and judges them.
 
 const SHORTEST = 28;
 const LONGEST = 46;

@@ -1,0 +1,41 @@
+#include "office/publish/survey_steps.h"
+
+#include "base/status_macros.h"
+#include "office/admission/known.h"
+#include "office/publish/column_questions.h"
+#include "office/publish/retention_warnings.h"
+#include "office/publish/unsearchable.h"
+
+namespace symbolon::office {
+
+void PrepareComparison(const RowComparer& comparer, SurveyedRow& row) {
+  row.keys = comparer.KeysOf(*row.record, row.key);
+  row.stored = AsStored(*row.record, row.key);
+}
+
+absl::Status ExpectSurveyed(RowComparer& comparer, std::span<const SurveyedRow> rows) {
+  std::vector<RowComparer::Expected> good;
+  for (const SurveyedRow& row : rows) {
+    if (row.ok()) good.push_back({&*row.record, row.key, &row.keys});
+  }
+  return comparer.Expect(good);
+}
+
+absl::Status ReportSurvey(Vault* vault, Survey& survey, const Mapping& mapping,
+                          const ledger::LookupRules& lookups, PublishSummary& summary) {
+  if (survey.seen && survey.good > 0) summary.unsearchable = FindUnsearchable(*survey.seen, lookups);
+  if (vault != nullptr) RETURN_IF_ERROR(WarnOfVanishedStatus(*vault, mapping, survey));
+  summary.rows = survey.good;
+  summary.refused = survey.bad;
+  summary.kept_refused = survey.kept_refused;
+  summary.left_out = survey.left_out;
+  summary.refusals = std::move(survey.refusals);
+  summary.sums = std::move(survey.sums);
+  summary.odd = std::move(survey.odd);
+  summary.warnings.insert(summary.warnings.begin(), survey.warnings.begin(), survey.warnings.end());
+  summary.examples = std::move(survey.examples);
+  summary.example_numbers = std::move(survey.example_numbers);
+  return WarnOfRetention(vault, mapping, summary);
+}
+
+}  // namespace symbolon::office

@@ -1,0 +1,557 @@
+#include "office/vault/approvals/approvals.h"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "base/encoding.h"
+#include "base/error_reason.h"
+#include "base/secret.h"
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "office/vault/approvals/duplicate_requests.h"
+#include "office/vault/approvals/request_text.h"
+#include "office/vault/approvals/table_approval.h"
+#include "office/vault/audit/logged_acts.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/queries.h"
+#include "office/vault/database/read_scope.h"
+#include "office/vault/database/vault_format.h"
+#include "office/vault/log/office_log.h"
+#include "office/vault/offices/offices.h"
+#include "office/vault/records/read_ahead.h"
+#include "office/vault/sources/publications.h"
+#include "office/vault/staff/staff.h"
+
+namespace symbolon::office {
+namespace {
+
+void WriteCounts(Writer& out, const std::map<Act, uint64_t>& counts) {
+  out.U8(static_cast<uint8_t>(counts.size()));
+  for (const auto& [act, count] : counts) out.Vec8(ActName(act)).U64(count);
+}
+
+Act ReadAct(Reader& in) {
+  const std::optional<Act> act = ActNamed(in.Vec8("act"));
+  if (!act) in.Fail("act", "this program does not know it: use the newest version");
+  return act.value_or(Act::kPublish);
+}
+
+std::map<Act, uint64_t> ReadCounts(Reader& in) {
+  std::map<Act, uint64_t> counts;
+  for (uint8_t left = in.U8("acts"); left > 0 && in.ok(); --left) {
+    const Act act = ReadAct(in);
+    counts[act] = in.U64("count");
+  }
+  return counts;
+}
+
+Bytes EncodeAsked(const Actor& asker, const Why& why, const Intent& intent) {
+  Writer out;
+  out.Vec32(asker.name).Vec32(asker.stamp).Vec32(why.ground).Vec32(why.reason).Vec8(ActName(intent.act));
+  WriteCounts(out, intent.counts);
+  out.Vec32(intent.records.Text()).Vec32(intent.content).U8(intent.is_whole ? 1 : 0);
+  out.U32(static_cast<uint32_t>(intent.shown.size()));
+  for (const std::string& line : intent.shown) out.Vec32(line);
+  if (const bool is_service = asker.kind == Actor::Kind::kService; is_service || asker.office != kWholeAgency)
+    out.U8(is_service ? 1 : 0).U64(asker.office.value()).U8(intent.is_restricted ? 1 : 0);
+  return out.Take();
+}
+
+// Release 0.4.0 counted the rows that a clerk had decided, but named no objections. Since then, only a new record
+// can count as decided without naming one, and its first line tells the releases apart.
+bool PredatesObjections(const Intent& asked, const Intent& now) {
+  if (asked.act != Act::kPublish || HasLine(asked, kOverrideLine) || now.shown.empty()) return false;
+  return !HasLine(asked, kValuesLine) || asked.shown[0] != now.shown[0];
+}
+
+absl::StatusOr<ApprovalRequest> DecodeRequest(uint64_t number, ByteView bytes) {
+  Reader in(bytes, "request for approval");
+  const auto text = [&] { return std::string(in.Vec32("text", 0, bytes.size())); };
+  ApprovalRequest request{number, in.U64("time")};
+  request.approver = {Actor::Kind::kClerk, text(), text()};
+  request.asker = {Actor::Kind::kClerk, text(), text()};
+  request.why = {text(), text()};
+  Intent& intent = request.intent;
+  intent.act = ReadAct(in);
+  intent.counts = ReadCounts(in);
+  intent.records = IdRanges::Parse(text()).value_or(IdRanges());
+  intent.content = text();
+  intent.is_whole = in.U8("is whole") != 0;
+  for (uint32_t left = in.U32("lines"); left > 0 && in.ok(); --left) intent.shown.push_back(text());
+  if (in.ok() && in.remaining() > 0) {
+    if (in.U8("is service") != 0) request.asker.kind = Actor::Kind::kService;
+    request.asker.office = OfficeId(in.U64("office"));
+    intent.is_restricted = in.U8("is restricted") != 0;
+  }
+  RETURN_IF_ERROR(in.ExpectEnd());
+  return request;
+}
+
+// Whether one of its records has ended since, so that it can no longer be done as it was asked.
+absl::StatusOr<bool> IsStale(VaultWithSearch& vault, const ApprovalRequest& request) {
+  constexpr size_t kMostLookedAt = 100;
+  const Intent& intent = request.intent;
+  // Such a decision also counts for a record that only a table has ended, because that record may return.
+  const bool outlasts_tables =
+      (intent.act == Act::kRevoke || intent.act == Act::kSuspend) && !request.why.ground.empty();
+  const bool needs_valid = intent.is_whole || intent.act == Act::kPublish || intent.act == Act::kPrint ||
+                           intent.act == Act::kExport;
+  if (!needs_valid) return false;
+  const bool takes_ended =
+      intent.act == Act::kErase || (intent.act == Act::kReissue && intent.counts.contains(Act::kReinstate));
+  for (const RecordId id : intent.records.First(kMostLookedAt)) {
+    const absl::StatusOr<Version> version = vault.records().Get(id);
+    if (absl::IsNotFound(version.status())) return true;
+    RETURN_IF_ERROR(version.status());
+    if (version->erased && version->standing != Standing::kValid) return true;
+    if (version->standing != Standing::kEnded || version->undecided || takes_ended) continue;
+    ASSIGN_OR_RETURN(const Ending ending, Publications(vault).EndingOf(id));
+    if (!outlasts_tables) return true;
+    if (ending != Ending::kByClerk) continue;
+    ASSIGN_OR_RETURN(const bool counts,
+                     intent.act == Act::kRevoke ? AddsFraudToBirth(vault, id, request.why.ground) : false);
+    if (!counts) return true;
+  }
+  return false;
+}
+
+// A change of status that its author must finish is bound to versions. It fails once one of them has ended, or the
+// survivor that it names.
+absl::StatusOr<bool> HasLostItsVersions(VaultWithSearch& vault, const Intent& intent) {
+  constexpr size_t kMostLookedAt = 100;
+  if (intent.is_whole ||
+      (intent.act != Act::kRevoke && intent.act != Act::kSuspend && intent.act != Act::kReinstate))
+    return false;
+  std::vector<RecordId> ids = intent.records.First(HasLine(intent, kSurvivorOfEnded) ? 0 : kMostLookedAt);
+  ASSIGN_OR_RETURN(const std::vector<RecordId> survivors, SurvivorsIn(vault, intent));
+  ids.insert(ids.end(), survivors.begin(), survivors.end());
+  for (const RecordId id : ids) {
+    const absl::StatusOr<Version> version = vault.records().Get(id);
+    if (absl::IsNotFound(version.status())) return true;
+    RETURN_IF_ERROR(version.status());
+    if (version->standing == Standing::kEnded && !version->undecided) return true;
+  }
+  return false;
+}
+
+// A request to change a record is about whichever version it has now. An approval is not.
+absl::Status FollowVersions(VaultWithSearch& vault, ApprovalRequest& request) {
+  if (!request.intent.is_whole) return absl::OkStatus();
+  std::vector<RecordId> ids = request.intent.records.First(SIZE_MAX);
+  for (RecordId& id : ids) {
+    ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(id));
+    if (std::exchange(id, newest) != newest) request.approver = {};
+  }
+  request.intent.records = IdRanges::Of(std::move(ids));
+  return absl::OkStatus();
+}
+
+}  // namespace
+
+Approvals::Approvals(VaultWithSearch& vault, uint64_t now_ms)
+    : vault_(vault), database_(vault.storage().database()), now_ms_(now_ms) {}
+
+absl::StatusOr<ApprovalRules> Approvals::Rules() {
+  ASSIGN_OR_RETURN(const Bytes plain, vault_.storage().SealedSetting("rules", VaultKey::Sealed::kRules));
+  if (plain.empty()) return ApprovalRules();
+  Reader in(plain, "rules of the vault");
+  ApprovalRules rules = ReadCounts(in);
+  RETURN_IF_ERROR(in.ExpectEnd());
+  return rules;
+}
+
+absl::Status Approvals::SetRule(Act act, std::optional<uint64_t> above) {
+  if (!MayNeedApproval(act)) return absl::InvalidArgumentError("no approval can be demanded for this act");
+  RETURN_IF_ERROR(CheckIsStateWide(vault_.log().actor()));
+  ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
+  ASSIGN_OR_RETURN(const std::vector<Actor> staff, Staff(vault_).List());
+  if (above && std::ranges::count(staff, Actor::Kind::kClerk, &Actor::kind) < 2)
+    return absl::FailedPreconditionError("an approval takes two clerks: add them first (symbolon clerk add)");
+  ASSIGN_OR_RETURN(ApprovalRules rules, Rules());
+  rules.erase(act);
+  if (above) rules[act] = *above;
+  if (above && act == Act::kUnrestrict) RETURN_IF_ERROR(RefuseOlderPrograms(database_));
+  Writer out;
+  WriteCounts(out, rules);
+  RETURN_IF_ERROR(vault_.storage().SetSealedSetting("rules", VaultKey::Sealed::kRules, out.bytes()));
+  RETURN_IF_ERROR(vault_.log().Add(
+      {Act::kSetRule,
+       {},
+       above ? fmt::format("{} above {}", ActName(act), *above) : fmt::format("{} off", ActName(act))}));
+  return transaction.Commit();
+}
+
+absl::StatusOr<std::vector<ApprovalRequest>> Approvals::LoadFirst(size_t most) {
+  RETURN_IF_ERROR(vault_.log().EndOldRequests(now_ms_));
+  const Actor actor = vault_.log().actor();
+  std::map<OfficeId, bool> is_within;
+  std::vector<ApprovalRequest> all;
+  ASSIGN_OR_RETURN(Statement get, database_.Use(sql::kRequests));
+  while (true) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more || all.size() == most) return all;
+    Bytes plain = vault_.key().Unseal(VaultKey::Sealed::kRequest, get.Integer(0), get.Blob(1)).value_or("");
+    const WipeOnExit wipe(plain);
+    if (plain.empty()) continue;  // what was tampered with permits nothing
+    ASSIGN_OR_RETURN(ApprovalRequest request, DecodeRequest(get.Integer(0), plain));
+    const OfficeId office = request.asker.office;
+    if (!is_within.contains(office)) {
+      ASSIGN_OR_RETURN(is_within[office], Offices(vault_).IsWithin(office, actor.office));
+    }
+    if (!is_within[office] || (request.intent.is_restricted &&
+                               (office != actor.office || actor.is_visiting) && !HasWholeVault(actor)))
+      continue;
+    ASSIGN_OR_RETURN(const bool has_approver,
+                     request.approver.name.empty() ? false : Staff(vault_).HasValidLogIn(request.approver));
+    if (!has_approver) request.approver = {};
+    RETURN_IF_ERROR(FollowVersions(vault_, request));
+    ASSIGN_OR_RETURN(const bool has_asker, Staff(vault_).HasValidLogIn(request.asker));
+    if (has_asker) {
+      all.push_back(std::move(request));
+    } else {
+      RETURN_IF_ERROR(vault_.log().EndRequest(request.number, "asker_gone"));
+    }
+  }
+}
+
+absl::StatusOr<ApprovalRequest> Approvals::Load(uint64_t number) {
+  ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, LoadFirst());
+  const auto found = std::ranges::find(all, number, &ApprovalRequest::number);
+  if (found != all.end()) return std::move(*found);
+  return WithReason(
+      absl::NotFoundError(fmt::format(
+          "no request {} waits: it is done, was rejected or has lapsed. See `symbolon clerk requests`",
+          number)),
+      "no_such_request");
+}
+
+absl::Status Approvals::Store(const ApprovalRequest& request) {
+  Writer out;
+  out.U64(request.time_ms).Vec32(request.approver.name).Vec32(request.approver.stamp);
+  Bytes plain = out.Raw(EncodeAsked(request.asker, request.why, request.intent)).Take();
+  const WipeOnExit wipe(plain);
+  const Bytes sealed = vault_.key().Seal(VaultKey::Sealed::kRequest, request.number, plain);
+  return database_.Run(
+      "INSERT INTO requests VALUES (?, ?, ?) ON CONFLICT (line) DO UPDATE SET sealed = excluded.sealed",
+      request.number, request.time_ms + kRequestLastsMs, sealed);
+}
+
+absl::Status Approvals::Delete(uint64_t number) {
+  RETURN_IF_ERROR(database_.Run("DELETE FROM drafts WHERE line = ?", number));
+  return database_.Run("DELETE FROM requests WHERE line = ?", number);
+}
+
+absl::Status Approvals::Lapse(uint64_t number, std::string_view why) {
+  ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
+  ASSIGN_OR_RETURN(const bool waits, database_.HasRow("SELECT 1 FROM requests WHERE line = ?", number));
+  if (waits) RETURN_IF_ERROR(vault_.log().EndRequest(number, why));
+  return transaction.Commit();
+}
+
+std::string Approvals::TallyName(Act act) const {
+  const OfficeId office = vault_.log().office();
+  return office == kWholeAgency ? std::string(ActName(act)) : fmt::format("{} {}", ActName(act), office);
+}
+
+// Returns whether one is restricted.
+absl::StatusOr<bool> Approvals::CheckRecords(const Intent& intent) {
+  bool is_restricted = intent.is_restricted;
+  if (HasWholeVault(vault_.log().actor())) return is_restricted;
+  ASSIGN_OR_RETURN(const OfficePolicy policy, Offices(vault_).Policy());
+  const bool hands_out = intent.act == Act::kPrint || intent.act == Act::kExport;
+  for (const RecordId id : intent.records.First(SIZE_MAX)) {
+    if (absl::Status may = vault_.records().CheckMayChange(id);
+        ReasonOf(may) != kReasonOtherOffice || !hands_out) {
+      RETURN_IF_ERROR(may);
+    } else if (!policy.prints_anywhere) {
+      return OutsideJurisdiction("hand it out");
+    }
+    if (is_restricted || vault_.log().office() == kWholeAgency) continue;
+    const absl::StatusOr<HeldRecord> held = vault_.records().Record(id);
+    is_restricted = held.ok() && IsRestricted(*held);
+  }
+  return is_restricted;
+}
+
+absl::StatusOr<ApprovalState> Approvals::ReadState() {
+  ApprovalState state;
+  ASSIGN_OR_RETURN(state.rules, Rules());
+  ASSIGN_OR_RETURN(Statement get, database_.Use(sql::kTally));
+  for (const auto& [act, above] : state.rules) {
+    const std::string name = TallyName(act);
+    RETURN_IF_ERROR(get.Restart().Bind(0, ByteView(name)).Bind(1, now_ms_).Step().status());
+    state.counted[act] = get.Integer(0);
+  }
+  return state;
+}
+
+// Before the deed and in the transaction of the decision, so that two commands cannot both take what is left.
+absl::Status Approvals::Count(const Intent& intent) {
+  ASSIGN_OR_RETURN(const ApprovalRules rules, Rules());
+  RETURN_IF_ERROR(database_.Run("DELETE FROM tally WHERE until <= ?", now_ms_));
+  for (const auto& [act, count] : intent.counts) {
+    if (count == 0 || !rules.contains(act)) continue;
+    RETURN_IF_ERROR(database_.Run("INSERT INTO tally VALUES (?, ?, ?)", TallyName(act),
+                                  now_ms_ + kApprovalWindowMs, count));
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<uint64_t> Approvals::Ask(const Intent& intent, const std::vector<ApprovalRequest>& waiting,
+                                        const std::string& why) {
+  OfficeLog& log = vault_.log();
+  const auto is_own = [&](const ApprovalRequest& one) { return one.asker.stamp == log.actor().stamp; };
+  if (static_cast<size_t>(std::ranges::count_if(waiting, is_own)) >= kMostRequestsOfAClerk) {
+    return absl::FailedPreconditionError(
+        fmt::format("not done: {}, and {} of your requests wait already (symbolon clerk requests)", why,
+                    kMostRequestsOfAClerk));
+  }
+  ASSIGN_OR_RETURN(const uint64_t number, log.Append({Act::kRequest, intent.records, intent.CountsText()}));
+  RETURN_IF_ERROR(Store({number, now_ms_, log.actor(), log.why(), intent}));
+  RETURN_IF_ERROR(log.Tie(number, intent.records));
+  return number;
+}
+
+absl::Status Approvals::CheckIsNamed(const std::string& otherwise) {
+  RETURN_IF_ERROR(vault_.log().CheckMayChange());
+  const Actor actor = vault_.log().actor();
+  const bool is_named = actor.kind == Actor::Kind::kClerk || actor.kind == Actor::Kind::kService;
+  return is_named ? Staff(vault_).CheckLogIn(actor) : LogInNeeded(otherwise);
+}
+
+// No rule counts such an intent, and it settles no request. So it needs no transaction.
+absl::StatusOr<bool> Approvals::IsUnregulated(const Intent& intent) {
+  ASSIGN_OR_RETURN(const ApprovalRules rules, Rules());
+  for (const auto& [act, count] : intent.counts) {
+    if (count > 0 && rules.contains(act)) return false;
+  }
+  ASSIGN_OR_RETURN(Statement get, database_.Use(sql::kRequests));
+  while (true) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return true;
+    Bytes plain = vault_.key().Unseal(VaultKey::Sealed::kRequest, get.Integer(0), get.Blob(1)).value_or("");
+    const WipeOnExit wipe(plain);
+    const absl::StatusOr<ApprovalRequest> request = DecodeRequest(get.Integer(0), plain);
+    if (!request.ok() || get.Integer(2) <= now_ms_ ||
+        (request->intent.act == intent.act && request->asker.stamp == vault_.log().actor().stamp))
+      return false;
+  }
+}
+
+static auto FindApprovalOfTable(const std::vector<ApprovalRequest>& all, const Intent& intent,
+                                const OfficeLog& log) {
+  return std::ranges::find_if(all, [&](const ApprovalRequest& one) {
+    return !one.approver.name.empty() &&
+           EncodeAsked(one.asker, one.why, {}) == EncodeAsked(log.actor(), log.why(), {}) &&
+           IsPartOfTable(intent, one.intent);
+  });
+}
+
+absl::StatusOr<bool> Approvals::CoverTable(const Intent& intent) {
+  ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
+  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, LoadFirst());
+  RETURN_IF_ERROR(transaction.Commit());
+  return FindApprovalOfTable(all, intent, vault_.log()) != all.end();
+}
+
+absl::Status Approvals::Permit(const Intent& wanted) {
+  OfficeLog& log = vault_.log();
+  log.SetApprover("");
+  // The clerk may have been removed while the command waited for its turn.
+  RETURN_IF_ERROR(Staff(vault_).CheckLogIn(log.actor()));
+  Intent intent = wanted;
+  ASSIGN_OR_RETURN(intent.is_restricted, CheckRecords(wanted));
+  if (intent.is_restricted && log.actor().is_visiting) return OnlyItsOwnOffice();
+  ASSIGN_OR_RETURN(Authorization allowed, Authorize(intent, log.actor(), {}));
+  if (allowed.kind == Authorization::kExempt) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const bool is_unregulated, IsUnregulated(intent));
+  if (is_unregulated) return absl::OkStatus();
+  const ReadScope reads(database_);
+  ExpectPermission(vault_, log.actor());
+  Settings(database_).Expect({kFirstUpgrade});
+  database_.Expect(sql::kOldRequests, now_ms_);
+  ASSIGN_OR_RETURN(const ApprovalRules rules, Rules());
+  for (const auto& [act, above] : rules) database_.Expect(sql::kTally, TallyName(act), now_ms_);
+  ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
+  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, LoadFirst());
+  ASSIGN_OR_RETURN(const auto upgraded_at, Settings(database_).Number(kFirstUpgrade));
+  const auto same = std::ranges::find_if(all, [&](const ApprovalRequest& one) {
+    // Most requests differ here already, which saves copying and encoding a large intent for each of them.
+    if (one.intent.act != intent.act || one.intent.content != intent.content) return false;
+    // A request keeps the meaning that it had in its release. Those of 0.3.0 show neither a period nor all values.
+    std::vector<std::string_view> unknown;
+    if (one.number <= upgraded_at) unknown = {kKeepYearsLine, kValuesLine, kOverrideLine};
+    if (PredatesObjections(one.intent, intent)) unknown.push_back(kOverrideLine);
+    return EncodeAsked(one.asker, one.why, BindingOf(one.intent, unknown)) ==
+           EncodeAsked(log.actor(), log.why(), BindingOf(intent, unknown));
+  });
+  ASSIGN_OR_RETURN(ApprovalState state, ReadState());
+  state.is_approved = same != all.end() && !same->approver.name.empty();
+  ASSIGN_OR_RETURN(allowed, Authorize(intent, log.actor(), state));
+  auto used = state.is_approved ? same : all.end();
+  // A part that needs no approval must not use up that of the whole.
+  if (allowed.kind == Authorization::kMustAsk) {
+    used = FindApprovalOfTable(all, intent, log);
+  }
+  if (allowed.kind != Authorization::kMustAsk || used != all.end()) {
+    if (same != all.end() && same != used) RETURN_IF_ERROR(log.EndRequest(same->number, "not_needed"));
+    RETURN_IF_ERROR(used == all.end() ? Count(intent) : Delete(used->number));
+    log.SetApprover(used == all.end() ? "" : used->approver.name);
+    return transaction.Commit();
+  }
+  const std::string& broken = allowed.broken_rule;
+  uint64_t number = same == all.end() ? 0 : same->number;
+  if (number == 0) {
+    RETURN_IF_ERROR(CheckOneRecordIsKept(vault_, intent, log.why(), all));
+    ASSIGN_OR_RETURN(number, Ask(intent, all, broken));
+  }
+  RETURN_IF_ERROR(transaction.Commit());
+  return WithReason(
+      absl::FailedPreconditionError(fmt::format(
+          "not done yet: {0}. Request {1} waits for `symbolon clerk approve {1}`{2}", broken, number,
+          intent.is_whole ? ", which carries it out"
+                          : ". Then run this command again, or `clerk finish` for one record")),
+      "approval_needed");
+}
+
+absl::StatusOr<uint64_t> Approvals::Demand(const Intent& intent) {
+  ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
+  ASSIGN_OR_RETURN(const std::vector<ApprovalRequest> all, LoadFirst());
+  ASSIGN_OR_RETURN(const uint64_t number, Ask(intent, all, "a second clerk must approve this"));
+  RETURN_IF_ERROR(transaction.Commit());
+  return number;
+}
+
+absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests(size_t most) {
+  ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
+  std::vector<ApprovalRequest> waiting;
+  for (bool is_complete = false; !is_complete;) {
+    ASSIGN_OR_RETURN(std::vector<ApprovalRequest> all, LoadFirst(most));
+    waiting.clear();
+    for (ApprovalRequest& request : all) {
+      ASSIGN_OR_RETURN(const bool is_stale, IsStale(vault_, request));
+      ASSIGN_OR_RETURN(const bool has_changed, HasLostItsVersions(vault_, request.intent));
+      if (is_stale || has_changed) {
+        RETURN_IF_ERROR(
+            vault_.log().EndRequest(request.number, is_stale ? "record_ended" : "record_changed"));
+      } else {
+        ASSIGN_OR_RETURN(request.facts, DecodeFacts(vault_, request.intent));
+        waiting.push_back(std::move(request));
+      }
+    }
+    is_complete = all.size() < most || waiting.size() == most;
+  }
+  RETURN_IF_ERROR(transaction.Commit());
+  return waiting;
+}
+
+absl::StatusOr<std::vector<LapsedRequest>> Approvals::Lapsed() {
+  const ReadScope reads = vault_.CacheReads();
+  ASSIGN_OR_RETURN(const auto lines,
+                   database_.Integers("SELECT line FROM lapsed ORDER BY line DESC LIMIT 2000"));
+  for (const uint64_t line : lines) database_.Expect(sql::kLogLines, line, line);
+  ASSIGN_OR_RETURN(Statement get,
+                   database_.Use("SELECT line, time, why FROM lapsed ORDER BY line DESC LIMIT 5000"));
+  constexpr size_t kMostListed = 100;
+  const Actor& actor = vault_.log().actor();
+  for (std::vector<LapsedRequest> all;;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more || all.size() == kMostListed) return all;
+    ASSIGN_OR_RETURN(const std::vector<LogLine> asked, vault_.log().Read(get.Integer(0), get.Integer(0)));
+    if (!HasWholeVault(actor) && asked[0].actor != actor.name) continue;
+    all.push_back(
+        {get.Integer(0), get.Integer(1), asked[0].actor, asked[0].detail, std::string(get.Blob(2))});
+  }
+}
+
+absl::StatusOr<ApprovalRequest> Approvals::Find(uint64_t number) {
+  ASSIGN_OR_RETURN(const Transaction transaction, vault_.Begin());
+  ASSIGN_OR_RETURN(ApprovalRequest request, Load(number));
+  ASSIGN_OR_RETURN(request.facts, DecodeFacts(vault_, request.intent));
+  return request;
+}
+
+absl::Status Approvals::Approve(uint64_t number) {
+  ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
+  RETURN_IF_ERROR(CheckIsNamed("only a clerk approves: log in with --clerk NAME"));
+  ASSIGN_OR_RETURN(ApprovalRequest request, Load(number));
+  request.approver = vault_.log().actor();
+  if (request.approver.stamp == request.asker.stamp)
+    return WithReason(
+        absl::FailedPreconditionError("this is your own request: another clerk must approve it"),
+        "own_request");
+  RETURN_IF_ERROR(Store(request));
+  RETURN_IF_ERROR(
+      vault_.log().Add({Act::kApprove, request.intent.records, fmt::format("request {}", number)}));
+  return transaction.Commit();
+}
+
+absl::Status Approvals::Reject(uint64_t number) {
+  ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
+  RETURN_IF_ERROR(CheckIsNamed("only a clerk rejects: log in with --clerk NAME"));
+  ASSIGN_OR_RETURN(const ApprovalRequest request, Load(number));
+  if (request.asker.stamp == vault_.log().actor().stamp) {
+    RETURN_IF_ERROR(Delete(number));
+  } else {
+    RETURN_IF_ERROR(database_.Run("DELETE FROM requests WHERE line = ?", number));
+    RETURN_IF_ERROR(
+        database_.Run("INSERT INTO lapsed VALUES (?, ?, ?)", number, now_ms_, ByteView("rejected")));
+  }
+  RETURN_IF_ERROR(
+      vault_.log().Add({Act::kReject, request.intent.records, fmt::format("request {}", number)}));
+  return transaction.Commit();
+}
+
+absl::Status EndOutdatedRequests(VaultWithSearch& vault, RecordId version, const Causes& added) {
+  ASSIGN_OR_RETURN(Statement get, vault.storage().database().UseWith(
+                                      "SELECT line, sealed FROM requests WHERE EXISTS (SELECT 1 FROM ties "
+                                      "WHERE ties.line = requests.line AND first <= ?1 AND last >= ?1)",
+                                      version));
+  while (true) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return absl::OkStatus();
+    Bytes plain = vault.key().Unseal(VaultKey::Sealed::kRequest, get.Integer(0), get.Blob(1)).value_or("");
+    const WipeOnExit wipe(plain);
+    absl::StatusOr<ApprovalRequest> request = DecodeRequest(get.Integer(0), plain);
+    if (!request.ok()) continue;  // A damaged request permits nothing, and must not prevent a suspension.
+    const bool is_done = request->intent.is_whole && request->intent.act == Act::kSuspend &&
+                         added.contains(Cause::OfGround(request->why.ground, ReferenceOf(request->intent)));
+    if (is_done || request->intent.counts[Act::kReinstate] > 0)
+      RETURN_IF_ERROR(vault.log().EndRequest(request->number, is_done ? "not_needed" : "causes_changed"));
+  }
+}
+
+absl::StatusOr<bool> HasRequestToChange(VaultWithSearch& vault, RecordId version) {
+  ASSIGN_OR_RETURN(Statement get, vault.storage().database().Use(sql::kRequests));
+  while (true) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return false;
+    Bytes plain = vault.key().Unseal(VaultKey::Sealed::kRequest, get.Integer(0), get.Blob(1)).value_or("");
+    const WipeOnExit wipe(plain);
+    const absl::StatusOr<ApprovalRequest> request = DecodeRequest(get.Integer(0), plain);
+    if (!request.ok() || get.Integer(2) <= NowMs()) continue;
+    const Intent& intent = request->intent;
+    if (intent.records.Has(version) && !intent.is_restricted && intent.act != Act::kPrint &&
+        intent.act != Act::kExport)
+      return true;
+  }
+}
+
+absl::Status HandOut(VaultWithSearch& vault, Act act, const std::vector<RecordId>& ids,
+                     const std::string& form, ByteView content) {
+  for (const RecordId id : ids) RETURN_IF_ERROR(vault.records().CheckMayShow(id));
+  Intent intent = Intent::Of(act, ids);
+  intent.shown = {form};
+  intent.content = content;
+  RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(intent));
+  return vault.log().Note({act, intent.records, form});
+}
+
+void ExpectPermission(VaultWithSearch& vault, const Actor& actor) {
+  Staff(vault).ExpectLogIn(actor);
+  Settings(vault.storage().database()).Expect({"offices", "rules"});
+  vault.storage().database().Expect(sql::kRequests);
+}
+
+}  // namespace symbolon::office

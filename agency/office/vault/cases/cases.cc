@@ -1,0 +1,482 @@
+#include "office/vault/cases/cases.h"
+
+#include <fmt/format.h>
+
+#include <tuple>
+#include <utility>
+
+#include "base/encoding.h"
+#include "base/error_reason.h"
+#include "base/status_macros.h"
+#include "client/files.h"
+#include "identity/travel_documents.h"
+#include "office/rules/hold.h"
+#include "office/rules/jurisdiction.h"
+#include "office/rules/merge.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/queries.h"
+#include "office/vault/database/schema.h"
+#include "office/vault/database/vault_format.h"
+#include "office/vault/log/stored_objections.h"
+#include "office/vault/notices/notice_store.h"
+#include "office/vault/records/causes.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/records/withheld_grounds.h"
+#include "office/vault/search/people_index.h"
+#include "office/vault/sources/row_sources.h"
+
+namespace symbolon::office {
+namespace {
+
+// An id is never used again, so a late answer cannot reach another case.
+constexpr char kLastCase[] = "last case";
+
+// A held row has no secret. The stored case uses that place for what release 0.5.0 did not know, and ignores there.
+identity::RecordSecret EncodeRowNotes(const Case& one) {
+  Writer out;
+  out.U32(static_cast<uint32_t>(one.unmapped.to_ulong())).U32(static_cast<uint32_t>(one.dropped.to_ulong()));
+  out.U8(one.ground).U64(one.values_mark).U64(one.series_mark).U8(one.refuses_only_values ? 1 : 0);
+  identity::RecordSecret notes;
+  std::ranges::copy(out.bytes(), notes.data());
+  return notes;
+}
+
+void DecodeRowNotes(const identity::RecordSecret& notes, Case& one) {
+  Reader in(notes.view(), "notes of a held row");
+  one.unmapped = in.U32("unmapped");
+  one.dropped = in.U32("dropped");
+  one.ground = static_cast<Cause::Kind>(std::min<uint8_t>(in.U8("ground"), Cause::kDeath));
+  one.values_mark = in.U64("values");
+  one.series_mark = in.U64("series");
+  one.refuses_only_values = in.U8("reach") != 0;
+}
+
+Bytes EncodeCaseRow(const Case& one, const identity::RecordSecret& notes = {}) {
+  if (!one.row) return "";
+  Writer out;
+  out.Vec32(EncodeRecordWithSecret(one.row->record, one.row->number, notes));
+  out.Vec32(one.row->written).U64(one.keep_years);
+  for (const bool flag : {one.row->is_restricted, one.is_suspended, one.may_return}) out.U8(flag ? 1 : 0);
+  return out.Take();
+}
+
+Bytes SealCase(const VaultKey& key, const Case& one) {
+  Writer out;
+  out.U64(one.time_ms).Vec32(one.reason).Vec32(one.evidence).Vec32(one.origin).Vec32(one.source);
+  out.Raw(EncodeCaseRow(one, EncodeRowNotes(one)));
+  if (one.row && one.publication != 0) out.U64(one.publication);
+  Bytes plain = out.Take();
+  const WipeOnExit wipe(plain);
+  return key.Seal(VaultKey::Sealed::kCase, one.id, plain);
+}
+
+absl::Status DecodeCase(ByteView plain, Case& one) {
+  Reader in(plain, "case");
+  one.time_ms = in.U64("time");
+  for (std::string* const text : {&one.reason, &one.evidence, &one.origin, &one.source})
+    *text = in.Vec32("text", 0, plain.size());
+  if (!in.ok() || in.remaining() == 0) return in.ExpectEnd();
+  ASSIGN_OR_RETURN(HeldRecord row, DecodeHeldRecord(in.Vec32("row", 0, plain.size())));
+  DecodeRowNotes(row.secret, one);
+  one.objections = DecodeObjections(one.evidence);
+  row.written = in.Vec32("number", 0, plain.size());
+  row.office = one.office;
+  one.keep_years = in.U64("years");
+  for (bool* const flag : {&row.is_restricted, &one.is_suspended, &one.may_return})
+    *flag = in.U8("flag") != 0;
+  if (in.remaining() > 0) one.publication = in.U64("publication");
+  one.row = std::make_shared<const HeldRecord>(std::move(row));
+  return in.ExpectEnd();
+}
+
+bool IsKeptFromOthers(const HeldRecord& held) {
+  return IsRestricted(held) || held.former.is_confidential;
+}
+
+// If the case would show a restricted record or an adoption to another office, it goes to the office that knows of them.
+absl::StatusOr<OfficeId> OfficeOfCase(VaultWithSearch& vault, const Case& one) {
+  if (one.record == kNoRecord) return vault.log().office();
+  if (one.row || one.against == kNoRecord) return Filings(vault).OwnerOf(one.record);
+  const absl::StatusOr<HeldRecord> against = vault.records().Record(one.against);
+  if (!absl::IsNotFound(against.status())) RETURN_IF_ERROR(against.status());
+  return Filings(vault).OwnerOf(against.ok() && IsKeptFromOthers(*against) ? one.against : one.record);
+}
+
+absl::StatusOr<bool> IsInForce(VaultWithSearch& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+  ASSIGN_OR_RETURN(const bool is_suspended, vault.records().IsSuspended(version.attestation));
+  return version.standing == Standing::kValid && !is_suspended;
+}
+
+absl::StatusOr<bool> HasInheritedCause(VaultWithSearch& vault, const Case& one) {
+  ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, one.record));
+  return std::ranges::any_of(
+      suspension.causes, [&](const Cause& cause) { return cause.duplicate && cause.source == one.source; });
+}
+
+}  // namespace
+
+Cases::Cases(VaultWithSearch& vault) : vault_(vault), database_(vault.storage().database()) {}
+
+absl::StatusOr<uint64_t> Cases::MarkOf(const Case& one) {
+  ASSIGN_OR_RETURN(const RecordIdentity record,
+                   one.record == kNoRecord ? RecordIdentity() : vault_.records().IdentityOf(one.record));
+  const OfficeId office = one.record == kNoRecord ? vault_.log().office() : kWholeAgency;
+  return vault_.key().NumberHash(
+      fmt::format("case {} {} {} {}\n{}\n", office, record, one.reason, one.evidence, one.source) +
+      EncodeCaseRow(one));
+}
+
+absl::StatusOr<std::optional<Case::State>> Cases::StateOf(const Case& one) {
+  ASSIGN_OR_RETURN(const uint64_t mark, MarkOf(one));
+  return database_.Integer<Case::State>("SELECT state FROM cases WHERE mark = ?", mark);
+}
+
+absl::Status Cases::Open(const Case& one) {
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  ASSIGN_OR_RETURN(const uint64_t mark, MarkOf(one));
+  ASSIGN_OR_RETURN(const auto known, database_.Integer("SELECT id FROM cases WHERE mark = ?", mark));
+  if (known) {
+    // Accepting a row from release 0.5.0 would empty the attributes that its source does not map.
+    absl::StatusOr<Case> same = Read(*known);
+    if (same.ok() && same->state == Case::kOpen && same->unmapped != one.unmapped) {
+      std::tie(same->unmapped, same->dropped, same->ground) = std::tie(one.unmapped, one.dropped, one.ground);
+      RETURN_IF_ERROR(
+          database_.Run("UPDATE cases SET sealed = ? WHERE id = ?", SealCase(vault_.key(), *same), *known));
+    }
+    return transaction.Commit();
+  }
+  RETURN_IF_ERROR(RefuseProgramsWithoutSources(database_));
+  Case stored = one;
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> last, Settings(database_).Number(kLastCase));
+  stored.id = last.value_or(0) + 1;
+  stored.time_ms = NowMs();
+  RETURN_IF_ERROR(Settings(database_).Set(kLastCase, stored.id));
+  ASSIGN_OR_RETURN(stored.office, OfficeOfCase(vault_, one));
+  std::optional<uint64_t> number;
+  if (one.row) number = vault_.hashes().NumberKey(*one.row->record.type, one.row->number, stored.office);
+  ASSIGN_OR_RETURN(const std::vector<Case> earlier, number ? WithNumber(*number) : std::vector<Case>());
+  for (const Case& old : earlier) {
+    if (old.state == Case::kDismissed || one.state == Case::kDismissed) continue;
+    if (old.row && identity::SeriesOf(old.row->record) != identity::SeriesOf(one.row->record)) continue;
+    if (old.source == one.source && old.office == stored.office) RETURN_IF_ERROR(Remove(old.id));
+  }
+  RETURN_IF_ERROR(database_.Run("INSERT INTO cases VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", stored.id, mark,
+                                number, one.record, one.against, stored.office, uint64_t{one.state},
+                                one.row ? stored.time_ms + kHeldRowLastsMs : uint64_t{INT64_MAX},
+                                SealCase(vault_.key(), stored)));
+  return transaction.Commit();
+}
+
+absl::StatusOr<std::vector<Case>> Cases::WithNumber(uint64_t key) {
+  ASSIGN_OR_RETURN(const std::vector<uint64_t> ids, database_.Integers(sql::kCasesWithNumber, key));
+  std::vector<Case> all;
+  for (const uint64_t id : ids) {
+    absl::StatusOr<Case> one = Read(id);
+    if (absl::IsNotFound(one.status())) continue;
+    ASSIGN_OR_RETURN(all.emplace_back(), std::move(one));
+  }
+  return all;
+}
+
+std::vector<uint64_t> Cases::KeysOf(const identity::RecordType& type, ByteView number,
+                                    std::optional<OfficeId> office) {
+  std::vector<uint64_t> keys;
+  for (const OfficeId one : Filings(vault_).Lineage(type, office))
+    keys.push_back(vault_.hashes().NumberKey(type, number, one));
+  return keys;
+}
+
+// A name may contain a comma, but an unnamed source has none.
+absl::StatusOr<std::vector<SourceAnswer>> Cases::SourceAnswers() {
+  ASSIGN_OR_RETURN(
+      const std::vector<uint64_t> ids,
+      database_.Integers("SELECT id FROM cases WHERE state IN (1, 2) AND office = ? AND record + 0 = 0 "
+                         "AND number + 0 IS NULL",
+                         vault_.log().office()));
+  std::vector<SourceAnswer> answers;
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const Case one, Read(id));
+    const size_t comma = IsUnnamed(one.evidence) ? one.evidence.find(", ") : one.evidence.rfind(", ");
+    if (one.reason == kCaseOtherSource && comma != std::string::npos)
+      answers.push_back(
+          {one.evidence.substr(0, comma), one.evidence.substr(comma + 2), one.state == Case::kAccepted});
+  }
+  return answers;
+}
+
+absl::StatusOr<std::vector<uint64_t>> Cases::HeldNumbers() {
+  return database_.Integers("SELECT number FROM cases WHERE number IS NOT NULL ORDER BY number");
+}
+
+absl::StatusOr<Case> Cases::Read(uint64_t id) {
+  ASSIGN_OR_RETURN(Statement get, database_.UseWith("SELECT record, against, office, state, sealed FROM "
+                                                    "cases WHERE id = ? AND (until > ? OR state = 1)",
+                                                    id, NowMs()));
+  ASSIGN_OR_RETURN(const bool found, get.Step());
+  if (!found) return NoOpenCase(id);
+  Case one{.record = RecordId(get.Integer(0)),
+           .against = RecordId(get.Integer(1)),
+           .id = id,
+           .office = OfficeId(get.Integer(2)),
+           .state = static_cast<Case::State>(get.Integer(3))};
+  std::optional<Bytes> plain = vault_.key().Unseal(VaultKey::Sealed::kCase, id, get.Blob(4));
+  if (!plain) return absl::DataLossError(fmt::format("case {} was damaged or changed: restore a backup", id));
+  const WipeOnExit wipe(*plain);
+  RETURN_IF_ERROR(DecodeCase(*plain, one));
+  return one;
+}
+
+// It also brings the case's records up to their newest versions.
+absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
+  const Actor& actor = vault_.log().actor();
+  if (one.state != Case::kOpen || (!HasWholeVault(actor) && one.office != actor.office) ||
+      (one.row && !MaySee(actor, *one.row)))
+    return false;
+  for (RecordId* const id : {&one.record, &one.against}) {
+    if (*id == kNoRecord) continue;
+    const RecordId then = *id;
+    ASSIGN_OR_RETURN(*id, vault_.records().NewestVersionOf(*id));
+    ASSIGN_OR_RETURN(const Access access, vault_.records().AccessTo(*id));
+    // The case would show the names from before and after an adoption side by side.
+    const auto was_adopted_since = [&] {
+      const absl::StatusOr<HeldRecord> now = vault_.records().Record(*id);
+      return now.ok() && !MayFollowFormerIdentity(actor, *now);
+    };
+    if (access != Access::kHidden && (*id == then || !was_adopted_since())) continue;
+    if (id == &one.record || (one.row && (one.office != actor.office || actor.is_visiting))) return false;
+    one.evidence = one.row ? one.reason : "";
+    one.objections = DecodeObjections(one.evidence);
+    *id = kNoRecord;  // The office's own record or row still needs an answer.
+  }
+  if (one.row || one.record == kNoRecord || one.reason == kCaseSealedButFound) return true;
+  // A clerk answers the other cases by acting on the record.
+  const absl::StatusOr<HeldRecord> held = vault_.records().Record(one.record);
+  if (absl::IsNotFound(held.status())) return false;
+  RETURN_IF_ERROR(held.status());
+  if (one.reason == kCaseUnsealed) return held->is_restricted;
+  if (one.reason == kCaseDuplicateEnded && one.evidence == kDuplicateIsValid)
+    return held->standing == Standing::kValid ? HasInheritedCause(vault_, one) : false;
+  if ((one.reason == kCaseFraudulentBirth || one.reason == kCaseHolderDied ||
+       one.reason == "repeats_ended") &&
+      one.against != kNoRecord) {
+    ASSIGN_OR_RETURN(const bool is_cleared, IsInForce(vault_, one.against));
+    ASSIGN_OR_RETURN(const std::optional<StoredNotice> death, NoticeStore(vault_).OfDeath(one.against));
+    if (is_cleared && (!death || held->record.type->name == "death")) return false;
+  }
+  return IsInForce(vault_, one.record);
+}
+
+absl::StatusOr<Case> Cases::Get(uint64_t id) {
+  ASSIGN_OR_RETURN(Case one, Read(id));
+  ASSIGN_OR_RETURN(const bool waits, WaitsForActor(one));
+  if (!waits) return NoOpenCase(id);
+  RETURN_IF_ERROR(WithholdGrounds(vault_, one.objections));
+  return one;
+}
+
+absl::StatusOr<std::vector<Case>> Cases::List(uint64_t after, size_t most) {
+  const Actor& actor = vault_.log().actor();
+  ASSIGN_OR_RETURN(
+      const std::vector<uint64_t> ids,
+      database_.Integers(
+          "SELECT id FROM cases WHERE state = 0 AND office BETWEEN ? AND ? AND id + 0 > ? ORDER BY id + 0",
+          actor.office, HasWholeVault(actor) ? uint64_t{INT64_MAX} : actor.office.value(), after));
+  std::vector<Case> all;
+  for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
+    absl::StatusOr<Case> one = Get(ids[i]);
+    if (absl::IsNotFound(one.status())) continue;
+    ASSIGN_OR_RETURN(all.emplace_back(), std::move(one));
+  }
+  return all;
+}
+
+absl::Status Cases::Close(Case one, Case::State answer) {
+  RETURN_IF_ERROR(vault_.log().CheckMayChange());
+  ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  RETURN_IF_ERROR(
+      database_.Run("DELETE FROM refused WHERE number = (SELECT number FROM cases WHERE id = ?)", one.id));
+  // Only the row's values are destroyed. Its suspension and restriction still count if another source publishes the record.
+  if (one.row) {
+    one.values_mark = MarkOfValues(one.row->record);
+    one.series_mark = MarkOfSeries(one.row->record);
+    one.refuses_only_values = !IsGraveGround(vault_.log().author().why.ground);
+    one.row = std::make_shared<const HeldRecord>(HeldRecord{.number = one.row->number,
+                                                            .record = identity::Record(*one.row->record.type),
+                                                            .is_restricted = one.row->is_restricted});
+  }
+  RETURN_IF_ERROR(database_.Run("UPDATE cases SET state = ?, sealed = ? WHERE id = ?", uint64_t{answer},
+                                SealCase(vault_.key(), one), one.id));
+  RETURN_IF_ERROR(
+      vault_.log()
+          .Append({Act::kSettle, IdRanges::Span(one.record, one.record == kNoRecord ? 0 : 1),
+                   fmt::format("case {}: {}", one.id, answer == Case::kAccepted ? "accepted" : "dismissed")})
+          .status());
+  RETURN_IF_ERROR(transaction.Commit());
+  return database_.PurgeDeleted();
+}
+
+absl::Status Cases::Withdraw(const Case& one) {
+  ASSIGN_OR_RETURN(const uint64_t mark, MarkOf(one));
+  return database_.Run("DELETE FROM cases WHERE mark = ?", mark);
+}
+
+// The row of a case must not keep the names from before an adoption.
+absl::Status Cases::DeleteSupersededRows(uint64_t key, const std::string& source, const HeldRecord& now) {
+  ASSIGN_OR_RETURN(const std::vector<Case> all, WithNumber(key));
+  for (const Case& one : all) {
+    if (one.state == Case::kDismissed) continue;
+    if (one.row && one.state == Case::kOpen && one.reason == kConflict && one.record != kNoRecord &&
+        one.source != source && !now.is_adoption) {
+      identity::Record row = one.row->record;
+      MergeRow(now, {.name = one.source, .unmapped = one.unmapped}, row);
+      if (row.values != now.record.values) continue;
+    }
+    RETURN_IF_ERROR(Remove(one.id));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Cases::ForgetRefusals(const HeldRecord& row) {
+  for (const uint64_t key : KeysOf(*row.record.type, row.number, row.office)) {
+    ASSIGN_OR_RETURN(const std::vector<Case> all, WithNumber(key));
+    for (const Case& one : all) {
+      if (one.state == Case::kDismissed && one.IsOfSeries(row.record)) RETURN_IF_ERROR(Remove(one.id));
+    }
+  }
+  return absl::OkStatus();
+}
+
+// A later run may have repeated a new row's suspension, which only the case remembers.
+absl::Status Cases::EndRowsOf(uint64_t publication) {
+  ASSIGN_OR_RETURN(const auto ids,
+                   database_.Integers("SELECT id FROM cases WHERE state = 0 AND number IS NOT NULL"));
+  for (const uint64_t id : ids) {
+    const absl::StatusOr<Case> one = Read(id);
+    if (!absl::IsNotFound(one.status())) RETURN_IF_ERROR(one.status());
+    if (one.ok() && one->publication == publication && (!one->is_suspended || one->reason == kConflict))
+      RETURN_IF_ERROR(Remove(id));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Cases::Erase(const IdRanges& versions) {
+  // A held row may be the erased person's, so it goes too, unless it carries a decision.
+  for (const auto& [first, last] : versions.ranges()) {
+    ASSIGN_OR_RETURN(const auto ids,
+                     database_.Integers("SELECT id FROM cases WHERE against BETWEEN ? AND ?", first, last));
+    for (const uint64_t id : ids) {
+      const absl::StatusOr<Case> one = Read(id);
+      if (one.ok() && one->row &&
+          (one->is_suspended || one->row->is_restricted || one->state == Case::kDismissed))
+        RETURN_IF_ERROR(database_.Run("UPDATE cases SET against = 0 WHERE id = ?", id));
+    }
+  }
+  // The documents of a forged birth must still come before a clerk when that is erased.
+  for (const char* const sql :
+       {"UPDATE cases SET against = 0 WHERE against BETWEEN ?1 AND ?2 AND number IS NULL",
+        "DELETE FROM cases WHERE record BETWEEN ?1 AND ?2 OR against BETWEEN ?1 AND ?2",
+        "DELETE FROM cases WHERE number IN (SELECT number FROM records WHERE id BETWEEN ?1 AND ?2)"}) {
+    for (const auto& [first, last] : versions.ranges()) RETURN_IF_ERROR(database_.Run(sql, first, last));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status Cases::TakeOver(VaultWithSearch& source, const MergedVault& merged) {
+  Cases other(source);
+  RETURN_IF_ERROR(AddCaseTable(other.database_));
+  ASSIGN_OR_RETURN(const auto ids, other.database_.Integers("SELECT id FROM cases ORDER BY id"));
+  const OfficeLog::As as(vault_.log(), {{.kind = Actor::Kind::kConnector, .office = merged.office}});
+  for (const uint64_t id : ids) {
+    absl::StatusOr<Case> one = other.Read(id);
+    if (absl::IsNotFound(one.status())) continue;
+    RETURN_IF_ERROR(one.status());
+    for (RecordId* const record : {&one->record, &one->against}) {
+      if (*record != kNoRecord) *record += merged.offset;
+    }
+    if (one->publication != 0) one->publication += merged.number << kMergedShift;
+    RETURN_IF_ERROR(Open(*one));
+  }
+  return absl::OkStatus();
+}
+
+Case QuestionAboutSources(const std::string& one, const std::string& other) {
+  return {.reason = kCaseOtherSource,
+          .evidence = fmt::format("{}, {}", std::min(one, other), std::max(one, other))};
+}
+
+absl::Status OpenCasesForFraud(VaultWithSearch& vault, const std::vector<RecordId>& ids) {
+  for (const RecordId id : ids) {
+    const absl::StatusOr<HeldRecord> birth = vault.records().Record(id);
+    if (!absl::IsNotFound(birth.status())) RETURN_IF_ERROR(birth.status());
+    if (!birth.ok() || birth->record.type->name != "birth") continue;
+    const NamedPerson person = SubjectsOf(birth->record)[0];
+    ASSIGN_OR_RETURN(const std::vector<PersonMatch> matches, PeopleIndex(vault).FindLinked(person));
+    ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+    // An answer to an earlier suspicion, which was cleared, does not answer a new one.
+    ASSIGN_OR_RETURN(const bool is_new, IsInForce(vault, id));
+    if (is_new)
+      RETURN_IF_ERROR(vault.storage().database().Run(
+          "DELETE FROM cases WHERE against = ? AND number IS NULL AND state = ?", id,
+          uint64_t{Case::kDismissed}));
+    for (const PersonMatch& match : matches) {
+      const bool is_of_others = birth->office != match.held.office;
+      const auto is_its_birth = [&](const PersonMatch& other) {
+        return other.id != id && other.person.is_newborn && other.held.standing == Standing::kValid &&
+               other.person.birth_number == match.person.birth_number;
+      };
+      if (!IsDocument(*match.held.record.type) || !RestsOnBirth(match.person, person, match.likeness) ||
+          (match.person.birth_number != person.birth_number && std::ranges::any_of(matches, is_its_birth)))
+        continue;
+      RETURN_IF_ERROR(Cases(vault).Open(
+          is_of_others && birth->former.is_confidential && !IsRestricted(*birth)
+              ? Case{kCaseFraudulentBirth, match.id}
+              : Case{kCaseFraudulentBirth, match.id, id, "attestation " + AttestationText(version)}));
+    }
+  }
+  return absl::OkStatus();
+}
+
+absl::Status OpenCasesForSurvivors(VaultWithSearch& vault, RecordId id) {
+  const absl::StatusOr<HeldRecord> ended = vault.records().Record(id);
+  if (!absl::IsNotFound(ended.status())) RETURN_IF_ERROR(ended.status());
+  if (!ended.ok() || IsDocument(*ended->record.type)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const auto matches, PeopleIndex(vault).Find(SubjectsOf(ended->record)[0], &ended->record));
+  for (const PersonMatch& match : matches) {
+    if (match.held.standing == Standing::kValid && SufficesToHold(match.likeness, *ended->record.type) &&
+        AreOfSameKind(ended->record, match.held.record))
+      RETURN_IF_ERROR(Cases(vault).Open({.reason = "repeats_ended",
+                                         .record = match.id,
+                                         .against = id,
+                                         .evidence = "a table calls the revoked one suspended",
+                                         .source = vault.log().author().source.name}));
+  }
+  return absl::OkStatus();
+}
+
+absl::Status NoOpenCase(uint64_t id) {
+  return WithReason(absl::NotFoundError(fmt::format(
+                        "this office has no open case {}: `symbolon records cases` lists them", id)),
+                    "waits_no_more");
+}
+
+absl::Status OpenCasesForDeath(VaultWithSearch& vault, RecordId id) {
+  const absl::StatusOr<HeldRecord> held = vault.records().Record(id);
+  if (!absl::IsNotFound(held.status())) RETURN_IF_ERROR(held.status());
+  if (!held.ok() || !IsKeptFromOthers(*held)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<PersonMatch> matches,
+                   PeopleIndex(vault).FindLinked(SubjectsOf(held->record)[0]));
+  for (const PersonMatch& match : matches) {
+    if (match.likeness == Likeness::kSame && match.held.office != held->office &&
+        IsDocument(*match.held.record.type))
+      RETURN_IF_ERROR(Cases(vault).Open({kCaseHolderDied, match.id, id}));
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<KnownSources> KnownSourcesOf(VaultWithSearch& vault, const identity::RecordType& type) {
+  ASSIGN_OR_RETURN(std::vector<SourceAnswer> answers, Cases(vault).SourceAnswers());
+  return RowSources(vault).Known(type, std::move(answers));
+}
+
+}  // namespace symbolon::office

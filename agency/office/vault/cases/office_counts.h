@@ -1,0 +1,17 @@
+#pragma once
+// Queries that count for all offices of a vault at once.
+
+#include <vector>
+
+#include "office/model/workload.h"
+#include "office/vault/search/vault_with_search.h"
+
+namespace symbolon::office {
+
+// Adds the new, unprinted, unsent and undecided records to each office in `all`, except those that the current user may
+// not see. `first_day` is the day of each office's first entry in `registrations`, counted from 1970 in UTC.
+absl::Status CountRecordsOfOffices(VaultWithSearch& vault, uint64_t first_day, Workloads& all);
+// Returns every office that has refused input, possible duplicates, cases or notices, and perhaps some others.
+absl::StatusOr<std::vector<OfficeId>> OfficesThatMayHaveTasks(VaultWithSearch& vault);
+
+}  // namespace symbolon::office

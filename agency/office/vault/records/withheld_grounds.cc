@@ -1,0 +1,62 @@
+#include "office/vault/records/withheld_grounds.h"
+
+#include "base/status_macros.h"
+#include "office/vault/log/stored_objections.h"
+#include "office/vault/records/causes.h"
+
+namespace symbolon::office {
+namespace {
+
+absl::StatusOr<bool> MayReadGrounds(VaultWithRecords& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(id));
+  return access == Access::kChange;
+}
+
+}  // namespace
+
+absl::Status WithholdGrounds(VaultWithRecords& vault, Evidence& evidence) {
+  evidence.withholds_grounds = false;
+  if (evidence.grounds.empty() || HasWholeVault(vault.log().actor())) return absl::OkStatus();
+  std::optional<RecordId> id = evidence.id;
+  if (evidence.id == kNoRecord) {
+    if (!evidence.attestation) return absl::OkStatus();
+    ASSIGN_OR_RETURN(id, vault.records().ByAttestation(*evidence.attestation));
+  }
+  ASSIGN_OR_RETURN(const bool may_read, id ? MayReadGrounds(vault, *id) : false);
+  evidence.withholds_grounds = !may_read;
+  return absl::OkStatus();
+}
+
+absl::Status WithholdGrounds(VaultWithRecords& vault, Objections& objections) {
+  for (Objection& one : objections) RETURN_IF_ERROR(WithholdGrounds(vault, one.evidence));
+  return absl::OkStatus();
+}
+
+absl::StatusOr<std::string> VisibleObjections(VaultWithRecords& vault, const std::string& stored) {
+  Objections objections = DecodeObjections(stored);
+  RETURN_IF_ERROR(WithholdGrounds(vault, objections));
+  return WithoutWithheldGrounds(stored, std::move(objections));
+}
+
+absl::Status WithholdGrounds(VaultWithRecords& vault, Access access, LogLine& line) {
+  const bool overrides = line.act == ActName(Act::kOverride);
+  if (access != Access::kChange) {
+    line.ground = line.reason = line.salt = line.commitment = line.successors = "";
+    if (overrides || line.act == ActName(Act::kSuspend) || line.act == ActName(Act::kReinstate))
+      line.detail.clear();
+  } else if (overrides) {  // Its objections are about other records.
+    ASSIGN_OR_RETURN(line.detail, VisibleObjections(vault, line.detail));
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<std::vector<std::string>> VisibleCauses(VaultWithRecords& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, id));
+  std::vector<std::string> names = CauseNames(suspension.causes);
+  ASSIGN_OR_RETURN(const bool may_read, MayReadGrounds(vault, id));
+  if (!may_read && std::erase_if(names, [](const std::string& name) { return name != "death"; }) > 0)
+    names.emplace(names.begin(), "withheld");
+  return names;
+}
+
+}  // namespace symbolon::office
