@@ -21,6 +21,7 @@
 #include "api/internal/deliver_call.h"
 #include "api/internal/link_backoff.h"
 #include "api/internal/message_kinds.h"
+#include "api/internal/peer_timing.h"
 #include "api/internal/status_conversion.h"
 #include "api/internal/stream_forwards.h"
 #include "base/status_macros.h"
@@ -30,21 +31,6 @@
 
 namespace symbolon::api {
 namespace {
-
-constexpr int kPeerMinBackoffMs = 50;
-constexpr int kPeerMaxBackoffMs = 1000;
-constexpr int kConnectTimeoutMs = 3000;
-// Never shorten gRPC's keepalive. In gRPC 1.51 each ping reuses the callback of the last ping's timeout, also while that
-// still waits for its thread (start_keepalive_ping_locked in chttp2_transport.cc). So a process crashes if an answer is late,
-// and one thread then stands still until the next ping. The timeout is long, because a ping may wait behind megabytes.
-constexpr int kPeerKeepaliveTimeMs = 20'000;
-constexpr int kPeerKeepaliveTimeoutMs = 60'000;
-// Pings on the stream notice a half-dead link (cable pulled, machine frozen) instead. One is sent after a period of
-// silence, and the link is given up after three. Counting periods makes a pause of this process count as one.
-constexpr int kPingPeriodMs = 1000;
-constexpr int kMostSilentPeriods = 3;
-// The longest that a forwarded transaction waits for a message to travel with.
-constexpr std::chrono::milliseconds kForwardPause(20);
 
 // What calls are made with. Those under way do not need it any more.
 struct Stubs {
@@ -59,12 +45,12 @@ struct Stubs {
 
 absl::StatusOr<std::shared_ptr<const Stubs>> MakeStubs(const ClientOptions& connection, int connect_factor) {
   grpc::ChannelArguments arguments;
-  arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, kPeerMinBackoffMs);
-  arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, kPeerMaxBackoffMs);
+  arguments.SetInt(GRPC_ARG_INITIAL_RECONNECT_BACKOFF_MS, internal::kPeerMinBackoffMs);
+  arguments.SetInt(GRPC_ARG_MAX_RECONNECT_BACKOFF_MS, internal::kPeerMaxBackoffMs);
   // This is gRPC's name for the connect timeout.
-  arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, connect_factor * kConnectTimeoutMs);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, kPeerKeepaliveTimeMs);
-  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kPeerKeepaliveTimeoutMs);
+  arguments.SetInt(GRPC_ARG_MIN_RECONNECT_BACKOFF_MS, connect_factor * internal::kConnectTimeoutMs);
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIME_MS, internal::kPeerKeepaliveTimeMs);
+  arguments.SetInt(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, internal::kPeerKeepaliveTimeoutMs);
   arguments.SetInt(GRPC_ARG_HTTP2_MAX_PINGS_WITHOUT_DATA, 0);
   auto identity = connection.identity.Get();
   ASSIGN_OR_RETURN(const auto channel, internal::Connect(connection, arguments));
@@ -296,7 +282,7 @@ class GrpcPeer final : public Peer {
   std::deque<consensus::Message> queue_ ABSL_GUARDED_BY(mutex_);
   size_t queued_bytes_ ABSL_GUARDED_BY(mutex_) = 0;
   absl::Status link_status_ ABSL_GUARDED_BY(mutex_) = absl::UnavailableError("not connected yet");
-  int backoff_ms_ ABSL_GUARDED_BY(mutex_) = kPeerMinBackoffMs;
+  int backoff_ms_ ABSL_GUARDED_BY(mutex_) = internal::kPeerMinBackoffMs;
   std::minstd_rand jitter_{std::random_device()()};
   std::unique_ptr<internal::DeliverCall> call_ ABSL_GUARDED_BY(mutex_);
   std::unique_ptr<grpc::Alarm> alarm_ ABSL_GUARDED_BY(mutex_);
@@ -327,7 +313,7 @@ void GrpcPeer::Replied(const v1::DeliverReply& reply) {
       if (!ping_alarm_set_) WatchSilence();
     }
     silent_periods_ = 0;
-    backoff_ms_ = kPeerMinBackoffMs;
+    backoff_ms_ = internal::kPeerMinBackoffMs;
     link_status_ = absl::OkStatus();
     for (const v1::ForwardReply& answer : reply.answers()) {
       if (auto done = forwards_.TakeAnswered(answer.id())) answered.emplace_back(*std::move(done), &answer);
@@ -349,7 +335,7 @@ void GrpcPeer::Replied(const v1::DeliverReply& reply) {
 void GrpcPeer::WatchSilence() {
   ping_alarm_set_ = link_.pings && open_ && takes_forwards_ && !stopping_;
   if (!ping_alarm_set_) return idle_.notify_all();
-  const int period_ms = link_.backoff->factors().ping * kPingPeriodMs;
+  const int period_ms = link_.backoff->factors().ping * internal::kPingPeriodMs;
   ping_alarm_ = std::make_unique<grpc::Alarm>();
   const gpr_timespec due =
       gpr_time_add(gpr_now(GPR_CLOCK_MONOTONIC), gpr_time_from_millis(period_ms, GPR_TIMESPAN));
@@ -357,7 +343,7 @@ void GrpcPeer::WatchSilence() {
     {
       const std::lock_guard lock(mutex_);
       if (open_ && takes_forwards_ && ++silent_periods_ == 1) is_ping_due_ = true;
-      if (open_ && silent_periods_ == kMostSilentPeriods) CancelCalls();
+      if (open_ && silent_periods_ == internal::kMostSilentPeriods) CancelCalls();
     }
     WriteNext();
     const std::lock_guard lock(mutex_);
@@ -381,8 +367,8 @@ void GrpcPeer::WatchForwards() {
   forward_alarm_set_ = !stopping_ && !forwards_.empty();
   if (!forward_alarm_set_) return idle_.notify_all();
   forward_alarm_ = std::make_unique<grpc::Alarm>();
-  const gpr_timespec due =
-      gpr_time_add(gpr_now(GPR_CLOCK_MONOTONIC), gpr_time_from_millis(kForwardPause.count(), GPR_TIMESPAN));
+  const gpr_timespec due = gpr_time_add(gpr_now(GPR_CLOCK_MONOTONIC),
+                                        gpr_time_from_millis(internal::kForwardPause.count(), GPR_TIMESPAN));
   forward_alarm_->Set(due, [this](bool) {
     EndForwards(std::chrono::steady_clock::now(), "did not answer in time");
     FlushForwards();
@@ -408,7 +394,8 @@ void GrpcPeer::Ended(grpc::Status status) {
   bool was_open = false;
   {
     const std::lock_guard lock(mutex_);
-    if (std::exchange(silent_periods_, 0) >= kMostSilentPeriods) status = {grpc::UNAVAILABLE, "ping timeout"};
+    if (std::exchange(silent_periods_, 0) >= internal::kMostSilentPeriods)
+      status = {grpc::UNAVAILABLE, "ping timeout"};
     was_open = std::exchange(open_, false);
     if (was_open) last_contact_ms_ = WallMs();
     link_.backoff->Ended(status,
@@ -461,7 +448,7 @@ void GrpcPeer::Introduce() {
 void GrpcPeer::ReconnectLater() {
   if (stopping_) return;
   const int delay = std::uniform_int_distribution<int>(backoff_ms_ / 2, backoff_ms_)(jitter_);
-  backoff_ms_ = std::min(2 * backoff_ms_, kPeerMaxBackoffMs);
+  backoff_ms_ = std::min(2 * backoff_ms_, internal::kPeerMaxBackoffMs);
   alarm_set_ = true;
   alarm_ = std::make_unique<grpc::Alarm>();  // a new one: the last may still be in its callback
   alarm_->Set(std::chrono::system_clock::now() + std::chrono::milliseconds(delay),

@@ -9,8 +9,6 @@
 #include "api/status_list_numbers.h"
 #include "base/status_macros.h"
 #include "ledger/entries/entry_header.h"
-#include "node/answering/warnings.h"
-#include "node/certificates.h"
 #include "node/status_lists.h"
 #include "storage/disk/memory_only.h"
 

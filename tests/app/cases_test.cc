@@ -37,6 +37,19 @@ TEST_F(Life, HeldRowsAreDecidedOneByOneAndTheLogHasTheOverride) {
             fmt::format("repeats_ended (attestation {}: fraud)", fraud));
 }
 
+TEST_F(Life, NeitherACaseNorTheLogShowsAnotherOfficesGround) {
+  const Paper again = Add(birth_).Again();
+  const AttestationNumber fraud = Do(RevokeRecords{The(birth_)}, "fraud").attestation_number.value();
+  const std::string visible = fmt::format("repeats_ended (attestation {})", fraud);
+  office_ = kSouth;
+  Do(PublishTable{Table({again})});
+  const ShownCase held = OnlyCase("repeats_ended");
+  EXPECT_EQ(held.evidence, visible);
+  EXPECT_EQ(held.explanation.find("fraud"), std::string::npos);
+  Do(DecideCase{held.id, "accept"});
+  EXPECT_EQ(Do(ShowLog{.id = Show(again).id, .act = "override"}).lines.at(0).line.detail, visible);
+}
+
 std::string AnswersOf(const ShownCase& one) {
   std::string text;
   for (const CaseAnswer& answer : one.answers)

@@ -9,10 +9,11 @@ from rooms_test import INCLUDE, ROOT
 
 Graph = Mapping[str, Iterable[str]]
 
-STORAGE = ('office/vault/', 'office/executor/', 'office/admission/', 'office/publish/')
+STORAGE = ('office/vault/', 'office/executor/', 'office/admission/', 'office/publish/', 'office/changes/', 'office/answers/',
+           'office/undo/', 'office/tagging/', 'office/format0/')
 # Each entry has the folders, what they must not reach, and the advice for whoever does.
 OUT_OF_REACH = [
-    (('cli/', 'desk/', 'serve/', 'front/'), (*STORAGE, 'app/core/context.h'), 'a front calls an operation of app/'),
+    (('cli/', 'desk/', 'serve/', 'front/'), (*STORAGE, 'app/core/context.h'), 'an interface calls an operation of app/'),
     (('office/model/', 'office/rules/', 'tables/'), (*STORAGE, 'storage/', 'files/', 'api/', 'http/'), 'pure code does no I/O'),
 ]
 

@@ -20,7 +20,7 @@ class TaggedRecordTest : public testing::Test {
     for (const size_t agency : {0, 1}) {
       std::vector<std::vector<ledger::LookupTag>> tags(5);
       tags[1] = {tag_};
-      ASSERT_EQ(ledger_.AppendTags(agency, 5 * agency, std::move(tags)).verdict, PaperReason::kAccepted);
+      ASSERT_EQ(ledger_.AppendTags(agency, 5 * agency, std::move(tags)).verdict, ledger::Verdict::kAccepted);
     }
   }
   // As an honest node shows it.

@@ -9,7 +9,7 @@ import zlib
 from leaks import assert_no_leaks, leaks, tapping
 from network import MAPPING, THREE_NODES, Network, contents, symbolon, wait_until
 
-# One marked value for each kind of attribute. fronts/leaks_test.py takes many more through all fronts.
+# One marked value for each kind of attribute. interfaces/leaks_test.py takes many more through all interfaces.
 MARKED = {'number': '7314159265', 'family': 'Zyxwvutson', 'given': 'Qplmarkeda', 'place': 'Hiddenville-on-Sea',
           'person': '8271828182845', 'born': '1971-03-09', 'registered': '1999-08-07'}
 MAPPING_ORDER = 'number,registered,family,given,sex,born,place,person'

@@ -96,16 +96,16 @@ class Unwell(unittest.TestCase):
         def verify(text, *more):
             return symbolon('verify', self.file(text), *post, *more).json
 
-        def on_both_fronts(text):
+        def on_both_interfaces(text):
             return {border.call('verify', {'code': text})['reason'], verify(text)['reason']}
         papers = revoked, zone('REVOKED1', state='THA'), wallets[1]
-        self.assertEqual(list(map(on_both_fronts, papers)), [{'accepted'}] * 3)
+        self.assertEqual(list(map(on_both_interfaces, papers)), [{'accepted'}] * 3)
         self.office.call('revoke', {'attestationNumber': 1})
         self.office.call('correct', {'attestationNumber': 2, 'attributes': {'given_name': 'Jane'}})
         clock.set(90 / 86400)
         new = self.issue('NEW1')
-        self.assertEqual(list(map(on_both_fronts, papers)), [{'revoked'}] * 3)
-        self.assertEqual(list(map(on_both_fronts, (good, zone('GOOD1', state='THA'), wallets[0]))), [{'accepted'}] * 3)
+        self.assertEqual(list(map(on_both_interfaces, papers)), [{'revoked'}] * 3)
+        self.assertEqual(list(map(on_both_interfaces, (good, zone('GOOD1', state='THA'), wallets[0]))), [{'accepted'}] * 3)
         self.assertEqual(verify(revoked, '--by-snapshot')['reason'], 'revoked')
 
         rows = ''.join(f'Doe,{number},THA,{number}\n' for number in ('GOOD1', 'REVOKED1', 'MENDED1', 'NEW1'))

@@ -1,5 +1,5 @@
 #pragma once
-// The verdict on a paper, and what fronts show beside it.
+// The verdict on a paper, and what interfaces show beside it.
 
 #include <memory>
 #include <optional>

@@ -35,7 +35,7 @@ PresentationResult JudgeEvisaByProof(PresentationFacts facts, const Presentation
   facts.status = proved->status;
   facts.head = proved->head;
   facts.attested_at_ms = proved->attested_at_ms;
-  // A replaced eVisa has always been called revoked. Without this time, fronts say that it may be either.
+  // A replaced eVisa has always been called revoked. Without this time, interfaces say that it may be either.
   if (attested.reason == PaperReason::kRevoked) facts.revoked_at_ms = proved->revoked_at_ms;
   return JudgeFacts(std::move(facts), limits);
 }

@@ -1,6 +1,6 @@
 #pragma once
 // Joins the parts of one verdict, such as a visa and its passport, or a record and its chip. Nothing else can make the
-// verdict that a front shows.
+// verdict that an interface shows.
 
 #include <cstdint>
 #include <string>

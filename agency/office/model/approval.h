@@ -64,6 +64,7 @@ struct RequestFacts {
   std::vector<std::string> lines{};
   std::vector<GivenRecord> new_records{};
   // The stored lines that name overridden objections, and all others. Those of a correction are its NAME=VALUE.
+  // Never show `overrides`, which still have withheld grounds.
   std::vector<std::string> overrides{}, settings{};
   Adoption adoption = Adoption::kNone;
   // A reinstatement lifts these causes. It and a suspension may have the clerk's file reference.

@@ -1,7 +1,6 @@
 #include "office/publish/check_file.h"
 
 #include "base/status_macros.h"
-#include "office/executor/executor.h"
 #include "office/publish/column_questions.h"
 #include "office/publish/ended_rows.h"
 #include "office/publish/judge_row.h"

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <filesystem>
-#include <set>
 #include <span>
 #include <utility>
 
@@ -16,7 +15,6 @@
 #include "files/atomic_file.h"
 #include "identity/travel_documents.h"
 #include "office/admission/known.h"
-#include "office/admission/people_check.h"
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/executor/lookup_tags.h"

@@ -19,7 +19,6 @@
 #include "office/vault/database/vault_format.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/offices/offices.h"
-#include "office/vault/records/read_ahead.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/staff/staff.h"
 

@@ -52,9 +52,11 @@ std::string ReferenceOf(const Intent& intent) {
 }
 
 absl::StatusOr<RequestFacts> DecodeFacts(VaultWithRecords& vault, const Intent& intent) {
-  RequestFacts facts{.adoption = AdoptionIn(intent),
-                     .causes = intent.content.substr(0, intent.content.find('\n')),
-                     .reference = ReferenceOf(intent)};
+  RequestFacts facts{.adoption = AdoptionIn(intent)};
+  if (intent.act == Act::kSuspend || intent.act == Act::kReinstate) {
+    facts.causes = intent.content.substr(0, intent.content.find('\n'));
+    facts.reference = ReferenceOf(intent);
+  }
   for (const std::string& line : intent.shown) {
     if (line.starts_with(kOverrideLine)) {
       facts.overrides.push_back(line);

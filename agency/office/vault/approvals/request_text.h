@@ -20,7 +20,7 @@ Intent BindingOf(const Intent& intent, const std::vector<std::string_view>& igno
 // Returns the clerk's file reference of a suspension or a reinstatement.
 std::string ReferenceOf(const Intent& intent);
 
-// Returns the facts as the actor may read them.
+// RequestFacts::lines lack the grounds that the actor may not read.
 absl::StatusOr<RequestFacts> DecodeFacts(VaultWithRecords& vault, const Intent& intent);
 
 }  // namespace symbolon::office

@@ -2,25 +2,20 @@
 
 #include <absl/strings/match.h>
 #include <absl/strings/numbers.h>
-#include <absl/strings/strip.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cerrno>
 #include <fstream>
-#include <set>
 
 #include "base/encoding.h"
-#include "base/error_reason.h"
 #include "base/labels.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
-#include "identity/canonical/number.h"
-#include "identity/canonical/register_number.h"
 #include "office/vault/audit/log_search.h"
 #include "office/vault/log/log_line_facts.h"
 #include "office/vault/offices/offices.h"

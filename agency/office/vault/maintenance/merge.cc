@@ -38,7 +38,6 @@
 #include "office/vault/sources/row_sources.h"
 #include "office/vault/sources/survivors.h"
 #include "office/vault/staff/staff.h"
-#include "office/vault/writing/ended_records.h"
 #include "office/vault/writing/record_writer.h"
 #include "office/vault/writing/record_writer_filings.h"
 

@@ -1,11 +1,6 @@
 #include "office/vault/offices/offices.h"
 
-#include <absl/strings/ascii.h>
 #include <fmt/format.h>
-
-#include <algorithm>
-#include <map>
-#include <set>
 
 #include "base/encoding.h"
 #include "base/error_reason.h"

@@ -13,7 +13,7 @@ class ReadAhead {
  public:
   explicit ReadAhead(VaultWithRecords& vault);
 
-  // Prefetches what Vault::Reload reads.
+  // Prefetches what VaultWithRecords::Reload reads.
   void VaultState();
   // Prefetches what a program reads after taking the lock that lets it sign and change records.
   void Turn();

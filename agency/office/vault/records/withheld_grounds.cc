@@ -8,8 +8,10 @@ namespace symbolon::office {
 namespace {
 
 absl::StatusOr<bool> MayReadGrounds(VaultWithRecords& vault, RecordId id) {
-  ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(id));
-  return access == Access::kChange;
+  const absl::StatusOr<Access> access = vault.records().AccessTo(id);
+  // Only another office's record is decrypted for this, and its damage must not stop this office's lists.
+  if (!absl::IsDataLoss(access.status())) RETURN_IF_ERROR(access.status());
+  return access.ok() && *access == Access::kChange;
 }
 
 }  // namespace

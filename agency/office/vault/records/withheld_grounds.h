@@ -13,7 +13,8 @@
 
 namespace symbolon::office {
 
-// These two set Evidence::withholds_grounds for each record that is outside the actor's jurisdiction.
+// These two set Evidence::withholds_grounds for each record that is outside the actor's jurisdiction. The grounds remain,
+// because cases and approvals are recognised by them.
 absl::Status WithholdGrounds(VaultWithRecords& vault, Evidence& evidence);
 absl::Status WithholdGrounds(VaultWithRecords& vault, Objections& objections);
 // Decodes stored objections, and returns their text as the actor may read it.

@@ -1,6 +1,5 @@
 #include "office/vault/recovery/fallback.h"
 
-#include <absl/strings/ascii.h>
 #include <absl/strings/numbers.h>
 #include <absl/strings/str_split.h>
 #include <fcntl.h>
@@ -10,10 +9,8 @@
 #include <cerrno>
 #include <fstream>
 
-#include "base/encoding.h"
 #include "base/error_reason.h"
 #include "base/secret.h"
-#include "base/sha256.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "files/atomic_file.h"

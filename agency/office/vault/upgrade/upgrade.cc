@@ -1,7 +1,6 @@
 #include "office/vault/upgrade/upgrade.h"
 
 #include <algorithm>
-#include <map>
 
 #include "base/status_macros.h"
 #include "client/files.h"

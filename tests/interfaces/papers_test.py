@@ -178,7 +178,7 @@ class Papers(unittest.TestCase):
         papers = {name: record['attributes']['mrz'] for name, record in records.items()}
         return papers | {'expired passport, disclosing only its zone': self.part('P1', 'mrz')}
 
-    def test_all_fronts_agree(self):
+    def test_all_interfaces_agree(self):
         papers = self.births() | self.papers_that_end() | self.zones()
         texts, online = [papers[name] for name in TABLE], ('--profile', self.verifier)
         stick, post = self.net.folder / 'stick', self.net.folder / 'post'

@@ -30,7 +30,7 @@ class Row(typing.NamedTuple):
     service: str
     folder: str | None = None
     opencrvs: str | None = None
-    differs: dict = {}  # the fronts after which the record is not as `after` says
+    differs: dict = {}  # the interfaces after which the record is not as `after` says
 
 
 VALID, SUSPENDED, REVOKED = (f'{status} {BORN}' for status in ('valid', 'suspended', 'revoked'))
@@ -65,7 +65,7 @@ TABLE = [
     Row('suspended', 'suspend', BORN, SUSPENDED, 'done', 'unchanged'),
     Row('valid', 'reinstate', BORN, VALID, 'done', 'unchanged'),
 
-    # Only the desk's page withholds a suspended record's certificate. Its route prints it, as the other fronts do.
+    # Only the desk's page withholds a suspended record's certificate. Its route prints it, as the other interfaces do.
     Row('valid', 'print', BORN, VALID, 'clean sheet', 'clean sheet'),
     Row('suspended', 'print', BORN, SUSPENDED, 'marked sheet', 'marked sheet'),
     Row('revoked', 'print', BORN, REVOKED, 'NOT_FOUND', IS_REVOKED),
@@ -164,7 +164,7 @@ class Acts(opencrvs_test.WithRegistry):
         return sheet(base64.b64decode(said['pdf'])) if act == 'print' else said['outcome'].removeprefix('OUTCOME_').lower()
 
     def folder(self, _, number, born):
-        """A file must rest before it is taken. So this returns a function for the reply, and other fronts act meanwhile."""
+        """A file must rest before it is taken. So this returns a function for the reply, and other interfaces act meanwhile."""
         self.write_table([number], born)[0].rename(self.inbox / f'{number}.csv')
         return lambda: self.reply_of_folder(f'{number}.csv')
 
@@ -201,7 +201,7 @@ class Acts(opencrvs_test.WithRegistry):
         return [one for family in FAMILIES.values() for one in self.net.records(ISSUER, 'find', family).json['records']]
 
     def prepare(self, states):
-        """Brings the records with these numbers into these states, and starts the fronts."""
+        """Brings the records with these numbers into these states, and starts the interfaces."""
         self.kill()
         self.crvs.office = None
         table, mapping = self.write_table(number for number, state in states.items() if state)
