@@ -63,6 +63,7 @@ class Node:
         self.own_exits = 0
         self.log_before = 0  # bytes, when it was started last
         self.disk_trouble_until = 0.0
+        self.unreported_harms = 0
 
     def __str__(self):
         return f'{self.agency} ({self.number})'
@@ -130,7 +131,11 @@ class Node:
         self.disk_trouble_until = time.monotonic() + self.DISK_TROUBLE_LASTS
 
     def may_end(self):
-        """Whether it is allowed to end by itself: a write that failed is final."""
+        """Whether it is allowed to end by itself: a write that failed is final. So is corruption, which the check at the start of
+        a large store leaves to later reads (docs/specification/storage.md). That allows one end for each harm."""
+        if self.unreported_harms > 0 and (self.data / 'DAMAGE').exists():
+            self.unreported_harms -= 1
+            return True
         return time.monotonic() < self.disk_trouble_until
 
     def set_clock(self, offset_seconds):

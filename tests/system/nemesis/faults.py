@@ -406,7 +406,9 @@ class _Damage(MarkCopy):
             node.kill()
             if self.bed.damaged is None:
                 self.bed.note_damage(node)
-                self.harmed_disks += self.harm(node)
+                harmed = self.harm(node)
+                self.harmed_disks += harmed
+                node.unreported_harms += harmed
 
 
 class CorruptTable(_Damage):
