@@ -9,7 +9,7 @@ inline constexpr int kPeerMinBackoffMs = 50;
 inline constexpr int kPeerMaxBackoffMs = 1000;
 inline constexpr int kConnectTimeoutMs = 3000;
 // Never shorten gRPC's keepalive. In gRPC 1.51 each ping reuses the callback of the last ping's timeout, also while that
-// still waits for its thread (start_keepalive_ping_locked in chttp2_transport.cc). So a process crashes if an answer is late,
+// still waits for its thread (see start_keepalive_ping_locked). So a process crashes if an answer is late,
 // and one thread then stands still until the next ping. The timeout is long, because a ping may wait behind megabytes.
 inline constexpr int kPeerKeepaliveTimeMs = 20'000;
 inline constexpr int kPeerKeepaliveTimeoutMs = 60'000;
