@@ -384,6 +384,14 @@ TEST_F(PassportQuestions, TheReportNamesTheHeadAndTheLaterRevocation) {
   EXPECT_THAT(text, HasSubstr("--paper PAPER --at '2024-10-05'"));
 }
 
+TEST_F(PassportQuestions, WithoutAPaperTheReportCallsNothingValid) {
+  Json status = StatusAt("2024-10-05", paper_);
+  EXPECT_THAT(PastStatusLines(Audit(), Json::array({status})).at(1), HasSubstr(" was valid."));
+  status.erase("attributes");
+  EXPECT_THAT(PastStatusLines(Audit(), Json::array({status})).at(0),
+              HasSubstr(" was not revoked or suspended. A number alone does not tell"));
+}
+
 TEST_F(PassportQuestions, AMistypedFilterIsNoEmptyResult) {
   EXPECT_THAT(std::string(List({.agency = "aaa"}).status().message()),
               HasSubstr("AAA-REG, BBB-REG, CCC-REG"));

@@ -105,6 +105,21 @@ TEST(CertificateHolder, WordsMayBeJoinedButNotDividedElsewhere) {
   EXPECT_EQ(Named("SUK", "MALI", "MALI<<SUK"), "name");
 }
 
+TEST(CertificateHolder, AWholeNameFitsThePassportsNamesInEitherOrder) {
+  EXPECT_EQ(Named("MARIA<EDUARDA<DOS<SANTOS", "", "DOS<SANTOS<<MARIA<EDUARDA"), "matches");
+  EXPECT_EQ(Named("NGUYEN<VAN<AN", "", "NGUYEN<<VAN<AN"), "matches");
+  EXPECT_EQ(Registered("Amina Achieng", "", "ACHIENG<<AMINA"), "matches");
+  EXPECT_EQ(Named("ACHIENG", "AMINA", "AMINA<ACHIENG"), "matches");
+  EXPECT_EQ(
+      Named("MARIA<EDUARDA<APARECIDA<DOS<SANTOS<OLIVEIRA", "", "DOS<SANTOS<OLIVEIRA<<MARIA<EDUARDA<APAR"),
+      "matches");
+  // A son's name may be made of his father's and his grandfather's.
+  EXPECT_EQ(Named("AHMED<ALI<HASSAN", "", "ALI<<HASSAN<AHMED"), "name");
+  EXPECT_EQ(Named("AHMED<ALI<HASSAN", "", "HASSAN<<ALI<AHMED"), "name");
+  EXPECT_EQ(Named("AHMED<ALI<HASSAN", "", "HASSAN<<AHMED"), "name");
+  EXPECT_EQ(Named("AN<LIN", "", "LI<<NAN"), "name");
+}
+
 TEST(CertificateHolder, ARegisteredNameFitsEachOfItsTransliterations) {
   const std::array<const char*, 3> cases[] = {
       {"Cañon", "Térèsa", "CANXXON<<TERESA"},

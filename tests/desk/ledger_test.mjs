@@ -63,7 +63,7 @@ test('an auditor goes from an unusual day to an entry, to the history of an atte
   await page.getByRole('button', { name: 'Make the report' }).click();
 
   await page.getByRole('paragraph').filter({ hasText: 'This is no check of today’s status.' }).waitFor();
-  await page.getByText(/^From .*: It was valid$/).waitFor();
+  await page.getByText(/^From .*: It was not revoked or suspended$/).waitFor();
   await look();
   const report = await download(page, 'Save the report');
   const [saved] = JSON.parse(readFileSync(report, 'utf8')).statuses;

@@ -36,6 +36,18 @@ TEST(CertificateText, AnArabicSheetWritesANumberAlikeInItsHeadAndItsBody) {
   EXPECT_THAT(text, AllOf(HasSubstr("42/K/2019"), Not(HasSubstr("K/2019/42"))));
 }
 
+TEST(CertificateText, ANameWithoutGivenNamesIsNoFamilyName) {
+  identity::Record birth = SampleRecords("births_tha")[1];
+  const auto set = [&](const char* name, std::optional<Bytes> value) {
+    birth.values[identity::FindSlot(*birth.type, name)->number] = std::move(value);
+  };
+  set("mother_family_name", "Amina Achieng");
+  for (const char* const name : {"mother_family_name_latin", "mother_given_name", "mother_given_name_latin"})
+    set(name, std::nullopt);
+  EXPECT_THAT(PrintedText(PageOf(birth, "en")),
+              AllOf(HasSubstr("Mother Name Amina Achieng"), HasSubstr("Child Family name")));
+}
+
 TEST(CertificateText, WhatIsNotKnownIsNotMentioned) {
   const auto births = SampleRecords("births_tha");
   // samples/README.md: 4 has a month of birth and one name, 10 has no parents.

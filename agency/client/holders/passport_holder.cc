@@ -69,6 +69,24 @@ Agreement CompareNames(const WrittenName& a, const WrittenName& b) {
                                                                           : Agreement::kSimilar;
 }
 
+// An undivided name may begin with the family name or with the given names, so each division is tried in both orders.
+Agreement CompareWithDivisions(const WrittenName& whole, const WrittenName& other) {
+  Agreement best = Agreement::kDiffers;
+  if (!whole.given.empty() || other.given.empty() || whole.MayBeCut()) return best;
+  for (auto middle = whole.family.begin(); middle != whole.family.end(); ++middle) {
+    if (middle == whole.family.begin()) continue;
+    WrittenName divided = whole;
+    divided.family.assign(whole.family.begin(), middle);
+    divided.given.assign(middle, whole.family.end());
+    for (int order = 0; order < 2; ++order, std::swap(divided.family, divided.given)) {
+      const bool is_same = divided.Letters() == other.Letters() &&
+                           absl::StrJoin(divided.family, "") == absl::StrJoin(other.family, "");
+      best = std::min(best, is_same ? Agreement::kSame : CompareAsCut(other, divided));
+    }
+  }
+  return best;
+}
+
 bool MayBeEqual(std::string_view a, std::string_view b) {
   return std::ranges::equal(a, b, [](char x, char y) { return x == y || x == 'X' || y == 'X'; });
 }
@@ -109,8 +127,12 @@ HolderAgreement CompareHolder(const Holder& holder, const Zone& passport) {
   const Holder shown = HolderOf(passport);
   const WrittenName in_passport(shown.names.front(), shown.name_field);
   HolderAgreement found;
-  for (const LatinName& name : holder.names)
-    found.name = std::min(found.name, CompareNames({name, holder.name_field}, in_passport));
+  for (const LatinName& name : holder.names) {
+    const WrittenName on_paper(name, holder.name_field);
+    found.name =
+        std::min({found.name, CompareNames(on_paper, in_passport),
+                  CompareWithDivisions(on_paper, in_passport), CompareWithDivisions(in_passport, on_paper)});
+  }
   if (!holder.birth_date.empty()) found.birth_date = CompareBirthDates(holder.birth_date, shown.birth_date);
   if (!holder.sex.empty())
     found.sex = MayBeEqual(holder.sex, shown.sex) ? Agreement::kSame : Agreement::kDiffers;

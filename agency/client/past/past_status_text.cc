@@ -18,7 +18,9 @@
 namespace symbolon {
 namespace {
 
-std::string PastStatusWords(const std::string& code) {
+// Only a paper shows its first and last day. Without one, an eVisa that had ended must not be called valid.
+std::string PastStatusWords(const std::string& code, bool is_paper) {
+  if (code == "valid" && !is_paper) return "not revoked or suspended";
   static const std::map<std::string, std::string> words = {
       {"not_attested", "not attested"},
       {"issuer_suspended", "attested by an issuer whom the members had suspended"},
@@ -84,16 +86,19 @@ std::string DescribePastStatus(const Json& status) {
         "{}, the status of attestation {} is not known. The audited ledger reaches only to {}.",
         AskedTime(status), number, TextField(status, "known_until"));
   }
-  const bool is_complete = status.at("complete");
+  const bool is_complete = status.at("complete"), is_paper = status.contains("attributes");
   std::string spans;
   for (const Json& span : status.at("spans")) {
-    spans += spans.empty() ? PastStatusWords(span.at("status"))
+    spans += spans.empty() ? PastStatusWords(span.at("status"), is_paper)
                            : fmt::format(", and from {} {}", TextField(span, "from"),
-                                         PastStatusWords(span.at("status")));
+                                         PastStatusWords(span.at("status"), is_paper));
   }
   std::string text = fmt::format("{}, attestation {} was {}{}.", AskedTime(status), number,
                                  then == "changed" ? "at first " : "", spans);
   if (status.at("history").empty()) text += " The ledger has no attestation with this number at all.";
+  if (!is_paper && !status.at("history").empty())
+    text +=
+        " A number alone does not tell whether the document had begun or expired, or had an earlier version.";
   if (!is_complete) {
     text += fmt::format(
         " This is provisional, because the audited ledger reaches only to {}. Ask again two minutes or more "

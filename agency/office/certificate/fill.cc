@@ -23,7 +23,7 @@ namespace {
 
 constexpr double kClosestRows = 0.88;  // of the distance that the template gives them
 constexpr double kLineHeight = 1.35;   // of the letters' size
-constexpr std::string_view kUnlessRepeats = "data-unless-repeats";
+constexpr std::string_view kUnlessRepeats = "data-unless-repeats", kIf = "data-if", kUnless = "data-unless";
 
 struct Part {
   std::string svg;
@@ -145,6 +145,7 @@ class Filler {
 
   absl::StatusOr<Part> Fill(const SvgNode& node, Font font, bool in_text = false) {
     if (node.name.empty()) return FillPiece(node, in_text);
+    if (IsLeftOut(node)) return Part();
     if (IsCodeSquare(node))
       return FillCode(node, page_.code, IsEvisa(*page_.record.type) ? DrawAnyText : DrawCode);
     if (IsAddressSquare(node))
@@ -178,6 +179,13 @@ class Filler {
     take(font.style, "font-style");
     const std::string_view size = node.Style("font-size");
     std::from_chars(size.data(), size.data() + size.size(), font.size);
+  }
+
+  bool IsLeftOut(const SvgNode& node) const {
+    const auto has_values = [&](std::string_view condition) {
+      return Substitute(node.Attribute(condition), page_).has_values;
+    };
+    return (node.Has(kIf) && !has_values(kIf)) || (node.Has(kUnless) && has_values(kUnless));
   }
 
   bool IsRepetition(const SvgNode& node) const {
@@ -325,10 +333,11 @@ const SvgNode* FindCodeSquare(const SvgNode& node) {
 }
 
 absl::Status CheckTexts(const SvgNode& node, const identity::RecordType& type) {
+  for (const std::string_view name : {kUnlessRepeats, kIf, kUnless})
+    RETURN_IF_ERROR(CheckPlaceholders(node.Attribute(name), type));
   if (node.name == "text") {
     std::string all;
     CollectText(node, all);
-    RETURN_IF_ERROR(CheckPlaceholders(node.Attribute(kUnlessRepeats), type));
     return CheckPlaceholders(all, type);
   }
   for (const SvgNode& child : node.children) RETURN_IF_ERROR(CheckTexts(child, type));

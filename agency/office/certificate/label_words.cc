@@ -6,7 +6,7 @@ namespace symbolon::office {
 namespace {
 
 // In the order of kLanguages: English, Thai, Bengali, Arabic, Vietnamese, Filipino, French, Spanish, Portuguese.
-constexpr std::array<Meaning, 84> kAllLabel = {{
+constexpr std::array<Meaning, 85> kAllLabel = {{
     // Titles, by record type.
     {"birth",
      {{"Certificate of Birth", "สูติบัตร", "জন্ম সনদ", "شهادة ميلاد", "Giấy khai sinh",
@@ -103,6 +103,9 @@ constexpr std::array<Meaning, 84> kAllLabel = {{
      {{"Protection status", "สถานะการคุ้มครอง", "সুরক্ষা মর্যাদা", "وضع الحماية", "Tình trạng bảo hộ",
        "Katayuan ng proteksiyon", "Statut de protection", "Estatuto de protección", "Status de proteção"}}},
     // Labels. Slots of a party, the mother and the father have those of the person.
+    {"name",
+     {{"Name", "ชื่อ", "নাম", "الاسم", "Họ và tên", "Buong pangalan", "Nom complet", "Nombre completo",
+       "Nome completo"}}},
     {"family_name",
      {{"Family name", "ชื่อสกุล", "বংশনাম", "اسم العائلة", "Họ", "Apelyido", "Nom", "Apellidos", "Sobrenome"}}},
     {"given_name",

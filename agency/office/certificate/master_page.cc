@@ -179,8 +179,20 @@ class MasterPageWriter {
          fmt::format(" font-family=\"{}\" font-size=\"2.1\"", kSans));
   }
 
+  // Without given names, the place of the family name holds the whole name.
+  void RowLabel(const identity::CertificateRow& row) {
+    constexpr double kWidth = kValueColumn - kLeft - kGap;
+    if (row.label != "family_name") return Label(kLeft, kWidth, row.label);
+    const std::string_view person = row.value.substr(1, row.value.find(row.label) - 1);
+    for (const auto& [condition, label] : {std::pair("if", "family_name"), {"unless", "name"}}) {
+      out_ += fmt::format("<g data-{0}=\"{{{1}given_name, {1}given_name_latin}}\">\n", condition, person);
+      Label(kLeft, kWidth, label);
+      out_ += "</g>\n";
+    }
+  }
+
   void Row(const identity::CertificateRow& row) {
-    Label(kLeft, kValueColumn - kLeft - kGap, row.label);
+    RowLabel(row);
     // On an English page only Latin names are left for the second column.
     const bool is_translation = row.english.find(".en") != std::string_view::npos;
     if (row.english.empty() || (is_english_ && is_translation)) {

@@ -83,7 +83,7 @@ function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
       <HolderStep checked={checked} onAgain={onAgain}>
         {!isTravelDocument && askForChip}
       </HolderStep>
-      {result.attributes && <Attributes type={result.record_type} of={result.attributes} />}
+      {result.attributes && <Attributes type={result.record_type} of={result.attributes} isDisclosure />}
       {result.not_confirmed && answer !== 'not_verified' && <Unconfirmed lines={result.not_confirmed} />}
       {result.issuer && <Origin result={result} />}
       {isTravelDocument && askForChip}

@@ -24,7 +24,7 @@ function Result({ result, onNext }: { result: Json; onNext: () => void }) {
         {result.answer === 'verified' && <p>{t('wallet.signed')}</p>}
         {!result.attributes && result.part && <InEnglish text={result.part} />}
       </Verdict>
-      {result.attributes && <Attributes type={result.record_type} of={result.attributes} />}
+      {result.attributes && <Attributes type={result.record_type} of={result.attributes} isDisclosure />}
       {result.not_shown?.length > 0 && <p class="notice">{t('wallet.not_shown', { list: result.not_shown.map(labelOf).join(' · ') })}</p>}
       {result.issuer && <Origin result={result} />}
       <button type="button" onClick={onNext}>

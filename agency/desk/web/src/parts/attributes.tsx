@@ -43,16 +43,32 @@ export const isCode = (value: string) => /[0-9A-Fa-f]{32}|[0-9A-Z<]{30}/.test(va
 // Without their heading, these would seem to be the holder's own.
 const OF_SOMEBODY = /^(mother|father|spouse|party)_/;
 
+interface Props {
+  type: string;
+  of: Record<string, Json>;
+  /** Only the attributes that are null are known to have no value. Others may be undisclosed. */
+  isDisclosure?: boolean;
+}
+
+/** Without given names, the place of the family name holds the whole name. */
+function isWholeName({ attributes: [first] }: Row, { of, isDisclosure }: Props): boolean {
+  const person = /^(.*)family_name(_latin)?$/.exec(first)?.[1];
+  if (person === undefined) return false;
+  const given = [of[person + 'given_name'], of[person + 'given_name_latin']];
+  return !given.some(Boolean) && (!isDisclosure || given.includes(null));
+}
+
 /** What a record says, in the words and the order of its printed certificate. */
-export function Attributes({ type, of }: { type: string; of: Record<string, Json> }) {
-  const sections = useWords(type, of);
+export function Attributes(props: Props) {
+  const sections = useWords(props.type, props.of);
+  const labelled = (row: Row) => (isWholeName(row, props) ? { ...row, label: t('attribute.name') } : row);
   return (
     <>
       {sections.map(({ heading, rows }) => (
         <div class="attributes" key={heading}>
           {(sections.length > 1 || OF_SOMEBODY.test(rows[0].attributes[0])) && heading && <p class="whose">{heading}</p>}
           <dl aria-label={heading || undefined}>
-            {rows.map(({ label, value, in_english }) => (
+            {rows.map(labelled).map(({ label, value, in_english }) => (
               <div key={label}>
                 <dt>{label}</dt>
                 <dd dir="auto" class={isCode(value) ? 'breakable' : undefined}>

@@ -126,6 +126,7 @@ export function PassportResult({ result, onPurpose, portrait, children }: Props)
       {office && (
         <dl class="origin">
           <Line label={t('passport.office')}>{result.issuer_name ?? agencyName(office)}</Line>
+          {result.attestation_number != null && !passport.records && <Line label={t('attestation')}>{result.attestation_number}</Line>}
           {passport.records?.map((one) => (
             <Line key={one.attestation_number} label={`${t('attestation')} ${one.attestation_number}`}>
               {word('status', one.status)} · {agencyName(one.issuer)} · {t('passport.office')} {one.office}

@@ -29,6 +29,8 @@ export function AttestationHistory({ status, isReport }: { status: Json; isRepor
 
 function PastStatus({ status }: { status: Json }) {
   const { from, until, spans, status_then: then, doubtful_date: doubt } = status;
+  // Only a paper shows its first and last day. Without one, an eVisa that had ended must not be called valid.
+  const was = (code: string) => word('past.was', code === 'valid' && !status.attributes ? 'in_force' : code);
   return (
     <section>
       <h2 class="breakable" dir="auto">
@@ -49,8 +51,9 @@ function PastStatus({ status }: { status: Json }) {
           <p class="hint">{from === until ? zonedTime(from) : t('ledger.range', { first: zonedTime(from), last: zonedTime(until) })}</p>
         </Fact>
         <Fact name={t('past.then')}>
-          <p class="then">{word('past.was', then)}</p>
-          {then === 'changed' && spans.map((span: Json) => <p key={span.from + span.status}>{t('past.span', { time: zonedTime(span.from), status: word('past.was', span.status) })}</p>)}
+          <p class="then">{was(then)}</p>
+          {then === 'changed' && spans.map((span: Json) => <p key={span.from + span.status}>{t('past.span', { time: zonedTime(span.from), status: was(span.status) })}</p>)}
+          {!status.attributes && status.history.length > 0 && <p class="odd">{t('past.limits_number')}</p>}
           {then === 'not_attested' && status.history.length === 0 && <p class="odd">{t('ledger.no_such', { number: number(status.attestation) })}</p>}
           {doubt && <p class="odd">{t('past.doubtful_date', { entry: number(doubt.entry), time: zonedTime(doubt.time), from: zonedTime(doubt.from) })}</p>}
           {!status.complete && !doubt && <p class="odd">{t('past.incomplete', { time: zonedTime(status.known_until) })}</p>}
@@ -58,7 +61,7 @@ function PastStatus({ status }: { status: Json }) {
         </Fact>
       </dl>
       {status.attributes && <h3>{t('past.confirmed')}</h3>}
-      {status.attributes && <Attributes type={status.record_type} of={status.attributes} />}
+      {status.attributes && <Attributes type={status.record_type} of={status.attributes} isDisclosure />}
       {status.history.length > 0 && <h3>{t('past.changes')}</h3>}
       <AttestationHistory status={status} isReport />
     </section>
@@ -103,7 +106,7 @@ export function PastReport({ audit, file }: { audit: Json; file: string }) {
           <span class="whole">--at '{asked}'</span>
         </code>
         <p class="hint">
-          {t('report.limits')} {t(of_paper ? 'past.limits_paper' : 'past.limits_number')}
+          {t('report.limits')} {of_paper && t('past.limits_paper')}
         </p>
         <p class="for-print">
           <strong>{t('past.not_today')}</strong> {audit.statuses.map((status: Json) => t('past.attestation', { number: number(status.attestation) })).join(' · ')}

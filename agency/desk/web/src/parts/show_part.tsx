@@ -142,7 +142,7 @@ export function Ready({ held, code, children, onOther, onNext }: ReadyProps) {
       <div>
         {children}
         <p>{t('show.says')}</p>
-        <Attributes type={held.record_type} of={shown} />
+        <Attributes type={held.record_type} of={shown} isDisclosure />
         {!children && <p class="hint">{t(code.status ? 'show.anywhere' : 'show.network_only')}</p>}
         <div class="choices">
           <button type="button" onClick={() => saveAs(code.toSave ?? code.picture, 'code.png')}>

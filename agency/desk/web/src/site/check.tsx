@@ -31,7 +31,7 @@ function Answer({ code, result }: { code?: string; result: Judged }) {
         {answer === 'verified' && <p>{t('site.genuine', { age: duration(status!.age_seconds) })}</p>}
         {BY_THE_CLOCK.includes(result.reason) && <p>{deviceDate()}</p>}
       </Verdict>
-      {attributes && <Attributes type={type!} of={attributes} />}
+      {attributes && <Attributes type={type!} of={attributes} isDisclosure />}
       {unconfirmed && answer !== 'not_verified' && <Unconfirmed lines={unconfirmed} />}
       {status && <Origin result={result} />}
       <div class="choices">
