@@ -66,7 +66,7 @@ class PaperReason {
   };
 
   constexpr PaperReason(Code code) : code_(code) {}  // NOLINT(google-explicit-constructor)
-  // NOLINTNEXTLINE(google-explicit-constructor)
+  // NOLINTNEXTLINE(google-explicit-constructor, clang-analyzer-optin.core.EnumCastOutOfRange)
   constexpr PaperReason(ledger::Verdict of_proof) : code_(static_cast<Code>(of_proof)) {}
 
   // The ledger's verdicts keep their numbers, which no constant above has.

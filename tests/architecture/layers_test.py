@@ -71,7 +71,8 @@ def vault_order(root: pathlib.Path, includes: Graph) -> Iterator[str]:
     for file, own in rank.items():
         if own < 0:
             yield f'{file}: give its folder a place on the architecture page'
-        yield from (f'{file} includes {header}, which lies above it' for header in includes[file] if rank.get(header, 0) > own >= 0)
+        yield from (f'{file} includes {header}, which lies above it'
+                    for header in includes[file] if rank.get(header, 0) > own >= 0)
 
 
 def main() -> int:

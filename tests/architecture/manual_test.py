@@ -77,7 +77,8 @@ class Manual(unittest.TestCase):
 
     def test_the_source_files_that_pages_and_new_comments_name_exist(self):
         """A name may be any end of a path."""
-        paths = [file.relative_to(ROOT) for file in files({'.cc', '.h', '.inc', '.py', '.ts', '.tsx', '.mjs', '.proto', '.cmake'})]
+        suffixes = {'.cc', '.h', '.inc', '.py', '.ts', '.tsx', '.mjs', '.proto', '.cmake'}
+        paths = [file.relative_to(ROOT) for file in files(suffixes)]
         known = {'/'.join(path.parts[first:]) for path in paths for first in range(len(path.parts))}
         exempt = set(read('tests/lint/exempt.txt').splitlines())
         texts = {page.relative_to(ROOT): FENCED.sub('', read(page)) for page in files({'.md'})}

@@ -75,6 +75,7 @@ std::optional<Evidence> EvidenceIf(bool applies, const Evidence& evidence = {}) 
 
 std::optional<Evidence> ConflictingAttributes(const Applicant& row) {
   std::vector<std::string> names;
+  names.reserve(row.found.merge.conflicts.size());
   for (const uint8_t slot : row.found.merge.conflicts) names.emplace_back(row.record.type->slots[slot].name);
   return EvidenceIf(!names.empty(), Evidence::OfAttributes(names));
 }
