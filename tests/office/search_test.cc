@@ -10,6 +10,7 @@
 #include "office/vault/offices/offices.h"
 #include "office/vault/search/record_finder.h"
 #include "office/vault/search/search_index.h"
+#include "office/vault/staff/sharing.h"
 #include "office/vault/writing/record_writer.h"
 #include "office/waiting/waiting.h"
 #include "tests/identity/records.h"

@@ -11,6 +11,7 @@
 #include "office/vault/notices/notice_keys.h"
 #include "office/vault/offices/offices.h"
 #include "office/vault/sources/mapping_store.h"
+#include "office/vault/staff/sharing.h"
 #include "office/vault/writing/record_writer.h"
 #include "tests/identity/records.h"
 #include "tests/office/test_permit.h"

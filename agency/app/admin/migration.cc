@@ -11,6 +11,7 @@
 #include "office/vault/database/open_database.h"
 #include "office/vault/database/postgres.h"
 #include "office/vault/offices/offices.h"
+#include "office/vault/staff/sharing.h"
 
 namespace symbolon::app {
 namespace {

@@ -10,6 +10,7 @@
 #include "identity/catalogue/catalogue.h"
 #include "office/national/lists.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/staff/sharing.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::app {

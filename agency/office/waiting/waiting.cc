@@ -17,6 +17,7 @@
 #include "office/publish/file_source.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_numbering.h"
+#include "office/rules/admission_words.h"
 #include "office/rules/people.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/database/vault_format.h"
