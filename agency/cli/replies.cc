@@ -4,7 +4,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <map>
+#include <string_view>
 
 #include "cli/office.h"
 #include "client/files.h"
@@ -45,22 +47,28 @@ void PrintNumbers(const Console& console, const app::RecordNumbers& record, cons
                            record.number_as_registered, remark));
 }
 
+std::string IfPresent(std::string_view before, const std::string& value) {
+  return value.empty() ? "" : fmt::format("{}{}", before, value);
+}
+
+std::string WhoDidWhat(const office::LogLine& line) {
+  return fmt::format("{}  {} ({})  {}", TimeText(line.time_ms), line.actor,
+                     absl::StrReplaceAll(line.actor_kind, {{"_", " "}}), line.act);
+}
+
+std::string Circumstances(const office::LogLine& line) {
+  const bool is_destroyed = line.salt.empty() && !line.commitment.empty();
+  return IfPresent(": ", line.detail) + IfPresent("; approved by ", line.approver) +
+         IfPresent("; ground: ", office::CausesInWords({line.ground})) +
+         IfPresent("; reason: ", is_destroyed ? "(destroyed)" : line.reason) +
+         IfPresent("; in the former log of ", line.merged_from);
+}
+
 std::string LogLineText(const office::LogLine& line, const std::vector<Bytes>& numbers) {
   if (line.is_damaged) return fmt::format("{:>6}  CHANGED OR REMOVED IN THE VAULT", line.number);
-  std::string text = fmt::format("{:>6}  {}  {} ({})  {}", line.number, TimeText(line.time_ms), line.actor,
-                                 absl::StrReplaceAll(line.actor_kind, {{"_", " "}}), line.act);
-  const auto add = [&](const char* before, const std::string& value) {
-    if (!value.empty()) text += before + value;
-  };
-  add(" id ", line.records);
-  add(" → id ", line.successors);
-  add(": ", line.detail);
-  add("; approved by ", line.approver);
-  add("; ground: ", office::CausesInWords({line.ground}));
-  add("; reason: ", line.salt.empty() && !line.commitment.empty() ? "(destroyed)" : line.reason);
-  add("; in the former log of ", line.merged_from);
-  add("; number: ", fmt::format("{}", fmt::join(numbers, ", ")));
-  return text;
+  return fmt::format("{:>6}  {}", line.number, WhoDidWhat(line)) + IfPresent(" id ", line.records) +
+         IfPresent(" → id ", line.successors) + Circumstances(line) +
+         IfPresent("; number: ", fmt::format("{}", fmt::join(numbers, ", ")));
 }
 
 }  // namespace
@@ -163,6 +171,21 @@ void PrintRevived(const Console& console, const app::ListRevived::Reply& reply) 
 
 void PrintLogEntries(const Console& console, const std::vector<app::LogEntry>& entries) {
   for (const app::LogEntry& entry : entries) console.Line(LogLineText(entry.line, entry.numbers));
+}
+
+void PrintHistory(const Console& console, const std::vector<app::LogEntry>& history) {
+  const auto print = [&](const office::LogLine& line) {
+    console.Line(line.is_damaged ? LogLineText(line, {}) : "  " + WhoDidWhat(line) + Circumstances(line));
+  };
+  const auto is_reading = [](const app::LogEntry& entry) { return entry.line.is_reading(); };
+  console.Line("history:");
+  for (const app::LogEntry& entry : history) {
+    if (!is_reading(entry)) print(entry.line);
+  }
+  if (std::ranges::any_of(history, is_reading)) console.Line("who has seen it:");
+  for (const app::LogEntry& entry : history) {
+    if (is_reading(entry)) print(entry.line);
+  }
 }
 
 }  // namespace symbolon::cli

@@ -30,5 +30,7 @@ void PrintRecoveryTasks(const Console& console, const app::RecoveryTasks& tasks)
 void PrintRevived(const Console& console, const app::ListRevived::Reply& reply);
 
 void PrintLogEntries(const Console& console, const std::vector<app::LogEntry>& entries);
+// Prints who did what to one record, and when, and then who has seen it. It leaves out the vault's IDs.
+void PrintHistory(const Console& console, const std::vector<app::LogEntry>& history);
 
 }  // namespace symbolon::cli

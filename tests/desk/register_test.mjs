@@ -242,7 +242,8 @@ test('a record is found, corrected, suspended and revoked', async () => {
   await page.locator('.title .tag', { hasText: 'Valid' }).waitFor();
   await button(page, 'Show history').click();
   await page.locator('.log').waitFor();
-  assert.match(await page.locator('.log').innerText(), /Reinstatement[^]*Suspension[^]*Correction[^]*register: 0002\/24[^]*Publication/i);
+  assert.match(await page.locator('.log').innerText(), /Reinstatement[^]*Suspension[^]*Correction[^]*Publication/i);
+  assert.doesNotMatch(await page.locator('.log').innerText(), /Line \d|by ID|New versions/);
 
   await button(page, 'Resolve a duplicate').click();
   await checkAccess(page);
@@ -436,6 +437,7 @@ longTest('a new desk shows what the command line has left, and leads to it', asy
   assert.match(await shown(page), /Cases 1\s+Not published 1/);
   assert.doesNotMatch(await shown(page), /To print/, 'imported records are no tasks');
   assert.match(await task(page, 'Last backup').innerText(), /None recorded/);
+  assert.equal(await page.getByText(/There is no backup/).count(), 1);
   await wellMade(page);
 
   await button(page, 'Review: left.csv').click();
@@ -460,7 +462,7 @@ longTest('a new desk shows what the command line has left, and leads to it', asy
   inManila('backup', '--out', join(network.folder, 'manila.backup'), '--backup-passphrase-file', words);
   await goToStart();
   await page.getByText('Nothing is waiting').waitFor();
-  assert.doesNotMatch(await task(page, 'Last backup').innerText(), /Ask your administrator/);
+  assert.doesNotMatch(await shown(page), /There is no backup|None recorded/);
 
   // A refused row goes with the record of its number.
   writeFileSync(csv, [HEADER, wrong[0], ''].join('\n'));

@@ -1,6 +1,7 @@
 """What a registry office does with records that it has published: find, correct, issue again, revoke, erase, and bring back."""
 import os
 import pty
+import re
 import shutil
 import subprocess
 import unittest
@@ -96,6 +97,13 @@ class Records(unittest.TestCase):
         code, seen = at_terminal('', 'status', 'set', 'suspended', record['attestation_number'], '--profile', self.registrar)
         self.assertEqual(code, 0, seen)
         self.assertIn(f"birth {record['attributes']['registration_number']} is suspended (attestation {record['attestation_number']})", seen)
+
+    def test_a_list_is_in_the_order_of_numbers_and_a_history_has_no_ids(self):
+        numbers = re.findall(r'birth (\d+)', at_terminal('', 'records', 'list', '--profile', self.registrar)[1])
+        self.assertEqual((len(numbers), numbers), (20, sorted(numbers)))
+        seen = at_terminal('', 'records', 'show', numbers[0], '--history', '--profile', self.registrar)[1]
+        self.assertRegex(seen, r'history:\s+\d{4}-\d\d-\d\d.* publish')
+        self.assertNotRegex(seen.partition('history:')[2], r'\bid \d')
 
     def test_a_clerk_finds_and_revokes_the_right_record(self):
         self.assertEqual(len(self.do('find', 'given', 'FAMILY')['records']), 20)

@@ -4,6 +4,9 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+#include <cstring>
+
 #include "app/operations/retention.h"
 #include "cli/commands/command.h"
 #include "cli/replies.h"
@@ -25,13 +28,15 @@ void PrintFoundRecords(const Console& console, const app::FindRecords::Reply& re
   if (reply.records.empty() && !reply.next) console.Line("No record is found.");
 }
 
-void PrintHistory(const Console& console, const std::vector<app::LogEntry>& history) {
-  std::vector<app::LogEntry> changes, readings;
-  for (const app::LogEntry& entry : history) (entry.line.is_reading() ? readings : changes).push_back(entry);
-  PrintLogEntries(console, changes);
-  if (readings.empty()) return;
-  console.Line("who has seen it:");
-  PrintLogEntries(console, readings);
+// The vault lists the newest records first, but those of one batch are shuffled. So each page is put in order.
+void PrintListedRecords(const Console& console, app::FindRecords::Reply page) {
+  std::ranges::stable_sort(page.records, [](const app::RecordView& a, const app::RecordView& b) {
+    const std::string day_a = a.published.substr(0, 10), day_b = b.published.substr(0, 10);
+    if (day_a != day_b) return day_a > day_b;
+    if (a.record_type != b.record_type) return a.record_type < b.record_type;
+    return strverscmp(a.number_as_registered.c_str(), b.number_as_registered.c_str()) < 0;
+  });
+  PrintFoundRecords(console, page);
 }
 
 std::string OpenCaseText(const app::OpenCase& one) {
@@ -284,7 +289,7 @@ void AddRecordChanges(CLI::App& records, Context& context) {
 
 void AddListRecords(CLI::App& records, Context& context) {
   auto& o = AddOperation<app::FindRecords>(records, context, "list", "List the records, the newest first",
-                                           PrintFoundRecords);
+                                           PrintListedRecords);
   o.request.lists_all = true;
   o.command->add_option("--type", o.request.type, "Record type, such as birth");
   o.command->add_option("--in-office", o.request.in_office,

@@ -10,11 +10,16 @@ export const knowAgencies = (known: Record<string, string>) => void (names = new
 /** Returns the ids. */
 export const knownAgencies = () => [...names.keys()];
 
-/** "Immigration Department" for "VNM-XNC"; the id if the name is not known. */
-export const agencyName = (id: string): string => names.get(id) ?? id;
+const ownName = (id: string) => names.get(id) ?? id;
 
 /** "Immigration Department (Vietnam)", because several states may use one name. */
 export function agencyWithState(id: string): string {
   const country = twoLetters(id.split('-')[0]);
-  return country ? `${agencyName(id)} (${new Intl.DisplayNames(language, { type: 'region' }).of(country)})` : agencyName(id);
+  return country ? `${ownName(id)} (${new Intl.DisplayNames(language, { type: 'region' }).of(country)})` : ownName(id);
+}
+
+/** "Immigration Department" for "VNM-XNC", with its state if another agency has that name; the id if the name is not known. */
+export function agencyName(id: string): string {
+  const isShared = [...names].some(([other, name]) => other !== id && name === ownName(id));
+  return isShared ? agencyWithState(id) : ownName(id);
 }

@@ -225,6 +225,23 @@ export function Columns({ proposal, wrong, onSay }: Props) {
       )}
       {constants.length > 0 && <p dir="auto">{t('register.constants', { values: constants.join(t('register.comma')) })}</p>}
       {unpublished.length > 0 && <p dir="auto">{t('register.unpublished', { columns: unpublished.map(({ name }) => name).join(', ') })}</p>}
+      <div class="field">
+        <label for="years">
+          <strong>{t('register.years')}</strong>
+          <span class="hint">{t('register.years_hint')}</span>
+        </label>
+        <input
+          id="years"
+          type="number"
+          min="1"
+          max="200"
+          value={proposal.keep_years.value}
+          onChange={(e) => {
+            const years = e.currentTarget.value;
+            if (Number(years) >= 1) onSay((said) => ({ ...said, 'keep-years': years }));
+          }}
+        />
+      </div>
       <details open={questions.others}>
         <summary>{t('register.columns')}</summary>
         <Field
@@ -236,23 +253,6 @@ export function Columns({ proposal, wrong, onSay }: Props) {
           onChoose={(type) => type && onSay((said) => ({ ...said, type }))}
         />
         {others.map(show)}
-        <div class="field">
-          <label for="years">
-            <strong>{t('register.years')}</strong>
-            <span class="hint">{t('register.years_hint')}</span>
-          </label>
-          <input
-            id="years"
-            type="number"
-            min="1"
-            max="200"
-            value={proposal.keep_years.value}
-            onChange={(e) => {
-              const years = e.currentTarget.value;
-              if (Number(years) >= 1) onSay((said) => ({ ...said, 'keep-years': years }));
-            }}
-          />
-        </div>
       </details>
     </section>
   );

@@ -88,7 +88,25 @@ function Ids({ label, text }: { label: string; text: string }) {
   );
 }
 
-export function Entry({ line }: { line: Line }) {
+function RecordsOf({ line }: { line: Line }) {
+  return (
+    <>
+      {line.numbers.length > 0 && (
+        <p>
+          <span class="hint">{t('log.numbers')}:</span>{' '}
+          <bdi dir="ltr" class="breakable">
+            {line.numbers.join(', ')}
+          </bdi>
+        </p>
+      )}
+      {line.records && <Ids label={t('log.records', { count: number(line.count) })} text={line.records} />}
+      {line.successors && <Ids label={t('log.successors')} text={line.successors} />}
+    </>
+  );
+}
+
+/** Says who did what, when and why. Outside the history of one record, it also gives the line's number and its records. */
+export function Entry({ line, inHistory }: { line: Line; inHistory?: boolean }) {
   if (line.damaged) return <li class="trouble">{t('log.damaged', { line: line.line })}</li>;
   const office = line.office ?? line.actor_office;
   return (
@@ -99,7 +117,8 @@ export function Entry({ line }: { line: Line }) {
         </p>
         <p class="hint">
           {line.merged_from && `\u2066${line.merged_from}\u2069 · `}
-          {t('log.line', { line: line.line })} · {time(line.time)}
+          {!inHistory && `${t('log.line', { line: line.line })} · `}
+          {time(line.time)}
         </p>
       </div>
       <div>
@@ -108,16 +127,7 @@ export function Entry({ line }: { line: Line }) {
           {line.detail && ' · '}
           <bdi>{detailOf(line)}</bdi>
         </p>
-        {line.numbers.length > 0 && (
-          <p>
-            <span class="hint">{t('log.numbers')}:</span>{' '}
-            <bdi dir="ltr" class="breakable">
-              {line.numbers.join(', ')}
-            </bdi>
-          </p>
-        )}
-        {line.records && <Ids label={t('log.records', { count: number(line.count) })} text={line.records} />}
-        {line.successors && <Ids label={t('log.successors')} text={line.successors} />}
+        {!inHistory && <RecordsOf line={line} />}
         <SayWhy ground={line.ground} reason={line.reason} />
         {line.reason_destroyed && <p class="hint">{t('log.reason_destroyed')}</p>}
         {line.approver && (

@@ -86,7 +86,7 @@ export function Reminders({ of: { expiring, has_vault, on_server, last_backup: m
       {has_vault && !on_server && (
         <Card title={t('start.backup')}>
           <p>{made ? time(made) : t('start.no_backup')}</p>
-          {isOld(made) && <Alarm says={t('start.backup_how')} detail="symbolon records backup --out FILE" />}
+          {isOld(made) && <InEnglish text="symbolon records backup --out FILE" folded />}
         </Card>
       )}
     </>

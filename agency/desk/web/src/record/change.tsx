@@ -99,7 +99,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
       {whoseIs}
       <Changes type={type} before={asRegistered(record)} after={attributes} />
       <AskCorrectionKind of={draft.request} onChange={draft.change} />
-      {about.user && <AskWhy why={draft.why} onChange={(why) => draft.change({}, why)} />}
+      <AskWhy why={draft.why} onChange={(why) => draft.change({}, why)} />
       <FinalWarning>
         <p>{t('records.correct_what')}</p>
         {record.state.status === 'suspended' && <p>{t('records.stays_suspended')}</p>}

@@ -76,6 +76,7 @@ function SlotEntry({ slot, type, draft, mistakes, onType }: Props & { slot: Slot
   if (country !== name && fieldsOf(type).some((other) => other.name === country))
     return <Province {...props} country={draft[country]?.length === 2 ? draft[country] : props.value.slice(0, 2)} />;
   if (slot.type.endsWith('date')) return <DateEntry {...props} hint={slot.type === 'date' ? undefined : t(slot.presence === 'required' ? 'new.unknown_part' : 'lookup.unknown')} />;
+  if (name.endsWith('family_name')) return <TextEntry {...props} hint={t('new.whole_name')} />;
   if (name === 'passport_mrz') return <TextEntry {...props} kind="lines" hint={t('new.passport_mrz')} />;
   return <TextEntry {...props} kind={slot.type === 'mrz' ? 'lines' : slot.type === 'integer' ? 'digits' : undefined} />;
 }

@@ -12,15 +12,14 @@ function Entries({ lines }: { lines: Line[] }) {
   return (
     <ul class="log">
       {lines.map((line) => (
-        <Entry key={`${line.line} ${line.merged_from}`} line={line} />
+        <Entry key={`${line.line} ${line.merged_from}`} line={line} inHistory />
       ))}
     </ul>
   );
 }
 
 function ChangesAndReadings({ lines }: { lines: Line[] }) {
-  // The other records of a list or a search are no part of this record's history.
-  const readings = lines.filter(isReading).map((line) => ({ ...line, records: '', numbers: [] }));
+  const readings = lines.filter(isReading);
   return (
     <>
       <Entries lines={lines.filter((line) => !isReading(line))} />
