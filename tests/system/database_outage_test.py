@@ -144,7 +144,7 @@ class Outage(State):
             self.assert_resumes(second, 'B-2')
         self.assertEqual(late.result()[0], 503)
         self.assertEqual(self.net.audit().json['attestations'], 2)
-        with self.holding(WRITING, 'COPY format FROM STDIN;'):
+        with self.holding(WRITING, "SET symbolon.checks_key = 'on'; COPY format FROM STDIN;"):
             self.assert_resumes(first, 'B-3')
 
     @long_test

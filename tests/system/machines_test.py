@@ -170,7 +170,7 @@ class Pages(unittest.TestCase):
         machine.wait_for_its_node()
 
     def follow_nodes(self, machine):
-        install, demo, backup, restore, add_mirror, run_mirror, *shipping = commands('nodes')
+        _checksums, install, demo, backup, restore, _add_node, add_mirror, run_mirror, *shipping = commands('nodes')
         self.assertTrue(install.startswith('sudo apt install '))
         self.assertIn('Everything held', machine.type('cd', demo))
         machine.type(backup, restore, 'cmp genesis NEW/genesis', 'diff -r THA-DOPA/steward NEW/THA-DOPA/steward')
@@ -183,7 +183,7 @@ class Pages(unittest.TestCase):
         self.assertEqual(machine.status()['node'], 'THA-DOPA-MIRROR')
 
     def test_national(self):
-        create, migrate, offices, hand_over, servers, token, merge = blocks('national')
+        create, migrate, offices, hand_over, servers, token, _dump, merge = blocks('national')
         compare, revoke_lost = [block for block in blocks('vault-recovery') if 'records restore' in block]
         cluster = Patroni(self)
         subnet = pathlib.Path(cluster.folder, 'subnet').read_text().strip()
