@@ -23,3 +23,5 @@ add_dependencies(symbolon_api symbolon_process)
 target_link_libraries(symbolon_api INTERFACE
   $<$<STREQUAL:$<TARGET_PROPERTY:TYPE>,EXECUTABLE>:$<TARGET_OBJECTS:symbolon_process>> absl::synchronization ${CMAKE_DL_LIBS})
 symbolon_uses_asio(symbolon_api)
+file(GLOB protos CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/proto/*.proto)
+symbolon_embed_descriptors(symbolon_api internal/commented_protos.cc ${protos})

@@ -7,6 +7,7 @@
 #include <utility>
 #include <vector>
 
+#include "api/internal/commented_protos.h"
 #include "api/internal/readmission.h"
 #include "api/internal/runtime.h"
 #include "api/internal/schema.h"
@@ -28,7 +29,7 @@ std::vector<const google::protobuf::ServiceDescriptor*> ServicesOfNode() {
   for (const auto& [method, roles] : RpcRules()) {
     if (!method.starts_with("/symbolon.")) continue;
     const std::string name = method.substr(1, method.rfind('/') - 1);
-    const auto* service = google::protobuf::DescriptorPool::generated_pool()->FindServiceByName(name);
+    const auto* service = CommentedProtos().FindServiceByName(name);
     if (service != nullptr) services.push_back(service);
   }
   return services;

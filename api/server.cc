@@ -15,6 +15,7 @@
 #include "api/internal/openssl.h"
 #include "api/internal/runtime.h"
 #include "api/internal/server_credentials.h"
+#include "api/internal/server_settings.h"
 #include "api/internal/spare_threads.h"
 #include "base/status_macros.h"
 
@@ -24,8 +25,6 @@ namespace {
 // A connection whose other end is gone is noticed within these two times.
 constexpr int kServerKeepaliveTimeMs = 20'000;
 constexpr int kServerKeepaliveTimeoutMs = 10'000;
-// Peers ping every second; who pings much more often is cut off.
-constexpr int kMinPingIntervalMs = 500;
 
 absl::Status CheckOptions(const ServerOptions& options) {
   RETURN_IF_ERROR(Annotate(CheckKeyBelongsTo(*options.identity.Get()), "the node's TLS certificate and key"));
@@ -47,16 +46,12 @@ void SetLimits(const ServerOptions& options, grpc::ServerBuilder* builder) {
   quota.Resize(options.memory_quota_bytes);
   builder->SetResourceQuota(quota);
   builder->SetMaxReceiveMessageSize(internal::kMaxRequestBytes);
-  // A megabyte may stand for a gigabyte, which gRPC would make of it before anybody looks.
-  builder->SetCompressionAlgorithmSupportStatus(GRPC_COMPRESS_DEFLATE, false);
-  builder->SetCompressionAlgorithmSupportStatus(GRPC_COMPRESS_GZIP, false);
-  builder->AddChannelArgument(GRPC_ARG_ENABLE_PER_MESSAGE_DECOMPRESSION, 0);
+  internal::RefuseCompression(*builder);
   builder->AddChannelArgument(GRPC_ARG_MAX_CONCURRENT_STREAMS, internal::kMaxCallsOfOneConnection);
   builder->AddChannelArgument(GRPC_ARG_SERVER_HANDSHAKE_TIMEOUT_MS, options.handshake_timeout_ms);
   builder->AddChannelArgument(GRPC_ARG_KEEPALIVE_TIME_MS, kServerKeepaliveTimeMs);
   builder->AddChannelArgument(GRPC_ARG_KEEPALIVE_TIMEOUT_MS, kServerKeepaliveTimeoutMs);
-  builder->AddChannelArgument(GRPC_ARG_KEEPALIVE_PERMIT_WITHOUT_CALLS, 1);
-  builder->AddChannelArgument(GRPC_ARG_HTTP2_MIN_RECV_PING_INTERVAL_WITHOUT_DATA_MS, kMinPingIntervalMs);
+  internal::AllowKeepalivePings(*builder);
 }
 
 class GrpcServer final : public Server {

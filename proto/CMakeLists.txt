@@ -27,3 +27,16 @@ symbolon_link_first(symbolon_proto)
 target_include_directories(symbolon_proto SYSTEM PUBLIC ${generated})
 target_link_libraries(symbolon_proto PUBLIC protobuf::libprotobuf gRPC::grpc++)
 symbolon_generates(symbolon_proto ${sources})
+
+# symbolon_embed_descriptors(target source protos...): generated code has no comments, which reflection should show. So `source`
+# gets the path of a FileDescriptorSet with comments as SYMBOLON_DESCRIPTORS, and embeds it with .incbin.
+function(symbolon_embed_descriptors target source)
+  set(descriptors ${CMAKE_CURRENT_BINARY_DIR}/${target}.descriptors)
+  add_custom_command(
+    OUTPUT ${descriptors}
+    COMMAND protobuf::protoc -I ${CMAKE_SOURCE_DIR} --descriptor_set_out=${descriptors} --include_source_info ${ARGN}
+    DEPENDS ${ARGN})
+  set_source_files_properties(${source} PROPERTIES OBJECT_DEPENDS ${descriptors} COMPILE_DEFINITIONS SYMBOLON_DESCRIPTORS="${descriptors}")
+  # ccache does not see what .incbin reads.
+  set_property(TARGET ${target} PROPERTY CXX_COMPILER_LAUNCHER env CCACHE_EXTRAFILES=${descriptors} ${CMAKE_CXX_COMPILER_LAUNCHER})
+endfunction()

@@ -46,12 +46,13 @@ Json AttributeSchemas() {
   return all;
 }
 
-// A request calls a field `optional` only so that a missing one can be refused.
+// A request calls a field `optional` only so that a missing one can be refused. VerifyRequest is the exception: it tells
+// an empty challenge or file from none.
 void AddRulesOfInput(const Descriptor& message, Json& schema) {
   for (int i = 0; i < message.field_count(); ++i) {
     const FieldDescriptor& field = *message.field(i);
     Json& property = schema["properties"][field.json_name()];
-    if (field.has_presence() && field.message_type() == nullptr)
+    if (field.has_presence() && field.message_type() == nullptr && message.name() != "VerifyRequest")
       schema["required"].push_back(field.json_name());
     if (field.name() == "attributes" && field.is_map()) property["properties"] = AttributeSchemas();
     if (field.name() != "ground") continue;
@@ -72,6 +73,8 @@ class Schemas {
       return {{"type", "object"}, {"additionalProperties", true}};
     const std::string name = std::string(message.containing_type() ? message.containing_type()->name() : "")
                                  .append(message.name());
+    // A message may contain itself.
+    if (!seen_.insert(name).second) return Reference(name);
     Json properties = Json::object();
     for (int i = 0; i < message.field_count(); ++i)
       properties[message.field(i)->json_name()] = Of(*message.field(i));
@@ -81,9 +84,11 @@ class Schemas {
   }
 
  private:
+  static Json Reference(const std::string& name) { return {{"$ref", "#/components/schemas/" + name}}; }
+
   Json Named(const std::string& name, Json schema) {
     all_[name] = std::move(schema);
-    return {{"$ref", "#/components/schemas/" + name}};
+    return Reference(name);
   }
 
   Json Of(const google::protobuf::EnumDescriptor& choice) {
@@ -130,6 +135,7 @@ class Schemas {
   }
 
   Json all_ = Json::object();
+  std::set<std::string> seen_;
 };
 
 Json JsonBody(Json schema) {

@@ -1,4 +1,6 @@
 """docs/reference/node-api.md is true of a running node: its example, and its table of roles."""
+import base64
+import json
 import os
 import pathlib
 import re
@@ -64,6 +66,17 @@ class NodeApi(unittest.TestCase):
                 refusal = self.call(agency / min(others), f'symbolon.v1.{call}').stderr
                 named = re.findall(r'needs the role (.*);', refusal)
                 self.assertEqual([set(text.split(' or ')) for text in named], [roles], call)
+
+    def test_reflection_has_the_comments(self) -> None:
+        # On the wire, the project's own messages are those of gRPC's reflection.
+        schema = self.net.folder / 'reflection.proto'
+        messages = (ROOT / 'proto/reflection.proto').read_text().replace('symbolon.reflection;', 'grpc.reflection.v1;')
+        service = 'service ServerReflection { rpc ServerReflectionInfo(stream Request) returns (stream Reply); }'
+        schema.write_text(messages + service)
+        reply = self.call(self.net.path / 'THA-DOPA' / 'verifier', 'grpc.reflection.v1.ServerReflection/ServerReflectionInfo',
+                          '--schema', str(schema), '-d', '{"file_containing_symbol": "symbolon.v1.Verification"}')
+        described = base64.b64decode(json.loads(reply.stdout)['files']['descriptors'][0])
+        self.assertIn(b'A status alone proves nothing about a paper', described)
 
     def test_a_certificate_that_is_not_registered_gets_no_reflection(self) -> None:
         stranger, authority = self.net.folder / 'stranger', self.net.path / 'THA-DOPA' / 'authority'

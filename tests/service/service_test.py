@@ -49,7 +49,7 @@ class Service(unittest.TestCase):
         permit(cls.net, 'THA-DOPA', '--budget', 'all:all:all:border:100')
         cls.office = Served(cls.net.profile('THA-DOPA', 'registrar'))
         cls.addClassCleanup(lambda: cls.office.end())
-        cls.border = Served(cls.net.profile('PHL-PSA', 'verifier'))
+        cls.border = Served(cls.net.profile('PHL-PSA', 'verifier'), '--accept-files')
         cls.addClassCleanup(lambda: cls.border.end())
         cls.code = cls.publish(birth(1))['code']
 
@@ -85,6 +85,7 @@ class Service(unittest.TestCase):
                          [('header', 'Idempotency-Key')])
         schemas = json.loads((folder / 'openapi.json').read_text())['components']['schemas']
         self.assertEqual(schemas['ChangeRequest']['required'], ['attestationNumber'])
+        self.assertNotIn('required', schemas['VerifyRequest'])
         self.assertIn('fraud', schemas['ChangeRequest']['properties']['ground']['enum'])
         self.assertIn('birth_date', schemas['Record']['properties']['attributes']['properties'])
 
@@ -101,7 +102,7 @@ class Service(unittest.TestCase):
         programs = {'Python': ['/usr/bin/python3', sources / 'client.py'], 'TypeScript': ['node', sources / 'build/client.js']}
         environment = {**os.environ, 'AUTH': f'Bearer {TOKEN}', 'PYTHONPATH': str(generated)}
         for number, (language, program) in enumerate(programs.items(), 20):
-            request = json.dumps({'record': birth(number), 'certificate': CODE_ONLY})
+            request = json.dumps({'record': birth(number)})
             printed = subprocess.check_output([*program, self.office.grpc, self.border.grpc], input=request, text=True,
                                               env=environment, timeout=WAIT)
             self.assertEqual(printed, f'{language}: ANSWER_VERIFIED accepted\n{language}: ANSWER_NOT_VERIFIED revoked\n')
@@ -275,7 +276,7 @@ class Service(unittest.TestCase):
         for route in ('verify', 'state', 'openapi.json', '../metrics'):
             for token in (None, 'not-a-token-of-this-service'):
                 self.assertEqual(border.error(route, token=token)[:2], (401, 'UNAUTHENTICATED'))
-        for body, status, words in (({'code': 'A' * (5 << 20)}, 413, '4194304'), (b'[' * 3_000_000, 400, 'nested'),
+        for body, status, words in (({'code': 'A' * (17 << 20)}, 413, '16777216'), (b'[' * 3_000_000, 400, 'nested'),
                                     (b'{"code": "a', 400, 'no JSON'), ({'kode': 'a'}, 400, 'kode'), ({}, 400, 'code is missing')):
             said = border.error('verify', body)
             self.assertEqual(said[0], status)
@@ -286,7 +287,7 @@ class Service(unittest.TestCase):
 
         for method in (VERIFY, 'grpc.health.v1.Health/Check'):
             self.assertIn('"code": "unauthenticated"', border.call_grpc(method, {}, options=['--reflect-header', AUTH])[1])
-        self.assertIn('resource_exhausted', border.call_grpc(VERIFY, {'code': 'A' * (5 << 20)})[1])
+        self.assertIn('resource_exhausted', border.call_grpc(VERIFY, {'code': 'A' * (17 << 20)})[1])
         read_until(self.enterContext(border.raw_grpc(frame(b'\x7b' * 5000 + b'\x7c' * 5000))), b'nested too deeply')
         self.assertEqual(border.call_grpc('grpc.health.v1.Health/Check', {})[0], [{'status': 'SERVING'}])
         self.assertTrue(border.call_grpc(VERIFY, {'code': self.code})[0][0]['verified'])

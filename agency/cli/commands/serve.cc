@@ -4,6 +4,7 @@
 #include <cstdlib>
 #include <iostream>
 #include <memory>
+#include <string>
 #include <thread>
 
 #include "base/status_macros.h"
@@ -14,6 +15,7 @@
 #include "cli/post_policy.h"
 #include "cli/stop_signals.h"
 #include "client/profile/profile.h"
+#include "office/pictures/code_reader.h"
 #include "serve/service.h"
 
 namespace symbolon::cli {
@@ -39,6 +41,21 @@ absl::Status UnlockToServe(const Console& console, const ServiceArguments& o, ap
   return absl::OkStatus();
 }
 
+// Checks of codes do not need the reader, so its failure does not stop the service.
+void WarnAboutFiles(const ClientProfile& profile) {
+  if (profile.batch_key_id != 0) {
+    Remark(
+        "warning: the programs that read strangers' files can reach this office's vault and keys. Give "
+        "--accept-files to a service with a verifier's profile instead");
+  }
+  if (const absl::Status tried = office::ReadCodes({}, 0).status(); !tried.ok()) {
+    Remark(
+        "warning: no file can be checked, because Node.js does not run. Under systemd, it needs "
+        "MemoryDenyWriteExecute=no. The error is: " +
+        std::string(tried.message()));
+  }
+}
+
 absl::StatusOr<ExitCode> RunService(const Console& console, const ServiceArguments& o) {
   if (o.openapi) {
     std::cout << serve::OpenApiText(o.service.version);
@@ -53,6 +70,10 @@ absl::StatusOr<ExitCode> RunService(const Console& console, const ServiceArgumen
                                 .retry_for_ms = serve::kOfficeRetryMs,
                                 .post = o.policy});
   RETURN_IF_ERROR(UnlockToServe(console, o, application));
+  if (options.accepts_files) {
+    ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.office.profile));
+    WarnAboutFiles(profile);
+  }
   const sigset_t ends = BlockStopSignals();
   ASSIGN_OR_RETURN(const auto tasks, StartPeriodicTasks(console, application, o.office.passphrase_file,
                                                         o.backups, /*exchanges_notices=*/true));
@@ -100,6 +121,9 @@ void AddServe(CLI::App& app, Context& context) {
   command->add_option("--rate", s.calls_per_second, "Calls that each caller may make in a second")
       ->check(CLI::Range(1, 1'000'000))
       ->capture_default_str();
+  command->add_flag(
+      "--accept-files", s.accepts_files,
+      "Also verify PDF, PNG and JPEG files; best with a verifier's profile, which has no vault");
   AddBackupSchedule(*command, o->backups);
   AddPostPolicy(*command, o->policy);
   auto* csca =

@@ -77,14 +77,14 @@ ByteView UpToEndOfPdf(ByteView pdf) {
   return pdf.substr(0, end + kEnd.size());
 }
 
-absl::StatusOr<CodesOnPages> ReadCodesInPdf(ByteView file, const Observer& observer) {
+absl::StatusOr<CodesOnPages> ReadCodesInPdf(ByteView file, size_t max_pages, const Observer& observer) {
   const ByteView bytes = UpToEndOfPdf(file);
   if (bytes.empty()) return absl::InvalidArgumentError("the end of the PDF file is missing: copy it again");
   ASSIGN_OR_RETURN(const files::FileDescriptor pdf, MemoryFile(bytes));
   ASSIGN_OR_RETURN(const size_t pages, CountPdfPages(pdf));
-  if (pages > kMaxPdfPages) {
+  if (pages > max_pages) {
     return absl::InvalidArgumentError(
-        fmt::format("the PDF file has {} pages, and the limit is {}: split it", pages, kMaxPdfPages));
+        fmt::format("the PDF file has {} pages, and the limit is {}: split it", pages, max_pages));
   }
   const size_t step = std::clamp<size_t>(pages / kMaxChildren, 1, kMostPagesOfOneReader);
   InOrder<absl::StatusOr<CodesOnPages>> reading;
@@ -100,6 +100,11 @@ absl::StatusOr<CodesOnPages> ReadCodesInPdf(ByteView file, const Observer& obser
     observer.progress(done, pages);
   }
   return all;
+}
+
+absl::Status FileTooLarge(size_t max_bytes) {
+  return absl::InvalidArgumentError(
+      fmt::format("the file is larger than the limit of {} MiB", max_bytes >> 20));
 }
 
 }  // namespace
@@ -118,19 +123,23 @@ bool IsPictureFile(const std::string& file) {
 
 absl::StatusOr<CodesOnPages> ReadCodesInFile(const std::string& file, const Observer& observer) {
   const absl::StatusOr<Bytes> bytes = files::ReadWholeFile(file, kMaxPictureFileBytes);
-  if (absl::IsResourceExhausted(bytes.status()))
-    return absl::InvalidArgumentError(
-        fmt::format("the file is larger than the limit of {} MiB", kMaxPictureFileBytes >> 20));
+  if (absl::IsResourceExhausted(bytes.status())) return FileTooLarge(kMaxPictureFileBytes);
   RETURN_IF_ERROR(bytes.status());
-  if (bytes->empty()) return absl::InvalidArgumentError("the file is empty: scan or copy it again");
-  const std::string_view format = PictureFormatOf(*bytes);
-  if (format == "PDF") return ReadCodesInPdf(*bytes, observer);
+  return ReadCodesInBytes(*bytes, {}, observer);
+}
+
+absl::StatusOr<CodesOnPages> ReadCodesInBytes(ByteView file, const FileLimits& limits,
+                                              const Observer& observer) {
+  if (file.size() > limits.bytes) return FileTooLarge(limits.bytes);
+  if (file.empty()) return absl::InvalidArgumentError("the file is empty: scan or copy it again");
+  const std::string_view format = PictureFormatOf(file);
+  if (format == "PDF") return ReadCodesInPdf(file, limits.pages, observer);
   if (format != "PNG" && format != "JPEG") {
     return absl::InvalidArgumentError(fmt::format("{} files are not read: save the scan as PDF, PNG or JPEG",
                                                   format.empty() ? "such" : format));
   }
-  ASSIGN_OR_RETURN(const files::FileDescriptor picture, DecodePicture(*bytes));
-  return ReadCodesOnPages(1, {&picture, 1}, PictureHeaderOf(*bytes).pixels());
+  ASSIGN_OR_RETURN(const files::FileDescriptor picture, DecodePicture(file));
+  return ReadCodesOnPages(1, {&picture, 1}, PictureHeaderOf(file).pixels());
 }
 
 }  // namespace symbolon::office

@@ -15,6 +15,11 @@ namespace symbolon::office {
 inline constexpr size_t kMaxPictureFileBytes = size_t{256} << 20;
 inline constexpr size_t kMaxPdfPages = 200;
 
+struct FileLimits {
+  size_t bytes = kMaxPictureFileBytes;
+  size_t pages = kMaxPdfPages;
+};
+
 struct CodeOnPage {
   size_t page = 1;
   absl::StatusOr<Bytes> code;  // An error says that the page has no code, or an unreadable one.
@@ -30,5 +35,8 @@ bool IsPictureFile(const std::string& file);
 // InvalidArgument if the file is damaged or exceeds a limit, and with FailedPrecondition if a program is missing.
 absl::StatusOr<std::vector<CodeOnPage>> ReadCodesInFile(const std::string& file,
                                                         const Observer& observer = {});
+// Does the same for a file's contents.
+absl::StatusOr<std::vector<CodeOnPage>> ReadCodesInBytes(ByteView file, const FileLimits& limits,
+                                                         const Observer& observer = {});
 
 }  // namespace symbolon::office

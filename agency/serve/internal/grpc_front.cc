@@ -7,12 +7,14 @@
 #include <grpcpp/resource_quota.h>
 
 #include <chrono>
+#include <cstddef>
 #include <set>
 #include <thread>
 #include <utility>
 
 #include "api/internal/listener.h"
 #include "api/internal/server_credentials.h"
+#include "api/internal/server_settings.h"
 #include "base/status_macros.h"
 #include "serve/internal/grpc_methods.h"
 #include "serve/internal/limits.h"
@@ -26,14 +28,12 @@ std::shared_ptr<grpc::ServerCredentials> CredentialsFor(const Tls& tls) {
                                               /*calls=*/nullptr);
 }
 
-void SetGrpcLimits(grpc::ServerBuilder& builder) {
+void SetGrpcLimits(grpc::ServerBuilder& builder, size_t max_request_bytes) {
   constexpr size_t kMemoryBytes = size_t{256} << 20;
   builder.SetResourceQuota(grpc::ResourceQuota("serve").Resize(kMemoryBytes));
-  builder.SetMaxReceiveMessageSize(kMaxRequestBytes);
-  // gRPC would unpack a message before it looks at its size.
-  builder.SetCompressionAlgorithmSupportStatus(GRPC_COMPRESS_DEFLATE, false);
-  builder.SetCompressionAlgorithmSupportStatus(GRPC_COMPRESS_GZIP, false);
-  builder.AddChannelArgument(GRPC_ARG_ENABLE_PER_MESSAGE_DECOMPRESSION, 0);
+  builder.SetMaxReceiveMessageSize(static_cast<int>(max_request_bytes));
+  api::internal::RefuseCompression(builder);
+  api::internal::AllowKeepalivePings(builder);
   builder.AddChannelArgument(GRPC_ARG_MAX_CONCURRENT_STREAMS, kMaxGrpcCallsOfCaller);
   builder.AddChannelArgument(GRPC_ARG_SERVER_HANDSHAKE_TIMEOUT_MS,
                              static_cast<int>(kMessageTimeout.count() * 1000));
@@ -65,7 +65,7 @@ class ThreadedFront final : public GrpcFront {
     address_ = fmt::format("{}:{}", address.substr(0, address.rfind(':')), listener_->port());
     credentials_ = CredentialsFor(tls);
     grpc::ServerBuilder builder;
-    SetGrpcLimits(builder);
+    SetGrpcLimits(builder, methods_.max_request_bytes());
     builder.RegisterAsyncGenericService(&service_);
     arrivals_ = builder.AddCompletionQueue();
     const std::shared_ptr<grpc::experimental::ExternalConnectionAcceptor> connections =

@@ -140,7 +140,7 @@ absl::StatusOr<std::unique_ptr<http::Server>> StartHttpFront(const std::string& 
   const auto routes = std::make_shared<const HttpRoutes>(callers, methods, std::move(openapi));
   http::Options options{.listen_address = address, .tls = tls.identity};
   options.client_authorities = tls.client_authorities;
-  options.max_body_bytes = kMaxRequestBytes;
+  options.max_body_bytes = methods.max_request_bytes();
   options.threads = kHttpThreads;
   options.api = {[routes](const http::Incoming& request) { return routes->Admit(request); },
                  [routes](const http::Incoming& request) { return routes->Answer(request); }};

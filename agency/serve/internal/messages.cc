@@ -1,16 +1,20 @@
 #include "serve/internal/messages.h"
 
+#include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 #include <google/protobuf/util/json_util.h>
 
 #include <algorithm>
 #include <optional>
+#include <string_view>
 #include <utility>
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/utf8.h"
 #include "client/verify/result_json.h"
+#include "identity/catalogue/catalogue.h"
+#include "identity/paper_reason.h"
 #include "serve/internal/error_details.h"
 #include "serve/internal/limits.h"
 
@@ -40,9 +44,14 @@ pb::Answer AnswerFor(identity::Answer answer) {
 void FillFacts(const identity::PresentationFacts& facts, pb::Verdict& out) {
   out.set_record_type(std::string(facts.record_type->name));
   auto& attributes = *out.mutable_attributes();
+  auto& names = *out.mutable_display_names();
   for (const identity::DisclosedAttribute& attribute : facts.attributes) {
     if (std::optional<std::string> text = TextOf(attribute)) {
-      attributes[std::string(attribute.slot->name)] = AsUtf8(*std::move(text));
+      const std::string name(attribute.slot->name);
+      attributes[name] = AsUtf8(*std::move(text));
+      if (attribute.slot->type == identity::ValueType::kName) names[name] = attributes[name];
+      if (attribute.slot->type == identity::ValueType::kLatinName)
+        names[name] = absl::StrReplaceAll(attributes[name], {{"<", " "}});
     } else {
       out.add_absent_attributes(std::string(attribute.slot->name));
     }
@@ -130,7 +139,10 @@ absl::Status Fill(const CheckedPaper& paper, pb::Verdict& out) {
   out.set_answer(AnswerFor(result.answer()));
   out.set_verified(out.answer() == pb::ANSWER_VERIFIED);
   out.set_reason(std::string(result.reason.name()));
-  out.set_sentence(std::string(result.reason.sentence()));
+  // The reason's own sentence for "accepted" is about entries of the ledger.
+  constexpr std::string_view kPassed =
+      "The paper has passed its checks. Compare it with these details, and with the person.";
+  out.set_sentence(std::string(result.reason == PaperReason::kAccepted ? kPassed : result.reason.sentence()));
   out.set_part(AsUtf8(result.part));
   out.set_issuer_has_left(paper.issuer_has_left);
   out.set_expired(paper.validity == kHasExpired);

@@ -15,6 +15,7 @@
 #include "base/text_encoding.h"
 #include "files/token.h"
 #include "serve/internal/call.h"
+#include "serve/internal/limits.h"
 #include "serve/internal/messages.h"
 
 namespace symbolon::serve::internal {
@@ -165,6 +166,7 @@ void Methods::AddAll() {
 
 Methods::Methods(const ServiceOptions& options, pb::State fixed, app::Application& application)
     : application_(application),
+      max_request_bytes_(options.accepts_files ? kMaxRequestBytesWithFiles : kMaxRequestBytes),
       verifier_(options, std::move(fixed), application),
       registrar_(options),
       calls_(prometheus::BuildCounter()

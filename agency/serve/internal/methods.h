@@ -8,6 +8,7 @@
 #include <prometheus/histogram.h>
 #include <prometheus/registry.h>
 
+#include <cstddef>
 #include <functional>
 #include <memory>
 #include <string>
@@ -63,6 +64,7 @@ class Methods {
   // Returns the metrics in the text format of Prometheus.
   std::string Metrics();
   const app::Monitor& monitor() const { return *monitor_; }
+  size_t max_request_bytes() const { return max_request_bytes_; }
 
  private:
   Methods(const ServiceOptions& options, pb::State fixed, app::Application& application);
@@ -81,6 +83,7 @@ class Methods {
   void CountVerdicts(const Message& reply);
 
   app::Application& application_;
+  const size_t max_request_bytes_;
   bool has_office_ = false;
   std::shared_ptr<app::StoredReplies> replies_;
   absl::Mutex replies_mutex_;

@@ -36,6 +36,8 @@ struct ServiceOptions {
 
   // The country signing CAs and the revocation lists with which passport chips are verified.
   std::vector<app::File> csca = {}, crl = {};
+  // Whether Verify takes PDF files and pictures. Reading them starts other programs.
+  bool accepts_files = false;
   // How many years published records are retained. 0 means no limit.
   uint64_t keep_years = 0;
   // The folder with the office's own certificate templates.

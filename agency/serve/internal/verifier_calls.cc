@@ -1,18 +1,24 @@
 #include "serve/internal/verifier_calls.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <string>
 #include <thread>
 #include <utility>
 #include <vector>
 
+#include "app/verifying/file_verdict.h"
 #include "app/verifying/lookups.h"
+#include "base/error_reason.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "client/scans/scan.h"
 #include "files/atomic_file.h"
+#include "office/pictures/file_codes.h"
+#include "serve/internal/limits.h"
 
 namespace symbolon::serve::internal {
 namespace {
@@ -62,6 +68,25 @@ absl::Status CheckHolderRequest(const pb::VerifyRequest& request) {
   if (request.passport().empty() && chip.dg1().empty() && chip.dtc().empty())
     return absl::InvalidArgumentError("compare_holder needs passport, or a chip with dg1 or dtc");
   return absl::OkStatus();
+}
+
+// This is no error, because released callers may set the flag for every paper.
+void WarnOfMissingPassport(const pb::VerifyRequest& request, pb::Verdict& verdict) {
+  if (request.check_passport() && request.passport().empty() && !IsAboutChip(request) &&
+      !verdict.has_passport())
+    verdict.add_call_warnings("check_passport is set, but no passport is given, so none was checked");
+}
+
+absl::StatusOr<std::vector<office::CodeOnPage>> ReadGivenFile(const std::string& file) {
+  ASSIGN_OR_RETURN(auto codes, office::ReadCodesInBytes(file, {kMaxFileBytes, kMaxFilePages}));
+  if (codes.size() <= kMaxFileCodes) return codes;
+  return absl::InvalidArgumentError(
+      fmt::format("the file has {} codes, and the limit is {}: split it", codes.size(), kMaxFileCodes));
+}
+
+absl::Status FillPaperInFile(const app::PaperInFile& found, pb::Verdict& out) {
+  out.set_page(static_cast<uint32_t>(found.page));
+  return Fill(found.paper, out);
 }
 
 // So that a caller's bytes are never taken for a path.
@@ -179,18 +204,48 @@ app::PaperRequest VerifierCalls::PaperOf(const pb::VerifyRequest& request) const
   return paper;
 }
 
+absl::StatusOr<CheckedPaper> VerifierCalls::CheckPaper(Call& call, const pb::VerifyRequest& request) {
+  const app::VerifyPaper paper{PaperOf(request), {}, ShownIn(request)};
+  ASSIGN_OR_RETURN(auto checked, Check(call, IsPassport(request) ? for_other_states_ : for_codes_, paper));
+  return std::move(checked.paper);
+}
+
+absl::Status VerifierCalls::VerifyFile(Call& call, const pb::VerifyRequest& request, pb::Verdict& reply) {
+  if (!options_.accepts_files) {
+    return WithReason(
+        absl::FailedPreconditionError("this service takes no files: start it with --accept-files, or "
+                                      "give the text of the QR code in code"),
+        "files_not_accepted");
+  }
+  if (!ShownIn(request).empty()) return absl::InvalidArgumentError("give only one of code, seal and file");
+  pb::VerifyRequest of_code = request;
+  of_code.clear_file();
+  const auto check = [&](const std::string& code) -> absl::StatusOr<CheckedPaper> {
+    of_code.set_code(code);
+    RETURN_IF_ERROR(CheckHolderRequest(of_code));
+    return CheckPaper(call, of_code);
+  };
+  ASSIGN_OR_RETURN(const Turns::Turn turn, for_files_.Take());
+  ASSIGN_OR_RETURN(const app::FileVerdict verdict, app::JudgeFile(ReadGivenFile(request.file()), check));
+  for (const app::PaperInFile& found : verdict.papers)
+    RETURN_IF_ERROR(FillPaperInFile(found, *reply.add_papers()));
+  RETURN_IF_ERROR(FillPaperInFile(verdict.worst(), reply));
+  WarnOfMissingPassport(request, reply);
+  return absl::OkStatus();
+}
+
 absl::Status VerifierCalls::Verify(Call& call, const pb::VerifyRequest& request, pb::Verdict& reply) {
+  reply.set_id(request.id());
+  if (request.has_file()) return VerifyFile(call, request, reply);
   if (!request.code().empty() && !request.seal().empty())
     return absl::InvalidArgumentError("give code or seal, not both");
   if (ShownIn(request).empty() && !request.has_chip())
     return absl::InvalidArgumentError("code is missing: give the text that the scanner has read");
   RETURN_IF_ERROR(CheckHolderRequest(request));
-  reply.set_id(request.id());
   const auto check = [&]() -> absl::Status {
-    const app::VerifyPaper paper{PaperOf(request), {}, ShownIn(request)};
-    ASSIGN_OR_RETURN(const auto checked,
-                     Check(call, IsPassport(request) ? for_other_states_ : for_codes_, paper));
-    return Fill(checked.paper, reply);
+    RETURN_IF_ERROR(FillChecked(CheckPaper(call, request), reply));
+    WarnOfMissingPassport(request, reply);
+    return absl::OkStatus();
   };
   return AsksAnOffice(request) ? call.Once("Verify", request, reply, check, /*shares_keys=*/true) : check();
 }
@@ -206,7 +261,7 @@ absl::Status VerifierCalls::VerifyMany(Call& call, const pb::VerifyManyRequest& 
   for (int i = 0; i < request.papers_size(); ++i) {
     const pb::VerifyRequest& paper = request.papers(i);
     pb::Verdict& verdict = *reply.add_verdicts();
-    if (IsPassport(paper)) {
+    if (paper.has_file() || IsPassport(paper)) {
       pb::VerifyRequest keyed = paper;
       if (keyed.idempotency_key().empty() && !request.idempotency_key().empty())
         keyed.set_idempotency_key(ToHex(Sha256({request.idempotency_key(), "/", std::to_string(i)})));
@@ -214,6 +269,7 @@ absl::Status VerifierCalls::VerifyMany(Call& call, const pb::VerifyManyRequest& 
       call.MoveWarningsTo(verdict);
     } else {
       places[paper.linearizable() ? 1 : 0].push_back(i);
+      WarnOfMissingPassport(paper, verdict);
     }
   }
   for (const std::vector<int>& group : places) {

@@ -2,6 +2,7 @@
 // Handlers for the methods of the gRPC service Verifier (proto/service/service.proto).
 
 #include <absl/status/status.h>
+#include <absl/status/statusor.h>
 
 #include "app/verifying/papers.h"
 #include "client/offline/post_link.h"
@@ -35,6 +36,9 @@ class VerifierCalls {
 
  private:
   app::PaperRequest PaperOf(const pb::VerifyRequest& request) const;
+  // Checks a request that has no file.
+  absl::StatusOr<CheckedPaper> CheckPaper(Call& call, const pb::VerifyRequest& request);
+  absl::Status VerifyFile(Call& call, const pb::VerifyRequest& request, pb::Verdict& reply);
   // Waits for a slot in `turns`, and calls the operation.
   template <typename Operation>
   absl::StatusOr<typename Operation::Reply> Check(Call& call, Turns& turns, const Operation& request);
@@ -49,6 +53,7 @@ class VerifierCalls {
   Turns for_other_states_;
   // Wallet calls have a separate limit too, because the agency's public wallet server may be slow.
   Turns for_wallets_{"calls about wallets", kWalletCallsAtOnce, kWalletCallsAtOnce};
+  Turns for_files_{"checks of files", kFilesAtOnce, kMaxSlowWaiting};
 };
 
 }  // namespace symbolon::serve::internal
