@@ -170,8 +170,9 @@ class Pages(unittest.TestCase):
         machine.wait_for_its_node()
 
     def follow_nodes(self, machine):
-        _checksums, install, demo, backup, restore, _add_node, add_mirror, run_mirror, *shipping = commands('nodes')
+        checksums, install, demo, backup, restore, add_node, add_mirror, run_mirror, *shipping = commands('nodes')
         self.assertTrue(install.startswith('sudo apt install '))
+        machine.type('cd', 'echo package > one.deb', 'sha256sum one.deb > SHA256SUMS', checksums)
         self.assertIn('Everything held', machine.type('cd', demo))
         machine.type(backup, restore, 'cmp genesis NEW/genesis', 'diff -r THA-DOPA/steward NEW/THA-DOPA/steward')
         self.import_an_export(machine, *shipping)
@@ -181,9 +182,11 @@ class Pages(unittest.TestCase):
         profile.write_text('\n'.join([*lines, profile.read_text()]))
         machine.wait_for_its_node()
         self.assertEqual(machine.status()['node'], 'THA-DOPA-MIRROR')
+        machine.type('cd $NET/THA-DOPA', 'symbolon member lookup-keys --profile registrar --steward steward/steward.toml',
+                     add_node)
 
     def test_national(self):
-        create, migrate, offices, hand_over, servers, token, _dump, merge = blocks('national')
+        create, migrate, offices, hand_over, servers, token, dump, merge = blocks('national')
         compare, revoke_lost = [block for block in blocks('vault-recovery') if 'records restore' in block]
         cluster = Patroni(self)
         subnet = pathlib.Path(cluster.folder, 'subnet').read_text().strip()
@@ -197,6 +200,7 @@ class Pages(unittest.TestCase):
         shown = ''.join(text for language, text in fenced('docs/operating/national.md') if language == 'text')
         self.assertEqual(missing(shown.splitlines(), printed), [])
         machine.type(compare, revoke_lost)
+        machine.type(f'echo {PASSWORD} > passphrase', dump, 'pg_restore --list vault.dump', 'gpgconf --kill gpg-agent')
         machine.type('mv $NET/THA-DOPA/*chiang-mai* chiang-mai', 'cp $NET/genesis chiang-mai',
                      'sed -i s,../../genesis,genesis, chiang-mai/client.toml',
                      'symbolon publish $SAMPLES/births_bgd.csv --mapping $SAMPLES/births_bgd.mapping.toml '
