@@ -1,100 +1,32 @@
 #include "cli/propose.h"
 
-#include <absl/strings/numbers.h>
 #include <absl/strings/str_replace.h>
-#include <absl/strings/str_split.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <unistd.h>
 
 #include <algorithm>
+#include <filesystem>
+#include <functional>
 #include <iostream>
-#include <map>
+#include <optional>
+#include <string_view>
+#include <system_error>
 #include <utility>
 
 #include "cli/call.h"
 #include "cli/confirm.h"
 #include "cli/office.h"
+#include "cli/questioner.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/certificate/in_words.h"
+#include "office/certificate/placeholder.h"
+#include "office/certificate/whole_name.h"
+#include "tables/text/column_meaning.h"
 
 namespace symbolon::cli {
 namespace {
-
-// Returns the answers whose numbers were typed, or nothing if one of them is not offered.
-std::optional<std::vector<std::string>> ChosenAnswers(const office::Question& question,
-                                                      const std::string& typed) {
-  std::vector<std::string> answers;
-  for (const auto word : absl::StrSplit(typed, absl::ByAnyChar(", \r"), absl::SkipEmpty())) {
-    size_t number = 0;
-    if (!absl::SimpleAtoi(word, &number) || number == 0 || number > question.choices.size())
-      return std::nullopt;
-    answers.push_back(question.choices[number - 1].answer);
-  }
-  if (answers.size() > 1 && question.kind != office::Question::Kind::kUnused) return std::nullopt;
-  return answers;
-}
-
-std::vector<std::string> Ask(const Console& console, const office::Question& question) {
-  if (!std::cin) return {};
-  console.Note(question.Sentence(/*with_values=*/true));
-  if (question.kind == office::Question::Kind::kUnused)
-    console.Note(
-        "The event is the birth, death or marriage itself. Most tables have no column with a status.");
-  size_t number = 0;
-  for (const auto& [answer, reads] : question.choices)
-    console.Note(fmt::format("  {}. {}{}{}", ++number, answer, reads.empty() ? "" : "   " + reads,
-                             answer == question.answer ? "   (the guess)" : ""));
-  for (std::string typed;;) {
-    console.Note(fmt::format(
-        "Type {}, or press Enter to decide later:",
-        question.kind == office::Question::Kind::kUnused ? "each number that applies" : "a number"));
-    if (!std::getline(std::cin, typed)) return {};
-    if (auto answers = ChosenAnswers(question, typed)) return *std::move(answers);
-    console.Note("That is not one of the answers. Other columns can be added later.");
-  }
-}
-
-std::vector<const office::SampleColumn*> UnusedColumns(const office::Proposal& proposal) {
-  std::vector<const office::SampleColumn*> unused;
-  for (const office::SampleColumn& column : proposal.table.columns) {
-    if (proposal.FieldOf(column.name) == nullptr && column.filled > 0 && !proposal.HasStatusIn(column.name))
-      unused.push_back(&column);
-  }
-  return unused;
-}
-
-// Headings in a language that the program does not know would otherwise leave a certificate half empty.
-std::map<std::string, std::string> AskAboutUnused(const Console& console, const office::Proposal& proposal) {
-  std::vector<const office::SampleColumn*> unused = UnusedColumns(proposal);
-  std::erase_if(unused, [](const office::SampleColumn* column) { return column->name.empty(); });
-  if (unused.empty() || !std::cin) return {};
-  console.Note("These columns are not used:");
-  for (size_t i = 0; i < unused.size(); ++i) console.Note(fmt::format("  {}. {}", i + 1, unused[i]->name));
-  std::vector<std::string_view> attributes;
-  for (const identity::Slot& slot : proposal.type->slots) {
-    if (slot.presence != identity::Presence::kDerived && slot.presence != identity::Presence::kReserved)
-      attributes.push_back(slot.name);
-  }
-  console.Note(
-      fmt::format("A {} has these attributes: {}", proposal.type->name, fmt::join(attributes, ", ")));
-  console.Note("Two columns with parts of one name get the same attribute.");
-  std::map<std::string, std::string> chosen;
-  for (std::string typed;;) {
-    console.Note(fmt::format(
-        "Type a column's number and its attribute, as in \"1 {}\", or press Enter to go on:", attributes[0]));
-    if (!std::getline(std::cin, typed)) return chosen;
-    const std::vector<std::string> words = absl::StrSplit(typed, absl::ByAnyChar(" =\r"), absl::SkipEmpty());
-    if (words.empty()) return chosen;
-    size_t number = 0;
-    if (words.size() == 2 && absl::SimpleAtoi(words[0], &number) && number > 0 && number <= unused.size() &&
-        std::ranges::count(attributes, words[1]) > 0) {
-      chosen[unused[number - 1]->name] = words[1];
-    } else {
-      console.Note("That is not a column's number with an attribute from the list.");
-    }
-  }
-}
 
 void PrintQuestions(const Console& console, const office::Proposal& proposal,
                     const office::Answers& answers) {
@@ -138,15 +70,51 @@ void PrintDoubts(const Console& console, const office::Proposal& proposal, bool 
     console.Line(fmt::format("  not used: {}", column->name));
 }
 
-absl::StatusOr<app::ProposeMapping::Reply> ProposeAndPrint(const Console& console, Session& session,
-                                                           app::ProposeMapping request) {
-  const app::TableRequest& options = request;
+absl::StatusOr<app::ProposeMapping::Reply> ProposeInDialogue(const Console& console, Session& session,
+                                                             app::ProposeMapping request,
+                                                             Questioner& questioner) {
   // A command that brings its own answers may be part of a script.
-  if (MayAskAboutMapping(console, options) && options.answer.empty())
-    request.ask = [&](const office::Question& question) { return Ask(console, question); };
-  ASSIGN_OR_RETURN(auto reply, session.Call(request));
+  if (MayAskAboutMapping(console, request) && request.answer.empty())
+    request.ask = std::bind_front(&Questioner::Ask, &questioner);
+  return session.Call(request);
+}
+
+void PrintGuesses(const Console& console, const std::vector<std::string>& guesses) {
+  if (guesses.empty()) return;
+  console.Doubtful("These are guesses:");
+  for (const std::string& guess : guesses) console.Line("  " + guess);
+}
+
+// Says in words what PrintDoubts lists by the lines of the file. A name under a known heading is no guess.
+std::vector<std::string> GuessedFields(const office::Proposal& proposal) {
+  std::vector<std::string> guesses;
+  for (const office::ProposedField& field : proposal.fields) {
+    const bool is_whole_name = field.slot->name.find("family_name") != std::string_view::npos &&
+                               field.columns.size() == 1 && office::MeaningOf(field.columns[0]).sure;
+    if (field.sure || !field.questions.empty() || is_whole_name) continue;
+    const std::string attribute = absl::StrReplaceAll(std::string(field.slot->name), {{"_", " "}});
+    guesses.push_back(
+        field.columns.empty()
+            ? fmt::format("The {} is {} in all rows.", attribute, field.constant)
+            : fmt::format("The {} comes from \"{}\".", attribute, fmt::join(field.columns, "\" and \"")));
+  }
+  return guesses;
+}
+
+// A record without given names has the whole name in the place of the family name.
+std::string PreviewLabel(const office::WordedRow& row, const identity::Record& record) {
+  const auto person = row.attributes.empty() ? std::nullopt : office::PersonNamedBy(row.attributes[0]);
+  if (!person || row.label != office::Labels("en").at("family_name")) return row.label;
+  const std::string given = office::NameAttributesOf(*person).given;
+  const bool has_given = std::ranges::any_of(record.type->slots, [&](const identity::Slot& slot) {
+    return (slot.name == given || slot.name == given + "_latin") && record.values[slot.number];
+  });
+  return has_given ? row.label : std::string(office::Labels("en").at("name"));
+}
+
+void PrintProposal(const Console& console, const app::TableRequest& options,
+                   const app::ProposeMapping::Reply& reply, const Questioner& questioner) {
   const auto& [proposal, answers, mapping, records] = reply;
-  console.Object(app::ReplyJson(reply));
   const std::string written =
       fmt::format("{} is written, for records of type {}", options.propose.c_str(), proposal.type->name);
   if (mapping.ok()) {
@@ -159,33 +127,37 @@ absl::StatusOr<app::ProposeMapping::Reply> ProposeAndPrint(const Console& consol
     console.Line("It follows the mapping with which this office has published such a table before.");
   if (proposal.table.header_line > 1)
     console.Line(fmt::format("The names of the columns are in line {}", proposal.table.header_line));
-  PrintRecords(console, records);
+  PrintFirstRecord(console, records);
+  PrintGuesses(console, questioner.guesses());
   // An answer at the terminal may have settled its own question.
-  PrintQuestions(console, proposal, request.ask ? office::Answers() : answers);
+  PrintQuestions(
+      console, proposal,
+      options.answer.empty() && MayAskAboutMapping(console, options) ? office::Answers() : answers);
   PrintDoubts(console, proposal, options.keep_years.has_value());
   if (mapping.ok() && !mapping->open_lines.empty())
     console.Doubtful("Nothing can be published with it until the questions marked (required) are answered");
-  return reply;
 }
 
 }  // namespace
 
-void PrintRecords(const Console& console, const std::vector<office::NumberedRecord>& records) {
+void PrintFirstRecord(const Console& console, const std::vector<office::NumberedRecord>& records) {
   if (records.empty()) return;
   if (!IsPersonThere(console)) {
-    console.Line("The first records are personal data: they are shown at a terminal, or with --json");
+    console.Line("The first record is personal data: it is shown at a terminal, or with --json");
     return;
   }
-  console.Note(records.size() == 1
-                   ? "The table's record was read as follows:"
-                   : fmt::format("The first {} records were read as follows:", records.size()));
-  for (const auto& [number, record] : records) {
-    if (&record != &records[0].record) console.Note("");
-    for (const identity::Slot& slot : record.type->slots) {
-      const std::optional<Bytes>& value = record.values[slot.number];
-      if (value)
-        console.Note(fmt::format("  {:<26} {}", slot.name,
-                                 slot.number == record.type->key_slot ? number : Shown(slot, value)));
+  const auto& [number, record] = records.front();
+  const std::string key(record.type->slots[record.type->key_slot].name);
+  console.Note(fmt::format("The first {} was read as follows:",
+                           absl::StrReplaceAll(std::string(record.type->name), {{"_", " "}})));
+  for (const auto& [heading, rows] : office::InWords(record, "en")) {
+    if (heading.empty()) continue;  // It has what only computers read.
+    for (const office::WordedRow& row : rows) {
+      std::string value = std::ranges::count(row.attributes, key) > 0 ? number : row.value;
+      if (!row.in_english.empty() && !office::OnlyRepeats(row.in_english, value))
+        value += value.empty() ? row.in_english : " (" + row.in_english + ")";
+      console.Note(fmt::format("  {:<22} {:<24} {}", &row == rows.data() ? heading : "",
+                               PreviewLabel(row, record), value));
     }
   }
 }
@@ -212,7 +184,10 @@ std::vector<std::string> QuestionLines(const Console& console, const office::Que
 absl::Status ProposeMappingFile(const Console& console, const OfficeOptions& caller,
                                 const app::TableRequest& options) {
   Session session(console, caller);
-  RETURN_IF_ERROR(ProposeAndPrint(console, session, {options}).status());
+  Questioner questioner(console, Questioner::Mode::kPropose);
+  ASSIGN_OR_RETURN(const auto reply, ProposeInDialogue(console, session, {options}, questioner));
+  console.Object(app::ReplyJson(reply));
+  PrintProposal(console, options, reply, questioner);
   console.Line(fmt::format("Then: symbolon publish {} --mapping {} --check", options.file.c_str(),
                            options.propose.c_str()));
   return absl::OkStatus();
@@ -223,33 +198,64 @@ bool MayAskAboutMapping(const Console& console, const app::TableRequest& options
   return IsPersonThere(console) && isatty(STDOUT_FILENO) == 1 && !options.yes;
 }
 
-absl::Status ChooseMapping(const Console& console, Session& session, bool publishes,
-                           app::TableRequest& options) {
-  const auto file_named = [&](const std::string& ending) {
-    return Path(options.file.c_str()).replace_extension(ending).string();
-  };
-  std::string file = file_named(".mapping.toml");
-  if (files::FileExists(file) &&
-      Confirm(console, fmt::format("Use the mapping {}? Any other answer gets a new proposal.", file), "")
-          .ok()) {
-    options.mapping = file;
-    return absl::OkStatus();
-  }
-  for (int number = 2; files::FileExists(file); ++number)
-    file = file_named(fmt::format(".mapping-{}.toml", number));
-  options.propose = file;
-  app::ProposeMapping request{options};
-  request.assign = [&](const office::Proposal& proposal) { return AskAboutUnused(console, proposal); };
-  ASSIGN_OR_RETURN(const auto reply, ProposeAndPrint(console, session, request));
-  if (!reply.mapping.ok() || !reply.mapping->open_lines.empty())
+std::string MappingDialogue::FileNumber(int number) const {
+  return Path(request_.file.c_str())
+      .replace_extension(number == 1 ? ".mapping.toml" : fmt::format(".mapping-{}.toml", number))
+      .string();
+}
+
+absl::Status MappingDialogue::Choose() {
+  while (files::FileExists(FileNumber(earlier_files_ + 1))) ++earlier_files_;
+  if (earlier_files_ == 0) return Propose(/*asks_everything=*/false);
+  request_.mapping = FileNumber(earlier_files_);
+  console_.Note(fmt::format("The mapping {} is used. Without that file, you get a new proposal.",
+                            request_.mapping.c_str()));
+  return absl::OkStatus();
+}
+
+absl::Status MappingDialogue::Propose(bool asks_everything) {
+  const std::string file = FileNumber(earlier_files_ + 1);
+  if (std::error_code ignored; std::exchange(has_proposed_, true)) std::filesystem::remove(file, ignored);
+  Questioner questioner(console_,
+                        asks_everything ? Questioner::Mode::kEverything : Questioner::Mode::kPublish);
+  app::ProposeMapping proposing{request_};
+  proposing.mapping = {};
+  proposing.propose = file;
+  proposing.assign = std::bind_front(&Questioner::Assign, &questioner);
+  ASSIGN_OR_RETURN(const auto reply, ProposeInDialogue(console_, session_, proposing, questioner));
+  if (!reply.mapping.ok() || !reply.mapping->open_lines.empty()) {
+    PrintProposal(console_, proposing, reply, questioner);
     return absl::FailedPreconditionError(
         fmt::format("nothing was published. Complete {0}, and add --mapping {0}", file));
-  options.mapping = std::exchange(options.propose, {});
-  options.answer.clear();
-  // With open questions, publishing asks by itself.
-  if (!publishes || std::ranges::any_of(reply.proposal.questions, &office::Question::open))
-    return absl::OkStatus();
-  return Confirm(console, fmt::format("Publish the table with the mapping {}?", file), "");
+  }
+  console_.Good(file + " is written. It says how the columns are read.");
+  PrintQuestions(console_, reply.proposal, request_.answer.empty() ? office::Answers() : reply.answers);
+  guesses_ = GuessedFields(reply.proposal);
+  guesses_.insert(guesses_.end(), questioner.guesses().begin(), questioner.guesses().end());
+  if (!request_.keep_years)
+    guesses_.push_back(
+        fmt::format("Your law lets you keep the records for {} years (keep_years in that file).",
+                    reply.proposal.keep_years));
+  unused_.clear();
+  for (const office::SampleColumn* column : UnusedColumns(reply.proposal)) unused_.push_back(column->name);
+  request_.mapping = file;
+  request_.answer.clear();
+  return absl::OkStatus();
+}
+
+void MappingDialogue::PrintReading() const {
+  if (!unused_.empty()) console_.Line(fmt::format("Not used: {}", fmt::join(unused_, ", ")));
+  PrintGuesses(console_, guesses_);
+}
+
+absl::StatusOr<bool> MappingDialogue::ConfirmOrChange(const std::string& question) {
+  console_.Note(question + " Type yes to go on, or change to read the columns in another way:");
+  std::string answer;
+  std::getline(std::cin, answer);
+  if (answer == "yes") return true;
+  if (answer != "change") return absl::FailedPreconditionError("not done: the answer was not yes");
+  RETURN_IF_ERROR(Propose(/*asks_everything=*/true));
+  return false;
 }
 
 }  // namespace symbolon::cli

@@ -20,13 +20,34 @@ absl::Status ProposeMappingFile(const Console& console, const OfficeOptions& cal
 // Whether a person runs the command, so that it may ask about the table's columns.
 bool MayAskAboutMapping(const Console& console, const app::TableRequest& options);
 
-// Sets `options.mapping`, with the person's consent if the command `publishes`. It offers TABLE.mapping.toml beside the table.
-// Otherwise it proposes a new file there, which follows the mapping that the vault remembers for such a table.
-absl::Status ChooseMapping(const Console& console, Session& session, bool publishes,
-                           app::TableRequest& options);
+// Finds the mapping for a table together with a person, and sets `request.mapping`. The arguments must outlive it.
+class MappingDialogue {
+ public:
+  MappingDialogue(const Console& console, Session& session, app::TableRequest& request)
+      : console_(console), session_(session), request_(request) {}
 
-// Shows a person at a terminal how the columns were understood.
-void PrintRecords(const Console& console, const std::vector<office::NumberedRecord>& records);
+  // Takes the newest mapping file beside the table. Without one, it proposes TABLE.mapping.toml.
+  absl::Status Choose();
+  // Prints the unused columns and the guesses of a new proposal. The person must see them before confirming.
+  void PrintReading() const;
+  // Returns true after "yes". After "change" it proposes anew, skips no question, and returns false. Any other answer is
+  // an error.
+  absl::StatusOr<bool> ConfirmOrChange(const std::string& question);
+
+ private:
+  std::string FileNumber(int number) const;
+  absl::Status Propose(bool asks_everything);
+
+  const Console& console_;
+  Session& session_;
+  app::TableRequest& request_;
+  int earlier_files_ = 0;  // They are never replaced.
+  bool has_proposed_ = false;
+  std::vector<std::string> unused_, guesses_;
+};
+
+// Shows a person at a terminal how the first of the records was read, in the words of its certificate.
+void PrintFirstRecord(const Console& console, const std::vector<office::NumberedRecord>& records);
 
 // Names the unused columns of a table, and prints the warnings about it.
 void PrintAccount(const Console& console, const office::TableAccount& account);

@@ -49,6 +49,17 @@ bool ColumnCheck::HasTwoCodesForOneSex() const {
   return read.size() == 2 && read.begin()->second == read.rbegin()->second;
 }
 
+bool ColumnCheck::SeemsConvertedBeside(const ColumnCheck& other) const {
+  const auto ordered_texts = [](const ColumnCheck& of) {
+    return of.dates(WrittenOrder::kDayFirst) + of.dates(WrittenOrder::kMonthFirst);
+  };
+  const auto has_counterexample = [](const ColumnCheck& of) {
+    return of.dates(WrittenOrder::kYearFirst) + of.dates(WrittenOrder::kEither) > 0;
+  };
+  return dates(WrittenOrder::kYearFirstEither) > 0 && ordered_texts(*this) == 0 && ordered_texts(other) > 0 &&
+         !has_counterexample(*this) && !has_counterexample(other);
+}
+
 std::optional<ColumnCheck::Doubt> ColumnCheck::DoubtOfDates() const {
   const std::string& order = field_->date_format.order();
   if (order != "DMY" && order != "MDY") return std::nullopt;

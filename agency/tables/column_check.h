@@ -35,6 +35,9 @@ class ColumnCheck {
   std::optional<Doubt> doubt() const;
   // Whether the column has only two codes, and the mapping reads them as the same sex. That is worth a warning.
   bool HasTwoCodesForOneSex() const;
+  // Whether a spreadsheet may have exchanged day and month in all these dates, because it has left only such dates as
+  // text in `other` as it could not read in its own order. That is worth a warning, too.
+  bool SeemsConvertedBeside(const ColumnCheck& other) const;
 
  private:
   struct Seen {

@@ -243,6 +243,10 @@ absl::StatusOr<std::vector<Refusal>> RecordReader::Warnings() {
     if (check.HasTwoCodesForOneSex())
       warnings.push_back(
           {table_->header().line, check.field().ReportedColumn(), identity::RejectCode::kOtherSexCodes});
+    if (std::ranges::any_of(checks_,
+                            [&](const ColumnCheck& other) { return check.SeemsConvertedBeside(other); }))
+      warnings.push_back({table_->header().line, check.field().ReportedColumn(),
+                          identity::RejectCode::kDatesPartlyConverted});
   }
   return warnings;
 }

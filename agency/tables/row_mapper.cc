@@ -140,7 +140,11 @@ class RowMapper::Row {
       const std::optional<Bytes>& family = record_.values[person.family_latin->number];
       // Of parents, many registers have the family names only.
       const bool is_about = person.family_latin->number < record_.type->key_slot;
-      if (is_about && family && family->find('<') != Bytes::npos &&
+      // A register without a column for given names has whole names, and nothing to divide.
+      const bool has_two_columns =
+          mapper_.mapping_.Find(*person.given_latin) != nullptr ||
+          (person.given != nullptr && mapper_.mapping_.Find(*person.given) != nullptr);
+      if (is_about && has_two_columns && family && family->find('<') != Bytes::npos &&
           !record_.values[person.given_latin->number] && record_.Get("passport_mrz").empty())
         Warn(Reported(*SourceOf(person)), identity::RejectCode::kWholeName);
       for (const identity::Slot* const original : {person.family, person.given}) {

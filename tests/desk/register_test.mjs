@@ -609,10 +609,10 @@ longTest('a birth that an outage has left half registered waits on the start pag
 test('a clerk names the columns of both names, and two columns with a status', async () => {
   const page = await start();
   const rows = ['Roa;Ida;Mujer;14.01.2024;V;0', 'Paz;Ugo;Varón;15.01.2024;A;0', 'Luz;Pia;Mujer;16.01.2024;V;1'];
-  const header = 'N.º de acta;Fecha de inscripción;Cognome;Nome;Sexo;Fecha de nacimiento;Fase;Tolto\n';
+  const header = 'N.º de acta;Fecha de inscripción;Sukunimi;Nome;Sexo;Fecha de nacimiento;Fase;Tolto\n';
   await choose(page, { name: 'atti.csv', mimeType: 'text/csv', buffer: Buffer.from(header + rows.map((row, i) => `097${i}/24;03.02.2024;${row}\n`).join('')) });
   await page.locator('#missing-given_name').selectOption('Nome');
-  await page.locator('#missing-family_name').selectOption('Cognome');
+  await page.locator('#missing-family_name').selectOption('Sukunimi');
   await page.getByLabel('Does one of these columns').selectOption('status:Fase');
   await page.getByLabel('Does any other column').selectOption('status:Tolto');
   for (const [text, status] of Object.entries({ V: 'valid', A: 'leave_out', 0: 'valid', 1: 'leave_out' }))

@@ -144,12 +144,12 @@ TEST_F(DoubtfulTable, ColoursAndNotesMarkARowButStripesDoNot) {
 }
 
 TEST_F(DoubtfulTable, BothNamesAreAskedFor) {
-  const std::string table = Births({}, {{"Surname", "Cognome"}, {"Given names", "Nome"}});
+  const std::string table = Births({}, {{"Surname", "Sukunimi"}, {"Given names", "Nome"}});
   EXPECT_THAT(Propose(table), ElementsAre("attribute:given_name="));
   EXPECT_THAT(mapping_, HasSubstr("# please check: most tables have it"));
   EXPECT_THAT(Needs(table, {"attribute:given_name=Nome"}), ElementsAre("family_name"));
   EXPECT_THAT(Needs(table, {"attribute:given_name=none"}), IsEmpty());
-  EXPECT_THAT(Propose(table, Said({"attribute:given_name=Nome", "attribute:family_name=Cognome"})),
+  EXPECT_THAT(Propose(table, Said({"attribute:given_name=Nome", "attribute:family_name=Sukunimi"})),
               IsEmpty());
   EXPECT_THAT(Values("family_name"), ElementsAre("Köhler", "Jäger", "Weiß"));
   EXPECT_THAT(Values("given_name"), ElementsAre("Aisha", "Mohamed", "Yasmin"));

@@ -203,8 +203,47 @@ TEST_F(WholeTable, WhatIsNotUnderstoodMayBeAboutADeath) {
   Propose(Births({{"死亡日期", "2025年6月20日", "2025년 6월 21일", "2025年6月22日"}}),
           {{"unused", "event:死亡日期"}});
   EXPECT_THAT(Values("death_date"), ElementsAre("2025-06-20", "2025-06-21", "2025-06-22"));
-  for (const std::string title : {"Sterberegister 2025\n\n", "Cancelled birth registrations\n\n"})
+  for (const std::string title : {"Rejestr zgonów 2025\n\n", "Cancelled birth registrations\n\n"})
     EXPECT_THAT(Propose(title + Births()), ElementsAre("type=birth")) << title;
+}
+
+TEST_F(WholeTable, HeadingsMayRunTogether) {
+  EXPECT_THAT(
+      Propose(
+          "acta,fecha_registro,nombres,segundoapellido,primerapellido,sexo,fechanacimiento,fechadefuncion\n"
+          "101,18/03/2024,Ernesto,Salas,Quiroga,H,17/04/1940,15/03/2024\n"
+          "102,19/03/2024,Josefina,Luna,Arriaga,M,21/06/1935,16/03/2024\n"),
+      IsEmpty());
+  EXPECT_THAT(Values("family_name"), ElementsAre("Quiroga Salas", "Arriaga Luna"));
+  EXPECT_THAT(Values("given_name"), ElementsAre("Ernesto", "Josefina"));
+  EXPECT_THAT(Values("birth_date"), ElementsAre("1940-04-17", "1935-06-21"));
+  EXPECT_THAT(Values("death_date"), ElementsAre("2024-03-15", "2024-03-16"));
+}
+
+TEST_F(WholeTable, TheLinesOfADatabasesClientAreNamed) {
+  Read(With(Births(), "\n11,", "\n---------,-----,---,---,-,----\n11,") + "\n(3 rows affected)\n");
+  EXPECT_EQ(survey_.good, 3U);
+  EXPECT_THAT(Warnings(), ElementsAre("2  describing_row"));
+  EXPECT_THAT(Refusals(), ElementsAre("7  sum_row"));
+}
+
+TEST_F(WholeTable, DatesThatWereAllConvertedShowBesideAnotherColumn) {
+  const std::string table = absl::StrReplaceAll(
+      Births(), {{"13/06/2025", "2025-02-01"}, {"14/06/2025", "2025-03-02"}, {"15/06/2025", "2025-04-03"}});
+  Propose(table);
+  EXPECT_EQ(survey_.good, 3U);
+  EXPECT_THAT(Warnings(), ElementsAre("1 Date of birth dates_partly_converted"));
+  Propose(With(table, "2025-04-03", "2025-04-13"));
+  EXPECT_THAT(Warnings(), IsEmpty());
+}
+
+TEST_F(WholeTable, AColumnOfWholeNamesDrawsNoAdvice) {
+  const std::string whole =
+      absl::StrReplaceAll(Births(), {{"Okoth,", "Amina Okoth,"}, {"Wafula,", "Brian Wafula,"}});
+  Read(whole, With(kEarlierMapping, "given_name = { column = \"Given names\" }\n", ""));
+  EXPECT_THAT(Warnings(), IsEmpty());
+  Read(absl::StrReplaceAll(whole, {{",Amina,", ",,"}, {",Brian,", ",,"}}));
+  EXPECT_THAT(Warnings(), ElementsAre("2 Surname whole_name", "3 Surname whole_name"));
 }
 
 TEST_F(WholeTable, AWordForBothNamesOfAParentIsAskedAbout) {

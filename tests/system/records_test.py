@@ -74,7 +74,7 @@ class Records(unittest.TestCase):
         publish = ('publish', self.csv, '--profile', self.registrar.parent)
         code, seen = at_terminal('yes', *publish)
         self.assertEqual(code, 0, seen)
-        self.assertIn(f'Use the mapping {self.mapping}?', seen)
+        self.assertIn(f'The mapping {self.mapping} is used.', seen)
         self.assertIn('20 were already published', seen)
         job = symbolon(*publish)
         self.assertEqual(job.code, 2)
@@ -84,10 +84,27 @@ class Records(unittest.TestCase):
         table = self.net.folder / 'other.csv'
         table.write_text('Registration number,Registration date,Surname,Given name,Sex,Date of birth,Miejsce\n'
                          '7/24,2024-05-26,Nowak,Jan,Male,2024-05-20,Radom\n')
-        code, seen = at_terminal('1\n1 place\n1 birth_place\n\nyes', 'publish', table, '--profile', self.registrar)
+        code, seen = at_terminal('1\nchange\n1\n1 place\n1 birth_place\n\nyes', 'publish', table, '--profile', self.registrar)
         self.assertEqual(code, 0, seen)
         self.assertIn('with an attribute from the list', seen)
         self.assertEqual(self.do('show', '7/24')['attributes']['birth_place'], 'Radom')
+
+    def test_a_person_sees_the_bad_rows_and_then_publishes_the_good_ones(self):
+        table = self.net.folder / 'whole.csv'
+        table.write_text('Matrícula,Data do registro,Nome do registrado,Sexo,Data de nascimento,Nome da mãe,UF\n'
+                         '7/24,26/05/2024,Maria dos Santos,F,20/05/2024,Ana dos Santos,SP\n'
+                         '8/24,26/05/2024,Jo?o Lima,M,21/05/2024,Eva Lima,SP\nTotal: 2\n')
+        publish = ('publish', table, '--profile', self.registrar)
+        code, seen = at_terminal('no', *publish)
+        self.assertEqual((code, len(self.do('list')['records'])), (2, 20), seen)
+        self.assertRegex(seen, r'(?s) Name +Maria dos Santos.* Name +Ana dos Santos.*Not used: UF.*No unused column says'
+                               r'.*Please look at this.*line 3.*is a sum.*Publish the 2 good rows\?')
+        code, seen = at_terminal('', *publish, '--mapping', table.with_suffix('.mapping.toml'))
+        self.assertEqual(code, 2, seen)
+        self.assertIn('add --skip-bad', seen)
+        code, seen = at_terminal('yes', *publish)
+        self.assertEqual((code, seen.count('Please look at this'), seen.count('✗')), (0, 1, 0), seen)
+        self.assertIn('Published 2 records.', seen)
 
     def test_an_act_on_an_attestation_names_its_record(self):
         office = {'SYMBOLON_PROFILE': str(self.registrar.parent)}
@@ -130,7 +147,7 @@ class Records(unittest.TestCase):
         self.assertEqual(self.counts(), (0, 19, 1))
 
     def test_a_proposal_asks_a_person_and_no_script(self):
-        propose = ('publish', SAMPLES / 'exports/births_ken.csv', '--profile', self.registrar, '--propose')
+        propose = ('publish', SAMPLES / 'exports/births_per.csv', '--profile', self.registrar, '--propose')
         code, seen = at_terminal('99\n1\n\x04', *propose, self.net.folder / 'asked.toml')
         self.assertEqual((code, seen.count('Type each number')), (0, 2), seen)
         symbolon(*propose, self.net.folder / 'answered.toml', '--answer', 'unused=none')

@@ -175,6 +175,7 @@ absl::Status ReportTwice(Context& context, const std::vector<office::Twice>& twi
 absl::Status ReportOutcome(Context& context, const office::PublishSummary& s, TableReport& report) {
   static_cast<office::TableOutcome&>(report) = static_cast<const office::TableOutcome&>(s);
   report.ok = s.refused == 0 || !s.refused_file.empty();
+  report.is_stopped = s.is_stopped;
   report.kept_count = s.kept.size();
   if (s.publication != 0) report.publication = s.publication;
   auto counts = s.status_counts;
@@ -280,6 +281,7 @@ absl::StatusOr<office::PublishSummary> PublishInDialogue(Context& context, const
   callbacks.ask = [&](const office::PublishSummary& summary, const std::string& question) -> absl::Status {
     if (request.preview && !std::exchange(is_shown, true)) {
       TableReport changes;
+      changes.warnings = summary.warnings;
       RETURN_IF_ERROR(ReportChangedRows(context, summary, changes));
       request.preview(changes);
     }
@@ -308,12 +310,18 @@ absl::Status AskOpenQuestions(Context& context, const ProposeMapping& request, o
                               office::Proposal& proposal) {
   std::set<std::string> asked;
   for (;;) {
-    const auto next = std::ranges::find_if(proposal.questions, [&](const office::Question& question) {
+    const auto is_due = [&](const office::Question& question) {
       return question.open && !question.choices.empty() && !asked.contains(question.id);
+    };
+    // Which columns stay unused is known only after the other answers.
+    auto next = std::ranges::find_if(proposal.questions, [&](const office::Question& question) {
+      using enum office::Question::Kind;
+      return is_due(question) && question.kind != kUnused && question.kind != kStatus;
     });
+    if (next == proposal.questions.end()) next = std::ranges::find_if(proposal.questions, is_due);
     if (next == proposal.questions.end()) return absl::OkStatus();
     asked.insert(next->id);
-    const std::vector<std::string> answers = request.ask(*next);
+    const std::vector<std::string> answers = request.ask(proposal, *next);
     if (answers.empty()) continue;
     for (const std::string& answer : answers)
       RETURN_IF_ERROR(office::AddAnswer(next->id + "=" + answer, known.answers));

@@ -50,6 +50,7 @@ struct TableReport : office::TableOutcome {
   Omittable<uint64_t> publication{};      // the number to pass to `records undo`; unset if nothing changed
   // Suspected duplicates, as "line 7: NUMBER and OTHER". Filled in only for an interactive caller.
   std::vector<std::string> twice_texts;
+  bool is_stopped = false;  // A fault of the whole file stops its good rows too, even with `skip_bad`.
   Statuses statuses;
   std::vector<Remark> refusals, odd;  // the errors of rejected rows, and the warnings about accepted rows
   // Rows that correct a record. They set `before` and `after`, and `is_second` if the record was corrected earlier.
@@ -91,7 +92,7 @@ struct TableRequest {
   bool shows_checking = false;
   // Called at the start with the lines of the mapping that are still unconfirmed guesses.
   Note on_guesses = NoNote;
-  // Shows the user the corrections and status changes before the first confirmation prompt.
+  // Shows the user the warnings, corrections and status changes before the first confirmation prompt.
   std::function<void(const TableReport&)> preview{};
 };
 
@@ -101,7 +102,7 @@ struct ProposeMapping : TableRequest {
   bool check = false;  // accepted, but ignored
   SYMBOLON_MORE_FIELDS(TableRequest, check);
   // If set, it is called with each open question. It returns the chosen answers, or none to leave the question open.
-  std::function<std::vector<std::string>(const office::Question&)> ask{};
+  std::function<std::vector<std::string>(const office::Proposal&, const office::Question&)> ask{};
   // If set, it is called after those questions. It returns attributes for columns that the proposal does not use.
   std::function<std::map<std::string, std::string>(const office::Proposal&)> assign{};
   struct Reply {

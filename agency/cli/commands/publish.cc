@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <functional>
 #include <utility>
 
@@ -43,6 +44,15 @@ uint64_t HeldRows(const app::TableReport& s) {
   uint64_t held = 0;
   for (const office::ReasonSum& sum : s.sums) held += sum.reason == office::kNeedsDecision ? sum.rows : 0;
   return held;
+}
+
+bool CanSkipBadRows(const app::TableReport& s) {
+  return s.refused > HeldRows(s) && s.rows > 0 && !s.is_stopped;
+}
+
+// Whether bad rows leave nothing to publish. A refused table may still suspend and revoke.
+bool IsHopeless(const app::TableReport& s) {
+  return s.refused > HeldRows(s) && !CanSkipBadRows(s) && s.status_changes.empty();
 }
 
 // Returns a text such as "2 rows are bad and 1 row waits for a clerk".
@@ -112,7 +122,7 @@ void PrintStatuses(const Console& console, const app::TableReport& s) {
   }
 }
 
-void PrintResult(const Console& console, const app::TableReport& s) {
+void PrintResult(const Console& console, const app::TableReport& s, bool explains_bad_rows) {
   const std::string corrected = s.corrected == 0 ? "" : fmt::format(" ({} corrected)", s.corrected);
   const std::string unchanged =
       s.unchanged == 0 ? "" : fmt::format(" {} already published.", Rows(s.unchanged, "was", "were"));
@@ -141,9 +151,10 @@ void PrintResult(const Console& console, const app::TableReport& s) {
     console.Line(
         "  To print a certificate: symbolon records certificate REGISTER-NUMBER --out certificate.pdf");
   if (s.refused == 0) return;
-  PrintSums(console, s.sums);
-  console.Bad(RefusedRowsText(s));
-  if (s.refused > HeldRows(s))
+  console.Doubtful("Left out: " + RefusedRowsText(s) + ".");
+  if (explains_bad_rows) PrintSums(console, s.sums);
+  const auto is_total = [](const office::ReasonSum& sum) { return sum.reason == "sum_row"; };
+  if (s.refused > HeldRows(s) && !std::ranges::all_of(s.sums, is_total))
     console.Line(fmt::format("  Correct {}, and publish it with the same mapping.", s.refused_file));
 }
 
@@ -156,14 +167,17 @@ ExitCode PrintBadTable(const Console& console, const std::string& file, const ap
                           s.applied && s.rows > 0 ? "the rest"
                           : s.publication         ? "nothing else"
                                                   : "nothing"));
+  if (CanSkipBadRows(s) && !s.applied) console.Line("  To publish the good rows, add --skip-bad.");
   PrintWarnings(console, s);
   return s.exit_code();
 }
 
-absl::StatusOr<ExitCode> Check(const Console& console, Session& session, const PublishArguments& o) {
+absl::StatusOr<ExitCode> Check(const Console& console, Session& session, const PublishArguments& o,
+                               const MappingDialogue& dialogue) {
   ASSIGN_OR_RETURN(const auto s, session.Call(app::CheckTable{o.publish}));
   console.Object(app::ReplyJson(s));
-  PrintRecords(console, s.first_records);
+  PrintFirstRecord(console, s.first_records);
+  dialogue.PrintReading();
   if (IsPersonThere(console)) PrintCorrections(console, s);
   if (!s.ok) return PrintBadTable(console, o.publish.file, s);
   PrintStatuses(console, s);
@@ -177,22 +191,73 @@ absl::StatusOr<ExitCode> Check(const Console& console, Session& session, const P
   return kOk;
 }
 
+// Checks the table and shows the result, until the person accepts it. A report that cannot be published is returned
+// unseen and unasked.
+absl::StatusOr<app::TableReport> ReviewTable(const Console& console, Session& session,
+                                             const app::TableRequest& request, MappingDialogue& dialogue) {
+  for (;;) {
+    ASSIGN_OR_RETURN(auto s, session.Call(app::CheckTable{request}));
+    if (IsHopeless(s)) return s;
+    PrintFirstRecord(console, s.first_records);
+    dialogue.PrintReading();
+    PrintStatuses(console, s);
+    PrintWarnings(console, s);
+    if (s.refused > 0) {
+      console.Doubtful(RefusedRowsText(s) + ":");
+      PrintSums(console, s.sums);
+    }
+    const std::string unchanged =
+        s.unchanged == 0 ? "" : Rows(s.unchanged, "row is", "rows are") + " published already. ";
+    ASSIGN_OR_RETURN(const bool is_accepted,
+                     dialogue.ConfirmOrChange(
+                         fmt::format("{}Publish the {}?", unchanged, Rows(s.rows, "good row", "good rows"))));
+    if (is_accepted) return s;
+  }
+}
+
+// Keeps the result from repeating what the person has read before the question.
+void ForgetWhatWasShown(const app::TableReport& shown, app::TableReport& s) {
+  std::erase_if(s.warnings, [&](const office::ReasonSum& sum) {
+    return std::ranges::any_of(shown.warnings, [&](const office::ReasonSum& one) {
+      return one.column == sum.column && one.reason == sum.reason && one.rows == sum.rows;
+    });
+  });
+  if (shown.twice.size() == s.twice.size()) s.twice.clear();
+  if (shown.kept_count == s.kept_count) s.kept_count = 0;
+  if (!shown.unsearchable.empty()) s.unsearchable.clear();
+}
+
 absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {
   if (!o.publish.propose.empty()) {
     RETURN_IF_ERROR(ProposeMappingFile(console, o.office, o.publish));
     return kOk;
   }
   Session session(console, o.office);
-  if (o.publish.mapping.empty() && MayAskAboutMapping(console, o.publish))
-    RETURN_IF_ERROR(ChooseMapping(console, session, !o.check_only, o.publish));
+  MappingDialogue dialogue(console, session, o.publish);
+  const bool is_guided = o.publish.mapping.empty() && MayAskAboutMapping(console, o.publish);
+  if (is_guided) RETURN_IF_ERROR(dialogue.Choose());
   o.publish.shows_checking = true;
+  app::TableReport shown;
+  if (is_guided && !o.check_only) {
+    ASSIGN_OR_RETURN(shown, ReviewTable(console, session, o.publish, dialogue));
+    if (IsHopeless(shown)) return PrintBadTable(console, o.publish.file, shown);
+    o.publish.skip_bad |= CanSkipBadRows(shown);
+  }
   o.publish.on_guesses = std::bind_front(&Console::Doubtful, &console);
-  if (o.check_only) return Check(console, session, o);
-  if (IsPersonThere(console)) o.publish.preview = [&](const auto& s) { PrintCorrections(console, s); };
-  ASSIGN_OR_RETURN(const auto s, session.Call(app::PublishTable{o.publish}));
+  if (o.check_only) return Check(console, session, o, dialogue);
+  if (IsPersonThere(console)) {
+    o.publish.preview = [&](const app::TableReport& changes) {
+      PrintCorrections(console, changes);
+      if (is_guided) return;
+      PrintWarnings(console, changes);
+      shown.warnings = changes.warnings;
+    };
+  }
+  ASSIGN_OR_RETURN(auto s, session.Call(app::PublishTable{o.publish}));
   console.Object(app::ReplyJson(s));
+  ForgetWhatWasShown(shown, s);
   if (!s.ok) return PrintBadTable(console, o.publish.file, s);
-  PrintResult(console, s);
+  PrintResult(console, s, /*explains_bad_rows=*/shown.refused != s.refused);
   if (!o.publish.out.empty()) console.Line("  credentials in " + o.publish.out);
   return kOk;
 }

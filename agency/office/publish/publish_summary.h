@@ -81,6 +81,9 @@ struct PublishSummary : TableOutcome {
   // The first kMaxShown erased numbers that wait for a decision, by their lines.
   std::map<uint64_t, Bytes> erased_numbers;
 
+  // A fault of the whole file stops its good rows too, even with skip_bad.
+  bool is_stopped = false;
+
   // The number of rows that publishing would attest. Only CheckFile counts them.
   uint64_t to_attest = 0;
 };

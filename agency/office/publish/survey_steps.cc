@@ -27,6 +27,7 @@ absl::Status ReportSurvey(Vault* vault, Survey& survey, const Mapping& mapping,
   if (vault != nullptr) RETURN_IF_ERROR(WarnOfVanishedStatus(*vault, mapping, survey));
   summary.rows = survey.good;
   summary.refused = survey.bad;
+  summary.is_stopped = survey.unreadable;
   summary.kept_refused = survey.kept_refused;
   summary.left_out = survey.left_out;
   summary.refusals = std::move(survey.refusals);

@@ -63,9 +63,8 @@ bool SomeRowIsEmpty(const NameColumns& columns, const TableSample& table) {
 // "Apellido materno" and "other names" come after the other column, wherever they are in the table.
 bool ComesSecond(const ColumnFacts* facts) {
   const std::string name = " " + Folded(facts->column->name) + " ";
-  return std::ranges::any_of(
-      std::initializer_list<const char*>{" MATERNO ", " SEGUNDO ", " SECOND ", " OTHER "},
-      [&](const char* word) { return name.find(word) != std::string::npos; });
+  return std::ranges::any_of(std::initializer_list<const char*>{"MATERNO ", " SEGUNDO", " SECOND", " OTHER"},
+                             [&](const char* word) { return name.find(word) != std::string::npos; });
 }
 
 bool IsFormerName(const ColumnFacts* facts) {

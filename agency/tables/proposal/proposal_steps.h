@@ -31,6 +31,9 @@ absl::Status AskAboutRecords(const std::vector<ColumnFacts>& columns,
                              const std::vector<SampleColumn>& as_read, const ProposalOptions& options,
                              Proposal& proposal);
 
+// Whether most rows of a proposal of births were registered within two years of the birth.
+bool AreRegisteredAsInfants(const Proposal& proposal);
+
 // People's names. Registries have one column for the whole name, or several for its parts, and often the same again in Latin
 // letters.
 void AddNames(const std::vector<ColumnFacts>& columns, Proposal& proposal);

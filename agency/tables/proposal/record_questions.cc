@@ -44,34 +44,6 @@ bool IsUnused(const ColumnFacts& facts, const Proposal& proposal) {
          !name.starts_with(kReasonsSign);
 }
 
-// Most children are registered within two years.
-bool AreRegisteredAsInfants(const std::vector<ColumnFacts>& columns, const Proposal& proposal) {
-  std::vector<std::vector<int>> years;
-  for (const char* const attribute : {"birth_date", "registration_date"}) {
-    const ProposedField* const field = proposal.FieldFor(*identity::FindSlot(*proposal.type, attribute));
-    if (field == nullptr || field->format.empty() || field->format == "MRZ") return false;
-    years.emplace_back();
-    for (const std::vector<std::string>& row : proposal.table.rows) {
-      std::vector<std::string> parts;
-      for (const std::string& name : field->columns) {
-        const auto facts =
-            std::ranges::find(columns, name, [](const ColumnFacts& one) { return one.column->name; });
-        if (facts != columns.end()) parts.push_back(row[facts - columns.begin()]);
-      }
-      const identity::Canonical<Bytes> date =
-          DateReading{field->format, field->calendar}.Read(absl::StrJoin(parts, field->join));
-      years.back().push_back(date.ok() && !date->starts_with('X') ? std::stoi(*date) : 0);
-    }
-  }
-  size_t known = 0, early = 0;
-  for (size_t i = 0; i < years[0].size(); ++i) {
-    if (years[0][i] == 0 || years[1][i] == 0) continue;
-    ++known;
-    early += years[1][i] - years[0][i] <= 2;
-  }
-  return early * 2 > known;
-}
-
 // By a column that only this type has. But every register has dates of birth, and infants die, too.
 bool ProvesType(const std::vector<ColumnFacts>& columns, const Proposal& proposal) {
   const identity::RecordType& type = *proposal.type;
@@ -111,7 +83,7 @@ bool ProvesType(const std::vector<ColumnFacts>& columns, const Proposal& proposa
   }
   if (IsAbout(MeaningOf(proposal.table.title), "death") || (has_unknown && !says_birth)) return false;
   const auto is_birth = [](const ColumnFacts& facts) { return IsAbout(facts.meaning, "birth"); };
-  return says_birth || (std::ranges::any_of(columns, is_birth) && AreRegisteredAsInfants(columns, proposal));
+  return says_birth || (std::ranges::any_of(columns, is_birth) && AreRegisteredAsInfants(proposal));
 }
 
 // Tells whether something speaks against a guessed type, although ProvesType holds.
@@ -230,6 +202,33 @@ bool WasSaidToBeStatus(const std::string& column, const ProposalOptions& options
 }
 
 }  // namespace
+
+bool AreRegisteredAsInfants(const Proposal& proposal) {
+  const std::vector<SampleColumn>& columns = proposal.table.columns;
+  std::vector<std::vector<int>> years;
+  for (const char* const attribute : {"birth_date", "registration_date"}) {
+    const ProposedField* const field = proposal.FieldFor(*identity::FindSlot(*proposal.type, attribute));
+    if (field == nullptr || field->format.empty() || field->format == "MRZ") return false;
+    years.emplace_back();
+    for (const std::vector<std::string>& row : proposal.table.rows) {
+      std::vector<std::string> parts;
+      for (const std::string& name : field->columns) {
+        const auto column = std::ranges::find(columns, name, &SampleColumn::name);
+        if (column != columns.end()) parts.push_back(row[column - columns.begin()]);
+      }
+      const identity::Canonical<Bytes> date =
+          DateReading{field->format, field->calendar}.Read(absl::StrJoin(parts, field->join));
+      years.back().push_back(date.ok() && !date->starts_with('X') ? std::stoi(*date) : 0);
+    }
+  }
+  size_t known = 0, early = 0;
+  for (size_t i = 0; i < years[0].size(); ++i) {
+    if (years[0][i] == 0 || years[1][i] == 0) continue;
+    ++known;
+    early += years[1][i] - years[0][i] <= 2;
+  }
+  return early * 2 > known;
+}
 
 std::string SomeTextsOf(const SampleColumn& column) {
   std::vector<std::string> some;

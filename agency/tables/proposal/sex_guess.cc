@@ -17,8 +17,8 @@ struct SexCodes {
 // Of two that fit, the earlier one is the guess. Numbers are always a guess: ISO/IEC 5218 is only one way to count.
 constexpr SexCodes kSexCodes[] = {{"M", "F", "*"},  {"H", "F", "fr"},  {"H", "M", "es pt"}, {"M", "V", ""},
                                   {"V", "M", "es"}, {"V", "H", "es"},  {"V", "F", "es"},    {"G", "F", "fr"},
-                                  {"L", "P", "id"}, {"L", "B", "fil"}, {"B", "G", ""},      {"M", "W", ""},
-                                  {"M", "K", "sw"}, {"E", "K", ""},    {"M", "Z", ""},      {"M", "N", ""},
+                                  {"L", "P", "id"}, {"L", "B", "fil"}, {"B", "G", ""},      {"M", "W", "de"},
+                                  {"M", "K", "sw"}, {"E", "K", "tr"},  {"M", "Z", ""},      {"M", "N", ""},
                                   {"М", "Ж", "*"},  {"Ч", "Ж", "*"},   {"ذ", "ا", "*"},     {"1", "2", ""},
                                   {"1", "0", ""}};
 

@@ -90,6 +90,15 @@ bool NumbersColumns(const std::vector<std::string>& cells) {
   return letters + numbers >= 3;
 }
 
+// The clients of databases underline the headings.
+bool UnderlinesColumns(const std::vector<std::string>& cells) {
+  const auto has_only_dashes = [](const std::string& cell) {
+    return cell.find_first_not_of("- ") == std::string::npos;
+  };
+  const auto is_line = [](const std::string& cell) { return cell.find("---") != std::string::npos; };
+  return std::ranges::all_of(cells, has_only_dashes) && std::ranges::any_of(cells, is_line);
+}
+
 // Tells whether most filled cells describe their column, and none of the others has a digit.
 bool MostlyDescribes(const std::vector<std::string>& cells, const auto& describes) {
   size_t filled = 0, describing = 0;
@@ -121,7 +130,8 @@ bool DescribesColumns(const std::vector<std::string>& cells, const std::vector<s
                            std::ranges::none_of(cells, [](const std::string& cell) {
                              return cell.starts_with('(') || Folded(cell).find("YY") != std::string::npos;
                            });
-  return NumbersColumns(cells) || (!may_be_name && MostlyDescribes(cells, [&](size_t i) {
+  return NumbersColumns(cells) || UnderlinesColumns(cells) ||
+         (!may_be_name && MostlyDescribes(cells, [&](size_t i) {
            return i < names.size() && ExplainsHeading(cells[i], names[i]);
          }));
 }

@@ -11,7 +11,7 @@ namespace symbolon::office {
 // record.
 bool IsRowOfHints(const std::vector<std::string>& cells);
 
-// Whether IsRowOfHints is true for the row, or the row explains or repeats the headings `names`. Apart from rows of
+// Whether IsRowOfHints is true for the row, or the row underlines, explains or repeats the headings `names`. Apart from rows of
 // hints, a row with a number or a date never matches, so a malformed data row is reported instead of being skipped.
 bool DescribesColumns(const std::vector<std::string>& cells, const std::vector<std::string>& names);
 

@@ -4,6 +4,9 @@
 #include <map>
 #include <optional>
 #include <set>
+#include <string>
+#include <utility>
+#include <vector>
 
 #include "tables/text/vocabulary.h"
 
@@ -27,13 +30,14 @@ const Dictionary& ColumnDictionary() {
   return dictionary;
 }
 
-// Thai is written without spaces, so a word may begin and end anywhere.
-bool IsThaiAt(std::string_view text, size_t at) {
-  return at + 1 < text.size() && text[at] == '\xE0' && (text[at + 1] == '\xB8' || text[at + 1] == '\xB9');
+// Thai and Chinese are written without spaces, so a word may begin and end anywhere.
+bool IsThaiOrChineseAt(std::string_view text, size_t at) {
+  const std::string_view start = text.substr(at, 3);
+  return (start >= "\u0E00" && start < "\u0E80") || (start >= "\u4E00" && start < "\uA000");
 }
 
 bool CanEndAt(std::string_view text, size_t at) {
-  return at == text.size() || text[at] == ' ' || IsThaiAt(text, at);
+  return at == text.size() || text[at] == ' ' || IsThaiOrChineseAt(text, at);
 }
 
 // "REGIST" and "SURNAMES": the row of the only word that begins so, or that is only a little shorter.
@@ -50,6 +54,34 @@ std::optional<size_t> RowOfSimilar(const std::string& word) {
     if (it->first.find(' ') == std::string::npos) rows.insert(it->second);
   }
   return rows.size() == 1 ? std::optional(*rows.begin()) : std::nullopt;
+}
+
+// "FECHADEFUNCION" and "GEBURTSDATUM": the rows of the fewest known words that make up all of `word`. Empty if there are
+// none. Words of one or two letters would fit into anything, so only a few of them count.
+std::vector<size_t> RowsOfRunTogether(std::string_view word) {
+  constexpr size_t kShortestPart = 3, kLongestWord = 40;
+  static const Dictionary parts = [] {
+    const std::set<std::string> short_ones = {"DE", "DU", "DO", "DA", "DI", "OF", "NO", "NR"};
+    Dictionary all;
+    for (const auto& [phrase, row] : ColumnDictionary()) {
+      std::string letters = phrase;
+      std::erase(letters, ' ');
+      if (letters.size() >= kShortestPart || short_ones.contains(phrase)) all.emplace(letters, row);
+    }
+    return all;
+  }();
+  if (word.size() < 2 * kShortestStem - 1 || word.size() > kLongestWord) return {};
+  std::vector<std::vector<size_t>> rows_before(word.size() + 1);
+  for (size_t end = 1; end <= word.size(); ++end) {
+    for (size_t at = 0; at < end; ++at) {
+      const auto part = parts.find(word.substr(at, end - at));
+      if (part == parts.end() || (at > 0 && rows_before[at].empty())) continue;
+      if (!rows_before[end].empty() && rows_before[end].size() <= rows_before[at].size() + 1) continue;
+      rows_before[end] = rows_before[at];
+      rows_before[end].push_back(part->second);
+    }
+  }
+  return std::move(rows_before.back());
 }
 
 // The rows of all words in the name, the longest words first. False if a word has none.
@@ -72,9 +104,11 @@ bool FindRows(std::string_view text, std::set<size_t>& rows) {
     } else {
       end = at + 1;
       while (!CanEndAt(text, end)) ++end;
-      const std::optional<size_t> row = RowOfSimilar(std::string(text.substr(at, end - at)));
-      if (row) rows.insert(*row);
-      all_known &= row.has_value();
+      const std::string word(text.substr(at, end - at));
+      const std::optional<size_t> similar = RowOfSimilar(word);
+      const std::vector<size_t> of_word = similar ? std::vector{*similar} : RowsOfRunTogether(word);
+      rows.insert(of_word.begin(), of_word.end());
+      all_known &= !of_word.empty();
     }
     at = end;
   }

@@ -3,9 +3,11 @@
 // Case, accents and punctuation do not matter. In Latin letters, a word is also recognised when its end is
 // missing (from four letters on: "regist") or when one or two letters follow it ("surnames"). If a word has
 // several meanings, write more words of its context: "estado" and "estado civil".
+// Words are also found when they run together. So write a compound apart, or "Stand" would be short for "Standesamt".
 //
 // The languages of a row are English, French, Spanish, Portuguese, Arabic, Thai, Bengali, Vietnamese, Filipino,
-// Swahili and Indonesian, in this order.
+// Swahili, Indonesian, German, Italian, Russian, Turkish, Hindi and Chinese, in this order. The last six have only the
+// words of civil registers.
 
 #include "tables/text/vocabulary.h"
 
@@ -13,14 +15,17 @@ namespace symbolon::office {
 
 const std::string_view kColumnTable = R"(
 # Whose it is.
-mother: mother, mère, madre, mamá, mãe, et de, y de, e de, أم, والدة, มารดา, แม่, মাতা, মাতার, মা, মায়ের, mẹ, ina, mama, ibu
+mother: mother, mère, madre, mamá, mãe, et de, y de, e de, أم, والدة, มารดา, แม่, মাতা, মাতার, মা, মায়ের, mẹ, ina, mama, ibu,
+  mutter, мать, матери, anne adı, माता, 母亲
 father: father, père, padre, papá, pai, fils de, fille de, hijo de, hija de, hijo a de, filho de, filha de, filho a de, fils fille de, filho filha de,
-  hijo hija de, أب, والد, บิดา, พ่อ, পিতা, পিতার, বাবা, বাবার, cha, bố, ama, baba, ayah, bapak
+  hijo hija de, أب, والد, บิดา, พ่อ, পিতা, পিতার, বাবা, বাবার, cha, bố, ama, baba, ayah, bapak,
+  vater, vaters, отец, отца, पिता, 父亲
 party_1: husband, groom, bridegroom, spouse 1, party 1, époux, mari, conjoint 1, esposo, marido, novio,
   contrayente 1, cónyuge 1, noivo, cônjuge 1, زوج, สามี, বর, বরের, স্বামী, স্বামীর, chồng, lalaking ikakasal, mume,
-  bwana harusi, suami
+  bwana harusi, suami, ehe mann, ehe manns, ehe mannes, sposo, marito, мужа, жениха, 男方
 party_2: wife, bride, spouse 2, party 2, épouse, conjoint 2, esposa, novia, contrayente 2, cónyuge 2, noiva,
-  cônjuge 2, زوجة, ภรรยา, ภริยา, কনে, কনের, স্ত্রী, স্ত্রীর, vợ, babaeng ikakasal, mke, bibi harusi, istri
+  cônjuge 2, زوجة, ภรรยา, ภริยา, কনে, কনের, স্ত্রী, স্ত্রীর, vợ, babaeng ikakasal, mke, bibi harusi, istri,
+  ehe frau, sposa, moglie, жены, невесты, 女方
 spouse: spouse, conjoint, cónyuge, cônjuge, คู่สมรส, asawa, mwenzi, pasangan
 somebody_else: informant, declarant, witness, doctor, midwife, grandfather, grandmother, guardian, registrar, officer,
   déclarant, témoin, médecin, sage femme, tuteur, officier, declarante, informante, testigo, médico, partera,
@@ -38,17 +43,18 @@ registration_number: brn, crn, lrn, serial no, serial number, n de orden, no de 
   numéro d ordre, assento n, n ordem, no ordem, n de ordem, no de ordem, termo n, matrícula
 registration_office: place of registration, lieu d enregistrement, lieu d inscription, lugar de inscripción,
   lugar de registro, local de registo, nơi đăng ký, mahali pa usajili, tempat pencatatan, bureau d état civil,
-  centre d état civil
+  centre d état civil, standes amt, орган загс, 登记机关
 marital_status: marital status, civil status, état civil, état matrimonial, situation matrimoniale, estado civil,
   الحالة الاجتماعية, สถานภาพการสมรส, বৈবাহিক অবস্থা, tình trạng hôn nhân, katayuang sibil, hali ya ndoa,
-  status perkawinan
+  status perkawinan, familien stand, stato civile, семейное положение, medeni hali, 婚姻状况
 personal_number: personal number, id number, id no, id card, identity card, national id, identity number, nid, nin,
   psn, numéro personnel, nni, cni, carte d identité, número personal, número pessoal,
   dni, curp, cui, nuip, rut, run, cédula,
   cedula de identidad, cédula de ciudadanía, c c, c i, ci, carné de identidad, documento de identidad, doc identidad,
   documento de identificación, documento de identificação, cpf, b i, bi, bilhete de identidade, cartão de cidadão,
   الرقم الشخصي, الرقم القومي, الرقم الوطني, رقم الهوية, เลขประจำตัวประชาชน, เลขประจำตัว, ব্যক্তিগত নম্বর,
-  জাতীয় পরিচয়পত্র, এনআইডি, số định danh cá nhân, cccd, cmnd, personal na numero, kitambulisho, nik
+  জাতীয় পরিচয়পত্র, এনআইডি, số định danh cá nhân, cccd, cmnd, personal na numero, kitambulisho, nik,
+  codice fiscale, kimlik no, t c kimlik no, 身份证号, 身份证号码, 公民身份号码
 document_number: pcn, passport, passeport, pasaporte, passaporte, hộ chiếu, pasipoti, paspor
 issuing_country: issuing country, country of issue, pays de délivrance, país de expedición, país emisor,
   بلد الإصدار, ประเทศที่ออกเอกสาร, প্রদানকারী দেশ, nước cấp, bansang nagbigay
@@ -69,17 +75,21 @@ sod_hash: sod
 
 # What happened.
 birth: birth, born, naissance, né, née, nacimiento, nac, nacido, nacida, nació, nascimento, nascido, nascida, nasceu,
-  ميلاد, ولادة, ازدياد, เกิด, জন্ম, জন্মের, sinh, kapanganakan, ipinanganak, isinilang, kuzaliwa, kelahiran, lahir
+  ميلاد, ولادة, ازدياد, เกิด, জন্ম, জন্মের, sinh, kapanganakan, ipinanganak, isinilang, kuzaliwa, kelahiran, lahir,
+  geburt, geburts, geboren, nascita, рождения, doğum, जन्म, 出生
 death: death, died, deceased on, d o d, dod, décès, décédé, mort, defunción, fallecimiento, muerte, def, falleció,
   fallecido el, fallecida el, fallecido a el, óbito, falecimento, faleceu, falecido em, falecida em, falecido a em,
-  وفاة, ตาย, เสียชีวิต, মৃত্যু, মৃত্যুর, chết, khai tử, kamatayan, kifo, kufa, kematian, meninggal
+  وفاة, ตาย, เสียชีวิต, মৃত্যু, মৃত্যুর, chết, khai tử, kamatayan, kifo, kufa, kematian, meninggal,
+  sterbe, todes, gestorben, decesso, morte, смерти, ölüm, मृत्यु, 死亡
 marriage: marriage, wedding, mariage, matrimonio, casamento, زواج, สมรส, বিবাহ, বিবাহের, kết hôn, kasal, ndoa,
-  perkawinan, nikah
+  perkawinan, nikah, ehe schließung, heirats, брака, заключения брака, evlenme, विवाह, 结婚
 registration: registration, reg, registered, register, registry, entry, record, certificate, enregistrement,
   déclaration, inscription, registre, acte, certificat, enregistré, déclaré le, dressé, registro, inscripción, acta,
   asiento, certificado, partida, registrado, inscrito el, inscrita el, inscrito a el, registo, assento, certidão,
   registado, termo, lavrado, قيد, تسجيل, จดทะเบียน, ทะเบียน, নিবন্ধন, নিবন্ধনের, সনদ, đăng ký, giấy khai sinh,
-  rehistro, pagrehistro, usajili, cheti, cheti cha, pencatatan, pendaftaran, akta
+  rehistro, pagrehistro, usajili, cheti, cheti cha, pencatatan, pendaftaran, akta,
+  beurkundung, beurkundungs, urkunden, eintrag, eintrags, atto, registrazione, регистрации, записи,
+  актовой записи, акта, kayıt, tescil, पंजीकरण, 登记
 issue: issue, issued, délivrance, délivré, expedición, emisión, emissão, إصدار, ออกเอกสาร, ออกบัตร, প্রদান, প্রদানের,
   cấp, pagbigay, kutolewa, penerbitan, terbit
 expiry: expiry, expires, expiration, valid until, valid to, valable jusqu au, caducidad, vencimiento, válido hasta,
@@ -93,13 +103,14 @@ document: document, documento, وثيقة, เอกสาร, দলিল, দ
 family_name: family name, surname, last name, lastname, maiden name, nom de famille, nom de naissance,
   nom patronymique, patronyme, apellido, apellido paterno, ap paterno, ap materno, paterno, materno,
   apellido materno, primer apellido, segundo apellido, apelido, sobrenome, اسم العائلة, لقب, كنية, ชื่อสกุล, นามสกุล,
-  สกุล, বংশনাম, পদবি, họ, apelyido, jina la ukoo, jina la familia, nama keluarga, marga
+  สกุล, বংশনাম, পদবি, họ, apelyido, jina la ukoo, jina la familia, nama keluarga, marga,
+  familien name, nach name, cognome, фамилия, soyadı, उपनाम
 given_name: given name, given, first name, firstname, first, forename, other names, christian names, prénom,
   prenombre, primer nombre, nombre de pila, nombres de pila, prenome, primeiro nome, nome próprio, nomes próprios,
   nome s próprio s, الاسم الأول, الاسم الشخصي, ชื่อตัว, ชื่อจริง, tên, chữ đệm và tên, unang pangalan,
-  jina la kwanza, nama depan
+  jina la kwanza, nama depan, vorname, имя
 middle_name: middle name, middle, deuxième prénom, deuxième nom, segundo nombre, nome do meio, الاسم الأوسط, ชื่อกลาง,
-  মধ্যনাম, tên đệm, chữ đệm, gitnang pangalan, jina la kati, nama tengah
+  মধ্যনাম, tên đệm, chữ đệm, gitnang pangalan, jina la kati, nama tengah, отчество
 name_suffix: suffix, name suffix, suffixe du nom, sufijo del nombre, لاحقة الاسم, คำต่อท้ายชื่อ, নামের প্রত্যয়,
   hậu tố tên, hulapi ng pangalan
 name: name, full name, name and surname, surname and given names, surname and other names, nom, nom complet,
@@ -107,24 +118,29 @@ name: name, full name, name and surname, surname and given names, surname and ot
   nombre, nombres, nombre completo, nombres y apellidos, nombre y apellido, nombre y apellidos,
   nombre s y apellido s, apellido y nombre, apellido s y nombre s, apellidos y nombres, nome, nome completo,
   nome e apelido, nome e apelidos, nome e sobrenome, اسم, الاسم الكامل, ชื่อ, নাম, নামের, পূর্ণ নাম, họ và tên,
-  họ tên, họ chữ đệm tên, pangalan, buong pangalan, jina, majina, jina kamili, nama, nama lengkap
+  họ tên, họ chữ đệm tên, pangalan, buong pangalan, jina, majina, jina kamili, nama, nama lengkap,
+  registered name, nombre del registrado,
+  nome do registrado, nome da registrada, nome do a registrado a, nome do registado, cognome e nome, nome e cognome,
+  фио, ф и о, фамилия имя отчество, adı, adı soyadı, ad soyad, नाम, 姓名
 after: after, after marriage, après le mariage, tras el matrimonio
 sex: sex, gender, m f, f m, h m, m h, sexe, genre, sexo, género, جنس, เพศ, লিঙ্গ, giới tính, kasarian, jinsia, jinsi,
-  jenis kelamin, kelamin
+  jenis kelamin, kelamin, geschlecht, sesso, пол, cinsiyet, लिंग, 性别
 nationality: nationality, citizenship, nationalité, nacionalidad, ciudadanía, nacionalidade, cidadania, جنسية,
-  สัญชาติ, জাতীয়তা, নাগরিকত্ব, quốc tịch, nasyonalidad, pagkamamamayan, uraia, utaifa, kewarganegaraan, warga negara
+  สัญชาติ, জাতীয়তা, নাগরিকত্ব, quốc tịch, nasyonalidad, pagkamamamayan, uraia, utaifa, kewarganegaraan, warga negara,
+  staats angehörigkeit, cittadinanza, гражданство, uyruğu, राष्ट्रीयता, 国籍
 date: date, day, jour, dte, fecha, fec, día, data, dt, تاريخ, วันที่, วัน, วันเดือนปี, วัน เดือน ปี, তারিখ, ngày,
-  ngày tháng năm, petsa, tarehe, tanggal, tgl
+  ngày tháng năm, petsa, tarehe, tanggal, tgl, datum, дата, tarih, तिथि, तारीख, दिनांक, 日期
 country: country, pays, país, بلد, دولة, ประเทศ, দেশ, nước, quốc gia, bansa, nchi, negara
 subdivision: subdivision, province, county, district, region, state, department, governorate, dept, département,
   région, departamento, dpto, provincia, entidad, entidad federativa, distrito, región, estado, região, محافظة,
   ولاية, จังหวัด, জেলা, জেলার, tỉnh, lalawigan, probinsya, kaunti, mkoa, wilaya, provinsi, kabupaten
 place: place, town, city, village, lieu, ville, commune, localité, lugar, ciudad, localidad, municipio, concelho, local,
-  localidade, município, مكان, محل, مدينة, สถานที่, স্থান, nơi, lungsod, mahali, mji, tempat, kota
+  localidade, município, مكان, محل, مدينة, สถานที่, স্থান, nơi, lungsod, mahali, mji, tempat, kota,
+  ort, luogo, comune, место, yeri, स्थान, 地点, 地
 office: office, union, ward, bureau, mairie, centre, oficina, oficialía, municipalidad, conservatória, cartório,
   مكتب, สำนัก, কার্যালয়, tanggapan, ofisi, kantor
 number: number, no, num, nr, n, n o, numéro, número, رقم, เลขที่, เลข, หมายเลข, নম্বর, নং, số, numero, nambari, namba,
-  nomor
+  nomor, nummer, номер, numarası, संख्या, 编号
 type: type, kind, tipo, نوع, ประเภท, ধরন, loại, uri, aina, jenis
 order: order, rank, rang, ordre, orden, ordem, ترتيب, ลำดับ, ক্রম, thứ tự, ayos, urutan
 month: month, mois, mes, شهر, เดือน, মাস, tháng, buwan, mwezi, bulan
@@ -139,7 +155,8 @@ nothing: 1, 2, 3, er, 256, sha, of, the, in, on, at, and, or, for, s, to, code, 
   los, las, en el, y, et, da, do, dos, das, e, a, o, à, em, no dia, ที่, การ, ของ, รหัส, ও, và, của, ng, sa, na, ya,
   wa, pa, dan, child, infant, newborn, baby, enfant, nouveau né, niño, niña, hijo, inscrito, recién nacido, criança,
   مولود, طفل, เด็ก, শিশু, শিশুর, trẻ, người được khai sinh, bata, mtoto, anak, bayi, deceased, défunt, difunto,
-  fallecido, falecido, متوفى, ผู้ตาย, মৃত, người chết, namatay, marehemu, holder, titulaire, titular
+  fallecido, falecido, متوفى, ผู้ตาย, মৃত, người chết, namatay, marehemu, holder, titulaire, titular,
+  der, kindes, di, della, dell, ребёнка, का, की, बच्चे
 )";
 
 const std::string_view kCellTable = R"(
@@ -157,9 +174,11 @@ total: total, totals, grand total, subtotal, sub total, sum, count, totaux, tota
   totales, total general, soma, totais, total geral, مجموع, إجمالي, รวม, รวมทั้งหมด, รวมทั้งสิ้น, মোট, সর্বমোট, tổng, tổng cộng,
   tổng số, kabuuan, jumla, jumlah
 M: male, man, boy, masc, homme, masculin, garçon, hombre, varón, masculino, niño, homem, menino, ذكر, ชาย, ช, পুরুষ, ছেলে,
-  nam, lalaki, mwanamume, mwanaume, mvulana, wa kiume, kiume, me, laki laki, laki, pria
+  nam, lalaki, mwanamume, mwanaume, mvulana, wa kiume, kiume, me, laki laki, laki, pria,
+  männlich, maschio, maschile, мужской, муж, erkek, पुरुष, 男
 F: female, woman, girl, fem, femme, féminin, fille, mujer, femenino, niña, feminino, mulher, menina, أنثى, หญิง, ญ, মহিলা,
-  নারী, মেয়ে, nữ, babae, mwanamke, msichana, wa kike, kike, ke, perempuan, wanita, hembra
+  নারী, মেয়ে, nữ, babae, mwanamke, msichana, wa kike, kike, ke, perempuan, wanita, hembra,
+  weiblich, femmina, femminile, женский, жен, kadın, kız, महिला, स्त्री, 女
 X: unspecified, undetermined, indeterminate, unknown, other, intersex, non précisé, indéterminé, autre, inconnu,
   no especificado, indeterminado, otro, desconocido, outro, ignorado, غير محدد, ไม่ระบุ, ไม่ทราบ, অনির্দিষ্ট, অন্যান্য,
   অজ্ঞাত, không xác định, hindi tinukoy, haijulikani, tidak diketahui
@@ -192,7 +211,7 @@ no_end: lifelong, life long, lifetime, life time, life, for life, permanent, per
   permanente, indefinido, indefinida, no caduca, sin vencimiento, vitalicio, vitalícia, unbefristet, бессрочно, دائم, دائمة,
   مدى الحياة, ตลอดชีพ, ตลอดชีวิต, আজীবন, không thời hạn, vô thời hạn, habambuhay, seumur hidup, 长期, 永久
 
-# Statuses, for a guess. A person is always asked.
+# Statuses, for a guess. A person always confirms it.
 is_valid: valid, active, in force, issued, registered, ok, valide, actif, en vigueur, válido, válida, vigente, activo, activa,
   ativo, ativa, ساري, صالح, ปกติ, ใช้ได้, বৈধ, hợp lệ, còn hiệu lực, may bisa, halali, aktif, berlaku
 is_suspended: suspended, blocked, on hold, suspendu, bloqué, suspendido, suspendida, bloqueado, suspenso, suspensa, معلق,
@@ -205,14 +224,17 @@ is_draft: draft, pending, rejected, brouillon, en attente, rejeté, borrador, pe
 
 # Tokens.
 single: single, single birth, simple, unique, único, única, célibataire, soltero, soltera, solteiro, solteira,
-  مفردة, أعزب, عزباء, เดี่ยว, โสด, একক, অবিবাহিত, sinh đơn, độc thân, isahan, tunggal
+  مفردة, أعزب, عزباء, เดี่ยว, โสด, একক, অবিবাহিত, sinh đơn, độc thân, isahan, tunggal, ledig, celibe, nubile
 twin: twin, twins, gémellaire, jumeau, jumelle, jumeaux, gemelo, gemela, gemelar, gêmeo, توأم, แฝด, แฝดสอง, যমজ,
   sinh đôi, kambal, pacha, kembar
 triplet: triplet, triplets, triple, triplé, trillizo, ثلاثة توائم, แฝดสาม, ত্রয়ী, sinh ba
 quadruplet: quadruplet, quadruple, cuádruple, แฝดสี่, চতুষ্টয়ী, sinh bốn
-married: married, marié, mariée, casado, casada, متزوج, متزوجة, สมรส, বিবাহিত, đã kết hôn, may asawa, kawin
-widowed: widowed, widow, widower, veuf, veuve, viudo, viuda, viúvo, viúva, أرمل, أرملة, หม้าย, góa, balo
-divorced: divorced, divorcé, divorcée, divorciado, divorciada, مطلق, مطلقة, หย่า, ly hôn, cerai
+married: married, marié, mariée, casado, casada, متزوج, متزوجة, สมรส, বিবাহিত, đã kết hôn, may asawa, kawin,
+  verheiratet, coniugato, coniugata
+widowed: widowed, widow, widower, veuf, veuve, viudo, viuda, viúvo, viúva, أرمل, أرملة, หม้าย, góa, balo,
+  verwitwet, vedovo, vedova
+divorced: divorced, divorcé, divorcée, divorciado, divorciada, مطلق, مطلقة, หย่า, ly hôn, cerai,
+  geschieden, divorziato, divorziata
 separated: separated, séparé, séparée, separado, separada, ly thân, hiwalay
 health_facility: hospital, clinic, health centre, hôpital, centre de santé, centro de salud, โรงพยาบาล, bệnh viện
 residence: home, house, domicile, domicilio, casa, บ้าน, nhà, bahay, nyumbani, rumah
@@ -242,6 +264,8 @@ vi: ngày, sinh, giới, tên
 fil: pangalan, apelyido, kasarian, petsa, kapanganakan
 sw: jina, majina, tarehe, jinsia, jinsi, kuzaliwa
 id: nama, tanggal, tgl, lahir, kelamin, nomor
+de: geschlecht, geburtsdatum, vorname, vornamen, familienname, nachname
+tr: cinsiyet, cinsiyeti, doğum, tarihi, soyadı
 )";
 
 }  // namespace symbolon::office
