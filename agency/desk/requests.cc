@@ -84,6 +84,7 @@ const std::vector<Command>& Commands() {
         {"before"},
         {"full", kFlag},
         {"at"},
+        {"time-zone"},
         {"paper", kFile}}},
       {"ledger list",
        kAuditLedger,

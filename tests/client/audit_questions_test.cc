@@ -1,8 +1,12 @@
 // Questions to an audited ledger get the answers of a plain replay.
 
+#include "tests/client/audit_questions.h"
+
 #include <fmt/format.h>
 #include <gmock/gmock.h>
 
+#include <algorithm>
+#include <map>
 #include <optional>
 #include <random>
 #include <set>
@@ -10,11 +14,11 @@
 #include "base/error_reason.h"
 #include "base/text_encoding.h"
 #include "client/audit/audit_report.h"
+#include "client/audit/period.h"
 #include "client/audit/run_audit.h"
 #include "client/past/past_status.h"
 #include "files/atomic_file.h"
 #include "identity/present.h"
-#include "tests/client/exported_ledger.h"
 #include "tests/identity/issued.h"
 
 namespace symbolon {
@@ -22,54 +26,12 @@ namespace {
 
 namespace fixtures = ledger::fixtures;
 using fixtures::TestNetwork;
+using ::testing::Each;
 using ::testing::HasSubstr;
-
-constexpr uint64_t kHourOfLedgerMs = 3'600'000, kDayOfLedgerMs = 24 * kHourOfLedgerMs;
 
 std::string DayOfLedger(uint64_t time_ms) {
   return TimeText(time_ms).substr(0, 10);
 }
-
-class AuditQuestions : public ::testing::Test {
- protected:
-  void TearDown() override { std::filesystem::remove_all(request_.state); }
-
-  void Export(fixtures::TestLedger& ledger) {
-    exported_.emplace(ledger);
-    request_.bundle = exported_->folder();
-    request_.trust = exported_->trust();
-  }
-  Audited Audit(const AuditState::Ask& ask = nullptr) {
-    Chronicle chronicle({});
-    return RunAudit({}, request_, chronicle, ask).value();
-  }
-  // Without `audits`, only the state is read.
-  absl::StatusOr<Json> List(const EntryFilter& filter, uint64_t before = UINT64_MAX, uint64_t limit = 1000,
-                            bool audits = false) {
-    absl::StatusOr<Json> page;
-    const absl::Status status =
-        ReadAuditedLedger({}, audits ? request_ : AuditRequest{.state = request_.state},
-                          /*prefers_last_audit=*/true, [&](const AuditedLedger& ledger) {
-                            return (page = ListEntries(ledger, filter, before, limit)).status();
-                          });
-    return status.ok() ? page : status;
-  }
-  // `question` is a number or a paper.
-  Json StatusAt(const std::string& time, const std::variant<uint64_t, identity::Presentation>& question) {
-    Json status;
-    Audit([&](const Audited& audit, const AuditIndex& index, const AuditedLedger& ledger) {
-      const PastStatus past(audit, index, ledger.archive, ParsePeriod(time).value());
-      status = question.index() == 0
-                   ? past.OfNumber(std::get<0>(question)).value()
-                   : past.OfPaper(std::get<1>(question), std::bind_front(FetchBody, request_)).value();
-      return absl::OkStatus();
-    });
-    return status;
-  }
-
-  std::optional<ExportedLedger> exported_;
-  AuditRequest request_{.state = ::testing::TempDir() + "audit_questions_" + std::to_string(getpid())};
-};
 
 // Draws a history, and notes what each entry did as it is applied.
 class DrawnLedger {
@@ -312,15 +274,21 @@ INSTANTIATE_TEST_SUITE_P(Seeds, DrawnAuditQuestions, ::testing::Values(1u, 2u, 3
 // Attestation 0 is a passport that expires on 6 October 2024. It is attested on the 4th, and revoked on the 9th.
 class PassportQuestions : public AuditQuestions {
  protected:
-  void SetUp() override {
+  void SetUp() override { Attest("P"); }
+  void Attest(const std::string& code) {
+    const std::map<std::string, std::string> attributes = {{"document_code", code},
+                                                           {"expiry_date", "2024-10-06"}};
     const identity::RecordType& type = *identity::FindRecordType("travel_document");
     identity::Credential credential(type);
-    credential.record.values[static_cast<size_t>(FindSlot(type, "expiry_date") - type.slots.data())] =
-        "2024-10-06";
+    std::vector<std::string> names;
+    for (const auto& [name, value] : attributes) {
+      credential.record.values[static_cast<size_t>(FindSlot(type, name) - type.slots.data())] = value;
+      names.push_back(name);
+    }
     credential.statement.statement = {
         .issuer = TestNetwork::AgencyId(0), .record_type = type.type, .version = 1};
     credential.secret = identity::RecordSecret(Sha256("secret"));
-    paper_ = identity::Present(credential, std::vector<std::string>{"expiry_date"}).value();
+    paper_ = identity::Present(credential, names).value();
     const ledger::BatchBody body(
         {identity::RecordTree::Build(credential.record, credential.secret)->commitment()});
     const ledger::BatchHeader header =
@@ -359,7 +327,7 @@ TEST_F(PassportQuestions, AnAlteredPaperGetsNoStatus) {
   identity::Presentation of_other_issuer = paper_;
   std::get<ledger::SignedStatement>(of_other_issuer.proof).statement.issuer = TestNetwork::AgencyId(1);
   EXPECT_EQ(StatusAt("2024-10-05", of_other_issuer)["status_then"], "not_this_record");
-  paper_.disclosures[0].value = "2034-10-06";
+  paper_.disclosures.back().value = "2034-10-06";
   const Json status = StatusAt("2024-10-05", paper_);
   EXPECT_EQ(status["status_then"], "not_this_record");
   EXPECT_FALSE(status.contains("attributes"));
@@ -385,11 +353,29 @@ TEST_F(PassportQuestions, TheReportNamesTheHeadAndTheLaterRevocation) {
 }
 
 TEST_F(PassportQuestions, WithoutAPaperTheReportCallsNothingValid) {
-  Json status = StatusAt("2024-10-05", paper_);
-  EXPECT_THAT(PastStatusLines(Audit(), Json::array({status})).at(1), HasSubstr(" was valid."));
-  status.erase("attributes");
-  EXPECT_THAT(PastStatusLines(Audit(), Json::array({status})).at(0),
-              HasSubstr(" was not revoked or suspended. A number alone does not tell"));
+  EXPECT_THAT(TextsOf(StatusAt("2024-10-05", paper_)), Each(HasSubstr("attestation 0 was valid.")));
+  EXPECT_THAT(
+      TextsOf(StatusAt("2024-10-05", uint64_t{0})),
+      Each(HasSubstr("was not revoked or suspended. \"Not revoked or suspended\" does not mean valid.")));
+}
+
+TEST_F(PassportQuestions, TheDayTheTimesAndTheExpiryAreThoseOfTheZone) {
+  EXPECT_EQ(StatusAt("2024-10-06", paper_, "America/Lima")["status_then"], "valid");
+  const Json status = StatusAt("2024-10-07", paper_, "Asia/Bangkok");
+  EXPECT_EQ(status["status_then"], "expired");
+  EXPECT_EQ(status["from"], "2024-10-06 17:00:00 UTC");
+  EXPECT_THAT(TextsOf(status), Each(HasSubstr("Asia/Bangkok (from 2024-10-07 00:00:00+07:00 to")));
+  EXPECT_THAT(TextsOf(status), Each(HasSubstr("LATER, 2024-10-09 19:00:07+07:00: revoked")));
+}
+
+class VisaQuestions : public PassportQuestions {
+ protected:
+  void SetUp() override { Attest("V"); }
+};
+
+TEST_F(VisaQuestions, AVisaIsNotCalledValidBecauseItsFirstDayIsUnknown) {
+  EXPECT_THAT(TextsOf(StatusAt("2024-10-05", paper_)),
+              Each(HasSubstr("not revoked or suspended. The paper's code does not show when")));
 }
 
 TEST_F(PassportQuestions, AMistypedFilterIsNoEmptyResult) {

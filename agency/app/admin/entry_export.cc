@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "base/status_macros.h"
+#include "client/audit/entry_json.h"
 #include "client/visible.h"
 #include "files/atomic_file.h"
 #include "tables/table/spreadsheet_text.h"
@@ -42,7 +43,7 @@ std::string EntryTableRows(const Json& entry) {
     const std::string kind = TextField(entry, "kind");
     return row(kind == "batch"  ? "attested"
                : kind == "tags" ? "tagged"
-                                : TextField(entry, "decision"),
+                                : DecisionInWords(entry),
                entry.value("first_attestation", Json()), entry.value("count", Json()));
   }
   std::string rows;

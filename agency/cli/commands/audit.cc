@@ -1,5 +1,6 @@
 #include "client/audit/audit.h"
 
+#include <absl/time/time.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -12,6 +13,8 @@
 #include "base/text_encoding.h"
 #include "cli/commands/command.h"
 #include "client/audit/audit_report.h"
+#include "client/audit/entry_json.h"
+#include "client/audit/period.h"
 #include "client/audit/run_audit.h"
 #include "client/files.h"
 #include "client/past/past_status.h"
@@ -29,6 +32,7 @@ struct AuditOptions {
   std::vector<uint64_t> numbers;
   std::vector<std::string> papers;
   std::optional<std::string> at;
+  std::string time_zone = "UTC";
   uint64_t before = 0;
 };
 
@@ -99,7 +103,8 @@ absl::Status AddPapersIn(const Console& console, const std::string& file, std::v
 absl::StatusOr<AuditState::Ask> AskAboutPast(const Console& console, const AuditOptions& o, Json& statuses) {
   if (o.numbers.empty() && o.papers.empty())
     return absl::InvalidArgumentError("--at needs an attestation (--number) or a paper (--paper)");
-  ASSIGN_OR_RETURN(const Period period, ParsePeriod(*o.at));
+  ASSIGN_OR_RETURN(const absl::TimeZone zone, ParseTimeZone(o.time_zone));
+  ASSIGN_OR_RETURN(const Period period, ParsePeriod(*o.at, zone));
   std::vector<AskedPaper> papers;
   for (const std::string& file : o.papers) RETURN_IF_ERROR(AddPapersIn(console, file, papers));
   return [&o, &statuses, period, papers](const Audited& audit, const AuditIndex& index,
@@ -143,7 +148,7 @@ absl::StatusOr<ExitCode> ListEarlierEntries(const Console& console, const AuditO
   ASSIGN_OR_RETURN(const Json entries, EntriesBefore(profile, o.before, o.request.since));
   for (const Json& entry : entries) {
     const std::string what = entry.contains("decision")
-                                 ? entry.value("decision", "")
+                                 ? DecisionInWords(entry)
                                  : fmt::format("{} of {}, for {} attestations", entry.value("kind", ""),
                                                entry.value("agency", ""), entry.value("count", uint64_t{0}));
     console.Line(fmt::format("  {:>8}  {}  {}: {}", entry.value("entry", uint64_t{0}),
@@ -244,9 +249,14 @@ void AddAudit(CLI::App& app, Context& context) {
   auto* at = audit
                  ->add_option("--at", o->at,
                               "Report the status of --number or --paper on this day or at this time, such as "
-                              "2026-05-03 (UTC) or 2026-05-03T14:30+07:00")
+                              "2026-05-03 or 2026-05-03T14:30")
                  ->excludes("--resume")
                  ->excludes("--before");
+  audit
+      ->add_option("--time-zone", o->time_zone,
+                   "Time zone of --at, of the printed times and of a paper's last day, such as Asia/Bangkok")
+      ->capture_default_str()
+      ->needs(at);
   audit
       ->add_option("--paper", o->papers,
                    "Certificate or presentation to ask about with --at; may be repeated")

@@ -1,4 +1,3 @@
-#include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -10,6 +9,7 @@
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/commands/default_profile.h"
+#include "client/audit/entry_json.h"
 #include "client/audit/run_audit.h"
 
 namespace symbolon::cli {
@@ -62,12 +62,7 @@ ExitCode SayAudited(const Console& console, const Json& result) {
 std::string EntryInWords(const Json& entry) {
   const std::string kind = TextField(entry, "kind"), verdict = TextField(entry, "verdict");
   const std::string mark = verdict == "accepted" ? "" : fmt::format("REJECTED ({}): ", verdict);
-  if (entry.contains("decision")) {
-    // The details say what has changed, and the decision says only what holds from now on.
-    const std::string details = TextField(entry.value("action", Json::object()), "details");
-    return mark + "the stewards decided: " +
-           (details.empty() ? TextField(entry, "decision") : absl::StrReplaceAll(details, {{"\n", " "}}));
-  }
+  if (entry.contains("decision")) return mark + "the stewards decided: " + DecisionInWords(entry);
   if (!entry.contains("agency")) return fmt::format("{}an entry of the nodes ({})", mark, kind);
   std::vector<std::string> parts;
   const uint64_t count = entry.at("count");

@@ -33,17 +33,22 @@ absl::Status AuditIndex::Open(const std::string& folder, const Json& saved) {
     return count == 0 ? absl::OkStatus() : file.ReadRow(count, width).status();
   };
   RETURN_IF_ERROR(open(entries_, "/entries.audit-cache", entry_count_, kEntryRowBytes));
-  return open(changes_, "/changes.audit-cache", change_count_, kChangeRowBytes);
+  RETURN_IF_ERROR(open(changes_, "/changes.audit-cache", change_count_, kChangeRowBytes));
+  last_links_ = saved.value("last_links", std::vector<uint64_t>(last_changes_.size()));
+  if (saved.contains("last_links")) return absl::OkStatus();
+  // An earlier release has saved this index.
+  for (uint64_t position = change_count_; position > 0; --position) {
+    ASSIGN_OR_RETURN(const ChangeRow row, ReadChange(position));
+    RETURN_IF_ERROR(AppendIfLink(row.entry, row.change));
+  }
+  return absl::OkStatus();
 }
 
 absl::StatusOr<Json> AuditIndex::Sync() {
   RETURN_IF_ERROR(entries_.Sync());
   RETURN_IF_ERROR(changes_.Sync());
-  return Json{{"started_ms", started_ms_},
-              {"issuers", issuers_},
-              {"last_changes", last_changes_},
-              {"entries", entry_count_},
-              {"changes", change_count_}};
+  return Json{{"started_ms", started_ms_}, {"issuers", issuers_},     {"last_changes", last_changes_},
+              {"last_links", last_links_}, {"entries", entry_count_}, {"changes", change_count_}};
 }
 
 absl::Status AuditIndex::Add(const ledger::DecodedEntry& entry, ledger::Verdict verdict,
@@ -58,16 +63,37 @@ absl::Status AuditIndex::Add(const ledger::DecodedEntry& entry, ledger::Verdict 
   row.U64(head.status_count - count).U32(count).U16(place).U64(entry.header.time_ms);
   RETURN_IF_ERROR(entries_.WriteRow(++entry_count_, row.Fixed(IndexedDigestOf(head)).bytes()));
   last_changes_.resize(head.status_count / kNumbersInIndexBlock + 1);
+  last_links_.resize(last_changes_.size());
   if (!accepted || entry.payload.status() == nullptr) return absl::OkStatus();
-  for (const auto& [number, status, successor] : entry.payload.status()->transaction.changes) {
-    uint64_t& last = last_changes_[number / kNumbersInIndexBlock];
-    Writer change;
-    // No attestation replaces itself, so its own number stands for no successor.
-    change.U64(last).U64(number).U64(size()).U8(static_cast<uint8_t>(status)).U64(successor.value_or(number));
-    RETURN_IF_ERROR(changes_.WriteRow(++change_count_, change.bytes()));
-    last = change_count_;
+  for (const ledger::StatusChange& change : entry.payload.status()->transaction.changes) {
+    RETURN_IF_ERROR(
+        AppendChange(size(), change, last_changes_[change.attestation_number / kNumbersInIndexBlock]));
+    RETURN_IF_ERROR(AppendIfLink(size(), change));
   }
   return absl::OkStatus();
+}
+
+absl::Status AuditIndex::AppendChange(uint64_t entry, const ledger::StatusChange& change, uint64_t& last) {
+  const auto& [number, status, successor] = change;
+  Writer row;
+  // No attestation replaces itself, so its own number stands for no successor.
+  row.U64(last).U64(number).U64(entry).U8(static_cast<uint8_t>(status)).U64(successor.value_or(number));
+  last = ++change_count_;
+  return changes_.WriteRow(last, row.bytes());
+}
+
+absl::Status AuditIndex::AppendIfLink(uint64_t entry, const ledger::StatusChange& change) {
+  if (!change.successor) return absl::OkStatus();
+  return AppendChange(entry, change, last_links_.at(*change.successor / kNumbersInIndexBlock));
+}
+
+absl::StatusOr<AuditIndex::ChangeRow> AuditIndex::ReadChange(uint64_t position) const {
+  ASSIGN_OR_RETURN(const Bytes bytes, changes_.ReadRow(position, kChangeRowBytes));
+  Reader in(bytes, "indexed change");
+  const uint64_t previous = in.U64("previous change"), number = in.U64("number"), entry = in.U64("entry");
+  ledger::StatusChange change{number, static_cast<ledger::Status>(in.U8("status")), in.U64("successor")};
+  if (change.successor == number) change.successor.reset();
+  return ChangeRow{previous, entry, change};
 }
 
 absl::StatusOr<AuditIndex::EntryRow> AuditIndex::ReadEntry(uint64_t index) const {
@@ -103,17 +129,30 @@ absl::StatusOr<std::optional<ledger::BatchRef>> AuditIndex::BatchOf(uint64_t num
 }
 
 absl::Status AuditIndex::AddChangesOf(uint64_t number, std::vector<Event>& events) const {
-  for (uint64_t position = last_changes_.at(number / kNumbersInIndexBlock); position != 0;) {
-    ASSIGN_OR_RETURN(const Bytes bytes, changes_.ReadRow(position, kChangeRowBytes));
-    Reader in(bytes, "indexed change");
-    position = in.U64("previous change");
-    if (in.U64("number") != number) continue;
-    ASSIGN_OR_RETURN(const EntryRow row, ReadEntry(in.U64("entry")));
-    ledger::StatusChange change{number, static_cast<ledger::Status>(in.U8("status")), in.U64("successor")};
-    if (change.successor == number) change.successor.reset();
-    events.push_back({number, row.batch.entry_index, row.time_ms, row.batch.issuer, WhatHappened(change)});
+  for (ChangeRow row{last_changes_.at(number / kNumbersInIndexBlock)}; row.previous != 0;) {
+    ASSIGN_OR_RETURN(row, ReadChange(row.previous));
+    if (row.change.attestation_number != number) continue;
+    ASSIGN_OR_RETURN(const EntryRow entry, ReadEntry(row.entry));
+    events.push_back({number, row.entry, entry.time_ms, entry.batch.issuer, WhatHappened(row.change)});
   }
   return absl::OkStatus();
+}
+
+absl::StatusOr<std::optional<uint64_t>> AuditIndex::SuccessorOf(uint64_t number) const {
+  for (ChangeRow row{last_changes_.at(number / kNumbersInIndexBlock)}; row.previous != 0;) {
+    ASSIGN_OR_RETURN(row, ReadChange(row.previous));
+    if (row.change.attestation_number == number && row.change.successor) return row.change.successor;
+  }
+  return std::nullopt;
+}
+
+absl::StatusOr<std::set<uint64_t>> AuditIndex::PredecessorsOf(uint64_t number) const {
+  std::set<uint64_t> predecessors;
+  for (ChangeRow row{last_links_.at(number / kNumbersInIndexBlock)}; row.previous != 0;) {
+    ASSIGN_OR_RETURN(row, ReadChange(row.previous));
+    if (row.change.successor == number) predecessors.insert(row.change.attestation_number);
+  }
+  return predecessors;
 }
 
 absl::StatusOr<std::vector<Event>> AuditIndex::History(const std::vector<uint64_t>& numbers) const {

@@ -4,6 +4,8 @@
 
 #include <absl/status/statusor.h>
 
+#include <optional>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -38,6 +40,10 @@ class AuditIndex : public ledger::AttestationSource {
   absl::StatusOr<std::optional<ledger::BatchRef>> BatchOf(uint64_t number) const override;
   // Returns the events of the attestations with these numbers, exactly as a full replay of the ledger would find them.
   absl::StatusOr<std::vector<Event>> History(const std::vector<uint64_t>& numbers) const;
+  // Returns the attestation that has replaced this one, if any. `number` must be in the ledger.
+  absl::StatusOr<std::optional<uint64_t>> SuccessorOf(uint64_t number) const;
+  // Returns the attestations that this one has replaced. `number` must be in the ledger.
+  absl::StatusOr<std::set<uint64_t>> PredecessorsOf(uint64_t number) const;
 
  private:
   struct EntryRow {
@@ -46,7 +52,17 @@ class AuditIndex : public ledger::AttestationSource {
     Digest head{};
   };
 
+  struct ChangeRow {
+    uint64_t previous = 0;  // the position of the row before it in its list
+    uint64_t entry = 0;
+    ledger::StatusChange change{};
+  };
+
   absl::StatusOr<EntryRow> ReadEntry(uint64_t index) const;
+  absl::StatusOr<ChangeRow> ReadChange(uint64_t position) const;
+  // Appends a row to the list that ends at `last`, and updates `last`.
+  absl::Status AppendChange(uint64_t entry, const ledger::StatusChange& change, uint64_t& last);
+  absl::Status AppendIfLink(uint64_t entry, const ledger::StatusChange& change);
   absl::Status AddChangesOf(uint64_t number, std::vector<Event>& events) const;
 
   uint64_t started_ms_ = 0;
@@ -56,6 +72,8 @@ class AuditIndex : public ledger::AttestationSource {
   // For each block of attestation numbers, the position of its last change, or 0. Each change row links to the previous
   // change in the same block.
   std::vector<uint64_t> last_changes_;
+  // The same for a second copy of each replacement, which is listed in the block of its successor.
+  std::vector<uint64_t> last_links_;
   mutable ledger::BatchRef last_found_;
 };
 

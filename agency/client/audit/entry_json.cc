@@ -1,5 +1,6 @@
 #include "client/audit/entry_json.h"
 
+#include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -90,6 +91,12 @@ Json EntryJson(const ledger::EntryHeader& header, ledger::Verdict verdict, const
       entry["budgets"] = BudgetsJson(lookup->rules);
   }
   return entry;
+}
+
+std::string DecisionInWords(const Json& entry) {
+  // The details say what has changed, and the decision says only what holds from now on.
+  const std::string details = TextField(entry.value("action", Json::object()), "details");
+  return details.empty() ? TextField(entry, "decision") : absl::StrReplaceAll(details, {{"\n", " "}});
 }
 
 }  // namespace symbolon

@@ -25,4 +25,7 @@ enum class ShownChanges : uint8_t { kFirst, kAll };
 Json EntryJson(const ledger::EntryHeader& header, ledger::Verdict verdict, const Json& action,
                ShownChanges shown = ShownChanges::kFirst);
 
+// Says in one line what a decision has changed. `entry` comes from EntryJson. The result is empty for other entries.
+std::string DecisionInWords(const Json& entry);
+
 }  // namespace symbolon

@@ -1,8 +1,11 @@
 #include "client/past/past_status.h"
 
+#include <absl/time/time.h>
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <optional>
+#include <set>
 #include <utility>
 #include <vector>
 
@@ -22,6 +25,7 @@
 #include "client/verdict/validity.h"
 #include "client/verify/result_json.h"
 #include "identity/disclosed_commitment.h"
+#include "identity/travel_documents.h"
 
 namespace symbolon {
 namespace {
@@ -55,8 +59,20 @@ absl::StatusOr<std::vector<Event>> EventsOf(uint64_t number, const AuditIndex& i
   return events;
 }
 
+absl::Time MomentOfLedger(uint64_t time_ms) {
+  return absl::FromUnixMillis(static_cast<int64_t>(time_ms));
+}
+
+// A paper's last day is a day in this zone. ValidityOf reads its clock as UTC, so it gets the zone's wall clock.
+std::string_view LocalValidityOf(const identity::PresentationFacts& paper, uint64_t time_ms,
+                                 absl::TimeZone zone) {
+  const absl::Time shown =
+      absl::FromCivil(absl::ToCivilSecond(MomentOfLedger(time_ms), zone), absl::UTCTimeZone());
+  return ValidityOf(paper, static_cast<uint64_t>(absl::ToUnixMillis(std::max(shown, absl::UnixEpoch()))));
+}
+
 // Returns the status after all events up to this time.
-std::string StatusAt(const std::vector<Event>& events, uint64_t time_ms,
+std::string StatusAt(const std::vector<Event>& events, uint64_t time_ms, absl::TimeZone zone,
                      const identity::PresentationFacts* paper) {
   std::string status = "not_attested";
   bool issuer_is_suspended = false;
@@ -72,7 +88,7 @@ std::string StatusAt(const std::vector<Event>& events, uint64_t time_ms,
   }
   if (status != "valid") return status;
   if (issuer_is_suspended) return "issuer_suspended";
-  return paper != nullptr && ValidityOf(*paper, time_ms) == kHasExpired ? "expired" : status;
+  return paper != nullptr && LocalValidityOf(*paper, time_ms, zone) == kHasExpired ? "expired" : status;
 }
 
 // A verifier shows what the paper's statement says, so that must be true as well.
@@ -87,19 +103,48 @@ bool NamesBatch(const identity::Presentation& paper, const ArchivedEntry& entry,
 
 Json SpansOf(const std::vector<Event>& events, const Period& period,
              const identity::PresentationFacts* paper) {
-  constexpr uint64_t kUtcDayMs = 86'400'000;
-  // A paper expires at midnight in UTC, which may fall within a local day.
-  std::vector<uint64_t> times = {period.first_ms, period.last_ms / kUtcDayMs * kUtcDayMs};
+  // A paper expires at the zone's midnight, which falls within a day that was asked with another offset.
+  const absl::Time midnight =
+      absl::FromCivil(absl::ToCivilDay(MomentOfLedger(period.last_ms), period.zone), period.zone);
+  std::vector<uint64_t> times = {period.first_ms, static_cast<uint64_t>(absl::ToUnixMillis(midnight))};
   for (const Event& event : events) times.push_back(event.time_ms);
   std::ranges::sort(times);
   Json spans = Json::array();
   for (const uint64_t time_ms : times) {
     if (time_ms < period.first_ms || time_ms > period.last_ms) continue;
-    const std::string status = StatusAt(events, time_ms, paper);
+    const std::string status = StatusAt(events, time_ms, period.zone, paper);
     if (spans.empty() || spans.back().at("status") != status)
       spans.push_back({{"from", TimeText(time_ms)}, {"status", status}});
   }
   return spans;
+}
+
+// The ledger has a visa as a travel document, which has no attribute for its first day.
+bool MayBeVisa(const identity::RecordType& type, const Json& attributes) {
+  const std::string code = TextField(attributes, "document_code") + TextField(attributes, "mrz");
+  return type.name == "travel_document" &&
+         (code.empty() || identity::TravelKindOf(code) == identity::kVisaKind);
+}
+
+struct LinkedVersion {
+  uint64_t number = 0;
+  bool is_earlier = false;
+};
+
+// Returns the versions that lead to this one or follow from it, nearest first. The ledger's rules allow no circle.
+absl::StatusOr<std::vector<LinkedVersion>> LinkedVersionsOf(uint64_t number, const AuditIndex& index) {
+  std::vector<LinkedVersion> versions = {{number, /*is_earlier=*/true}, {number, /*is_earlier=*/false}};
+  for (size_t i = 0; i < versions.size(); ++i) {
+    if (versions[i].is_earlier) {
+      ASSIGN_OR_RETURN(const std::set<uint64_t> earlier, index.PredecessorsOf(versions[i].number));
+      for (const uint64_t one : earlier) versions.push_back({one, /*is_earlier=*/true});
+    } else {
+      ASSIGN_OR_RETURN(const std::optional<uint64_t> later, index.SuccessorOf(versions[i].number));
+      if (later) versions.push_back({*later, /*is_earlier=*/false});
+    }
+  }
+  versions.erase(versions.begin(), versions.begin() + 2);
+  return versions;
 }
 
 }  // namespace
@@ -107,13 +152,15 @@ Json SpansOf(const std::vector<Event>& events, const Period& period,
 Json PastStatus::Answer(uint64_t number, std::string_view status, bool is_complete) const {
   return {{"attestation", number},
           {"asked", period_.text},
+          {"time_zone", period_.zone.name()},
           {"from", TimeText(period_.first_ms)},
           {"until", TimeText(period_.last_ms)},
           {"status_then", status},
           {"complete", is_complete},
           {"known_until", TimeText(head_time_ms_)},
           {"spans", Json::array()},
-          {"history", Json::array()}};
+          {"history", Json::array()},
+          {"versions", Json::array()}};
 }
 
 absl::StatusOr<Json> PastStatus::DoubtAboutDate(const Event& event) const {
@@ -136,6 +183,37 @@ absl::StatusOr<Json> PastStatus::DoubtAboutDate(const Event& event) const {
 }
 
 absl::StatusOr<Json> PastStatus::Of(uint64_t number, const identity::PresentationFacts* paper) const {
+  ASSIGN_OR_RETURN(Json answer, OfVersion(number, paper));
+  if (answer.contains("issuer")) {
+    ASSIGN_OR_RETURN(answer["versions"], OtherVersionsOf(number));
+  }
+  return answer;
+}
+
+absl::StatusOr<Json> PastStatus::OtherVersionsOf(uint64_t number) const {
+  ASSIGN_OR_RETURN(const std::vector<LinkedVersion> linked, LinkedVersionsOf(number, index_));
+  std::vector<Json> versions;
+  for (const LinkedVersion& one : linked) {
+    // A paper shows the attributes of its own version only, so nothing is known about the expiry of another.
+    ASSIGN_OR_RETURN(Json version, OfVersion(one.number, nullptr));
+    version.erase("versions");
+    version["is_earlier"] = one.is_earlier;
+    version["applied"] = std::ranges::any_of(version.at("spans"), [](const Json& span) {
+      return span.at("status") != "not_attested" && span.at("status") != "replaced";
+    });
+    versions.push_back(std::move(version));
+  }
+  // The newest version says what has become of the document.
+  std::ranges::stable_sort(versions, {}, [](const Json& version) {
+    const bool is_newest = std::ranges::none_of(version.at("history"), [](const Json& event) {
+      return TextField(event, "what").starts_with("replaced");
+    });
+    return version.at("applied") == true ? 0 : is_newest ? 1 : 2;
+  });
+  return Json(versions);
+}
+
+absl::StatusOr<Json> PastStatus::OfVersion(uint64_t number, const identity::PresentationFacts* paper) const {
   ASSIGN_OR_RETURN(const std::vector<Event> events, EventsOf(number, index_, archive_));
   Json answer = Answer(number, "unknown", /*is_complete=*/false);
   for (const Event& event : events) {
@@ -149,7 +227,9 @@ absl::StatusOr<Json> PastStatus::Of(uint64_t number, const identity::Presentatio
     ASSIGN_OR_RETURN(const uint64_t next, archive_.FirstEntryFrom(period_.last_ms + 1));
     const uint64_t margin_ms = next <= archive_.size() ? 0 : ledger::kClocksDifferMs;
     const uint64_t known_ms = std::max(head_time_ms_, events.empty() ? 0 : events.back().time_ms);
-    const Json spans = SpansOf(events, {period_.first_ms, std::min(period_.last_ms, known_ms)}, paper);
+    Period known = period_;
+    known.last_ms = std::min(period_.last_ms, known_ms);
+    const Json spans = SpansOf(events, known, paper);
     answer = Answer(number, spans.size() == 1 ? TextField(spans[0], "status") : "changed",
                     period_.last_ms + margin_ms <= head_time_ms_);
     answer["spans"] = spans;
@@ -210,8 +290,9 @@ absl::StatusOr<Json> PastStatus::CompareWithLedger(const identity::Presentation&
   }
   ASSIGN_OR_RETURN(Json answer, Of(number, &facts));
   answer["attributes"] = attributes;
+  if (MayBeVisa(*facts.record_type, attributes)) answer["first_day_unknown"] = true;
   // An expiry is already in the status.
-  if (const std::string_view validity = ValidityOf(facts, period_.last_ms);
+  if (const std::string_view validity = LocalValidityOf(facts, period_.last_ms, period_.zone);
       !validity.empty() && validity != kHasExpired)
     answer["validity"] = validity;
   return answer;

@@ -39,6 +39,10 @@ class PastStatus {
 
  private:
   absl::StatusOr<Json> Of(uint64_t number, const identity::PresentationFacts* paper) const;
+  // The same without the field `versions`.
+  absl::StatusOr<Json> OfVersion(uint64_t number, const identity::PresentationFacts* paper) const;
+  // Returns the field `versions`: first those that applied at the time, then the newest, and then the nearest.
+  absl::StatusOr<Json> OtherVersionsOf(uint64_t number) const;
   absl::StatusOr<Json> CompareWithLedger(const identity::Presentation& paper, const BodySource& bodies) const;
   // Returns the answer's field `doubtful_date` if the event may have happened before the end of the period, although it
   // is dated after its start. Otherwise returns null.
@@ -62,7 +66,8 @@ ExitCode ExitCodeOfPastStatuses(const Json& statuses);
 
 // Returns the answers and their changes for a terminal.
 std::vector<std::string> PastStatusLines(const Audited& audit, const Json& statuses);
-// Returns a report for a printer, in lines of at most 78 characters.
+// Returns a report for a printer, in lines of at most 78 characters. Each answer fits one page, and a form feed
+// separates it from the evidence.
 std::string PastStatusText(const Audited& audit, const Json& statuses);
 
 }  // namespace symbolon

@@ -1,15 +1,19 @@
 // The report on a past status, for a court.
 
+#include <absl/time/time.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
+#include <set>
+#include <string>
 #include <vector>
 
 #include "base/sha256.h"
 #include "base/text_encoding.h"
 #include "client/audit/audit_report.h"
+#include "client/audit/period.h"
 #include "client/audit/report_page.h"
 #include "client/past/past_status.h"
 #include "client/trust/training.h"
@@ -18,15 +22,33 @@
 namespace symbolon {
 namespace {
 
-// Only a paper shows its first and last day. Without one, an eVisa that had ended must not be called valid.
-std::string PastStatusWords(const std::string& code, bool is_paper) {
-  if (code == "valid" && !is_paper) return "not revoked or suspended";
-  static const std::map<std::string, std::string> words = {
-      {"not_attested", "not attested"},
-      {"issuer_suspended", "attested by an issuer whom the members had suspended"},
-      {"expired", "attested, but expired"}};
-  const auto found = words.find(code);
-  return found == words.end() ? code : found->second;
+// With these limits, an answer fits one page. The evidence has the rest.
+constexpr size_t kSpansInAnswer = 4, kVersionsInAnswer = 3;
+
+// Below, `status` is one of the `statuses`, or one of its `versions`.
+bool IsAboutPaper(const Json& status) {
+  return status.contains("paper_sha256");
+}
+
+// Only a paper can show that its document had begun and not ended. Without that, an eVisa that had ended must not be called valid.
+bool MayBeCalledValid(const Json& status) {
+  return IsAboutPaper(status) && !status.contains("validity") && !status.contains("first_day_unknown");
+}
+
+// `time` is in UTC, like all times in the JSON.
+std::string InZoneOf(const Json& status, const std::string& time) {
+  const absl::StatusOr<absl::TimeZone> zone = ParseTimeZone(status.at("time_zone"));
+  const absl::StatusOr<Period> second = ParsePeriod(time);
+  if (!zone.ok() || !second.ok() || *zone == absl::UTCTimeZone()) return time;
+  return absl::FormatTime("%Y-%m-%d %H:%M:%S%Ez",
+                          absl::FromUnixMillis(static_cast<int64_t>(second->first_ms)), *zone);
+}
+
+std::string PastStatusWords(const Json& status, const std::string& code) {
+  if (code == "valid" && !MayBeCalledValid(status)) return "not revoked or suspended";
+  if (code == "not_attested") return status.contains("issuer") ? "not yet attested" : "not attested";
+  if (code == "issuer_suspended") return "attested by an issuer whom the members had suspended";
+  return code == "expired" ? "attested, but expired" : code;
 }
 
 std::string PastEventWords(const std::string& what) {
@@ -40,18 +62,22 @@ std::string PastEventWords(const std::string& what) {
 }
 
 std::string AskedTime(const Json& status) {
-  const std::string from = status.at("from"), until = status.at("until"), asked = status.at("asked");
-  if (from == until) return fmt::format("At {}{}", asked, asked == from ? "" : " (" + from + ")");
-  return fmt::format("During {} (from {} to {})", asked, from, until);
+  const std::string from = InZoneOf(status, status.at("from")), until = InZoneOf(status, status.at("until")),
+                    asked = status.at("asked"), zone = status.at("time_zone");
+  const std::string where = zone == "UTC" ? "" : " in the time zone " + zone;
+  if (from == until) return fmt::format("At {}{}{}", asked, where, asked == from ? "" : " (" + from + ")");
+  return fmt::format("During {}{} (from {} to {})", asked, where, from, until);
 }
 
 std::string PaperName(const Json& status) {
   return status.value("paper", "The paper");
 }
 
-std::string DescribeDoubtfulDate(const Json& doubt) {
+std::string DescribeDoubtfulDate(const Json& status) {
+  const Json& doubt = status.at("doubtful_date");
   return fmt::format("Entry {} is dated {}, but may have been made at any time since {}. {}",
-                     doubt.at("entry").dump(), TextField(doubt, "time"), TextField(doubt, "from"),
+                     doubt.at("entry").dump(), InZoneOf(status, doubt.at("time")),
+                     InZoneOf(status, doubt.at("from")),
                      doubt.at("cause") == "dated_ahead"
                          ? "A clock was wrong: the nodes had signed it, or an entry before it, well before "
                            "that entry's date."
@@ -60,8 +86,27 @@ std::string DescribeDoubtfulDate(const Json& doubt) {
                            "and was set back causes this.");
 }
 
+// Returns what follows "the attestation was".
+std::string DescribeSpans(const Json& status) {
+  const Json& spans = status.at("spans");
+  if (spans.empty()) return "of a status that is not known";
+  std::string text = (spans.size() > 1 ? "at first " : "") + PastStatusWords(status, spans[0].at("status"));
+  std::set<std::string> left_out;
+  for (size_t i = 1; i < spans.size(); ++i) {
+    const std::string words = PastStatusWords(status, spans[i].at("status"));
+    // The last span is always dated, because it says how the period ended.
+    if (spans.size() > kSpansInAnswer && i > 1 && i + 1 < spans.size()) {
+      left_out.insert(words);
+      continue;
+    }
+    if (!left_out.empty()) text += fmt::format(", then at times {}", fmt::join(left_out, ", at times "));
+    text += fmt::format(", and from {} {}", InZoneOf(status, spans[i].at("from")), words);
+  }
+  return text;
+}
+
 std::string DescribePastStatus(const Json& status) {
-  const std::string then = status.at("status_then");
+  const std::string then = status.at("status_then"), known_until = InZoneOf(status, status.at("known_until"));
   const uint64_t number = status.at("attestation");
   if (then == "not_this_record") {
     return fmt::format(
@@ -72,76 +117,123 @@ std::string DescribePastStatus(const Json& status) {
     return fmt::format(
         "{} names attestation {}, which this ledger did not have by {}. It is newer, altered, or of another "
         "network.",
-        PaperName(status), number, TextField(status, "known_until"));
+        PaperName(status), number, known_until);
   }
   if (status.contains("doubtful_date")) {
     return fmt::format(
         "{}, the status of attestation {} is not known, because the ledger's dates cannot be trusted. {} Ask "
-        "the "
-        "issuer when it acted.",
-        AskedTime(status), number, DescribeDoubtfulDate(status.at("doubtful_date")));
+        "the issuer when it acted.",
+        AskedTime(status), number, DescribeDoubtfulDate(status));
   }
   if (then == "unknown") {
     return fmt::format(
         "{}, the status of attestation {} is not known. The audited ledger reaches only to {}.",
-        AskedTime(status), number, TextField(status, "known_until"));
+        AskedTime(status), number, known_until);
   }
-  const bool is_complete = status.at("complete"), is_paper = status.contains("attributes");
-  std::string spans;
-  for (const Json& span : status.at("spans")) {
-    spans += spans.empty() ? PastStatusWords(span.at("status"), is_paper)
-                           : fmt::format(", and from {} {}", TextField(span, "from"),
-                                         PastStatusWords(span.at("status"), is_paper));
-  }
-  std::string text = fmt::format("{}, attestation {} was {}{}.", AskedTime(status), number,
-                                 then == "changed" ? "at first " : "", spans);
+  std::string text =
+      fmt::format("{}, attestation {} was {}.", AskedTime(status), number, DescribeSpans(status));
   if (status.at("history").empty()) text += " The ledger has no attestation with this number at all.";
-  if (!is_paper && !status.at("history").empty())
-    text +=
-        " A number alone does not tell whether the document had begun or expired, or had an earlier version.";
-  if (!is_complete) {
+  if (status.at("complete") == false) {
     text += fmt::format(
         " This is provisional, because the audited ledger reaches only to {}. Ask again two minutes or more "
         "after the time in question.",
-        TextField(status, "known_until"));
+        known_until);
   }
   if (status.contains("validity"))
     text += fmt::format(" Note about the paper: {}.", ValidityWords(TextField(status, "validity")));
+  if (status.contains("first_day_unknown"))
+    text += " The paper's code does not show when the document begins.";
   return text;
 }
 
-std::string DescribePastEvent(const Json& event) {
-  return fmt::format("{}{}: {} (entry {})", event.at("is_later") == true ? "LATER, " : "",
-                     TextField(event, "time"), PastEventWords(event.at("what")), event.at("entry").dump());
+std::string DescribeVersion(const Json& version) {
+  std::string text = fmt::format("{}, attestation {}, which at that time was {}.",
+                                 version.at("is_earlier") == true ? "It takes the place of an earlier version"
+                                                                  : "It has a later version",
+                                 version.at("attestation").dump(), DescribeSpans(version));
+  if (const Json& last = version.at("history").back(); last.at("is_later") == true)
+    text +=
+        fmt::format(" LATER, {}: {}.", InZoneOf(version, last.at("time")), PastEventWords(last.at("what")));
+  return text;
 }
 
-void TellPastHistory(const Json& history, ReportPage& page) {
-  for (const Json& event : history) {
+// Returns the answer for the attestation and its other versions, and what stays unknown.
+std::vector<std::string> AnswerParagraphs(const Json& status) {
+  std::vector<std::string> paragraphs = {DescribePastStatus(status)};
+  if (!status.contains("issuer")) return paragraphs;
+  const Json& versions = status.at("versions");
+  for (size_t i = 0; i < std::min(versions.size(), kVersionsInAnswer); ++i)
+    paragraphs.push_back(DescribeVersion(versions[i]));
+  if (versions.size() > kVersionsInAnswer)
+    paragraphs.push_back(
+        fmt::format("Further versions, which are listed below: {}.", versions.size() - kVersionsInAnswer));
+  if (!IsAboutPaper(status) || !versions.empty()) {
+    paragraphs.emplace_back(
+        "\"Not revoked or suspended\" does not mean valid. A number alone does not tell whose record it is, "
+        "or "
+        "whether the document had begun or expired.");
+  }
+  if (!versions.empty()) paragraphs.emplace_back("The ledger does not show how the versions differ.");
+  if (!status.at("spans").empty() && status.at("spans")[0].at("status") == "not_attested") {
+    paragraphs.emplace_back(
+        "\"Not yet attested\" does not mean invalid. A document may be older than its attestation, or have "
+        "an "
+        "earlier version that the ledger does not link to it.");
+  }
+  return paragraphs;
+}
+
+// Returns the status and its other versions, in the order of their numbers.
+std::vector<const Json*> AllVersionsOf(const Json& status) {
+  std::vector<const Json*> all = {&status};
+  for (const Json& version : status.at("versions")) all.push_back(&version);
+  std::ranges::sort(all, {}, [](const Json* one) { return one->at("attestation").get<uint64_t>(); });
+  return all;
+}
+
+std::string DescribePastEvent(const Json& status, const Json& event) {
+  return fmt::format("{}{}: {} (entry {})", event.at("is_later") == true ? "LATER, " : "",
+                     InZoneOf(status, event.at("time")), PastEventWords(event.at("what")),
+                     event.at("entry").dump());
+}
+
+void TellPastHistory(const Json& status, ReportPage& page) {
+  if (status.at("history").empty()) return;
+  page.Blank();
+  page.Paragraph(fmt::format("These are all changes of attestation {}:", status.at("attestation").dump()));
+  for (const Json& event : status.at("history")) {
     std::vector<std::string> signers;
     for (const Json& signer : event.at("signers")) {
       const uint64_t end = signer.value("valid_before", uint64_t{0});
       signers.push_back(fmt::format("key {} of {}{}", TextField(signer, "key"), TextField(signer, "agency"),
                                     end == 0 ? "" : fmt::format(" (not valid from entry {} on)", end)));
     }
-    page.Item(fmt::format("{}. The entry names {}. Its hash is {}", DescribePastEvent(event),
+    page.Item(fmt::format("{}. The entry names {}. Its hash is {}", DescribePastEvent(status, event),
                           fmt::join(signers, " and "), TextField(event, "hash")));
   }
 }
 
-void TellPastStatus(const Json& status, ReportPage& page) {
-  const bool is_paper = status.contains("paper_sha256");
-  page.Section(is_paper ? "A paper" : "Attestation " + status.at("attestation").dump());
-  page.Paragraph(DescribePastStatus(status));
-  if (is_paper) {
-    page.Blank();
-    page.Row("Paper", PaperName(status));
-    page.Row("Its code's hash", status.at("paper_sha256"));
-  }
+void TellPastAnswer(const Json& status, ReportPage& page) {
+  page.Section("The answer for attestation " + status.at("attestation").dump());
+  if (IsAboutPaper(status)) page.Row("Paper", PaperName(status));
   if (status.contains("issuer")) {
-    page.Blank();
     page.Row("Issuer", fmt::format("{}, {}", TextField(status, "issuer"), TextField(status, "issuer_name")));
     page.Row("Record type", status.at("record_type"));
   }
+  page.Row("Time zone", status.at("time_zone"));
+  if (const Json& history = status.at("history"); !history.empty())
+    page.Row("Last change", DescribePastEvent(status, history.back()));
+  for (const std::string& paragraph : AnswerParagraphs(status)) {
+    page.Blank();
+    page.Paragraph(paragraph);
+  }
+  page.Raw("\f");
+}
+
+void TellPastEvidence(const Json& status, ReportPage& page) {
+  page.Section("The evidence for attestation " + status.at("attestation").dump());
+  if (IsAboutPaper(status)) page.Row("Its code's hash", status.at("paper_sha256"));
+  page.Row("Known until", InZoneOf(status, status.at("known_until")));
   if (status.contains("attributes")) {
     page.Blank();
     page.Paragraph("The paper's code says this, and the ledger confirms it:");
@@ -152,10 +244,7 @@ void TellPastStatus(const Json& status, ReportPage& page) {
       page.Item(fmt::format("{}: {}", name, text));
     }
   }
-  if (status.at("history").empty()) return;
-  page.Blank();
-  page.Paragraph("These are all its changes up to the signed head:");
-  TellPastHistory(status.at("history"), page);
+  for (const Json* const version : AllVersionsOf(status)) TellPastHistory(*version, page);
 }
 
 void TellPastLimits(const Audited& audit, ReportPage& page) {
@@ -209,10 +298,10 @@ void TellPastHead(const Audited& audit, const Json& statuses, ReportPage& page) 
       "also a later one, begins with the same entries, and can ask again:");
   for (const Json& status : statuses) {
     page.Raw(fmt::format(
-        "\n    symbolon audit --bundle COPY --trust trust.json --since REPORT.json \\\n      {} --at '{}'\n",
-        status.contains("paper_sha256") ? "--paper PAPER"
-                                        : fmt::format("--number {}", status.at("attestation").dump()),
-        TextField(status, "asked")));
+        "\n    symbolon audit --bundle COPY --trust trust.json --since REPORT.json \\\n      {} --at '{}' "
+        "--time-zone {}\n",
+        IsAboutPaper(status) ? "--paper PAPER" : fmt::format("--number {}", status.at("attestation").dump()),
+        TextField(status, "asked"), TextField(status, "time_zone")));
   }
 }
 
@@ -224,8 +313,13 @@ std::vector<std::string> PastStatusLines(const Audited& audit, const Json& statu
     if (status.contains("attributes"))
       lines.push_back(fmt::format("{} is the record of attestation {}.", PaperName(status),
                                   status.at("attestation").dump()));
-    lines.push_back(DescribePastStatus(status));
-    for (const Json& event : status.at("history")) lines.push_back("  " + DescribePastEvent(event));
+    for (const std::string& paragraph : AnswerParagraphs(status)) lines.push_back(paragraph);
+    for (const Json* const version : AllVersionsOf(status)) {
+      if (!status.at("versions").empty())
+        lines.push_back(fmt::format("Attestation {}:", version->at("attestation").dump()));
+      for (const Json& event : version->at("history"))
+        lines.push_back("  " + DescribePastEvent(status, event));
+    }
   }
   for (const std::string& remark : RemarksOfAudit(audit)) lines.push_back(remark);
   lines.push_back(
@@ -245,8 +339,9 @@ std::string PastStatusText(const Audited& audit, const Json& statuses) {
   page.Paragraph(
       "Registry offices record in a common book (the ledger) that they have issued a document (an "
       "attestation), "
-      "and each later change of its status. All times are the ledger's, in UTC.");
-  for (const Json& status : statuses) TellPastStatus(status, page);
+      "and each later change of its status. All times are the ledger's.");
+  for (const Json& status : statuses) TellPastAnswer(status, page);
+  for (const Json& status : statuses) TellPastEvidence(status, page);
   TellPastLimits(audit, page);
   TellPastHead(audit, statuses, page);
   return page.Finish();

@@ -8,46 +8,37 @@ import { attestationAddress } from '../parts/ledger_addresses';
 import { AuditedUpTo } from '../parts/ledger_entry';
 import { addressParts, goTo } from '../parts/page_request';
 import { AttestationHistory, PastReport } from '../parts/past_report';
+import { OWN_ZONE, ZONES } from '../parts/time_zones';
 import { Trouble } from '../parts/trouble';
 import { dateOf } from '../parts/unusual_days';
 import { type Key, number, plainDigits, t } from '../words';
 
-const ZONES = [...new Set(['UTC', Intl.DateTimeFormat().resolvedOptions().timeZone, ...(Intl.supportedValuesOf?.('timeZone') ?? [])])];
-
-/** Returns an offset such as "+07:00", which the zone has when its clocks show that time. */
-function offsetOf(timeZone: string, day: string, clock: string): string {
-  const shown = Date.parse(`${day}T${clock || '12:00'}Z`);
-  const aheadAt = (ms: number) => Date.parse(`${new Date(ms).toLocaleString('sv', { timeZone }).replace(' ', 'T')}Z`) - ms;
-  const ahead = aheadAt(shown - aheadAt(shown));
-  return (ahead < 0 ? '-' : '+') + new Date(Math.abs(ahead)).toISOString().slice(11, 16);
-}
-
 export function Attestation() {
-  const [, attestation = '', askedAt = ''] = addressParts();
-  const [typed, setTyped] = useState({ number: attestation, day: '', clock: '', zone: 'UTC' });
+  const [, attestation = '', askedAt = '', askedZone = 'UTC'] = addressParts();
+  const [typed, setTyped] = useState({ number: attestation, day: '', clock: '', zone: OWN_ZONE });
   const [answer, setAnswer] = useState<{ audit: Json; file?: string }>();
   const [job, setJob] = useState<Job>();
   const { busy, error, setError, attempt } = useAttempt(attestation !== '');
 
   // Without a time, only the history is shown.
-  const ask = async (about: Record<string, string | string[]>, at: string, papers: string[] = []) => {
+  const ask = async (about: Record<string, string | string[]>, at: string, timeZone: string, papers: string[] = []) => {
     setAnswer(undefined);
     const file = at ? newFile('json') : undefined;
-    const [audit] = (await run({ command: 'audit', options: { ...about, at: at || dateOf(Date.now()), ...(file && { report: file }) } }, setJob)).objects;
+    const [audit] = (await run({ command: 'audit', options: { ...about, at: at || dateOf(Date.now()), 'time-zone': timeZone, ...(file && { report: file }) } }, setJob)).objects;
     if (!audit.ok) throw new DeskError('', 'DATA_LOSS', 'not_sound');
     papers.forEach((name, i) => (audit.statuses[i].paper = name));
     setAnswer({ audit, file });
   };
-  useEffect(() => void (attestation && attempt(() => ask({ number: attestation }, decodeURIComponent(askedAt)))), []);
+  useEffect(() => void (attestation && attempt(() => ask({ number: attestation }, decodeURIComponent(askedAt), decodeURIComponent(askedZone)))), []);
   if (answer?.file) return <PastReport audit={answer.audit} file={answer.file} />;
 
   const { day, clock, zone } = typed;
-  const typedTime = () => day && day + (clock && 'T' + clock) + (zone === 'UTC' ? '' : offsetOf(zone, day, clock));
+  const typedTime = () => day && day + (clock && 'T' + clock);
   const submit = (event: Event) => {
     event.preventDefault();
     // Pages write numbers with separators, and people copy them.
     const digits = plainDigits(typed.number).replace(/[\s,.٬]/g, '');
-    if (/^\d{1,15}$/.test(digits)) goTo(attestationAddress(Number(digits), typedTime()));
+    if (/^\d{1,15}$/.test(digits)) goTo(attestationAddress(Number(digits), typedTime(), zone));
     else setError(new Error(t('past.no_number')));
   };
   const choosePaper = (input: HTMLInputElement) =>
@@ -59,7 +50,7 @@ export function Attestation() {
       // A page without a code is an error, because the report would otherwise seem to cover it.
       const papers = await papersInFile(file);
       const paper = await Promise.all(papers.map((one) => send(firstCode([one]), 'txt')));
-      await ask({ paper }, typedTime(), papers.map(({ from }) => from));
+      await ask({ paper }, typedTime(), zone, papers.map(({ from }) => from));
     });
   const bind = (name: keyof typeof typed) => ({ value: typed[name], onInput: (e: Event) => setTyped((now) => ({ ...now, [name]: (e.target as HTMLInputElement).value })) });
   const enter = (label: Key, name: keyof typeof typed, type: string) => (

@@ -12,5 +12,6 @@ export const filterInAddress = (part: string): EntryFilter => filledIn((name) =>
 
 export const entryAddress = (entry: number) => `entries/${entry}`;
 
-/** With `at`, this is the address of the report on that day or time. */
-export const attestationAddress = (attestation: number | string, at = '') => `attestation/${attestation}${at && '/' + encodeURIComponent(at)}`;
+/** With `at`, this is the address of the report on that day or time in `zone`. */
+export const attestationAddress = (attestation: number | string, at = '', zone = 'UTC') =>
+  `attestation/${attestation}${at && `/${encodeURIComponent(at)}/${encodeURIComponent(zone)}`}`;

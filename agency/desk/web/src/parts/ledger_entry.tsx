@@ -7,6 +7,7 @@ import { Folded } from './folded';
 import { Heading } from './heading';
 import { attestationAddress, entriesAddress, entryAddress } from './ledger_addresses';
 import { agencyInSentence, type Entry, entryInWords, happened, lookupInWords, purposeInWords, type Signer } from './ledger_words';
+import { timeIn } from './time_zones';
 import { InEnglish, Trouble } from './trouble';
 
 export const Fact = ({ name, children }: { name: ComponentChildren; children: ComponentChildren }) => (
@@ -22,7 +23,9 @@ export const Hash = ({ of }: { of: string }) => (
   </code>
 );
 
-export const EntryLink = ({ entry, time }: { entry: number; time: string }) => <a href={'#' + entryAddress(entry)}>{t('ledger.when', { entry: number(entry), time: zonedTime(time) })}</a>;
+export const EntryLink = ({ entry, time, zone = 'UTC' }: { entry: number; time: string; zone?: string }) => (
+  <a href={'#' + entryAddress(entry)}>{t('ledger.when', { entry: number(entry), time: timeIn(zone, time) })}</a>
+);
 
 export const EntrySentence = ({ entry }: { entry: Entry }) => (
   <>
@@ -105,7 +108,7 @@ function Proof({ entry }: { entry: Json }) {
 
 export function EntryPage({ index }: { index: string }) {
   const { value: entry, busy, error } = useLoad(async () => (await run({ command: 'ledger show', words: [index], options: { cached: true } })).objects[0] as Entry & Record<string, Json>);
-  const technical = [entry?.decision, entry?.rejected_because].filter(Boolean).join('\n');
+  const technical = [entry?.action?.details ?? entry?.decision, entry?.rejected_because].filter(Boolean).join('\n');
   return (
     <div class="entry" aria-busy={busy}>
       <section>

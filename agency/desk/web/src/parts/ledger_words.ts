@@ -9,6 +9,8 @@ export interface Action {
   node?: string;
   address?: string;
   liars?: number;
+  /** What has changed, in the command's English sentence. */
+  details?: string;
 }
 
 export interface Signer {
@@ -56,7 +58,40 @@ export function happened(what: string): string {
   return successor ? t('ledger.replaced_by', { number: number(Number(successor[1])) }) : t(`ledger.was.${what}` as Key);
 }
 
-export function changeInWords({ kind, agency = '', name = '', node = '', address = '', liars = 0 }: Action): string {
+// The clauses of the command's sentence, as core/ledger/entries/action_words.cc writes them. An audit's state keeps that sentence
+// and not the registry before it, so the sentence itself is translated.
+const CLAUSES: Record<string, RegExp> = {
+  key_ends: /batch key (?<key>\d+) \(\w+\) ends/g,
+  key_is_new: /batch key (?<key>\d+) \(\w+\) is new/g,
+  client_ends: /the (?<role>\w+) with the key (?<key>\w+) is let in no more/g,
+  client_is_new: /\ba (?<role>\w+) with the key (?<key>\w+) is let in/g,
+  steward_ends: /(?<key>\S+\/\d+) \(\w+\) decides nothing any more/g,
+  steward_is_new: /(?<key>\S+\/\d+) \(\w+\) decides with the others/g,
+  authority: /its certificate authority is replaced/g,
+  name: /its name is /g,
+  types: /; until now it issues/g,
+};
+// One decision can add hundreds of offices. The entry's page has them all.
+const MOST_CLAUSES = 6;
+
+function clausesInWords({ details = '', name = '' }: Action): string {
+  const clauses = Object.entries(CLAUSES).flatMap(([clause, pattern]) =>
+    [...details.matchAll(pattern)].map(({ groups: { key = '', role = '' } = {} }) =>
+      t(`change.${clause}` as Key, { key: isolated(key), role: word('change.role', role), name: isolated(name) }),
+    ),
+  );
+  const more = clauses.splice(MOST_CLAUSES).length;
+  return [...clauses, ...(more > 0 ? [t('change.more', { count: number(more) })] : [])].join(t('change.separator'));
+}
+
+export function changeInWords(action: Action): string {
+  const changes = clausesInWords(action);
+  if (!changes) return kindInWords(action);
+  const sentence = t('change.sentence', { changes });
+  return action.kind === 'change_agency' ? `${agencyInSentence(action.agency!)}: ${sentence}` : `${kindInWords(action)} (${changes})`;
+}
+
+function kindInWords({ kind, agency = '', name = '', node = '', address = '', liars = 0 }: Action): string {
   return t(`decision.${kind}` as Key, {
     agency: kind === 'admit_agency' ? isolated(agency) : agencyInSentence(agency),
     name: isolated(name),
