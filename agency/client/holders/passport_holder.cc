@@ -5,6 +5,7 @@
 #include <absl/strings/str_split.h>
 
 #include <algorithm>
+#include <span>
 
 #include "identity/canonical/latin_name.h"
 #include "identity/canonical/mrz.h"
@@ -69,20 +70,23 @@ Agreement CompareNames(const WrittenName& a, const WrittenName& b) {
                                                                           : Agreement::kSimilar;
 }
 
+// The division is a guess, so it must end the family name exactly where the other name does.
+Agreement CompareAsDivided(const WrittenName& divided, const WrittenName& other) {
+  const bool is_same = divided.Letters() == other.Letters() &&
+                       absl::StrJoin(divided.family, "") == absl::StrJoin(other.family, "");
+  return is_same ? Agreement::kSame : CompareAsCut(other, divided);
+}
+
 // An undivided name may begin with the family name or with the given names, so each division is tried in both orders.
 Agreement CompareWithDivisions(const WrittenName& whole, const WrittenName& other) {
   Agreement best = Agreement::kDiffers;
   if (!whole.given.empty() || other.given.empty() || whole.MayBeCut()) return best;
-  for (auto middle = whole.family.begin(); middle != whole.family.end(); ++middle) {
-    if (middle == whole.family.begin()) continue;
-    WrittenName divided = whole;
-    divided.family.assign(whole.family.begin(), middle);
-    divided.given.assign(middle, whole.family.end());
-    for (int order = 0; order < 2; ++order, std::swap(divided.family, divided.given)) {
-      const bool is_same = divided.Letters() == other.Letters() &&
-                           absl::StrJoin(divided.family, "") == absl::StrJoin(other.family, "");
-      best = std::min(best, is_same ? Agreement::kSame : CompareAsCut(other, divided));
-    }
+  const std::span<const std::string> words = whole.family;
+  for (size_t count = 1; count < words.size(); ++count) {
+    const std::string front = absl::StrJoin(words.first(count), " ");
+    const std::string back = absl::StrJoin(words.subspan(count), " ");
+    best = std::min({best, CompareAsDivided({{front, back}, whole.field}, other),
+                     CompareAsDivided({{back, front}, whole.field}, other)});
   }
   return best;
 }
