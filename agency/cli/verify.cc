@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
+#include <optional>
+
 #include "cli/office.h"
 #include "client/files.h"
 #include "client/judge/check_seal.h"
 #include "client/verdict/validity.h"
-#include "client/verify/unconfirmed.h"
-#include "office/certificate/words.h"
+#include "office/certificate/whole_name.h"
 
 namespace symbolon::cli {
 namespace {
@@ -40,30 +42,21 @@ std::string_view DoubtInWords(PaperReason reason) {
   return reason == PaperReason::kRecordExpired ? "EXPIRED" : "NOT KNOWN TO BE VALID NOW";
 }
 
-// Prints "Title: Child (a; b), Mother (c)", or nothing without lines.
-void PrintLines(const Console& console, std::string_view title, const std::vector<UnconfirmedLine>& lines) {
-  const auto english = [](std::string_view key) { return office::WordFor(key, office::kLanguages[0]); };
-  std::vector<std::string> sections;
-  for (auto line = lines.begin(); line != lines.end();) {
-    const std::string_view section = line->section;
-    std::vector<std::string> labels;
-    for (; line != lines.end() && line->section == section; ++line) {
-      labels.push_back(
-          fmt::format("{}{}", english(line->label), line->confirmed == Confirmed::kPart ? ", in part" : ""));
-    }
-    sections.push_back(fmt::format("{} ({})", english(section), fmt::join(labels, "; ")));
-  }
-  if (!sections.empty()) console.Line(fmt::format("  {}: {}", title, fmt::join(sections, ", ")));
+// The label of a disclosed attribute. Nothing for the absent given names of somebody who has a whole name.
+std::optional<std::string> LabelOf(const identity::PresentationFacts& facts, std::string_view attribute) {
+  const std::optional<std::string_view> person = office::PersonNamedBy(attribute);
+  if (!person || !office::ShowsWholeName(facts, *person)) return std::string(attribute);
+  const office::NameAttributes name = office::NameAttributesOf(*person);
+  if (!attribute.starts_with(name.family)) return std::nullopt;
+  return name.whole + std::string(attribute.substr(name.family.size()));
 }
 
-void PrintUnconfirmed(const Console& console, const identity::PresentationFacts& facts) {
-  std::vector<UnconfirmedLine> latin, others;
-  for (const UnconfirmedLine& line : UnconfirmedLines(facts)) {
-    (line.confirmed == Confirmed::kLatin ? latin : others).push_back(line);
-  }
-  PrintLines(console, "Not confirmed, if the paper has them", others);
-  PrintLines(console, "Confirmed only in Latin letters", latin);
-  console.Line("  A paper does not prove who holds it, nor that the person is alive.");
+void PrintWhatToCompare(const Console& console, const identity::PresentationFacts& facts, bool is_paper) {
+  const bool shows_number = std::ranges::any_of(
+      facts.attributes, [](const auto& a) { return a.value && a.slot->name.ends_with("_number"); });
+  console.Line("  Only the lines above are confirmed. Compare them with the paper and the person.");
+  if (shows_number) console.Line("  Ignore spaces and punctuation within a number.");
+  if (is_paper) console.Line("  A paper does not prove who holds it, nor that the person is alive.");
 }
 
 // Whether the attribute says who the record is about. A marriage is about both parties.
@@ -117,10 +110,11 @@ void Print(const Console& console, const PresentationResult& result, bool is_pap
   };
   const auto attributes = [&](bool of_person) {
     for (const auto& a : f.attributes) {
-      if (NamesThePerson(a) != of_person) continue;
+      const std::optional<std::string> label = LabelOf(f, a.slot->name);
+      if (!label || NamesThePerson(a) != of_person) continue;
       const bool is_visa = a.slot->name == "document_code" && a.value && a.value->starts_with('V');
-      line(a.slot->name, (a.value ? Shown(*a.slot, a.value) : "(none in the record)") +
-                             (is_visa ? " (a visa, not a passport)" : ""));
+      line(*label, (a.value ? Shown(*a.slot, a.value) : "(none in the record)") +
+                       (is_visa ? " (a visa, not a passport)" : ""));
     }
   };
   attributes(/*of_person=*/true);
@@ -142,10 +136,11 @@ void Print(const Console& console, const PresentationResult& result, bool is_pap
                           : "not known");
   if (f.revoked_at_ms) line("revoked", TimeText(*f.revoked_at_ms));
   if (result.answer() != Answer::kNotVerified) {
-    console.Line(is_printed ? "  Compare these lines with the paper and the person. Ignore spaces and "
-                              "punctuation within a number."
-                            : "  Compare these lines with the person.");
-    if (is_paper && is_printed) PrintUnconfirmed(console, f);
+    if (is_printed) {
+      PrintWhatToCompare(console, f, is_paper);
+    } else {
+      console.Line("  Only the lines above are confirmed. Compare them with the person.");
+    }
   }
   if (f.holder_silent) {
     console.Note(

@@ -6,7 +6,7 @@
 
 namespace symbolon::cli {
 
-// Of a paper that somebody shows, it also says how that ends, and which printed lines are not confirmed.
+// Of a paper that somebody shows, it also says how that ends, and that it does not prove who holds it.
 // `fits_passport` adds to a green headline that the paper was compared with a passport.
 void Print(const Console& console, const identity::PresentationResult& result, bool is_paper = false,
            bool is_printed = true, bool fits_passport = false);

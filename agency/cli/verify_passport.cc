@@ -3,12 +3,18 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <functional>
+#include <optional>
 #include <string>
+#include <string_view>
+#include <vector>
 
+#include "cli/office.h"
 #include "cli/verify.h"
 #include "client/files.h"
 #include "identity/travel_documents.h"
+#include "office/certificate/whole_name.h"
 
 namespace symbolon::cli {
 namespace {
@@ -54,7 +60,60 @@ std::string PassportCheckInWords(const std::optional<identity::PresentationResul
                      check->reason.sentence());
 }
 
+struct ComparedLine {
+  std::string_view label;  // as in the lists of differences
+  std::string on_paper, in_passport;
+};
+
+// `check` is the passport's own verdict, if one was asked for.
+void PrintColumns(const Console& console, std::string_view paper, const std::vector<ComparedLine>& lines,
+                  const std::vector<std::string_view>& differences, const passports::Zone& passport,
+                  const std::optional<identity::PresentationResult>& check) {
+  size_t width = paper.size();
+  for (const ComparedLine& line : lines) width = std::max(width, line.on_paper.size());
+  console.Line(fmt::format("  {:<24} {:<{}}   {}", "", paper, width, passport.kind));
+  for (const auto& [label, on_paper, in_passport] : lines) {
+    const bool differs = std::ranges::count(differences, label) > 0;
+    console.Line(fmt::format("{} {:<24} {:<{}}   {}", differs ? '!' : ' ',
+                             fmt::format("{}{}", label, differs ? " differs" : ""), on_paper, width,
+                             in_passport));
+  }
+  PrintPassportLine(console, "passport shown",
+                    fmt::format("{} of {}{}", passport.number, passport.issuing_state,
+                                passport.kind == identity::kPassportKind ? "" : ", which is NO PASSPORT"));
+  PrintPassportLine(console, "the passport itself", PassportCheckInWords(check));
+}
+
+std::string JoinedName(const std::string& family, const std::string& given) {
+  return family + (family.empty() || given.empty() ? "" : ", ") + given;
+}
+
+std::vector<ComparedLine> HolderLines(const identity::PresentationFacts& facts, std::string_view party,
+                                      const passports::Zone& passport) {
+  // Latin letters come first, because the passport has no others.
+  const auto shown = [&](const std::string& name) -> std::string {
+    for (const std::string& wanted : {name + "_latin", name}) {
+      for (const identity::DisclosedAttribute& attribute : facts.attributes) {
+        if (attribute.value && attribute.slot->name == wanted) return Shown(*attribute.slot, attribute.value);
+      }
+    }
+    return "(not shown)";
+  };
+  const std::string person = party.empty() ? "" : fmt::format("{}_", party);
+  const office::NameAttributes name = office::NameAttributesOf(person);
+  const std::string given = office::ShowsWholeName(facts, person) ? "" : shown(name.given);
+  return {
+      {"name", JoinedName(shown(name.family), given), JoinedName(passport.family_name, passport.given_name)},
+      {"birth_date", shown(person + "birth_date"), passport.birth_date},
+      {"sex", shown(person + "sex"), passport.sex}};
+}
+
 }  // namespace
+
+void PrintNameIn(const Console& console, const passports::Zone& zone) {
+  PrintPassportLine(console, zone.given_name.empty() ? "name" : "family_name", zone.family_name);
+  PrintPassportLine(console, "given_name", zone.given_name);
+}
 
 void PrintPassport(const Console& console, const identity::PresentationResult& result,
                    const passports::Zone& zone, const passports::Finding& finding, bool chip_accepted) {
@@ -66,8 +125,7 @@ void PrintPassport(const Console& console, const identity::PresentationResult& r
                                : "  As read, and not confirmed:");
   }
   line(zone.kind, fmt::format("{} of {}", zone.number, zone.issuing_state));
-  line("family_name", zone.family_name);
-  line("given_name", zone.given_name);
+  PrintNameIn(console, zone);
   line("birth_date", zone.birth_date);
   line("sex", zone.sex);
   line("nationality", zone.nationality);
@@ -104,13 +162,21 @@ void PrintPassport(const Console& console, const identity::PresentationResult& r
   }
 }
 
-void PrintPassportBeside(const Console& console, const passports::Zone& zone,
-                         const std::optional<identity::PresentationResult>& check) {
-  PrintPassportLine(
-      console, "passport shown",
-      fmt::format("{} of {}: {}, {}, {}, {}, {}", zone.number, zone.issuing_state, zone.family_name,
-                  zone.given_name, zone.birth_date, zone.sex, zone.nationality));
-  PrintPassportLine(console, "the passport itself", PassportCheckInWords(check));
+void PrintVisaBesidePassport(const Console& console, const seals::CheckedSeal& seal) {
+  const auto& [visa, terms] = *seal.document;
+  const passports::Zone& passport = *seal.passport;
+  std::vector<std::string_view> differences = seal.differences.decisive;
+  differences.insert(differences.end(), seal.differences.doubtful.begin(), seal.differences.doubtful.end());
+  PrintColumns(console, "visa",
+               {{"name", JoinedName(visa.family_name, visa.given_name),
+                 JoinedName(passport.family_name, passport.given_name)},
+                {"birth_date", visa.birth_date, passport.birth_date},
+                {"sex", visa.sex, passport.sex},
+                {"nationality", visa.nationality, passport.nationality},
+                {"passport_number", terms->passport_number, passport.number},
+                {"passport_state", terms->passport_state.empty() ? "(not shown)" : terms->passport_state,
+                 passport.issuing_state}},
+               differences, passport, seal.passport_check);
 }
 
 void PrintHolder(const Console& console, const identity::PresentationResult& result,
@@ -125,9 +191,11 @@ void PrintHolder(const Console& console, const identity::PresentationResult& res
                      "born on that day passes too."
                    : "  It does not show the same person as this passport. Names can change.");
   line(match.matches ? "who fits" : "who comes closest", std::string(match.party));
-  line("differences", fmt::to_string(fmt::join(match.differences, ", ")));
   line("not disclosed", fmt::to_string(fmt::join(match.not_disclosed, ", ")));
-  PrintPassportBeside(console, *holder.passport, holder.passport_check);
+  if (result.facts) {
+    PrintColumns(console, "certificate", HolderLines(*result.facts, match.party, *holder.passport),
+                 match.differences, *holder.passport, holder.passport_check);
+  }
   if (holder.passport_has_expired) line("passport's last day", holder.passport->expiry_date + " (EXPIRED)");
 }
 

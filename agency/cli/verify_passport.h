@@ -3,6 +3,7 @@
 
 #include "cli/console.h"
 #include "client/judge/certificate_holder.h"
+#include "client/judge/check_seal.h"
 #include "client/passports/passport.h"
 
 namespace symbolon::cli {
@@ -11,9 +12,11 @@ namespace symbolon::cli {
 void PrintPassport(const Console& console, const identity::PresentationResult& result,
                    const passports::Zone& zone, const passports::Finding& finding, bool chip_accepted);
 
-// Prints the passport that a visa or a certificate was compared with. `check` is its own verdict, if one was asked for.
-void PrintPassportBeside(const Console& console, const passports::Zone& zone,
-                         const std::optional<identity::PresentationResult>& check);
+// Prints the lines with a zone's name. A name without given names is not called a family name.
+void PrintNameIn(const Console& console, const passports::Zone& zone);
+
+// Prints a visa and the passport that it was compared with in two columns. `seal` must have both.
+void PrintVisaBesidePassport(const Console& console, const seals::CheckedSeal& seal);
 
 // Prints how a certificate compares with a passport. `result` is the verdict on both.
 void PrintHolder(const Console& console, const identity::PresentationResult& result,

@@ -32,12 +32,16 @@ void PrintSealedDocument(const Console& console, const seals::CheckedSeal& seal,
   const auto& [zone, terms] = *seal.document;
   line(terms ? "visa" : "emergency document", fmt::format("{} of {}", zone.number, zone.issuing_state));
   if (terms) line("category", terms->category);
-  line("family_name", zone.family_name);
-  line("given_name", zone.given_name);
-  line("birth_date", zone.birth_date);
+  const bool has_passport = terms && seal.passport;
+  if (has_passport) {
+    PrintVisaBesidePassport(console, seal);
+  } else {
+    PrintNameIn(console, zone);
+    line("birth_date", zone.birth_date);
+    line("sex", zone.sex);
+    line("nationality", zone.nationality);
+  }
   line("issuer", issuer);
-  line("sex", zone.sex);
-  line("nationality", zone.nationality);
   if (terms)
     line("first day", terms->valid_from.empty() ? "not in the seal: read it on the visa" : terms->valid_from);
   line("last day",
@@ -49,9 +53,9 @@ void PrintSealedDocument(const Console& console, const seals::CheckedSeal& seal,
                   : terms->entries == 0 ? "multiple"
                                         : fmt::format("{}, not counted here", *terms->entries));
   line("stay", StayInWords(terms->stay));
+  if (has_passport) return;
   line("for the passport",
        terms->passport_number + (terms->passport_state.empty() ? "" : " of ") + terms->passport_state);
-  if (seal.passport) PrintPassportBeside(console, *seal.passport, seal.passport_check);
 }
 
 }  // namespace

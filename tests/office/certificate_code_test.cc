@@ -110,6 +110,17 @@ TEST(CertificateCode, ConfirmsTheParentsOfAChildAndTheDateOfADeathOrMarriage) {
             "dissolution_date dissolution_kind ");
 }
 
+TEST(CertificateCode, ProvesThatAParentHasAWholeName) {
+  identity::Record birth = SampleRecords("births_tha")[1];
+  const auto clear = [&](const char* name) {
+    birth.values[identity::FindSlot(*birth.type, name)->number].reset();
+  };
+  for (const char* const name : {"mother_given_name", "mother_given_name_latin"}) clear(name);
+  EXPECT_THAT(ShownOf(birth), testing::HasSubstr("mother_family_name_latin mother_given_name_latin "));
+  clear("mother_family_name_latin");
+  EXPECT_THAT(ShownOf(birth), testing::HasSubstr("mother_family_name mother_given_name "));
+}
+
 TEST(CertificateCode, GrowsBeforeItDropsAPromisedLine) {
   const TemporaryFolder folder;
   Templates templates;

@@ -12,6 +12,7 @@
 #include "identity/present.h"
 #include "identity/travel_documents.h"
 #include "office/certificate/code_path.h"
+#include "office/certificate/whole_name.h"
 
 namespace symbolon::office {
 namespace {
@@ -88,21 +89,32 @@ std::vector<std::string> IndispensableNames(const identity::Record& record) {
   return names;
 }
 
-// Returns what a comparison with a passport needs, by importance.
-std::vector<std::string> NamesForPassport(const identity::Record& record) {
+// A single name fits a passport, and is not called a family name, only if the code proves that there is no other.
+void AddAbsentGivenName(const identity::Record& record, std::string_view person,
+                        std::vector<std::string>& names) {
+  const auto has = [&](const std::string& name) { return ValueIn(record, name).has_value(); };
+  const NameAttributes name = NameAttributesOf(person);
+  if (has(name.given + "_latin") || has(name.family) == has(name.given)) return;
+  if (has(name.family + "_latin")) {
+    names.push_back(name.given + "_latin");
+  } else if (has(name.family)) {
+    names.push_back(name.given);
+  }
+}
+
+// Returns what a comparison with a passport or with the printed names needs, by importance.
+std::vector<std::string> NamesForComparison(const identity::Record& record) {
   std::vector<std::string> names = {"party_1_birth_date", "party_2_birth_date", "party_1_family_name_after",
                                     "party_2_family_name_after"};
   std::erase_if(names, [&](const std::string& name) { return !ValueIn(record, name); });
   for (const std::string person : {"", "party_1_", "party_2_"}) {
-    const auto has = [&](const char* name) { return ValueIn(record, person + name).has_value(); };
-    // A single name fits only if the code proves that there is no other.
-    if (has("family_name_latin") && !has("given_name_latin") && has("family_name") != has("given_name"))
-      names.push_back(person + "given_name_latin");
+    AddAbsentGivenName(record, person, names);
     // MUELLER fits MULLER only beside Müller.
     for (const char* const name : {"family_name", "given_name"}) {
       if (passports::LatinSpellings(record.Get(person + name)).size() > 1) names.push_back(person + name);
     }
   }
+  for (const char* const parent : {"mother_", "father_"}) AddAbsentGivenName(record, parent, names);
   return names;
 }
 
@@ -129,10 +141,10 @@ absl::Status AddWhatFits(const identity::Credential& credential, const char* gro
   return absl::OkStatus();
 }
 
-// Adds each of NamesForPassport to `names` and `text` if the square still allows error correction M.
-absl::Status AddForPassport(const identity::Credential& credential, double side,
-                            std::vector<std::string>& names, std::string& text) {
-  for (const std::string& name : NamesForPassport(credential.record)) {
+// Adds each of NamesForComparison to `names` and `text` if the square still allows error correction M.
+absl::Status AddForComparison(const identity::Credential& credential, double side,
+                              std::vector<std::string>& names, std::string& text) {
+  for (const std::string& name : NamesForComparison(credential.record)) {
     if (std::ranges::count(names, name) > 0) continue;
     names.push_back(name);
     ASSIGN_OR_RETURN(std::string longer, TextShowing(credential, names));
@@ -168,7 +180,7 @@ absl::StatusOr<CertificateCode> CodeOf(const identity::Credential& credential, d
     code.text.clear();
     RETURN_IF_ERROR(AddWhatFits(credential, attributes.promised, shown, code.text));
   }
-  if (!code.is_weak) RETURN_IF_ERROR(AddForPassport(credential, side, shown, code.text));
+  if (!code.is_weak) RETURN_IF_ERROR(AddForComparison(credential, side, shown, code.text));
   RETURN_IF_ERROR(AddWhatFits(credential, attributes.further, shown, code.text));
   for (std::string& name : promised) {
     if (std::ranges::count(shown, name) == 0) code.left_out.push_back(std::move(name));

@@ -6,6 +6,7 @@
 #include "identity/display/sections.h"
 #include "office/certificate/code_text.h"
 #include "office/certificate/svg_tree.h"
+#include "office/certificate/whole_name.h"
 
 namespace symbolon::office {
 namespace {
@@ -179,13 +180,13 @@ class MasterPageWriter {
          fmt::format(" font-family=\"{}\" font-size=\"2.1\"", kSans));
   }
 
-  // Without given names, the place of the family name holds the whole name.
+  // A template serves all records, so it has both labels of a name.
   void RowLabel(const identity::CertificateRow& row) {
     constexpr double kWidth = kValueColumn - kLeft - kGap;
     if (row.label != "family_name") return Label(kLeft, kWidth, row.label);
-    const std::string_view person = row.value.substr(1, row.value.find(row.label) - 1);
+    const std::string given = NameAttributesOf(row.value.substr(1, row.value.find(row.label) - 1)).given;
     for (const auto& [condition, label] : {std::pair("if", "family_name"), {"unless", "name"}}) {
-      out_ += fmt::format("<g data-{0}=\"{{{1}given_name, {1}given_name_latin}}\">\n", condition, person);
+      out_ += fmt::format("<g data-{0}=\"{{{1}, {1}_latin}}\">\n", condition, given);
       Label(kLeft, kWidth, label);
       out_ += "</g>\n";
     }
