@@ -8,6 +8,7 @@ import { test } from 'node:test';
 import { film, withCamera } from './camera.mjs';
 import { checkAccess, longTest, open, rest, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { intercept, listen } from './handlers.mjs';
+import { checkLayout } from './layout.mjs';
 import { startServer } from './web_server.mjs';
 
 const network = startNetwork(); // what fits into a code depends on the number of voters
@@ -18,6 +19,18 @@ const pdf = join(network.folder, 'certificate.pdf');
 symbolon('records', 'certificate', '910-2567-00002', '--out', pdf, '--profile', registrar);
 
 const answer = (page) => page.locator('.verdict h1').textContent();
+const unfold = (page, summary) => page.locator('summary', { hasText: summary }).click();
+const comparedRows = async (page) => (await page.locator('.comparison tr').allInnerTexts()).map((row) => row.split(/\s*\t\s*/).join(' | '));
+
+/** Publishes a birth, and returns the files of its certificate and of its holder's credential. */
+function publishBirth(number, values) {
+  const [record, paper, credential] = ['record.json', 'paper.png', 'credential.json'].map((name) => join(network.folder, `${number}-${name}`));
+  writeFileSync(record, JSON.stringify({ registration_number: number, registration_date: '1992-10-20', sex: 'F', ...values }));
+  symbolon('records', 'add', record, '--type', 'birth', '--keep-years', '100', '--yes', '--profile', registrar);
+  symbolon('records', 'certificate', number, '--out', paper, '--profile', registrar);
+  symbolon('records', 'export', number, '--out', credential, '--profile', registrar);
+  return { paper, credential };
+}
 
 test('an officer checks a certificate as PDF, and hears when it was revoked', async () => {
   const page = await open(officer.address);
@@ -32,10 +45,10 @@ test('an officer checks a certificate as PDF, and hears when it was revoked', as
     await page.locator('main').innerText(),
     /Training network[^]*Birth certificate[^]*Provincial Administration[^]*JAIDEE[^]*12 January 2024[^]*Mother[^]*SOMYING[^]*Father[^]*SOMCHAI/,
   );
-  assert.match(
-    await page.locator('.attributes ~ .limits').innerText(),
-    /does not prove who holds it[^]*Not confirmed.*\s+Child: Place of birth \(in part\)(?!\s· Nationality)[^]*only in Latin letters[^]*Mother: Family name/,
-  );
+  const limits = () => page.locator('.attributes ~ .limits').innerText();
+  assert.match(await limits(), /^Only the lines shown here are confirmed\.\s+A paper does not prove who holds it, nor that the person is alive\.$/);
+  await unfold(page, 'Only the lines shown');
+  assert.match(await limits(), /Not confirmed.*\s+Child: Place of birth \(in part\)(?!\s· Nationality)[^]*only in Latin letters[^]*Mother: Name\n/);
   await checkAccess(page);
   await page.getByRole('button', { name: 'Next person' }).click();
 
@@ -90,11 +103,7 @@ test('a hand scanner types, also when nothing has the focus', async () => {
 });
 
 test('a passport is compared with a certificate only if the officer asks for that', async () => {
-  const values = { registration_number: '77-9', registration_date: '1992-10-20', family_name: 'Tran', given_name: 'Le Minh Anh', birth_date: '1992-10-02', sex: 'F' };
-  const [record, paper] = ['anh.json', 'anh.png'].map((name) => join(network.folder, name));
-  writeFileSync(record, JSON.stringify(values));
-  symbolon('records', 'add', record, '--type', 'birth', '--keep-years', '100', '--yes', '--profile', registrar);
-  symbolon('records', 'certificate', '77-9', '--out', paper, '--profile', registrar);
+  const { paper } = publishBirth('77-9', { family_name: 'Tran', given_name: 'Le Minh Anh', birth_date: '1992-10-02' });
   const page = await open(officer.address);
   const readPassport = () => page.keyboard.type(readFileSync(join(samples, 'seals', 'passport.txt'), 'utf8'));
   const compare = page.getByRole('button', { name: 'Compare with a passport' });
@@ -109,6 +118,7 @@ test('a passport is compared with a certificate only if the officer asks for tha
     await page.getByText('The same name and date of birth as this passport. A namesake').waitFor();
   }
   assert.match(await page.locator('.verdict').innerText(), /^Valid\s+Birth certificate[^]*The passport itself was not checked/);
+  assert.equal(await page.locator('.comparison .mark').count(), 0);
   await checkAccess(page);
   await page.getByRole('button', { name: 'Check the passport too' }).click();
   await page.locator('.result.not_checked').getByText('does not confirm the passport').waitFor();
@@ -118,6 +128,56 @@ test('a passport is compared with a certificate only if the officer asks for tha
   await compare.waitFor();
   await readPassport();
   await page.locator('.verdict').getByText('Passport ·').waitFor();
+});
+
+test('a certificate stands beside the passport with its differences marked, and a whole name is called a name', async () => {
+  const { paper, credential } = publishBirth('77-10', { family_name: 'Le Minh Anh Tran', birth_date: '1992-02-10', mother_family_name: 'Amina Achieng' });
+  const page = await open(officer.address);
+  const lines = async () => (await page.locator('.attributes').allInnerTexts()).join(' ').replace(/\s+/g, ' ');
+  const compare = async (file) => {
+    await page.setInputFiles('.ask input[type=file]', file);
+    await page.getByRole('button', { name: 'Compare with a passport' }).click();
+    await page.keyboard.type(readFileSync(join(samples, 'seals', 'passport.txt'), 'utf8'));
+    await page.locator('.comparison').waitFor();
+  };
+  await compare(paper);
+  assert.deepEqual(await comparedRows(page), [
+    'Field | Birth certificate | Passport',
+    'Name | LE MINH ANH TRAN | TRAN, LE MINH ANH',
+    'Date of birth differs | 10 February 1992 | 2 October 1992',
+    'Sex | Female | Female',
+  ]);
+  assert.equal(await lines(), 'Mother Name AMINA ACHIENG');
+  assert.doesNotMatch(await page.locator('.result').innerText(), /chip reader|states’ certificates/);
+  await checkAccess(page);
+  await checkLayout(page);
+  await page.getByRole('button', { name: 'Next person' }).click();
+
+  // A holder who hides the given names has not shown that there are none.
+  const hidden = join(network.folder, 'hidden.txt');
+  symbolon('present', credential, '--disclose', 'family_name_latin,mother_family_name_latin', '--out', hidden);
+  await compare(hidden);
+  assert.match((await comparedRows(page))[1], /TRAN\s+Not shown by the code: Given names/);
+  assert.equal(await lines(), 'Mother Family name AMINA ACHIENG');
+
+  await page.getByRole('link', { name: 'Share details' }).click();
+  await page.setInputFiles('input[type=file]', credential);
+  await page.getByRole('checkbox', { name: 'Name Amina Achieng', exact: true }).check();
+  await page.getByRole('button', { name: 'Create code' }).click();
+  await page.getByRole('heading', { name: 'The code is ready' }).waitFor();
+  assert.equal(await lines(), 'Mother Name Amina Achieng');
+});
+
+test('a clerk who divides a whole name sees it beside the divided one', async () => {
+  publishBirth('77-11', { family_name: 'Sukarni', birth_date: '1992-02-11', mother_family_name: 'Siti Rahayu' });
+  const page = await open((await startDesk(registrar)).address);
+  await page.getByRole('link', { name: 'Find a record' }).first().click();
+  await page.getByLabel('Name or number').fill('77-11');
+  for (const name of ['Find', 'Correct']) await page.getByRole('button', { name, exact: true }).click();
+  await page.fill('#mother_family_name', 'Rahayu');
+  await page.fill('#mother_given_name', 'Siti');
+  await page.getByRole('button', { name: 'Continue' }).click();
+  assert.deepEqual(await comparedRows(page), ['Field | Published | New', 'Mother: Name | Siti Rahayu | Rahayu, Siti']);
 });
 
 longTest('a camera reads a printed certificate', async () => {
@@ -142,12 +202,13 @@ test('the chip of a passport is compared with its record', async () => {
 
   const page = await open(officer.address);
   await page.setInputFiles('input[type=file]', file('shown.txt'));
-  await page.getByText('Do you also have the passport?').waitFor();
+  await unfold(page, 'Check the passport’s chip');
   await checkAccess(page);
   await page.getByLabel('Choose the chip files').setInputFiles(pdf);
   await page.getByRole('alert').getByText('These are not passport chip files').waitFor();
   await page.getByLabel('Choose the chip files').setInputFiles(chip(lines));
   await page.getByText('The passport’s chip belongs to this record.').waitFor();
+  await unfold(page, 'Chip checks');
   const findings = () => page.getByLabel('Chip checks').innerText();
   assert.match(await findings(), /Personal data on the chip\s+Matches the record\s+Portrait\s+Not compared[^]*Signer of the chip\s+Not checked/);
 
@@ -163,6 +224,7 @@ test('the chip of a passport is compared with its record', async () => {
   await page.getByText('in use until this page is closed: 1').waitFor();
   await page.getByLabel('Choose the chip files').setInputFiles([chip(lines), sod]);
   await page.getByText('This is not a sign of forgery.').waitFor();
+  await page.getByText('This desk has no certificate that confirms it').waitFor();
   assert.equal(await answer(page), 'Cannot be checked here');
   await checkAccess(page);
   // What the agency has put beside the profile counts, too.
@@ -170,9 +232,9 @@ test('the chip of a passport is compared with its record', async () => {
   mkdirSync(csca);
   copyFileSync(file('VN.crt'), join(csca, 'VN.crt'));
   await page.getByLabel('Choose the chip files').setInputFiles([chip(lines), sod]);
-  await page.getByText('Certified by a state').waitFor();
   assert.equal(await answer(page), 'Valid, expiry not shown');
-  assert.match(await findings(), /Vietnam\s+Is the signer revoked\?\s+Not checked/);
+  await unfold(page, 'Chip checks');
+  assert.match(await findings(), /Certified by a state\s+Vietnam\s+Is the signer revoked\?\s+Not checked/);
 
   await page.getByRole('button', { name: 'Next person' }).click();
   await page.setInputFiles('input[type=file]', file('shown.txt'));
@@ -229,7 +291,9 @@ test('a Digital Travel Credential is checked with the state and the ledger, and 
   await choose(dtc(sod, dg2));
   assert.equal(await answer(page), 'Valid');
   assert.deepEqual([await colourAt(2), await colourAt(13)], [[200, 30, 30, 255], [30, 30, 200, 255]]);
-  assert.match(await page.locator('main').innerText(), /Compare it with the person[^]*NGUYEN[^]*as signed\s+DG1, DG2[^]*Certified by a state/);
+  assert.match(await page.locator('main').innerText(), /Compare it with the person[^]*NGUYEN[^]*Chip checks\s+This check cannot detect a cloned chip/);
+  await unfold(page, 'Chip checks');
+  assert.match(await page.getByLabel('Chip checks').innerText(), /as signed\s+DG1, DG2[^]*Certified by a state/);
   await checkAccess(page);
   const kept = readdirSync(memory, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   assert.deepEqual(kept.map(({ name }) => name), ['.door.html']);

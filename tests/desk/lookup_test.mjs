@@ -190,6 +190,9 @@ test('a reader types passports, with Enter after each line', async () => {
   await page.getByRole('button', { name: 'Ask for the purpose “Visa”' }).click();
   assert.match(await verdict('verified'), /Valid[^]*Passport · Vietnam[^]*does not prove who holds it/);
   await page.getByText('LE MINH ANH').waitFor();
+  // An auditor needs this number, and has no other way to learn it.
+  const { attestation_number: number } = JSON.parse(symbolon('--json', 'records', 'show', 'X9014002', '--profile', registrar));
+  assert.match(await page.locator('.origin').innerText(), new RegExp(`attestation\\s+${number}\\b`, 'i'));
   await checkAccess(page);
 
   // The last person's green is gone with the next one's first line.

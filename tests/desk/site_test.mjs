@@ -93,7 +93,7 @@ test('the camera tells valid, revoked and altered apart, online and offline, and
   const scanAll = async () => {
     assert.match(
       await scan('valid.jpg'),
-      /^Valid\s+Birth certificate[^]*Provincial Administration · Thailand[^]*not revoked as of \d+ \w+ ago[^]*JAIDEE[^]*12 January 2024[^]*Not confirmed/,
+      /^Valid\s+Birth certificate[^]*Provincial Administration · Thailand[^]*not revoked as of \d+ \w+ ago[^]*JAIDEE[^]*12 January 2024[^]*Only the lines shown here are confirmed/,
     );
     assert.match(await scan('revoked.jpg'), /^Not valid[^]*has revoked it/);
     const said = await scan('altered.jpg');

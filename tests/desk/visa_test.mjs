@@ -58,7 +58,7 @@ test('an eVisa is valid with its passport alone, until it is revoked', async () 
   const officer = await open(atPost.address);
   for (const [passport, verdict, detail] of [
     ['passport-other.txt', 'Valid', /Visa category: Du lịch <DL>[^]*The passport itself was not checked[^]*2 \(not counted here\)[^]*45 days/],
-    ['passport.txt', 'Not valid', /belongs to another document[^]*Date of birth/],
+    ['passport.txt', 'Not valid', /belongs to another document[^]*eVisa\s+Passport[^]*Date of birth differs\s+4 March 1980\s+2 October 1992/],
   ]) {
     await choose(officer, sheet);
     await sees(officer, 'Genuine: now read the passport');

@@ -213,6 +213,8 @@ test('both counters in a browser', async () => {
   assert(await post.getByRole('button', { name: 'Show the code' }).isDisabled());
   await post.getByRole('checkbox').nth(0).check();
   await post.getByLabel('Date of birth', { exact: true }).check();
+  await post.locator('fieldset summary').click();
+  await post.getByLabel('Mother: nationality').check();
   await checkAccess(post);
   await checkLayout(post);
   await press(post, 'Show the code');
@@ -220,7 +222,9 @@ test('both counters in a browser', async () => {
   await post.getByText('JAIDEE').waitFor(); // the page rests between its polls
   const green = await post.locator('section.result.verified').innerText();
   assert.match(green, /key signed for this check[^]*JAIDEE[^]*2024/i);
-  assert.doesNotMatch(green, /KAN\b/);
+  assert.doesNotMatch(green, /KAN\b|nationality/);
+  await post.getByText('Only the lines shown here are confirmed.').click();
+  await post.getByText('perhaps not in the record: Mother: nationality').waitFor();
   await checkAccess(post);
   await checkLayout(post);
 

@@ -3,11 +3,12 @@ import { isIcaoSeal, looksLikeZone } from '../../../../verifier/src/other_docume
 import { UNREADABLE } from '../parts/answer';
 import { Attributes } from '../parts/attributes';
 import { BadFile } from '../parts/bad_file';
+import { comparedAttributes } from '../parts/beside_passport';
 import { Camera } from '../parts/camera';
 import { check, type Checked, checkPapers, type DeskPaper } from '../parts/check_codes';
-import { Chip, type ChipFiles, chipFilesIn, ChipFindings, ChipPortrait, takeFiles } from '../parts/chip';
+import { Chip, type ChipFiles, chipFilesIn, ChipPortrait, takeFiles } from '../parts/chip';
 import { papersInFile } from '../parts/codes';
-import { HolderSentences, HolderStep, isComparing, OfferComparison } from '../parts/holder';
+import { hasHolderStep, HolderSentences, HolderStep, isComparing, OfferPassport } from '../parts/holder';
 import { OneOfPapers, Papers } from '../parts/papers';
 import { PassportResult } from '../parts/passport';
 import { Scanned } from '../parts/scanned';
@@ -57,12 +58,11 @@ function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
   const { answer, offline, result } = checked;
   if (result.seal) return <SealResult result={result} onAgain={onAgain} onNext={onNext} />;
   const portrait = result.chip && <ChipPortrait of={result.chip} files={checked.chip} />;
-  const askForChip = answer !== 'not_verified' && <Chip checked={checked.chip} onFiles={onChip} onAgain={onAgain} />;
+  const chip = <Chip result={result} checked={checked.chip} onFiles={onChip} onAgain={onAgain} />;
   if (result.passport) {
     return (
       <PassportResult result={result} onPurpose={onPurpose} portrait={portrait}>
-        {result.chip && <ChipFindings of={result.chip} />}
-        {askForChip}
+        {chip}
         <button type="button" onClick={onNext}>
           {t('check.next')}
         </button>
@@ -70,6 +70,7 @@ function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
     );
   }
   const isTravelDocument = result.record_type === 'travel_document';
+  const compared = result.holder?.passport && comparedAttributes(result.holder);
   return (
     <section class={`result ${answer}`} aria-live="assertive">
       <Verdict result={result} of={checked}>
@@ -79,18 +80,18 @@ function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
         {result.chip?.attributes && ![result.reason, 'accepted'].includes(result.chip.record_reason) && <p>{t('answer.status_unknown')}</p>}
       </Verdict>
       {portrait}
-      {result.chip && <ChipFindings of={result.chip} />}
-      <HolderStep checked={checked} onAgain={onAgain}>
-        {!isTravelDocument && askForChip}
-      </HolderStep>
-      {result.attributes && <Attributes type={result.record_type} of={result.attributes} isDisclosure />}
-      {result.not_confirmed && answer !== 'not_verified' && <Unconfirmed lines={result.not_confirmed} />}
+      <HolderStep checked={checked} />
+      {!isTravelDocument && (result.chip || hasHolderStep(checked)) && chip}
+      {result.attributes && <Attributes type={result.record_type} of={result.attributes} isDisclosure without={compared} />}
+      {result.not_confirmed && answer !== 'not_verified' && <Unconfirmed lines={result.not_confirmed} attributes={result.attributes} />}
+      {isTravelDocument && chip}
       {result.issuer && <Origin result={result} />}
-      {isTravelDocument && askForChip}
-      <button type="button" onClick={onNext}>
-        {t('check.next')}
-      </button>
-      <OfferComparison checked={checked} onAgain={onAgain} />
+      <div class="choices last">
+        <button type="button" onClick={onNext}>
+          {t('check.next')}
+        </button>
+        <OfferPassport checked={checked} onAgain={onAgain} />
+      </div>
     </section>
   );
 }

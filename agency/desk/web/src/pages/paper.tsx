@@ -3,7 +3,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { type About, type DeskError } from '../desk';
 import { agencyName } from '../parts/agencies';
 import { useAttempt } from '../parts/attempt';
-import { labelOf } from '../parts/catalogue';
+import { labelOf, labelOfWholeName } from '../parts/catalogue';
 import type { Choice } from '../parts/choices';
 import { ChoiceEntry, DateEntry, ErrorSummary, type Mistake, TextEntry } from '../parts/form';
 import { Heading } from '../parts/heading';
@@ -12,6 +12,7 @@ import { Office } from '../parts/office';
 import { type Answer, ask, Reservations, tomorrow } from '../parts/office_answer';
 import { InEnglish, Trouble } from '../parts/trouble';
 import { purposeName } from '../parts/whom';
+import { isWholeName } from '../parts/whole_name';
 import { counted, type Key, t, word } from '../words';
 
 type Lines = Record<string, string>;
@@ -46,7 +47,7 @@ function Result({ answer, of, lines }: { answer: Answer; of: Permission; lines: 
       <dl>
         {(confirmed ?? linesOf(of.type)).map((name) => (
           <div key={name}>
-            <dt>{labelOf(name)}</dt>
+            <dt>{isWholeName(name, lines) ? labelOfWholeName(name) : labelOf(name)}</dt>
             <dd dir="auto" class="breakable">
               {lines[name] || '—'}
             </dd>

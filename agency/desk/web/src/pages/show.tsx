@@ -2,7 +2,7 @@ import { useState } from 'preact/hooks';
 import { type About, newFile, read, run, send } from '../desk';
 import { Camera } from '../parts/camera';
 import { firstCode, papersInFile } from '../parts/codes';
-import { asDots, Choose, type Code, type Held, Ready } from '../parts/show_part';
+import { asDots, Choose, type Code, type Held, isHoldersFile, Ready } from '../parts/show_part';
 import { Trouble } from '../parts/trouble';
 import { t } from '../words';
 
@@ -13,7 +13,7 @@ interface HeldFile extends Held {
 async function open(text: string): Promise<HeldFile> {
   const file = await send(text, 'txt');
   const { objects } = await run({ command: 'present', words: [file] });
-  return { file, ...objects[0] };
+  return { file, isFile: isHoldersFile(text), ...objects[0] };
 }
 
 async function makeCode(file: string, names: string[]): Promise<Code> {

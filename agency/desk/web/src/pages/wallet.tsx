@@ -25,7 +25,15 @@ function Result({ result, onNext }: { result: Json; onNext: () => void }) {
         {!result.attributes && result.part && <InEnglish text={result.part} />}
       </Verdict>
       {result.attributes && <Attributes type={result.record_type} of={result.attributes} isDisclosure />}
-      {result.not_shown?.length > 0 && <p class="notice">{t('wallet.not_shown', { list: result.not_shown.map(labelOf).join(' · ') })}</p>}
+      {result.not_shown?.length > 0 && (
+        <div class="folds limits">
+          {/* A wallet may hide that a document or a marriage has ended. */}
+          <details open={result.answer !== 'verified' || Boolean(result.validity)}>
+            <summary>{t('check.only_shown')}</summary>
+            <p>{t('wallet.not_shown', { list: result.not_shown.map(labelOf).join(' · ') })}</p>
+          </details>
+        </div>
+      )}
       {result.issuer && <Origin result={result} />}
       <button type="button" onClick={onNext}>
         {t('check.next')}

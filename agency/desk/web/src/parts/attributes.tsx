@@ -2,6 +2,7 @@ import { useEffect, useMemo, useState } from 'preact/hooks';
 import type { Json } from '../desk';
 import { hasWords, plainDigits, t, word } from '../words';
 import { host, type WordedSection } from './host';
+import { isWholeName } from './whole_name';
 
 type Row = WordedSection['rows'][number];
 
@@ -48,23 +49,24 @@ interface Props {
   of: Record<string, Json>;
   /** Only the attributes that are null are known to have no value. Others may be undisclosed. */
   isDisclosure?: boolean;
+  /** The page shows these attributes elsewhere. A line that has no others is left out. */
+  without?: string[];
 }
 
-/** Without given names, the place of the family name holds the whole name. */
-function isWholeName({ attributes: [first] }: Row, { of, isDisclosure }: Props): boolean {
-  const person = /^(.*)family_name(_latin)?$/.exec(first)?.[1];
-  if (person === undefined) return false;
-  const given = [of[person + 'given_name'], of[person + 'given_name_latin']];
-  return !given.some(Boolean) && (!isDisclosure || given.includes(null));
+/** A whole name is called a name. But a death names each relative in one line, under that relative's own label. */
+export function labelOfRow({ label, attributes: [first = ''] }: Row, { type, of, isDisclosure }: Props): string {
+  return isWholeName(first, of, isDisclosure) && !(type === 'death' && OF_SOMEBODY.test(first)) ? t('attribute.name') : label;
 }
 
 /** What a record says, in the words and the order of its printed certificate. */
-export function Attributes(props: Props) {
-  const sections = useWords(props.type, props.of);
-  const labelled = (row: Row) => (isWholeName(row, props) ? { ...row, label: t('attribute.name') } : row);
+export function Attributes({ type, of, isDisclosure, without = [] }: Props) {
+  const sections = useWords(type, of);
+  const isNew = (row: Row) => row.attributes.length === 0 || row.attributes.some((name) => !without.includes(name));
+  const remaining = sections.map(({ heading, rows }) => ({ heading, rows: rows.filter(isNew) })).filter(({ rows }) => rows.length > 0);
+  const labelled = (row: Row) => ({ ...row, label: labelOfRow(row, { type, of, isDisclosure }) });
   return (
     <>
-      {sections.map(({ heading, rows }) => (
+      {remaining.map(({ heading, rows }) => (
         <div class="attributes" key={heading}>
           {(sections.length > 1 || OF_SOMEBODY.test(rows[0].attributes[0])) && heading && <p class="whose">{heading}</p>}
           <dl aria-label={heading || undefined}>

@@ -70,7 +70,7 @@ const SIGNER: Record<string, string> = {
 const countryName = (code = '') => (/^[A-Z]{2}$/.test(code) ? new Intl.DisplayNames(language, { type: 'region' }).of(code) : code);
 
 /** What was compared and what was not: `chip` of the program's answer. */
-export function ChipFindings({ of: { attributes, data_group_1, portrait, data_groups, signed_not_given, zone, signer, revocation } }: { of: Json }) {
+function ChipFindings({ of: { attributes, data_group_1, portrait, data_groups, signed_not_given, zone, signer, revocation } }: { of: Json }) {
   const thatAre = (state: string, compared: Record<string, string> = {}) => Object.keys(compared).filter((name) => compared[name] === state);
   const named = (state: string) => thatAre(state, attributes).map((name) => word('attribute', name));
   const groups = (state: string) => [thatAre(state, data_groups).map((group) => `DG${group}`).join(', ')];
@@ -112,7 +112,6 @@ export function ChipFindings({ of: { attributes, data_group_1, portrait, data_gr
             </div>
           ))}
       </dl>
-      <p class="hint">{t('chip.copy')}</p>
     </div>
   );
 }
@@ -125,37 +124,51 @@ export function ChipPortrait({ of, files }: { of: Json; files?: ChipFiles }) {
 
 /** Lets the officer choose the states' certificates, which serve for chips and seals. */
 export function ChooseCertificates({ onChosen }: { onChosen: () => void }) {
+  const [count, setCount] = useState(certificates.length);
   const keep = async (files: FileList) => {
     certificates = await Promise.all(Array.from(files, copyOf));
+    setCount(certificates.length);
     onChosen();
   };
   return (
-    <label class="button quiet">
-      {t('chip.certificates')}
-      <input type="file" multiple onChange={(e) => keep(e.currentTarget.files!)} />
-    </label>
+    <div class="certificates">
+      <p class="hint">{count > 0 ? t('chip.certificates_kept', { count: number(count) }) : t('chip.certificates_how')}</p>
+      <label class="button quiet">
+        {t('chip.certificates')}
+        <input type="file" multiple onChange={(e) => keep(e.currentTarget.files!)} />
+      </label>
+    </div>
   );
 }
 
-/** Asks for the chip of the passport that was just checked. `onAgain`: the same chip must be checked with other certificates. */
-export function Chip({ checked, onFiles, onAgain }: { checked?: ChipFiles; onFiles: (files: File[]) => void; onAgain: () => void }) {
-  const [count, setCount] = useState(certificates.length);
-  const onChosen = () => {
-    setCount(certificates.length);
-    if (checked?.sod || checked?.dtc) onAgain();
-  };
+interface Props {
+  result: Json;
+  checked?: ChipFiles;
+  onFiles: (files: File[]) => void;
+  /** The same chip must be checked with other certificates. */
+  onAgain: () => void;
+}
+
+/** Asks for the passport's chip, and lists what was found on it. That stays folded unless it explains a doubt or a refusal. */
+export function Chip({ result: { chip, answer }, checked, onFiles, onAgain }: Props) {
+  const isRefused = answer === 'not_verified';
+  if (!chip && isRefused) return null;
   return (
-    <div class="chip">
-      {!checked && <h2>{t('chip.title')}</h2>}
-      {!checked && <p>{t('chip.how')}</p>}
-      <p class="hint">{count > 0 ? t('chip.certificates_kept', { count: number(count) }) : t('chip.certificates_how')}</p>
-      <div class="choices">
-        <label class="button quiet">
-          {t('chip.choose')}
-          <input type="file" multiple onChange={(e) => onFiles(takeFiles(e.currentTarget))} />
-        </label>
-        <ChooseCertificates onChosen={onChosen} />
-      </div>
+    <div class="folds">
+      <details open={Boolean(chip) && chip.reason !== 'accepted'}>
+        <summary>{t(chip ? 'chip.findings' : 'chip.title')}</summary>
+        {chip ? <ChipFindings of={chip} /> : <p>{t('chip.how')}</p>}
+        {!isRefused && (
+          <>
+            <label class="button quiet">
+              {t('chip.choose')}
+              <input type="file" multiple onChange={(e) => onFiles(takeFiles(e.currentTarget))} />
+            </label>
+            <ChooseCertificates onChosen={() => (checked?.sod || checked?.dtc) && onAgain()} />
+          </>
+        )}
+      </details>
+      {chip && <p class="hint">{t('chip.copy')}</p>}
     </div>
   );
 }

@@ -3,8 +3,9 @@ import type { ComponentChildren } from 'preact';
 import type { RecordView } from '../operations';
 import { day, t, word } from '../words';
 import { useWords } from './attributes';
-import { asRegistered, labelOf, OTHER_SCRIPT, shown, type Slot, slotsOf } from './catalogue';
+import { asRegistered, labelOf, labelOfWholeName, OTHER_SCRIPT, shown, type Slot, slotsOf } from './catalogue';
 import { StatusTag, Tag } from './tag';
+import { givenNameBeside, isWholeName } from './whole_name';
 
 export interface Side {
   title: ComponentChildren;
@@ -48,7 +49,59 @@ const PARENT = /^(mother|father)_(family|given)_name/;
 
 const withoutAccents = (text: string) => text.normalize('NFD').replace(/[\u0300-\u036f]/g, '').toUpperCase();
 
-export function Comparison({ sides, onlyDifferences }: { sides: [Side, Side]; onlyDifferences?: boolean }) {
+export interface ComparedRow {
+  label: string;
+  cells: ComponentChildren[];
+  differs: boolean;
+  /** The difference matters, so the row is coloured. */
+  contradicts: boolean;
+  /** A word says so too. A table of nothing but differences needs none. */
+  isMarked: boolean;
+}
+
+/** `children` are further rows. */
+export function TwoColumns({ titles, rows, children }: { titles: ComponentChildren[]; rows: ComparedRow[]; children?: ComponentChildren }) {
+  return (
+    <table class="comparison" aria-label={t('differences')}>
+      <thead>
+        <tr>
+          <th scope="col">{t('differences.what')}</th>
+          <th scope="col">{titles[0]}</th>
+          <th scope="col">{titles[1]}</th>
+        </tr>
+      </thead>
+      <tbody>
+        {rows.map(({ label, cells, differs, contradicts, isMarked }) => (
+          <tr key={label} class={differs ? (contradicts ? 'differs contradicts' : 'differs') : undefined}>
+            <th scope="row">
+              {label} {isMarked && <span class="mark">{t('notices.differs')}</span>}
+            </th>
+            <td class="breakable">{cells[0]}</td>
+            <td class="breakable">{cells[1]}</td>
+          </tr>
+        ))}
+        {children}
+      </tbody>
+    </table>
+  );
+}
+
+/** A divided name in one line. */
+export const joinedName = (family?: string, given?: string) => [family, given].filter(Boolean).join(', ');
+
+/** Beside a whole name, the other side's name stands in one line too. */
+function withJoinedNames(side: Side, isWhole: (attribute: string) => boolean): Side {
+  const attributes = { ...side.attributes };
+  for (const { name } of slotsOf(side.type).filter((slot) => isWhole(slot.name))) {
+    attributes[name] = joinedName(attributes[name], attributes[givenNameBeside(name)]);
+    delete attributes[givenNameBeside(name)];
+  }
+  return { ...side, attributes };
+}
+
+export function Comparison({ sides: stated, onlyDifferences = false }: { sides: [Side, Side]; onlyDifferences?: boolean }) {
+  const isWhole = (name: string) => stated.some(({ attributes }) => isWholeName(name, attributes));
+  const sides = stated.map((side) => withJoinedNames(side, isWhole));
   const [left, right] = sides;
   const isSameType = left.type === right.type;
   // A passport writes names in capitals, and a death need not state all that a birth does.
@@ -66,39 +119,24 @@ export function Comparison({ sides, onlyDifferences }: { sides: [Side, Side]; on
     if (repeatsName && differs(name) === differs(original)) return false;
     return onlyDifferences ? differs(name) : sides.some(({ attributes }) => attributes[name]);
   };
+  const rowOf = (slot: Slot): ComparedRow => ({
+    label: isWhole(slot.name) ? labelOfWholeName(slot.name) : labelOf(slot.name),
+    cells: sides.map((side) => <Value side={side} slot={slot} />),
+    differs: differs(slot.name),
+    contradicts: contradicts(slot.name),
+    isMarked: differs(slot.name) && contradicts(slot.name) && !onlyDifferences,
+  });
+  const slots = new Map(sides.flatMap(({ type }) => slotsOf(type).map((slot) => [slot.name, slot] as const)));
   return (
-    <table class="comparison" aria-label={t('differences')}>
-      <thead>
+    <TwoColumns titles={[left.title, right.title]} rows={[...slots.values()].filter(isShown).map(rowOf)}>
+      {(left.action || right.action) && (
         <tr>
-          <th scope="col">{t('differences.what')}</th>
-          <th scope="col">{left.title}</th>
-          <th scope="col">{right.title}</th>
+          <th scope="row">{t('duplicate.same')}</th>
+          <td>{left.action}</td>
+          <td>{right.action}</td>
         </tr>
-      </thead>
-      <tbody>
-        {[...new Map(sides.flatMap(({ type }) => slotsOf(type).map((slot) => [slot.name, slot] as const))).values()]
-          .filter(isShown)
-          .map((slot) => (
-            <tr key={slot.name} class={differs(slot.name) ? (contradicts(slot.name) ? 'differs contradicts' : 'differs') : undefined}>
-              <th scope="row">
-                {labelOf(slot.name)} {differs(slot.name) && contradicts(slot.name) && !onlyDifferences && <span class="mark">{t('notices.differs')}</span>}
-              </th>
-              {sides.map((side, at) => (
-                <td key={at} class="breakable">
-                  <Value side={side} slot={slot} />
-                </td>
-              ))}
-            </tr>
-          ))}
-        {(left.action || right.action) && (
-          <tr>
-            <th scope="row">{t('duplicate.same')}</th>
-            <td>{left.action}</td>
-            <td>{right.action}</td>
-          </tr>
-        )}
-      </tbody>
-    </table>
+      )}
+    </TwoColumns>
   );
 }
 

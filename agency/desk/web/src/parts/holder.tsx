@@ -1,11 +1,10 @@
 // A certificate beside its holder's passport (docs/guides/certificates.md).
-import type { ComponentChildren } from 'preact';
 import type { Json } from '../desk';
 import { day, t } from '../words';
 import { why } from './answer';
+import { CertificateBesidePassport } from './beside_passport';
 import { labelOf, whose } from './catalogue';
 import type { Checked } from './check_codes';
-import { ZoneLines } from './passport';
 import type { PassportOptions } from './seal';
 
 /** Whether this is a genuine certificate that no passport or chip has been compared with. */
@@ -16,6 +15,9 @@ const lacksPassport = ({ attributes, answer, seal, passport, chip, holder }: Jso
 export const isComparing = ({ result, withPassport }: Checked) => Boolean(withPassport?.compare_holder && result.attributes) && !result.seal;
 
 const awaitsHolder = (checked: Checked) => isComparing(checked) && lacksPassport(checked.result);
+
+/** Whether the officer has read the holder's passport, or is about to. */
+export const hasHolderStep = (checked: Checked) => Boolean(checked.result.holder?.passport) || awaitsHolder(checked);
 
 /** The name of the party to a marriage who was compared. */
 function partyOf({ holder, attributes }: Json): string {
@@ -45,35 +47,30 @@ export function HolderSentences({ result }: { result: Json }) {
 interface Props {
   checked: Checked;
   onAgain: (more: PassportOptions) => void;
-  children: ComponentChildren;
 }
 
-/** Asks for the passport, and then shows it. `children` ask for its chip. */
-export function HolderStep({ checked, onAgain, children }: Props) {
-  const { holder, answer } = checked.result;
-  if (!holder?.passport && !awaitsHolder(checked)) return null;
+/** Asks for the passport, and then shows it beside the certificate. */
+export function HolderStep({ checked }: { checked: Checked }) {
+  const { holder, attributes } = checked.result;
+  if (holder?.passport && attributes) return <CertificateBesidePassport result={checked.result} />;
+  if (!awaitsHolder(checked)) return null;
   return (
-    <>
-      {holder?.passport ? (
-        <ZoneLines zone={holder.passport} source="seal.passport_says" />
-      ) : (
-        <p class="notice" role="status">
-          {t('next.passport_needed')}
-        </p>
-      )}
-      {answer !== 'not_verified' && holder?.passport_reason === 'unchecked' && (
-        <div class="choices">
-          <button type="button" class="quiet" onClick={() => onAgain({ check_passport: true })}>
-            {t('seal.check_passport')}
-          </button>
-        </div>
-      )}
-      {children}
-    </>
+    <p class="notice" role="status">
+      {t('next.passport_needed')}
+    </p>
   );
 }
 
-export function OfferComparison({ checked, onAgain }: Omit<Props, 'children'>) {
+/** The next thing that can be done with the holder's passport: to compare it, and then to check it. */
+export function OfferPassport({ checked, onAgain }: Props) {
+  const { holder, answer } = checked.result;
+  if (answer !== 'not_verified' && holder?.passport_reason === 'unchecked') {
+    return (
+      <button type="button" class="quiet" onClick={() => onAgain({ check_passport: true })}>
+        {t('seal.check_passport')}
+      </button>
+    );
+  }
   if (!lacksPassport(checked.result) || awaitsHolder(checked)) return null;
   return (
     <button type="button" class="quiet" onClick={() => onAgain({ compare_holder: true })}>

@@ -7,7 +7,7 @@ import { useCountryOf } from './attributes';
 import { labelOf } from './catalogue';
 import { Heading } from './heading';
 
-interface Zone {
+export interface Zone {
   kind: 'passport' | 'card' | 'visa';
   issuing_state: string;
   document_number: string;
@@ -61,6 +61,7 @@ export function Line({ label, children }: { label: string; children: ComponentCh
 }
 
 const NO_EXPIRY = '2099-12-31';
+export const expiryOf = (zone: Zone) => (zone.expiry_date === NO_EXPIRY ? t('passport.no_expiry') : day(zone.expiry_date));
 
 export function ZoneLines({ zone, source }: { zone: Zone; source: Key }) {
   const nationality = useCountryOf(zone.nationality);
@@ -68,13 +69,13 @@ export function ZoneLines({ zone, source }: { zone: Zone; source: Key }) {
     <div class="attributes">
       <p class="whose">{t(source)}</p>
       <dl>
-        <Line label={labelOf('family_name')}>{readableName(zone.family_name)}</Line>
-        <Line label={labelOf('given_name')}>{readableName(zone.given_name)}</Line>
+        <Line label={labelOf(zone.given_name ? 'family_name' : 'name')}>{readableName(zone.family_name)}</Line>
+        {zone.given_name && <Line label={labelOf('given_name')}>{readableName(zone.given_name)}</Line>}
         <Line label={labelOf('birth_date')}>{day(zone.birth_date)}</Line>
         <Line label={labelOf('sex')}>{word('value', zone.sex)}</Line>
         <Line label={labelOf('nationality')}>{nationality || zone.nationality}</Line>
         <Line label={labelOf('document_number')}>{zone.document_number}</Line>
-        <Line label={labelOf('expiry_date')}>{zone.expiry_date === NO_EXPIRY ? t('passport.no_expiry') : day(zone.expiry_date)}</Line>
+        <Line label={labelOf('expiry_date')}>{expiryOf(zone)}</Line>
       </dl>
     </div>
   );
@@ -126,7 +127,7 @@ export function PassportResult({ result, onPurpose, portrait, children }: Props)
       {office && (
         <dl class="origin">
           <Line label={t('passport.office')}>{result.issuer_name ?? agencyName(office)}</Line>
-          {result.attestation_number != null && !passport.records && <Line label={t('attestation')}>{result.attestation_number}</Line>}
+          {result.attestation_number != null && !passport.records && <Line label={t('attestation')}>{String(result.attestation_number)}</Line>}
           {passport.records?.map((one) => (
             <Line key={one.attestation_number} label={`${t('attestation')} ${one.attestation_number}`}>
               {word('status', one.status)} · {agencyName(one.issuer)} · {t('passport.office')} {one.office}

@@ -2,9 +2,10 @@
 import type { Json } from '../desk';
 import { day, lengthOf, number, t, word } from '../words';
 import { useCountryOf } from './attributes';
+import { VisaBesidePassport } from './beside_passport';
 import { labelOf } from './catalogue';
 import { ChooseCertificates } from './chip';
-import { Line, ZoneLines } from './passport';
+import { expiryOf, Line, ZoneLines } from './passport';
 import { Origin, Verdict } from './verdict';
 
 /** What `verify` compares a seal or a certificate with. */
@@ -45,11 +46,16 @@ function stayInWords({ kind, years, months, days }: Json): string {
   return parts.map(([unit, count]) => lengthOf(count, unit)).join(' ');
 }
 
-function Terms({ of: { terms } }: { of: Json }) {
+function Terms({ of: { terms, passport, document } }: { of: Json }) {
   return (
     <>
-      <Line label={labelOf('passport_number')}>{`${terms.passport_state} ${terms.passport_number}`}</Line>
+      {passport ? (
+        <Line label={labelOf('visa_number')}>{document.document_number}</Line>
+      ) : (
+        <Line label={labelOf('passport_number')}>{`${terms.passport_state} ${terms.passport_number}`}</Line>
+      )}
       <Line label={labelOf('valid_from')}>{terms.valid_from ? day(terms.valid_from) : t('seal.no_first_day')}</Line>
+      {passport && <Line label={labelOf('expiry_date')}>{expiryOf(document)}</Line>}
       <Line label={labelOf('entries')}>
         {terms.entries === 0 ? t('value.entries.multiple') : terms.entries && t('seal.entries', { count: number(terms.entries) })}
       </Line>
@@ -58,18 +64,34 @@ function Terms({ of: { terms } }: { of: Json }) {
   );
 }
 
-function SealFindings({ of: seal }: { of: Json }) {
+function SealFindings({ result }: { result: Json }) {
+  const { seal } = result;
   return (
     <>
-      <ZoneLines zone={seal.document} source="seal.says" />
+      {seal.passport ? <VisaBesidePassport result={result} /> : <ZoneLines zone={seal.document} source="seal.says" />}
       <div class="attributes">
+        {seal.passport && <p class="whose">{t('seal.says')}</p>}
         <dl>
           {seal.terms && <Terms of={seal} />}
           {seal.signer && <Line label={t('seal.printed_zone')}>{t(seal.printed_zone_compared ? 'yes' : 'no')}</Line>}
-          {seal.signer && <Line label={t('chip.revocation')}>{word('chip.revocation', seal.revocation.state)}</Line>}
         </dl>
       </div>
     </>
+  );
+}
+
+/** Once a seal is known to be genuine, the states' certificates can only tell whether its signer is revoked. */
+function Signer({ of: seal, onChosen }: { of: Json; onChosen: () => void }) {
+  if (!seal.genuine) return <ChooseCertificates onChosen={onChosen} />;
+  return (
+    <div class="folds">
+      <details>
+        <summary>
+          {t('chip.revocation')} {word('chip.revocation', seal.revocation.state)}
+        </summary>
+        <ChooseCertificates onChosen={onChosen} />
+      </details>
+    </div>
   );
 }
 
@@ -107,12 +129,11 @@ export function SealResult({ result, onAgain, onNext }: Props) {
             {t('seal.check_passport')}
           </button>
         )}
-        {seal.signer && seal.kind !== 'other' && <ChooseCertificates onChosen={() => onAgain()} />}
       </div>
       {seal.not_for && <OwnVisasOnly state={seal.not_for} onChange={() => onAgain()} />}
-      {seal.genuine && <SealFindings of={seal} />}
+      {seal.genuine && <SealFindings result={result} />}
+      {seal.signer && seal.kind !== 'other' && <Signer of={seal} onChosen={() => onAgain()} />}
       {result.issuer && <Origin result={result} />}
-      {seal.passport && seal.differences.length > 0 && <ZoneLines zone={seal.passport} source="seal.passport_says" />}
     </section>
   );
 }

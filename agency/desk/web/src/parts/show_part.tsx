@@ -2,15 +2,20 @@
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
 import { type Key, t } from '../words';
-import { Attributes, isCode, useWords } from './attributes';
+import { Attributes, isCode, labelOfRow, useWords } from './attributes';
 import { Heading } from './heading';
 import { saveAs } from './save';
+import { withAbsentGivenNames } from './whole_name';
 
 /** What there is to choose from: all of the holder's file, or what the code on a certificate shows. */
 export interface Held {
   record_type: string;
   attributes: Record<string, string>;
+  /** The holder's file has the full record, so it can also prove what the record lacks. */
+  isFile?: boolean;
 }
+
+export const isHoldersFile = (text: string) => text.trimStart().startsWith('{');
 
 export interface Code {
   names: string[];
@@ -65,6 +70,8 @@ interface ChooseProps {
 export function Choose({ held, before, busy, onChosen }: ChooseProps) {
   const [chosen, setChosen] = useState(new Set(before));
   const sections = useWords(held.record_type, held.attributes);
+  const record = { type: held.record_type, of: held.attributes, isDisclosure: !held.isFile };
+  const choose = (names: string[]) => onChosen(held.isFile ? withAbsentGivenNames(names, held.attributes) : names);
   const tick = (names: string[], on: boolean) => {
     const next = new Set(chosen);
     for (const name of names) next[on ? 'add' : 'delete'](name);
@@ -75,7 +82,7 @@ export function Choose({ held, before, busy, onChosen }: ChooseProps) {
       <Heading>{t('show.what')}</Heading>
       <div class="choices">
         {usefulSets(held.attributes).map(([key, names]) => (
-          <button type="button" key={key} disabled={busy} onClick={() => onChosen(names)}>
+          <button type="button" key={key} disabled={busy} onClick={() => choose(names)}>
             {t(key)}
           </button>
         ))}
@@ -84,7 +91,7 @@ export function Choose({ held, before, busy, onChosen }: ChooseProps) {
       <form
         onSubmit={(event) => {
           event.preventDefault();
-          onChosen(Object.keys(held.attributes).filter((name) => chosen.has(name)));
+          choose(Object.keys(held.attributes).filter((name) => chosen.has(name)));
         }}
       >
         {sections.map(({ heading, rows }) => (
@@ -97,7 +104,7 @@ export function Choose({ held, before, busy, onChosen }: ChooseProps) {
                   checked={attributes.every((name) => chosen.has(name))}
                   onChange={(event) => tick(attributes, event.currentTarget.checked)}
                 />
-                <span>{label}</span>
+                <span>{labelOfRow({ label, value, in_english, attributes }, record)}</span>
                 <strong dir="auto" class={isCode(value) ? 'breakable' : undefined}>
                   {value || in_english}
                 </strong>
@@ -123,7 +130,7 @@ interface ReadyProps {
 export function Ready({ held, code, children, onOther, onNext }: ReadyProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   const address = useMemo(() => URL.createObjectURL(code.picture), [code.picture]);
-  const shown = useMemo(() => Object.fromEntries(code.names.map((name) => [name, held.attributes[name]])), [code.names]);
+  const shown = useMemo(() => Object.fromEntries(code.names.map((name) => [name, held.attributes[name] ?? null])), [code.names]);
   useEffect(() => {
     heading.current?.focus();
     return () => URL.revokeObjectURL(address);

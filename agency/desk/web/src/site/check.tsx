@@ -32,7 +32,7 @@ function Answer({ code, result }: { code?: string; result: Judged }) {
         {BY_THE_CLOCK.includes(result.reason) && <p>{deviceDate()}</p>}
       </Verdict>
       {attributes && <Attributes type={type!} of={attributes} isDisclosure />}
-      {unconfirmed && answer !== 'not_verified' && <Unconfirmed lines={unconfirmed} />}
+      {unconfirmed && answer !== 'not_verified' && <Unconfirmed lines={unconfirmed} attributes={attributes} />}
       {status && <Origin result={result} />}
       <div class="choices">
         <button type="button" onClick={() => history.back()}>

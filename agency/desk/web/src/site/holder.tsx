@@ -6,7 +6,7 @@ import { documentOf, why } from '../parts/answer';
 import { useAttempt } from '../parts/attempt';
 import { whose } from '../parts/catalogue';
 import { firstCode, type Paper } from '../parts/codes';
-import { asDots, Choose, type Code, type Held, Ready } from '../parts/show_part';
+import { asDots, Choose, type Code, type Held, isHoldersFile, Ready } from '../parts/show_part';
 import { Trouble } from '../parts/trouble';
 import { t } from '../words';
 import { withCaption } from './caption';
@@ -44,7 +44,7 @@ async function makeCode(text: string, names: string[]): Promise<Code> {
 }
 
 function Part({ text, code, lists, keeping }: { text: string; code?: Code; lists?: Lists; keeping: preact.JSX.Element }) {
-  const held = useMemo(() => readHolding(text), [text]);
+  const held = useMemo(() => ({ ...readHolding(text), isFile: isHoldersFile(text) }), [text]);
   const verdict = useVerdicts([text], lists)?.[0];
   const [before, setBefore] = useState<string[]>([]);
   const { busy, error, attempt } = useAttempt();

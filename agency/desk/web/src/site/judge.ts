@@ -2,6 +2,8 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { present, readHolding, type Result, SymbolonError, verify } from '../../../../verifier/src/index';
 import { unchecked } from '../parts/answer';
+import { isHoldersFile } from '../parts/show_part';
+import { withAbsentGivenNames } from '../parts/whole_name';
 import { t } from '../words';
 import type { Lists } from './lists';
 import { loadSegment } from './segments';
@@ -11,8 +13,10 @@ export type Judged = Partial<Result> & Pick<Result, 'answer' | 'reason'> & { lac
 
 /** A holder's credential file is checked as a code that shows all of it. */
 function asPresentation(text: string): string {
+  if (!isHoldersFile(text)) return text;
   try {
-    return text.trimStart().startsWith('{') ? present(text, Object.keys(readHolding(text).attributes)).line : text;
+    const { attributes } = readHolding(text);
+    return present(text, withAbsentGivenNames(Object.keys(attributes), attributes)).line;
   } catch {
     return text; // the verifier says what it is
   }
