@@ -18,6 +18,7 @@ import jobs_operating
 import jobs_oversight
 import jobs_proposals
 import jobs_register
+import jobs_tables
 import jobs_verdicts
 from stored import Stored, pack
 from tour import own_addresses
@@ -85,7 +86,7 @@ def run(release):
             job(night)
         for job in jobs_oversight.JOBS + jobs_journal.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
             job(night)
-        for job in jobs_disclosures.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
+        for job in jobs_disclosures.JOBS + jobs_tables.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
             job(night)
     return night
 
