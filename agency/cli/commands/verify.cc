@@ -9,8 +9,8 @@
 #include <set>
 #include <utility>
 
+#include "app/verifying/file_verdict.h"
 #include "app/verifying/papers.h"
-#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/held_output.h"
@@ -22,7 +22,6 @@
 #include "client/files.h"
 #include "client/profile/check_address.h"
 #include "office/pictures/file_codes.h"
-#include "office/pictures/limited_child.h"
 #include "office/travellers/check_list.h"
 
 namespace symbolon::cli {
@@ -116,14 +115,14 @@ ExitCode AsRequired(const VerifyArguments& o, ExitCode code) {
   return o.require_status && code != kOk ? kNotVerified : code;
 }
 
-Json VerdictOnPage(const CheckedPaper& paper, std::optional<size_t> page) {
+Json VerdictOnPage(const CheckedPaper& paper, size_t page) {
   Json verdict = PaperJson(paper);
-  if (page) verdict["page"] = *page;
+  if (page != 0) verdict["page"] = page;
   return verdict;
 }
 
 ExitCode SayPaper(const Console& console, const VerifyArguments& o, const CheckedPaper& paper,
-                  std::optional<size_t> page = {}) {
+                  size_t page = 0) {
   const identity::PresentationResult& result = *paper.result;
   if (paper.seal) {
     PrintSeal(console, result, *paper.seal);
@@ -170,71 +169,56 @@ absl::StatusOr<ExitCode> SayReply(const Console& console, const VerifyArguments&
   return AsRequired(o, reply->exit_code());
 }
 
-ExitCode SayNoCode(const Console& console, const VerifyArguments& o, const absl::Status& why,
-                   std::optional<size_t> page = {}) {
-  console.Doubtful("UNREADABLE: " + std::string(why.message()));
-  console.Object(VerdictOnPage(UnreadablePaper(why), page));
-  return AsRequired(o, kUnreadable);
-}
-
-absl::StatusOr<ExitCode> VerifyCodeOnPage(const Console& console, const VerifyArguments& o, Session& session,
-                                          const office::CodeOnPage& found) {
-  if (!found.code.ok()) return SayNoCode(console, o, found.code.status(), found.page);
-  const auto reply = session.Call(app::VerifyPaper{o.check, /*file=*/{}, *found.code});
-  // Another state's seal needs no profile, and a file number beside it must not ask for one.
-  if (!reply.ok() && found.is_foreign)
-    return SayNoCode(console, o, absl::InvalidArgumentError("this QR code is no certificate or seal"),
-                     found.page);
-  RETURN_IF_ERROR(reply.status());
-  return SayPaper(console, o, reply->paper, found.page);
+ExitCode SayPaperInFile(const Console& console, const VerifyArguments& o, const app::PaperInFile& found) {
+  if (found.has_code) return SayPaper(console, o, found.paper, found.page);
+  const identity::PresentationResult& result = *found.paper.result;
+  if (result.reason == PaperReason::kReaderFailed) {
+    console.Doubtful("NOT CHECKED: " + result.part);
+    console.Line("  This says nothing about the paper. Scan its code, or check the file on another machine.");
+  } else {
+    console.Doubtful("UNREADABLE: " + result.part);
+  }
+  console.Object(VerdictOnPage(found.paper, found.page));
+  return AsRequired(o, ExitCodeOf(result.answer()));
 }
 
 absl::StatusOr<ExitCode> VerifyPictureFile(const Console& console, const VerifyArguments& o,
                                            Session& session) {
+  const auto check = [&](const std::string& code) -> absl::StatusOr<CheckedPaper> {
+    ASSIGN_OR_RETURN(auto reply, session.Call(app::VerifyPaper{o.check, /*file=*/{}, code}));
+    return std::move(reply.paper);
+  };
   const auto codes = office::ReadCodesInFile(o.presentation, console.Watch("reading pages"));
-  if (ReasonOf(codes.status()) == office::kChildFailed) {
-    const std::string why(codes.status().message());
-    console.Doubtful("NOT CHECKED: " + why);
-    console.Line("  This says nothing about the paper. Scan its code, or check the file on another machine.");
-    console.Object(PaperJson({{}, Join({{PaperReason::kReaderFailed, why, std::nullopt}})}));
-    return AsRequired(o, kNotChecked);
-  }
-  if (absl::IsInvalidArgument(codes.status())) return SayNoCode(console, o, codes.status());
-  RETURN_IF_ERROR(codes.status());
+  std::set<size_t> failed_pages;
+  const auto say = [&](const app::PaperInFile& found) {
+    const bool is_one_of_many = codes.ok() && codes->size() > 1;
+    if (is_one_of_many) console.Line(fmt::format("Page {}:", found.page));
+    if (SayPaperInFile(console, o, found) != kOk) failed_pages.insert(found.page);
+    if (is_one_of_many) console.Line("");
+  };
+  ASSIGN_OR_RETURN(const app::FileVerdict verdict, app::JudgeFile(codes, check, say));
+  const ExitCode worst = AsRequired(o, ExitCodeOf(verdict.worst().paper.result->answer()));
   // A page may show another paper whose code is missing or destroyed, so green says how many it covers.
   constexpr char kOthersUnchecked[] = "Any other paper in this file was not checked.";
-  if (codes->size() == 1) {
-    ASSIGN_OR_RETURN(const ExitCode code, VerifyCodeOnPage(console, o, session, codes->front()));
-    if (code == kOk) console.Line(fmt::format("Found one certificate. {}", kOthersUnchecked));
-    return code;
+  if (verdict.papers.size() == 1) {
+    if (worst == kOk) console.Line(fmt::format("Found one certificate. {}", kOthersUnchecked));
+    return worst;
   }
-
-  std::set<ExitCode> failures;
-  std::set<size_t> failed_pages;
-  for (const office::CodeOnPage& found : *codes) {
-    console.Line(fmt::format("Page {}:", found.page));
-    ASSIGN_OR_RETURN(const ExitCode code, VerifyCodeOnPage(console, o, session, found));
-    console.Line("");
-    if (code == kOk) continue;
-    failures.insert(code);
-    failed_pages.insert(found.page);
-  }
-  if (failures.empty()) {
-    console.Good(fmt::format("Found {} certificates, and all are verified.", codes->size()));
+  if (worst == kOk) {
+    console.Good(fmt::format("Found {} certificates, and all are verified.", verdict.papers.size()));
     console.Line(kOthersUnchecked);
     return kOk;
   }
   console.Doubtful(fmt::format("Not everything in this file is verified. See {} {}.",
                                failed_pages.size() == 1 ? "page" : "pages", fmt::join(failed_pages, ", ")));
   const auto has_several = [&](size_t page) {
-    return std::ranges::count(*codes, page, &office::CodeOnPage::page) > 1;
+    return std::ranges::count(verdict.papers, page, &app::PaperInFile::page) > 1;
   };
   if (std::ranges::any_of(failed_pages, has_several))
     console.Line(
         "The verdicts of one page are in no particular order. To learn which is whose, scan each paper by "
         "itself.");
-  // The lowest is kNotVerified, so an unreadable page never hides a refusal.
-  return *failures.begin();
+  return worst;
 }
 
 // What a scanner types is long and personal: it does not appear on the screen.
