@@ -102,8 +102,8 @@ void AddAbsentGivenName(const identity::Record& record, std::string_view person,
   }
 }
 
-// Returns what a comparison with a passport or with the printed names needs, by importance.
-std::vector<std::string> NamesForComparison(const identity::Record& record) {
+// Returns what a comparison with a passport needs, by importance.
+std::vector<std::string> NamesForPassport(const identity::Record& record) {
   std::vector<std::string> names = {"party_1_birth_date", "party_2_birth_date", "party_1_family_name_after",
                                     "party_2_family_name_after"};
   std::erase_if(names, [&](const std::string& name) { return !ValueIn(record, name); });
@@ -114,7 +114,14 @@ std::vector<std::string> NamesForComparison(const identity::Record& record) {
       if (passports::LatinSpellings(record.Get(person + name)).size() > 1) names.push_back(person + name);
     }
   }
-  for (const char* const parent : {"mother_", "father_"}) AddAbsentGivenName(record, parent, names);
+  return names;
+}
+
+// Returns what proves that the names of relatives are whole names.
+std::vector<std::string> NamesForLabels(const identity::Record& record) {
+  std::vector<std::string> names;
+  for (const char* const relative : {"mother_", "father_", "spouse_"})
+    AddAbsentGivenName(record, relative, names);
   return names;
 }
 
@@ -141,10 +148,10 @@ absl::Status AddWhatFits(const identity::Credential& credential, const char* gro
   return absl::OkStatus();
 }
 
-// Adds each of NamesForComparison to `names` and `text` if the square still allows error correction M.
-absl::Status AddForComparison(const identity::Credential& credential, double side,
-                              std::vector<std::string>& names, std::string& text) {
-  for (const std::string& name : NamesForComparison(credential.record)) {
+// Adds each of `wanted` to `names` and `text` if the square still allows error correction M.
+absl::Status AddWhileStrong(const identity::Credential& credential, const std::vector<std::string>& wanted,
+                            double side, std::vector<std::string>& names, std::string& text) {
+  for (const std::string& name : wanted) {
     if (std::ranges::count(names, name) > 0) continue;
     names.push_back(name);
     ASSIGN_OR_RETURN(std::string longer, TextShowing(credential, names));
@@ -180,8 +187,12 @@ absl::StatusOr<CertificateCode> CodeOf(const identity::Credential& credential, d
     code.text.clear();
     RETURN_IF_ERROR(AddWhatFits(credential, attributes.promised, shown, code.text));
   }
-  if (!code.is_weak) RETURN_IF_ERROR(AddForComparison(credential, side, shown, code.text));
+  if (!code.is_weak)
+    RETURN_IF_ERROR(AddWhileStrong(credential, NamesForPassport(record), side, shown, code.text));
   RETURN_IF_ERROR(AddWhatFits(credential, attributes.further, shown, code.text));
+  // A label comes last, so that it takes no room from a value.
+  if (!code.is_weak)
+    RETURN_IF_ERROR(AddWhileStrong(credential, NamesForLabels(record), side, shown, code.text));
   for (std::string& name : promised) {
     if (std::ranges::count(shown, name) == 0) code.left_out.push_back(std::move(name));
   }
