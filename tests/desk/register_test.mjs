@@ -57,7 +57,7 @@ test('an unknown export becomes printed certificates', async () => {
   await heading(page, 'Examples: this is how records will be published').waitFor();
   await page.getByText('4 rows: 3 can be published, 1 needs review.').waitFor();
   await page.getByText('MuñozMUNOZ').waitFor();
-  assert.match(await shown(page), /Fecha de nacimiento: This date does not exist[^]*Line 5, 0004\/24, Luis Peña: 31\.02\.2024[^]*Muñoz[^]*14 January 2024[^]*Female/);
+  assert.match(await shown(page), /Fecha de nacimiento: This date does not exist[^]*Line 5, 0004\/24, Luis Peña: 31\.02\.2024[^]*Muñoz[^]*14 January 2024[^]*Female[^]*0001\/24/);
   await checkAccess(page);
   // What was understood is still there after a look at another page.
   await page.getByRole('link', { name: 'Find a record' }).click();

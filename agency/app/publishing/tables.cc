@@ -391,6 +391,7 @@ absl::StatusOr<CheckTable::Reply> CheckTable::Run(Context& context) const {
   RETURN_IF_ERROR(ReportOutcome(context, summary, reply));
   RETURN_IF_ERROR(ReportChangedRows(context, summary, reply));
   if (!summary.status_changes.empty()) reply.record_type = summary.status_changes[0].record.record.type->name;
+  reply.example_numbers = summary.example_numbers;
   for (const office::NumberedRecord& example : summary.examples) {
     reply.record_type = example.record.type->name;
     reply.examples.push_back(NumberedAttributes(example));

@@ -122,8 +122,10 @@ struct CheckTable : TableRequest {
   struct Reply : TableReport {
     std::optional<std::string> record_type;
     std::vector<Attributes> examples;
+    std::vector<std::string> example_numbers;           // The examples' numbers, as the register writes them.
     std::vector<office::NumberedRecord> first_records;  // as many of the examples as a terminal shows
-    SYMBOLON_MORE_FIELDS(TableReport, record_type, examples, corrections, status_changes, kept, odd);
+    SYMBOLON_MORE_FIELDS(TableReport, record_type, examples, example_numbers, corrections, status_changes,
+                         kept, odd);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

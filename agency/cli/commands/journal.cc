@@ -155,8 +155,7 @@ absl::StatusOr<ExitCode> ExportJournal(const Console& console, const JournalArgu
 void AddJournal(CLI::App& app, Context& context) {
   auto o = std::make_shared<JournalArguments>();
   o->source.note = Remark;
-  CLI::App* journal =
-      app.add_subcommand("journal", "Read the audit log of look-ups in your agency's records");
+  CLI::App* journal = app.add_subcommand("journal", "Read the journal of look-ups in your agency's records");
   journal->require_subcommand(1);
   using Command = absl::StatusOr<ExitCode> (*)(const Console&, const JournalArguments&);
   const auto add = [&](const char* name, const char* help, Command run, bool from_folder) {
@@ -170,10 +169,10 @@ void AddJournal(CLI::App& app, Context& context) {
                         "Day from which to read, such as 2026-03-01 (default: the first)");
     if (from_folder) {
       auto* folder =
-          command->add_option("PATH", o->source.exported, "An exported audit log (default: ask the nodes)")
+          command->add_option("PATH", o->source.exported, "An exported journal (default: ask the nodes)")
               ->excludes(profile)
               ->excludes(node);
-      command->add_option("--trust", o->source.trust, "Trust bundle, for an exported audit log")
+      command->add_option("--trust", o->source.trust, "Trust bundle, for an exported journal")
           ->capture_default_str()
           ->needs(folder);
       command->add_option("--head", o->source.heads,
@@ -191,7 +190,7 @@ void AddJournal(CLI::App& app, Context& context) {
   add("show", "Count queries by client and purpose, the most first", ShowJournal, true)
       ->add_option("--last", o->last, "Last day to be counted");
   add("verify", "Check that no line was removed or changed", VerifyJournal, true);
-  CLI::App* write = add("export", "Export the audit log, one file per day", ExportJournal, false);
+  CLI::App* write = add("export", "Export the journal, one file per day", ExportJournal, false);
   write->add_option("--out", o->out, "Directory to write")->required();
   write->add_flag("--one-file", o->one_file, "Write a single file, named by --out");
 }

@@ -21,7 +21,6 @@ export interface Checked {
   left_out: number;
   revoked_attested: number;
   revoked_unconfirmed: number;
-  kept_refused: number;
   statuses: Record<'revoked' | 'suspended' | 'reinstated', number>;
   status_changes: { line: number; act: string; attributes: Record<string, string> }[];
   record_type: string | null;
@@ -31,6 +30,7 @@ export interface Checked {
   warnings: Sum[];
   unsearchable: { by: string; missing: string[] }[];
   examples: Record<string, string>[];
+  example_numbers: string[];
   corrections: { line: number; before: Record<string, string>; after: Record<string, string>; is_second: boolean }[];
   kept: { line: number; corrected: string; attributes: Record<string, string> }[];
   twice: { line: number; other_number: string; attributes: Record<string, string> }[];
@@ -72,18 +72,19 @@ export function totals(checked: Checked): string {
 export function Examples({ checked }: { checked: Checked }) {
   const [at, setAt] = useState(0);
   const count = checked.examples.length;
-  const example = checked.examples[Math.min(at, count - 1)];
-  const record = useMemo(() => typedIn(checked.record_type!, example), [example]);
+  const [type, shown] = [checked.record_type!, Math.min(at, count - 1)];
+  const example = checked.examples[shown];
+  const record = useMemo(() => typedIn(type, { ...example, [numberOf(type)]: checked.example_numbers[shown] }), [example]);
   return (
     <section>
       <h2>{t('register.examples')}</h2>
-      <Attributes type={checked.record_type!} of={record} />
+      <Attributes type={type} of={record} />
       {count > 1 && (
         <div class="choices">
           <button type="button" class="quiet" disabled={at === 0} onClick={() => setAt(at - 1)}>
             {t('register.previous')}
           </button>
-          <span role="status">{t('register.example', { number: number(Math.min(at, count - 1) + 1), count: number(count) })}</span>
+          <span role="status">{t('register.example', { number: number(shown + 1), count: number(count) })}</span>
           <button type="button" class="quiet" disabled={at >= count - 1} onClick={() => setAt(at + 1)}>
             {t('register.next_record')}
           </button>
