@@ -206,7 +206,9 @@ std::string MappingDialogue::FileNumber(int number) const {
 
 absl::Status MappingDialogue::Choose() {
   while (files::FileExists(FileNumber(earlier_files_ + 1))) ++earlier_files_;
-  if (earlier_files_ == 0) return Propose(/*asks_everything=*/false);
+  const bool has_choices = !request_.type.empty() || !request_.column.empty() || !request_.value.empty() ||
+                           !request_.answer.empty() || request_.keep_years;
+  if (earlier_files_ == 0 || has_choices) return Propose(/*asks_everything=*/false);
   request_.mapping = FileNumber(earlier_files_);
   console_.Note(fmt::format("The mapping {} is used. Without that file, you get a new proposal.",
                             request_.mapping.c_str()));
@@ -228,13 +230,12 @@ absl::Status MappingDialogue::Propose(bool asks_everything) {
     return absl::FailedPreconditionError(
         fmt::format("nothing was published. Complete {0}, and add --mapping {0}", file));
   }
-  console_.Good(file + " is written. It says how the columns are read.");
   PrintQuestions(console_, reply.proposal, request_.answer.empty() ? office::Answers() : reply.answers);
   guesses_ = GuessedFields(reply.proposal);
   guesses_.insert(guesses_.end(), questioner.guesses().begin(), questioner.guesses().end());
   if (!request_.keep_years)
     guesses_.push_back(
-        fmt::format("Your law lets you keep the records for {} years (keep_years in that file).",
+        fmt::format("Your law lets you keep the records for {} years (keep_years in the mapping file).",
                     reply.proposal.keep_years));
   unused_.clear();
   for (const office::SampleColumn* column : UnusedColumns(reply.proposal)) unused_.push_back(column->name);
@@ -246,6 +247,8 @@ absl::Status MappingDialogue::Propose(bool asks_everything) {
 void MappingDialogue::PrintReading() const {
   if (!unused_.empty()) console_.Line(fmt::format("Not used: {}", fmt::join(unused_, ", ")));
   PrintGuesses(console_, guesses_);
+  if (has_proposed_)
+    console_.Line(fmt::format("The mapping file {} keeps this reading.", request_.mapping.c_str()));
 }
 
 absl::StatusOr<bool> MappingDialogue::ConfirmOrChange(const std::string& question) {
@@ -253,7 +256,11 @@ absl::StatusOr<bool> MappingDialogue::ConfirmOrChange(const std::string& questio
   std::string answer;
   std::getline(std::cin, answer);
   if (answer == "yes") return true;
-  if (answer != "change") return absl::FailedPreconditionError("not done: the answer was not yes");
+  if (answer != "change") {
+    // The next run would take the refused guesses for answers.
+    if (std::error_code ignored; has_proposed_) std::filesystem::remove(request_.mapping.c_str(), ignored);
+    return absl::FailedPreconditionError("not done: the answer was not yes");
+  }
   RETURN_IF_ERROR(Propose(/*asks_everything=*/true));
   return false;
 }

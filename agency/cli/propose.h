@@ -26,12 +26,13 @@ class MappingDialogue {
   MappingDialogue(const Console& console, Session& session, app::TableRequest& request)
       : console_(console), session_(session), request_(request) {}
 
-  // Takes the newest mapping file beside the table. Without one, it proposes TABLE.mapping.toml.
+  // Takes the newest mapping file beside the table. Without one, or if the request has options for a proposal, it
+  // proposes a new file there.
   absl::Status Choose();
   // Prints the unused columns and the guesses of a new proposal. The person must see them before confirming.
   void PrintReading() const;
   // Returns true after "yes". After "change" it proposes anew, skips no question, and returns false. Any other answer is
-  // an error.
+  // an error, and deletes a new proposal.
   absl::StatusOr<bool> ConfirmOrChange(const std::string& question);
 
  private:

@@ -104,6 +104,7 @@ std::vector<std::string> Questioner::Ask(const office::Proposal& proposal, const
 std::map<std::string, std::string> Questioner::Assign(const office::Proposal& proposal) {
   std::map<std::string, std::string> chosen;
   for (const std::string& column : office::ColumnsWithoutProvinces(proposal)) {
+    if (mode_ == Mode::kEverything) break;
     guesses_.push_back(fmt::format("\"{}\" has no provinces with an ISO code, so it is not used.", column));
     chosen[column] = "";
   }

@@ -99,12 +99,18 @@ class Records(unittest.TestCase):
         self.assertEqual((code, len(self.do('list')['records'])), (2, 20), seen)
         self.assertRegex(seen, r'(?s) Name +Maria dos Santos.* Name +Ana dos Santos.*Not used: UF.*No unused column says'
                                r'.*Please look at this.*line 3.*is a sum.*Publish the 2 good rows\?')
+        self.assertFalse(table.with_suffix('.mapping.toml').exists(), 'refused guesses must not be used again')
+        at_terminal('', *publish, '--check')
         code, seen = at_terminal('', *publish, '--mapping', table.with_suffix('.mapping.toml'))
         self.assertEqual(code, 2, seen)
         self.assertIn('add --skip-bad', seen)
         code, seen = at_terminal('yes', *publish)
         self.assertEqual((code, seen.count('Please look at this'), seen.count('✗')), (0, 1, 0), seen)
         self.assertIn('Published 2 records.', seen)
+        # A row that may be another person's waits for a clerk, and does not stop the new one.
+        table.write_text(table.read_text().replace('Maria dos Santos,F,20', 'Rita Costa,F,19')
+                         .replace('Total: 2', '9/24,26/05/2024,Davi Rocha,M,22/05/2024,Lia Rocha,SP'))
+        self.assertIn('Published 1 record.', at_terminal('yes', *publish)[1])
 
     def test_an_act_on_an_attestation_names_its_record(self):
         office = {'SYMBOLON_PROFILE': str(self.registrar.parent)}

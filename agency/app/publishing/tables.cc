@@ -176,6 +176,7 @@ absl::Status ReportOutcome(Context& context, const office::PublishSummary& s, Ta
   static_cast<office::TableOutcome&>(report) = static_cast<const office::TableOutcome&>(s);
   report.ok = s.refused == 0 || !s.refused_file.empty();
   report.is_stopped = s.is_stopped;
+  report.has_blocking_rows = s.has_blocking_rows;
   report.kept_count = s.kept.size();
   if (s.publication != 0) report.publication = s.publication;
   auto counts = s.status_counts;

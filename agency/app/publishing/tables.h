@@ -50,7 +50,8 @@ struct TableReport : office::TableOutcome {
   Omittable<uint64_t> publication{};      // the number to pass to `records undo`; unset if nothing changed
   // Suspected duplicates, as "line 7: NUMBER and OTHER". Filled in only for an interactive caller.
   std::vector<std::string> twice_texts;
-  bool is_stopped = false;  // A fault of the whole file stops its good rows too, even with `skip_bad`.
+  bool is_stopped = false;         // A fault of the whole file stops its good rows too, even with `skip_bad`.
+  bool has_blocking_rows = false;  // Refused rows stop the good ones, unless `skip_bad` is set.
   Statuses statuses;
   std::vector<Remark> refusals, odd;  // the errors of rejected rows, and the warnings about accepted rows
   // Rows that correct a record. They set `before` and `after`, and `is_second` if the record was corrected earlier.

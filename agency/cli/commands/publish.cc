@@ -47,12 +47,12 @@ uint64_t HeldRows(const app::TableReport& s) {
 }
 
 bool CanSkipBadRows(const app::TableReport& s) {
-  return s.refused > HeldRows(s) && s.rows > 0 && !s.is_stopped;
+  return s.has_blocking_rows && s.rows > 0 && !s.is_stopped;
 }
 
 // Whether bad rows leave nothing to publish. A refused table may still suspend and revoke.
 bool IsHopeless(const app::TableReport& s) {
-  return s.refused > HeldRows(s) && !CanSkipBadRows(s) && s.status_changes.empty();
+  return s.has_blocking_rows && !CanSkipBadRows(s) && s.status_changes.empty();
 }
 
 // Returns a text such as "2 rows are bad and 1 row waits for a clerk".
@@ -192,14 +192,14 @@ absl::StatusOr<ExitCode> Check(const Console& console, Session& session, const P
 }
 
 // Checks the table and shows the result, until the person accepts it. A report that cannot be published is returned
-// unseen and unasked.
+// without a question.
 absl::StatusOr<app::TableReport> ReviewTable(const Console& console, Session& session,
                                              const app::TableRequest& request, MappingDialogue& dialogue) {
   for (;;) {
     ASSIGN_OR_RETURN(auto s, session.Call(app::CheckTable{request}));
-    if (IsHopeless(s)) return s;
     PrintFirstRecord(console, s.first_records);
     dialogue.PrintReading();
+    if (IsHopeless(s)) return s;
     PrintStatuses(console, s);
     PrintWarnings(console, s);
     if (s.refused > 0) {
@@ -269,9 +269,9 @@ void AddPublish(CLI::App& app, Context& context) {
   CLI::App* publish =
       app.add_subcommand("publish", "Publish commitments to the records of a CSV or xlsx table");
   publish->add_option("FILE", o->publish.file, "CSV or xlsx file")->required();
-  CLI::Option* mapping = publish->add_option(
-      "--mapping", o->publish.mapping,
-      "Mapping file (TOML): how columns become attributes (at a terminal: offered or proposed)");
+  CLI::Option* mapping = publish->add_option("--mapping", o->publish.mapping,
+                                             "Mapping file (TOML): how columns become attributes (at a "
+                                             "terminal: found beside the table, or proposed)");
   publish
       ->add_option("--propose", o->publish.propose, "Write a mapping file for this table; publishes nothing")
       ->excludes(mapping);

@@ -83,6 +83,8 @@ struct PublishSummary : TableOutcome {
 
   // A fault of the whole file stops its good rows too, even with skip_bad.
   bool is_stopped = false;
+  // Some refused rows stop the good ones, unless skip_bad is set. Rows that wait for a clerk mostly do not.
+  bool has_blocking_rows = false;
 
   // The number of rows that publishing would attest. Only CheckFile counts them.
   uint64_t to_attest = 0;

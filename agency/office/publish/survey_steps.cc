@@ -28,6 +28,7 @@ absl::Status ReportSurvey(Vault* vault, Survey& survey, const Mapping& mapping,
   summary.rows = survey.good;
   summary.refused = survey.bad;
   summary.is_stopped = survey.unreadable;
+  summary.has_blocking_rows = survey.bad > (survey.unreadable ? 0 : survey.held + survey.unanswered.size());
   summary.kept_refused = survey.kept_refused;
   summary.left_out = survey.left_out;
   summary.refusals = std::move(survey.refusals);

@@ -139,6 +139,11 @@ bool LacksGivenNames(const Proposal& proposal, const Question& question) {
   });
 }
 
+// Other pairs, such as 1 and 9, may mean one sex and "not stated". So may 0 and 1.
+bool AreCodesOfBothSexes(const std::string& one, const std::string& other) {
+  return std::min(one, other) == "1" && std::max(one, other) == "2";
+}
+
 // A program writes all its dates alike, and of two codes for sexes, one answer tells both.
 std::optional<std::string> AnswerFromAnother(const Proposal& proposal, const Question& question) {
   const auto others = std::ranges::count(proposal.questions, question.kind, &Question::kind) - 1;
@@ -147,7 +152,8 @@ std::optional<std::string> AnswerFromAnother(const Proposal& proposal, const Que
     if (said.kind == Question::Kind::kDate && said.answer != "other" && question.Offers(said.answer))
       return said.answer;
     if (said.kind == Question::Kind::kSex && others == 1 && (said.answer == "M" || said.answer == "F") &&
-        ColumnCalled(question.column, proposal).values.size() == 2)
+        said.column == question.column && ColumnCalled(question.column, proposal).values.size() == 2 &&
+        AreCodesOfBothSexes(said.text, question.text))
       return said.answer == "M" ? "F" : "M";
   }
   return std::nullopt;

@@ -64,6 +64,8 @@ std::vector<size_t> RowsOfRunTogether(std::string_view word) {
     const std::set<std::string> short_ones = {"DE", "DU", "DO", "DA", "DI", "OF", "NO", "NR"};
     Dictionary all;
     for (const auto& [phrase, row] : ColumnDictionary()) {
+      // A saved mapping asks again about a column that names a status, so knowing more of those would stop jobs.
+      if (ColumnWords()[row].meaning == "status_kind") continue;
       std::string letters = phrase;
       std::erase(letters, ' ');
       if (letters.size() >= kShortestPart || short_ones.contains(phrase)) all.emplace(letters, row);

@@ -80,9 +80,9 @@ birth: birth, born, naissance, né, née, nacimiento, nac, nacido, nacida, naci�
 death: death, died, deceased on, d o d, dod, décès, décédé, mort, defunción, fallecimiento, muerte, def, falleció,
   fallecido el, fallecida el, fallecido a el, óbito, falecimento, faleceu, falecido em, falecida em, falecido a em,
   وفاة, ตาย, เสียชีวิต, মৃত্যু, মৃত্যুর, chết, khai tử, kamatayan, kifo, kufa, kematian, meninggal,
-  sterbe, todes, gestorben, decesso, morte, смерти, ölüm, मृत्यु, 死亡
+  sterbe, todes, gestorben am, decesso, morte, смерти, ölüm, मृत्यु, 死亡
 marriage: marriage, wedding, mariage, matrimonio, casamento, زواج, สมรส, বিবাহ, বিবাহের, kết hôn, kasal, ndoa,
-  perkawinan, nikah, ehe schließung, heirats, брака, заключения брака, evlenme, विवाह, 结婚
+  perkawinan, nikah, ehe schließung, брака, заключения брака, evlenme, विवाह, 结婚
 registration: registration, reg, registered, register, registry, entry, record, certificate, enregistrement,
   déclaration, inscription, registre, acte, certificat, enregistré, déclaré le, dressé, registro, inscripción, acta,
   asiento, certificado, partida, registrado, inscrito el, inscrita el, inscrito a el, registo, assento, certidão,
@@ -136,7 +136,7 @@ subdivision: subdivision, province, county, district, region, state, department,
   ولاية, จังหวัด, জেলা, জেলার, tỉnh, lalawigan, probinsya, kaunti, mkoa, wilaya, provinsi, kabupaten
 place: place, town, city, village, lieu, ville, commune, localité, lugar, ciudad, localidad, municipio, concelho, local,
   localidade, município, مكان, محل, مدينة, สถานที่, স্থান, nơi, lungsod, mahali, mji, tempat, kota,
-  ort, luogo, comune, место, yeri, स्थान, 地点, 地
+  ort, luogo, comune, città, место, yeri, स्थान, 地点, 地
 office: office, union, ward, bureau, mairie, centre, oficina, oficialía, municipalidad, conservatória, cartório,
   مكتب, สำนัก, কার্যালয়, tanggapan, ofisi, kantor
 number: number, no, num, nr, n, n o, numéro, número, رقم, เลขที่, เลข, หมายเลข, নম্বর, নং, số, numero, nambari, namba,

@@ -3,6 +3,7 @@
 #include "tables/proposal/evident_answers.h"
 
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
@@ -90,6 +91,12 @@ TEST(EvidentAnswers, AFurtherDateLeavesTheTypeInDoubt) {
               ElementsAre("type"));
 }
 
+TEST(EvidentAnswers, AGestationalAgeIsNoSignOfDeaths) {
+  const ProposalOptions options{.record_type = "", .country = "", .find_provinces = {}};
+  const std::string table = BirthsWithColumn({"Gest. age", "39", "40", "37"});
+  EXPECT_EQ(ProposeMapping(ReadTableSample(FileOfBytes(table)).value(), options).value().type->name, "birth");
+}
+
 TEST(EvidentAnswers, CountiesWithoutCodesAreNoProvinces) {
   const auto columns = [](const std::string& table) {
     const ProposalOptions options{.record_type = "", .country = "", .find_provinces = {}};
@@ -107,6 +114,9 @@ TEST(EvidentAnswers, OneAnswerTellsAllDatesAndBothSexes) {
       "11;03/06/2025;Okoth;Amina;2;01/06/2025\n12;04/06/2025;Wafula;Brian;1;02/06/2025\n";
   EXPECT_THAT(AskedOfPerson(table), ::testing::SizeIs(4));
   EXPECT_THAT(AskedOfPerson(table, {{"date:Date of birth", "DD/MM/YYYY"}, {"sex:1", "M"}}), IsEmpty());
+  EXPECT_THAT(AskedOfPerson(absl::StrReplaceAll(table, {{";2;", ";9;"}}),
+                            {{"date:Date of birth", "DD/MM/YYYY"}, {"sex:1", "M"}}),
+              ElementsAre("sex:9"));
 }
 
 TEST(EvidentAnswers, OrdinaryRegistersNeedNoQuestion) {
