@@ -23,6 +23,7 @@
 #include "office/certificate/in_words.h"
 #include "office/certificate/placeholder.h"
 #include "office/certificate/whole_name.h"
+#include "tables/proposal/evident_answers.h"
 #include "tables/text/column_meaning.h"
 
 namespace symbolon::cli {
@@ -238,7 +239,17 @@ absl::Status MappingDialogue::Propose(bool asks_everything) {
         fmt::format("Your law lets you keep the records for {} years (keep_years in the mapping file).",
                     reply.proposal.keep_years));
   unused_.clear();
-  for (const office::SampleColumn* column : UnusedColumns(reply.proposal)) unused_.push_back(column->name);
+  doubts_.clear();
+  for (const office::SampleColumn* column : UnusedColumns(reply.proposal)) {
+    unused_.push_back(column->name);
+    if (const std::optional<std::string> text = office::TextThatCancels(*column)) {
+      doubts_.push_back(
+          fmt::format("The unused column \"{}\" says \"{}\", but that row would be published as valid. If it "
+                      "is cancelled, "
+                      "answer no, and give the table a column for the status.",
+                      column->name, *text));
+    }
+  }
   request_.mapping = file;
   request_.answer.clear();
   return absl::OkStatus();
@@ -249,6 +260,7 @@ void MappingDialogue::PrintReading() const {
   PrintGuesses(console_, guesses_);
   if (has_proposed_)
     console_.Line(fmt::format("The mapping file {} keeps this reading.", request_.mapping.c_str()));
+  for (const std::string& doubt : doubts_) console_.Doubtful(doubt);
 }
 
 absl::StatusOr<bool> MappingDialogue::ConfirmOrChange(const std::string& question) {

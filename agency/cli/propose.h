@@ -44,7 +44,7 @@ class MappingDialogue {
   app::TableRequest& request_;
   int earlier_files_ = 0;  // They are never replaced.
   bool has_proposed_ = false;
-  std::vector<std::string> unused_, guesses_;
+  std::vector<std::string> unused_, guesses_, doubts_;
 };
 
 // Shows a person at a terminal how the first of the records was read, in the words of its certificate.

@@ -67,6 +67,7 @@ void PrintChoices(const Console& console, const office::Question& question) {
           ? fmt::format("Does a column say whether a record is valid or cancelled (status){}?",
                         offers_event ? ", or give the date of the birth, death or marriage (event)" : "")
           : question.Sentence(/*with_values=*/true));
+  if (question.id == "attribute:family_name") console.Note("A column of whole names counts as that.");
   size_t number = 0;
   for (const auto& [answer, reads] : question.choices)
     console.Note(fmt::format("  {}. {}{}{}", ++number, answer, reads.empty() ? "" : "   " + reads,
@@ -87,7 +88,10 @@ std::vector<std::string> Questioner::Ask(const office::Proposal& proposal, const
   has_unknown_headings_ |= question.kind == office::Question::Kind::kAttribute;
   const office::Question shown = guesses ? office::WithPlausibleChoices(proposal, question) : question;
   PrintChoices(console_, shown);
-  const bool has_default = mode_ != Mode::kPropose && !shown.answer.empty();
+  // A hasty Enter must not publish a cancelled row as valid.
+  const bool is_about_status =
+      shown.kind == office::Question::Kind::kUnused || shown.kind == office::Question::Kind::kStatus;
+  const bool has_default = mode_ != Mode::kPropose && !shown.answer.empty() && !is_about_status;
   for (std::string typed;;) {
     console_.Note(
         fmt::format("Type {}, or press Enter to {}:",

@@ -17,8 +17,8 @@ class Questioner {
  public:
   enum class Mode : uint8_t {
     kPropose,     // Evident answers are guessed. Enter leaves a question open.
-    kPublish,     // Evident answers are guessed. Enter takes the guess.
-    kEverything,  // Nothing is skipped. Enter takes the guess.
+    kPublish,     // Evident answers are guessed. Enter takes the guess, unless it is about a status.
+    kEverything,  // Nothing is skipped. Enter is as for kPublish.
   };
   Questioner(const Console& console, Mode mode) : console_(console), mode_(mode) {}
 

@@ -104,7 +104,7 @@ class StockClient(unittest.TestCase):
             with self.subTest(why):
                 verdict = self.verify(file=file)
                 self.assertEqual((verdict.answer, verdict.verified), (self.pb.ANSWER_UNREADABLE, False))
-                self.assertIn(why, verdict.part)
+                self.assertIn(why, verdict.sentence)
 
     def test_files_over_http_and_their_refusals(self) -> None:
         largest = base64.b64encode(self.file('valid').read_bytes().ljust(10 << 20)).decode()

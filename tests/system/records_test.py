@@ -112,6 +112,19 @@ class Records(unittest.TestCase):
                          .replace('Total: 2', '9/24,26/05/2024,Davi Rocha,M,22/05/2024,Lia Rocha,SP'))
         self.assertIn('Published 1 record.', at_terminal('yes', *publish)[1])
 
+    def test_a_cancelled_row_is_not_published_in_haste(self):
+        table = self.net.folder / 'notes.csv'
+
+        def publish(answers, *notes):
+            rows = (f'{i}/24,2024-05-26,Mensah,{name},M,2024-05-2{i},{note}'
+                    for i, (name, note) in enumerate(zip(('Kofi', 'Yaw', 'Kojo', 'Nii', 'Ato'), notes, strict=True)))
+            header = 'Birth registration number,Registered on,Surname,Given name,Sex,Date of birth,Note\n'
+            table.write_text(header + '\n'.join(rows))
+            return at_terminal(answers, 'publish', table, '--profile', self.registrar)[1]
+        self.assertRegex(publish('no', 'Late', 'At home', 'Struck out by order', 'Twin', 'Name added'),
+                         r'(?s)says "Struck out by order".*Publish the 5 good rows')
+        self.assertIn('nothing was published', publish('\n\n\nyes', 'Kept', 'Kept', 'Gone', 'Kept', 'Kept'))
+
     def test_an_act_on_an_attestation_names_its_record(self):
         office = {'SYMBOLON_PROFILE': str(self.registrar.parent)}
         listed = symbolon('records', 'list', env=office).json['records']

@@ -191,6 +191,14 @@ absl::StatusOr<ExitCode> Check(const Console& console, Session& session, const P
   return kOk;
 }
 
+std::string LastQuestion(const app::TableReport& s) {
+  if (s.unchanged == 0) return fmt::format("Publish the {}?", Rows(s.rows, "good row", "good rows"));
+  const std::string before = Rows(s.unchanged, "row is", "rows are") + " published already.";
+  if (s.unchanged >= s.rows) return before + " No good row is new.";
+  return fmt::format("{} Publish the {}?", before,
+                     Rows(s.rows - s.unchanged, "other good row", "other good rows"));
+}
+
 // Checks the table and shows the result, until the person accepts it. A report that cannot be published is returned
 // without a question.
 absl::StatusOr<app::TableReport> ReviewTable(const Console& console, Session& session,
@@ -206,11 +214,7 @@ absl::StatusOr<app::TableReport> ReviewTable(const Console& console, Session& se
       console.Doubtful(RefusedRowsText(s) + ":");
       PrintSums(console, s.sums);
     }
-    const std::string unchanged =
-        s.unchanged == 0 ? "" : Rows(s.unchanged, "row is", "rows are") + " published already. ";
-    ASSIGN_OR_RETURN(const bool is_accepted,
-                     dialogue.ConfirmOrChange(
-                         fmt::format("{}Publish the {}?", unchanged, Rows(s.rows, "good row", "good rows"))));
+    ASSIGN_OR_RETURN(const bool is_accepted, dialogue.ConfirmOrChange(LastQuestion(s)));
     if (is_accepted) return s;
   }
 }

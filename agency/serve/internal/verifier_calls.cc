@@ -86,7 +86,9 @@ absl::StatusOr<std::vector<office::CodeOnPage>> ReadGivenFile(const std::string&
 
 absl::Status FillPaperInFile(const app::PaperInFile& found, pb::Verdict& out) {
   out.set_page(static_cast<uint32_t>(found.page));
-  return Fill(found.paper, out);
+  RETURN_IF_ERROR(Fill(found.paper, out));
+  if (!found.has_code) out.set_sentence("The file could not be checked: " + out.part());
+  return absl::OkStatus();
 }
 
 // So that a caller's bytes are never taken for a path.

@@ -43,6 +43,7 @@ constexpr std::string_view kOtherDetails =
     "blood group, blood type, groupe sanguin, grupo sanguíneo, golongan darah, attendant, notaría, "
     "hospital, facility, hôpital, maternité, rumah sakit, funeral director, cemetery, burial, cimetière, "
     "cementerio, cemitério, celebrant, régime matrimonial, régimen patrimonial, regime de bens, "
+    "clerk id, clerk, registrar, registered by, entered by, fee, fees, frais, tasa, taxa, emolumentos, "
     "page, folha, foja, sub, subcounty, division, parish, constituency, municipality, arrondissement, "
     "sous préfecture, quartier, parroquia, cantón, barrio, uf, bairro, freguesia, comarca, อำเภอ, ตำบล, "
     "উপজেলা, "
@@ -89,15 +90,14 @@ bool HoldsMaritalStatuses(const SampleColumn& column) {
           std::ranges::all_of(column.values, is_marital_or_none));
 }
 
+bool HasStatusWord(const SampleColumn& column) {
+  return TextThatCancels(column) || std::ranges::any_of(column.values, [](const auto& value) {
+           return KnownStatus(value.first).has_value();
+         });
+}
+
 bool CouldHoldStatus(const SampleColumn& column) {
-  // "Voi (cancelled)" counts, too.
-  const auto has_status_word = [](const auto& value) {
-    const std::vector<std::string> words = absl::StrSplit(Folded(value.first), ' ');
-    return KnownStatus(value.first).has_value() || std::ranges::any_of(words, [](const std::string& word) {
-             return KnownStatus(word) > RowStatus::kValid;
-           });
-  };
-  return NamesCancellation(column.name) || std::ranges::any_of(column.values, has_status_word) ||
+  return NamesCancellation(column.name) || HasStatusWord(column) ||
          !(NamesDetail(column.name) || HoldsMaritalStatuses(column));
 }
 
@@ -161,15 +161,33 @@ std::optional<std::string> AnswerFromAnother(const Proposal& proposal, const Que
 
 }  // namespace
 
+std::optional<std::string> TextThatCancels(const SampleColumn& column) {
+  const auto cancels = [](const std::string& text) {
+    return KnownStatus(text) > RowStatus::kValid || text == "STRUCK";
+  };
+  for (const auto& [text, rows] : column.values) {
+    const std::vector<std::string> words = absl::StrSplit(Folded(text), ' ');
+    if (cancels(text) || NamesCancellation(text) || std::ranges::any_of(words, cancels)) return text;
+  }
+  return std::nullopt;
+}
+
 Question WithPlausibleChoices(const Proposal& proposal, Question question) {
   if (question.kind != Question::Kind::kUnused) return question;
   const ProposedField* const event = FieldCalled(std::string(proposal.type->name) + "_date", proposal);
+  const auto column_of = [&](const Question::Choice& choice) -> const SampleColumn& {
+    return ColumnCalled(choice.answer.substr(choice.answer.find(':') + 1), proposal);
+  };
   std::erase_if(question.choices, [&](const Question::Choice& choice) {
     if (choice.answer == "none") return false;
     if (choice.answer.starts_with("event:")) return event != nullptr && event->sure;
-    return !CouldHoldStatus(ColumnCalled(choice.answer.substr(choice.answer.find(':') + 1), proposal));
+    return !CouldHoldStatus(column_of(choice));
   });
   if (!question.Offers(question.answer)) question.answer = "none";
+  for (const Question::Choice& choice : question.choices) {
+    if (question.answer == "none" && choice.answer.starts_with("status:") && HasStatusWord(column_of(choice)))
+      question.answer = choice.answer;
+  }
   return question;
 }
 

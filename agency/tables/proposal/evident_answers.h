@@ -8,8 +8,12 @@
 
 #include "tables/proposal/proposal.h"
 #include "tables/proposal/question.h"
+#include "tables/proposal/table_sample.h"
 
 namespace symbolon::office {
+
+// Returns a text of the column that may say that its record is not valid, such as "Struck out, duplicate".
+std::optional<std::string> TextThatCancels(const SampleColumn& column);
 
 // Returns the question without the choices that cannot be meant, such as a column of districts as the status. A column
 // stays a choice unless its heading or its cells show that it holds something else.

@@ -87,7 +87,7 @@ registration: registration, reg, registered, register, registry, entry, record, 
   déclaration, inscription, registre, acte, certificat, enregistré, déclaré le, dressé, registro, inscripción, acta,
   asiento, certificado, partida, registrado, inscrito el, inscrita el, inscrito a el, registo, assento, certidão,
   registado, termo, lavrado, قيد, تسجيل, จดทะเบียน, ทะเบียน, নিবন্ধন, নিবন্ধনের, সনদ, đăng ký, giấy khai sinh,
-  rehistro, pagrehistro, usajili, cheti, cheti cha, pencatatan, pendaftaran, akta,
+  rehistro, pagrehistro, usajili, cheti, cheti cha, pencatatan, pendaftaran, daftar, akta,
   beurkundung, beurkundungs, urkunden, eintrag, eintrags, atto, registrazione, регистрации, записи,
   актовой записи, акта, kayıt, tescil, पंजीकरण, 登记
 issue: issue, issued, délivrance, délivré, expedición, emisión, emissão, إصدار, ออกเอกสาร, ออกบัตร, প্রদান, প্রদানের,
@@ -118,18 +118,18 @@ name: name, full name, name and surname, surname and given names, surname and ot
   nombre, nombres, nombre completo, nombres y apellidos, nombre y apellido, nombre y apellidos,
   nombre s y apellido s, apellido y nombre, apellido s y nombre s, apellidos y nombres, nome, nome completo,
   nome e apelido, nome e apelidos, nome e sobrenome, اسم, الاسم الكامل, ชื่อ, নাম, নামের, পূর্ণ নাম, họ và tên,
-  họ tên, họ chữ đệm tên, pangalan, buong pangalan, jina, majina, jina kamili, nama, nama lengkap,
+  họ tên, họ chữ đệm tên, pangalan, buong pangalan, jina, majina, jina kamili, nama, nama lengkap, nama penuh,
   registered name, nombre del registrado,
   nome do registrado, nome da registrada, nome do a registrado a, nome do registado, cognome e nome, nome e cognome,
   фио, ф и о, фамилия имя отчество, adı, adı soyadı, ad soyad, नाम, 姓名
 after: after, after marriage, après le mariage, tras el matrimonio
 sex: sex, gender, m f, f m, h m, m h, sexe, genre, sexo, género, جنس, เพศ, লিঙ্গ, giới tính, kasarian, jinsia, jinsi,
-  jenis kelamin, kelamin, geschlecht, sesso, пол, cinsiyet, लिंग, 性别
+  jenis kelamin, kelamin, jantina, geschlecht, sesso, пол, cinsiyet, लिंग, 性别
 nationality: nationality, citizenship, nationalité, nacionalidad, ciudadanía, nacionalidade, cidadania, جنسية,
   สัญชาติ, জাতীয়তা, নাগরিকত্ব, quốc tịch, nasyonalidad, pagkamamamayan, uraia, utaifa, kewarganegaraan, warga negara,
   staats angehörigkeit, cittadinanza, гражданство, uyruğu, राष्ट्रीयता, 国籍
 date: date, day, jour, dte, fecha, fec, día, data, dt, تاريخ, วันที่, วัน, วันเดือนปี, วัน เดือน ปี, তারিখ, ngày,
-  ngày tháng năm, petsa, tarehe, tanggal, tgl, datum, дата, tarih, तिथि, तारीख, दिनांक, 日期
+  ngày tháng năm, petsa, tarehe, tanggal, tgl, tarikh, datum, дата, tarih, तिथि, तारीख, दिनांक, 日期
 country: country, pays, país, بلد, دولة, ประเทศ, দেশ, nước, quốc gia, bansa, nchi, negara
 subdivision: subdivision, province, county, district, region, state, department, governorate, dept, département,
   région, departamento, dpto, provincia, entidad, entidad federativa, distrito, región, estado, região, محافظة,
@@ -174,7 +174,7 @@ total: total, totals, grand total, subtotal, sub total, sum, count, totaux, tota
   totales, total general, soma, totais, total geral, مجموع, إجمالي, รวม, รวมทั้งหมด, รวมทั้งสิ้น, মোট, সর্বমোট, tổng, tổng cộng,
   tổng số, kabuuan, jumla, jumlah
 M: male, man, boy, masc, homme, masculin, garçon, hombre, varón, masculino, niño, homem, menino, ذكر, ชาย, ช, পুরুষ, ছেলে,
-  nam, lalaki, mwanamume, mwanaume, mvulana, wa kiume, kiume, me, laki laki, laki, pria,
+  nam, lalaki, mwanamume, mwanaume, mvulana, wa kiume, kiume, me, laki laki, laki, pria, lelaki,
   männlich, maschio, maschile, мужской, муж, erkek, पुरुष, 男
 F: female, woman, girl, fem, femme, féminin, fille, mujer, femenino, niña, feminino, mulher, menina, أنثى, หญิง, ญ, মহিলা,
   নারী, মেয়ে, nữ, babae, mwanamke, msichana, wa kike, kike, ke, perempuan, wanita, hembra,

@@ -7,6 +7,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <algorithm>
 #include <cstddef>
 #include <optional>
 #include <string>
@@ -77,6 +78,19 @@ TEST(EvidentAnswers, NoPossibleStatusIsPassedOver) {
   for (const std::vector<std::string>& column : columns) {
     EXPECT_THAT(AskedOfPerson(BirthsWithColumn(column)), ::testing::Contains("status:" + column[0]))
         << column[0] << " " << column[2];
+  }
+}
+
+TEST(EvidentAnswers, AColumnWithAWordOfStatusIsTheGuess) {
+  const ProposalOptions options{.record_type = "birth", .country = "", .find_provinces = {}};
+  for (const std::vector<std::string>& column :
+       std::vector<std::vector<std::string>>{{"Standing", "In force", "Gone", "In force"},
+                                             {"Standing", "", "Entry cancelled by order 14", ""}}) {
+    const Proposal proposal =
+        ProposeMapping(ReadTableSample(FileOfBytes(BirthsWithColumn(column))).value(), options).value();
+    const auto unused = std::ranges::find(proposal.questions, "unused", &Question::id);
+    ASSERT_NE(unused, proposal.questions.end());
+    EXPECT_EQ(WithPlausibleChoices(proposal, *unused).answer, "status:Standing") << column[2];
   }
 }
 
