@@ -233,9 +233,12 @@ TEST_P(DrawnAuditQuestions, PastStatusesAreThoseOfAPlainReplay) {
         const Json status = past.OfNumber(number).value();
         const std::vector<std::string> expected = drawn_.StatusesOn(number, day);
         std::vector<std::string> found;
-        for (const Json& span : status["spans"]) found.push_back(span["status"]);
+        // A plain replay does not look ahead to a link.
+        for (const Json& span : status["spans"])
+          found.push_back(span["status"] == "replacement_pending" ? "valid" : TextField(span, "status"));
         EXPECT_EQ(found, expected) << number << " on " << day;
-        EXPECT_EQ(status["status_then"], expected.size() == 1 ? expected[0] : "changed");
+        EXPECT_EQ(status["status_then"],
+                  expected.size() == 1 ? TextField(status["spans"][0], "status") : "changed");
         EXPECT_EQ(status["complete"], true);
         seen.insert(status["status_then"]);
       }
@@ -277,6 +280,10 @@ class PassportQuestions : public AuditQuestions {
   void SetUp() override { Attest("P"); }
   void Attest(const std::string& code) {
     const std::map<std::string, std::string> attributes = {{"document_code", code},
+                                                           {"given_name", "MARIA NIÑA"},
+                                                           {"given_name_latin", "MARIA<NINA"},
+                                                           {"family_name_latin", "DELA<CRUZ"},
+                                                           {"birth_date", "1994-09-17"},
                                                            {"expiry_date", "2024-10-06"}};
     const identity::RecordType& type = *identity::FindRecordType("travel_document");
     identity::Credential credential(type);
@@ -348,6 +355,8 @@ TEST_F(PassportQuestions, TheReportNamesTheHeadAndTheLaterRevocation) {
   const std::string text = PastStatusText(audit, Json::array({status}));
   EXPECT_THAT(text, HasSubstr("NO CHECK OF TODAY'S STATUS"));
   EXPECT_THAT(text, HasSubstr("LATER, 2024-10-09 12:00:07 UTC: revoked (entry 3)"));
+  EXPECT_THAT(text, HasSubstr("Person          MARIA NINA DELA CRUZ, born 1994-09-17\n"));
+  EXPECT_THAT(PastStatusText(audit, Json::array({status, status})), HasSubstr("has 2 answers"));
   EXPECT_THAT(text, HasSubstr(ToHex(Sha256(audit.head))));
   EXPECT_THAT(text, HasSubstr("--paper PAPER --at '2024-10-05'"));
 }

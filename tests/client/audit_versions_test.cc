@@ -19,9 +19,11 @@
 namespace symbolon {
 namespace {
 
+using ::testing::ContainsRegex;
 using ::testing::Each;
 using ::testing::ElementsAre;
 using ::testing::HasSubstr;
+using ::testing::Not;
 
 TEST(AuditPeriod, ADayIsWholeWhenTheClocksChange) {
   const auto hours = [](const std::string& day, const std::string& zone) {
@@ -39,6 +41,8 @@ TEST(AuditPeriod, ADayIsWholeWhenTheClocksChange) {
   EXPECT_EQ(TimeText(ParsePeriod("2024-10-27T02:30+01:00", paris)->first_ms), "2024-10-27 01:30:00 UTC");
   for (const char* const name : {"", "Nairobi", "localtime", "Asia/../UTC"})
     EXPECT_EQ(ReasonOf(ParseTimeZone(name).status()), "bad_time_zone") << name;
+  EXPECT_THAT(std::string(ParsePeriod("3 May", paris).status().message()),
+              ::testing::EndsWith("for the time zone Europe/Paris"));
 }
 
 // On each day from 5 October 2024 on, the newest version is suspended and reinstated three times, and then replaced.
@@ -78,8 +82,20 @@ TEST_F(VersionQuestions, TheWholeChainIsFollowedAndTheVersionOfThatTimeComesFirs
                           "later 5 not_attested", "earlier 2 not_attested", "earlier 0 replaced"));
   EXPECT_EQ(Versions("2024-10-11", 0).front(), "later 6 valid");
   EXPECT_THAT(TextsOf(StatusAt("2024-10-05T12:00", kNewest)),
-              Each(HasSubstr("attestation 6 was not yet attested. It takes the place of an earlier version, "
+              Each(HasSubstr("attestation 6 was not yet attested. It has an earlier version, "
                              "attestation 1, which at that time was not revoked or suspended.")));
+}
+
+TEST_F(VersionQuestions, TheChosenVersionsAreInOrderAndTheNewestIsNamed) {
+  EXPECT_THAT(TextsOf(StatusAt("2024-10-05T12:00", uint64_t{0})),
+              Each(ContainsRegex("0 had been replaced since 2024-10-05 00:00.*version, attestation 1, "
+                                 ".*version, attestation 2, .*version, attestation 6 .the newest., ")));
+}
+
+TEST_F(VersionQuestions, TheCautionNeedsAStatusThatUsesItsPhrase) {
+  EXPECT_THAT(TextsOf(StatusAt("2024-10-11", uint64_t{0})), Each(HasSubstr("does not mean valid")));
+  for (const char* const day : {"2024-10-01", "2030-01-01"})
+    EXPECT_THAT(TextsOf(StatusAt(day, uint64_t{0})), Each(Not(HasSubstr("does not mean valid")))) << day;
 }
 
 TEST_F(VersionQuestions, TheIndexOfAnEarlierReleaseGetsItsLinks) {
@@ -98,10 +114,57 @@ TEST_F(VersionQuestions, TheAnswerFitsOnePageAndTheEvidenceFollows) {
   const std::string text = PastStatusText(Audit(), Json::array({status}));
   const std::string first_page = text.substr(0, text.find('\f'));
   EXPECT_LE(std::ranges::count(first_page, '\n'), 60);
-  EXPECT_THAT(first_page, ::testing::Not(::testing::ContainsRegex("head|hash|symbolon audit")));
-  EXPECT_THAT(TextsOf(status),
-              Each(::testing::ContainsRegex("at times suspended, and from [-0-9 :+]+ replaced")));
+  EXPECT_THAT(first_page, Not(ContainsRegex("head|hash|symbolon audit")));
+  EXPECT_THAT(TextsOf(status), Each(ContainsRegex("at times suspended, and from [-0-9 :+]+ replaced")));
   EXPECT_THAT(text, HasSubstr("all changes of attestation 6:"));
+}
+
+// From 4 October 2024 on, one thing happens each day.
+class SuspendedVersionQuestions : public AuditQuestions {
+ protected:
+  void SetUp() override {
+    const auto next_day = [&](const ledger::StatusChange& change) {
+      ledger_.Wait(kDayOfLedgerMs);
+      ledger_.AppendStatus(0, {change});
+    };
+    ledger_.AppendBatch(0, 3);
+    next_day({0, ledger::Status::kSuspended, std::nullopt});
+    // On the 6th, 0 is corrected to 3. A power cut delays the rest of that correction.
+    ledger_.Wait(kDayOfLedgerMs);
+    ledger_.AppendBatch(0, 1);
+    next_day({3, ledger::Status::kSuspended, std::nullopt});
+    next_day({0, ledger::Status::kRevoked, 3});
+    next_day({3, ledger::Status::kValid, std::nullopt});
+    // From the 10th on, 1 turns out to be a duplicate of 2, which is as old.
+    next_day({1, ledger::Status::kSuspended, std::nullopt});
+    next_day({2, ledger::Status::kSuspended, std::nullopt});
+    next_day({1, ledger::Status::kRevoked, 2});
+    next_day({3, ledger::Status::kRevoked, std::nullopt});
+    ledger_.Wait(kDayOfLedgerMs);
+    Export(ledger_);
+  }
+
+  ledger::fixtures::TestLedger ledger_{3, /*issue_all=*/true};
+};
+
+TEST_F(SuspendedVersionQuestions, TheCorrectionOfASuspendedRecordIsNotValidBeforeItsSuspension) {
+  const Json status = StatusAt("2024-10-06T12:00", uint64_t{3});
+  EXPECT_EQ(status.at("status_then"), "replacement_pending");
+  EXPECT_THAT(TextsOf(status), Each(HasSubstr("had not yet replaced a suspended version")));
+  EXPECT_EQ(StatusAt("2024-10-06T12:00", uint64_t{0}).at("versions").at(0).at("applied"), false);
+  EXPECT_EQ(StatusAt("2024-10-07T12:00", uint64_t{3}).at("status_then"), "suspended");
+  EXPECT_EQ(StatusAt("2024-10-09T12:00", uint64_t{3}).at("status_then"), "valid");
+}
+
+TEST_F(SuspendedVersionQuestions, ARecordThatIsKeptForADuplicateKeepsItsPast) {
+  EXPECT_EQ(StatusAt("2024-10-10T12:00", uint64_t{2}).at("status_then"), "valid");
+}
+
+TEST_F(SuspendedVersionQuestions, TheAnswerNamesTheChangesAroundThePeriod) {
+  const std::string text = PastStatusText(Audit(), Json::array({StatusAt("2024-10-07T12:00", uint64_t{3})}));
+  EXPECT_THAT(text, ContainsRegex("Change before +2024-10-07[^\n]*suspended[^\n]*\n"
+                                  "Change after +LATER, 2024-10-09[^\n]*reinstated[^\n]*\n"
+                                  "Change after +LATER, 2024-10-13[^\n]*revoked"));
 }
 
 }  // namespace

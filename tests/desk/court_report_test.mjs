@@ -52,7 +52,7 @@ test('the answer for all versions fits the first page, and the evidence follows'
   await checkAccess(page);
   await checkLayout(page);
   const [first, second, ...others] = await printedPages(page);
-  assert.match(first, /the whole day.*The version asked about.*It was valid.*In between, at times: It was suspended.*Earlier version.*Later version.*Further versions/);
+  assert.match(first, /Date of birth.*the whole day.*The version asked about.*It was valid.*In between, at times: It was suspended.*Earlier version.*Later version: attestation \d+ \(the newest\).*Further versions/);
   assert(first.includes(wordsIn('en')['past.times']), 'the last sentence of the answer');
   assert.doesNotMatch(first, /signed head|symbolon audit|Hash|Entry \d/);
   assert.match(second, /^ ?Evidence for attestation/);
@@ -75,6 +75,8 @@ test('a day and its times are those of the chosen zone, under its present name',
   await page.fill('#day', '2024-10-27');
   await page.getByRole('button', { name: 'Make the report' }).click();
   assert.match(await page.locator('.answer').innerText(), /27 October 2024, the whole day[^]*Asia\/Kolkata[^]*It was not yet attested[^]*GMT\+5:30/);
+  assert.doesNotMatch(await page.locator('.answer').innerText(), /does not mean valid/);
+  assert.match(await page.locator('.version').last().innerText(), /Later: attested.*\s+Later: replaced/);
 
   await page.locator('a[href="#attestation"]').click();
   await page.fill('#number', '0');

@@ -14,17 +14,20 @@ namespace {
 
 constexpr int64_t kSecondsOfCivilDay = 86'400;
 
-absl::Status NoPeriodError(const std::string& text) {
-  return WithReason(absl::InvalidArgumentError(
-                        text + " is no day or time since 1970. Write 2026-05-03 or 2026-05-03T14:30 for UTC, "
-                               "and add an offset such as +07:00 for a local time"),
-                    "bad_time");
+absl::Status NoPeriodError(const std::string& text, absl::TimeZone zone) {
+  const std::string where = zone == absl::UTCTimeZone()
+                                ? "UTC, and add an offset such as +07:00 for a local time"
+                                : "the time zone " + zone.name();
+  return WithReason(
+      absl::InvalidArgumentError(fmt::format(
+          "{} is no day or time since 1970. Write 2026-05-03 or 2026-05-03T14:30 for {}", text, where)),
+      "bad_time");
 }
 
 // `end` is the first moment after the period.
 absl::StatusOr<Period> PeriodBetween(absl::Time first, absl::Time end, const std::string& text,
                                      absl::TimeZone zone) {
-  if (first < absl::UnixEpoch() || end <= first) return NoPeriodError(text);
+  if (first < absl::UnixEpoch() || end <= first) return NoPeriodError(text, zone);
   return Period{static_cast<uint64_t>(absl::ToUnixMillis(first)),
                 static_cast<uint64_t>(absl::ToUnixMillis(end)) - 1, text, zone};
 }
@@ -51,7 +54,7 @@ absl::StatusOr<Period> ParsePeriod(const std::string& text, absl::TimeZone zone)
       {"%Y-%m-%d", kSecondsOfCivilDay}, {"%Y-%m-%d %H:%M", 60}, {"%Y-%m-%d %H:%M:%S", 1}};
   const std::string plain = absl::StrReplaceAll(text, {{" UTC", "Z"}, {"T", " "}});
   // The parser would also take a year with two digits, and words such as "infinite-future".
-  if (plain.size() < 10 || plain[4] != '-' || plain[7] != '-') return NoPeriodError(text);
+  if (plain.size() < 10 || plain[4] != '-' || plain[7] != '-') return NoPeriodError(text, zone);
   for (const auto& [format, seconds] : formats_and_seconds) {
     absl::Time time;
     if (absl::ParseTime(format, plain, &time, nullptr))
@@ -59,7 +62,7 @@ absl::StatusOr<Period> ParsePeriod(const std::string& text, absl::TimeZone zone)
     if (absl::ParseTime(format + "%Ez", plain, &time, nullptr))
       return PeriodBetween(time, time + absl::Seconds(seconds), text, zone);
   }
-  return NoPeriodError(text);
+  return NoPeriodError(text, zone);
 }
 
 absl::StatusOr<absl::TimeZone> ParseTimeZone(const std::string& name) {

@@ -6,6 +6,8 @@
 #include <algorithm>
 #include <optional>
 #include <set>
+#include <string>
+#include <string_view>
 #include <utility>
 #include <vector>
 
@@ -29,6 +31,8 @@
 
 namespace symbolon {
 namespace {
+
+constexpr std::string_view kReplacementPending = "replacement_pending";
 
 // The members' decisions about the issuer count too, because a check is not green while the issuer is suspended.
 absl::Status AddStandings(const EntryArchive& archive, const Event& attested, std::vector<Event>& events) {
@@ -59,6 +63,23 @@ absl::StatusOr<std::vector<Event>> EventsOf(uint64_t number, const AuditIndex& i
   return events;
 }
 
+// The correction of a suspended record takes three entries: the new version is attested, suspended, and linked. A power
+// cut can put days between them, so their order decides and not their times. A record that was attested before its
+// predecessor's suspension, or was reinstated before the link, had a status of its own.
+absl::StatusOr<bool> InheritsSuspension(uint64_t number, const AuditIndex& index) {
+  ASSIGN_OR_RETURN(const std::vector<Event> own, index.History({number}));
+  if (own.size() < 2 || own[1].what != "suspended") return false;
+  ASSIGN_OR_RETURN(const std::set<uint64_t> predecessors, index.PredecessorsOf(number));
+  for (const uint64_t predecessor : predecessors) {
+    ASSIGN_OR_RETURN(const std::vector<Event> earlier, index.History({predecessor}));
+    const uint64_t link = earlier.back().entry;
+    if (link < own[1].entry || (own.size() > 2 && own[2].entry < link)) continue;
+    const auto next = std::ranges::upper_bound(earlier, own[0].entry, {}, &Event::entry);
+    if (next != earlier.begin() && (next - 1)->what == "suspended") return true;
+  }
+  return false;
+}
+
 absl::Time MomentOfLedger(uint64_t time_ms) {
   return absl::FromUnixMillis(static_cast<int64_t>(time_ms));
 }
@@ -86,7 +107,7 @@ std::string StatusAt(const std::vector<Event>& events, uint64_t time_ms, absl::T
       status = event.what == "attested" ? "valid" : event.what;
     }
   }
-  if (status != "valid") return status;
+  if (status != "valid" && status != kReplacementPending) return status;
   if (issuer_is_suspended) return "issuer_suspended";
   return paper != nullptr && LocalValidityOf(*paper, time_ms, zone) == kHasExpired ? "expired" : status;
 }
@@ -199,7 +220,8 @@ absl::StatusOr<Json> PastStatus::OtherVersionsOf(uint64_t number) const {
     version.erase("versions");
     version["is_earlier"] = one.is_earlier;
     version["applied"] = std::ranges::any_of(version.at("spans"), [](const Json& span) {
-      return span.at("status") != "not_attested" && span.at("status") != "replaced";
+      const std::string status = span.at("status");
+      return status != "not_attested" && status != kReplacementPending && status != "replaced";
     });
     versions.push_back(std::move(version));
   }
@@ -229,7 +251,10 @@ absl::StatusOr<Json> PastStatus::OfVersion(uint64_t number, const identity::Pres
     const uint64_t known_ms = std::max(head_time_ms_, events.empty() ? 0 : events.back().time_ms);
     Period known = period_;
     known.last_ms = std::min(period_.last_ms, known_ms);
-    const Json spans = SpansOf(events, known, paper);
+    std::vector<Event> changes = events;
+    ASSIGN_OR_RETURN(const bool inherits_suspension, InheritsSuspension(number, index_));
+    if (inherits_suspension) changes.front().what = kReplacementPending;
+    const Json spans = SpansOf(changes, known, paper);
     answer = Answer(number, spans.size() == 1 ? TextField(spans[0], "status") : "changed",
                     period_.last_ms + margin_ms <= head_time_ms_);
     answer["spans"] = spans;
@@ -304,8 +329,8 @@ absl::StatusOr<identity::Presentation> DecodePaperForAudit(std::string_view text
     return DecodeShown(read);
   return WithReason(
       absl::InvalidArgumentError(
-          "the ledger alone cannot confirm a passport, a seal or a wallet's credential. Check it with "
-          "symbolon verify. If that names an attestation number, ask about it with --number"),
+          "the ledger alone cannot confirm an eVisa, a passport, a seal or a wallet's credential. "
+          "Check it with symbolon verify. If that names an attestation number, ask about it with --number"),
       "not_in_ledger");
 }
 

@@ -1,5 +1,7 @@
 // The report on a past status, for a court.
 
+#include <absl/strings/str_join.h>
+#include <absl/strings/str_split.h>
 #include <absl/time/time.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -48,6 +50,7 @@ std::string PastStatusWords(const Json& status, const std::string& code) {
   if (code == "valid" && !MayBeCalledValid(status)) return "not revoked or suspended";
   if (code == "not_attested") return status.contains("issuer") ? "not yet attested" : "not attested";
   if (code == "issuer_suspended") return "attested by an issuer whom the members had suspended";
+  if (code == "replacement_pending") return "attested, but had not yet replaced a suspended version";
   return code == "expired" ? "attested, but expired" : code;
 }
 
@@ -86,11 +89,37 @@ std::string DescribeDoubtfulDate(const Json& status) {
                            "and was set back causes this.");
 }
 
-// Returns what follows "the attestation was".
+bool HadEnded(const Json& status) {
+  return status.at("status_then") == "revoked" || status.at("status_then") == "replaced";
+}
+
+// Returns the last event before the period, the first after it, and the final one if that is later still.
+std::vector<Json> EventsAround(const Json& status) {
+  const Json& history = status.at("history");
+  std::vector<Json> around;
+  bool has_later = false;
+  for (const Json& event : history) {
+    if (event.at("is_later") == true) {
+      if (!has_later || &event == &history.back()) around.push_back(event);
+      has_later = true;
+    } else if (TextField(event, "time") < TextField(status, "from")) {
+      around.assign(1, event);
+    }
+  }
+  return around;
+}
+
+// Returns what follows "the attestation".
 std::string DescribeSpans(const Json& status) {
   const Json& spans = status.at("spans");
-  if (spans.empty()) return "of a status that is not known";
-  std::string text = (spans.size() > 1 ? "at first " : "") + PastStatusWords(status, spans[0].at("status"));
+  if (spans.empty()) return "was of a status that is not known";
+  for (const Json& event : status.at("history")) {
+    const std::string then = status.at("status_then");
+    if (HadEnded(status) && TextField(event, "what").starts_with(then))
+      return fmt::format("had been {} since {}", then, InZoneOf(status, event.at("time")));
+  }
+  std::string text =
+      (spans.size() > 1 ? "was at first " : "was ") + PastStatusWords(status, spans[0].at("status"));
   std::set<std::string> left_out;
   for (size_t i = 1; i < spans.size(); ++i) {
     const std::string words = PastStatusWords(status, spans[i].at("status"));
@@ -130,8 +159,7 @@ std::string DescribePastStatus(const Json& status) {
         "{}, the status of attestation {} is not known. The audited ledger reaches only to {}.",
         AskedTime(status), number, known_until);
   }
-  std::string text =
-      fmt::format("{}, attestation {} was {}.", AskedTime(status), number, DescribeSpans(status));
+  std::string text = fmt::format("{}, attestation {} {}.", AskedTime(status), number, DescribeSpans(status));
   if (status.at("history").empty()) text += " The ledger has no attestation with this number at all.";
   if (status.at("complete") == false) {
     text += fmt::format(
@@ -147,14 +175,30 @@ std::string DescribePastStatus(const Json& status) {
 }
 
 std::string DescribeVersion(const Json& version) {
-  std::string text = fmt::format("{}, attestation {}, which at that time was {}.",
-                                 version.at("is_earlier") == true ? "It takes the place of an earlier version"
-                                                                  : "It has a later version",
-                                 version.at("attestation").dump(), DescribeSpans(version));
-  if (const Json& last = version.at("history").back(); last.at("is_later") == true)
-    text +=
-        fmt::format(" LATER, {}: {}.", InZoneOf(version, last.at("time")), PastEventWords(last.at("what")));
+  const bool is_newest = std::ranges::none_of(version.at("history"), [](const Json& event) {
+    return TextField(event, "what").starts_with("replaced");
+  });
+  std::string text =
+      fmt::format("It has {} version, attestation {}{}, which at that time {}.",
+                  version.at("is_earlier") == true ? "an earlier" : "a later",
+                  version.at("attestation").dump(), is_newest ? " (the newest)" : "", DescribeSpans(version));
+  for (const Json& event : EventsAround(version)) {
+    const bool is_later = event.at("is_later");
+    if (!is_later && HadEnded(version)) continue;  // The sentence has that date already.
+    text += fmt::format(" {}, {}: {}.", is_later ? "LATER" : "Before", InZoneOf(version, event.at("time")),
+                        PastEventWords(event.at("what")));
+  }
   return text;
+}
+
+uint64_t AttestationNumberIn(const Json* status) {
+  return status->at("attestation");
+}
+
+bool IsInForceByNumberAlone(const Json* status) {
+  return !IsAboutPaper(*status) && std::ranges::any_of(status->at("spans"), [](const Json& span) {
+    return span.at("status") == "valid";
+  });
 }
 
 // Returns the answer for the attestation and its other versions, and what stays unknown.
@@ -162,12 +206,14 @@ std::vector<std::string> AnswerParagraphs(const Json& status) {
   std::vector<std::string> paragraphs = {DescribePastStatus(status)};
   if (!status.contains("issuer")) return paragraphs;
   const Json& versions = status.at("versions");
-  for (size_t i = 0; i < std::min(versions.size(), kVersionsInAnswer); ++i)
-    paragraphs.push_back(DescribeVersion(versions[i]));
+  std::vector<const Json*> shown;
+  for (size_t i = 0; i < std::min(versions.size(), kVersionsInAnswer); ++i) shown.push_back(&versions[i]);
+  std::ranges::sort(shown, {}, AttestationNumberIn);
+  for (const Json* const version : shown) paragraphs.push_back(DescribeVersion(*version));
   if (versions.size() > kVersionsInAnswer)
     paragraphs.push_back(
         fmt::format("Further versions, which are listed below: {}.", versions.size() - kVersionsInAnswer));
-  if (!IsAboutPaper(status) || !versions.empty()) {
+  if (IsInForceByNumberAlone(&status) || std::ranges::any_of(shown, IsInForceByNumberAlone)) {
     paragraphs.emplace_back(
         "\"Not revoked or suspended\" does not mean valid. A number alone does not tell whose record it is, "
         "or "
@@ -187,7 +233,7 @@ std::vector<std::string> AnswerParagraphs(const Json& status) {
 std::vector<const Json*> AllVersionsOf(const Json& status) {
   std::vector<const Json*> all = {&status};
   for (const Json& version : status.at("versions")) all.push_back(&version);
-  std::ranges::sort(all, {}, [](const Json* one) { return one->at("attestation").get<uint64_t>(); });
+  std::ranges::sort(all, {}, AttestationNumberIn);
   return all;
 }
 
@@ -213,6 +259,27 @@ void TellPastHistory(const Json& status, ReportPage& page) {
   }
 }
 
+// `person` is the prefix of a person's attributes. Half a name in its own script would read like another name.
+std::string NameAndBirthOf(const Json& attributes, const std::string& person) {
+  const auto field = [&](const std::string& name) { return TextField(attributes, (person + name).c_str()); };
+  std::string own, latin;
+  bool own_is_complete = true;
+  for (const std::string part : {"given_name", "family_name"}) {
+    const std::string in_own = field(part), in_latin = field(part + "_latin");
+    if (in_own.empty() && !in_latin.empty()) own_is_complete = false;
+    own += " " + in_own;
+    latin += " " + in_latin;
+  }
+  std::vector<std::string> names;
+  for (const std::string& name : {own_is_complete ? own : "", latin}) {
+    const std::string words =
+        absl::StrJoin(absl::StrSplit(name, absl::ByAnyChar(" <"), absl::SkipEmpty()), " ");
+    if (!words.empty() && (names.empty() || names[0] != words)) names.push_back(words);
+  }
+  const std::string text = absl::StrJoin(names, " / "), born = field("birth_date");
+  return born.empty() ? text : fmt::format("{}{}born {}", text, text.empty() ? "" : ", ", born);
+}
+
 void TellPastAnswer(const Json& status, ReportPage& page) {
   page.Section("The answer for attestation " + status.at("attestation").dump());
   if (IsAboutPaper(status)) page.Row("Paper", PaperName(status));
@@ -220,9 +287,14 @@ void TellPastAnswer(const Json& status, ReportPage& page) {
     page.Row("Issuer", fmt::format("{}, {}", TextField(status, "issuer"), TextField(status, "issuer_name")));
     page.Row("Record type", status.at("record_type"));
   }
+  for (const char* const person : {"", "party_1_", "party_2_"}) {
+    const std::string who = NameAndBirthOf(status.value("attributes", Json::object()), person);
+    if (!who.empty()) page.Row("Person", who);
+  }
   page.Row("Time zone", status.at("time_zone"));
-  if (const Json& history = status.at("history"); !history.empty())
-    page.Row("Last change", DescribePastEvent(status, history.back()));
+  for (const Json& event : EventsAround(status))
+    page.Row(event.at("is_later") == true ? "Change after" : "Change before",
+             DescribePastEvent(status, event));
   for (const std::string& paragraph : AnswerParagraphs(status)) {
     page.Blank();
     page.Paragraph(paragraph);
@@ -340,6 +412,8 @@ std::string PastStatusText(const Audited& audit, const Json& statuses) {
       "Registry offices record in a common book (the ledger) that they have issued a document (an "
       "attestation), "
       "and each later change of its status. All times are the ledger's.");
+  if (statuses.size() > 1)
+    page.Paragraph(fmt::format("This report has {} answers, each on its own page.", statuses.size()));
   for (const Json& status : statuses) TellPastAnswer(status, page);
   for (const Json& status : statuses) TellPastEvidence(status, page);
   TellPastLimits(audit, page);

@@ -1,6 +1,7 @@
 // The first page of the report on a past status. It answers for an attestation and its other versions, without technical terms.
+import { Fragment } from 'preact';
 import type { Json } from '../desk';
-import { day, number, readableName, t, word } from '../words';
+import { day, type Key, number, readableName, t, word } from '../words';
 import { Fact } from './ledger_entry';
 import { agencyInSentence, happened, isolated } from './ledger_words';
 import { timeIn } from './time_zones';
@@ -45,10 +46,12 @@ function Spans({ status }: { status: Json }) {
   );
 }
 
-/** Shows one version's status. Changes after that time are named too, because the version may have been revoked since. */
+/** Shows one version's status. The changes around that time say when the status began and ended, and what became of the version. */
 function Version({ status, name, stands }: { status: Json; name: string; stands: boolean }) {
   const { status_then: then, history } = status;
-  const outside = [...new Set<Json>([history[0], history.at(-1)])].filter((event) => event && (event.is_later || event.time < status.from));
+  const before = history.filter((event: Json) => !event.is_later && event.time < status.from);
+  const later = history.filter((event: Json) => event.is_later);
+  const outside = [...new Set<Json>([before.at(-1), later[0], later.at(-1)])].filter(Boolean);
   return (
     <div class={stands ? 'version stands' : 'version'}>
       <h3>{name}</h3>
@@ -68,15 +71,18 @@ function Version({ status, name, stands }: { status: Json; name: string; stands:
 /** Says whose paper it is. The evidence lists all its lines. */
 function PaperFacts({ attributes }: { attributes: Json }) {
   const nameOf = (person: string, script: string) => readableName([attributes[`${person}given_name${script}`], attributes[`${person}family_name${script}`]].filter(Boolean).join(' '));
-  const inBothScripts = (person: string) => [...new Set([nameOf(person, ''), nameOf(person, '_latin')])].filter(Boolean).map(isolated).join(' / ');
-  const names = ['', 'party_1_', 'party_2_'].map(inBothScripts).filter(Boolean);
+  // Half a name in its own script would read like another name.
+  const hasOwnScript = (person: string) => ['given_name', 'family_name'].every((part) => attributes[person + part] || !attributes[`${person}${part}_latin`]);
+  const inBothScripts = (person: string) => [...new Set([hasOwnScript(person) ? nameOf(person, '') : '', nameOf(person, '_latin')])].filter(Boolean).map(isolated).join(' / ');
+  const people = ['', 'party_1_', 'party_2_'].map((person) => ({ person, name: inBothScripts(person), born: attributes[`${person}birth_date`] }));
   const numbered = ['registration_number', 'document_number', 'visa_number', 'individual_number'].find((name) => attributes[name]);
   return (
     <>
-      {names.map((name) => (
-        <Fact key={name} name={t('attribute.name')}>
-          {name}
-        </Fact>
+      {people.map(({ person, name, born }) => (
+        <Fragment key={person}>
+          {name && <Fact name={t('attribute.name')}>{name}</Fact>}
+          {born && <Fact name={t('attribute.birth_date')}>{day(born)}</Fact>}
+        </Fragment>
       ))}
       {numbered && (
         <Fact name={word('attribute', numbered)}>
@@ -94,23 +100,28 @@ function askedInWords(status: Json): string {
   return from === until ? localTime(status, from) : t('ledger.range', { first: localTime(status, from), last: localTime(status, until) });
 }
 
-/** Returns what limits the answer. */
-function cautionsOf(status: Json): string[] {
-  const { doubtful_date: doubt, versions, spans, issuer } = status;
+/** Returns what limits the answer. `versions` are those that the page shows. */
+function cautionsOf(status: Json, versions: Json[]): string[] {
+  const { doubtful_date: doubt, spans, issuer } = status;
+  const isInForceByNumberAlone = (one: Json) => !isAboutPaper(one) && one.spans.some((span: Json) => span.status === 'valid');
   return [
     doubt && t('past.doubtful_date', { entry: number(doubt.entry), time: localTime(status, doubt.time), from: localTime(status, doubt.from) }),
     !status.complete && !doubt && t('past.incomplete', { time: localTime(status, status.known_until) }),
     status.status_then === 'not_attested' && status.history.length === 0 && t('ledger.no_such', { number: number(status.attestation) }),
-    issuer && (!isAboutPaper(status) || versions.length > 0) && t('past.limits_number'),
+    [status, ...versions].some(isInForceByNumberAlone) && t('past.limits_number'),
     issuer && spans[0]?.status === 'not_attested' && t('past.limits_not_yet'),
   ].filter(Boolean);
 }
 
 export function PastAnswer({ status }: { status: Json }) {
   const { versions } = status;
-  const nameOf = (version: Json) => t(version.is_earlier ? 'past.earlier_version' : 'past.later_version', { number: number(version.attestation) });
+  const shown = versions.slice(0, MOST_VERSIONS).sort((a: Json, b: Json) => a.attestation - b.attestation);
+  const nameOf = (version: Json, key: Key) => {
+    const name = t(key, { number: number(version.attestation) });
+    return version.history.some((event: Json) => event.what.startsWith('replaced')) ? name : `${name} ${t('past.newest')}`;
+  };
   // A version that did not exist yet, or had been replaced, must not outshine the one that applied.
-  const yields = ['not_attested', 'replaced'].includes(status.status_then) && versions[0]?.applied;
+  const yields = ['not_attested', 'replacement_pending', 'replaced'].includes(status.status_then) && versions[0]?.applied;
   return (
     <section class="answer">
       <h2>{attestationName(status)}</h2>
@@ -125,13 +136,13 @@ export function PastAnswer({ status }: { status: Json }) {
         </Fact>
       </dl>
       {yields && <p class="other-version">{t('past.other_version')}</p>}
-      <Version status={status} name={versions.length > 0 ? t('past.this_version', { number: number(status.attestation) }) : t('past.then')} stands={!yields} />
-      {versions.slice(0, MOST_VERSIONS).map((version: Json) => (
-        <Version key={version.attestation} status={version} name={nameOf(version)} stands={version.applied} />
+      <Version status={status} name={versions.length > 0 ? nameOf(status, 'past.this_version') : t('past.then')} stands={!yields} />
+      {shown.map((version: Json) => (
+        <Version key={version.attestation} status={version} name={nameOf(version, version.is_earlier ? 'past.earlier_version' : 'past.later_version')} stands={version.applied} />
       ))}
       {versions.length > MOST_VERSIONS && <p>{t('past.more_versions', { count: number(versions.length - MOST_VERSIONS) })}</p>}
       <ul class="unknowns">
-        {cautionsOf(status).map((sentence) => (
+        {cautionsOf(status, shown).map((sentence) => (
           <li key={sentence}>
             <strong>{sentence}</strong>
           </li>

@@ -68,6 +68,11 @@ export function PastReport({ audit, file }: { audit: Json; file: string }) {
         <Heading>{t('past.title')}</Heading>
         <p class="not-today">{t('past.not_today')}</p>
         <p>{t('past.terms')}</p>
+        {audit.statuses.length > 1 && (
+          <p>
+            <strong>{t('past.answers', { count: number(audit.statuses.length) })}</strong>
+          </p>
+        )}
         <div class="choices">
           <Action label={t('print')} look="primary" onClick={() => print()} />
           <Action label={t('ledger.save')} onClick={save} />
