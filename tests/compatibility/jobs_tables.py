@@ -1,6 +1,9 @@
-"""Unattended jobs with tables that a release misread, or warned of without a cause. They need 0.6.0."""
+"""Unattended jobs with tables that a release misread, or warned of without a cause, and a question about one of their
+records. They need 0.6.0.
+"""
 from jobs_proposals import propose
-from register import OFFICE
+from register import NETWORK, OFFICE
+from workplace import THA
 
 BIRTHS = 'Birth registration number,Registered on,Surname,Given names,Sex,Date of birth\n'
 
@@ -27,4 +30,16 @@ def tables(night):
     night.note('run_together', {'family_name': family}, expected={'family_name': ['primerapellido']})
 
 
-JOBS = [tables]
+def corrected_while_suspended(night):
+    night.must(f'publish whole_names.csv --mapping whole_names.toml --yes {OFFICE}')
+    night.must(f'records suspend W1 --ground court_order --yes {OFFICE}')
+    number = night.must(f'records correct W1 --set birth_place=Recife --yes {OFFICE}')['attestation_number']
+    day = night.must(f'records show W1 {OFFICE}')['published'][:10]
+    night.must(f'network down {NETWORK}')
+    night.must(f'export --node {NETWORK}/{THA}/node/node.toml --out new/register_export')
+    said = night.ask(f'audit --bundle new/register_export --number {number} --at {day}').json
+    night.note('valid_between_entries', {'valid': 'valid' in [span['status'] for span in said['statuses'][0]['spans']]},
+               expected={'valid': False})
+
+
+JOBS = [tables, corrected_while_suspended]
