@@ -77,6 +77,8 @@ void GroupOptions(CLI::App& command) {
   } else if (name == "serve") {
     group("admitting callers",
           {"--token-file", "--client-ca", "--named-tokens", "--certificate", "--private-key", "--rate"});
+  } else if (name == "audit") {
+    group("a status on an earlier day", {"--at", "--time-zone", "--paper"});
   } else if (name == "list") {
     group("filtering", {"--first", "--last", "--agency", "--kind", "--key"});
   }
