@@ -16,6 +16,7 @@ NODE = pathlib.Path(os.environ.get('SYMBOLON_NEMESIS_NODE', BIN / 'symbolond'))
 WALL_CLOCK = BIN.parent / 'lib' / 'libwall_clock.so'  # wall_clock.c
 ELECTION_TIMEOUT = 1.0  # seconds: the default configuration's election_ticks * tick_ms
 DISK_MIB = 384
+EXIT_AFTER_FAILURE = 1  # docs/operating/nodes.md
 FLOOR_MIB = 32  # min_free_disk_mib
 
 AGENCIES = [('THA-DOPA', 'birth'), ('PHL-PSA', 'identity_document'), ('VNM-XNC', 'travel_document'),
@@ -45,7 +46,7 @@ def symbolon(*arguments, timeout=300):
 
 
 class Node:
-    """One symbolond. What ends by itself and was not asked to is started again, as a service manager would, and counted."""
+    """One symbolond. After a planned stop it is started again, as a service manager would do, and the stop is counted."""
 
     RESTART_AFTER = 1.0  # seconds
     STOPS_WITHIN = 120.0
@@ -111,7 +112,7 @@ class Node:
         except subprocess.TimeoutExpired:
             raise RuntimeError(f'{self} does not end on SIGTERM within {self.STOPS_WITHIN} s') from None
         never_began = code == -signal.SIGTERM and self.log.stat().st_size == self.log_before
-        if code != 0 and not never_began and not self.may_end():
+        if code != 0 and not never_began and not self._is_planned_stop(code):
             raise RuntimeError(f'{self} ended with {code} on SIGTERM: {self.last_words()}')
 
     def pause(self):
@@ -130,9 +131,11 @@ class Node:
     def disk_has_space(self):
         self.disk_trouble_until = time.monotonic() + self.DISK_TROUBLE_LASTS
 
-    def may_end(self):
+    def _is_planned_stop(self, code):
         """Whether it is allowed to end by itself: a write that failed is final. So is corruption, which the check at the start of
-        a large store leaves to later reads (docs/specification/storage.md). That allows one end for each harm."""
+        a large store leaves to later reads (docs/specification/storage.md). That allows one end for each harm, but no crash."""
+        if code != EXIT_AFTER_FAILURE:
+            return False
         if self.unreported_harms > 0 and (self.data / 'DAMAGE').exists():
             self.unreported_harms -= 1
             return True
@@ -144,13 +147,17 @@ class Node:
             file.write(struct.pack('=q', int(offset_seconds * 1e9)))
 
     def tend(self):
-        """Starts it again some time after it has ended by itself; the end as a sentence, once, or None."""
+        """Starts it again some time after a planned stop, which it returns once, as a sentence. Raises RuntimeError if the node
+        has ended in any other way."""
         if not self.wanted or self.running():
             return None
         if self.ended is None:
             self.ended = time.monotonic()
             self.own_exits += 1
-            return f'{self} ended by itself with {self.process.returncode}: {self.last_words()}'
+            said = f'{self} ended by itself with {self.process.returncode}: {self.last_words()}'
+            if not self._is_planned_stop(self.process.returncode):
+                raise RuntimeError(said)
+            return said
         if time.monotonic() > self.ended + self.RESTART_AFTER:
             self.start()
         return None
@@ -249,5 +256,5 @@ class Bed:
         subprocess.run(['mount', '-t', 'tmpfs', '-o', f'size={DISK_MIB}m', 'tmpfs', node.disk], check=True)
 
     def tend(self):
-        """What the nodes did by themselves since it was called last, as sentences."""
+        """Tends each node, and returns the planned stops since the last call, as sentences."""
         return [said for said in (node.tend() for node in self.nodes) if said]

@@ -79,12 +79,8 @@ class Session:
 
     def tend(self):
         self.bed.note_states(self.watcher.states())
-        for node in self.bed.nodes:
-            said = node.tend()
-            if said and not node.may_end():
-                raise RuntimeError(said)
-            if said:
-                self.announcer.say(said, event='exit')
+        for said in self.bed.tend():
+            self.announcer.say(said, event='exit')
 
     def await_(self, condition, what):
         """Waits for the nodes to come to something by themselves; how long it took, in seconds."""
