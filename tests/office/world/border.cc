@@ -133,7 +133,9 @@ void Border::Recheck(const Entry& entry, Paper& paper) {
 }
 
 Sighting Border::Inspect(const Entry& entry, Site& issuer) {
-  Sighting seen{.values = entry.Row(issuer.settings.numbers_have_year), .tags_are_due = issuer.tags_are_due};
+  Sighting seen{.values = entry.Row(issuer.settings.numbers_have_year),
+                .tags_are_due = issuer.untagged.contains(entry.id),
+                .office_lacks_tags = !issuer.untagged.empty()};
   for (Paper& paper : papers_[entry.id]) {
     Recheck(entry, paper);
     seen.values = paper.values;

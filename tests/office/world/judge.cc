@@ -44,7 +44,8 @@ std::string ObjectionToLookup(const Fate& fate, Sighting seen) {
   if (seen.lookup != Verdict::kAmber)
     return fate.IsGood() && seen.lookup != Verdict::kGreen ? "false red look-up" : "";
   if (seen.tags_are_due || fate.may_lack_tags || (!fate.IsLive() && fate.life != Life::kRevoked)) return "";
-  return fate.IsGood() ? "a look-up misses a good paper" : "a look-up is not red: it " + WhyRed(fate);
+  if (fate.IsGood()) return "a look-up misses a good paper";
+  return seen.office_lacks_tags ? "" : "a look-up is not red: it " + WhyRed(fate);
 }
 
 // Empty if the sighting fits this fate.

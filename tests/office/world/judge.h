@@ -62,6 +62,8 @@ struct Sighting {
   Values values{};                  // in that code
   std::optional<Verdict> lookup{};  // by its zone, or by the lines of its certificate
   bool tags_are_due = false;
+  // Its office has untagged records. One may be newer than what a look-up finds, so a red result may be amber.
+  bool office_lacks_tags = false;
   // An office revoked this document before it was merged, and no verifier lets another office overrule that.
   bool is_disputed = false;
   std::map<bool, Verdict>

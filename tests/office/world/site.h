@@ -53,8 +53,8 @@ class Site {
   int64_t clock_error_ms = 0;  // Only the calls of World::Perform see it.
   Settings settings{};
   std::set<std::string> lost_types{};  // A restore has lost decisions about records of these types.
-  bool tags_are_due = false, was_restored = false, was_renumbered = false, has_partner = false,
-       was_rekeyed = false;
+  std::set<int> untagged{};            // A job may have left these entries without look-up tags.
+  bool was_restored = false, was_renumbered = false, has_partner = false, was_rekeyed = false;
 
  private:
   std::unique_ptr<app::Application> application_;

@@ -55,7 +55,6 @@ Effect Publish(World& world, const Entries& entries, const std::vector<std::stri
   request.attest_revoked = wish.attests_revoked;
   request.batch_size = 1 + world.Below(6);
   request.tag_later = world.OneIn(5);
-  site.tags_are_due |= request.tag_later;
   Scene scene{
       entries[0]->site, entries[0]->office, entries,
       fmt::format("correct={:d} again={:d} decide={:d} attest_revoked={:d} tag_later={:d}", wish.corrects,
@@ -73,7 +72,9 @@ Effect Publish(World& world, const Entries& entries, const std::vector<std::stri
     return Effect::kNo;
   }
   if (result.effect == Effect::kNo) Must(result.status);
-  site.tags_are_due |= result.effect == Effect::kMaybe;
+  if (request.tag_later || result.effect == Effect::kMaybe) {
+    for (const Entry* const entry : entries) site.untagged.insert(entry->id);
+  }
   std::map<uint64_t, std::string> refusals;
   if (result.reply) {
     for (const auto& refusal : result.reply->refusals) refusals[refusal.line] = refusal.reason;
@@ -301,7 +302,7 @@ void DropIntoFolder(World& world) {
   scene.by_connector = true;
   const auto result = world.Do(scene, app::PublishWatchedFile{*folder, file});
   if (result.effect == Effect::kNo) Must(result.status);
-  world.sites[entry.site].tags_are_due |= result.effect == Effect::kMaybe;
+  if (result.effect == Effect::kMaybe) world.sites[entry.site].untagged.insert(entry.id);
   row.Settle(result.effect, result.reply && !result.reply->ok ? "a reason in the folder" : "");
   world.Check();
 }

@@ -102,7 +102,7 @@ void Renumber(World& world) {
 template <typename Operation>
 void TagAt(World& world, int site) {
   if (world.Do(world.WholeVault(site), Operation()).effect == Effect::kYes)
-    world.sites[site].tags_are_due = false;
+    world.sites[site].untagged.clear();
 }
 
 void RenewKey(World& world) {
@@ -181,7 +181,7 @@ void FoundSuccessor(World& world) {
     if (!absl::IsFailedPrecondition(moved)) Must(moved);
     world.sites[site].settings.needs_approvals = has_clerks;
     world.Do(world.WholeVault(site, /*must_finish=*/true), app::TagRecords());
-    world.sites[site].tags_are_due = false;
+    world.sites[site].untagged.clear();
   }
   world.last_operation = app::ReattestVault::kPolicy.name;
 }
@@ -235,7 +235,7 @@ void MergeOutpost(World& world) {
   if (std::ssize(world.sites) > kOutpost && !site.settings.numbers_have_year) {
     const std::string code = OpenOffice(world, world.main_state);
     request.merge = {code + "=" + world.sites[kOutpost].profile()};
-    site.tags_are_due |= world.sites[kOutpost].tags_are_due;
+    site.untagged.insert(world.sites[kOutpost].untagged.begin(), world.sites[kOutpost].untagged.end());
     // A vault is not merged while refused rows wait in it.
     const app::Tasks tasks = Must(world.sites[kOutpost].Ask(app::ListTasks()));
     for (const app::RefusedInput& one : tasks.refused)

@@ -25,6 +25,15 @@ bool HasCaseAbout(const View& view, int record) {
   return std::ranges::any_of(view.cases, [&](const auto& one) { return one.second.record == record; });
 }
 
+// Whether the record's own office has a case with this reason that shows the record.
+bool OwnerHasCase(const View& view, int record, const std::string& reason) {
+  return std::ranges::any_of(view.cases, [&](const auto& one) {
+    const CaseScope& scope = view.scopes.at(one.first);
+    return one.second.reason == reason && scope.office == view.records[record].office &&
+           scope.records.contains(record);
+  });
+}
+
 bool IsOnly(const std::string& source, const std::set<std::string>& all) {
   return all.size() == all.count(source) + all.count(kClerkInError);
 }
@@ -94,7 +103,8 @@ void Judge::CheckPublication(const Job& job, int record, const View& now) {
          "2: a job publishes a row that a clerk has refused; " + seen.title);
   decided.is_hidden = job.restricts && seen.is_birth;
   const std::string number = seen.ValueOf("personal_number");
-  for (const Seen& other : view_.records) {
+  for (int original = 0; original < std::ssize(view_.records); ++original) {
+    const Seen& other = view_.records[original];
     if (!seen.is_birth || !other.is_birth || !other.is_restricted || !other.IsLive() || number.empty() ||
         number != other.ValueOf("personal_number"))
       continue;
@@ -104,7 +114,7 @@ void Judge::CheckPublication(const Job& job, int record, const View& now) {
     } else if (!decided.was_sent_restricted) {
       Demand(!seen.is_restricted && !job.was_warned,
              "restriction: another office learns of it; " + seen.title);
-      Demand(now.case_reasons.contains({other.office, "duplicate"}),
+      Demand(OwnerHasCase(now, original, "duplicate"),
              "restriction: the restricting office does not get the pair; " + seen.title);
     }
   }
@@ -209,30 +219,41 @@ void Judge::CheckSurvivor(const Job& job, int record, const View& now) const {
     return;
   const Seen& kept = now.records[*decided.survivor];
   if (kept.status != Status::kValid || !decisions_[*decided.survivor].dismissed.empty()) return;
-  Demand(now.case_reasons.contains({kept.office, "duplicate_ended"}),
+  Demand(OwnerHasCase(now, *decided.survivor, "duplicate_ended"),
          "3: a duplicate is suspended, and its survivor gets no case; " + kept.title);
 }
 
+bool Judge::RepeatsRowsAbout(const Job& job, const std::set<int>& records) const {
+  return std::ranges::all_of(job.rows, [&](const auto& row) {
+    const Decisions& decided = decisions_[row.first];
+    const bool is_about_them =
+        records.contains(row.first) || (decided.survivor && records.contains(*decided.survivor));
+    return !is_about_them ||
+           (decided.last_rows.contains(job.source) && decided.last_rows.at(job.source) == row.second);
+  });
+}
+
+bool Judge::NewlySuspendsDuplicateOf(const Job& job, int survivor) const {
+  return std::ranges::any_of(job.rows, [&](const auto& row) {
+    const Decisions& decided = decisions_[row.first];
+    return decided.survivor == survivor && row.second.status == Status::kSuspended &&
+           !decided.suspensions.contains(job.Lister());
+  });
+}
+
 void Judge::CheckNewCases(const Job& job, const View& now) {
-  const bool is_repetition = std::ranges::all_of(job.rows, [&](const auto& row) {
-    const auto& last = decisions_[row.first].last_rows;
-    return last.contains(job.source) && last.at(job.source) == row.second;
-  });
-  // A mapping that has got its first name may be another list, whose suspension no clerk has dismissed.
-  const bool has_new_suspension = std::ranges::any_of(job.rows, [&](const auto& row) {
-    return row.second.status == Status::kSuspended &&
-           !decisions_[row.first].suspensions.contains(job.Lister());
-  });
   for (const auto& [id, open] : now.cases) {
-    if (open.reason == "duplicate_ended" && has_new_suspension) continue;
+    // A mapping that has got its first name may be another list, whose suspension no clerk has dismissed.
+    if (open.reason == "duplicate_ended" && NewlySuspendsDuplicateOf(job, open.record)) continue;
     if (open.record < 0 || (view_.cases.contains(id) && view_.cases.at(id) == open)) continue;
     const Seen& seen = view_.records[open.record];
     const bool is_named = job.rows.contains(open.record);
-    // A held row states all its facts. Any other case may have new ones if the job says something new.
+    // A held row states all its facts. Any other case may have new ones if the job has news about its records.
     if (open.reason == "ended_in_other_register" && decisions_[open.record].is_overruled_anew) continue;
     const bool has_same_facts =
         seen.status == Status::kAbsent ||
-        (is_repetition && (open.row.empty() || decisions_[open.record].refused_values.contains(job.source)));
+        (RepeatsRowsAbout(job, now.scopes.at(id).records) &&
+         (open.row.empty() || decisions_[open.record].refused_values.contains(job.source)));
     Demand(!has_same_facts || !decisions_[open.record].dismissed.contains(open),
            fmt::format("3: a dismissed case is asked again; {}, {}", seen.title, open.reason));
     if (!open.row.empty() && is_named && !view_.cases.contains(id))

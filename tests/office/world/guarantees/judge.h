@@ -88,6 +88,9 @@ class Judge {
   void CheckChangedValues(const Job& job, int record, const Seen& now) const;
   void CheckAwaitedValues(const Job& job, int record, const View& now) const;
   void CheckSurvivor(const Job& job, int record, const View& now) const;
+  // Whether the job says nothing new about these records and their duplicates.
+  bool RepeatsRowsAbout(const Job& job, const std::set<int>& records) const;
+  bool NewlySuspendsDuplicateOf(const Job& job, int survivor) const;
   void CheckNewCases(const Job& job, const View& now);
   void NoteRow(const Job& job, int record, const Seen& now);
   void NoteStatus(const Job& job, int record, const View& now);

@@ -41,6 +41,14 @@ OpenCase Describe(const app::ShownCase& shown) {
   return open;
 }
 
+std::set<int> RecordsIn(const app::ShownCase& shown) {
+  std::set<int> records;
+  if (shown.row) records.insert(MarkIn(ValuesOf(shown.row->attributes)).entry);
+  if (shown.record) records.insert(MarkIn(ValuesOf(shown.record->attributes)).entry);
+  if (shown.against) records.insert(MarkIn(ValuesOf(shown.against->attributes)).entry);
+  return records;
+}
+
 }  // namespace
 
 Values InLowerCase(Values values) {
@@ -161,7 +169,7 @@ View Town::Look() {
   for (const std::string& office : std::set{north, entries[kSecondBirth].office}) {
     for (const app::ShownCase& shown : stage.Cases(office)) {
       view.cases.emplace(shown.id, Describe(shown));
-      view.case_reasons.emplace(office, shown.reason);
+      view.scopes.emplace(shown.id, CaseScope{office, RecordsIn(shown)});
       if (!judge->view().cases.contains(shown.id))
         stage.Trace(fmt::format("    case {} at {}: {}, {}", shown.id, office, shown.reason, shown.evidence));
     }

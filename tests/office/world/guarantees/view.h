@@ -37,11 +37,16 @@ struct OpenCase {
   auto operator<=>(const OpenCase&) const = default;
 };
 
+// Where a case waits, and which records it shows. Neither makes it another question.
+struct CaseScope {
+  std::string office;
+  std::set<int> records;
+};
+
 struct View {
   std::vector<Seen> records{};  // by entry
   std::map<uint64_t, OpenCase> cases{};
-  std::set<std::pair<std::string, std::string>>
-      case_reasons{};  // Each pair is an office, and a reason that waits there.
+  std::map<uint64_t, CaseScope> scopes{};  // by case
 };
 
 struct Row {
