@@ -1,6 +1,5 @@
 #include "client/files.h"
 
-#include <fmt/chrono.h>
 #include <fmt/format.h>
 
 #include <chrono>
@@ -49,18 +48,6 @@ uint64_t NowMs() {
   return static_cast<uint64_t>(std::chrono::duration_cast<std::chrono::milliseconds>(
                                    std::chrono::system_clock::now().time_since_epoch())
                                    .count());
-}
-
-std::string AgeText(uint64_t ms) {
-  const uint64_t seconds = ms / 1000, minutes = seconds / 60, hours = minutes / 60;
-  if (hours >= 48) return fmt::format("{} days", hours / 24);
-  if (minutes >= 120) return fmt::format("{} h", hours);
-  if (seconds >= 120) return fmt::format("{} min", minutes);
-  return fmt::format("{} s", seconds);
-}
-
-std::string TimeText(uint64_t ms) {
-  return fmt::format("{:%Y-%m-%d %H:%M:%S} UTC", fmt::gmtime(static_cast<std::time_t>(ms / 1000)));
 }
 
 }  // namespace symbolon

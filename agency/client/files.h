@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "client/observer.h"
+#include "client/time_text.h"
 #include "identity/credential.h"
 #include "identity/presentation.h"
 #include "ledger/proofs/head.h"
@@ -60,10 +61,5 @@ absl::Status RenewTrustFile(const std::string& file, const ledger::Trust& trust,
 std::string WarnOfBundleSize(size_t header_bytes);
 
 uint64_t NowMs();  // milliseconds since 1970, by this machine's clock
-
-// "3 min", "9 h", "12 days": for ages.
-std::string AgeText(uint64_t ms);
-// "2026-11-24 02:28:45 UTC".
-std::string TimeText(uint64_t ms);
 
 }  // namespace symbolon

@@ -61,14 +61,11 @@ class Planted(unittest.TestCase):
             'node/a.cc': ('#include "identity/record.h"', 'may not see identity/'),
             'node/b.cc': ('#include "agency/client/json.h"', 'without core/ or agency/'),
             'node/c.cc': ('#include "tests/support/any.h"', 'may not see tests/'),
-            'core/ledger/a.cc': ('auto now = std::chrono::system_clock::now();', 'reads a clock'),
-            'consensus/a.cc': ('#include <thread>', 'must be pure'),
             'agency/client/a.cc': ('puts("");', 'uses the terminal'),
             'agency/office/a.cc': ('status.message().find("gone");', 'text of an error'),
             'agency/serve/a.cc': ('Use("UPDATE records SET standing = 0");', 'make a plan for the executor'),
             'agency/serve/permit.cc': ('struct TestPermit {};', 'make a plan for the executor'),
             'agency/office/rules/a.cc': ('void Decide(Vault& vault);', 'as an argument'),
-            'agency/office/model/a.cc': ('#include <filesystem>', 'must be pure'),
             'agency/tables/a.cc': ('#include "office/model/act.h"', 'may not see office/'),
             'agency/provision/a.cc': ('#include "cli/console.h"', 'may not see cli/'),
             'agency/app/a.cc': ('#include "desk/desk.h"', 'may not see desk/'),
@@ -90,10 +87,15 @@ class Planted(unittest.TestCase):
             ['serve/internal/a.cc', 'app/a.inc', 'app/core/context.h'],
             ['office/rules/a.cc', 'office/waiting/a.h', 'office/vault/vault.h'],
             ['office/model/a.h', 'client/a.h', 'files/atomic_file.h'],
+            ['office/model/b.cc', 'filesystem'],
+            ['client/judge/a.cc', 'client/b.h', 'client/c.h', 'api/client.h'],
+            ['client/verdict/a.cc', 'client/d.h', 'client/documents/signer.h'],
         ]
         for chain in chains:
             for file, header in zip(chain, chain[1:]):
                 self.append(f'agency/{file}', f'#include "{header}"')
+        self.append('consensus/a.cc', '#include <thread>')
+        self.append('core/ledger/a.cc', 'auto now = std::chrono::system_clock::now();')
         self.append('agency/desk/b.cc', '#include "../office/vault/vault.h"')
         self.append('agency/app/allowed.cc', '#include "office/vault/vault.h"')
         self.append('agency/office/vault/log/a.cc', '#include "office/vault/cases/cases.h"')
@@ -102,9 +104,29 @@ class Planted(unittest.TestCase):
             self.append(f'agency/{folder}/a.h', '')
             self.append(f'agency/{folder}/a.cc', f'#include "{other}/a.h"')
         output = self.assert_finds('layers', [*map(' -> '.join, chains), 'desk/b.cc -> office/vault/vault.h',
+                                              'consensus/a.cc -> thread', 'ledger/a.cc: reads a clock',
                                               'log/a.cc includes office/vault/cases/cases.h, which lies above',
                                               'a cycle of folders: .*tables/x/a.cc includes tables/y/a.h'])
         self.assertNotIn('allowed.cc', output)
+
+    def test_layers_keep_the_judge_pure(self):
+        """The build compiles the judge in one unit with its neighbours, so that none of these needs its #include."""
+        for folder in 'client/judge', 'client/verdict', 'office/model', 'office/rules':
+            for file in self.root.glob(f'agency/{folder}/*.cc'):
+                if file.name != 'record_steps.cc':
+                    file.write_text('')  # The check compiles them.
+        step = 'absl::Status ProveCode(StepContext& step) {'
+        self.replace('agency/client/judge/record_steps.cc', step, step + """
+            (void)ReadTrustFile("trust.json");
+            std::ifstream file("trust.json");
+            (void)std::getenv("HOME");
+            (void)std::time(nullptr);
+            (void)absl::LocalTimeZone();""")
+        self.append('agency/client/judge/included.h', '#include "client/files.h"\n#include "client/visas/visa_query.h"')
+        self.assert_finds('layers', [
+            "record_steps.cc:.*'ReadTrustFile' was not declared", 'included.h -> client/files.h',
+            'included.h -> client/visas/visa_query.h -> client/visas/visa_query.cc: reads the time zone',
+            *(f'record_steps.cc: reads {what}' for what in ('a file', 'the environment', 'a clock', 'the time zone'))])
 
     def test_writes(self):
         self.replace('agency/office/model/write_permit.h', 'private:', 'public:')

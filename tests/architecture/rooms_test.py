@@ -46,13 +46,6 @@ READS_MESSAGE = re.compile(r'\bmessage(\(\)\)?)?\.(find|starts_with|ends_with|in
                            r'(StrContains|StartsWith|EndsWith)\([^,]*message\(\)')
 # Here the words of gRPC and of released nodes become codes.
 MAY_READ_MESSAGES = ('api/refusal.cc', 'api/internal/connection.cc')
-# Pure rooms: no clock, thread, file, socket or generator of their own.
-PURE = ('identity/', 'ledger/', 'consensus/', 'tables/', 'office/model/', 'office/rules/', 'client/judge/',
-        'client/verdict/')
-IMPURE = re.compile(r'^(thread|mutex|shared_mutex|condition_variable|future|ctime|time\.h|random|fstream|iostream|'
-                    r'filesystem|unistd\.h|fcntl\.h|sys/.*|netinet/.*|pthread\.h)$')
-# <chrono> has calendars, which are pure, and clocks, which are not.
-CLOCK = re.compile(r'\b(system|steady|high_resolution|utc)_clock\b|\bNowMs\(')
 # The compiler keeps the vault's writer to the executor (writes_test.py). It cannot see SQL, or who poses as a test.
 MAY_CHANGE_RECORDS = ('office/vault/', 'office/model/write_permit.h', 'office/model/admitted.h')
 CHANGES_RECORDS = re.compile(r'\bTestPermit\b|(INTO|UPDATE|DELETE FROM) (records|batches)\b')
@@ -71,8 +64,6 @@ def violations(root):
             file = path.relative_to(parent).as_posix()
             text = path.read_text(encoding='utf-8')
             code = re.sub(r'//.*', '', text)
-            if file.startswith(PURE) and CLOCK.search(text):
-                yield f'{path.relative_to(root)}: reads a clock, but must be pure'
             if not file.startswith(PROGRAMS) and TERMINAL.search(code):
                 yield f'{path.relative_to(root)}: uses the terminal; a library tells its caller (client/observer.h)'
             if file not in MAY_READ_MESSAGES and READS_MESSAGE.search(code):
@@ -81,8 +72,6 @@ def violations(root):
                 yield f'{path.relative_to(root)}: changes records; make a plan for the executor'
             if not re.match(r'office/vault/database/sqlite.*cc', file) and re.search(r'\bsqlite3|\b(PRAGMA|VACUUM)\b', code):
                 yield f'{path.relative_to(root)}: knows SQLite; use office/vault/database/database.h'
-            if file.startswith(('client/judge/', 'client/verdict/')) and re.search(r'\b(files|http)::|\bapi::Client\b', code):
-                yield f'{path.relative_to(root)}: the judge asks for evidence, and never fetches it'
             if file.startswith(('office/model/', 'office/rules/')) and re.search(r'\b(Vault|Registrar)[&*]', code):
                 yield f'{path.relative_to(root)}: rules get what is stored as an argument'
             for quote, name in INCLUDE.findall(text):
@@ -99,8 +88,6 @@ def violations(root):
                 for prefix, rooms in ONLY_IN.items():
                     if name.startswith(prefix) and not file.startswith(tuple(f'{r}/' for r in rooms)):
                         yield f'{where}: belongs to {", ".join(sorted(rooms))}/'
-                if file.startswith(PURE) and IMPURE.match(name):
-                    yield f'{where}: the file must be pure'
                 if file.startswith('sdk/include/') and ('/' in name or '.' in name) and first != 'symbolon':
                     yield f'{where}: installed headers need only the standard library'
                 if room == 'api' and path.suffix == '.h' and 'internal' not in path.parts and (

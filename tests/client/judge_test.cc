@@ -11,9 +11,11 @@
 #include <functional>
 #include <regex>
 
+#include "client/documents/chip/csca_files.h"
 #include "client/documents/sd_jwt_vc.h"
 #include "client/documents/vds_nc.h"
 #include "client/scans/scan.h"
+#include "client/time_text.h"
 #include "client/verify/result_json.h"
 #include "client/wallet/request.h"
 #include "files/atomic_file.h"
@@ -150,6 +152,7 @@ class Judging : public testing::Test {
     Scene scene;
     scene.evidence = {.now_ms = kNowMs,
                       .post = {.trust = &world.issued.trust(), .has_bundle = true},
+                      .today = Present(TimeText(kNowMs).substr(0, 10)),
                       .members = Present(std::monostate()),
                       .stored_status = Present(StoredStatus()),
                       .newest_head = Present(NewestKnownHead{kValidSize, kNowMs}),
@@ -398,6 +401,19 @@ TEST_F(Judging, AnEvisaWithItsPassport) {
       asking, {visa, {Signer(true)[0]}, Proof(visas_), {passport[0]}, Office(Sample("passport-other.txt"))});
 }
 
+TEST_F(Judging, AVisaIsJudgedByTheDayThatTheJudgeIsGiven) {
+  Scene scene = Online(visas_);
+  scene.text = Evisa(signer_);
+  scene.options.seal.zones = Sample("passport-other.txt");
+  const auto is = [](const char* day) {
+    return [day](Scene& on) { on.evidence.today = Present(std::string(day)); };
+  };
+  const Piece day = {{"today", "accepted"},
+                     {"long before", "not_yet_valid", is("2000-01-01")},
+                     {"long after", "record_expired", is("2999-01-01")}};
+  ExpectAllCombinations(scene, {day, {Signer(true)[0]}, {Proof(visas_)[0]}});
+}
+
 TEST_F(Judging, AWalletsAnswer) {
   const documents::P256Key key = Must(documents::P256Key::Generate());
   Bytes point(65, '\0');
@@ -471,7 +487,7 @@ TEST_F(Judging, APassportWithItsChip) {
 TEST_F(Judging, AStickerWithItsPassport) {
   const auto is = [](const char* file, const char* signers) {
     const auto store =
-        Must(documents::CscaStore::Read({SYMBOLON_SOURCE_DIR "/samples/seals/" + std::string(signers)}, {}));
+        Must(documents::ReadCscaStore({SYMBOLON_SOURCE_DIR "/samples/seals/" + std::string(signers)}, {}));
     return [=](Scene& scene) {
       scene.text = Sample(file);
       scene.evidence.seal_signers = Present(store);

@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "client/documents/chip/csca_files.h"
 #include "client/documents/chip/csca_store.h"
 #include "client/judge/check_seal.h"
 #include "client/scans/scan.h"
@@ -19,10 +20,10 @@ class OtherStatesSeal : public testing::Test {
   std::string_view Judge(const Bytes& bytes) {
     constexpr uint64_t kJanuary2027 = 1'800'000'000'000;
     seal_ = {};
-    const auto signers = documents::CscaStore::Read(options_.csca, options_.crl).value();
+    const auto signers = documents::ReadCscaStore(options_.csca, options_.crl).value();
     const auto signing = AuthenticateSeal(ReadScan(bytes), &signers, kJanuary2027, seal_).value();
     if (!seal_.document) return signing.reason.name();
-    const PaperReason terms = JudgeTerms(options_, kJanuary2027, seal_).reason;
+    const PaperReason terms = JudgeTerms(options_, kJanuary2027, "2027-01-15", seal_).reason;
     return (terms == PaperReason::kAccepted ? signing.reason : terms).name();
   }
 

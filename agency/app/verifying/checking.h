@@ -8,6 +8,7 @@
 
 #include "app/core/context.h"
 #include "app/verifying/papers.h"
+#include "client/nodes/before_asking.h"
 #include "client/online/lookup.h"
 
 namespace symbolon::app {

@@ -11,6 +11,7 @@
 #include "client/governance/propose.h"
 #include "client/nodes/background.h"
 #include "client/nodes/connect.h"
+#include "client/nodes/find_node.h"
 #include "client/nodes/head_memory.h"
 #include "client/nodes/patience.h"
 #include "files/atomic_file.h"

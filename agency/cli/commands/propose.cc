@@ -10,6 +10,7 @@
 #include "client/governance/agency_change.h"
 #include "client/governance/founder.h"
 #include "client/nodes/connect.h"
+#include "client/nodes/find_node.h"
 #include "provision/node_folder.h"
 
 namespace symbolon::cli {

@@ -11,6 +11,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/documents/jwt.h"
+#include "client/documents/signer.h"
 #include "identity/commit.h"
 
 namespace symbolon::documents {

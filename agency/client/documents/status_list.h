@@ -17,9 +17,10 @@
 #include "base/secret.h"
 #include "client/documents/issuers.h"
 #include "client/documents/json.h"
-#include "client/documents/signer.h"
 
 namespace symbolon::documents {
+
+class DocumentSigner;
 
 enum class DocumentStatus : uint8_t { kValid = 0, kRevoked = 1, kSuspended = 2 };
 

@@ -7,7 +7,7 @@
 #include <vector>
 
 #include "base/bytes.h"
-#include "client/nodes/blind_question.h"
+#include "client/nodes/before_asking.h"
 #include "client/passports/passport.h"
 #include "identity/verify_presentation.h"
 

@@ -8,12 +8,11 @@
 
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "client/files.h"
 #include "client/judge/signer_report.h"
 #include "client/passports/passport.h"
 #include "client/scans/scan.h"
 #include "client/seals/seal_signer.h"
-#include "client/visas/visa_query.h"
+#include "client/time_text.h"
 #include "identity/travel_documents.h"
 
 namespace symbolon::seals {
@@ -157,9 +156,10 @@ absl::StatusOr<PresentationResult> AuthenticateSeal(
   return verdict;
 }
 
-VerdictPart JudgeTerms(const SealOptions& options, uint64_t now_ms, CheckedSeal& seal) {
+VerdictPart JudgeTerms(const SealOptions& options, uint64_t now_ms, const std::string& today,
+                       CheckedSeal& seal) {
   const SealedDocument& document = *seal.document;
-  seal.day = options.day.empty() ? visas::LocalDay(now_ms) : options.day;
+  seal.day = options.day.empty() ? today : options.day;
   if (const absl::Status read = SortZones(options.zones, std::stoi(TimeText(now_ms)), seal); !read.ok()) {
     seal.passport = seal.printed = std::nullopt;
     return {PaperReason::kBadZone, std::string(read.message())};

@@ -47,8 +47,9 @@ absl::StatusOr<identity::PresentationResult> AuthenticateSeal(
     CheckedSeal& seal);
 
 // Compares a genuine seal with the zones, day and destination in `options`, and stores the outcome in `seal`. Returns
-// the most serious problem, or kAccepted.
-VerdictPart JudgeTerms(const SealOptions& options, uint64_t now_ms, CheckedSeal& seal);
+// the most serious problem, or kAccepted. If `options` has no day, the day is `today`.
+VerdictPart JudgeTerms(const SealOptions& options, uint64_t now_ms, const std::string& today,
+                       CheckedSeal& seal);
 
 // Returns the object "seal" of docs/reference/json-output.md.
 Json SealJson(const CheckedSeal& seal);

@@ -8,9 +8,9 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/documents/chip/check_chip.h"
-#include "client/files.h"
 #include "client/judge/evidence.h"
 #include "client/judge/signer_report.h"
+#include "client/time_text.h"
 
 namespace symbolon {
 namespace {

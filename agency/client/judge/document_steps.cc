@@ -10,7 +10,7 @@
 #include "client/documents/check_document.h"
 #include "client/judge/steps.h"
 #include "client/verdict/node_proofs.h"
-#include "client/wallet/request.h"
+#include "client/wallet/answer.h"
 
 namespace symbolon::steps {
 namespace {

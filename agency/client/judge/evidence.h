@@ -108,6 +108,7 @@ struct OfficeAnswer {
 struct PaperEvidence {
   uint64_t now_ms = 0;  // This is the post's clock, after the last piece was gathered.
   PostState post{};
+  Gathered<std::string> today{};  // This is the date in the post's time zone, as YYYY-MM-DD.
   Gathered<NodeProof> proof{};
   Gathered<std::monostate> members{};  // It is present if `post.trust` has followed the node since its proof.
   Gathered<StoredStatus> stored_status{};
@@ -127,6 +128,7 @@ struct PaperEvidence {
 namespace questions {
 
 struct Connection {};  // The judge would rather wait for the slow link than give an open verdict.
+struct Today {};
 struct Proof {
   uint64_t number;
   std::string issuer = {};
@@ -168,9 +170,10 @@ struct Office {
 }  // namespace questions
 
 using EvidenceQuestion =
-    std::variant<questions::Connection, questions::Proof, questions::Members, questions::StoredStatus,
-                 questions::Signer, questions::List, questions::NewestHead, questions::NewerStatus,
-                 questions::CurrentSnapshot, questions::LastEntry, questions::Successor,
-                 questions::Predecessors, questions::Chip, questions::SealSigners, questions::Office>;
+    std::variant<questions::Connection, questions::Today, questions::Proof, questions::Members,
+                 questions::StoredStatus, questions::Signer, questions::List, questions::NewestHead,
+                 questions::NewerStatus, questions::CurrentSnapshot, questions::LastEntry,
+                 questions::Successor, questions::Predecessors, questions::Chip, questions::SealSigners,
+                 questions::Office>;
 
 }  // namespace symbolon

@@ -1,6 +1,7 @@
 #pragma once
 // Turns a paper and the evidence about it into the parts of a verdict (docs/specification/verdicts.md). The judge does
-// no I/O and reads no clock. Where it lacks evidence, it stops with a question, and continues when that is answered.
+// no I/O, and reads neither a clock nor the time zone. Where it lacks evidence, it stops with a question, and continues
+// when that is answered.
 
 #include <absl/status/statusor.h>
 

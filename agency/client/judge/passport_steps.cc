@@ -6,9 +6,8 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
-#include "client/files.h"
 #include "client/judge/steps.h"
-#include "client/visas/visa_query.h"
+#include "client/time_text.h"
 
 namespace symbolon::steps {
 namespace {
@@ -146,8 +145,9 @@ absl::Status ReadEvisaTerms(StepContext& step) {
 
 absl::Status CheckSealTerms(StepContext& step) {
   if (!HasGenuineSeal(step)) return absl::OkStatus();
+  RETURN_IF_ERROR(step.Demand(step.evidence.today, questions::Today{}));
   seals::CheckedSeal& seal = *step.found.seal;
-  step.found.terms = JudgeTerms(step.options.seal, step.limits.now_ms, seal);
+  step.found.terms = JudgeTerms(step.options.seal, step.limits.now_ms, *step.evidence.today, seal);
   if (seal.document->zone.expiry_date < seal.day) step.found.details.validity = kHasExpired;
   return absl::OkStatus();
 }
@@ -155,11 +155,12 @@ absl::Status CheckSealTerms(StepContext& step) {
 // The chip may be all that shows the passport, so the terms are judged again with its zone.
 absl::Status AuthenticateChipOfSeal(StepContext& step) {
   if (!HasGenuineSeal(step) || !step.options.chip.any()) return absl::OkStatus();
+  RETURN_IF_ERROR(step.Demand(step.evidence.today, questions::Today{}));
   const auto& passport = step.found.seal->passport;
   RETURN_IF_ERROR(AuthenticatePassportChip(step, passport ? std::optional(passport->mrz) : std::nullopt));
   seals::SealOptions with_chip = step.options.seal;
   with_chip.zones += "\n" + step.found.chip->zone;
-  step.found.terms = JudgeTerms(with_chip, step.limits.now_ms, *step.found.seal);
+  step.found.terms = JudgeTerms(with_chip, step.limits.now_ms, *step.evidence.today, *step.found.seal);
   return absl::OkStatus();
 }
 
@@ -223,6 +224,7 @@ absl::Status CompareHolder(StepContext& step) {
   if (!step.options.compares_holder || !step.record().facts || step.ShowsEvisa() ||
       (lines.empty() && !IsChipOfHolder(step)) || step.found.parts.answer() == Answer::kNotVerified)
     return absl::OkStatus();
+  RETURN_IF_ERROR(step.Demand(step.evidence.today, questions::Today{}));
   if (IsChipOfHolder(step)) RETURN_IF_ERROR(AuthenticateChipBeside(step, lines));
   const auto holder = std::make_shared<CheckedHolder>(CheckedHolder{step.found.parts.reason()});
   step.found.details.holder = step.found.holder = holder;
@@ -233,7 +235,7 @@ absl::Status CompareHolder(StepContext& step) {
     return absl::OkStatus();
   }
   holder->passport = *zone;
-  holder->passport_has_expired = zone->expiry_date < visas::LocalDay(step.limits.now_ms);
+  holder->passport_has_expired = zone->expiry_date < *step.evidence.today;
   holder->match = MatchHolder(*step.record().facts, *zone);
   step.Add(holder->match.Part());
   return absl::OkStatus();

@@ -6,9 +6,9 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/files.h"
 #include "client/judge/steps.h"
-#include "client/nodes/connect.h"
+#include "client/nodes/find_node.h"
+#include "client/time_text.h"
 #include "client/verdict/node_proofs.h"
 
 namespace symbolon::steps {

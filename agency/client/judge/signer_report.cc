@@ -1,6 +1,6 @@
 #include "client/judge/signer_report.h"
 
-#include "client/files.h"
+#include "client/time_text.h"
 
 namespace symbolon {
 

@@ -3,7 +3,6 @@
 
 #include <absl/status/statusor.h>
 
-#include <functional>
 #include <map>
 #include <memory>
 #include <string>
@@ -17,10 +16,6 @@
 #include "ledger/proofs/trust.h"
 
 namespace symbolon {
-
-// Hears that an issuer is about to be asked about `count` people. After an error, nobody is asked.
-using BeforeAsking =
-    std::function<absl::Status(const ledger::Agency& issuer, const std::string& purpose, size_t count)>;
 
 struct LookupTags {
   std::vector<ledger::LookupTag> tags;

@@ -5,7 +5,6 @@
 
 #include <algorithm>
 #include <atomic>
-#include <charconv>
 #include <future>
 #include <tuple>
 #include <utility>
@@ -16,6 +15,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/nodes/any_node.h"
+#include "client/nodes/find_node.h"
 #include "client/nodes/head_memory.h"
 #include "client/nodes/head_watch.h"
 #include "client/nodes/receipt_check.h"
@@ -246,23 +246,6 @@ std::vector<NodeHead> AskAllNodes(const ClientProfile& profile, const ledger::Tr
   if (KnowsMirror(profile, trust.registry()))
     nodes.push_back({0, ledger::NodeKind::kLearner, profile.agency, profile.node, profile.mirror});
   return AskEach(profile, trust, nodes, timeout_ms);
-}
-
-absl::StatusOr<ledger::Registry::NodeRef> FindNode(const ledger::Registry& registry,
-                                                   const std::string& which) {
-  uint64_t number = 0;
-  const auto [end, error] = std::from_chars(which.data(), which.data() + which.size(), number);
-  const bool is_number = error == std::errc() && end == which.data() + which.size();
-  const auto found = is_number ? registry.FindNode(number) : registry.FindNodeByName(which);
-  if (found) return *found;
-  std::vector<std::string> of_agency;
-  for (const auto& member : registry.members()) {
-    if (member.agency->id == which) of_agency.push_back(member.node->name);
-  }
-  const std::string hint = of_agency.empty() ? "`symbolon member list` shows the nodes"
-                                             : fmt::format("that is an agency, so name its node: {}",
-                                                           fmt::join(of_agency, " or "));
-  return absl::NotFoundError(fmt::format("no node has the number or name {}: {}", which, hint));
 }
 
 absl::StatusOr<std::unique_ptr<api::Client>> Connect(const ClientProfile& profile, int timeout_ms) {

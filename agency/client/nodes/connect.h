@@ -52,10 +52,6 @@ NodeHead AskForHead(ledger::Member member, api::Client& node, ledger::Trust trus
 // Asks all members at once, and the profile's mirror.
 std::vector<NodeHead> AskAllNodes(const ClientProfile& profile, const ledger::Trust& trust, int timeout_ms);
 
-// A node by its number or its name.
-absl::StatusOr<ledger::Registry::NodeRef> FindNode(const ledger::Registry& registry,
-                                                   const std::string& which);
-
 // The agency of the node with this name. Empty if the client believes the node: one of its own agency, or the one that its profile names.
 std::string DoubtedAgency(const ClientProfile& profile, const ledger::Registry& registry,
                           const std::string& name);

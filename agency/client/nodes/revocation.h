@@ -5,7 +5,6 @@
 #include <optional>
 #include <string>
 
-#include "api/client.h"
 #include "base/bytes.h"
 #include "ledger/entries/status_change.h"
 #include "ledger/proofs/trust.h"
@@ -27,11 +26,5 @@ struct NewestVersion {
   ledger::Status status = ledger::Status::kValid;
   std::optional<uint64_t> first_successor{};
 };
-
-// Asks for an attestation of this issuer, and then for each that has taken the place of the one before. With
-// `avoids_issuer`, it asks as VerifyOutside does (any_node.h).
-absl::StatusOr<NewestVersion> FollowSuccessors(api::Client& client, const ledger::Trust& trust,
-                                               const std::string& issuer, uint64_t attestation_number,
-                                               api::Freshness freshness, bool avoids_issuer = false);
 
 }  // namespace symbolon

@@ -10,6 +10,7 @@
 #include <string>
 #include <vector>
 
+#include "client/nodes/before_asking.h"
 #include "client/nodes/blind_question.h"
 #include "client/profile/profile.h"
 #include "identity/canonical/lookup_profile.h"

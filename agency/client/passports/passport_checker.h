@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "api/client.h"
+#include "client/nodes/before_asking.h"
 #include "client/nodes/blind_question.h"
 #include "client/observer.h"
 #include "client/passports/passport.h"

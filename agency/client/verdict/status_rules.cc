@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "client/files.h"
+#include "client/time_text.h"
 
 namespace symbolon {
 namespace {

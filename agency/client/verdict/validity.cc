@@ -2,7 +2,7 @@
 
 #include <string>
 
-#include "client/files.h"
+#include "client/time_text.h"
 #include "identity/travel_documents.h"
 
 namespace symbolon {

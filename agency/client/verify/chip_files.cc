@@ -9,6 +9,7 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/documents/chip/chip_contents.h"
+#include "client/documents/chip/csca_files.h"
 #include "client/judge/evidence.h"
 #include "files/atomic_file.h"
 
@@ -112,7 +113,7 @@ absl::StatusOr<ChipEvidence> ReadChipFiles(const ChipFiles& files) {
   std::vector<std::string> csca = files.csca;
   std::erase(csca, "");  // a script's way to say none
   if (!csca.empty() || !files.crl.empty()) {
-    ASSIGN_OR_RETURN(chip.store, documents::CscaStore::Read(csca, files.crl));
+    ASSIGN_OR_RETURN(chip.store, documents::ReadCscaStore(csca, files.crl));
   }
   return chip;
 }

@@ -8,10 +8,13 @@
 
 #include "base/status_macros.h"
 #include "client/documents/check_document.h"
+#include "client/documents/chip/csca_files.h"
 #include "client/nodes/patience.h"
+#include "client/nodes/successors.h"
 #include "client/offline/sync_lists.h"
 #include "client/verdict/node_proofs.h"
 #include "client/verify/chip_files.h"
+#include "client/visas/visa_query.h"
 
 namespace symbolon {
 namespace {
@@ -59,6 +62,10 @@ class EvidenceSource::Gathering {
       : source_(source), link_(source.link_), paper_(paper), options_(options), evidence_(evidence) {}
 
   absl::Status operator()(const questions::Connection&) { return link_.AwaitConnection(); }
+
+  absl::Status operator()(const questions::Today&) {
+    return Set(evidence_.today, visas::LocalDay(evidence_.now_ms));
+  }
 
   absl::Status operator()(const questions::Proof& asked) {
     absl::StatusOr<NodeProof> proof;
@@ -144,7 +151,7 @@ class EvidenceSource::Gathering {
     std::vector<std::string> paths = options_.seal.csca;
     std::erase(paths, "");
     if (MayHoldCertificates(options_.seal.csca_folder)) paths.push_back(options_.seal.csca_folder);
-    return Set(evidence_.seal_signers, documents::CscaStore::Read(paths, options_.seal.crl));
+    return Set(evidence_.seal_signers, documents::ReadCscaStore(paths, options_.seal.crl));
   }
 
   absl::Status operator()(const questions::Office& asked) {

@@ -8,7 +8,7 @@
 #include <functional>
 #include <string>
 
-#include "client/documents/check_document.h"
+#include "client/wallet/answer.h"
 #include "client/wallet/front_link.h"
 #include "client/wallet/query.h"
 
@@ -17,12 +17,6 @@ namespace symbolon::wallet {
 // `asker` is the name that the wallet shows to its holder.
 absl::StatusOr<Invitation> AskWallet(const WalletSettings& settings, const Query& query,
                                      const std::string& asker);
-
-struct Answer {
-  Query query;
-  documents::KeyBinding binding;
-  absl::StatusOr<std::string> presentation;  // an error if the wallet's response cannot be read
-};
 
 // Returns false if the wallet has not answered yet. Otherwise it passes the answer to `judge`, and if `judge` succeeds,
 // deletes the answer from the front. Fails with an error of CallFront, or with the reason `wallet_declined`.

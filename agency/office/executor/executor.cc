@@ -8,7 +8,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "client/nodes/revocation.h"
+#include "client/nodes/successors.h"
 #include "ledger/entries/batch_limits.h"
 #include "office/executor/begin.h"
 #include "office/executor/round.h"

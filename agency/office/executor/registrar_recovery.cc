@@ -9,7 +9,7 @@
 #include "base/status_macros.h"
 #include "client/documents/status_list.h"
 #include "client/nodes/patience.h"
-#include "client/nodes/revocation.h"
+#include "client/nodes/successors.h"
 #include "client/profile/ownership.h"
 #include "ledger/entries/batch.h"
 #include "ledger/entries/entry_header.h"

@@ -105,6 +105,15 @@ bool IsValueOf(const Source& source, const HeldRecord& held, uint8_t slot) {
          std::ranges::none_of(held.behind, [&](const auto& entry) { return entry.second.contains(slot); });
 }
 
+const ValueHashes* LastRowOf(const ByHand& by_hand, const Source& source) {
+  if (const auto own = by_hand.last_rows.find(LineageOf(source.name)); own != by_hand.last_rows.end())
+    return &own->second;
+  for (const std::string& alias : source.aliases) {
+    if (by_hand.last_rows.contains(alias)) return &by_hand.last_rows.at(alias);
+  }
+  return nullptr;
+}
+
 // While no source has sent a row since a clerk's correction, an empty cell is a conflict, and removes nothing by itself.
 static bool MayHaveStatedCorrectedValue(const Source& source, const HeldRecord& held, uint8_t slot) {
   if (!IsCorrectedByHand(held, slot)) return false;

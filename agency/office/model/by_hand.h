@@ -43,6 +43,8 @@ void SetBehind(HeldRecord& held, const std::map<SourceId, ValueHashes>& entries)
 // Notes in `next` that `others` still have the values of `old`, where these differ. What a mended mapping removes from
 // its `dropped` slots, the others may bring back.
 void LeaveBehind(const HeldRecord& old, SlotSet dropped, const std::set<SourceId>& others, HeldRecord& next);
+// Returns the source's last values for the attributes that a clerk has corrected, or null.
+const ValueHashes* LastRowOf(const ByHand& by_hand, const Source& source);
 // Forgets what the sources have said of a slot since it was corrected.
 void ForgetLastValues(ByHand& by_hand, uint8_t slot);
 

@@ -8,7 +8,7 @@
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
-#include "client/nodes/revocation.h"
+#include "client/nodes/successors.h"
 #include "office/notices/comparer.h"
 #include "office/notices/walk.h"
 #include "office/rules/people.h"

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "identity/travel_documents.h"
+#include "office/model/by_hand.h"
 #include "tables/row_reading.h"
 
 namespace symbolon::office {

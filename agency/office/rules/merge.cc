@@ -4,6 +4,7 @@
 
 #include "identity/derive.h"
 #include "identity/validate.h"
+#include "office/model/by_hand.h"
 #include "office/rules/guarantees.h"
 #include "tables/zone_check.h"
 
@@ -182,15 +183,6 @@ RowMerge MergeRow(const HeldRecord& held, const Source& source, identity::Record
   CheckConsistency(held, row, merge);
   if (merge.notes) UpdateNotes(held, source, merge);
   return merge;
-}
-
-const ValueHashes* LastRowOf(const ByHand& by_hand, const Source& source) {
-  if (const auto own = by_hand.last_rows.find(LineageOf(source.name)); own != by_hand.last_rows.end())
-    return &own->second;
-  for (const std::string& alias : source.aliases) {
-    if (by_hand.last_rows.contains(alias)) return &by_hand.last_rows.at(alias);
-  }
-  return nullptr;
 }
 
 void KeepNotesByHand(const HeldRecord& held, const RowMerge& merge, HeldRecord& next) {

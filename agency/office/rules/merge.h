@@ -38,8 +38,6 @@ RowMerge MergeRow(const HeldRecord& held, const Source& source, identity::Record
 inline bool KeepByHand(const HeldRecord& held, identity::Record& row) {
   return MergeRow(held, {}, row).keeps_correction;
 }
-// Returns the source's last values for the attributes that a clerk has corrected, or null.
-const ValueHashes* LastRowOf(const ByHand& by_hand, const Source& source);
 // Gives the next version of `held` the notes of a merge, and a number that was corrected by hand.
 void KeepNotesByHand(const HeldRecord& held, const RowMerge& merge, HeldRecord& next);
 

@@ -7,6 +7,7 @@
 #include <fstream>
 
 #include "base/error_reason.h"
+#include "client/documents/chip/csca_files.h"
 #include "client/documents/chip/data_group_1.h"
 #include "client/documents/chip/security_object.h"
 #include "tests/client/documents/chip_files.h"
@@ -417,12 +418,12 @@ TEST_F(ChipTest, FoldersAreReadWithinLimits) {
     return folder + "/" + name;
   };
   const auto error = [&](const std::vector<std::string>& crl = {}) {
-    return std::string(CscaStore::Read({folder}, crl).status().message());
+    return std::string(ReadCscaStore({folder}, crl).status().message());
   };
   EXPECT_THAT(error(), HasSubstr("no files"));
   EXPECT_THAT(error({write("vn.cer", Der(csca_))}), HasSubstr("vn.cer: has no revocation list"));
   write("vn.crl", Crl(csca_, {}));
-  const CscaStore lists = CscaStore::Read({}, {folder}).value();
+  const CscaStore lists = ReadCscaStore({}, {folder}).value();
   EXPECT_EQ(lists.revocation_lists().size(), 1);
   EXPECT_TRUE(lists.entries().empty());  // --crl gives no trust anchor
   const std::string notes = write("notes.txt", "no certificate");

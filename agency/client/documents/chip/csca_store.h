@@ -11,11 +11,6 @@
 
 namespace symbolon::documents {
 
-inline constexpr size_t kMaxCscaFileBytes = 4 << 20;  // a master list of all states has about 1 MiB
-inline constexpr size_t kMaxCscaBytes = 32 << 20;     // the limit for all files together
-inline constexpr size_t kMaxLdifBytes = 256 << 20;    // for all *.ldif files; ICAO's largest has 74 MiB
-inline constexpr size_t kMaxCscaFiles = 10'000;
-
 // Every CSCA in the store is a trust anchor, so load only files that you trust.
 class CscaStore {
  public:
@@ -30,16 +25,12 @@ class CscaStore {
     std::string file;
   };
 
-  // Loads a store. Each path is a file in a format that Add accepts, or a folder of such files. Only revocation lists
-  // are loaded from the `crl` paths. If a limit above is exceeded, fails with ResourceExhausted before parsing
-  // anything.
-  static absl::StatusOr<CscaStore> Read(const std::vector<std::string>& csca,
-                                        const std::vector<std::string>& crl);
-
   // Adds any number of certificates, PKCS #7 bundles, master lists and revocation lists, as PEM, DER or LDIF. Fails
   // with InvalidArgument if `bytes` contains no such object, an unreadable object, or a master list with an invalid
   // signature.
   absl::Status Add(ByteView bytes, const std::string& file);
+  // Removes all but the first `count` entries. The revocation lists remain.
+  void TruncateEntries(size_t count) { entries_.resize(count); }
 
   const std::vector<Entry>& entries() const { return entries_; }
   const std::vector<RevocationList>& revocation_lists() const { return revocation_lists_; }
