@@ -11,6 +11,7 @@ import replay
 import tour_cases
 import tour_decisions
 import tour_federation
+import tour_lists
 import tour_national
 import tour_upgraded
 from stored import Stored, pack
@@ -48,6 +49,7 @@ def keep(source, folder):
             sys.exit('add steps to tests/compatibility/tour_*.py for:\n  ' + '\n  '.join(gaps))
         facts = interface.listed(tour.facts)
         tour_decisions.on_a_server(tour)
+        tour_lists.on_a_server(tour)
         tour_cases.on_a_server(tour)
         tour_national.dump(tour)
         tour_federation.fill(tour)

@@ -24,7 +24,7 @@ NEWEST, OLDER = ALL_RELEASES.with_name('interface.txt'), ALL_RELEASES.with_name(
 KEYED_BY_DATA = {'attributes', 'examples[]', 'before', 'after', 'attestations_by_issuer', 'revoked_by_issuer',
                  'suspended_by_issuer', 'rejected_entries', 'lookups', 'days', 'refused_days',
                  'provinces', 'fields', 'values', 'places', 'countries', 'place_fields', 'unknown_if',
-                 'credential_configurations_supported'}
+                 'credential_configurations_supported', 'displayNames'}
 # Programs decide by the values of these fields.
 CODES = {'answer', 'reason', 'found', 'code', 'check', 'step', 'standing', 'status', 'value', 'verdict', 'kind', 'as',
          'outcome', 'act', 'actor_kind', 'ground'}

@@ -9,10 +9,10 @@ import questions_upgraded
 from tour_federation import FEDERATION, LARGE, LARGE_ROWS, LARGE_TABLE, STATES
 from tour_members import OPERATOR
 from tour_offices import AGENCY, BRANCH, BRANCH_BIRTHS, BRANCH_TABLE, clerk
-from tour_records import AUDITOR, BIRTHS, KAN, LOOK_UP, NAMESAKE, REGISTRAR, TABLES, VERIFIER, table
+from tour_records import AUDITOR, BIRTHS, KAN, LOOK_UP, NAMESAKE, REGISTRAR, TABLES, UTF_16_PASSPHRASE, VERIFIER, table
 from tour_servers import MIRROR, OFFICE
 from tour_service import SERVE
-from workplace import PHL, THA, UNHCR, VOTERS, profile, read, steward
+from workplace import PHL, THA, UNHCR, UNTIDY_PASSPHRASE, VOTERS, profile, read, steward
 
 # Wording and advice are not promised. Nor is how old something is at the moment, or the version of the program.
 NOT_KEPT = {'sentence', 'part', 'message', 'says', 'details', 'detail', 'decision', 'who_must_sign', 'warnings', 'odd',
@@ -49,7 +49,7 @@ class Interview:
 
 
 def registrar(agency):
-    return profile(agency, 'registrar') + ' --passphrase-file passphrase' * (agency == UNHCR)
+    return profile(agency, 'registrar') + f' --passphrase-file {UNTIDY_PASSPHRASE}' * (agency == UNHCR)
 
 
 def papers():
@@ -81,6 +81,9 @@ def without_nodes(ask):
     ask('journal show journal.file --trust trust.json')
     ask('node restore backups/node --to new/node --passphrase-file passphrase')
     ask('files new/node')
+    ask(f'node restore backups/authority --to new/authority --passphrase-file {UTF_16_PASSPHRASE}')
+    ask('files new/authority')
+    ask(f'audit --bundle witnessed/export --witness {read("witnessed/key")}', only=['agrees', 'entries', 'witnesses'])
     ask('publish tables/births_tha.csv --mapping tables/proposed.toml --check', (0, 2))
     ask(f'publish {table("chips")} --check')
 
@@ -141,6 +144,14 @@ def with_nodes(ask, statuses):
         ask(f'records show {number} {restored}', (2,) if name == 'erased' else (0,))
     ask(f'records export {BIRTHS["valid"]} --out new/restored.credential {restored}')
     ask(f'holder report new/restored.credential {VERIFIER}')
+
+
+def backup_of_a_locked_vault(ask):
+    """The answers do not tell whether the restored vault needs its passphrase."""
+    restored = f'--profile network/{UNHCR}/registrar/to-restore.toml --passphrase-file {UNTIDY_PASSPHRASE}'
+    ask(f'records restore backups/locked-vault --backup-passphrase-file {UTF_16_PASSPHRASE} {restored}', only=['lost'])
+    said = ask(f'publish {table("protection_status_unhcr")} --check --correct {restored}', only=['rows', 'unchanged'])
+    assert said['unchanged'] == said['rows'], said
 
 
 def going_on(ask):
@@ -223,6 +234,7 @@ def answers(stored):
     federation(interview.ask)
     interview.ask('network up network')
     with_nodes(interview.ask, statuses)
+    backup_of_a_locked_vault(interview.ask)
     second_office(interview.ask, request)
     stored_replies(interview.ask)
     going_on(interview.ask)

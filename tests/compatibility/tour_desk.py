@@ -307,6 +307,7 @@ def auditor(t):
     page.run('audit --full')
     page.run(f'audit --since=<scratch/report.json --before={entries}', moving=['newest_entries'])
     page.run('audit --at=2020-01-01 --number=0 --paper=<scratch/code.txt', moving=['newest_entries'])
+    page.run('audit --at=2020-01-01 --time-zone=Asia/Bangkok --number=0', moving=['newest_entries'])
     listed = page.run(f'ledger list --agency={PHL} --kind=batch --key=1 --before={entries} --limit=2 --cached')['entries']
     page.run(f'ledger show {listed[0]["entry"]} --cached')
     page.run('ledger list --first=2020-01-01 --last=2200-01-01 --out=>entries.csv')

@@ -1,5 +1,8 @@
 """The tour's steps for an auditor's questions, and for statuses in segments. They follow tour_records.keep."""
+import subprocess
+
 import interface
+from jobs_oversight import AFTER_THE_REVOCATION, FAST_CLOCK_EXPORT
 from tour_records import AUDITOR, VERIFIER
 from workplace import THA, read
 
@@ -15,10 +18,21 @@ def questions(t):
     at = listed['suspension'][0]['time'].removesuffix(' UTC').replace(' ', 'T')
     t.must(f'audit {AUDITOR} {STATE} --at {at} --paper papers/valid --paper papers/revoked', 'at')
     t.case('at a later time', f'audit {AUDITOR} {STATE} --at 2200-01-01 --paper papers/valid')
+    question = f'audit {AUDITOR} {STATE} --paper papers/corrected --paper papers/passport'
+    t.must(f'{question} --at 2020-01-01T09:30 --time-zone Asia/Bangkok', 'versions')
+    t.case('bad time zone', f'{question} --at 2020-01-01 --time-zone Asia/Atlantis')
+    t.case('clocks change', f'{question} --at 2026-03-29T02:30 --time-zone Europe/Berlin')
 
     for name, source in (('with metrics', f'{AUDITOR} {STATE}'), ('no export', '--bundle scratch/none')):
         t.case(name, f'audit {source} --prometheus scratch/audit.prom')
         t.facts.update(interface.of_metrics(read('scratch/audit.prom')))
+
+
+def doubtful_date(t):
+    """The rest of this report depends on how long ago the export was made."""
+    subprocess.run(['tar', '--no-same-owner', '-xJf', FAST_CLOCK_EXPORT, '-C', 'scratch'], check=True)
+    done = t.run(f'audit --bundle scratch/fast_clock_export --number 1 --at {AFTER_THE_REVOCATION}'.split())
+    t.note('symbolon audit (doubtful date)', done.code, [{'statuses': done.json['statuses']}])
 
 
 def segments(t):

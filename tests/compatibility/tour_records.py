@@ -4,7 +4,7 @@ import pathlib
 import shutil
 import subprocess
 
-from workplace import PHL, THA, UNHCR, profile, read, steward, write
+from workplace import PHL, THA, UNHCR, UNTIDY_PASSPHRASE, profile, read, steward, write, write_untidy_passphrase
 
 from network import write_births
 from web_test import HOLDER
@@ -20,6 +20,7 @@ LOOK_UP = f'lookup --issuer {THA} --type birth --by no_place --linearizable {VER
 KAN = 'family_name=Jaidee given_name=Kan birth_date=2024-01-12 sex=M'
 # What all rows of write_births have in common.
 NAMESAKE = 'family_name=Family given_name=Given sex=F'
+UTF_16_PASSPHRASE = 'backups/utf-16-passphrase'
 ZONE = 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<\nL898902C36UTO7408122F1204159ZE184226B<<<<<10\n'
 
 
@@ -137,6 +138,8 @@ def verify(t):
     write('scratch/zone', ZONE)
     t.case('zone', f'verify scratch/zone --purpose border {VERIFIER}')
     t.case('zone offline', f'verify scratch/zone {offline}')
+    t.case('no visa', f'verify papers/offline --passport scratch/zone {offline}')
+    t.case('another holder', f'verify papers/printed --passport scratch/zone --compare-holder --linearizable {VERIFIER}')
     dg1 = b'\x61\x5b\x5f\x1f\x58' + read('scratch/zone').replace('\n', '').encode()
     pathlib.Path('scratch/dg1').write_bytes(dg1)
     t.case('chip', f'verify --chip scratch/dg1 {offline}')
@@ -179,12 +182,25 @@ def look_up(t):
     t.case('not permitted', f'journal show {VERIFIER} --node {THA}-1')
 
 
+def lock(t):
+    """Leaves a vault with a passphrase, and backups of it and of its agency's keys. The backups' passphrase is in UTF-16."""
+    registrar, folder = profile(UNHCR, 'registrar'), f'network/{UNHCR}/registrar'
+    write_untidy_passphrase()
+    t.must(f'records rekey --yes {registrar}')
+    t.must(f'records passphrase --new-passphrase-file {UNTIDY_PASSPHRASE} {registrar}')
+    write(UTF_16_PASSPHRASE, '', 0o600)
+    pathlib.Path(UTF_16_PASSPHRASE).write_text('wide words protect nothing at all\r\n', encoding='utf-16')
+    t.must(f'records backup --out backups/locked-vault --backup-passphrase-file {UTF_16_PASSPHRASE} '
+           f'--passphrase-file {UNTIDY_PASSPHRASE} {registrar}')
+    t.must(f'node backup network/{UNHCR}/authority --out backups/authority --passphrase-file {UTF_16_PASSPHRASE}')
+    write(f'{folder}/to-restore.toml', 'vault = "to-restore.vault"\n' + read(f'{folder}/client.toml'))
+
+
 def keep(t):
     """Backups, an export and audits."""
     pathlib.Path('tables/later').mkdir()
     write_births(pathlib.Path('tables/later'), 1, 21)  # for later versions; a larger batch would be shuffled
     write('passphrase', 'seven words that protect nothing at all\n', 0o600)
-    pathlib.Path('backups').mkdir()
     t.must(f'records backup --out backups/vault --backup-passphrase-file passphrase {REGISTRAR}')
     t.must(f'node backup network/{THA}/node network/genesis --out backups/node --passphrase-file passphrase')
     t.must('node restore backups/node --to scratch/restored --passphrase-file passphrase')
@@ -192,8 +208,6 @@ def keep(t):
         write(f'network/{THA}/registrar/{name}.toml',
               read(f'network/{THA}/registrar/client.toml').replace('records.vault', f'{name}.vault'))
     t.must(f'records restore backups/vault --backup-passphrase-file passphrase --profile network/{THA}/registrar/restored.toml')
-    t.must(f'records rekey --yes {profile(UNHCR, "registrar")}')
-    t.must(f'records passphrase --new-passphrase-file passphrase {profile(UNHCR, "registrar")}')
     t.settle()
     t.must(f'member trust {VERIFIER} --out trust.json')
     shutil.copy('trust.json', f'network/{PHL}/verifier')  # beside the status lists that it has fetched

@@ -9,6 +9,7 @@ import ssl
 import subprocess
 
 import interface
+from jobs_oversight import WITNESS_KEY
 from tour_members import agency_plan, check_config, symbolond
 from tour_offices import BRANCH
 from tour_records import BIRTHS, REGISTRAR, VERIFIER
@@ -65,6 +66,15 @@ class Port:
         return json.loads(text)
 
 
+def audit_with_witness(t, auditor, key):
+    """Leaves an export with the witness's cosignature."""
+    write('witnessed/key', key)
+    wait_until(lambda: t.run(f'audit {auditor} --witness {key}'.split()).code == 0, 'the witness has cosigned an entry')
+    t.must(f'export {auditor} --out witnessed/export')
+    t.must(f'audit --bundle witnessed/export --witness {key}', 'witness')
+    t.case('not cosigned', f'audit --bundle witnessed/export --witness {WITNESS_KEY}')
+
+
 def two_ledgers(t):
     """A small network begins its ledger twice, which leaves evidence. The tour's own network starts as its witness."""
     write('scratch/other.toml', 'origin = "other.symbolon.example"\n' + agency_plan(THA, t.addresses[7]))
@@ -116,6 +126,7 @@ def two_ledgers(t):
         return f'old {checkpoint.splitlines()[1]}\n\n{checkpoint}'.encode()
     witness.ask('/add-checkpoint', once_more, until=200)
     witness.ask('/add-checkpoint', re.sub(rb'^old \d+', b'old 0', once_more()), case='wrong size')
+    audit_with_witness(t, profile(THA, 'auditor', 'scratch/second'), witness_key)
     t.must('network down scratch/second')
 
 
@@ -211,6 +222,7 @@ time_zone = "Asia/Dhaka"
 {FORMS}[watch]
 folder = "inbox"
 mapping = "births.mapping.toml"
+keep_days = 36500
 [places]
 {"".join(places)}''')
     for event in events:

@@ -39,7 +39,7 @@ def calls(port):
     call('find', {'recordType': 'birth', 'number': '601'})
     call('find', {'recordType': 'birth', 'number': '699'}, 'no such record')
     first, second = ({'attestationNumber': said['attestationNumber']} for said in (born, many['records'][0]))
-    call('certificate', first)
+    pdf = call('certificate', first)['pdf']
     once('suspend', first)
     call('reinstate', first)  # a repeated suspension must not undo this
     corrected = once('correct', {**second, 'attributes': {'birth_place': 'Elsewhere'}, **CODE_ONLY})
@@ -51,6 +51,7 @@ def calls(port):
     papers = {'papers': [revoked, {'code': 'no paper'}]}
     wait_until(lambda: not call('verify-many', papers)['verdicts'][0]['offline'], 'online verdicts')
     call('verify', valid | {'passport': ZONE, 'compareHolder': True}, 'another holder')
+    call('verify', {'file': pdf}, 'files not accepted')
     call('verify', {'frobnicate': True}, 'no such field')
     once('verify', {'code': ZONE}, 'zone')
     crew = {'name': 'crew.csv', 'content': base64.b64encode(read('tables/crew.csv').encode()).decode()}

@@ -1,4 +1,6 @@
 """The tour's steps for eVisas and other states' seals. They use the shared vault of tour_national.py."""
+import base64
+import pathlib
 import shutil
 
 from tour_national import BORDER, SERVE_STATE, STATE
@@ -68,7 +70,10 @@ def check(t):
         t.case(f'{name} visa', f'{verify(name)} --linearizable {BORDER}')
     t.case('visa without passport', f'verify visas/valid.seal --on {day("valid")} {BORDER}')
     t.must(f'sync {BORDER} --out visas/post', 'visas')
-    t.must(f'{verify("valid", "visas/valid.pdf")} --offline --trust visas/post/trust.json', 'printed visa')
+    printed = t.run(f'{verify("valid", "visas/valid.pdf")} --offline --trust visas/post/trust.json'.split())
+    assert printed.code == 0, printed.out
+    # Whether the snapshot is newer than the status list depends on time.
+    t.note('symbolon verify (printed visa)', 0, [{name: value for name, value in printed.json.items() if name != 'by_snapshot'}])
     shutil.copytree(SAMPLES / 'seals', 'scratch/seals')
     t.case('sticker', 'verify scratch/seals/visa.bin --csca scratch/seals/trust --passport scratch/seals/passport.txt '
                       '--zone scratch/seals/visa-zone.txt --on 2030-01-01')
@@ -78,7 +83,7 @@ def service(t):
     """Leaves a carrier's token and a token for cases, which accepts one of the held eVisas."""
     for right, options in (('visas', '--quota 100'), ('cases', '--office W')):
         write(f'state/tokens/may-{right}', t.must(f'clerk token may-{right} --may {right} {options} {STATE}')['token'], 0o600)
-    server = t.start('state.log', *SERVE_STATE.split())
+    server = t.start('state.log', *SERVE_STATE.split(), '--accept-files')
     port = Port(t, 'service', server.first_with('http')['http'].split('/')[2])
 
     def call(right, route, body):
@@ -89,6 +94,9 @@ def service(t):
     case = case_about('accepted', call('cases', 'list-cases', {}))
     call('cases', 'decide-case', {'id': case['id'], 'answer': 'accept'})
     call('visas', 'check-visas', {'passports': [PASSPORT, PASSPORT | {'number': 'X1'}], 'on': day('valid')})
+    sheet = {'file': base64.b64encode(pathlib.Path('visas/valid.pdf').read_bytes()).decode(), 'on': day('valid'),
+             'passport': read('visas/passport.txt')}
+    port.ask('/v1/verify', sheet, read('state/tokens/may-verify'), case='file')
 
     post = f'{NATIONAL}/{PHL}/verifier/visas.toml'
     write(post, read(BORDER.split()[1]) +

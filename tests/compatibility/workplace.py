@@ -20,6 +20,7 @@ VOTERS = (THA, PHL, UNHCR)
 TOKEN = 'a-token-that-protects-nothing'  # of `symbolon serve`, also in stored data
 NATIONAL = 'national'  # the network with a shared vault
 SHARED_PROFILE, DUMP = f'{NATIONAL}/{THA}/registrar/client.toml', 'state/vault.sql'
+UNTIDY_PASSPHRASE = 'untidy-passphrase'
 
 
 def profile(agency, role, network='network'):
@@ -35,6 +36,11 @@ def write(file, text, mode=0o644):
     file.parent.mkdir(parents=True, exist_ok=True)
     file.write_text(text, encoding='utf-8')
     file.chmod(mode)
+
+
+def write_untidy_passphrase():
+    """As an editor may save it: with a byte order mark, a separate accent, and a space at the end."""
+    write(UNTIDY_PASSPHRASE, '\ufeffthese cafe\u0301 words protect nothing \r\n', 0o600)
 
 
 def read(file):
