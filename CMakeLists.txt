@@ -15,7 +15,7 @@ set(CMAKE_CXX_FLAGS_RELEASE -O2 CACHE STRING "Flags of the build type Release")
 option(CMAKE_UNITY_BUILD "Compile the files of a module together, which is several times quicker" ON)
 
 include(scripts/cmake/Compiler.cmake)
-project(symbolon VERSION 0.7.0 LANGUAGES CXX C)
+project(symbolon VERSION 0.8.0 LANGUAGES CXX C)
 
 set(CMAKE_CXX_STANDARD 20)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
