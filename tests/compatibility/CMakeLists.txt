@@ -23,6 +23,7 @@ symbolon_exhaustive(compatibility.interface)
 symbolon_compatibility_test(before_vaults before_vaults "")
 symbolon_compatibility_test(differences differences "")
 symbolon_compatibility_test(differential differential "")
+symbolon_compatibility_test(differential_rule differential_rule "")
 
 foreach(line IN LISTS lines)
   string(REGEX REPLACE " .*" "" version ${line})

@@ -2,7 +2,7 @@
 import itertools
 
 from checks_plan import FAR_EXPIRY, PICTURES
-from findings import difference, kept
+from findings import Change, difference, kept
 from trial import COLOURS
 
 BY_EXIT_CODE = {0: 'green', 1: 'red', 2: 'refused'}
@@ -96,6 +96,16 @@ def explanation_from_0_5_0(plan, situation, check, old, new):
     return 'unconfirmed_passport' if (old.code == 0 or is_in_lines) and is_unconfirmed else None
 
 
+def changes_in(plan, check, old, new):
+    """A passport may share one verdict with its visa, so this counts the verdicts of each colour, and does not pair them."""
+    fates = {paper.record.fate for paper in check.papers if paper.record and not paper.is_new}
+    # A correction leaves a passport's zone valid.
+    fates |= {record.fate for record in plan.records if record.row.zone == check.passport != '' and record.fate != 'correct'}
+    is_ended = bool(fates - {'valid'})
+    return [Change(one, may_be_valid=not is_ended, may_be_ended=is_ended) for one in ('green', 'red')
+            if colours(new)[1:].count(one) > colours(old)[1:].count(one)]
+
+
 def findings(version, plan, stayed, upgraded):
     for (situation, place), old in stayed.items():
         check, new = plan.checks[situation][place], upgraded[situation, place]
@@ -113,4 +123,4 @@ def findings(version, plan, stayed, upgraded):
         if not name and version == (0, 5, 0) and not failed:
             name = explanation_from_0_5_0(plan, situation, check, old, new)
         yield difference(f'{situation}, {papers} ({form}): exit code {old.code} {reasons(old)} became {new.code} {reasons(new)}',
-                         name)
+                         changes_in(plan, check, old, new), name)

@@ -4,22 +4,23 @@ import dataclasses
 
 from exports import Result
 from exports_plan import DATE_COLUMNS, NUMBERS, OTHER_NUMBERS
-from findings import AS_GOOD, difference, kept
+from findings import AS_GOOD, Change, difference, kept
 
 # The results that an upgrade must keep, each with those that are as good.
 PROMISED = {'red': {'red'}, 'expired': {'expired', 'red'}, 'green': {'green'},
             'finished': AS_GOOD['finished'], 'applied': AS_GOOD['applied']}
 
 
+def has_paper(row, paper):
+    """Whether the row states the values on the paper."""
+    birthday = f'{row.born[:4]}-XX-XX' if row.basis.lower() in ('estimated', 'yes') else row.born
+    return (row.zone, row.given, birthday) == (paper.zone, paper.given, paper.born)
+
+
 def is_good_in_register(old, plan):
     """Whether the register still has the paper's values, in a valid row. A list shows only a number."""
-    def has_paper(row):
-        return old.travellers or (row.zone == old.row.zone and row.given == old.row.given and old.row.born in birthdays(row))
-
-    def birthdays(row):
-        return [f'{row.born[:4]}-XX-XX' if row.basis.lower() in ('estimated', 'yes') else row.born]
-
-    rows = [row for row in plan.nights[old.night].current if row.number == old.row.number and has_paper(row)]
+    rows = [row for row in plan.nights[old.night].current
+            if row.number == old.row.number and (old.travellers or has_paper(row, old.row))]
     return bool(rows) and all(row.state == 'ok' for row in rows)
 
 
@@ -85,9 +86,7 @@ def waiting_visa(old, new, plan):
     if old.row is None:
         has_such_row = any(row.number in numbers for row in old.exported)
         return 'visa_corrected' if has_such_row and (new.value == 'applied' or new.asked_again) else None
-    current = [row for row in plan.nights[old.night].current if (row.number, row.issued) == (old.row.number, old.row.issued)]
-    may_be_green = all(row.state == 'ok' for row in current) or old.value == 'green'
-    return 'corrected_visa' if old.row.number in numbers and (new.value != 'green' or may_be_green) else None
+    return 'corrected_visa' if old.row.number in numbers else None
 
 
 def kept_suspension(new, upgraded, plan):
@@ -150,6 +149,20 @@ def valid_beside_unpublished_visa(results, plan):
             if one.value == 'green' and not one.travellers and one.row.number in cancelled and is_good_in_register(one, plan)}
 
 
+def changes_in(what, old, new, upgraded, plan):
+    """No clerk acts here, and a table has one source. A list shows only a number, which two visas may share."""
+    if new.row is None or new.value == old.value:
+        return []
+    rows = [(night, row) for night, jobs in enumerate(plan.nights[:new.night + 1]) for export in jobs.exports
+            for row in export.rows if row.number == new.row.number and (new.travellers or row.issued == new.row.issued)]
+    newest = {row.issued: row.state for _, row in rows}
+    paper = what.partition(': ')[2]
+    last_green = max((one.night for name, one in upgraded.items()
+                      if name.partition(': ')[2] == paper and one.value == 'green' and one.night < new.night), default=-1)
+    may_be_ended = any(night > last_green and (row.state != 'ok' or not has_paper(row, new.row)) for night, row in rows)
+    return [Change(new.value, may_be_valid='ok' in newest.values(), may_be_ended=may_be_ended)]
+
+
 def findings(version, plan, stayed, upgraded):
     # A cancellation may be lost for both copies, if the release has refused the only export that had it.
     green_papers = set.intersection(*({(one.night, one.row.number) for one in results.values()
@@ -165,9 +178,9 @@ def findings(version, plan, stayed, upgraded):
         sentence = f'{what}: {old.value} became {new.value}{" after a new approval" * new.asked_again} {new.reasons}'
         if new.value in PROMISED.get(old.value, ()) and not new.asked_again:
             yield kept(old.value)
-        elif new.travellers and new.value == 'green' and (new.night, new.row.number) in shared_numbers:
-            yield difference(sentence, 'second_visa')
-        elif old.value in ('green', 'expired') and (name := kept_suspension(new, upgraded, plan)):
-            yield difference(sentence, name)
-        else:
-            yield difference(sentence, next(filter(None, (allows(old, new, plan) for allows in EXCEPTIONS[version])), None))
+            continue
+        if new.travellers and new.value == 'green' and (new.night, new.row.number) in shared_numbers:
+            name = 'second_visa'
+        elif not (name := old.value in ('green', 'expired') and kept_suspension(new, upgraded, plan)):
+            name = next(filter(None, (allows(old, new, plan) for allows in EXCEPTIONS[version])), None)
+        yield difference(sentence, changes_in(what, old, new, upgraded, plan), name)

@@ -1,5 +1,6 @@
 """Runs the steps of sources_plan.py, and notes after each what has become of the register's papers."""
 import dataclasses
+import json
 import pathlib
 
 import register
@@ -23,6 +24,7 @@ COLUMNS = {
                'valid_from': ('Valid from', 'issued'), 'expiry_date': ('Valid until', 'expiry'),
                'stay_days': ('Days of stay', '30'), 'category': ('Visa type', 'Tourist')},
 }
+CONSTANTS = {'passports': {'issuing_state': 'THA', 'nationality': 'THA', 'mrz_format': 'td3'}}
 TYPES = {'births': 'birth', 'passports': 'travel_document', 'evisas': 'visa'}
 ANSWERS = '--keep-years 110 --answer unused=none ' + ' '.join(f'--answer status:Status:{word}={status}'
                                                               for word, status in MEANINGS.items())
@@ -52,11 +54,17 @@ def values_of(row, name):
     return {attribute: getattr(row, field, field) for attribute, (_, field) in COLUMNS[name].items()}
 
 
+def columns_of(export):
+    """The attributes for which the table has a column with a known heading."""
+    is_there = {'personal_number': export.source.has_personal_number, 'category': export.source.has_category}
+    return [one for one in COLUMNS[export.register] if is_there.get(one, True)]
+
+
 def mapping_of(source, name, attributes):
     fields = {attribute: f'column = "{COLUMNS[name][attribute][0]}"' for attribute in attributes}
-    if name == 'passports':
-        fields |= {'issuing_state': 'const = "THA"', 'nationality': 'const = "THA"', 'mrz_format': 'const = "td3"'}
-        fields |= {} if source.reads_code else {'document_code': 'const = "P"'}
+    fields |= {attribute: f'const = "{value}"' for attribute, value in CONSTANTS.get(name, {}).items()}
+    if name == 'passports' and not source.reads_code:
+        fields['document_code'] = 'const = "P"'
     lines = [f'source = "{source.name}"' * bool(source.name), 'version = 1', f'record_type = "{TYPES[name]}"', 'keep_years = 110',
              '[fields]', *(f'{attribute} = {{ {field} }}' for attribute, field in fields.items()),
              '[status.Status]', *(f'{word} = "{MEANINGS[word]}"' for word in source.words)]
@@ -84,7 +92,8 @@ class Office(Trial):
             earlier = self.copy.results.setdefault(step.register, [])
             done, asked_again = (self.carry_out(step), False) if isinstance(step, Act) else self.run_job(step)
             height = 1 + step.rows[0].zone.count('\n')  # of a row, in lines
-            refusals = {step.rows[(one['line'] - 2) // height].number: one['reason'] for one in done.json.get('refusals', [])}
+            refusals = {step.rows[0 if isinstance(step, Act) else (one['line'] - 2) // height].number: one['reason']
+                        for one in done.json.get('refusals', [])}
             records = self.look_at(step, earlier[-1].records if earlier else {})
             colours = self.colours(step, records)
             earlier.append(Result(outcome_of(done), asked_again, reasons_of(done), refusals, records, colours))
@@ -93,10 +102,11 @@ class Office(Trial):
         """Writes the table and its mapping, and returns the job that publishes them."""
         name, source = export.register, export.source
         table, mapping = (f'{NETWORK}/{name}-{source.owner}.{ending}' for ending in ('csv', 'toml'))
-        is_there = {'personal_number': source.has_personal_number, 'category': source.has_category}
-        attributes = [one for one in COLUMNS[name] if is_there.get(one, True)]
-        register.write_table(table, [*(COLUMNS[name][one][0] for one in attributes), 'Status', *source.unread],
-                             ([*map(values_of(row, name).get, attributes), row.state, *('' for _ in source.unread)]
+        attributes = columns_of(export)
+        headings = {one: COLUMNS[name][one][0] for one in attributes}
+        headings |= {'personal_number': 'Z_KEY'} if source.has_renamed_column else {}
+        register.write_table(table, [*headings.values(), 'Status', *source.unread],
+                             ([*map(values_of(row, name).get, headings), row.state, *('' for _ in source.unread)]
                               for row in export.rows))
         job = f'publish {table} --mapping {mapping} --yes {source.options}'
         if not source.proposes:
@@ -116,6 +126,10 @@ class Office(Trial):
             held = [case['id'] for case in listed.json['cases'] if (case.get('row') or {}).get('number') == act.row.number]
             return self.publish(f'records decide {held[0]} {act.verb} {ground}')[0] if held else listed
         values = values_of(act.row, act.register)
+        if act.verb == 'add':
+            filled = {one: value for one, value in values.items() if value}
+            write('form.json', json.dumps(filled | CONSTANTS.get(act.register, {})))
+            return self.publish(f'records add form.json --type {TYPES[act.register]} --keep-years 110 --yes')[0]
         corrected = {'births': 'given_name', 'passports': 'birth_place', 'evisas': 'passport_number'}[act.register]
         attributes = {'correct': [corrected], 'adopt': ['family_name', 'mother_family_name']}.get(act.verb, [])
         command = 'correct --unlinked' if act.verb == 'adopt' else act.verb

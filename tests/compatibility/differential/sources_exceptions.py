@@ -1,8 +1,8 @@
 """Recognises why a step of sources.py has ended otherwise than with a release, from what was drawn and what its users can see.
 
-Each function returns a step of differences.md, a fault of known_faults.md, or None.
+Each function returns a step of differences.md, or None. None need check what sources_rule.py forbids for all of them.
 """
-from sources_history import author_of, row_in
+from sources_history import author_of, row_in, stated_in
 from sources_plan import MEANINGS, Export
 
 
@@ -27,15 +27,22 @@ def reached_record(moment, number):
 
 
 def repeated_row(moment, number):
-    """The source has sent this very row before a clerk made the record valid again, and no other one since."""
-    row = row_in(moment.step, number)
-    acts = sorted(place for verb in ('reinstate', 'reissue') for place, _ in moment.acts(verb, number))
-    if not (acts and row.state != 'Valid' and moment.is_unchanged(number)):
-        return None
-    own = [(place, row_in(step, number)) for place, (step, _) in enumerate(moment.earlier)
-           if author_of(step) == author_of(moment.step) and row_in(step, number)]
-    last = [one for place, one in own if place < acts[-1]][-1:]
-    return 'repeated_row' if last == [row] and all(one == row for place, one in own if place > acts[-1]) else None
+    """A row has not suspended a reinstated record. The rule demands that the clerk has overruled this very row."""
+    is_still_valid = moment.is_unchanged(number) and moment.before(number).status == 'valid'
+    is_lost = row_in(moment.step, number).state == 'Lost'
+    return 'repeated_row' if is_lost and is_still_valid and moment.acts('reinstate', number) else None
+
+
+def empty_cell(moment, number):
+    """The release has removed a value that the row's source has never stated.
+
+    An unnamed mapping with other columns or constants is another source, if a case asks whether it is the same.
+    """
+    kept = [name for name in moment.kept_values(number, by=moment.new, not_by=moment.old) if name in moment.stated(number)]
+    stating = [moment.earlier[place][0].source for name in kept for place in moment.statements(number, name)]
+    is_foreign = all(not one.name and one.fields != moment.step.source.fields and 'other_source' in moment.new.reasons
+                     for one in stating)
+    return 'empty_cell' if kept and is_foreign and follows_row(moment, number) else None
 
 
 def refused_lifting(moment, number):
@@ -50,11 +57,11 @@ def kept_suspension(moment, number):
     old, new, source = moment.old.records.get(number), moment.new.records.get(number), moment.step.source
     if not (old and new and (old.status, new.status) == ('valid', 'suspended')):
         return None
-    mappings = {(one.name, one.words, one.has_personal_number) for one in moment.suspending_sources(number)}
+    mappings = {one.mapping for one in moment.suspending_sources(number)}
     shared_name = not source.name and len({one.source.words for one in moment.exports_of_release() if not one.source.name}) > 1
     if shared_name or (source.proposes and moment.has_new_layout_since_upgrade()):
         return 'edited_mapping_lifts'
-    return 'edited_mapping_lifts' if mappings - {(source.name, source.words, source.has_personal_number)} else None
+    return 'edited_mapping_lifts' if mappings - {source.mapping} else None
 
 
 def continued_proposal(moment, number):
@@ -130,8 +137,8 @@ def waiting_values(moment, number):
 def skipped_lifting(moment, number):
     """0.5.0 has kept a source's own suspension, because it has skipped the valid row for its other values."""
     new, source = moment.new.records.get(number), moment.step.source
-    mappings = {(one.name, one.words, one.has_personal_number) for one in moment.suspending_sources(number)}
-    is_own = mappings == {(source.name, source.words, source.has_personal_number)} and 'clerk' not in moment.suspended_by(number)
+    mappings = {one.mapping for one in moment.suspending_sources(number)}
+    is_own = mappings == {source.mapping}
     is_skipped = (number in moment.old.refusals and moment.new.outcome != 'refused'
                   and row_in(moment.step, number).state == 'Valid')
     return 'differing_values' if is_own and is_skipped and new.attributes == moment.before(number).attributes else None
@@ -139,14 +146,21 @@ def skipped_lifting(moment, number):
 
 def changed_act(moment, number):
     """A clerk's act has met a case or a cause that only one of the two copies has."""
+    before, new = moment.before(number), moment.new.records.get(number)
+    if not (before and new and number == moment.step.row.number):
+        return None
     exports = [(step, result) for step, result in moment.earlier if isinstance(step, Export)]
-    if moment.step.verb == 'accept' and any(result.refusals.get(number) == 'other_person' for _, result in exports):
+    refused = [step for step, result in exports if result.refusals.get(number) == 'other_person']
+    if moment.step.verb == 'accept':
+        takes_row = any(takes_only_stated_values(before, new, stated_in(step, number)) for step in refused)
+        return 'renamed_and_cancelled' if takes_row else None
+    if moment.step.verb != 'reinstate' or new.attributes != before.attributes:
+        return None
+    if any(row_in(step, number).state == 'Lost' for step in refused) and 'several_causes' in moment.new.reasons:
         return 'renamed_and_cancelled'
-    has_lost_suspension = any(result.refusals.get(number) == 'other_person' and row_in(step, number).state == 'Lost'
-                              for step, result in exports)
-    if moment.step.verb == 'reinstate' and has_lost_suspension and 'several_causes' in moment.new.reasons:
-        return 'renamed_and_cancelled'
-    has_one_source = exports[-1][0].source.proposes and moment.suspended_by(number) == {'register'}
+    if len({one.mapping for one in moment.suspending_sources(number)}) > 1 and 'several_causes' in moment.new.reasons:
+        return 'edited_mapping_lifts'  # An edited mapping has added a cause of its own.
+    has_one_source = any(step.source.proposes for step, _ in exports) and moment.suspended_by(number) == {'register'}
     return 'continued_proposal' if has_one_source and 'several_causes' in moment.old.reasons else None
 
 
@@ -164,7 +178,7 @@ def lacking_column(moment, number):
 
 
 def dropped_column(moment, number):
-    """0.6.0 has kept what the source itself had supplied in a column that it has lost."""
+    """0.6.0 has kept what the source itself had supplied in a column that a person has removed from its mapping."""
     old, new = moment.old.records.get(number), moment.new.records.get(number)
     if moment.step.source.has_personal_number or not (old and new) or 'personal_number' in new.attributes:
         return None
@@ -190,18 +204,19 @@ def table_that_was_refused(moment, number):
     return None if moment.step.source.has_personal_number else 'narrower_list'
 
 
+def takes_only_stated_values(before, new, stated):
+    return all(new.attributes.get(name) in (value, before.attributes.get(name) if before else value)
+               for name, value in stated.items())
+
+
 def follows_row(moment, number):
     """Even a listed exception may give a record only its row's status and values, or leave it what it had."""
     row, before, new = row_in(moment.step, number), moment.before(number), moment.new.records.get(number)
     if not new:
         return not before
-    statuses = {MEANINGS[row.state], before and before.status}
-    if row.state == 'Valid' and moment.suspended_by(number) - {author_of(moment.step)}:
-        statuses.remove('valid')
-    if not before and any(one.number == number and one.state == 'Lost' for step, _ in moment.earlier for one in step.rows):
-        statuses.add('suspended')  # A held row's suspension stays with its number.
-    return new.status in statuses and all(new.attributes.get(name) in (value, before and before.attributes.get(name))
-                                          for name, value in moment.stated(number).items())
+    # A held row's suspension stays with its number.
+    statuses = MEANINGS[row.state], before.status if before else 'suspended'
+    return new.status in statuses and takes_only_stated_values(before, new, moment.stated(number))
 
 
 def second_approval(moment):
@@ -216,8 +231,8 @@ def explanation_from_0_5_0(moment, number):
         return second_approval(moment) if moment.new.asked_again else None
     if not row_in(moment.step, number):
         return None
-    recognisers = (reached_record, repeated_row, continued_proposal, dismissed_number, waiting_values, lacking_column,
-                   two_letter_code, skipped_lifting, table_that_was_refused)
+    recognisers = (reached_record, repeated_row, empty_cell, continued_proposal, dismissed_number, waiting_values,
+                   lacking_column, two_letter_code, skipped_lifting, table_that_was_refused)
     return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)
 
 
@@ -229,6 +244,6 @@ def explanation_from_0_6_0(moment, number):
         return 'approved_with_held_row' if moment.new.asked_again and not moment.step.source.has_personal_number else None
     if not row_in(moment.step, number):
         return None
-    recognisers = (reached_record, repeated_row, refused_lifting, kept_suspension, continued_proposal, dropped_column,
-                   freed_number, own_correction)
+    recognisers = (reached_record, repeated_row, empty_cell, refused_lifting, kept_suspension, continued_proposal,
+                   dropped_column, freed_number, own_correction)
     return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)

@@ -1,7 +1,7 @@
 """Tells a judge who has done what to a register's records, from the drawn steps and their visible results."""
 import dataclasses
 
-from sources import Result, values_of
+from sources import COLUMNS, Result, columns_of, values_of
 from sources_plan import Act
 
 
@@ -11,6 +11,13 @@ def author_of(step):
 
 def row_in(step, number):
     return next((row for row in reversed(step.rows) if row.number == number), None)
+
+
+def stated_in(export, number):
+    """The values of the export's row that its mapping takes as they are. An empty cell is None."""
+    left_out = ['mrz', *['document_code'] * (not export.source.reads_code)]
+    values = values_of(row_in(export, number), export.register)
+    return {name: values[name] or None for name in columns_of(export) if name not in left_out}
 
 
 @dataclasses.dataclass
@@ -26,11 +33,7 @@ class Moment:
         return self.earlier[-1][1].records.get(number) if self.earlier else None
 
     def stated(self, number):
-        """The values of the step's row that its mapping takes as they are."""
-        source = self.step.source
-        left_out = ['mrz', *['document_code'] * (not source.reads_code), *['personal_number'] * (not source.has_personal_number)]
-        values = values_of(row_in(self.step, number), self.step.register)
-        return {name: value for name, value in values.items() if name not in left_out}
+        return stated_in(self.step, number)
 
     def changed_attributes(self, number):
         record = self.before(number)
@@ -42,6 +45,24 @@ class Moment:
 
     def exports_of_release(self):
         return [step for step, _ in self.earlier[:self.steps_before_upgrade] if not isinstance(step, Act)]
+
+    def exports_of_source(self):
+        """Returns (place, export) for each earlier run of the step's source."""
+        return [(place, step) for place, (step, _) in enumerate(self.earlier) if author_of(step) == author_of(self.step)]
+
+    def kept_values(self, number, by, not_by):
+        """The attributes that the step's row leaves empty or lacks, and that only the record of the result `by` still has."""
+        keeping, other = by.records.get(number), not_by.records.get(number)
+        if not (keeping and other and row_in(self.step, number)):
+            return []
+        return [name for name in COLUMNS[self.step.register]
+                if name in keeping.attributes and name not in other.attributes and not self.stated(number).get(name)]
+
+    def statements(self, number, attribute):
+        """The places at which the step's source has sent the value that the record has."""
+        value = self.before(number).attributes.get(attribute) if self.before(number) else None
+        return [place for place, export in self.exports_of_source()
+                if value and row_in(export, number) and stated_in(export, number).get(attribute) == value]
 
     def last_author(self, number, attribute):
         """Who has given the attribute its present value."""

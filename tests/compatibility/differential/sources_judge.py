@@ -2,8 +2,10 @@
 from findings import AS_GOOD, difference, kept
 from sources import TYPES
 from sources_exceptions import explanation_from_0_5_0, explanation_from_0_6_0
+from sources_faults import known_fault
 from sources_history import Moment
 from sources_plan import Act
+from sources_rule import changes_in
 
 
 def state_of(result, number):
@@ -53,8 +55,8 @@ def findings(version, plan, stayed, upgraded):
             found = list(differences_in(moment))
             for number, sentence in found:
                 yield difference(f'{name}, step {place}, {describe(moment.step)}: {sentence}; '
-                                 f'{moment.old.reasons} became {moment.new.reasons}',
-                                 explain(moment, number) if explain else None)
+                                 f'{moment.old.reasons} became {moment.new.reasons}', changes_in(moment, number),
+                                 known_fault(moment, number) or (explain and explain(moment, number)))
             if found:
                 break
             yield kept('steps')

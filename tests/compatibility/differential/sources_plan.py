@@ -30,9 +30,19 @@ class Source:
     words: tuple = USUAL_WORDS
     unread: tuple = ('Remarks',)  # the headings of empty columns
     has_personal_number: bool = True
+    has_renamed_column: bool = False  # The personal numbers are still there, under a heading that no proposal knows.
     has_category: bool = False  # The eVisas have a column for their type.
     reads_code: bool = False  # Otherwise the mapping says that each passport has the code P.
     proposes: bool = False  # The job lets `--propose` write its mapping anew.
+
+    @property
+    def fields(self):
+        """What tells the columns and constants of two mappings apart."""
+        return self.has_personal_number, self.reads_code
+
+    @property
+    def mapping(self):
+        return self.name, self.words, self.fields
 
 
 @dataclasses.dataclass(frozen=True)
@@ -45,9 +55,9 @@ class Export:
 
 @dataclasses.dataclass(frozen=True)
 class Act:
-    """A clerk changes a record, or answers the case about its row if there is one."""
+    """A clerk enters or changes a record, or answers the case about its row if there is one."""
     register: str
-    verb: str  # suspend, reinstate, revoke, reissue, correct, adopt, accept or dismiss
+    verb: str  # add, suspend, reinstate, revoke, reissue, correct, adopt, accept or dismiss
     row: Entry  # as the clerk wants it to be
     ground: str = ''
 
@@ -62,11 +72,13 @@ class Register:
         self.people = 0
         self.rows = [self.new_row() for _ in range(3)]
         self.exports, self.alerts = [], {}  # The police's rows are kept by person.
+        self.withdrawn = []  # the police's rows that have left their list, and may return
+        self.entered = set()  # the people whom a clerk has entered before their rows came
         self.follow_ups = []  # what the register does before its next export, because of a clerk's act
         self.doubted = [row for row in self.rows if row.code == 'PP']  # rows that may wait for a clerk
         self.resent = []  # unchanged rows that the next export has in any case
         self.is_full = self.chance(0.7)
-        proposes = name == 'evisas' or (name == 'births' and self.chance(0.3))
+        proposes = name == 'evisas' or (name == 'births' and self.chance(0.4))
         self.source = Source('register', self.options(), 'Register' * (not proposes and self.chance(0.25)),
                              has_category=self.chance(0.35), proposes=proposes)
         self.police = self.second_list() if not proposes and self.chance(0.75) else None
@@ -106,6 +118,8 @@ class Register:
         former = [one for one in earlier if one.but(state=row.state) != row and one.number == row.number]
         if former and self.chance(0.5):  # The register takes a mistake back.
             return former[-1].but(state=row.state)
+        if row.place and self.name != 'evisas' and self.chance(0.6 if row.person in self.entered else 0.1):
+            return row.but(place='')
         if self.chance(0.55):
             return self.with_other_values(row)
         return row.but(state=self.dice.choice(['Cancelled', *['Lost' if row.state == 'Valid' else 'Valid'] * 3]))
@@ -117,6 +131,9 @@ class Register:
             edits += [{'name': source.owner.title()}, {'words': tuple(dict.fromkeys([*source.words, 'Frozen']))}]
         if source.owner == 'register' and self.name != 'evisas':
             edits.append({'has_personal_number': False})
+        if source.proposes and self.name != 'evisas' and self.chance(0.6):  # The column goes, gets another heading, or returns.
+            edits = [{'has_personal_number': not source.has_personal_number,
+                      'has_renamed_column': source.has_personal_number and self.chance(0.5)}]
         return dataclasses.replace(source, **self.dice.choice(edits))
 
     def export(self):
@@ -135,11 +152,11 @@ class Register:
         return self.exports[-1]
 
     def with_mishap(self, export):
-        mishap = self.dice.choice(['repeated', 'renumbered', 'impossible_date', 'old_export', 'old_export'])
+        mishap = self.dice.choice(['repeated', 'renumbered', 'impossible_date', 'missing_row', 'old_export', 'old_export'])
         row, *others = self.dice.sample(export.rows, len(export.rows))
         if mishap == 'old_export':  # Somebody sends it by hand, and forgets the job's options.
             return Export(self.name, dataclasses.replace(export.source, options=''), self.dice.choice(self.exports).rows, mishap)
-        rows = {'repeated': [row, row.but(state=self.dice.choice(['Valid', 'Lost']))],
+        rows = {'repeated': [row, row.but(state=self.dice.choice(['Valid', 'Lost']))], 'missing_row': [] if others else [row],
                 'renumbered': [row.but(number=row.number + 'A')], 'impossible_date': [row.but(born='1990-02-31')]}[mishap]
         return dataclasses.replace(export, rows=(*rows, *others), mishap=mishap)
 
@@ -148,8 +165,30 @@ class Register:
         row = self.dice.choice(self.exports[-1].rows if not self.exports[-1].mishap else self.exports[0].rows)
         states = [word for word in (*self.police.words, 'Lost') if word != 'Frozen']
         self.alerts[row.person] = row.but(state=self.dice.choice(states))
+        if self.withdrawn and self.chance(0.7):  # The paper is lost again, and its very row returns.
+            row = self.withdrawn.pop()
+            self.alerts[row.person] = row
         self.police = self.edited(self.police) if self.chance(0.15) else self.police
         return Export(self.name, self.police, tuple(self.alerts.values()))
+
+    def withdrawal(self):
+        """A lost paper is found. Mostly a clerk reinstates it, and then the police's list runs without its row."""
+        lost = [row for row in self.alerts.values() if row.state == 'Lost']
+        others = [row for row in self.exports[0].rows if lost and row.person != lost[-1].person]
+        if not others or not self.chance(0.45):
+            return []
+        self.withdrawn.append(self.alerts.pop(lost[-1].person))
+        self.alerts = self.alerts or {others[0].person: others[0].but(state='Lost')}
+        return [*[Act(self.name, 'reinstate', lost[-1])] * self.chance(0.8),
+                Export(self.name, self.police, tuple(self.alerts.values()))]
+
+    def entries(self, export):
+        """A clerk enters some of the export's new records at the counter, before the table comes."""
+        known = {row.person for earlier in self.exports[:-1] for row in earlier.rows}
+        rows = [row for row in export.rows if row.person not in known and row.state == 'Valid' and row.code != 'PP'
+                and self.name != 'evisas' and not export.mishap and self.chance(0.35)]
+        self.entered |= {row.person for row in rows}
+        return [Act(self.name, 'add', row) for row in rows]
 
     def act(self):
         row = self.dice.choice(self.rows)
@@ -190,9 +229,10 @@ class Register:
         return acts
 
     def night(self):
-        steps = [self.export(), *self.dismissals()]
-        if self.police and self.chance(0.5):
-            steps.append(self.police_export())
+        export = self.export()
+        steps = [*self.entries(export), export, *self.dismissals()]
+        if self.police and (self.withdrawn or self.chance(0.5)):
+            steps += [self.police_export(), *self.withdrawal()]
         return steps + [self.act()] * self.chance(0.5)
 
 
