@@ -212,7 +212,7 @@ if(unknown AND NOT SYMBOLON_SANITIZE)
 endif()
 
 set(architecture ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/architecture)
-foreach(name rooms layers vault data_protection hazards manual)
+foreach(name rooms layers vault ownership data_protection hazards manual)
   symbolon_test(architecture.${name} ${architecture}/${name}_test.py)
 endforeach()
 symbolon_test(architecture.writes ${architecture}/writes_test.py g++)

@@ -8,6 +8,7 @@
 #include "identity/canonical/mrz.h"
 #include "office/notices/protection.h"
 #include "office/registering/given_records.h"
+#include "office/vault/base/vault_storage.h"
 #include "tests/app/walk.h"
 
 namespace symbolon::app::walk {
@@ -195,7 +196,9 @@ class Life : public testing::Test {
   }
 
   // Puts the vault into a state that an earlier release has left.
-  void Sql(const std::string& sql) { ASSERT_TRUE(vault_->Open()->Connect().value()->Execute(sql).ok()); }
+  void Sql(const std::string& sql) {
+    ASSERT_TRUE(vault_->Open()->storage().Connect().value()->Execute(sql).ok());
+  }
 
   SharedVault* vault_ = &Shared();
   std::string office_ = kNorth;

@@ -4,6 +4,7 @@
 #include <absl/strings/str_join.h>
 #include <gmock/gmock.h>
 
+#include "office/vault/base/vault_storage.h"
 #include "tests/app/life.h"
 
 namespace symbolon::app::walk {
@@ -161,7 +162,9 @@ class SmallOffice : public Life {
     return all.at(0);
   }
 
-  uint64_t Count(const char* sql) { return vault_->Open()->Connect().value()->Integer(sql).value().value(); }
+  uint64_t Count(office::SqlText sql) {
+    return vault_->Open()->storage().Connect().value()->Integer(sql).value().value();
+  }
   std::filesystem::path Folder() const { return std::filesystem::path(vault_->profile()).parent_path(); }
   std::string BackUp() { return vault_->Do(BackUpVault{vault_->PathOf(NewNumber()), Passphrase}).backup; }
   // Loses the vault and its key, but not the list of erasures, and restores the backup.

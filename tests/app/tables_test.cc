@@ -2,9 +2,9 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "http/server.h"
-#include "office/connectors/event_queue.h"
 #include "office/connectors/event_worker.h"
 #include "office/connectors/watched_folder.h"
+#include "office/vault/sources/event_queue.h"
 #include "tests/app/walk.h"
 
 namespace symbolon::app::walk {

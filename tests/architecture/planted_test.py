@@ -130,7 +130,9 @@ class Planted(unittest.TestCase):
 
     def test_writes(self):
         self.replace('agency/office/model/write_permit.h', 'private:', 'public:')
-        self.assert_finds('writes', [r'vault.writer\(WritePermit\(\)\).Erase\(ids\): compiles'], 'g++')
+        self.replace('agency/office/vault/database/sql_text.h', 'consteval SqlText', 'constexpr SqlText')
+        self.assert_finds('writes', [r'vault.writer\(WritePermit\(\)\).Erase\(ids\): compiles',
+                                     r'c_str\(\), 1\): compiles'], 'g++')
 
     def test_vault(self):
         methods = ''.join(f'void F{i}();' for i in range(31))
@@ -138,6 +140,10 @@ class Planted(unittest.TestCase):
         self.append('agency/app/a.cc', 'vault.storage().Run("DELETE FROM holds");')
         self.assert_finds('vault', ['FAIL: test_no_class_has_too_many', 'FAIL: test_no_class_has_a_friend',
                                     'FAIL: test_only_the_vault_uses', 'FAIL: test_only_the_writers'])
+
+    def test_ownership(self):
+        self.append('agency/office/vault/log/a.cc', 'database_.Run("DELETE FROM drafts");')
+        self.assert_finds('ownership', ['log/a.cc: writes drafts, which belongs to staff'])
 
     def test_data_protection(self):
         self.replace('proto/publishing.proto', 'BatchRequest {', 'BatchRequest {\n  string birth_date = 99;')

@@ -7,7 +7,7 @@ AGENCY = pathlib.Path(__file__).resolve().parents[2] / 'agency'
 VAULT = AGENCY / 'office/vault'
 MOST_PUBLIC_METHODS = 30
 # These write records. A merge needs a WritePermit too, and the functions that store causes need the raw database.
-WRITERS = ('record_writer', 'merge.cc', 'causes', 'notice_store.cc', 'vault_backups.cc', 'schema.cc')
+WRITERS = ('record_writer', 'merge.cc', 'causes', 'schema.cc')
 WRITES = re.compile(r'(INTO |UPDATE |DELETE FROM |Insert\(")(records|batches|owners|holds|undecided|causes|due_suspensions)\b')
 
 
@@ -56,11 +56,6 @@ class VaultClasses(unittest.TestCase):
 
     def test_no_class_has_a_friend(self):
         self.assertEqual([path for path, text in sources(VAULT).items() if re.search(r'\bfriend\b', code_of(text))], [])
-
-    def test_no_statement_lies_on_the_stack(self):
-        """Database::Use knows a statement by its address, which another text may have later."""
-        local = re.compile(r'^ +const(?:expr)? char (\w+)\[\] =\s*"(?:SELECT|INSERT|UPDATE|DELETE|WITH) ', re.M)
-        self.assertEqual([(path.name, name) for path, text in sources(AGENCY).items() for name in local.findall(text)], [])
 
     def test_only_the_vault_uses_its_storage(self):
         raw = re.compile(r'vault_storage\.h"|[.>](storage|record_index|filings_cache|ended_numbers_filter)\(\)')

@@ -1,4 +1,5 @@
-"""writes_test.py COMPILER: a change of records outside the executor does not compile, however it is spelled."""
+"""writes_test.py COMPILER: these do not compile, however they are spelled: a change of records outside the executor, the use of
+a vault's connection outside the vault, and a statement whose text may change or be freed."""
 import os
 import pathlib
 import re
@@ -7,6 +8,7 @@ import sys
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 PRIVATE_PERMIT = 'WritePermit.*private|private.*WritePermit'
+NOT_CONSTANT = 'constant expression|consteval'
 # Each statement, and the error that it must cause. The controls, with None, must cause none.
 STATEMENTS = {
     'Executor(registrar).Apply({{}, ChangePlan{.to_erase = ids}})': None,
@@ -30,14 +32,29 @@ STATEMENTS = {
     'registrar.Finish()': 'Finish.*private',
     '&Registrar::BeginMove': 'BeginMove.*private',
     'sizeof(Executor::Round)': 'Round.*private',
+    'vault.Connect()': 'no member named .Connect',
+    'vault.storage().Connect()': 'incomplete type',
+    'vault.database_->Run("DELETE FROM cases")': 'database_.*protected',
+    'database.Use("SELECT 1")': None,
+    'database.Use(kNextExpiry)': None,
+    'database.Use(SqlText::Intern(text + " LIMIT 1"))': None,
+    'database.Use((text + " LIMIT 1").c_str())': NOT_CONSTANT,
+    'database.Run(text.c_str(), 1)': NOT_CONSTANT,
+    'database.Expect(text.data())': NOT_CONSTANT,
+    'database.Use(text)': 'cannot convert|no viable conversion',
+    'SqlText(&text)': 'private',
+    '[&] { constexpr char kLocal[] = "SELECT 1"; return database.Use(kLocal); }()': NOT_CONSTANT,
+    '[&] { static char buffer[] = "SELECT 1"; return database.Use(buffer); }()': NOT_CONSTANT,
 }
 HEAD = """#include <bit>
 #include "office/executor/round.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/writing/record_writer.h"
 using namespace symbolon::office;
 #line 1 "planted"
 """
-PARAMETERS = 'Registrar& registrar, Vault& vault, const std::vector<RecordId>& ids, const VaultToMerge& source'
+PARAMETERS = ('Registrar& registrar, Vault& vault, const std::vector<RecordId>& ids, const VaultToMerge& source, '
+              'Database& database, const std::string& text')
 
 
 def main(compiler):
@@ -51,7 +68,7 @@ def main(compiler):
         errors = '\n'.join(re.findall(rf'^planted:{line}:.*error: (.*)', said, re.M))
         if not (re.search(expected, errors) if expected else not errors):
             problems.append(f'{code}: {errors or "compiles"}')
-    print('\n'.join(problems) or 'only the executor can write')
+    print('\n'.join(problems) or 'no planted statement compiles')
     return int(bool(problems))
 
 

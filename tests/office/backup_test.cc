@@ -8,6 +8,7 @@
 
 #include "base/error_reason.h"
 #include "files/atomic_file.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/sqlite.h"
 #include "office/vault/maintenance/unpack_backup.h"
 #include "office/vault/recovery/backup_file.h"
@@ -27,7 +28,7 @@ class VaultBackup : public testing::Test {
     EXPECT_NE(mkdtemp(folder_.data()), nullptr);
     std::filesystem::create_directory(folder_ + "/out");
     vault_ = *Vault::Open(folder_ + "/vault", {folder_ + "/key", {}}, true, SystemUser());
-    database_ = *vault_->Connect();
+    database_ = *vault_->storage().Connect();
   }
   void TearDown() override { std::filesystem::remove_all(folder_); }
 
@@ -58,7 +59,7 @@ TEST_F(VaultBackup, ShowsOnlyItsFormatAndSize) {
   // Whatever is not encrypted, or is so under the same key, repeats in a second backup.
   for (size_t at = kBackupLabelBytes; at + 8 <= std::min(one.size(), other.size()); ++at)
     ASSERT_NE(one.compare(at, 8, other, at, 8), 0) << at;
-  EXPECT_EQ(Settings(*Unpack(one).value()->Connect().value()).Get("marker").value(), "an adoption");
+  EXPECT_EQ(Settings(*Unpack(one).value()->storage().Connect().value()).Get("marker").value(), "an adoption");
 }
 
 TEST_F(VaultBackup, ACutOrAlteredOneIsRefused) {

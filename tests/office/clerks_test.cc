@@ -12,8 +12,10 @@
 #include "office/national/sessions.h"
 #include "office/rules/suspension.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/approvals/request_endings.h"
 #include "office/vault/audit/log_export.h"
 #include "office/vault/audit/log_search.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/sqlite.h"
 #include "office/vault/log/activity.h"
 #include "office/vault/log/log_index.h"
@@ -164,7 +166,7 @@ TEST_F(OfficeLogTest, AClerkIsUnusualBesideTheirOwnDaysOrElseBesideTheOthers) {
   view("new", 0, 500);
   view("long ago", 8, 900);
   std::vector<std::string> said;
-  const std::vector<UnusualDay> days = *FindUnusualDays(*database, vault_->key(), kToday * kDay);
+  const std::vector<UnusualDay> days = *FindUnusualDays(*vault_, kToday * kDay);
   said.reserve(days.size());
   for (const UnusualDay& day : days) said.push_back(day.actor + " " + std::to_string(day.count));
   EXPECT_THAT(said, ElementsAre("new 500", "curious 21"));
@@ -289,7 +291,7 @@ TEST_F(OfficeLogTest, LinesThatAnOlderReleaseHasNotIndexedAreFound) {
   Publish(Birth(12));
   Sql("DELETE FROM mentions; INSERT INTO mentions SELECT * FROM earlier");
   Publish(Birth(13));
-  const auto database = *vault_->Connect();
+  const auto database = *vault_->storage().Connect();
   for (const uint64_t complete : {2, 4}) {
     EXPECT_EQ(*LogIndex(*database, vault_->key()).CompleteUpTo(), complete);
     EXPECT_THAT(Lines({.act = "publish"}), ElementsAre("it publish 1", "it publish 2", "it publish 3"));
@@ -312,7 +314,7 @@ TEST_F(OfficeLogTest, QueriesAndErasuresCostNoMoreInALongLog) {
     EXPECT_THAT(Lines({.actor = "it", .act = "publish"}), ElementsAre("it publish 1"));
     EXPECT_THAT(Lines({.number = "11"}), ElementsAre("it publish 1"));
     EXPECT_THAT(Lines({.until_ms = 1000}), ElementsAre());
-    EXPECT_TRUE(vault_->log().DestroyTexts(IdRanges::Of({RecordId(1), RecordId(9000)})).ok());
+    EXPECT_TRUE(DestroyTextsAbout(*vault_, IdRanges::Of({RecordId(1), RecordId(9000)})).ok());
     const uint64_t steps = SqliteWork::steps;
     EXPECT_EQ(Lines({.actor = "it", .act = "view", .most = 9999}).size(), lines);
     return steps;
@@ -325,8 +327,8 @@ TEST_F(OfficeLogTest, AnErasureReachesTextsAboutRangesOfEveryLength) {
   for (const uint64_t count : {1, 1024, 1025, 1026, 90'000}) {
     ASSERT_TRUE(vault_->log().Tie(1, IdRanges::Span(RecordId(1), count)).ok());
     for (const uint64_t beyond : {1, 0}) {
-      ASSERT_TRUE(vault_->log().DestroyTexts(IdRanges::Span(RecordId(count + beyond), 1)).ok());
-      EXPECT_EQ(*(*vault_->Connect())->Integer("SELECT count(*) FROM ties"), beyond) << count;
+      ASSERT_TRUE(DestroyTextsAbout(*vault_, IdRanges::Span(RecordId(count + beyond), 1)).ok());
+      EXPECT_EQ(*(*vault_->storage().Connect())->Integer("SELECT count(*) FROM ties"), beyond) << count;
     }
   }
 }

@@ -1,4 +1,4 @@
-#include "office/connectors/event_queue.h"
+#include "office/vault/sources/event_queue.h"
 
 #include <gtest/gtest.h>
 

@@ -21,6 +21,7 @@
 #include "office/executor/write_queue.h"
 #include "office/model/by_hand.h"
 #include "office/rules/correct.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/outbox/kept_lists.h"
 #include "office/vault/records/recovery_notes.h"
@@ -320,8 +321,8 @@ TEST_F(RegistrarTest, ARestoreComparesByTheThousandAndGoesOnWhileNothingHasChang
       INSERT INTO publication_events SELECT id, 6, 0, NULL FROM records WHERE standing = 4;
       INSERT INTO batches SELECT id, 1, 0, 1 << 60, id, id + 3, x'', x'', x'00' FROM records;
       INSERT INTO settings SELECT 'suspended ' || (id + 3), x'' FROM records WHERE id % 10 = 7 AND standing = 0)";
-  ASSERT_TRUE((*vault_->Connect())->Execute(kSingleRegistrations).ok());
-  ASSERT_TRUE(Settings(**vault_->Connect()).Set("checked", uint64_t{0}).ok());
+  ASSERT_TRUE((*vault_->storage().Connect())->Execute(kSingleRegistrations).ok());
+  ASSERT_TRUE(Settings(**vault_->storage().Connect()).Set("checked", uint64_t{0}).ok());
   // The backup knows all these erasures, restrictions and revocations, except for one erased number.
   RecoveryNotes notes(*vault_);
   std::set<std::string> lines = {notes.NumbersMark() + " 20000 1 02"};

@@ -6,13 +6,14 @@
 #include <filesystem>
 
 #include "base/error_reason.h"
-#include "office/connectors/event_queue.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/open_database.h"
 #include "office/vault/notices/notice_keys.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/records/recovery_notes.h"
+#include "office/vault/sources/event_queue.h"
 #include "office/vault/staff/drafts.h"
 #include "office/vault/staff/staff.h"
 #include "tests/identity/records.h"
@@ -129,7 +130,7 @@ TEST_F(RekeyingTest, AClerksDraftsStillOpen) {
 }
 
 TEST_F(RekeyingTest, RefusesAColumnThatIsNotClassified) {
-  ASSERT_TRUE((*vault_->Connect())->Execute("ALTER TABLE owners ADD note BLOB").ok());
+  ASSERT_TRUE((*vault_->storage().Connect())->Execute("ALTER TABLE owners ADD note BLOB").ok());
   EXPECT_TRUE(absl::IsFailedPrecondition(BeginRekeying(*vault_, opener_)));
   EXPECT_TRUE(Open().ok());
 }

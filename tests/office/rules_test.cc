@@ -17,6 +17,7 @@
 #include "office/rules/decide.h"
 #include "office/rules/recovery.h"
 #include "office/rules/suspension.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/sqlite.h"
 #include "office/vault/records/recovery_notes.h"
 #include "office/vault/recovery/scheduled_backups.h"
@@ -170,7 +171,7 @@ TEST_F(OfficeRules, DigitsThatASpreadsheetHasLostAreNoCorrection) {
 // Otherwise SQLite before 3.51.3 may lose a commit.
 TEST_F(OfficeRules, WritesAndCheckpointsTakeTurns) {
   if (sqlite3_libversion_number() >= 3'051'003) GTEST_SKIP();
-  const auto database = vault_->Connect().value();
+  const auto database = vault_->storage().Connect().value();
   const files::FileDescriptor log(open((vault_->file() + "-wal").c_str(), O_RDWR | O_CLOEXEC));
   auto transaction = Transaction::Begin(*database).value();
   EXPECT_NE(flock(log.get(), LOCK_EX | LOCK_NB), 0);

@@ -6,6 +6,7 @@
 
 #include "base/error_reason.h"
 #include "files/atomic_file.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/sqlite.h"
 #include "office/vault/maintenance/migration.h"
 #include "office/vault/notices/notice_keys.h"
@@ -188,7 +189,7 @@ TEST_F(IdleVaultTest, RefreshFailsAfterARestoreInPlace) {
   EXPECT_TRUE(absl::IsAborted(idle_->Refresh()));
   idle_ = Open();
   ASSERT_TRUE(idle_->Refresh().ok());
-  ASSERT_TRUE((*vault_->Connect())->Execute("DELETE FROM log WHERE line > 1").ok());
+  ASSERT_TRUE((*vault_->storage().Connect())->Execute("DELETE FROM log WHERE line > 1").ok());
   EXPECT_TRUE(absl::IsAborted(idle_->Refresh())) << "nobody has announced this restore";
 }
 
@@ -198,7 +199,7 @@ TEST_F(IdleVaultTest, RefreshFailsAfterAChangeOfTheLock) {
 }
 
 TEST_F(IdleVaultTest, RefreshFailsAfterAMigration) {
-  ASSERT_TRUE(MarkMoved(**vault_->Connect()).ok());
+  ASSERT_TRUE(MarkMoved(**vault_->storage().Connect()).ok());
   EXPECT_EQ(ReasonOf(idle_->Refresh()), "vault_moved");
 }
 

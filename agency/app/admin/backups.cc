@@ -221,7 +221,7 @@ absl::StatusOr<RekeyVault::Reply> RekeyVault::Run(Context& context) const {
   const absl::Status opened = context.OpenVault({.any_network = true});
   if (ReasonOf(opened) != "rekeying") RETURN_IF_ERROR(opened);
   ASSIGN_OR_RETURN(auto database, office::OpenDatabase(VaultPlace(context.profile()), /*create=*/false));
-  ASSIGN_OR_RETURN(const bool has_begun, office::Settings(*database).Has(office::kRekeying));
+  ASSIGN_OR_RETURN(const bool has_begun, office::IsBeingRekeyed(*database));
   if (!has_begun) {
     RETURN_IF_ERROR(opened);
     RETURN_IF_ERROR(office::CheckIsStateWide(context.vault().log().actor()));

@@ -72,8 +72,7 @@ absl::StatusOr<ListUnusualDays::Reply> ListUnusualDays::Run(Context& context) co
   office::Vault& vault = context.vault();
   Reply reply;
   ASSIGN_OR_RETURN(reply.counted, vault.log().IsIndexed());
-  ASSIGN_OR_RETURN(const auto database, vault.Connect());
-  ASSIGN_OR_RETURN(const auto all, office::FindUnusualDays(*database, vault.key(), NowMs()));
+  ASSIGN_OR_RETURN(const auto all, office::FindUnusualDays(vault, NowMs()));
   for (const office::UnusualDay& one : std::span(all).first(std::min(all.size(), kMostDays))) {
     ASSIGN_OR_RETURN(const std::string code, office::Staff(vault).OfficeCodeOf(one.actor));
     reply.unusual.push_back({one, TimeText(one.time_ms).substr(0, 10), code});

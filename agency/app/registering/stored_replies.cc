@@ -11,13 +11,11 @@
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/vault/database/read_scope.h"
-#include "office/vault/database/sqlite.h"
+#include "office/vault/staff/reply_store.h"
 
 namespace symbolon::app {
 namespace {
 
-constexpr char kReadReply[] = "SELECT sealed, until FROM replies WHERE key = ?";
 constexpr size_t kNonceBytes = crypto_secretbox_NONCEBYTES;
 constexpr size_t kSealBytes = kNonceBytes + crypto_secretbox_MACBYTES;
 
@@ -72,35 +70,27 @@ absl::Status CheckMayReplay(Connections& connections) {
 }  // namespace
 
 absl::StatusOr<std::unique_ptr<StoredReplies>> StoredReplies::InFile(const std::string& file) {
-  ASSIGN_OR_RETURN(std::unique_ptr<office::Database> database, office::OpenSqlite(file, /*create=*/true));
-  return In(std::move(database), {Bytes()});
+  ASSIGN_OR_RETURN(office::ReplyStore store, office::ReplyStore::InFile(file));
+  return std::unique_ptr<StoredReplies>(new StoredReplies(std::move(store), {Bytes()}));
 }
 
 absl::StatusOr<std::unique_ptr<StoredReplies>> StoredReplies::InVault(Application& application) {
   ASSIGN_OR_RETURN(const ClientProfile profile, application.connections().Profile());
   ASSIGN_OR_RETURN(const auto vault, application.connections().LeaseVault(profile, nullptr));
-  ASSIGN_OR_RETURN(std::unique_ptr<office::Database> database, vault->Connect());
-  ASSIGN_OR_RETURN(auto replies, In(std::move(database), SaltsOfReplies(vault->key())));
+  ASSIGN_OR_RETURN(office::ReplyStore store, office::ReplyStore::InVault(*vault));
+  std::unique_ptr<StoredReplies> replies(new StoredReplies(std::move(store), SaltsOfReplies(vault->key())));
   replies->connections_ = &application.connections();
   return replies;
 }
 
-absl::StatusOr<std::unique_ptr<StoredReplies>> StoredReplies::In(std::shared_ptr<office::Database> database,
-                                                                 std::vector<Bytes> salts) {
-  RETURN_IF_ERROR(
-      database->Execute(fmt::format("CREATE TABLE IF NOT EXISTS replies (key BLOB PRIMARY KEY, until INTEGER "
-                                    "NOT NULL, sealed BLOB NOT NULL);"
-                                    "CREATE INDEX IF NOT EXISTS replies_by_time ON replies (until);"
-                                    "DELETE FROM replies WHERE until < {}",
-                                    NowMs())));
-  return std::unique_ptr<StoredReplies>(new StoredReplies(std::move(database), std::move(salts)));
-}
+StoredReplies::StoredReplies(office::ReplyStore store, std::vector<Bytes> salts)
+    : salts_(std::move(salts)), store_(std::make_shared<office::ReplyStore>(std::move(store))) {}
 
 absl::Status StoredReplies::FollowKey() {
-  absl::Status checked = database_->CheckKey();
+  absl::Status checked = store_->CheckKey();
   if (ReasonOf(checked) != "rekeying") return checked;
   ASSIGN_OR_RETURN(const office::VaultKey key, connections_->CurrentVaultKey());
-  database_->BindKey(key.Mark());
+  store_->BindKey(key);
   salts_ = SaltsOfReplies(key);
   return absl::OkStatus();
 }
@@ -122,23 +112,21 @@ absl::Status StoredReplies::Read(Job& job) {
   job.salt = salts_.front();
   for (const Bytes& salt : salts_) {
     const Digest row = RowOfReply(salt, job.request);
-    ASSIGN_OR_RETURN(office::Statement get, database_->UseWith(kReadReply, View(row)));
-    ASSIGN_OR_RETURN(const bool found, get.Step());
-    if (!found || get.Integer(1) < NowMs()) continue;
+    ASSIGN_OR_RETURN(std::optional<office::StoredReply> reply, store_->Get(View(row)));
+    if (!reply || reply->until_ms < NowMs()) continue;
     job.salt = salt;
-    job.sealed = get.Blob(0);
+    job.sealed = std::move(reply->sealed);
     break;
   }
   return absl::OkStatus();
 }
 
 absl::Status StoredReplies::Write(const std::vector<Job*>& jobs) {
-  ASSIGN_OR_RETURN(office::Transaction transaction, office::Transaction::Begin(*database_));
-  RETURN_IF_ERROR(database_->Run("DELETE FROM replies WHERE until < ?", NowMs()));
+  ASSIGN_OR_RETURN(office::Transaction transaction, store_->Begin());
+  RETURN_IF_ERROR(store_->RemoveExpired(NowMs()));
   for (const Job* const job : jobs) {
     const Digest row = RowOfReply(job->salt, job->request);
-    RETURN_IF_ERROR(database_->Run("INSERT INTO replies VALUES (?, ?, ?) ON CONFLICT DO NOTHING", View(row),
-                                   NowMs() + kKeysLastMs, job->sealed));
+    RETURN_IF_ERROR(store_->Add(View(row), job->sealed.value(), NowMs() + kKeysLastMs));
   }
   return transaction.Commit();
 }
@@ -150,10 +138,9 @@ void StoredReplies::Serve(const Gatherer<Job>::Take& take) {
   const absl::Status written = to_write.empty() ? absl::OkStatus() : Write(to_write);
   for (Job* const job : to_write) job->status = written;
   if (to_read.empty()) return;
-  const office::ReadScope reads(*database_);
+  const office::ReadScope reads = store_->CacheReads();
   for (const Job* const job : to_read) {
-    for (const Bytes& salt : salts_)
-      database_->Expect(kReadReply, Bytes(View(RowOfReply(salt, job->request))));
+    for (const Bytes& salt : salts_) store_->Expect(View(RowOfReply(salt, job->request)));
   }
   const absl::Status has_key = office::CatchingExceptions([this] { return FollowKey(); });
   for (Job* const job : to_read) job->status = has_key.ok() ? Read(*job) : has_key;

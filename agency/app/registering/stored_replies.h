@@ -18,7 +18,7 @@
 #include "base/gatherer.h"
 
 namespace symbolon::office {
-class Database;
+class ReplyStore;
 }
 
 namespace symbolon::app {
@@ -57,10 +57,7 @@ class StoredReplies {
     absl::Status status{};
   };
 
-  StoredReplies(std::shared_ptr<office::Database> database, std::vector<Bytes> salts)
-      : salts_(std::move(salts)), database_(std::move(database)) {}
-  static absl::StatusOr<std::unique_ptr<StoredReplies>> In(std::shared_ptr<office::Database> database,
-                                                           std::vector<Bytes> salts);
+  StoredReplies(office::ReplyStore store, std::vector<Bytes> salts);
   // Switches to the vault's new encryption key if the key was replaced.
   absl::Status FollowKey();
   // Adds the request's digest to `at_work_`. Fails with Aborted if an earlier request with that digest does not finish
@@ -72,9 +69,9 @@ class StoredReplies {
   void Serve(const Gatherer<Job>::Take& take);
 
   Connections* connections_ = nullptr;  // null if the replies are stored in a file
-  // Only the thread that runs Serve uses `salts_` and `database_`.
+  // Only the thread that runs Serve uses `salts_` and `store_`.
   std::vector<Bytes> salts_;
-  const std::shared_ptr<office::Database> database_;
+  const std::shared_ptr<office::ReplyStore> store_;
   Gatherer<Job> gatherer_{[this](const Gatherer<Job>::Take& take) { Serve(take); }, absl::InfiniteDuration()};
   absl::Mutex mutex_;
   std::set<Digest> at_work_ ABSL_GUARDED_BY(mutex_);  // the requests in progress

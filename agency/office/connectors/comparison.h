@@ -11,7 +11,7 @@
 #include <mutex>
 #include <string>
 
-#include "office/connectors/event_queue.h"
+#include "office/vault/sources/event_queue.h"
 
 namespace symbolon::office {
 

@@ -9,11 +9,12 @@
 #include <string>
 #include <vector>
 
-#include "office/connectors/event_queue.h"
 #include "office/connectors/event_reader.h"
 #include "office/connectors/opencrvs_client.h"
 #include "office/connectors/opencrvs_event.h"
 #include "office/connectors/reconciler.h"
+#include "office/vault/sources/event_queue.h"
+#include "office/vault/vault.h"
 
 namespace symbolon::office {
 

@@ -12,10 +12,10 @@
 #include "http/server.h"
 #include "office/connectors/access_token.h"
 #include "office/connectors/comparison.h"
-#include "office/connectors/event_queue.h"
 #include "office/connectors/health.h"
 #include "office/connectors/opencrvs_client.h"
 #include "office/connectors/paper_credential.h"
+#include "office/vault/sources/event_queue.h"
 
 namespace symbolon::office {
 

@@ -5,7 +5,8 @@
 // A Vault is one connection, and is not thread-safe. Several processes may use the same vault at once.
 //
 // It has three layers: database and key, the stores, and what works across stores. docs/design/architecture.md gives the order
-// of their folders. A store takes VaultWithLog, VaultWithRecords or VaultWithSearch, and so cannot reach what lies above it.
+// of their folders. A store takes VaultWithLog, VaultWithRecords or VaultWithSearch, and so cannot call what lies above it.
+// Its SQL could name any table. So each table has one owner, and tests/architecture/vault_tables.py lists who else may use it.
 
 #include <absl/status/statusor.h>
 

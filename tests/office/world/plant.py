@@ -117,7 +117,7 @@ FAULTS = {
         world('a request is dropped'),
     ),
     'the end of a request is not logged': Fault(
-        'office/vault/log/office_log.cc', r'return Append\(\{Act::kLapse[^;]*', 'return absl::OkStatus()',
+        'office/vault/approvals/request_endings.cc', r'return log_.Add\(\{Act::kLapse[^;]*', 'return absl::OkStatus()',
         world('the end of a request is not in the log'),
     ),
     'no approval is asked for': Fault(

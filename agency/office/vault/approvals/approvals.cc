@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/vault/approvals/duplicate_requests.h"
+#include "office/vault/approvals/request_endings.h"
 #include "office/vault/approvals/request_text.h"
 #include "office/vault/approvals/table_approval.h"
 #include "office/vault/audit/logged_acts.h"
@@ -20,6 +21,7 @@
 #include "office/vault/log/office_log.h"
 #include "office/vault/offices/offices.h"
 #include "office/vault/sources/publications.h"
+#include "office/vault/staff/drafts.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::office {
@@ -182,7 +184,7 @@ absl::Status Approvals::SetRule(Act act, std::optional<uint64_t> above) {
 }
 
 absl::StatusOr<std::vector<ApprovalRequest>> Approvals::LoadFirst(size_t most) {
-  RETURN_IF_ERROR(vault_.log().EndOldRequests(now_ms_));
+  RETURN_IF_ERROR(RequestEndings(vault_).EndOld(now_ms_));
   const Actor actor = vault_.log().actor();
   std::map<OfficeId, bool> is_within;
   std::vector<ApprovalRequest> all;
@@ -209,7 +211,7 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::LoadFirst(size_t most) {
     if (has_asker) {
       all.push_back(std::move(request));
     } else {
-      RETURN_IF_ERROR(vault_.log().EndRequest(request.number, "asker_gone"));
+      RETURN_IF_ERROR(RequestEndings(vault_).End(request.number, "asker_gone"));
     }
   }
 }
@@ -237,14 +239,14 @@ absl::Status Approvals::Store(const ApprovalRequest& request) {
 }
 
 absl::Status Approvals::Delete(uint64_t number) {
-  RETURN_IF_ERROR(database_.Run("DELETE FROM drafts WHERE line = ?", number));
+  RETURN_IF_ERROR(DestroyDraftOfRequest(database_, number));
   return database_.Run("DELETE FROM requests WHERE line = ?", number);
 }
 
 absl::Status Approvals::Lapse(uint64_t number, std::string_view why) {
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   ASSIGN_OR_RETURN(const bool waits, database_.HasRow("SELECT 1 FROM requests WHERE line = ?", number));
-  if (waits) RETURN_IF_ERROR(vault_.log().EndRequest(number, why));
+  if (waits) RETURN_IF_ERROR(RequestEndings(vault_).End(number, why));
   return transaction.Commit();
 }
 
@@ -394,7 +396,8 @@ absl::Status Approvals::Permit(const Intent& wanted) {
     used = FindApprovalOfTable(all, intent, log);
   }
   if (allowed.kind != Authorization::kMustAsk || used != all.end()) {
-    if (same != all.end() && same != used) RETURN_IF_ERROR(log.EndRequest(same->number, "not_needed"));
+    if (same != all.end() && same != used)
+      RETURN_IF_ERROR(RequestEndings(vault_).End(same->number, "not_needed"));
     RETURN_IF_ERROR(used == all.end() ? Count(intent) : Delete(used->number));
     log.SetApprover(used == all.end() ? "" : used->approver.name);
     return transaction.Commit();
@@ -433,7 +436,7 @@ absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests(size_t most) {
       ASSIGN_OR_RETURN(const bool has_changed, HasLostItsVersions(vault_, request.intent));
       if (is_stale || has_changed) {
         RETURN_IF_ERROR(
-            vault_.log().EndRequest(request.number, is_stale ? "record_ended" : "record_changed"));
+            RequestEndings(vault_).End(request.number, is_stale ? "record_ended" : "record_changed"));
       } else {
         ASSIGN_OR_RETURN(request.facts, DecodeFacts(vault_, request.intent));
         waiting.push_back(std::move(request));
@@ -517,7 +520,7 @@ absl::Status EndOutdatedRequests(VaultWithSearch& vault, RecordId version, const
     const bool is_done = request->intent.is_whole && request->intent.act == Act::kSuspend &&
                          added.contains(Cause::OfGround(request->why.ground, ReferenceOf(request->intent)));
     if (is_done || request->intent.counts[Act::kReinstate] > 0)
-      RETURN_IF_ERROR(vault.log().EndRequest(request->number, is_done ? "not_needed" : "causes_changed"));
+      RETURN_IF_ERROR(RequestEndings(vault).End(request->number, is_done ? "not_needed" : "causes_changed"));
   }
 }
 

@@ -16,12 +16,6 @@ VaultBase::VaultBase(std::unique_ptr<Database> database, VaultKey key)
 
 VaultBase::~VaultBase() = default;
 
-absl::StatusOr<std::unique_ptr<Database>> VaultBase::Connect() const {
-  ASSIGN_OR_RETURN(std::unique_ptr<Database> database, database_->Connect());
-  database->BindKey(key_.Mark());
-  return database;
-}
-
 absl::Status VaultBase::InOneCommit(const std::function<void()>& work) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(*database_));
   work();

@@ -33,8 +33,6 @@ class VaultBase {
   absl::StatusOr<Transaction> Begin() { return Transaction::Begin(*database_); }
   absl::Status InOneCommit(const std::function<void()>& work);
   ReadScope CacheReads() { return ReadScope(*database_); }
-  // Opens another connection, for the tables that others keep beside the records.
-  absl::StatusOr<std::unique_ptr<Database>> Connect() const;
   // Database describes these three.
   absl::Status AwaitStandby() { return database_->AwaitStandby(); }
   absl::StatusOr<bool> TakeTurn(bool waits) { return database_->TakeTurn(waits); }

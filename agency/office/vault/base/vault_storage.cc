@@ -22,4 +22,10 @@ absl::Status VaultStorage::SetSealedSetting(std::string_view name, VaultKey::Sea
                        : Settings(database_).Set(name, key_.Seal(what, 0, plain));
 }
 
+absl::StatusOr<std::unique_ptr<Database>> VaultStorage::Connect() const {
+  ASSIGN_OR_RETURN(std::unique_ptr<Database> database, database_.Connect());
+  database->BindKey(key_.Mark());
+  return database;
+}
+
 }  // namespace symbolon::office

@@ -4,6 +4,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <memory>
 #include <string_view>
 
 #include "office/vault/base/vault_key.h"
@@ -16,6 +17,8 @@ class VaultStorage {
   VaultStorage(Database& database, const VaultKey& key) : database_(database), key_(key) {}
 
   Database& database() { return database_; }
+  // Opens another connection, for a store whose transactions are independent of those of the vault.
+  absl::StatusOr<std::unique_ptr<Database>> Connect() const;
   // These two functions read and write an encrypted setting. An empty value means that the setting is absent.
   absl::StatusOr<Bytes> SealedSetting(std::string_view name, VaultKey::Sealed what);
   absl::Status SetSealedSetting(std::string_view name, VaultKey::Sealed what, ByteView plain);

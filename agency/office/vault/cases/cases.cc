@@ -24,6 +24,7 @@
 #include "office/vault/records/withheld_grounds.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/sources/row_sources.h"
+#include "office/vault/tasks/refusal_store.h"
 
 namespace symbolon::office {
 namespace {
@@ -294,8 +295,7 @@ absl::StatusOr<std::vector<Case>> Cases::List(uint64_t after, size_t most) {
 absl::Status Cases::Close(Case one, Case::State answer) {
   RETURN_IF_ERROR(vault_.log().CheckMayChange());
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
-  RETURN_IF_ERROR(
-      database_.Run("DELETE FROM refused WHERE number = (SELECT number FROM cases WHERE id = ?)", one.id));
+  RETURN_IF_ERROR(RefusalStore(database_, vault_.key()).RemoveNumberOfCase(one.id));
   // Only the row's values are destroyed. Its suspension and restriction still count if another source publishes the record.
   if (one.row) {
     one.values_mark = MarkOfValues(one.row->record);
@@ -373,13 +373,40 @@ absl::Status Cases::Erase(const IdRanges& versions) {
     }
   }
   // The documents of a forged birth must still come before a clerk when that is erased.
-  for (const char* const sql :
-       {"UPDATE cases SET against = 0 WHERE against BETWEEN ?1 AND ?2 AND number IS NULL",
-        "DELETE FROM cases WHERE record BETWEEN ?1 AND ?2 OR against BETWEEN ?1 AND ?2",
-        "DELETE FROM cases WHERE number IN (SELECT number FROM records WHERE id BETWEEN ?1 AND ?2)"}) {
+  for (const SqlText sql :
+       SqlList{"UPDATE cases SET against = 0 WHERE against BETWEEN ?1 AND ?2 AND number IS NULL",
+               "DELETE FROM cases WHERE record BETWEEN ?1 AND ?2 OR against BETWEEN ?1 AND ?2",
+               "DELETE FROM cases WHERE number IN (SELECT number FROM records WHERE id BETWEEN ?1 AND ?2)"}) {
     for (const auto& [first, last] : versions.ranges()) RETURN_IF_ERROR(database_.Run(sql, first, last));
   }
   return absl::OkStatus();
+}
+
+absl::Status Cases::EndRowsWithNumber(uint64_t key) {
+  return database_.Run("DELETE FROM cases WHERE number = ? AND state + 0 <> 1", key);
+}
+
+absl::Status Cases::EndRowsPublishedFrom(RecordId first) {
+  return database_.Run(
+      "DELETE FROM cases WHERE state + 0 <> 1 AND number IN (SELECT number FROM records WHERE id >= ? AND "
+      "replaces + 0 IS NULL AND EXISTS (SELECT 1 FROM cases))",
+      first);
+}
+
+absl::Status Cases::HandOverCasesOf(RecordId version, OfficeId to) {
+  return database_.Run("UPDATE cases SET office = ?2 WHERE record = ?1", version, to);
+}
+
+absl::Status Cases::HandOverRows(OfficeId from, OfficeId to) {
+  return database_.Run(
+      "UPDATE cases SET office = ?2 WHERE office = ?1 AND record = 0 AND (number IS NOT NULL OR state <> 0)",
+      from, to);
+}
+
+absl::Status RemoveExpiredCases(Database& database, uint64_t now_ms) {
+  RETURN_IF_ERROR(database.Run(
+      "UPDATE cases SET until = 9223372036854775807 WHERE until <= ? AND state + 0 = 1", now_ms));
+  return database.Run("DELETE FROM cases WHERE until <= ?", now_ms);
 }
 
 absl::Status Cases::TakeOver(VaultWithSearch& source, const MergedVault& merged) {

@@ -52,6 +52,14 @@ class Cases {
   absl::Status EndRowsOf(uint64_t publication);
   // Destroys the cases that name these versions or their numbers.
   absl::Status Erase(const IdRanges& versions);
+  // These destroy the held rows that a clerk has not dismissed: those whose number has this hash, and those with the
+  // number of a new record from the id `first` on.
+  absl::Status EndRowsWithNumber(uint64_t key);
+  absl::Status EndRowsPublishedFrom(RecordId first);
+  // These give the office `to` the cases about a version, and the held rows and answers of the office `from` that are
+  // about no record.
+  absl::Status HandOverCasesOf(RecordId version, OfficeId to);
+  absl::Status HandOverRows(OfficeId from, OfficeId to);
   // Copies the cases of a vault that is being merged.
   absl::Status TakeOver(VaultWithSearch& source, const MergedVault& merged);
 
@@ -66,6 +74,9 @@ class Cases {
   VaultWithSearch& vault_;
   Database& database_;
 };
+
+// Destroys the cases that have expired. A dismissed case stays.
+absl::Status RemoveExpiredCases(Database& database, uint64_t now_ms);
 
 // Returns the case that asks whether two sources are the same. At least one of them must be unnamed.
 Case QuestionAboutSources(const std::string& one, const std::string& other);

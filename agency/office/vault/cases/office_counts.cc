@@ -22,15 +22,15 @@ struct VersionGroup {
 absl::Status CountVersions(VaultWithSearch& vault, const std::string& ids, uint64_t since_ms, Workloads& all,
                            const std::function<void(Workload&, const VersionGroup&)>& add) {
   const Actor& actor = vault.log().actor();
-  const char* const sql =
-      InternSql(fmt::format("SELECT owner, is_marked, time, signed, own, "
-                            "(SELECT count(*) FROM publication_batches WHERE first = batch) "
-                            "FROM (SELECT coalesce(office, 0) AS "
-                            "owner, coalesce(is_restricted, 0) AS is_marked, "
-                            "(SELECT max(first) FROM batches WHERE first <= id) AS batch, count(*) AS own "
-                            "FROM ({}) AS chosen LEFT JOIN owners USING (id) "
-                            "GROUP BY 1, 2, 3) AS found JOIN batches ON first = batch WHERE time + 0 >= ?1",
-                            ids));
+  const SqlText sql = SqlText::Intern(
+      fmt::format("SELECT owner, is_marked, time, signed, own, "
+                  "(SELECT count(*) FROM publication_batches WHERE first = batch) "
+                  "FROM (SELECT coalesce(office, 0) AS "
+                  "owner, coalesce(is_restricted, 0) AS is_marked, "
+                  "(SELECT max(first) FROM batches WHERE first <= id) AS batch, count(*) AS own "
+                  "FROM ({}) AS chosen LEFT JOIN owners USING (id) "
+                  "GROUP BY 1, 2, 3) AS found JOIN batches ON first = batch WHERE time + 0 >= ?1",
+                  ids));
   ASSIGN_OR_RETURN(Statement get, vault.storage().database().UseWith(sql, since_ms));
   const uint16_t always_restricted = identity::FindRecordType("protection_status")->type;
   while (true) {

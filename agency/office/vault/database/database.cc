@@ -3,8 +3,6 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
-#include <mutex>
-#include <set>
 #include <span>
 
 #include "base/error_reason.h"
@@ -18,13 +16,6 @@ std::optional<uint64_t> Statement::MaybeInteger(int column) const {
   return prepared_->IsNull(column) ? std::nullopt : std::optional(Integer(column));
 }
 
-const char* InternSql(std::string sql) {
-  static std::mutex mutex;
-  static auto& all = *new std::set<std::string>;
-  const std::lock_guard lock(mutex);
-  return all.insert(std::move(sql)).first->c_str();
-}
-
 absl::Status Database::InsertInParts(const char* verb, const char* table, const Rows& rows,
                                      std::initializer_list<size_t> counts) {
   std::span<const Rows::Value> rest = rows.values;
@@ -33,7 +24,8 @@ absl::Status Database::InsertInParts(const char* verb, const char* table, const 
     if (rest.size() < size) continue;
     const std::vector<std::string> row(count,
                                        fmt::format("({})", fmt::join(std::string(rows.columns, '?'), ", ")));
-    const char* const sql = InternSql(fmt::format("{} INTO {} VALUES {}", verb, table, fmt::join(row, ", ")));
+    const SqlText sql =
+        SqlText::Intern(fmt::format("{} INTO {} VALUES {}", verb, table, fmt::join(row, ", ")));
     for (; rest.size() >= size; rest = rest.subspan(size)) {
       ASSIGN_OR_RETURN(Statement add, Use(sql));
       for (int i = 0; std::cmp_less(i, size); ++i) {

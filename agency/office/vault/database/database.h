@@ -1,6 +1,6 @@
 #pragma once
 // The SQL interface that sqlite.h and postgres.h implement. Statements are written once, in the SQL that both know.
-// Tables and triggers are written for SQLite.
+// Tables and triggers are written for SQLite. sql_text.h explains the `+ 0` in many statements.
 
 #include <absl/functional/function_ref.h>
 #include <absl/status/status.h>
@@ -17,6 +17,7 @@
 #include "base/bytes.h"
 #include "base/status_macros.h"
 #include "office/model/ids.h"
+#include "office/vault/database/sql_text.h"
 
 namespace symbolon::office {
 
@@ -100,10 +101,6 @@ struct Rows {
   Rows& AddNull() { return values.emplace_back(), *this; }
 };
 
-// Interns SQL text that was built at run time, because Database::Use needs text whose address never changes. It is
-// thread-safe.
-const char* InternSql(std::string sql);
-
 // Names in the table `settings`. kKeyMark holds the fingerprint (VaultKey::Mark) of the key that a connection needs in
 // order to write. kRekeying exists while the vault is being re-keyed.
 inline constexpr char kKeyMark[] = "key mark", kRekeying[] = "rekeying";
@@ -129,9 +126,9 @@ class Database {
   virtual absl::StatusOr<std::unique_ptr<Database>> Connect() const = 0;
 
   // Returns the statement, and prepares it on first use. Destroy the result before using the same SQL text again.
-  virtual absl::StatusOr<Statement> Use(const char* sql) = 0;
+  virtual absl::StatusOr<Statement> Use(SqlText sql) = 0;
   // Works like Use, and binds the parameters. Bytes are not copied, so they must outlive the statement.
-  absl::StatusOr<Statement> UseWith(const char* sql, const auto&... parameters) {
+  absl::StatusOr<Statement> UseWith(SqlText sql, const auto&... parameters) {
     ASSIGN_OR_RETURN(Statement statement, Use(sql));
     [[maybe_unused]] int next = 0;
     (statement.Bind(next++, parameters), ...);
@@ -140,24 +137,22 @@ class Database {
 
   // These run a statement with the given parameters. Integers returns the first column of all rows.
   template <typename T = uint64_t, class... Parameters>
-  absl::StatusOr<std::vector<T>> Integers(const char* sql, const Parameters&... parameters) {
+  absl::StatusOr<std::vector<T>> Integers(SqlText sql, const Parameters&... parameters) {
     ASSIGN_OR_RETURN(Statement statement, UseWith(sql, parameters...));
     return statement.Integers<T>();
   }
   // Returns the first column of the first row, if there is one.
   template <typename T = uint64_t, class... Parameters>
-  absl::StatusOr<std::optional<T>> Integer(const char* sql, const Parameters&... parameters) {
+  absl::StatusOr<std::optional<T>> Integer(SqlText sql, const Parameters&... parameters) {
     ASSIGN_OR_RETURN(Statement statement, UseWith(sql, parameters...));
     ASSIGN_OR_RETURN(const bool found, statement.Step());
     return found ? std::optional(T(statement.Integer(0))) : std::nullopt;
   }
-  absl::StatusOr<bool> HasRow(const char* sql, const auto&... parameters) {
+  absl::StatusOr<bool> HasRow(SqlText sql, const auto&... parameters) {
     ASSIGN_OR_RETURN(Statement statement, UseWith(sql, parameters...));
     return statement.Step();
   }
-  absl::Status Run(const char* sql, const auto&... parameters) {
-    return Integers(sql, parameters...).status();
-  }
+  absl::Status Run(SqlText sql, const auto&... parameters) { return Integers(sql, parameters...).status(); }
   // Runs statements that give no rows and have no parameters.
   virtual absl::Status Execute(const std::string& sql) = 0;
 
@@ -190,7 +185,7 @@ class Database {
 
   // Prefetches a query that will follow within the present ReadScope or transaction: a server gets it with the next
   // round trip. Prefetching too few or too many queries costs time, but changes no result.
-  void Expect(const char* sql, const auto&... parameters) {
+  void Expect(SqlText sql, const auto&... parameters) {
     if (!is_server()) return;
     Rows values;
     (values.Add(parameters), ...);
@@ -212,7 +207,7 @@ class Database {
   // These read and write the raw format number, which also encodes whether releases before 0.4.0 may open the vault.
   virtual absl::StatusOr<uint64_t> StoredFormat() = 0;
   virtual absl::Status StoreFormat(uint64_t number) = 0;
-  virtual void ExpectQuery(const char* /*sql*/, std::vector<Rows::Value>&& /*parameters*/) {}
+  virtual void ExpectQuery(SqlText /*sql*/, std::vector<Rows::Value>&& /*parameters*/) {}
   virtual absl::Status Begin(bool writes) = 0;
   virtual absl::Status End(bool commits) = 0;
   virtual bool IsInTransaction() const = 0;

@@ -41,8 +41,8 @@ absl::Status FenceActs(Database& database) {
 absl::StatusOr<bool> AreActsFenced(Database& database) {
   return database.HasRow(
       database.is_server()
-          ? "SELECT 1 FROM pg_trigger WHERE tgrelid = to_regclass('format') AND tgname = 'fenced'"
-          : "SELECT 1 FROM sqlite_master WHERE name = 'fenced_INSERT_batches'");
+          ? SqlText("SELECT 1 FROM pg_trigger WHERE tgrelid = to_regclass('format') AND tgname = 'fenced'")
+          : SqlText("SELECT 1 FROM sqlite_master WHERE name = 'fenced_INSERT_batches'"));
 }
 
 absl::Status FenceTables(Database& database, const std::vector<std::string>& tables) {

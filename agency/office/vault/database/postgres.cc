@@ -83,8 +83,8 @@ class Postgres final : public Database {
   bool is_server() const override { return true; }
   absl::StatusOr<std::unique_ptr<Database>> Connect() const override { return OpenPostgres(url_); }
 
-  absl::StatusOr<Statement> Use(const char* sql) override {
-    return Statement(statements_.try_emplace(sql, *this, sql).first->second);
+  absl::StatusOr<Statement> Use(SqlText sql) override {
+    return Statement(statements_.try_emplace(sql.c_str(), *this, sql.c_str()).first->second);
   }
 
   absl::Status Execute(const std::string& sql) override {
@@ -236,9 +236,10 @@ class Postgres final : public Database {
 
   // Within a transaction nobody else changes what this connection sees.
   bool keeps_answers() const { return is_in_transaction_ || scopes_ > 0; }
-  void ExpectQuery(const char* sql, std::vector<Rows::Value>&& parameters) override {
+  void ExpectQuery(SqlText sql, std::vector<Rows::Value>&& parameters) override {
     if (keeps_answers())
-      reads_.Want({statements_.try_emplace(sql, *this, sql).first->second.text(), std::move(parameters)});
+      reads_.Want({statements_.try_emplace(sql.c_str(), *this, sql.c_str()).first->second.text(),
+                   std::move(parameters)});
   }
 
   absl::StatusOr<Result> Read(const Request& read) {

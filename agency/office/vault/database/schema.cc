@@ -32,7 +32,7 @@ CREATE TABLE IF NOT EXISTS line_offices (line INTEGER PRIMARY KEY, office INTEGE
 CREATE TABLE IF NOT EXISTS lapsed (line INTEGER PRIMARY KEY, time INTEGER NOT NULL, why BLOB NOT NULL);
 CREATE TABLE IF NOT EXISTS tally (act BLOB NOT NULL, until INTEGER NOT NULL, count INTEGER NOT NULL);
 )";
-// For office/waiting. `number`, `one` and `other` are as `number` in `records`. Triggers also run in releases that know nothing
+// For tasks/. `number`, `one` and `other` are as `number` in `records`. Triggers also run in releases that know nothing
 // of these tables, so their erasures reach them, too.
 constexpr char kWaitingSchema[] = R"(
 CREATE TABLE IF NOT EXISTS refusals (id INTEGER PRIMARY KEY AUTOINCREMENT, time INTEGER NOT NULL, sealed BLOB NOT NULL);
@@ -72,7 +72,7 @@ CREATE TABLE IF NOT EXISTS holds (entry INTEGER PRIMARY KEY, type INTEGER NOT NU
 CREATE TABLE IF NOT EXISTS ended_numbers (number INTEGER PRIMARY KEY);
 CREATE TRIGGER IF NOT EXISTS settled AFTER UPDATE OF sealed ON records BEGIN DELETE FROM undecided WHERE id = new.id; END;
 )";
-// Single registrations make many batches. `events` is that of office/connectors/event_queue.h.
+// Single registrations make many batches. `events` is that of sources/event_queue.h.
 constexpr char kServingSchema[] = R"(
 CREATE INDEX IF NOT EXISTS batch_attestations ON batches (attestation);
 CREATE INDEX IF NOT EXISTS batch_entries ON batches (entry);
@@ -333,8 +333,8 @@ absl::StatusOr<bool> HasAllTables(Database& database) {
 absl::Status AddCaseTable(Database& database) {
   ASSIGN_OR_RETURN(
       const bool exists,
-      database.HasRow(database.is_server() ? "SELECT 1 WHERE to_regclass('cases') IS NOT NULL"
-                                           : "SELECT 1 FROM sqlite_master WHERE name = 'cases'"));
+      database.HasRow(database.is_server() ? SqlText("SELECT 1 WHERE to_regclass('cases') IS NOT NULL")
+                                           : SqlText("SELECT 1 FROM sqlite_master WHERE name = 'cases'")));
   if (exists) return absl::OkStatus();
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database));
   RETURN_IF_ERROR(database.Execute(kCaseSchema));

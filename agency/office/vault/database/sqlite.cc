@@ -173,12 +173,14 @@ class Sqlite final : public Database {
     return OpenSqlite(file_, /*create=*/false);
   }
 
-  absl::StatusOr<Statement> Use(const char* sql) override {
-    if (const auto known = statements_.find(sql); known != statements_.end()) return Statement(known->second);
+  absl::StatusOr<Statement> Use(SqlText sql) override {
+    if (const auto known = statements_.find(sql.c_str()); known != statements_.end())
+      return Statement(known->second);
     sqlite3_stmt* prepared = nullptr;
-    if (sqlite3_prepare_v3(connection_, sql, -1, SQLITE_PREPARE_PERSISTENT, &prepared, nullptr) != SQLITE_OK)
+    if (sqlite3_prepare_v3(connection_, sql.c_str(), -1, SQLITE_PREPARE_PERSISTENT, &prepared, nullptr) !=
+        SQLITE_OK)
       return ErrorOf(connection_);
-    return Statement(statements_.try_emplace(sql, prepared, turn_).first->second);
+    return Statement(statements_.try_emplace(sql.c_str(), prepared, turn_).first->second);
   }
 
   absl::Status Execute(const std::string& sql) override {

@@ -46,23 +46,16 @@ inline constexpr char kUpgradeDue[] = "upgrade due";
 // This setting has the length of the log when a release after 0.3.0 first opened the vault.
 inline constexpr char kFirstUpgrade[] = "first upgrade";
 
-inline constexpr char kForgetDecidedNotices[] =
-    "UPDATE notices SET content = NULL WHERE keep_until <= ? AND content IS NOT NULL "
-    "AND id NOT IN (SELECT notice FROM notice_tasks)";
-
-// The statements that delete expired items. Their parameter is the current time. Refused rows and lapsed approval
-// requests are kept for 30 days. Possible duplicates and the counts of clerks' actions are kept for 90 days. A
-// partner's notice has its own expiry time, which applies once clerks have decided about it. A dismissed case stays.
-inline constexpr const char* kForgetOldWaiting[] = {
-    "DELETE FROM refused WHERE refusal IN (SELECT id FROM refusals WHERE time <= ? - 2592000000)",
-    "DELETE FROM lapsed WHERE time <= ? - 2592000000",
-    "DELETE FROM twins WHERE time <= ? - 7776000000",
-    "DELETE FROM activity WHERE day <= ? / CAST(86400000 AS BIGINT) - 90",
-    kForgetDecidedNotices,
-    "UPDATE cases SET until = 9223372036854775807 WHERE until <= ? AND state + 0 = 1",
-    "DELETE FROM cases WHERE until <= ?",
-    "DELETE FROM drafts WHERE until <= ?"};
-// A query for the earliest time at which kForgetOldWaiting has something to delete, or a request or a record may
+// These delete the items that are kept for a fixed period, and kNextExpiry has the same periods. Their parameter is the
+// current time. Refused rows and lapsed approval requests are kept for 30 days. Possible duplicates and the counts of
+// clerks' actions are kept for 90 days. Notices, cases and drafts each store their own expiry time.
+inline constexpr char kForgetOldRefusals[] =
+    "DELETE FROM refused WHERE refusal IN (SELECT id FROM refusals WHERE time <= ? - 2592000000)";
+inline constexpr char kForgetOldLapses[] = "DELETE FROM lapsed WHERE time <= ? - 2592000000";
+inline constexpr char kForgetOldPairs[] = "DELETE FROM twins WHERE time <= ? - 7776000000";
+inline constexpr char kForgetOldActivity[] =
+    "DELETE FROM activity WHERE day <= ? / CAST(86400000 AS BIGINT) - 90";
+// A query for the earliest time at which RemoveExpiredItems has something to delete, or a request or a record may
 // expire.
 inline constexpr char kNextExpiry[] =
     "SELECT min(due) FROM (SELECT min(time) + 2592000000 AS due FROM refusals "

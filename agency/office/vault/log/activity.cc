@@ -10,6 +10,7 @@
 
 #include "base/status_macros.h"
 #include "office/vault/base/vault_storage.h"
+#include "office/vault/database/vault_format.h"
 #include "office/vault/log/log_line_facts.h"
 
 namespace symbolon::office {
@@ -39,12 +40,13 @@ absl::Status CountActivity(Database& database, const VaultKey& key, const LogLin
       line.time_ms / kActivityDayMs, who, count, sealed);
 }
 
-absl::StatusOr<std::vector<UnusualDay>> FindUnusualDays(Database& database, const VaultKey& key,
-                                                        uint64_t now_ms) {
+absl::StatusOr<std::vector<UnusualDay>> FindUnusualDays(VaultWithLog& vault, uint64_t now_ms) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<Database> database, vault.storage().Connect());
+  const VaultKey& key = vault.key();
   const uint64_t today = now_ms / kActivityDayMs;
   std::unordered_map<uint64_t, std::vector<std::pair<uint64_t, uint64_t>>> earlier;  // days and counts
   std::vector<UnusualDay> unusual;
-  ASSIGN_OR_RETURN(Statement get, database.Use("SELECT who, count, sealed FROM activity WHERE day = ?"));
+  ASSIGN_OR_RETURN(Statement get, database->Use("SELECT who, count, sealed FROM activity WHERE day = ?"));
   for (uint64_t day = today - kDaysShown - kDaysBefore + 1; day <= today; ++day) {
     std::vector<UnusualDay> all;
     std::map<std::string, Total> by_act;
@@ -74,6 +76,10 @@ absl::StatusOr<std::vector<UnusualDay>> FindUnusualDays(Database& database, cons
   std::ranges::sort(unusual, std::greater(),
                     [](const UnusualDay& one) { return std::pair(one.time_ms, one.count); });
   return unusual;
+}
+
+absl::Status RemoveExpiredActivity(Database& database, uint64_t now_ms) {
+  return database.Run(kForgetOldActivity, now_ms);
 }
 
 }  // namespace symbolon::office

@@ -17,7 +17,8 @@ absl::Status CountActivity(Database& database, const VaultKey& key, const LogLin
 // Returns the unusual counts of the last seven days, the newest first. An actor's count of one kind of action is
 // unusual if it is at least 20, and over three times the actor's average. The average covers the 28 earlier days,
 // except days without that action.
-absl::StatusOr<std::vector<UnusualDay>> FindUnusualDays(Database& database, const VaultKey& key,
-                                                        uint64_t now_ms);
+absl::StatusOr<std::vector<UnusualDay>> FindUnusualDays(VaultWithLog& vault, uint64_t now_ms);
+
+absl::Status RemoveExpiredActivity(Database& database, uint64_t now_ms);
 
 }  // namespace symbolon::office

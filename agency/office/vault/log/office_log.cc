@@ -20,6 +20,7 @@
 #include "office/vault/database/vault_format.h"
 #include "office/vault/log/activity.h"
 #include "office/vault/log/log_index.h"
+#include "office/vault/tasks/print_queue.h"
 
 namespace symbolon::office {
 namespace {
@@ -28,14 +29,6 @@ using Sealed = VaultKey::Sealed;
 
 constexpr size_t kMostRangesInALine = 4096;
 constexpr size_t kReasonSaltBytes = 32;
-
-// Completes a statement with the lines that are tied to any id from ?1 to ?2. A short range must begin nearby, and long ones are few.
-const char* WithTiedLines(const std::string& start) {
-  return InternSql(start +
-                   " WHERE line IN (SELECT line FROM ties WHERE last - first < 1024 AND last >= ?1 AND "
-                   "first BETWEEN ?1 - 1024 AND ?2 UNION ALL SELECT line FROM ties WHERE "
-                   "last - first >= 1024 AND last >= ?1 AND first + 0 <= ?2)");
-}
 
 // In the order of the encoding.
 constexpr std::array kTextsOfALine = {&LogLine::actor_kind, &LogLine::actor,      &LogLine::act,
@@ -156,7 +149,7 @@ absl::StatusOr<uint64_t> OfficeLog::Append(const AuditEvent& event) {
   }
   if (event.act == Act::kPrint || event.act == Act::kExport) {
     for (const auto& [from, to] : event.records.ranges())
-      RETURN_IF_ERROR(database_.Run("DELETE FROM unprinted WHERE id BETWEEN ? AND ?", from, to));
+      RETURN_IF_ERROR(PrintQueue(database_).Remove(from, to));
   }
   appended_head_ = head;
   appended_in_ = database_.write_id();
@@ -192,38 +185,17 @@ absl::Status OfficeLog::Tie(uint64_t line, const IdRanges& records) {
   return absl::OkStatus();
 }
 
-absl::Status OfficeLog::EndOldRequests(uint64_t now_ms) {
-  ASSIGN_OR_RETURN(Statement old, database_.Use(sql::kOldRequests));
-  return EndRequests(old.Bind(0, now_ms), "too_old");
+// A short range must begin nearby, and long ones are few.
+SqlText WithTiedLines(const std::string& start) {
+  return SqlText::Intern(start +
+                         " WHERE line IN (SELECT line FROM ties WHERE last - first < 1024 AND last >= ?1 AND "
+                         "first BETWEEN ?1 - 1024 AND ?2 UNION ALL SELECT line FROM ties WHERE "
+                         "last - first >= 1024 AND last >= ?1 AND first + 0 <= ?2)");
 }
 
-absl::Status OfficeLog::EndRequest(uint64_t number, std::string_view why) {
-  RETURN_IF_ERROR(database_.Run("DELETE FROM requests WHERE line = ?", number));
-  RETURN_IF_ERROR(database_.Run("DELETE FROM drafts WHERE line = ?", number));
-  RETURN_IF_ERROR(
-      database_.Run("INSERT INTO lapsed VALUES (?, ?, ?) ON CONFLICT DO NOTHING", number, NowMs(), why));
-  return Append({Act::kLapse, {}, fmt::format("request {}: {}", number, why), {}, /*is_explained=*/false})
-      .status();
-}
-
-absl::Status OfficeLog::EndRequests(Statement& numbers, std::string_view why) {
-  ASSIGN_OR_RETURN(const std::vector<uint64_t> all, numbers.Integers());
-  for (const uint64_t number : all) RETURN_IF_ERROR(EndRequest(number, why));
-  return absl::OkStatus();
-}
-
-absl::Status OfficeLog::EndRequestsAbout(const IdRanges& records, std::string_view why) {
+absl::Status OfficeLog::DestroyReasons(const IdRanges& records) {
   for (const auto& [first, last] : records.ranges()) {
-    ASSIGN_OR_RETURN(Statement about, database_.Use(WithTiedLines("SELECT line FROM requests")));
-    RETURN_IF_ERROR(EndRequests(about.Bind(0, first).Bind(1, last), why));
-  }
-  return absl::OkStatus();
-}
-
-absl::Status OfficeLog::DestroyTexts(const IdRanges& records) {
-  RETURN_IF_ERROR(EndRequestsAbout(records, "record_ended"));
-  for (const auto& [first, last] : records.ranges()) {
-    for (const char* const start : {"DELETE FROM reasons", "DELETE FROM drafts", "DELETE FROM ties"})
+    for (const char* const start : {"DELETE FROM reasons", "DELETE FROM ties"})
       RETURN_IF_ERROR(database_.Run(WithTiedLines(start), first, last));
   }
   return absl::OkStatus();

@@ -31,6 +31,10 @@ Bytes ReasonCommitment(ByteView salt, std::string_view reason);
 // Returns the user of the operating system who runs this program.
 Actor SystemUser();
 
+// Completes an SQL statement with the condition that its column `line` is linked (OfficeLog::Tie) to any record id from
+// ?1 to ?2.
+SqlText WithTiedLines(const std::string& start);
+
 // A Vault owns its log, which is not thread-safe.
 class OfficeLog {
  public:
@@ -76,16 +80,11 @@ class OfficeLog {
   absl::Status NoteReading(Act act, const std::vector<RecordId>& ids, std::string_view detail = "");
 
   // Links the free-text reason or approval request of log line `line` to these records. This function and the next
-  // five need a transaction.
+  // need a transaction.
   absl::Status Tie(uint64_t line, const IdRanges& records);
-  // Destroys the reasons, the requests and their drafts that are about any of these records.
-  absl::Status DestroyTexts(const IdRanges& records);
-  // These delete approval requests, and log the reason code `why` for each request. `numbers` is a query that yields
-  // request numbers.
-  absl::Status EndRequestsAbout(const IdRanges& records, std::string_view why);
-  absl::Status EndRequests(Statement& numbers, std::string_view why);
-  absl::Status EndOldRequests(uint64_t now_ms);
-  absl::Status EndRequest(uint64_t number, std::string_view why);
+  // Destroys the reasons that are about any of these records, and all links to them. To erase a record, call
+  // DestroyTextsAbout instead, which first follows the links to the requests and their drafts.
+  absl::Status DestroyReasons(const IdRanges& records);
 
   absl::StatusOr<LogHead> Head();
   // Returns the lines from `first` to `last`, which must not be past the head. Altered lines are marked as damaged.

@@ -97,7 +97,11 @@ class Merger {
   static constexpr uint64_t kAtOnce = 4096;
 
   absl::Status CheckNothingWaits() {
-    constexpr std::pair<const char*, const char*> kWaits[] = {
+    struct Wait {
+      SqlText sql;
+      const char* why;
+    };
+    constexpr Wait kWaits[] = {
         {"SELECT 1 FROM batches WHERE receipt IS NULL UNION ALL SELECT 1 FROM records WHERE standing IN (1, "
          "2, 3) UNION ALL SELECT 1 FROM "
          "due_suspensions",
@@ -142,8 +146,7 @@ class Merger {
   }
 
   // `columns` has 'n' for each number and 'b' for bytes. The statement gets the offset of ids as ?1, and that of lines as ?2.
-  absl::Status Copy(const MergedVault& merged, const char* table, std::string_view columns,
-                    const char* select) {
+  absl::Status Copy(const MergedVault& merged, const char* table, std::string_view columns, SqlText select) {
     ASSIGN_OR_RETURN(Statement get, source_->storage().database().Use(select));
     get.Bind(0, merged.offset).Bind(1, merged.number << kMergedShift);
     Rows rows{columns.size()};

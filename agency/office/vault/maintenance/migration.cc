@@ -59,7 +59,7 @@ using TableRows = std::vector<std::vector<Rows::Value>>;
 
 absl::StatusOr<TableRows> ReadPiece(Database& database, const CopiedTable& table, uint64_t first,
                                     uint64_t last) {
-  ASSIGN_OR_RETURN(Statement get, database.Use(InternSql("SELECT * " + PieceOf(table))));
+  ASSIGN_OR_RETURN(Statement get, database.Use(SqlText::Intern("SELECT * " + PieceOf(table))));
   get.Bind(0, first).Bind(1, last);
   TableRows rows;
   while (true) {
@@ -138,7 +138,7 @@ class Migration {
 
   absl::StatusOr<uint64_t> EndOfPiece(const CopiedTable& table, uint64_t first) {
     if (!table.is_number[0]) return INT64_MAX;
-    ASSIGN_OR_RETURN(Statement get, source_.storage().database().Use(InternSql(fmt::format(
+    ASSIGN_OR_RETURN(Statement get, source_.storage().database().Use(SqlText::Intern(fmt::format(
                                         "SELECT {0} FROM {1} WHERE {0} >= ? ORDER BY {0} LIMIT 1 OFFSET 8191",
                                         table.first_column, table.name))));
     ASSIGN_OR_RETURN(const bool found, get.Bind(0, first).Step());
@@ -154,7 +154,7 @@ class Migration {
     ASSIGN_OR_RETURN(const uint64_t format, target_.Format());
     if (format != kFormatUnfinished)
       return absl::AbortedError("another migration has filled the database meanwhile");
-    RETURN_IF_ERROR(target_.Run(InternSql("DELETE " + PieceOf(table)), first, last));
+    RETURN_IF_ERROR(target_.Run(SqlText::Intern("DELETE " + PieceOf(table)), first, last));
     Rows rows{table.is_number.size()};
     for (const auto& row : wanted) rows.values.insert(rows.values.end(), row.begin(), row.end());
     RETURN_IF_ERROR(target_.Insert(table.name.c_str(), rows));

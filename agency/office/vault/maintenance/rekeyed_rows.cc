@@ -32,10 +32,11 @@ class PieceRekeyer {
     const bool parks = table.columns[0].kind != VaultColumn::kPlainNumber;
     const uint64_t end = place_.next | INT64_MAX;  // To the database, parked values are negative.
     const std::string range = fmt::format("FROM {} WHERE {} BETWEEN ?1 AND ?2", table.name, first);
-    ASSIGN_OR_RETURN(const auto last,
-                     database_.Integer(InternSql(fmt::format("SELECT {0} {1} ORDER BY {0} LIMIT 1 OFFSET {2}",
-                                                             first, range, kRekeyedAtOnce - 1)),
-                                       place_.next, end));
+    ASSIGN_OR_RETURN(
+        const auto last,
+        database_.Integer(SqlText::Intern(fmt::format("SELECT {0} {1} ORDER BY {0} LIMIT 1 OFFSET {2}", first,
+                                                      range, kRekeyedAtOnce - 1)),
+                          place_.next, end));
     // Millions of rows may share a hash, such as the mentions of a service.
     const std::string piece =
         parks && table.columns.size() > 1
@@ -87,8 +88,8 @@ class PieceRekeyer {
   absl::Status Rewrite(const KeyedTable& table, const std::string& piece, uint64_t last,
                        uint64_t parked_bit) {
     if (place_.stage > 0) RETURN_IF_ERROR(ReadMergedVaults(database_, key_, merged_));
-    ASSIGN_OR_RETURN(Statement old,
-                     database_.UseWith(InternSql("DELETE " + piece + " RETURNING *"), place_.next, last));
+    ASSIGN_OR_RETURN(Statement old, database_.UseWith(SqlText::Intern("DELETE " + piece + " RETURNING *"),
+                                                      place_.next, last));
     for (Rows rows{table.columns.size()};; ++place_.rows) {
       ASSIGN_OR_RETURN(const bool more, old.Step());
       if (!more) return database_.Insert(table.name, rows);

@@ -62,9 +62,9 @@ absl::StatusOr<RekeyingPlace> ReadRekeyingPlace(Database& database) {
 absl::Status DropVaultTriggers(Database& database) {
   ASSIGN_OR_RETURN(
       Statement get,
-      database.Use(database.is_server() ? "SELECT format('%I ON %s', tgname, tgrelid::regclass) FROM "
-                                          "pg_trigger WHERE tgfoid::regproc::text = 'on_' || tgname"
-                                        : "SELECT name FROM sqlite_master WHERE type = 'trigger'"));
+      database.Use(database.is_server() ? SqlText("SELECT format('%I ON %s', tgname, tgrelid::regclass) FROM "
+                                                  "pg_trigger WHERE tgfoid::regproc::text = 'on_' || tgname")
+                                        : SqlText("SELECT name FROM sqlite_master WHERE type = 'trigger'")));
   for (std::string sql;; sql += fmt::format("DROP TRIGGER {};", get.Blob(0))) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
     if (!more) return database.Execute(sql);
@@ -80,7 +80,7 @@ absl::Status FenceFormerKey(Database& database, std::vector<std::string> tables)
 // The failed transaction can read nothing more, so this takes another connection.
 absl::Status NameBlockingSession(Vault& vault, absl::Status failure) {
   if (!vault.is_on_server() || !absl::IsUnavailable(failure)) return failure;
-  ASSIGN_OR_RETURN(const auto database, vault.Connect());
+  ASSIGN_OR_RETURN(const auto database, vault.storage().Connect());
   ASSIGN_OR_RETURN(
       Statement get,
       database->Use("SELECT application_name, pid FROM pg_locks JOIN pg_stat_activity USING (pid) "
@@ -170,6 +170,10 @@ absl::Status BeginRekeying(Vault& vault, const Opener& next) {
   RETURN_IF_ERROR(Settings(database).Set("key", lock));
   RETURN_IF_ERROR(AddErasures({ReplacedKeyLine(vault.key())}, vault.erasures_file()));
   return transaction.Commit();
+}
+
+absl::StatusOr<bool> IsBeingRekeyed(Database& database) {
+  return Settings(database).Has(kRekeying);
 }
 
 absl::StatusOr<RekeyedVault> FinishRekeying(std::unique_ptr<Database> database, const Opener& next,

@@ -16,6 +16,9 @@ namespace symbolon::office {
 // vault had a passphrase, by a new passphrase that `next` asks for. `vault` cannot be used afterwards.
 absl::Status BeginRekeying(Vault& vault, const Opener& next);
 
+// Tells whether a re-keying has begun, and is not finished.
+absl::StatusOr<bool> IsBeingRekeyed(Database& database);
+
 struct RekeyedVault {
   std::string key_file{};  // This is empty if a passphrase opens the vault.
   std::vector<std::string> former_key_files{};

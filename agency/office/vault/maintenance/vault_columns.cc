@@ -60,12 +60,13 @@ constexpr std::string_view kDisposableTables[] = {"buckets", "kept_lists", "reco
 absl::StatusOr<std::map<std::string, std::string>> ColumnsByTable(Database& database) {
   ASSIGN_OR_RETURN(
       Statement get,
-      database.Use(database.is_server()
-                       ? "SELECT relname, attname FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid "
-                         "WHERE relkind = 'r' AND relnamespace = (SELECT relnamespace FROM pg_class WHERE "
-                         "oid = to_regclass('records')) AND attnum > 0 AND NOT attisdropped ORDER BY attnum"
-                       : "SELECT tbl_name, info.name FROM sqlite_master, pragma_table_info(tbl_name) AS info "
-                         "WHERE sqlite_master.type = 'table' AND tbl_name NOT GLOB 'sqlite_*' ORDER BY cid"));
+      database.Use(
+          database.is_server()
+              ? SqlText("SELECT relname, attname FROM pg_class JOIN pg_attribute ON attrelid = pg_class.oid "
+                        "WHERE relkind = 'r' AND relnamespace = (SELECT relnamespace FROM pg_class WHERE "
+                        "oid = to_regclass('records')) AND attnum > 0 AND NOT attisdropped ORDER BY attnum")
+              : SqlText("SELECT tbl_name, info.name FROM sqlite_master, pragma_table_info(tbl_name) AS info "
+                        "WHERE sqlite_master.type = 'table' AND tbl_name NOT GLOB 'sqlite_*' ORDER BY cid")));
   for (std::map<std::string, std::string> tables;;) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
     if (!more) return tables;

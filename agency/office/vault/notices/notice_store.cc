@@ -242,7 +242,7 @@ absl::StatusOr<std::vector<Dispatch>> NoticeStore::ReadDispatches(const std::str
                                                                   const std::vector<uint64_t>& parameters) {
   ASSIGN_OR_RETURN(
       Statement get,
-      database_.Use(InternSql(
+      database_.Use(SqlText::Intern(
           "SELECT id, record, office, state, head, hint, is_stale FROM dispatches WHERE " + where)));
   for (size_t i = 0; i < parameters.size(); ++i) get.Bind(static_cast<int>(i), parameters[i]);
   for (std::vector<Dispatch> all;;) {
@@ -387,8 +387,7 @@ absl::Status NoticeStore::TakeOver(const WritePermit& /*permit*/, VaultWithRecor
     ASSIGN_OR_RETURN(const std::vector<DeathMark> marks, other.MarksBy(before));
     for (const DeathMark& mark : marks) {
       ASSIGN_OR_RETURN(const RecordIdentity record, source.records().IdentityOf(mark.id));
-      RETURN_IF_ERROR(database_.Run("INSERT INTO causes VALUES (?, ?, ?, 0)", record + merged.offset,
-                                    uint64_t{Cause::kDeath}, now));
+      RETURN_IF_ERROR(AddMergedDeathCause(database_, record + merged.offset, now));
     }
   }
   ASSIGN_OR_RETURN(std::vector<Dispatch> dispatches, other.ReadDispatches("id > 0", {}));

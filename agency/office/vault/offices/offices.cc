@@ -88,4 +88,11 @@ absl::Status Offices::StoreLetterhead(OfficeId office, ByteView encoded) {
   return vault_.storage().SetSealedSetting(LetterheadSetting(office), VaultKey::Sealed::kLetterhead, encoded);
 }
 
+absl::Status Offices::Put(const OfficeEntry& office) {
+  return database_.Run(
+      "INSERT INTO offices VALUES (?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET "
+      "parent = excluded.parent, name = excluded.name",
+      office.id, office.parent, office.code, office.name);
+}
+
 }  // namespace symbolon::office

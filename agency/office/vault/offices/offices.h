@@ -24,6 +24,8 @@ class Offices {
   // Fails with `no_such_office` for an unknown code.
   absl::StatusOr<OfficeEntry> Find(const std::string& code);
   absl::StatusOr<std::vector<OfficeEntry>> List();
+  // Adds an office, or changes its parent and name. It checks nothing, and needs the transaction of ImportOffices.
+  absl::Status Put(const OfficeEntry& office);
   // Tells whether `top` is the office itself or lies above it.
   absl::StatusOr<bool> IsWithin(OfficeId office, OfficeId top);
   // Returns a copy of `actor` that acts for the office with this code, which must be the actor's office or lie below

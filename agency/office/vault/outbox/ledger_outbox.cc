@@ -142,6 +142,10 @@ absl::Status LedgerOutbox::MarkListDue(RecordId id, uint64_t unless_signed_after
   return set.Bind(0, merged == nullptr ? list : merged->List(list)).Bind(1, unless_signed_after_ms).Run();
 }
 
+absl::Status LedgerOutbox::MarkAllListsDue() {
+  return database_.Run("UPDATE status_lists SET time = 0");
+}
+
 absl::StatusOr<std::vector<uint64_t>> LedgerOutbox::DueLists() {
   return database_.Integers(sql::kDueLists);
 }

@@ -47,6 +47,7 @@ class LedgerOutbox {
   // Queues the status list that covers this record version for signing, unless the list was last signed after
   // `unless_signed_after_ms`. Every status change queues its list.
   absl::Status MarkListDue(RecordId id, uint64_t unless_signed_after_ms = INT64_MAX);
+  absl::Status MarkAllListsDue();
   absl::StatusOr<std::vector<uint64_t>> DueLists();
   absl::Status MarkListSigned(uint64_t list, uint64_t now_ms);
   // Returns when each list was last signed. A list that is queued for signing has the time 0.

@@ -120,6 +120,10 @@ absl::Status TagLimits::EndWaitForSeal(const identity::RecordType& type, ByteVie
   return transaction.Commit();
 }
 
+absl::Status TagLimits::Remove(RecordId first, uint64_t count) {
+  return database_.Run("DELETE FROM tag_limits WHERE id >= ? AND id < ?", first, first + count);
+}
+
 absl::Status TagLimits::Lift(RecordId id) {
   ASSIGN_OR_RETURN(const HeldRecord held, vault_.records().Record(id));
   ASSIGN_OR_RETURN(const bool waits, AwaitsSeal(*held.record.type, held.number));

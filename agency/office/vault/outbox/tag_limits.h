@@ -39,6 +39,8 @@ class TagLimits {
 
   // Stores the limits of a new batch, and returns its versions that are revoked at once (IsRevokedAtOnce).
   absl::StatusOr<std::vector<RecordId>> Add(const VaultBatch& batch);
+  // Deletes the limits of a batch that is withdrawn.
+  absl::Status Remove(RecordId first, uint64_t count);
   // Queues the tags that were withheld because the version was restricted, unless they wait for OpenCRVS.
   absl::Status Lift(RecordId id);
   // These write and read the note that the tags of the record with this number wait until OpenCRVS tells whether it has

@@ -92,7 +92,7 @@ absl::Status TagNotes::NoteDone(RecordId first) {
       first, keys_, uint64_t{kDone});
 }
 
-absl::StatusOr<uint64_t> TagNotes::Ask(const char* sql, RecordId id, uint64_t other) {
+absl::StatusOr<uint64_t> TagNotes::Ask(SqlText sql, RecordId id, uint64_t other) {
   ASSIGN_OR_RETURN(const auto answer, database_.Integer(sql, id, other));
   return answer.value_or(0);
 }

@@ -51,7 +51,7 @@ class TagNotes {
   enum State : uint8_t { kBegun = 1, kDone = 2 };
   absl::StatusOr<std::optional<BatchToTag>> Newest(RecordId from, RecordId below, TagPass pass);
   // Runs a query with two parameters, and returns its integer result, or 0 if there is no row.
-  absl::StatusOr<uint64_t> Ask(const char* sql, RecordId id, uint64_t other);
+  absl::StatusOr<uint64_t> Ask(SqlText sql, RecordId id, uint64_t other);
 
   Database& database_;
   // The fingerprint of the look-up keys, and how often the vault has moved to a successor network.

@@ -157,6 +157,22 @@ absl::Status QueueStatus(Database& database, AttestationNumber attestation, bool
   return database.Run("INSERT INTO due_suspensions VALUES (?) ON CONFLICT DO NOTHING", attestation);
 }
 
+absl::Status DequeueStatus(Database& database, AttestationNumber attestation) {
+  return database.Run("DELETE FROM due_suspensions WHERE attestation = ?", attestation);
+}
+
+absl::Status DequeueAllStatuses(Database& database) {
+  return database.Run("DELETE FROM due_suspensions");
+}
+
+absl::Status AddMergedDeathCause(Database& database, RecordIdentity record, uint64_t notice) {
+  return database.Run("INSERT INTO causes VALUES (?, ?, ?, 0)", record, uint64_t{Cause::kDeath}, notice);
+}
+
+absl::Status RemoveCausesOfBatch(Database& database, RecordId first, uint64_t count) {
+  return database.Run("DELETE FROM causes WHERE record >= ? AND record < ?", first, first + count);
+}
+
 absl::Status AddRestoreCause(Database& database) {
   ASSIGN_OR_RETURN(
       const auto doubted,

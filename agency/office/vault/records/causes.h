@@ -32,6 +32,13 @@ absl::Status EraseCauseSources(Database& database, RecordIdentity record);
 absl::Status TakeOverCauseSources(VaultWithRecords& vault, VaultWithRecords& source, uint64_t offset);
 // Stores the status of an attestation, and queues it for the ledger.
 absl::Status QueueStatus(Database& database, AttestationNumber attestation, bool suspended);
+// These take one attestation, and all attestations, out of that queue.
+absl::Status DequeueStatus(Database& database, AttestationNumber attestation);
+absl::Status DequeueAllStatuses(Database& database);
+// Adds a death to the causes of a record that is being merged into this vault.
+absl::Status AddMergedDeathCause(Database& database, RecordIdentity record, uint64_t notice);
+// Deletes the causes of the new records in a batch that is withdrawn.
+absl::Status RemoveCausesOfBatch(Database& database, RecordId first, uint64_t count);
 // Adds Cause::kRestore to every record that has a cause. A restore may have lost further causes, so only a clerk may
 // reinstate these records.
 absl::Status AddRestoreCause(Database& database);

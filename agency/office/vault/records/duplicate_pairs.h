@@ -1,5 +1,5 @@
 #pragma once
-// Stores the pairs of records that may be about one person, for a clerk to review.
+// Reports two records that may be about one person, for a clerk to review.
 
 #include <absl/status/status.h>
 

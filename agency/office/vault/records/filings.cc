@@ -68,12 +68,12 @@ absl::StatusOr<OfficeId> Filings::OwnerOf(RecordId id) {
 }
 
 absl::StatusOr<std::vector<RecordId>> Filings::OwnedBy(OfficeId office, RecordId after, uint64_t most) {
-  const std::string owned = office == kWholeAgency
-                                ? "records AS own LEFT JOIN owners USING (id) WHERE coalesce(office, 0) = ?"
-                                : "owners AS own WHERE office = ?";
+  const std::string owned =
+      office == kWholeAgency ? "FROM records AS own LEFT JOIN owners USING (id) WHERE coalesce(office, 0) = ?"
+                             : "FROM owners AS own WHERE office = ?";
   return database_.Integers<RecordId>(
-      InternSql(
-          "SELECT id FROM " + owned +
+      SqlText::Intern(
+          "SELECT id " + owned +
           " AND id > ? AND NOT EXISTS (SELECT 1 FROM records WHERE replaces = own.id) ORDER BY id LIMIT ?"),
       office, after, most);
 }

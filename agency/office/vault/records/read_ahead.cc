@@ -20,7 +20,7 @@ void ReadAhead::Turn() {
   VaultState();
   Outbox();
   settings_.Expect({kKeyMark, "restoring", "sequence"});
-  for (const char* const query : {sql::kPendingBatches, sql::kFirstBatch}) database_.Expect(query);
+  for (const SqlText query : SqlList{sql::kPendingBatches, sql::kFirstBatch}) database_.Expect(query);
   database_.Expect(kNextExpiry);
   database_.Expect(sql::kNextBatch, kNoRecord, kOfPredecessor);
 }
@@ -40,7 +40,7 @@ void ReadAhead::Batch(const VaultBatch& batch) {
   LogHead();
   settings_.Expect(
       {"people below", "shapes below", fmt::format("retention {}", batch.records[0].record.type->name)});
-  for (const char* const query : {sql::kHasUnswept, sql::kNextId, sql::kHasFormat, sql::kFormat})
+  for (const SqlText query : SqlList{sql::kHasUnswept, sql::kNextId, sql::kHasFormat, sql::kFormat})
     database_.Expect(query);
   std::vector<uint64_t> persons;
   for (const RecordKeys& keys : batch.keys) {
@@ -77,7 +77,8 @@ void ReadAhead::Attestation(AttestationNumber attestation) {
 void ReadAhead::Certificates(std::span<const RecordId> ids) {
   settings_.Expect({"restoring"});
   for (const RecordId id : ids) {
-    for (const char* const query : {sql::kRecord, sql::kVersion, sql::kOwner, sql::kReceipt, sql::kBatchOf})
+    for (const SqlText query :
+         SqlList{sql::kRecord, sql::kVersion, sql::kOwner, sql::kReceipt, sql::kBatchOf})
       database_.Expect(query, id);
   }
 }
@@ -122,7 +123,7 @@ void ReadAhead::Obstacles(uint64_t key) {
 }
 
 void ReadAhead::Report(RecordId id) {
-  for (const char* const query : {sql::kVersion, sql::kOwner, sql::kReceipt}) database_.Expect(query, id);
+  for (const SqlText query : SqlList{sql::kVersion, sql::kOwner, sql::kReceipt}) database_.Expect(query, id);
 }
 
 }  // namespace symbolon::office

@@ -102,15 +102,15 @@ absl::StatusOr<std::map<RecordId, RecoveryNotes::Kept>> RecoveryNotes::KeptBetwe
 absl::StatusOr<RecoveryNotes::Versions> RecoveryNotes::ChangedBy(
     const std::map<AttestationNumber, LostChange>& changes) {
   static const std::vector<std::string> kRows(256, "(CAST(? AS BIGINT))");
-  static const std::string kVersions = fmt::format(
+  static const SqlText kVersions = SqlText::Intern(fmt::format(
       R"(SELECT n, id, standing, sealed IS NULL, status, (SELECT count(*) FROM settings WHERE name = 'suspended ' || n)
       FROM (SELECT DISTINCT column1 AS n FROM (VALUES {}) AS asked) AS once JOIN records ON id =
         (SELECT CASE WHEN n < attestation + count THEN first + n - attestation END FROM batches
          WHERE attestation <= n ORDER BY attestation DESC LIMIT 1) LEFT JOIN undecided USING (id))",
-      absl::StrJoin(kRows, ","));
+      absl::StrJoin(kRows, ",")));
   Versions all;
   for (auto next = changes.begin(); next != changes.end();) {
-    ASSIGN_OR_RETURN(Statement get, database_.Use(kVersions.c_str()));
+    ASSIGN_OR_RETURN(Statement get, database_.Use(kVersions));
     for (size_t i = 0; i < kRows.size(); ++i)
       get.Bind(i, (next == changes.end() ? changes.begin() : next++)->first);
     while (true) {

@@ -26,8 +26,7 @@ std::string LastPeriodSetting(const identity::RecordType& type, uint64_t person 
   return fmt::format("last retention {} {}", type.name, person);
 }
 
-absl::StatusOr<std::vector<KeptRecord>> ReadKept(Database& database, const char* sql,
-                                                 const auto&... parameters) {
+absl::StatusOr<std::vector<KeptRecord>> ReadKept(Database& database, SqlText sql, const auto&... parameters) {
   ASSIGN_OR_RETURN(Statement get, database.UseWith(sql, parameters...));
   for (std::vector<KeptRecord> all;; all.push_back({RecordId(get.Integer(0)), get.Integer(1)})) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
@@ -102,7 +101,7 @@ absl::StatusOr<uint64_t> Retention::PausedUntil() {
 absl::StatusOr<std::vector<KeptRecord>> Retention::Expired(uint64_t time_ms, std::optional<OfficeId> office,
                                                            uint64_t most) {
   // Each half is limited by itself, so that it follows its index and ends early. With NOT EXISTS, a server sorts all.
-  static const char* const sql = InternSql(fmt::format(
+  static const SqlText sql = SqlText::Intern(fmt::format(
       "SELECT * FROM (SELECT id, keep_until AS until FROM batches JOIN records AS due ON id >= first AND "
       "id < first + count WHERE keep_until <= ?1 AND receipt IS NOT NULL AND sealed IS NOT NULL AND "
       "(SELECT 1 FROM retention WHERE retention.id = due.id) IS NULL {0}) AS by_batch "

@@ -132,8 +132,8 @@ absl::StatusOr<std::optional<RecordId>> VersionReader::ByAttestation(Attestation
 
 absl::StatusOr<std::vector<RecordId>> VersionReader::AllVersions(RecordId id) {
   std::vector<RecordId> ids = {id};
-  for (const char* const sql : {"SELECT replaces FROM records WHERE id = ?1 AND replaces < ?1",
-                                "SELECT id FROM records WHERE replaces = ?1 AND id > ?1"}) {
+  for (const SqlText sql : SqlList{"SELECT replaces FROM records WHERE id = ?1 AND replaces < ?1",
+                                   "SELECT id FROM records WHERE replaces = ?1 AND id > ?1"}) {
     ASSIGN_OR_RETURN(Statement get, database_.Use(sql));
     for (RecordId at = id;; at = ids.back()) {
       ASSIGN_OR_RETURN(const bool more, get.Restart().Bind(0, at).Step());

@@ -8,6 +8,7 @@
 #include "base/text_encoding.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/vault/approvals/request_endings.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/records/causes.h"
@@ -15,6 +16,8 @@
 #include "office/vault/records/retention.h"
 #include "office/vault/recovery/backup_file.h"
 #include "office/vault/search/vault_with_search.h"
+#include "office/vault/staff/drafts.h"
+#include "office/vault/staff/staff.h"
 
 namespace symbolon::office {
 namespace {
@@ -75,11 +78,11 @@ absl::Status VaultBackups::NoteRestored() {
   // A suspension may have got another cause since the backup.
   RETURN_IF_ERROR(AddRestoreCause(database_));
   RETURN_IF_ERROR(Retention(vault_).PauseExpiry(NowMs()));
-  RETURN_IF_ERROR(database_.Execute("DELETE FROM sessions; DELETE FROM drafts"));
+  RETURN_IF_ERROR(RemoveAllSessions(database_));
+  RETURN_IF_ERROR(DestroyAllDrafts(database_));
   RETURN_IF_ERROR(NoticeStore(vault_).NoteRestored());
   RETURN_IF_ERROR(vault_.log().Add({Act::kRestore}));
-  ASSIGN_OR_RETURN(Statement all, database_.Use("SELECT line FROM requests"));
-  RETURN_IF_ERROR(vault_.log().EndRequests(all, "vault_restored"));
+  RETURN_IF_ERROR(RequestEndings(vault_).EndAll("vault_restored"));
   return transaction.Commit();
 }
 

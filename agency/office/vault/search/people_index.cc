@@ -21,6 +21,7 @@
 #include "office/vault/records/duplicate_pairs.h"
 #include "office/vault/search/vault_with_search.h"
 #include "office/vault/sources/publications.h"
+#include "office/vault/tasks/pair_store.h"
 
 namespace symbolon::office {
 
@@ -148,7 +149,7 @@ absl::StatusOr<std::vector<RecordId>> ThoseWithHistory(Database& database, const
         (SELECT attestation + records.id - first FROM batches WHERE first <= records.id ORDER BY first DESC LIMIT 1))))";
   const Bytes list =
       database.is_server() ? BigintArray(Untyped(ids)) : fmt::format("[{}]", fmt::join(Untyped(ids), ","));
-  return database.Integers<RecordId>(database.is_server() ? kOnServer : kInFile, list,
+  return database.Integers<RecordId>(database.is_server() ? SqlText(kOnServer) : SqlText(kInFile), list,
                                      uint64_t{Cause::kDeath});
 }
 
@@ -410,9 +411,9 @@ absl::Status PeopleIndex::NotePairs(const HeldRecord& held, uint64_t number_key)
     RETURN_IF_ERROR(NoteDuplicates(vault_, number_key, *held.office, other));
     ASSIGN_OR_RETURN(const bool is_suspended, vault_.records().IsSuspended(version.attestation));
     if (!IsRestricted(other) || (version.standing == Standing::kValid && !is_suspended)) continue;
-    RETURN_IF_ERROR(vault_.storage().database().Run(
-        "INSERT INTO repeats SELECT id FROM twins WHERE one = ? AND other = ? ON CONFLICT DO NOTHING",
-        number_key, vault_.hashes().NumberKey(*other.record.type, other.number, other.office)));
+    RETURN_IF_ERROR(PairStore(vault_.storage().database())
+                        .MarkAsRepeat(number_key, vault_.hashes().NumberKey(*other.record.type, other.number,
+                                                                            other.office)));
   }
   return absl::OkStatus();
 }
@@ -464,6 +465,10 @@ absl::Status PeopleIndex::SweepErased() {
   for (const RecordId id : used_again) RETURN_IF_ERROR(Reindex(id, 1));
   RETURN_IF_ERROR(database.Run("DELETE FROM unswept"));
   return transaction.Commit();
+}
+
+absl::Status PeopleIndex::NoteSwept(RecordId id) {
+  return vault_.storage().database().Run("DELETE FROM unswept WHERE id = ?", id);
 }
 
 }  // namespace symbolon::office

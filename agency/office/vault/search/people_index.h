@@ -86,6 +86,8 @@ class PeopleIndex {
   // Removes the index keys of erased versions, as CatchUp does, but indexes nothing. An erasure by a release before
   // 0.3.0 can be detected only through the table `unswept`.
   absl::Status SweepErased();
+  // Notes that the keys of this erased version are being removed already, so that SweepErased need not look for them.
+  absl::Status NoteSwept(RecordId id);
   // Stores that all versions below `end` are indexed. Call CatchUp before adding versions, and this afterwards.
   absl::Status NoteIndexedBelow(RecordId end);
 

@@ -15,8 +15,8 @@ std::string OwnerCondition(std::optional<OfficeId> office) {
   return office ? "(SELECT office FROM owners WHERE id = record) = ?4" : "CAST(?4 AS BIGINT) IS NULL";
 }
 
-const char* QueryOfWords(std::optional<OfficeId> office) {
-  return InternSql(
+SqlText QueryOfWords(std::optional<OfficeId> office) {
+  return SqlText::Intern(
       "SELECT record, count(*) OVER () FROM (SELECT record FROM record_keys "
       "WHERE words @> ?1 AND record + 0 < ?3 AND " +
       OwnerCondition(office) + " LIMIT ?5) AS found ORDER BY record + 0 DESC LIMIT ?2");
@@ -27,8 +27,8 @@ const char* QueryOfWords(std::optional<OfficeId> office) {
 absl::StatusOr<std::vector<std::pair<uint64_t, uint64_t>>> PostgresIndex::Find(
     RecordIndex::By by, std::span<const uint64_t> hashes) {
   const Bytes array = BigintArray(hashes);
-  ASSIGN_OR_RETURN(Statement get,
-                   database_.Use(by == RecordIndex::kNumber ? sql::kWithNumbers : sql::kWithPersons));
+  ASSIGN_OR_RETURN(Statement get, database_.Use(by == RecordIndex::kNumber ? SqlText(sql::kWithNumbers)
+                                                                           : SqlText(sql::kWithPersons)));
   get.Bind(0, ByteView(array));
   for (std::vector<std::pair<uint64_t, uint64_t>> found;;) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
@@ -53,8 +53,8 @@ absl::StatusOr<std::vector<RecordId>> PostgresIndex::FindWords(std::span<const u
     if (get.Integer(1) == kVeryMany) break;
   }
   return database_.Integers<RecordId>(
-      InternSql("SELECT record FROM record_keys WHERE words[:] @> ?1 AND record < ?3 AND " +
-                OwnerCondition(office) + " ORDER BY record DESC LIMIT ?2"),
+      SqlText::Intern("SELECT record FROM record_keys WHERE words[:] @> ?1 AND record < ?3 AND " +
+                      OwnerCondition(office) + " ORDER BY record DESC LIMIT ?2"),
       array, limit, below, office);
 }
 

@@ -64,8 +64,9 @@ absl::StatusOr<bool> RecordIndex::Visit(By by, uint64_t hash, HashRuns::Visitor 
   if (database_.is_server()) return VisitOnServer(by, hash, visit);
   ASSIGN_OR_RETURN(const Hold hold, HoldStill());
   if (has_runs_) return runs_[by].Find(InUpperBits(by, hash), visit, least.value());
-  ASSIGN_OR_RETURN(Statement get, database_.Use(by == kNumber ? "SELECT id FROM records WHERE number = ?"
-                                                              : "SELECT record FROM words WHERE word = ?"));
+  ASSIGN_OR_RETURN(Statement get,
+                   database_.Use(by == kNumber ? SqlText("SELECT id FROM records WHERE number = ?")
+                                               : SqlText("SELECT record FROM words WHERE word = ?")));
   get.Bind(0, hash);
   while (true) {
     ASSIGN_OR_RETURN(const bool more, get.Step());
@@ -161,8 +162,8 @@ absl::Status RecordIndex::Change(std::span<const IndexedRecord> records, bool ad
       RETURN_IF_ERROR(adds ? runs_[by].Add(entries) : runs_[by].Remove(std::move(entries)));
     } else if (by != kNumber) {  // SQLite keeps that index itself
       ASSIGN_OR_RETURN(Statement change,
-                       database_.Use(adds ? "INSERT OR IGNORE INTO words VALUES (?, ?)"
-                                          : "DELETE FROM words WHERE word = ? AND record = ?"));
+                       database_.Use(adds ? SqlText("INSERT OR IGNORE INTO words VALUES (?, ?)")
+                                          : SqlText("DELETE FROM words WHERE word = ? AND record = ?")));
       for (const HashRuns::Entry& entry : entries)
         RETURN_IF_ERROR(change.Restart().Bind(0, entry.hash >> 16).Bind(1, entry.value).Run());
     }

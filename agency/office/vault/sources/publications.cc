@@ -97,7 +97,7 @@ absl::StatusOr<std::vector<RecordId>> Publications::RestrictedVersionsOf(uint64_
   std::vector<RecordId> found;
   if (HasWholeVault(vault_.log().actor())) return found;
   // Protection statuses are restricted without a mark. Only those that have left the publishing office matter here.
-  const char* const sql = InternSql(fmt::format(
+  const SqlText sql = SqlText::Intern(fmt::format(
       "SELECT id FROM publication_batches JOIN owners ON id >= first AND id < first + count WHERE {0} "
       "UNION SELECT id FROM publication_events JOIN owners USING (id) WHERE {0}",
       "publication = ?1 AND (is_restricted = 1 OR "
@@ -259,9 +259,9 @@ absl::Status Publications::Advance(uint64_t number, Publication::State state) {
   if (state != Publication::kUndoing) return transaction.Commit();
   // They would revoke without a note, and that would pass for the work of this undoing.
   RETURN_IF_ERROR(RefuseOlderPrograms(database_));
-  for (const char* const sql : {"DELETE FROM ended_numbers WHERE number IN (SELECT number FROM "
-                                "publication_numbers WHERE publication = ?)",
-                                "DELETE FROM publication_numbers WHERE publication = ?"})
+  for (const SqlText sql : SqlList{"DELETE FROM ended_numbers WHERE number IN (SELECT number FROM "
+                                   "publication_numbers WHERE publication = ?)",
+                                   "DELETE FROM publication_numbers WHERE publication = ?"})
     RETURN_IF_ERROR(database_.Run(sql, number));
   RETURN_IF_ERROR(vault_.log().Add({Act::kUndo, {}, fmt::format("publication {}", number)}));
   return transaction.Commit();
@@ -391,6 +391,14 @@ absl::StatusOr<Bytes> Publications::Unseal(uint64_t number, ByteView sealed) con
   if (plain) return *std::move(plain);
   return absl::DataLossError(
       fmt::format("{}: publication {} was damaged or changed: restore a backup", database_.file(), number));
+}
+
+absl::Status Publications::HandOver(OfficeId from, OfficeId to) {
+  return database_.Run("UPDATE publications SET office = ?2 WHERE office = ?1", from, to);
+}
+
+absl::Status AddEndedNumber(Database& database, uint64_t key) {
+  return database.Run("INSERT INTO ended_numbers VALUES (?) ON CONFLICT DO NOTHING", key);
 }
 
 }  // namespace symbolon::office

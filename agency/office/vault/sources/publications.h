@@ -68,6 +68,8 @@ class Publications {
   absl::Status ForgetRevocations(const std::vector<RecordId>& ids);
   // Deletes what the history stores about the earlier attribute values of these versions.
   absl::Status DestroyFormerValues(const IdRanges& versions);
+  // Gives all publications of the office `from` to the office `to`.
+  absl::Status HandOver(OfficeId from, OfficeId to);
 
  private:
   absl::StatusOr<std::vector<RecordId>> RestrictedVersionsOf(uint64_t number, Access wanted);
@@ -80,5 +82,8 @@ class Publications {
   // The number of the publication in progress, or 0.
   const uint64_t current_;
 };
+
+// Adds a hash to those of the register numbers that have ended without a stored record. It needs a transaction.
+absl::Status AddEndedNumber(Database& database, uint64_t key);
 
 }  // namespace symbolon::office

@@ -109,12 +109,30 @@ absl::Status DestroyDraftsOf(Database& database, const IdRanges& versions) {
   ASSIGN_OR_RETURN(const bool has_any, database.HasRow("SELECT 1 FROM drafts LIMIT 1"));
   if (!has_any) return absl::OkStatus();
   for (const auto& [first, last] : versions.ranges()) {
-    for (const char* const sql :
-         {"DELETE FROM drafts WHERE record BETWEEN ? AND ?",
-          "DELETE FROM drafts WHERE number IN (SELECT number FROM records WHERE id BETWEEN ? AND ?)"})
+    for (const SqlText sql :
+         SqlList{"DELETE FROM drafts WHERE record BETWEEN ? AND ?",
+                 "DELETE FROM drafts WHERE number IN (SELECT number FROM records WHERE id BETWEEN ? AND ?)"})
       RETURN_IF_ERROR(database.Run(sql, first, last));
   }
   return absl::OkStatus();
+}
+
+absl::Status DestroyDraftOfRequest(Database& database, uint64_t request) {
+  return database.Run("DELETE FROM drafts WHERE line = ?", request);
+}
+
+absl::Status DestroyDraftsOfRequestsAbout(Database& database, const IdRanges& versions) {
+  for (const auto& [first, last] : versions.ranges())
+    RETURN_IF_ERROR(database.Run(WithTiedLines("DELETE FROM drafts"), first, last));
+  return absl::OkStatus();
+}
+
+absl::Status DestroyExpiredDrafts(Database& database, uint64_t now_ms) {
+  return database.Run("DELETE FROM drafts WHERE until <= ?", now_ms);
+}
+
+absl::Status DestroyAllDrafts(Database& database) {
+  return database.Run("DELETE FROM drafts");
 }
 
 }  // namespace symbolon::office

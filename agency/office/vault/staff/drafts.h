@@ -64,4 +64,11 @@ absl::StatusOr<bool> MayShowDraft(VaultWithRecords& vault, const Draft& draft);
 // Removes everybody's drafts about these versions. Call it in the transaction that erases them.
 absl::Status DestroyDraftsOf(Database& database, const IdRanges& versions);
 
+// These remove the draft of one request for approval, and those of all requests about these versions.
+absl::Status DestroyDraftOfRequest(Database& database, uint64_t request);
+absl::Status DestroyDraftsOfRequestsAbout(Database& database, const IdRanges& versions);
+// These remove everybody's expired drafts, and all drafts.
+absl::Status DestroyExpiredDrafts(Database& database, uint64_t now_ms);
+absl::Status DestroyAllDrafts(Database& database);
+
 }  // namespace symbolon::office

@@ -129,10 +129,7 @@ absl::StatusOr<ImportedOffices> ImportOffices(VaultWithSearch& vault, const std:
     if (office.parent == parent && office.name == row.name) continue;
     if (office.id.value() <= before.size()) ++done.changed;
     office = {office.id, parent, row.code, row.name};
-    RETURN_IF_ERROR(vault.storage().database().Run(
-        "INSERT INTO offices VALUES (?, ?, ?, ?) ON CONFLICT (id) DO UPDATE SET "
-        "parent = excluded.parent, name = excluded.name",
-        office.id, parent, row.code, row.name));
+    RETURN_IF_ERROR(Offices(vault).Put(office));
   }
   RETURN_IF_ERROR(CheckLevels(all));
   if (done.added + done.changed == 0) return done;

@@ -523,4 +523,8 @@ void Staff::ExpectSession(std::string_view token) {
   database_.Expect(sql::kSession, SessionRow(vault_, token));
 }
 
+absl::Status RemoveAllSessions(Database& database) {
+  return database.Run("DELETE FROM sessions");
+}
+
 }  // namespace symbolon::office

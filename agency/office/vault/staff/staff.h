@@ -123,4 +123,7 @@ class Staff {
   Database& database_;
 };
 
+// Logs everybody out.
+absl::Status RemoveAllSessions(Database& database);
+
 }  // namespace symbolon::office

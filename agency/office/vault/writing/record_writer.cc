@@ -12,16 +12,19 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/model/by_hand.h"
+#include "office/vault/approvals/request_endings.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/database/vault_format.h"
 #include "office/vault/notices/notice_matches.h"
 #include "office/vault/notices/notice_store.h"
+#include "office/vault/notices/notice_upkeep.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/outbox/ledger_outbox.h"
 #include "office/vault/outbox/tag_limits.h"
 #include "office/vault/outbox/tag_notes.h"
+#include "office/vault/records/causes.h"
 #include "office/vault/records/duplicate_pairs.h"
 #include "office/vault/records/number_shape.h"
 #include "office/vault/records/read_ahead.h"
@@ -32,6 +35,8 @@
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_sources.h"
 #include "office/vault/staff/sharing.h"
+#include "office/vault/tasks/print_queue.h"
+#include "office/vault/tasks/refusal_store.h"
 
 namespace symbolon::office {
 
@@ -171,7 +176,7 @@ absl::Status RecordWriter::Restrict(RecordId id, bool is_restricted) {
                       version, held.office, uint64_t{is_restricted}));
   if (is_restricted) {
     // Others may see them, or the asker no longer can.
-    RETURN_IF_ERROR(log_.EndRequestsAbout(IdRanges::Of(versions), "record_restricted"));
+    RETURN_IF_ERROR(RequestEndings(vault_).EndAbout(IdRanges::Of(versions), "record_restricted"));
     RETURN_IF_ERROR(NoteRestriction(id));
     held.is_restricted = true;
     RETURN_IF_ERROR(NoteRestrictedNumbers({&held, 1}));
@@ -319,16 +324,9 @@ absl::Status RecordWriter::AddRecords(VaultBatch& batch) {
   }
   batch.keys.clear();
   RETURN_IF_ERROR(EndCasesOfReplaced(vault_, batch, indexed));
-  for (const char* const sql :
-       {"DELETE FROM refused WHERE number IN (SELECT number FROM records WHERE id >= ? AND EXISTS (SELECT 1 "
-        "FROM refused))",
-        "DELETE FROM cases WHERE state + 0 <> 1 AND number IN (SELECT number FROM records WHERE id >= ? AND "
-        "replaces + 0 IS "
-        "NULL AND EXISTS (SELECT 1 "
-        "FROM cases))",
-        "INSERT INTO unprinted SELECT id FROM records WHERE id >= ?"}) {
-    RETURN_IF_ERROR(database_.Run(sql, batch.first));
-  }
+  RETURN_IF_ERROR(RefusalStore(database_, vault_.key()).RemoveNumbersFrom(batch.first));
+  RETURN_IF_ERROR(Cases(vault_).EndRowsPublishedFrom(batch.first));
+  RETURN_IF_ERROR(PrintQueue(database_).AddFrom(batch.first));
   RETURN_IF_ERROR(index_.Add(indexed));
   return PeopleIndex(vault_).NoteIndexedBelow(batch.first + indexed.size());
 }
@@ -385,9 +383,8 @@ absl::Status RecordWriter::LogOverrides(const VaultBatch& batch) {
 // Other records will get these ids.
 absl::Status RecordWriter::LogWithdrawal(RecordId first, uint64_t count) {
   const IdRanges ids = IdRanges::Span(first, count);
-  RETURN_IF_ERROR(log_.DestroyTexts(ids));
-  RETURN_IF_ERROR(
-      database_.Run("DELETE FROM notice_matches WHERE record >= ? AND record < ?", first, first + count));
+  RETURN_IF_ERROR(DestroyTextsAbout(vault_, ids));
+  RETURN_IF_ERROR(NoticeUpkeep(database_).RemoveMatches(first, count));
   return log_.Add({Act::kWithdraw, ids});
 }
 
@@ -408,13 +405,10 @@ absl::Status RecordWriter::Remove(RecordId first) {
 absl::Status RecordWriter::DeleteRows(RecordId first, uint64_t count) {
   ASSIGN_OR_RETURN(const std::vector<IndexedRecord> records, vault_.search().KeysBetween(first, count));
   RETURN_IF_ERROR(index_.Remove(records));
-  for (const char* const sql :
-       {"DELETE FROM records WHERE id >= ? AND id < ?", "DELETE FROM owners WHERE id >= ? AND id < ?",
-        "DELETE FROM tag_limits WHERE id >= ? AND id < ?",
-        "DELETE FROM causes WHERE record >= ? AND record < ?"}) {
-    RETURN_IF_ERROR(database_.Run(sql, first, first + count));
-  }
-  return absl::OkStatus();
+  RETURN_IF_ERROR(database_.Run("DELETE FROM records WHERE id >= ? AND id < ?", first, first + count));
+  RETURN_IF_ERROR(database_.Run("DELETE FROM owners WHERE id >= ? AND id < ?", first, first + count));
+  RETURN_IF_ERROR(TagLimits(vault_).Remove(first, count));
+  return RemoveCausesOfBatch(database_, first, count);
 }
 
 }  // namespace symbolon::office

@@ -4,17 +4,21 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "office/vault/approvals/request_endings.h"
 #include "office/vault/audit/logged_acts.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/database/vault_format.h"
 #include "office/vault/notices/notice_store.h"
+#include "office/vault/notices/notice_upkeep.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/outbox/ledger_outbox.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/retention.h"
+#include "office/vault/search/people_index.h"
 #include "office/vault/search/search_index.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/staff/drafts.h"
+#include "office/vault/writing/expired_items.h"
 #include "office/vault/writing/record_writer.h"
 #include "office/vault/writing/record_writer_filings.h"
 
@@ -105,10 +109,8 @@ absl::StatusOr<uint64_t> RecordWriter::EraseExpired(uint64_t now_ms) {
   ASSIGN_OR_RETURN(const std::optional<uint64_t> next_ms, database_.Integer(kNextExpiry));
   if (next_ms > now_ms) return 0;
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
-  RETURN_IF_ERROR(log_.EndOldRequests(now_ms));
-  for (const char* const sql : kForgetOldWaiting) {
-    RETURN_IF_ERROR(database_.Run(sql, now_ms));
-  }
+  RETURN_IF_ERROR(RequestEndings(vault_).EndOld(now_ms));
+  RETURN_IF_ERROR(RemoveExpiredItems(database_, vault_.key(), now_ms));
   ASSIGN_OR_RETURN(const uint64_t paused_ms, Retention(vault_).PausedUntil());
   if (now_ms < paused_ms) {
     RETURN_IF_ERROR(transaction.Commit());
@@ -163,7 +165,7 @@ absl::Status RecordWriter::Destroy(const std::vector<RecordId>& ids) {
     if (id < searchable) SearchIndex(vault_).AddKeys(held->record, erased.back().keys);
     if (erased.size() == kMostAtOnce) RETURN_IF_ERROR(index_.Remove(std::exchange(erased, {})));
     RETURN_IF_ERROR(database_.Run("UPDATE records SET sealed = NULL WHERE id = ?", id));
-    RETURN_IF_ERROR(database_.Run("DELETE FROM unswept WHERE id = ?", id));
+    RETURN_IF_ERROR(PeopleIndex(vault_).NoteSwept(id));
   }
   return index_.Remove(erased);
 }
@@ -188,7 +190,7 @@ absl::Status RecordWriter::DestroyWithReasons(const std::vector<RecordId>& ids) 
   RETURN_IF_ERROR(Refiler(vault_, *this).Forget(all));
   RETURN_IF_ERROR(DestroyNoticeContents(all));
   RETURN_IF_ERROR(Publications(vault_).DestroyFormerValues(IdRanges::Of(all)));
-  return log_.DestroyTexts(IdRanges::Of(std::move(all)));
+  return DestroyTextsAbout(vault_, IdRanges::Of(std::move(all)));
 }
 
 // A partner's notice is about the same person. A match, or the hash of a death's values, would tell whose record it was.
@@ -196,13 +198,7 @@ absl::Status RecordWriter::DestroyNoticeContents(const std::vector<RecordId>& ve
   ASSIGN_OR_RETURN(const auto any,
                    database_.Integers("SELECT 1 FROM notices UNION ALL SELECT 1 FROM dispatches LIMIT 1"));
   for (size_t i = 0; !any.empty() && i < versions.size(); ++i) {
-    for (const char* const sql :
-         {"UPDATE notices SET content = NULL WHERE id IN (SELECT notice FROM causes "
-          "WHERE causes.record = ? AND is_lifted = 0)",
-          "DELETE FROM notice_matches WHERE record = ?",
-          "DELETE FROM notice_matches WHERE notice IN (SELECT id FROM notices WHERE record = ?)",
-          "UPDATE dispatches SET hint = NULL WHERE record = ?"})
-      RETURN_IF_ERROR(database_.Run(sql, versions[i]));
+    RETURN_IF_ERROR(NoticeUpkeep(database_).Erase(versions[i]));
     absl::StatusOr<std::optional<StoredNotice>> read = NoticeStore(vault_).OfDeath(versions[i]);
     if (absl::IsDataLoss(read.status())) continue;  // A damaged notice must not prevent an erasure.
     ASSIGN_OR_RETURN(std::optional<StoredNotice> own, std::move(read));

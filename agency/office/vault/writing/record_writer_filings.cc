@@ -5,13 +5,20 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
+#include "office/vault/approvals/request_endings.h"
 #include "office/vault/base/vault_storage.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/database/vault_format.h"
+#include "office/vault/notices/notice_upkeep.h"
 #include "office/vault/offices/offices.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/number_shape.h"
 #include "office/vault/sources/mapping_store.h"
+#include "office/vault/sources/publications.h"
 #include "office/vault/sources/register_notes.h"
+#include "office/vault/tasks/pair_store.h"
+#include "office/vault/tasks/print_queue.h"
+#include "office/vault/tasks/refusal_store.h"
 
 namespace symbolon::office {
 
@@ -21,9 +28,7 @@ Refiler::Refiler(VaultWithSearch& vault, RecordWriter& writer)
 absl::Status Refiler::Renumber(const RenumberPlan& plan) {
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   RETURN_IF_ERROR(CountChange());
-  for (const uint64_t key : plan.doubtful_keys)
-    RETURN_IF_ERROR(
-        database_.Run("INSERT INTO ended_numbers VALUES (?) ON CONFLICT DO NOTHING", DoubtKey(key)));
+  for (const uint64_t key : plan.doubtful_keys) RETURN_IF_ERROR(AddEndedNumber(database_, DoubtKey(key)));
   std::vector<RecordId> ids;
   for (const Filing& filing : plan.filings) {
     ASSIGN_OR_RETURN(ids.emplace_back(), vault_.records().NewestVersionOf(filing.id));
@@ -44,7 +49,7 @@ absl::Status Refiler::HandOver(const HandOverPlan& plan) {
     RETURN_IF_ERROR(SetOwner(filing.id, plan.from, plan.to));
     ids.push_back(filing.id);
   }
-  RETURN_IF_ERROR(vault_.log().EndRequestsAbout(IdRanges::Of(ids), "record_handed_over"));
+  RETURN_IF_ERROR(RequestEndings(vault_).EndAbout(IdRanges::Of(ids), "record_handed_over"));
   RETURN_IF_ERROR(MoveTasks(plan));
   if (plan.is_whole) RETURN_IF_ERROR(MappingStore(vault_).HandOver(plan.from, plan.to));
   RETURN_IF_ERROR(
@@ -68,8 +73,7 @@ absl::Status Refiler::Forget(const std::vector<RecordId>& versions) {
   if (!filings_.is_used()) return absl::OkStatus();
   for (const RecordId id : versions) {
     RETURN_IF_ERROR(database_.Run("DELETE FROM filings WHERE record = ?", id));
-    RETURN_IF_ERROR(database_.Run(
-        "DELETE FROM refused WHERE number IN (SELECT number FROM former_numbers WHERE id = ?)", id));
+    RETURN_IF_ERROR(RefusalStore(database_, vault_.key()).RemoveFormerNumbersOf(id));
   }
   return absl::OkStatus();
 }
@@ -146,59 +150,32 @@ absl::Status Refiler::SetKey(RecordId id, uint64_t key) {
       database_.Integers("DELETE FROM former_numbers WHERE id = ? AND number = ? RETURNING id", id, key));
   if (known.empty()) new_keys_.emplace_back(IndexedRecord{id, {}}).keys.number = key;
   RETURN_IF_ERROR(database_.Run("INSERT INTO former_numbers VALUES (?, ?)", id, former));
-  for (const char* const sql :
-       {"UPDATE twins SET one = ?1 WHERE one = ?2 AND other NOT IN (SELECT other FROM twins WHERE one = ?1)",
-        "UPDATE twins SET other = ?1 WHERE other = ?2 AND one NOT IN (SELECT one FROM twins WHERE other = "
-        "?1)",
-        "UPDATE refused SET number = ?1 WHERE number = ?2"})
-    RETURN_IF_ERROR(database_.Run(sql, key, former));
+  RETURN_IF_ERROR(PairStore(database_).Renumber(former.value(), key));
+  RETURN_IF_ERROR(RefusalStore(database_, vault_.key()).Renumber(former.value(), key));
   return database_.Run("UPDATE records SET number = ? WHERE id = ?", key, id);
 }
 
 absl::Status Refiler::SetOwner(RecordId id, OfficeId from, OfficeId to) {
   ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_.records().AllVersions(id));
   for (const RecordId version : versions) {
-    for (const char* const sql :
-         {"INSERT INTO owners VALUES (?1, ?2, 0) ON CONFLICT (id) DO UPDATE SET office = excluded.office",
-          "UPDATE cases SET office = ?2 WHERE record = ?1",
-          "UPDATE print_tasks SET office = ?2 WHERE id = ?1",
-          "UPDATE dispatches SET office = ?2 WHERE record = ?1"})
-      RETURN_IF_ERROR(database_.Run(sql, version, to));
-  }
-  // A death that waits for a decision about this record goes with it. The former office keeps it if it has another match.
-  ASSIGN_OR_RETURN(const auto notices,
-                   database_.Integers("SELECT notice FROM notice_matches JOIN notice_tasks USING (notice) "
-                                      "WHERE record = ? AND office = ?",
-                                      std::ranges::min(versions), from));
-  for (const uint64_t notice : notices) {
-    RETURN_IF_ERROR(
-        database_.Run("INSERT INTO notice_tasks VALUES (?, ?) ON CONFLICT DO NOTHING", notice, to));
     RETURN_IF_ERROR(database_.Run(
-        "DELETE FROM notice_tasks WHERE notice = ?1 AND office = ?2 AND NOT EXISTS (SELECT 1 FROM "
-        "notice_matches "
-        "LEFT JOIN owners ON id = record WHERE notice = ?1 AND coalesce(owners.office, 0) = ?2)",
-        notice, from));
+        "INSERT INTO owners VALUES (?1, ?2, 0) ON CONFLICT (id) DO UPDATE SET office = excluded.office",
+        version, to));
+    RETURN_IF_ERROR(Cases(vault_).HandOverCasesOf(version, to));
+    RETURN_IF_ERROR(PrintQueue(database_).SetOffice(version, to));
+    RETURN_IF_ERROR(NoticeUpkeep(database_).HandOverDispatches(version, to));
   }
-  return database_.Run(
-      "INSERT INTO assigned SELECT twins.id, 1, ?2 FROM records JOIN twins ON one = number OR other = number "
-      "WHERE records.id = ?1 ON CONFLICT DO NOTHING",
-      id, to);
+  // A death that waits for a decision about this record goes with it.
+  RETURN_IF_ERROR(NoticeUpkeep(database_).HandOverTasksOf(std::ranges::min(versions), from, to));
+  return Assignments(database_).SharePairsOf(id, to);
 }
 
-// The agency's own refusals have no row in `assigned`.
 absl::Status Refiler::MoveTasks(const HandOverPlan& plan) {
   if (!plan.is_whole) return absl::OkStatus();
-  for (const char* const sql :
-       {"INSERT INTO assigned SELECT id, 0, ?2 FROM refusals LEFT JOIN assigned ON item = id AND kind = 0 "
-        "WHERE coalesce(office, 0) = ?1 ON CONFLICT DO NOTHING",
-        "UPDATE cases SET office = ?2 WHERE office = ?1 AND record = 0 AND (number IS NOT NULL OR state <> "
-        "0)",
-        "UPDATE publications SET office = ?2 WHERE office = ?1",
-        "INSERT INTO notice_tasks SELECT notice, ?2 FROM notice_tasks WHERE office = ?1 ON CONFLICT DO "
-        "NOTHING"})
-    RETURN_IF_ERROR(database_.Run(sql, plan.from, plan.to));
-  RETURN_IF_ERROR(database_.Run("DELETE FROM assigned WHERE office = ?", plan.from));
-  return database_.Run("DELETE FROM notice_tasks WHERE office = ?", plan.from);
+  RETURN_IF_ERROR(Assignments(database_).HandOver(plan.from, plan.to));
+  RETURN_IF_ERROR(Cases(vault_).HandOverRows(plan.from, plan.to));
+  RETURN_IF_ERROR(Publications(vault_).HandOver(plan.from, plan.to));
+  return NoticeUpkeep(database_).HandOverAllTasks(plan.from, plan.to);
 }
 
 }  // namespace symbolon::office

@@ -11,13 +11,16 @@
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "identity/travel_documents.h"
+#include "office/vault/cases/cases.h"
 #include "office/vault/database/vault_format.h"
 #include "office/vault/outbox/ledger_outbox.h"
+#include "office/vault/records/causes.h"
 #include "office/vault/records/number_shape.h"
 #include "office/vault/records/recovery_notes.h"
 #include "office/vault/recovery/fallback.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/sources/publications.h"
+#include "office/vault/tasks/refusal_store.h"
 #include "office/vault/writing/record_writer.h"
 
 namespace symbolon::office {
@@ -81,9 +84,8 @@ absl::Status RecordWriter::BlockNumbers(const std::vector<HeldRecord>& rows) {
     RETURN_IF_ERROR(BlockNumber(vault_.search().EndedKey(row.record, row.number)));
     if (identity::TravelKindOf(row.record) == identity::kPassportKind) {
       // This second key says that the number stays free for cards and visas.
-      RETURN_IF_ERROR(
-          database_.Run("INSERT INTO ended_numbers VALUES (?) ON CONFLICT DO NOTHING",
-                        vault_.search().EndedKey(row.record, row.number, {}, identity::kPassportKind)));
+      RETURN_IF_ERROR(AddEndedNumber(
+          database_, vault_.search().EndedKey(row.record, row.number, {}, identity::kPassportKind)));
     } else if (!identity::SeriesOf(row.record).empty()) {
       RETURN_IF_ERROR(
           RefuseProgramsWithoutSources(database_));  // They would not see that this number has ended.
@@ -151,10 +153,10 @@ absl::Status RecordWriter::BeginMove(const Digest& successor) {
     RETURN_IF_ERROR(
         database_.Run("UPDATE holds SET entry = ? WHERE entry = ?", entry + kOfPredecessor, entry));
   }
-  RETURN_IF_ERROR(database_.Execute(
-      fmt::format("UPDATE batches SET attestation = attestation + {0}, entry = entry + {0}; "
-                  "DELETE FROM due_suspensions; UPDATE status_lists SET time = 0",
-                  kOfPredecessor)));
+  RETURN_IF_ERROR(database_.Execute(fmt::format(
+      "UPDATE batches SET attestation = attestation + {0}, entry = entry + {0}", kOfPredecessor)));
+  RETURN_IF_ERROR(DequeueAllStatuses(database_));
+  RETURN_IF_ERROR(LedgerOutbox(vault_).MarkAllListsDue());
   ASSIGN_OR_RETURN(const auto suspended, Settings(database_).Numbers("suspended"));
   for (const auto& [name, nothing] : suspended)
     RETURN_IF_ERROR(MarkSuspended(AttestationNumber(std::stoull(name)), false));
@@ -198,11 +200,9 @@ absl::Status RecordWriter::NoteRestrictedNumbers(std::span<const HeldRecord> rec
 }
 
 absl::Status RecordWriter::BlockNumber(uint64_t key) {
-  for (const char* const sql :
-       {"INSERT INTO ended_numbers VALUES (?) ON CONFLICT DO NOTHING", "DELETE FROM refused WHERE number = ?",
-        "DELETE FROM cases WHERE number = ? AND state + 0 <> 1"}) {
-    RETURN_IF_ERROR(database_.Run(sql, key));
-  }
+  RETURN_IF_ERROR(AddEndedNumber(database_, key));
+  RETURN_IF_ERROR(RefusalStore(database_, vault_.key()).RemoveNumber(key));
+  RETURN_IF_ERROR(Cases(vault_).EndRowsWithNumber(key));
   return Publications(vault_).NoteEndedNumber(key);
 }
 

@@ -11,6 +11,7 @@
 #include "office/vault/log/log_line_facts.h"
 #include "office/vault/notices/notice_matches.h"
 #include "office/vault/notices/notice_store.h"
+#include "office/vault/notices/notice_upkeep.h"
 #include "office/vault/outbox/ledger_outbox.h"
 #include "office/vault/outbox/tag_limits.h"
 #include "office/vault/records/causes.h"
@@ -53,8 +54,7 @@ absl::Status ReopenDeaths(VaultWithSearch& vault, Database& database, const Caus
     const absl::StatusOr<HeldRecord> held = vault.records().Record(lifted.id);
     if (!notice.Stands() || !held.ok()) continue;
     ASSIGN_OR_RETURN(const RecordIdentity record, vault.records().IdentityOf(lifted.id));
-    RETURN_IF_ERROR(
-        database.Run("DELETE FROM notice_matches WHERE notice = ? AND record = ?", notice.id, record));
+    RETURN_IF_ERROR(NoticeUpkeep(database).RemoveMatch(notice.id, record));
     RETURN_IF_ERROR(NoticeMatches(vault).Add(notice.id, record, /*is_decided=*/false).status());
     RETURN_IF_ERROR(NoticeStore(vault).AddTask(notice.id, held->office.value_or(kWholeAgency)));
   }
@@ -74,7 +74,7 @@ absl::Status RecordWriter::ChangeCauses(Act act, const std::vector<CauseChange>&
     if (version.standing == Standing::kValid) RETURN_IF_ERROR(ClearUndecided(change.id));
     ASSIGN_OR_RETURN(const std::vector<RecordId> versions, records_.AllVersions(change.id));
     for (const RecordId id : versions) {
-      RETURN_IF_ERROR(database_.Run("UPDATE notices SET due = 0 WHERE record = ?", id));
+      RETURN_IF_ERROR(NoticeUpkeep(database_).MarkDue(id));
       if (act == Act::kReinstate && !HasCause(causes, Cause::kOpenCrvs))
         RETURN_IF_ERROR(TagLimits(vault_).Reinstate(id));
       if (!change.causes.empty())
@@ -93,8 +93,7 @@ absl::Status RecordWriter::ChangeCauses(Act act, const std::vector<CauseChange>&
 absl::Status RecordWriter::SetSuspensionsDone(const std::vector<ledger::StatusChange>& changes) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   for (const ledger::StatusChange& change : changes)
-    RETURN_IF_ERROR(
-        database_.Run("DELETE FROM due_suspensions WHERE attestation = ?", change.attestation_number));
+    RETURN_IF_ERROR(DequeueStatus(database_, AttestationNumber(change.attestation_number)));
   return transaction.Commit();
 }
 
@@ -204,7 +203,8 @@ absl::Status RecordWriter::AddInitialCauses(const VaultBatch& batch) {
 absl::Status RecordWriter::SuspendNewVersions(RecordId first, AttestationNumber first_attestation) {
   for (const bool is_new : {true, false}) {
     ASSIGN_OR_RETURN(const auto ids,
-                     database_.Integers<RecordId>(is_new ? kNewWithCauses : kSuccessorsWithCauses, first));
+                     database_.Integers<RecordId>(
+                         is_new ? SqlText(kNewWithCauses) : SqlText(kSuccessorsWithCauses), first));
     for (const RecordId id : ids) {
       RETURN_IF_ERROR(QueueStatus(database_, first_attestation + (id - first), true));
       RETURN_IF_ERROR(LedgerOutbox(vault_).MarkListDue(id));

@@ -10,8 +10,8 @@
 #include <string_view>
 #include <vector>
 
+#include "office/vault/base/vault_base.h"
 #include "office/vault/database/database.h"
-#include "office/vault/vault.h"
 
 namespace symbolon::office {
 
@@ -26,7 +26,7 @@ struct QueuedEvent {
 class EventQueue {
  public:
   // The queue has a connection of its own and a copy of the key, so it may outlive `vault`.
-  static absl::StatusOr<std::unique_ptr<EventQueue>> Open(const Vault& vault);
+  static absl::StatusOr<std::unique_ptr<EventQueue>> Open(VaultBase& vault);
   // Lets the queue ask for the new key after a re-keying. Otherwise it fails from then on.
   void FollowKey(std::function<absl::StatusOr<VaultKey>()> present_key) {
     present_key_ = std::move(present_key);

@@ -1,4 +1,4 @@
-#include "office/connectors/event_queue.h"
+#include "office/vault/sources/event_queue.h"
 
 #include <fmt/format.h>
 
@@ -6,6 +6,7 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "office/vault/base/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
@@ -15,8 +16,8 @@ constexpr uint64_t kSettlesInMs = 1000;
 
 }  // namespace
 
-absl::StatusOr<std::unique_ptr<EventQueue>> EventQueue::Open(const Vault& vault) {
-  ASSIGN_OR_RETURN(std::unique_ptr<Database> database, vault.Connect());
+absl::StatusOr<std::unique_ptr<EventQueue>> EventQueue::Open(VaultBase& vault) {
+  ASSIGN_OR_RETURN(std::unique_ptr<Database> database, vault.storage().Connect());
   return std::unique_ptr<EventQueue>(new EventQueue(std::move(database), vault.key()));
 }
 
