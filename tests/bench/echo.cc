@@ -85,9 +85,10 @@ absl::StatusOr<std::unique_ptr<EchoProcess>> EchoProcess::Start(const std::strin
                                                       "--echo-server", fmt::format("{}", process->port_),
                                                       folder, fmt::format("{}", reply_bytes)},
                                                      folder + "/echo.log"));
-  EchoClient client(process->port_, process->tls_, 1);
+  // Each attempt needs a new channel, as Dial explains.
+  const auto call = [&] { return EchoClient(process->port_, process->tls_, 1).Call(); };
   const auto deadline = std::chrono::steady_clock::now() + kReadyTimeout;
-  for (absl::Status status = client.Call(); !status.ok(); status = client.Call()) {
+  for (absl::Status status = call(); !status.ok(); status = call()) {
     if (Interrupted() || std::chrono::steady_clock::now() > deadline) return status;
     std::this_thread::sleep_for(kEchoPoll);
   }

@@ -126,15 +126,16 @@ absl::Status EtcdCluster::Spawn(size_t index) {
 absl::Status EtcdCluster::AwaitLeader() {
   const auto deadline = std::chrono::steady_clock::now() + kReadyTimeout;
   for (int i = 0; i < size(); ++i) {
-    EtcdClient client(client_port(i), tls_, members_[i].host);
-    absl::StatusOr<EtcdClient::MemberStatus> status = client.Status();
+    // Each attempt needs a new channel, as Dial explains.
+    const auto ask = [&] { return EtcdClient(client_port(i), tls_, members_[i].host).Status(); };
+    absl::StatusOr<EtcdClient::MemberStatus> status = ask();
     while (!status.ok() || !status->has_leader) {
       if (Interrupted() || std::chrono::steady_clock::now() > deadline) {
         return absl::UnavailableError(fmt::format("etcd does not get ready; see {} ({})", members_[i].log,
                                                   std::string(status.status().message())));
       }
       std::this_thread::sleep_for(kPoll);
-      status = client.Status();
+      status = ask();
     }
     if (status->leads) leader_ = i;
     version_ = status->version;

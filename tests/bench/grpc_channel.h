@@ -12,7 +12,8 @@
 
 namespace symbolon::bench {
 
-// Every channel is a TCP connection of its own.
+// Every channel is a TCP connection of its own. Dial anew after a refused connection. Calls on that channel fail without
+// waiting, and gRPC 1.51 then polls its socket only every five seconds, so that the next handshake hardly ends in time.
 std::shared_ptr<grpc::Channel> Dial(int port, const TlsFiles& tls, const std::string& host = "127.0.0.1");
 
 // Sets the deadline that every call gets.

@@ -1,6 +1,7 @@
 #include "tests/bench/process_stats.h"
 
 #include <fmt/format.h>
+#include <sys/prctl.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
 #include <sys/wait.h>
@@ -97,7 +98,10 @@ double ThreadCpuSeconds() {
   return Now(CLOCK_THREAD_CPUTIME_ID);
 }
 
-OthersWatch::OthersWatch() : start_s_(Now(CLOCK_MONOTONIC)), busy_s_(BusySeconds()), own_s_(OwnSeconds()) {}
+OthersWatch::OthersWatch() : start_s_(Now(CLOCK_MONOTONIC)), busy_s_(BusySeconds()), own_s_(OwnSeconds()) {
+  // Nodes outlive the `symbolon network up` that starts them. Unless this process adopts them, their time counts as others'.
+  prctl(PR_SET_CHILD_SUBREAPER, 1);
+}
 
 double OthersWatch::Share() const {
   const double all = (Now(CLOCK_MONOTONIC) - start_s_) * static_cast<double>(sysconf(_SC_NPROCESSORS_ONLN));

@@ -30,7 +30,7 @@ class OthersWatch {
  public:
   OthersWatch();
   // Share (0 to 1) of all processors since construction that went neither to this process, nor to processes
-  // that it started and that have ended, nor to nobody.
+  // that descend from it and have ended, nor to nobody.
   double Share() const;
 
  private:
