@@ -54,4 +54,8 @@ bool IsUnknownCall(const absl::Status& status) {
   return ReasonOf(status) == kUnknownCallReason;
 }
 
+bool HasNoHeadYet(const absl::Status& status) {
+  return absl::IsUnavailable(status) && std::string(status.message()).find(kNoHeadYet) != std::string::npos;
+}
+
 }  // namespace symbolon::api

@@ -13,6 +13,7 @@ namespace symbolon::api {
 // Fixed phrases in a node's error messages, by which clients recognise the kind of refusal.
 inline constexpr std::string_view kUnknownClient = "is not registered in the ledger (key digest";
 inline constexpr std::string_view kUnknownCall = "this node offers no such method";
+inline constexpr std::string_view kNoHeadYet = "no head is final yet: ask again";
 
 // Returns a node's error with the reason code that matches a fixed phrase in its message. The phrases are defined above
 // and in api/backend.h.
@@ -27,5 +28,7 @@ bool IsMirror(const absl::Status& status);
 bool IsUnknownClient(const absl::Status& status);
 // Whether the node's version is too old to know the method.
 bool IsUnknownCall(const absl::Status& status);
+// Whether the node has answered that no majority has signed a head yet, as in a network that has just begun.
+bool HasNoHeadYet(const absl::Status& status);
 
 }  // namespace symbolon::api

@@ -5,6 +5,7 @@
 #include "base/encoding.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
+#include "client/files.h"
 #include "client/governance/founder.h"
 #include "client/governance/requests.h"
 #include "client/json.h"
@@ -116,6 +117,15 @@ uint32_t NextFolder(const Path& network, const std::string& agency, const std::s
   return number;
 }
 
+// The genesis names only the founders' nodes, which may all have left before a new client makes its first call. If this fails, the
+// client still has the genesis, and learns the members from any of those nodes that is left.
+void PassOnMembers(const Path& from_profile, const Path& to_profile) {
+  const auto from = LoadProfile(from_profile.string()), to = LoadProfile(to_profile.string());
+  if (!from.ok() || !to.ok()) return;
+  const auto known = LoadTrust(*from);
+  if (known.ok() && known->followed_count() > 0) RenewTrustFile(to->members_file, *known).IgnoreError();
+}
+
 }  // namespace
 
 absl::StatusOr<AgencyFolder> MakeAgencyFolder(const Path& network, const AgencyPlan& plan, int64_t now_s,
@@ -131,7 +141,8 @@ absl::StatusOr<AgencyFolder> MakeAgencyFolder(const Path& network, const AgencyP
   return made;
 }
 
-absl::StatusOr<ledger::Agency> AddAgencyFolder(const Path& network, const AgencyPlan& plan, int64_t now_s) {
+absl::StatusOr<ledger::Agency> AddAgencyFolder(const Path& network, const AgencyPlan& plan, int64_t now_s,
+                                               const Path& member_profile) {
   RETURN_IF_ERROR(CheckAgencyNames(plan.id, plan.name));
   if (!files::FileExists(GenesisFile(network).string())) {
     return absl::NotFoundError(fmt::format(
@@ -144,6 +155,7 @@ absl::StatusOr<ledger::Agency> AddAgencyFolder(const Path& network, const Agency
   undo.WillMake(network / plan.id);
   ASSIGN_OR_RETURN(AgencyFolder made, MakeAgencyFolder(network, plan, now_s, kClientDays));
   RETURN_IF_ERROR(CopyGenesis(network, StewardDir(network, plan.id)));
+  for (const std::string& role : plan.clients) PassOnMembers(member_profile, Profile(network, plan.id, role));
   Writer agency;
   ledger::EncodeAgency(made.agency, agency);
   const Json request = {{"format", kAgencyFormat},
@@ -175,6 +187,8 @@ absl::StatusOr<Path> AddClientFolder(const Path& network, const std::string& age
                           : BatchKeyTable(renewed, from_here(RenewedKeyFile(first, renewed)));
   }
   RETURN_IF_ERROR(MakeClient(folder, agency, role, authority, now_s, kClientDays, more, tables).status());
+  for (const Path& known : {Profile(network, agency, role), Profile(network, agency, "operator")})
+    PassOnMembers(known, folder / "client.toml");
   return folder;
 }
 

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "api/refusal.h"
 #include "base/status_macros.h"
 #include "ledger/checkpoint/cosignature.h"
 #include "ledger/proofs/attestation_proof.h"
@@ -145,7 +146,7 @@ absl::StatusOr<Bytes> Queries::ProveTag(const storage::TagMatch& match, const Re
 
 absl::StatusOr<api::NewestHead> Queries::Head() const {
   const ReadViewPtr view = state_->view();
-  if (!view->head) return absl::UnavailableError("no head is final yet: ask again");
+  if (!view->head) return absl::UnavailableError(std::string(api::kNoHeadYet));
   const ledger::SignedHead& head = view->head->signed_head;
   api::NewestHead out;
   out.head = ledger::EncodeSignedHead(view->membership->membership.network, head);

@@ -6,6 +6,7 @@
 #include <filesystem>
 
 #include "client/files.h"
+#include "client/nodes/any_node.h"
 #include "files/atomic_file.h"
 #include "ledger/merkle/memory_tree.h"
 #include "ledger/proofs/evidence.h"
@@ -21,6 +22,7 @@ using ::testing::HasSubstr;
 class ShowingNode final : public TestNode {
  public:
   absl::StatusOr<api::NewestHead> Head() override {
+    if (!has_head) return absl::UnavailableError("no head is final yet: ask again");
     return api::NewestHead{EncodeSignedHead(ledger.network().id(), ledger.SignedNow(signers)), "", {}};
   }
   absl::StatusOr<api::MembershipState> Membership(uint64_t after_index) override {
@@ -38,13 +40,28 @@ class ShowingNode final : public TestNode {
   }
 
   std::vector<uint64_t> signers = {1, 2};
-  bool hides_members = false;
+  bool has_head = true, hides_members = false;
 
  private:
   ledger::MemoryTree Tree() const {
     ledger::MemoryTree tree;
     for (const auto& entry : ledger.entries()) tree.Append(entry.outcome.leaf_hash);
     return tree;
+  }
+};
+
+// Its machine refuses connections.
+class GoneNode final : public SilentNode {
+ public:
+  absl::StatusOr<api::NewestHead> Head() override { return Refuse(); }
+  absl::StatusOr<uint64_t> NextSequence(const std::string&, uint32_t) override { return Refuse(); }
+
+  int calls = 0;
+
+ private:
+  absl::Status Refuse() {
+    ++calls;
+    return absl::UnavailableError("Connection refused");
   }
 };
 
@@ -97,6 +114,33 @@ TEST_F(HeadMemoryTest, FollowsALedgerThatGoesOnAndNeverGoesBack) {
   const auto older = LoadTrust(profile_, behind);
   ASSERT_TRUE(older.ok()) << older.status();
   EXPECT_EQ(older->date()->head.head.size, 4u);
+}
+
+// A second call would wait two seconds for a connection. Meanwhile the next node that the client knows may leave, too.
+TEST_F(HeadMemoryTest, ANewClientLeavesANodeThatIsGoneAfterOneCall) {
+  std::vector<std::unique_ptr<api::Client>> nodes;
+  const auto& gone = dynamic_cast<GoneNode&>(*nodes.emplace_back(std::make_unique<GoneNode>()));
+  nodes.push_back(std::make_unique<ShowingNode>());
+  dynamic_cast<ShowingNode&>(*nodes.back()).ledger.AppendNoOp();
+  HeadMemory memory(profile_, LoadTrust(profile_).value());
+  const auto client = AskAny(std::move(nodes), [&](api::Client& node) { return memory.Check(node); });
+  EXPECT_EQ(client->NextSequence("AAA-REG", 1).status(), absl::OkStatus());
+  EXPECT_EQ(gone.calls, 1);
+}
+
+TEST_F(HeadMemoryTest, ANewClientThatReachesNobodyIsToldHowToFindTheNodes) {
+  GoneNode gone;
+  const absl::Status checked = HeadMemory(profile_, LoadTrust(profile_).value()).Check(gone);
+  EXPECT_TRUE(absl::IsUnavailable(checked)) << checked;
+  EXPECT_THAT(std::string(checked.message()), HasSubstr("put a fresh trust.json beside its genesis"));
+}
+
+TEST_F(HeadMemoryTest, ANodeMayLackAHeadOnlyUntilTheClientHasSeenOne) {
+  ShowingNode starting;
+  starting.has_head = false;
+  EXPECT_EQ(Check(starting), absl::OkStatus());
+  ASSERT_TRUE(Check(node_).ok());
+  EXPECT_TRUE(absl::IsUnavailable(Check(starting)));
 }
 
 TEST_F(HeadMemoryTest, AnotherLedgerIsRefusedAndTheEvidenceNamesWhoSignedBoth) {

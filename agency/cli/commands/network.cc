@@ -108,7 +108,7 @@ absl::StatusOr<ExitCode> MakeAgency(const Console& console, const std::string& f
   if (!member.empty()) now = AskMembers(member, Remark);
   if (now.ok()) RETURN_IF_ERROR(CheckIsNew(plan.id, now->trust.registry()));
   ASSIGN_OR_RETURN(const ledger::Agency made,
-                   AddAgencyFolder(folder, plan, static_cast<int64_t>(NowMs() / 1000)));
+                   AddAgencyFolder(folder, plan, static_cast<int64_t>(NowMs() / 1000), member));
   const std::string request = AgencyRequestFile(folder, plan.id).string();
   const std::string own = (Path(folder) / plan.id).string();
   console.Good(fmt::format("{} in {}; what the stewards need to know is in {}", plan.id, own, request));

@@ -2,14 +2,30 @@
 
 #include <fmt/format.h>
 
+#include "api/refusal.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "client/nodes/patience.h"
 #include "files/atomic_file.h"
 #include "ledger/entries/entry_header.h"
 #include "ledger/merkle/proof.h"
 #include "ledger/proofs/evidence.h"
 
 namespace symbolon {
+namespace {
+
+// Judges why a node has shown no head to a client that knows none. A network that has just begun has none yet. But a node that is
+// away must not pass. It would be asked once more, which takes seconds in which the other known nodes may leave.
+absl::Status CheckLackOfFirstHead(const absl::Status& why) {
+  if (!IsAway(why) || api::HasNoHeadYet(why)) return absl::OkStatus();
+  constexpr char kAdvice[] =
+      ". If the nodes that this client knows have left the network, put a fresh trust.json beside its "
+      "genesis";
+  return WithReason({why.code(), std::string(why.message()) + kAdvice}, ReasonOf(why));
+}
+
+}  // namespace
 
 absl::StatusOr<ledger::Evidence> MakeEvidence(api::Client& node, const ledger::SignedHead& known,
                                               const ledger::SignedHead& shown) {
@@ -27,8 +43,7 @@ absl::StatusOr<ledger::Evidence> MakeEvidence(api::Client& node, const ledger::S
 absl::Status HeadMemory::Check(api::Client& node) {
   shown_.reset();
   const auto newest = node.Head();
-  // A network that has just begun has none yet.
-  if (!newest.ok()) return trust_.date() ? newest.status() : absl::OkStatus();
+  if (!newest.ok()) return trust_.date() ? newest.status() : CheckLackOfFirstHead(newest.status());
   ASSIGN_OR_RETURN(const ledger::SignedHead head, ledger::DecodeSignedHead(newest->head, trust_.network()));
   RETURN_IF_ERROR(Compare(node, head));
   ledger::Trust trust = trust_;
