@@ -113,7 +113,7 @@ FAULTS = {
         world('RESOURCE_EXHAUSTED'),
     ),
     'a reissue drops a request': Fault(
-        'office/vault/approvals/approvals.cc', r'!request.intent.is_whole', 'true',
+        'office/vault/approvals/waiting_requests.cc', r'!request.intent.is_whole', 'true',
         world('a request is dropped'),
     ),
     'the end of a request is not logged': Fault(
