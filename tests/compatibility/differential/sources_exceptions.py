@@ -13,6 +13,11 @@ def names_holder(moment, number):
     return 'personal_number' in agreeing or ('given_name' in agreeing and bool(agreeing & {'family_name', 'birth_date'}))
 
 
+def has_other_fields(earlier, moment):
+    """By the manual, an unnamed mapping with other columns or constants is another source."""
+    return not earlier.name and earlier.fields != moment.step.source.fields
+
+
 def reached_record(moment, number):
     """The release has dropped a suspension or revocation, because something else was wrong with its row or its table."""
     before, new = moment.before(number), moment.new.records.get(number)
@@ -34,14 +39,10 @@ def repeated_row(moment, number):
 
 
 def empty_cell(moment, number):
-    """The release has removed a value that the row's source has never stated.
-
-    An unnamed mapping with other columns or constants is another source, if a case asks whether it is the same.
-    """
-    kept = [name for name in moment.kept_values(number, by=moment.new, not_by=moment.old) if name in moment.stated(number)]
+    """The release has removed a value that the row's source has never stated. If that is in doubt, a case must ask."""
+    kept = moment.kept_despite_empty_cell(number)
     stating = [moment.earlier[place][0].source for name in kept for place in moment.statements(number, name)]
-    is_foreign = all(not one.name and one.fields != moment.step.source.fields and 'other_source' in moment.new.reasons
-                     for one in stating)
+    is_foreign = all(has_other_fields(one, moment) and 'other_source' in moment.new.reasons for one in stating)
     return 'empty_cell' if kept and is_foreign and follows_row(moment, number) else None
 
 
@@ -100,11 +101,11 @@ def freed_number(moment, number):
     return None
 
 
-def has_followed_adoption(moment, number):
-    """An earlier row of this source has had the names from the record's last adoption, while the record had them."""
-    place, adoption = moment.acts('adopt', number)[-1]
-    rows = [row_in(step, number) for step, _ in moment.earlier[place:] if author_of(step) == author_of(moment.step)]
-    return any(row and (row.family, row.mother) == (adoption.row.family, adoption.row.mother) for row in rows)
+def followers_of_adoption(moment, number):
+    """The mappings with which this source has sent the names from the record's last adoption, while the record had them."""
+    since, adoption = moment.acts('adopt', number)[-1]
+    rows = [(export.source, row_in(export, number)) for place, export in moment.exports_of_source() if place > since]
+    return [source for source, row in rows if row and (row.family, row.mother) == (adoption.row.family, adoption.row.mother)]
 
 
 def own_correction(moment, number):
@@ -116,7 +117,7 @@ def own_correction(moment, number):
     if not was_held or not changed or not follows_row(moment, number):
         return None
     if moment.acts('adopt', number):
-        return 'followed_adoption' if has_followed_adoption(moment, number) else None
+        return 'followed_adoption' if followers_of_adoption(moment, number) else None
     return 'taken_back' if all(moment.last_author(number, name) == author_of(moment.step) for name in changed) else None
 
 
@@ -125,7 +126,8 @@ def waiting_values(moment, number):
     waits = number in moment.new.refusals and 'needs_decision' in moment.new.reasons
     if not moment.before(number) or not follows_row(moment, number):
         return None
-    if waits and moment.acts('adopt', number) and not has_followed_adoption(moment, number):
+    if waits and moment.acts('adopt', number) and all(
+            has_other_fields(one, moment) for one in followers_of_adoption(moment, number)):
         return 'after_adoption'
     if not waits and 'changed_by_other_source' not in moment.new.reasons:
         return None

@@ -21,7 +21,7 @@ def returned_row(moment, number):
 
 def withdrawn_value_stays(moment, number):
     """Somebody else has supplied the value. The source has repeated it, but only under the release or with other columns."""
-    kept = moment.kept_values(number, by=moment.new, not_by=moment.old)
+    kept = moment.kept_despite_empty_cell(number)
     places = [place for name in kept for place in moment.statements(number, name)]
     is_foreign = all(moment.last_author(number, name) != author_of(moment.step) for name in kept)
     later = [moment.earlier[place][0].source.fields for place in places if place >= moment.steps_before_upgrade]

@@ -58,6 +58,9 @@ class Moment:
         return [name for name in COLUMNS[self.step.register]
                 if name in keeping.attributes and name not in other.attributes and not self.stated(number).get(name)]
 
+    def kept_despite_empty_cell(self, number):
+        return [name for name in self.kept_values(number, by=self.new, not_by=self.old) if name in self.stated(number)]
+
     def statements(self, number, attribute):
         """The places at which the step's source has sent the value that the record has."""
         value = self.before(number).attributes.get(attribute) if self.before(number) else None
