@@ -1,5 +1,6 @@
 #pragma once
-// Keys and configuration in one encrypted file, and back (docs/specification/formats.md section 13).
+// Keys and configuration in one encrypted file, and back (docs/specification/formats.md section 13). The memory that
+// these functions need does not depend on the size of the files.
 
 #include <absl/status/statusor.h>
 
@@ -7,16 +8,17 @@
 #include <vector>
 
 #include "base/bytes.h"
+#include "cli/backup_selection.h"
 
 namespace symbolon::cli {
 
-// Saves files, and folders with all that is in them but logs and nodes' data folders, which must never be put back.
-// Returns what was saved. AlreadyExists when `backup` is there.
-absl::StatusOr<std::vector<std::string>> WriteBackup(const std::vector<std::string>& paths,
-                                                     const std::string& backup, ByteView passphrase);
+// Saves what SelectForBackup selects, reads it back, and returns the selection. After an error there is no backup.
+// AlreadyExists when `backup` is there. Fails with the reason `empty_backup` if there is nothing to save.
+absl::StatusOr<BackupSelection> WriteBackup(const std::vector<std::string>& paths, const std::string& backup,
+                                            ByteView passphrase);
 
-// Puts every file where it was, but below `folder`, with its mode. AlreadyExists, and nothing is written, when one of
-// them is there. Returns what was written.
+// Puts every file where it was, but below `folder`, with its mode. AlreadyExists when one of them is there. After an
+// error no file is restored. Returns what was written.
 absl::StatusOr<std::vector<std::string>> RestoreBackup(const std::string& backup, const std::string& folder,
                                                        ByteView passphrase);
 

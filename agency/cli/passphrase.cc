@@ -10,11 +10,23 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "cli/confirm.h"
+#include "office/passphrase_forms.h"
 
 namespace symbolon::cli {
 namespace {
 
 constexpr int kMaxPassphrase = 1024;
+
+absl::Status NoPassphraseTyped() {
+  return absl::InvalidArgumentError("no passphrase, or not the same twice: nothing was done");
+}
+
+absl::StatusOr<std::string> ReadUnseen(const std::string& prompt) {
+  std::string typed(kMaxPassphrase, '\0');
+  const WipeOnExit wipe(typed);
+  if (EVP_read_pw_string(typed.data(), kMaxPassphrase, prompt.c_str(), 0) != 0) return NoPassphraseTyped();
+  return std::string(typed.c_str());
+}
 
 absl::StatusOr<std::string> Read(const Console& console, const std::string& of, const std::string& file,
                                  const std::string& option, bool is_new) {
@@ -22,13 +34,14 @@ absl::StatusOr<std::string> Read(const Console& console, const std::string& of, 
   if (!IsPersonThere(console)) {
     return absl::FailedPreconditionError(fmt::format("there is no terminal to ask at: add {} FILE", option));
   }
-  std::string typed(kMaxPassphrase, '\0');
-  const WipeOnExit wipe(typed);
   const std::string prompt = fmt::format("Passphrase of the {}: ", of);
-  if (EVP_read_pw_string(typed.data(), kMaxPassphrase, prompt.c_str(), is_new ? 1 : 0) != 0) {
-    return absl::InvalidArgumentError("no passphrase, or not the same twice: nothing was done");
-  }
-  return std::string(typed.c_str());
+  ASSIGN_OR_RETURN(std::string typed, ReadUnseen(prompt));
+  if (!is_new) return typed;
+  ASSIGN_OR_RETURN(std::string again, ReadUnseen("Verifying - " + prompt));
+  const WipeOnExit wipe(again);
+  if (office::PassphraseForms(typed).words() != office::PassphraseForms(again).words())
+    return NoPassphraseTyped();
+  return typed;
 }
 
 }  // namespace
@@ -43,7 +56,7 @@ absl::StatusOr<std::string> AskPassphrase(const Console& console, const std::str
 absl::StatusOr<std::string> NewPassphrase(const Console& console, const std::string& of,
                                           const std::string& file, const std::string& option) {
   ASSIGN_OR_RETURN(std::string passphrase, Read(console, of, file, option, true));
-  RETURN_IF_ERROR(app::CheckNewPassphrase(passphrase));
+  RETURN_IF_ERROR(app::CheckNewPassphrase(passphrase, Remark));
   return passphrase;
 }
 

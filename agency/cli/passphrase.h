@@ -13,7 +13,7 @@ namespace symbolon::cli {
 absl::StatusOr<std::string> AskPassphrase(const Console& console, const std::string& of,
                                           const std::string& file,
                                           const std::string& option = "--passphrase-file");
-// The same for a new one, which must be long enough and is typed twice.
+// The same for a new one, which is typed twice, and gets the refusals and warnings of app::CheckNewPassphrase.
 absl::StatusOr<std::string> NewPassphrase(const Console& console, const std::string& of,
                                           const std::string& file,
                                           const std::string& option = "--passphrase-file");

@@ -1,5 +1,6 @@
 symbolon_room(office
               COLD answers certificate connectors format0 national notices pictures undo waiting wallet
+                   passphrase_forms.cc passphrase_lock.cc
                    changes/change_records.cc publish/continued_source.cc publish/propose.cc publish/remembered.cc
                    registering/record_reporter.cc
                    vault/maintenance/merge.cc vault/maintenance/migration.cc vault/maintenance/rekeying.cc

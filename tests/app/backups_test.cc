@@ -33,5 +33,57 @@ TEST_F(Restoring, ADamagedBackupReplacesNothingAndLeavesNoCopy) {
   EXPECT_EQ(Statuses(Papers{paper}), "v");
 }
 
+TEST_F(Restoring, AVaultGetsAPassphraseAgainOrItsLossIsNamed) {
+  UseNewVault();
+  Add(Born("Okafor, Ada"));
+  const auto restore = [&](const std::string& backup, const AskPassphrase& new_passphrase) {
+    vault_->UseProfile(vault_->profile());
+    for (const char* const ending : {"", "-wal", "-shm"})
+      std::filesystem::remove(Folder() / fmt::format("records.vault{}", ending));
+    return Heard(
+        PlaceBackup{.backup = backup, .backup_passphrase = Passphrase, .new_passphrase = new_passphrase});
+  };
+  const auto doctor_remarks = [&] {
+    const RunCheckup::Reply checkup = Do(RunCheckup());
+    EXPECT_EQ(std::ranges::count(checkup.faults, "passphrase_lost", &RunCheckup::Finding::reason), 0);
+    return std::ranges::count(checkup.warnings, "passphrase_lost", &RunCheckup::Finding::reason) == 1;
+  };
+  const std::string unlocked = BackUp();
+  Do(SetVaultPassphrase{.new_passphrase = Passphrase});
+  const std::string locked = BackUp();
+
+  EXPECT_THAT(restore(locked, nullptr), HasSubstr("the vault had a passphrase"));
+  Do(FinishRestore());
+  EXPECT_TRUE(doctor_remarks());
+  const std::string after_loss = BackUp();
+  Do(SetVaultPassphrase{.remove = true});
+  EXPECT_FALSE(doctor_remarks());
+
+  for (const std::string& backup : {locked, after_loss}) {
+    EXPECT_THAT(restore(backup, [] { return "some other words "; }), testing::Not(HasSubstr("warning")));
+    EXPECT_FALSE(std::filesystem::exists(Folder() / "records.vault.key"));
+    EXPECT_EQ(Outcome(FinishRestore()), "passphrase_needed");
+    ASSERT_EQ(vault_->command().Unlock([] { return "some other words"; }), absl::OkStatus());
+    Do(FinishRestore());
+    EXPECT_FALSE(doctor_remarks());
+  }
+  EXPECT_THAT(restore(unlocked, Passphrase), testing::Not(HasSubstr("warning")));
+  EXPECT_EQ(Outcome(FinishRestore()), "done");
+}
+
+TEST(NewPassphrase, OneThatWasAcceptedGetsAWarningAtMost) {
+  const auto check = [](const std::string& passphrase) {
+    std::string said;
+    const absl::Status status =
+        CheckNewPassphrase(passphrase, [&](const std::string& text) { said += text; });
+    return status.ok() ? said : ReasonOf(status);
+  };
+  EXPECT_EQ(check("twelve signs"), "");
+  EXPECT_EQ(check("eleven sign"), "short_passphrase");
+  for (const char* const few : {"กขคง", "eleven sign ", "\uFEFFnine sign", "            "})
+    EXPECT_THAT(check(few), HasSubstr("warning: the passphrase has fewer than 12 characters")) << few;
+  EXPECT_THAT(check("caf\xE9 au lait, twice"), HasSubstr("neither UTF-8 nor UTF-16"));
+}
+
 }  // namespace
 }  // namespace symbolon::app::walk

@@ -2,9 +2,17 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sys/stat.h>
+#include <unistd.h>
 
+#include <array>
 #include <filesystem>
+#include <fstream>
+#include <map>
+#include <thread>
 
+#include "base/error_reason.h"
+#include "cli/secretbox_stream.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::cli {
@@ -36,6 +44,19 @@ class BackupTest : public testing::Test {
     ASSERT_TRUE(files::WriteFileAtomically(folder_ / name, content, mode).ok());
   }
 
+  void Link(const std::string& name, const fs::path& target) { fs::create_symlink(target, folder_ / name); }
+  // Returns "saved", or why it is left out, for each path below AGENCY.
+  std::map<std::string, std::string> Selected() const {
+    const BackupSelection selection = SelectForBackup({folder_ / "AGENCY"}, "").value();
+    const auto below = [&](const fs::path& path) {
+      return path.lexically_relative(folder_ / "AGENCY").string();
+    };
+    std::map<std::string, std::string> found;
+    for (const auto& file : selection.files) found[below(file.path)] = "saved";
+    for (const auto& [path, why] : selection.left_out) found[below(path)] = why.reason;
+    return found;
+  }
+
   fs::path folder_;
 };
 
@@ -61,6 +82,151 @@ TEST_F(BackupTest, KeysAndConfigurationComeBackAndNothingElse) {
 
 TEST_F(BackupTest, ADataFolderIsRefused) {
   EXPECT_FALSE(WriteBackup({folder_ / "AGENCY/node/data"}, folder_ / "backup", kPassphrase).ok());
+}
+
+TEST_F(BackupTest, WhatIsBehindLinksIsSavedOrNamed) {
+  for (const char* const name : {"disk/batch.key", "disk/records.vault", "disk/records.vault.key",
+                                 "other/data/MARK", "other/data/log/1.sst"})
+    Write(name, "secret", 0600);
+  fs::create_directory(folder_ / "AGENCY/mount");
+  ASSERT_EQ(mkfifo((folder_ / "AGENCY/pipe").c_str(), 0600), 0);
+  ASSERT_EQ(mknod((folder_ / "AGENCY/socket").c_str(), S_IFSOCK | 0600, 0), 0);
+  Write("disk/image", "", 0600);
+  fs::resize_file(folder_ / "disk/image", kMaxSavedFileBytes + 1);
+  Link("disk/back", "../AGENCY");
+  for (const auto& [name, target] : std::map<std::string, fs::path>{{"registrar", folder_ / "disk"},
+                                                                    {"alias", "registrar"},
+                                                                    {"key", "../disk/batch.key"},
+                                                                    {"copy", "../disk/records.vault"},
+                                                                    {"data", "../other/data"},
+                                                                    {"entries", "../other/data/log"},
+                                                                    {"table", "../other/data/log/1.sst"},
+                                                                    {"gone", "nowhere"},
+                                                                    {"self", "self"},
+                                                                    {"here", "."},
+                                                                    {"root", "/"},
+                                                                    {"device", "/dev/null"}})
+    Link("AGENCY/" + name, target);
+  std::map<std::string, std::string> expected = {
+      {"node/node.toml", "saved"},  {"node/log.key", "saved"},  {"node/symbolond.log", "log"},
+      {"node/data", "data_folder"}, {"key", "saved"},           {"copy", "vault"},
+      {"data", "data_folder"},      {"entries", "data_folder"}, {"table", "data_folder"},
+      {"gone", "broken_link"},      {"self", "link_loop"},      {"here", "link_loop"},
+      {"root", "link_loop"},        {"device", "special_file"}, {"pipe", "special_file"},
+      {"socket", "special_file"},   {"mount", "empty_folder"}};
+  for (const std::string link : {"registrar/", "alias/"}) {
+    expected.insert({{link + "batch.key", "saved"},
+                     {link + "records.vault", "vault"},
+                     {link + "records.vault.key", "vault"},
+                     {link + "back", "link_loop"},
+                     {link + "image", "too_large"}});
+  }
+  EXPECT_EQ(Selected(), expected);
+}
+
+TEST_F(BackupTest, FoldersThatAllLinkToEachOtherComeToAnEnd) {
+  constexpr int kFolders = 12;
+  for (int i = 0; i < kFolders; ++i) {
+    const std::string name = "AGENCY/" + std::to_string(i) + "/";
+    Write(name + "key", "secret", 0600);
+    for (int other = 0; other < kFolders; ++other)
+      Link(name + std::to_string(other), "../" + std::to_string(other));
+  }
+  auto selected = Selected();
+  for (int i = 0; i < kFolders; ++i) EXPECT_EQ(selected[std::to_string(i) + "/key"], "saved");
+  EXPECT_THAT(selected, testing::Contains(testing::Pair(testing::_, "repeated")));
+}
+
+TEST_F(BackupTest, AnUnreadableFileFailsItUnlessOnlyALinkedFolderHasIt) {
+  Write("disk/batch.key", "secret", 0);
+  Write("AGENCY/node/tls.key", "secret", 0);
+  fs::create_directory(folder_ / "disk/lost+found");
+  fs::permissions(folder_ / "disk/lost+found", fs::perms::none);
+  Link("AGENCY/registrar", "../disk");
+  fs::permissions(folder_, fs::perms::all);
+  constexpr uid_t kNobody = 65534;
+  const uid_t user = geteuid();
+  ASSERT_EQ(seteuid(user == 0 ? kNobody : user), 0);  // Root reads everything.
+  auto selected = Selected();
+  const absl::Status written =
+      WriteBackup({folder_ / "AGENCY/node/tls.key"}, folder_ / "backup", kPassphrase).status();
+  ASSERT_EQ(seteuid(user), 0);
+  fs::remove(folder_ / "disk/lost+found");
+  EXPECT_EQ(selected["registrar/batch.key"], "unreadable");
+  EXPECT_EQ(selected["registrar/lost+found"], "unreadable");
+  EXPECT_EQ(selected["node/tls.key"], "saved");
+  EXPECT_TRUE(absl::IsPermissionDenied(written)) << written;
+  EXPECT_FALSE(fs::exists(folder_ / "backup") || fs::exists(folder_ / "backup.unfinished"));
+}
+
+TEST_F(BackupTest, NoEmptyOneIsWritten) {
+  fs::create_directory(folder_ / "mount");
+  const absl::Status status =
+      WriteBackup({folder_ / "mount"}, folder_ / "mount/backup", kPassphrase).status();
+  EXPECT_EQ(ReasonOf(status), "empty_backup");
+  EXPECT_THAT(std::string(status.message()), testing::HasSubstr("mount: an empty folder"));
+  EXPECT_TRUE(fs::is_empty(folder_ / "mount"));
+}
+
+TEST_F(BackupTest, LinkedKeysComeBackAsFilesAndTheBackupDoesNotHoldItself) {
+  Bytes large(700'001, '\0');
+  randombytes_buf(large.data(), large.size());
+  Write("disk/large", large, 0640);
+  Write("keys/backup.unfinished", "of a killed backup", 0600);
+  Link("keys/registrar", "../disk");
+  const fs::path keys = folder_ / "keys", backup = keys / "backup", there = folder_ / "there";
+  ASSERT_EQ(WriteBackup({keys, keys / "registrar"}, backup, "\uFEFFa long passphrase ").status(),
+            absl::OkStatus());
+  const fs::path restored = there / keys.relative_path() / "registrar/large";
+  EXPECT_THAT(RestoreBackup(backup, there, kPassphrase).value(), testing::ElementsAre(restored));
+  EXPECT_TRUE(*files::ReadWholeFile(restored, 1 << 20) == large);
+
+  const Bytes whole = *files::ReadWholeFile(backup, 1 << 20);
+  for (const Bytes& damaged :
+       {whole.substr(0, whole.size() - 1), whole + "x", Bytes(whole).replace(500'000, 8, "damaged!")}) {
+    Write("damaged", damaged, 0600);
+    EXPECT_EQ(ReasonOf(RestoreBackup(folder_ / "damaged", folder_ / "new", kPassphrase).status()),
+              "wrong_passphrase");
+    EXPECT_FALSE(fs::exists(folder_ / "new"));
+  }
+}
+
+// The backup waits at the pipe, after it has written the other files.
+TEST_F(BackupTest, OneThatDoesNotReadBackIsNotMade) {
+  const fs::path pipe = folder_ / "pipe", backup = folder_ / "backup",
+                 unfinished = folder_ / "backup.unfinished";
+  ASSERT_EQ(mkfifo(pipe.c_str(), 0600), 0);
+  const std::jthread bad_disk([&] {
+    std::ofstream piped(pipe);
+    std::fstream(unfinished).seekp(-8, std::ios::end) << "damaged!";
+    piped << "secret";
+  });
+  const absl::Status status = WriteBackup({folder_ / "AGENCY", pipe}, backup, kPassphrase).status();
+  EXPECT_TRUE(absl::IsDataLoss(status)) << status;
+  EXPECT_FALSE(fs::exists(backup) || fs::exists(unfinished));
+}
+
+TEST(SecretboxStream, GivesLibsodiumsSecretboxForPiecesOfAnySize) {
+  const auto key = Secret<32>::Random();
+  const std::array<unsigned char, crypto_secretbox_NONCEBYTES> nonce{};
+  Bytes plain(1000, '\0'), box(plain.size() + crypto_secretbox_MACBYTES, '\0');
+  randombytes_buf(plain.data(), plain.size());
+  crypto_secretbox_easy(reinterpret_cast<unsigned char*>(box.data()), Data(plain), plain.size(), nonce.data(),
+                        key.data());
+  for (const size_t size : {1, 31, 32, 33, 64, 65, 999, 1000}) {
+    SecretboxStream sealing(key), opening(key);
+    Bytes sealed, opened;
+    for (size_t at = 0; at < plain.size(); at += size) {
+      Bytes piece = plain.substr(at, size);
+      sealing.Encrypt(piece);
+      sealed += piece;
+      opening.Decrypt(piece);
+      opened += piece;
+    }
+    EXPECT_EQ(sealing.Tag() + sealed, box) << size;
+    EXPECT_EQ(opened, plain) << size;
+    EXPECT_TRUE(opening.HasTag(box.substr(0, crypto_secretbox_MACBYTES))) << size;
+  }
 }
 
 }  // namespace

@@ -50,4 +50,19 @@ def lost_data(night):
     night.ask('network up network')
 
 
-JOBS = [full_output, two_values, unreachable_address, empty_backup, unchecked_nodes, lost_data]
+def empty_key_backup(night):
+    pathlib.Path('new/mount').mkdir()
+    night.step('empty_key_backup', 'node backup new/mount --out new/keys --passphrase-file passphrase', only=[],
+               expected={'exit': 2})
+
+
+def restored_lock(night):
+    folder = pathlib.Path(jobs.LOCKED.split()[-1]).parent
+    night.must(f'records backup --out new/locked --backup-passphrase-file passphrase --passphrase-file passphrase {jobs.LOCKED}')
+    for name, unlock, expected in ('restored_key_file', '', None), ('restored_lock', '--passphrase-file passphrase', {'exit': 2}):
+        write(folder / f'{name}.toml', f'vault = "{name}.vault"\n' + read(folder / 'client.toml'))
+        night.must(f'records restore new/locked --backup-passphrase-file passphrase {unlock} --profile {folder}/{name}.toml')
+        night.step(name, f'records list --profile {folder}/{name}.toml', only=[], expected=expected)
+
+
+JOBS = [full_output, two_values, unreachable_address, empty_backup, unchecked_nodes, lost_data, empty_key_backup, restored_lock]

@@ -5,6 +5,7 @@
 
 #include <csignal>
 #include <filesystem>
+#include <fstream>
 
 #include "base/error_reason.h"
 #include "files/atomic_file.h"
@@ -42,12 +43,24 @@ class VaultBackup : public testing::Test {
   absl::StatusOr<std::unique_ptr<Vault>> Unpack(ByteView content, const char* passphrase = kBackupWords) {
     EXPECT_EQ(files::WriteFileAtomically(File(), content), absl::OkStatus());
     std::filesystem::remove(folder_ + "/restored");
-    return UnpackBackup(File(), {"", [=] { return passphrase; }}, folder_ + "/restored");
+    auto unpacked = UnpackBackup(File(), {"", [=] { return passphrase; }}, folder_ + "/restored");
+    if (!unpacked.ok()) return unpacked.status();
+    had_passphrase_ = unpacked->had_passphrase;
+    return std::move(unpacked->vault);
+  }
+  Bytes BackUpAsReleased() {
+    const std::string copy = folder_ + "/copy";
+    std::filesystem::remove(copy);
+    EXPECT_EQ(database_->Execute("VACUUM INTO '" + copy + "'"), absl::OkStatus());
+    EXPECT_EQ(Settings(**OpenSqlite(copy, false)).Set("key", *vault_->key().LockWithPassphrase(kBackupWords)),
+              absl::OkStatus());
+    return Content(copy);
   }
 
   std::string folder_ = testing::TempDir() + "symbolon-backup-XXXXXX";
   std::unique_ptr<Vault> vault_;
   std::unique_ptr<Database> database_;
+  bool had_passphrase_ = false;
 };
 
 TEST_F(VaultBackup, ShowsOnlyItsFormatAndSize) {
@@ -92,12 +105,38 @@ TEST_F(VaultBackup, ARestoredVaultKnowsThatItsBackupSucceeded) {
 }
 
 TEST_F(VaultBackup, OneInTheReleasedFormOpens) {
-  const std::string copy = folder_ + "/copy";
-  ASSERT_EQ(database_->Execute("VACUUM INTO '" + copy + "'"), absl::OkStatus());
-  ASSERT_EQ(Settings(**OpenSqlite(copy, false)).Set("key", *vault_->key().LockWithPassphrase(kBackupWords)),
-            absl::OkStatus());
-  EXPECT_EQ(ReasonOf(Unpack(Content(copy), "another passphrase").status()), "wrong_passphrase");
-  EXPECT_TRUE(Unpack(Content(copy)).value()->key().IsSameAs(vault_->key()));
+  const Bytes released = BackUpAsReleased();
+  EXPECT_EQ(ReasonOf(Unpack(released, "another passphrase").status()), "wrong_passphrase");
+  EXPECT_TRUE(Unpack(released).value()->key().IsSameAs(vault_->key()));
+}
+
+TEST_F(VaultBackup, BothFormsTellWhetherTheVaultHadAPassphrase) {
+  const OfficeLog::As as(vault_->log(), {SystemUser()});
+  const auto expect = [&](bool had_passphrase) {
+    for (const Bytes& backup : {BackUp(), BackUpAsReleased()}) {
+      ASSERT_EQ(Unpack(backup).status(), absl::OkStatus());
+      EXPECT_EQ(had_passphrase_, had_passphrase);
+    }
+  };
+  expect(false);
+  ASSERT_EQ(vault_->backups().ChangeLock("the vault's own words", folder_ + "/key"), absl::OkStatus());
+  ASSERT_EQ(vault_->log().Note({Act::kChangeLock, {}, "new key"}), absl::OkStatus());
+  expect(true);
+  ASSERT_EQ(vault_->backups().ChangeLock("", folder_ + "/key"), absl::OkStatus());
+  expect(false);
+}
+
+TEST_F(VaultBackup, OneThatDoesNotReadBackIsNotMade) {
+  for (const size_t at : {kBackupLabelBytes, kBackupHeadBytes + kBackupChunkBytes, 3 * kBackupChunkBytes}) {
+    {
+      EncryptedWriter out(File());
+      ASSERT_EQ(out.Begin("symbolon/vaultbackup/v1", kBackupWords), absl::OkStatus());
+      ASSERT_EQ(out.Append(Bytes(150'000, 'a')), absl::OkStatus());
+      std::fstream(File() + ".unfinished").seekp(static_cast<std::streamoff>(at)) << "a bad sector";
+      EXPECT_TRUE(absl::IsDataLoss(out.Finish())) << at;
+    }
+    EXPECT_TRUE(std::filesystem::is_empty(folder_ + "/out"));
+  }
 }
 
 // With so small a cache, SQLite reads pages of the copy again and rewrites them, as it does in a large vault.

@@ -42,11 +42,37 @@ absl::StatusOr<bool> IsEmptyVault(const ClientProfile& profile, const AskPassphr
   return next == office::kFirstRecord && !has_clerks;
 }
 
-// The copy opens with the backup's passphrase, and from then on with the key file.
-absl::Status AdoptBackup(Context& context, const PlaceBackup& request, const std::string& file) {
+struct RestoredLock {
+  bool has_passphrase = false;
+  std::string warning{};
+};
+
+// A job that has no passphrase to give must not lose its restore.
+absl::StatusOr<RestoredLock> LockAgain(office::Vault& vault, const AskPassphrase& ask,
+                                       const std::string& key_file) {
+  absl::StatusOr<std::string> passphrase =
+      ask ? ask() : WithReason(absl::FailedPreconditionError("none was given"), "passphrase_needed");
+  if (passphrase.ok()) {
+    const WipeOnExit wipe(*passphrase);
+    RETURN_IF_ERROR(vault.backups().ChangeLock(*passphrase, key_file));
+    return RestoredLock{true};
+  }
+  if (ReasonOf(passphrase.status()) != "passphrase_needed") return passphrase.status();
+  RETURN_IF_ERROR(vault.backups().ChangeLock("", key_file));
+  RETURN_IF_ERROR(vault.backups().NotePassphraseLost());
+  return RestoredLock{
+      false,
+      fmt::format("warning: the vault had a passphrase, but now opens without one, for whoever has {}. Run "
+                  "`symbolon records passphrase`. The restore could not set one: {}",
+                  key_file, std::string(passphrase.status().message()))};
+}
+
+// The copy opens with the backup's passphrase, and from then on with the kind of lock that the vault had.
+absl::StatusOr<RestoredLock> AdoptBackup(Context& context, const PlaceBackup& request,
+                                         const std::string& file) {
   const office::Opener opener = OpenerOf(context.profile(), request.backup_passphrase);
-  ASSIGN_OR_RETURN(const auto opened, office::UnpackBackup(request.backup, opener, file));
-  office::Vault& vault = *opened;
+  ASSIGN_OR_RETURN(const office::VaultOfBackup opened, office::UnpackBackup(request.backup, opener, file));
+  office::Vault& vault = *opened.vault;
   office::Actor actor = context.caller().actor();
   if (!request.clerk.empty()) {
     ASSIGN_OR_RETURN(std::string passphrase, request.clerk_passphrase());
@@ -56,7 +82,9 @@ absl::Status AdoptBackup(Context& context, const PlaceBackup& request, const std
   }
   const office::OfficeLog::As acting(vault.log(), {actor});
   RETURN_IF_ERROR(vault.backups().NoteRestored());
-  return vault.backups().ChangeLock("", opener.key_file);
+  if (opened.had_passphrase) return LockAgain(vault, request.new_passphrase, opener.key_file);
+  RETURN_IF_ERROR(vault.backups().ChangeLock("", opener.key_file));
+  return RestoredLock();
 }
 
 // The events are in the order of the ledger.
@@ -146,9 +174,10 @@ absl::StatusOr<Done> PlaceBackup::Run(Context& context) const {
       std::filesystem::remove(unfinished + ending, error);
   };
   remove_unfinished();  // A restore may have been killed.
-  if (absl::Status opened = AdoptBackup(context, *this, unfinished); !opened.ok()) {
+  const absl::StatusOr<RestoredLock> lock = AdoptBackup(context, *this, unfinished);
+  if (!lock.ok()) {
     remove_unfinished();
-    if (!absl::IsDataLoss(opened)) return opened;
+    if (!absl::IsDataLoss(lock.status())) return lock.status();
     return absl::DataLossError(backup +
                                " is cut off or damaged, or is no backup: copy it again, or take another");
   }
@@ -160,6 +189,9 @@ absl::StatusOr<Done> PlaceBackup::Run(Context& context) const {
   std::filesystem::rename(unfinished, profile.vault_file, error);
   if (error) return absl::InternalError(fmt::format("renaming {}: {}", unfinished, error.message()));
   RETURN_IF_ERROR(files::SyncDirectory(std::filesystem::absolute(profile.vault_file).parent_path().string()));
+  // ChangeLock has kept a copy.
+  if (lock->has_passphrase) std::filesystem::remove(OpenerOf(profile, nullptr).key_file, error);
+  if (!lock->warning.empty()) context.options().warn(lock->warning);
   return Done();
 }
 

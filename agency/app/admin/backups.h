@@ -27,6 +27,9 @@ struct PlaceBackup {
   // The clerk to log instead of the caller. The clerk is authenticated against the backup, since there is no vault yet.
   std::string clerk{};
   AskPassphrase clerk_passphrase{};
+  // Asked only if the vault had a passphrase. If this is null, or fails with the reason `passphrase_needed`, the vault
+  // gets a key file instead, and the caller a warning.
+  AskPassphrase new_passphrase{};
   using Reply = Done;
   absl::StatusOr<Reply> Run(Context& context) const;
 };

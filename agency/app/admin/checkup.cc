@@ -110,6 +110,12 @@ void CheckKeys(const ClientProfile& profile, const ledger::Trust& trust, Checkup
 }
 
 absl::Status CheckBackup(office::Vault& vault, Checkup& checkup) {
+  ASSIGN_OR_RETURN(const bool has_lost_passphrase, vault.backups().HasLostPassphrase());
+  if (has_lost_passphrase)
+    checkup.Warn(
+        "database", "passphrase_lost",
+        "The vault had a passphrase before its restore. Now its key file opens it.",
+        "symbolon records passphrase, or keep the key file with: symbolon records passphrase --remove");
   ASSIGN_OR_RETURN(const RecordId next_id, vault.records().NextId());
   if (vault.is_on_server() || next_id == office::kFirstRecord) return absl::OkStatus();
   checkup.Covers("backup");

@@ -102,14 +102,15 @@ absl::StatusOr<StaffName> ChangeOwnPassphrase::Run(Context& context) const {
   const office::Actor& caller = context.caller().actor();
   if (caller.stamp.empty())
     return office::LogInNeeded("say whose passphrase it is: log in with --clerk NAME");
-  RETURN_IF_ERROR(CheckNewPassphrase(next));
+  // A command has shown the warnings when it read the passphrase.
+  const bool is_command = context.caller().channel() == Channel::kTerminal;
+  RETURN_IF_ERROR(CheckNewPassphrase(next, is_command ? Note(NoNote) : context.options().warn));
   RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
   office::Staff staff(context.vault());
   ASSIGN_OR_RETURN(const office::StaffMember own, staff.Get(caller.name));
   RETURN_IF_ERROR(office::CheckHasPassphrase(own));
   // A command has just logged in. At a desk, somebody else may have found the session open.
-  if (context.caller().channel() != Channel::kTerminal)
-    RETURN_IF_ERROR(staff.LogIn(caller.name, present, NowMs()).status());
+  if (!is_command) RETURN_IF_ERROR(staff.LogIn(caller.name, present, NowMs()).status());
   RETURN_IF_ERROR(staff.SetPassphrase(caller.name, next));
   return Reply{caller.name};
 }

@@ -8,6 +8,7 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/national/sessions.h"
+#include "office/passphrase_forms.h"
 #include "office/vault/staff/staff.h"
 
 namespace symbolon::app {
@@ -25,14 +26,27 @@ AskPassphrase PassphraseInFile(const std::string& file) {
     constexpr size_t kMaxPassphraseBytes = 1024;
     absl::StatusOr<std::string> text = files::ReadWholeFile(file, kMaxPassphraseBytes);
     if (!text.ok()) return WithReason(text.status(), "passphrase_needed");
-    text->resize(std::min(text->find_first_of("\r\n"), text->size()));
-    return text;
+    return office::PassphraseOfFile(*std::move(text));
   };
 }
 
-absl::Status CheckNewPassphrase(std::string_view passphrase) {
+absl::Status CheckNewPassphrase(std::string_view passphrase, const Note& warn) {
   constexpr size_t kMinPassphrase = 12;
-  if (passphrase.size() >= kMinPassphrase) return absl::OkStatus();
+  const office::PassphraseForms forms(passphrase);
+  if (forms.characters() >= kMinPassphrase || forms.bytes().size() >= kMinPassphrase) {
+    if (forms.characters() < kMinPassphrase) {
+      warn(fmt::format(
+          "warning: the passphrase has fewer than {} characters, so it can be guessed. Choose a longer one",
+          kMinPassphrase));
+    }
+    if (!forms.is_unicode()) {
+      warn(
+          "warning: the passphrase is neither UTF-8 nor UTF-16. Unless it is Windows-1252, typing its words "
+          "will not "
+          "work. Save it as UTF-8, or keep a copy of its file");
+    }
+    return absl::OkStatus();
+  }
   return WithReason(
       absl::InvalidArgumentError(fmt::format(
           "the passphrase needs at least {} characters: a shorter one can be guessed", kMinPassphrase)),

@@ -51,8 +51,9 @@ using AskPassphrase = std::function<absl::StatusOr<std::string>()>;
 // Returns a callback that reads the first line of `file`. Its errors have the reason `passphrase_needed`.
 AskPassphrase PassphraseInFile(const std::string& file);
 
-// Refuses a passphrase that is too short, with the reason `short_passphrase`.
-absl::Status CheckNewPassphrase(std::string_view passphrase);
+// Refuses a passphrase that is too short, with the reason `short_passphrase`. It only warns if earlier releases, which
+// counted bytes, have accepted it. It also warns if typing the words may not give the same passphrase.
+absl::Status CheckNewPassphrase(std::string_view passphrase, const Note& warn);
 
 // What a front end adds to any request: the caller's reason, and the ways to reach the caller while the operation runs.
 struct CallOptions {

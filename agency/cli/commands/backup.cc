@@ -20,10 +20,19 @@ struct BackupOptions {
 absl::StatusOr<ExitCode> Backup(const Console& console, const BackupOptions& o) {
   ASSIGN_OR_RETURN(std::string passphrase, NewPassphrase(console, "backup", o.passphrase_file));
   const WipeOnExit wipe(passphrase);
-  ASSIGN_OR_RETURN(const std::vector<std::string> files, WriteBackup(o.paths, o.backup, passphrase));
-  console.Good(fmt::format("{} files in {}:", files.size(), o.backup));
-  for (const std::string& name : files) console.Line("  " + name);
-  console.Object({{"ok", true}, {"backup", o.backup}, {"files", files}});
+  ASSIGN_OR_RETURN(const BackupSelection saved, WriteBackup(o.paths, o.backup, passphrase));
+  console.Good(fmt::format("{} files in {}:", saved.files.size(), o.backup));
+  Json files = Json::array(), left_out = Json::array();
+  for (const BackupSelection::File& file : saved.files) {
+    console.Line("  " + file.name);
+    files.push_back(file.name);
+  }
+  for (const auto& [path, why] : saved.left_out) {
+    const std::string text = fmt::format("left out {}: {}", path, why.text);
+    why.is_usual ? console.Line(text) : Remark("warning: " + text);
+    left_out.push_back({{"path", path}, {"reason", why.reason}});
+  }
+  console.Object({{"ok", true}, {"backup", o.backup}, {"files", files}, {"left_out", left_out}});
   return kOk;
 }
 
@@ -43,7 +52,10 @@ absl::StatusOr<ExitCode> Restore(const Console& console, const BackupOptions& o)
 void AddBackup(CLI::App& node, Context& context) {
   auto o = std::make_shared<BackupOptions>();
   CLI::App* backup = node.add_subcommand("backup", "Save keys and configuration in one encrypted file");
-  backup->add_option("PATH", o->paths, "Files and directories; data directories, vaults and logs are skipped")
+  backup
+      ->add_option(
+          "PATH", o->paths,
+          "Files and directories; links are followed, and data directories, vaults and logs are left out")
       ->required();
   backup->add_option("--out", o->backup, "File to write")->required();
   OnRun(backup, context, [=](const Console& console) { return Backup(console, *o); });

@@ -4,8 +4,10 @@
 
 #include "app/admin/backups.h"
 #include "base/error_reason.h"
+#include "base/secret.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
+#include "cli/confirm.h"
 #include "cli/passphrase.h"
 #include "cli/replies.h"
 #include "office/model/recovery.h"
@@ -76,20 +78,50 @@ void PrintRestoredVault(const Console& console, const app::FinishRestore::Reply&
   PrintRecoveryTasks(console, reply);
 }
 
-absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) {
-  if (!o.request.database || !o.backup.empty()) {
-    const app::PlaceBackup place{
-        o.request.database ? "" : o.backup,  // asking for both is refused like asking for neither
-        [&] {
-          return AskPassphrase(console, "backup", o.backup_passphrase_file, "--backup-passphrase-file");
-        },
-        o.office.clerk,
-        [&] {
-          return AskPassphrase(console, "clerk", o.office.clerk_passphrase_file, "--clerk-passphrase-file");
-        }};
-    RETURN_IF_ERROR(Session(console, {o.office.profile, o.office.passphrase_file}).Call(place).status());
+// Returns the passphrase that the vault has got, or an empty text.
+absl::StatusOr<std::string> PlaceBackupFile(const Console& console, const VaultOptions& o) {
+  const std::string& file = o.office.passphrase_file;
+  std::string passphrase;
+  bool was_asked = false;
+  const app::PlaceBackup place{
+      o.request.database ? "" : o.backup,  // asking for both is refused like asking for neither
+      [&] { return AskPassphrase(console, "backup", o.backup_passphrase_file, "--backup-passphrase-file"); },
+      o.office.clerk,
+      [&] {
+        return AskPassphrase(console, "clerk", o.office.clerk_passphrase_file, "--clerk-passphrase-file");
+      },
+      [&]() -> absl::StatusOr<std::string> {
+        was_asked = true;
+        const bool is_typed = file.empty() && IsPersonThere(console);
+        if (is_typed) console.Note("The vault had a passphrase. Type it, or a new one.");
+        absl::StatusOr<std::string> given = NewPassphrase(console, "restored vault", file);
+        if (given.ok()) passphrase = *given;
+        // A person can try again. A job goes on.
+        if (given.ok() || is_typed) return given;
+        return WithReason(absl::FailedPreconditionError(given.status().message()), "passphrase_needed");
+      }};
+  const OfficeOptions as_system_user{o.office.profile, file};
+  RETURN_IF_ERROR(Session(console, as_system_user).Call(place).status());
+  if (!was_asked && !file.empty()) {
+    Remark(
+        "warning: the vault had no passphrase when it was backed up, and has none now. To set one, run "
+        "`symbolon records passphrase`");
   }
-  return CallAndPrint(console, o.office, o.request, PrintRestoredVault);
+  return passphrase;
+}
+
+absl::StatusOr<ExitCode> Restore(const Console& console, const VaultOptions& o) {
+  ASSIGN_OR_RETURN(std::string passphrase,
+                   !o.request.database || !o.backup.empty() ? PlaceBackupFile(console, o) : std::string());
+  const WipeOnExit wipe(passphrase);
+  Session session(console, o.office);
+  // Nobody should type it a third time, and a pipe gives it only once.
+  if (!passphrase.empty()) RETURN_IF_ERROR(session.application().Unlock([&] { return passphrase; }));
+  ASSIGN_OR_RETURN(const app::FinishRestore::Reply reply, session.Call(o.request));
+  PrintRestoredVault(console, reply);
+  if (!passphrase.empty()) console.Good("the vault opens with the passphrase");
+  console.Object(app::ReplyJson(reply));
+  return app::ExitCodeOfReply(reply);
 }
 
 void PrintFormerKeyFiles(const Console& console, const std::vector<std::string>& files) {
@@ -162,6 +194,10 @@ void AddVault(CLI::App& records, Context& context) {
   restore->add_option("--backup-passphrase-file", o->backup_passphrase_file,
                       "File whose first line is the backup's passphrase (default: asks)");
   AddOfficeOptions(*restore, o->office);
+  restore->get_option("--passphrase-file")
+      ->description(
+          "File whose first line is the vault's passphrase, which a backup's vault gets if it had one "
+          "(default: asks)");
   OnRun(restore, context, [=](const Console& console) { return Restore(console, *o); });
 
   auto& lock = AddOperation<app::SetVaultPassphrase>(

@@ -8,10 +8,10 @@
 #include "base/ed25519.h"
 #include "base/encoding.h"
 #include "base/error_reason.h"
-#include "base/passphrase_key.h"
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
+#include "office/passphrase_lock.h"
 
 namespace symbolon::office {
 namespace {
@@ -124,34 +124,36 @@ absl::StatusOr<Bytes> VaultKey::LockWithFile(const std::string& key_file) const 
 }
 
 absl::StatusOr<Bytes> VaultKey::LockWithPassphrase(ByteView passphrase) const {
-  const auto salt = Secret<kPassphraseSaltBytes>::Random();
-  ASSIGN_OR_RETURN(const Secret<32> outer, KeyFromPassphrase(passphrase, salt.view()));
-  return Writer().U8(kPassphrase).Raw(salt.view()).Raw(SealedWith(outer, "")).Take();
+  ASSIGN_OR_RETURN(const SaltedKey outer, NewPassphraseKey(passphrase));
+  return Writer().U8(kPassphrase).Raw(outer.salt).Raw(SealedWith(outer.key, "")).Take();
 }
 
 absl::StatusOr<VaultKey> VaultKey::Unlock(ByteView locked, const Opener& opener) {
   Reader in(locked, "key of the vault");
-  const uint8_t lock = in.U8("lock");
-  absl::Status wrong;
-  Secret<32> outer;
-  if (lock == kPassphrase) {
-    const ByteView salt = in.Raw(kPassphraseSaltBytes, "salt");
+  const bool has_passphrase = in.U8("lock") == kPassphrase;
+  const ByteView salt = in.Raw(has_passphrase ? kPassphraseSaltBytes : 0, "salt");
+  const ByteView sealed = in.Raw(in.remaining(), "key");
+  std::optional<VaultKey> key;
+  const auto opens = [&](const Secret<32>& outer) -> absl::StatusOr<bool> {
+    key = From(UnsealBytes(outer, "", sealed));
+    return key.has_value();
+  };
+  if (has_passphrase) {
     RETURN_IF_ERROR(in.status());
     ASSIGN_OR_RETURN(std::string passphrase, opener.ask_passphrase());
     const WipeOnExit wipe(passphrase);
-    ASSIGN_OR_RETURN(outer, KeyFromPassphrase(passphrase, salt));
-    wrong =
-        WithReason(absl::InvalidArgumentError("this is not the passphrase of the vault"), "wrong_passphrase");
-  } else {
-    ASSIGN_OR_RETURN(outer, FromKeyFile(opener.key_file));
-    wrong = absl::InvalidArgumentError(
-        opener.key_file +
-        " is the key of another vault: put back the one that was beside this vault. A database from before a "
-        "new key or passphrase needs the key file of that time");
+    RETURN_IF_ERROR(TryPassphraseKeys(passphrase, salt, opens).status());
+    if (key) return *std::move(key);
+    return WithReason(absl::InvalidArgumentError("this is not the passphrase of the vault"),
+                      "wrong_passphrase");
   }
-  std::optional<VaultKey> key = From(UnsealBytes(outer, "", in.Raw(in.remaining(), "key")));
-  if (!key) return wrong;
-  return *std::move(key);
+  ASSIGN_OR_RETURN(const Secret<32> outer, FromKeyFile(opener.key_file));
+  RETURN_IF_ERROR(opens(outer).status());
+  if (key) return *std::move(key);
+  return absl::InvalidArgumentError(
+      opener.key_file +
+      " is the key of another vault: put back the one that was beside this vault. A database from before a "
+      "new key or passphrase needs the key file of that time");
 }
 
 std::optional<VaultKey> VaultKey::From(std::optional<Bytes> plain) {

@@ -14,8 +14,8 @@
 
 namespace symbolon::office {
 
-// Writes a copy of an SQLite database with its key, while others may go on changing it. No unencrypted byte reaches a disk.
-// It calls `before_copying` once the file has proved to be writable.
+// Writes a copy of an SQLite database with its key, while others may go on changing it. No unencrypted byte reaches a disk,
+// and the file is read back. It calls `before_copying` once the file has proved to be writable.
 absl::Status WriteBackupFile(Database& database, const VaultKey& key, uint64_t time_ms,
                              const std::string& file, ByteView passphrase,
                              const std::function<absl::Status()>& before_copying);

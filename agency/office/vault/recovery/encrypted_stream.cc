@@ -1,20 +1,17 @@
 #include "office/vault/recovery/encrypted_stream.h"
 
 #include <fcntl.h>
-#include <sys/file.h>
 
 #include <algorithm>
 #include <cerrno>
-#include <cstdio>
-#include <filesystem>
 #include <optional>
 
 #include "base/encoding.h"
 #include "base/error_reason.h"
-#include "base/passphrase_key.h"
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 #include "files/positioned_io.h"
+#include "office/passphrase_lock.h"
 
 namespace symbolon::office {
 namespace {
@@ -55,30 +52,22 @@ absl::Status DamagedStream(const std::string& file) {
 }  // namespace
 
 EncryptedWriter::~EncryptedWriter() {
-  if (out_.valid()) unlink(unfinished_.c_str());
   sodium_memzero(&state_, sizeof state_);
   for (StreamState& state : before_chunks_) sodium_memzero(&state, sizeof state);
   sodium_memzero(Resized(plain_, kPlainChunkBytes), kPlainChunkBytes);
 }
 
 absl::Status EncryptedWriter::Begin(ByteView label, ByteView passphrase) {
-  files::FileDescriptor out(open(unfinished_.c_str(), O_RDWR | O_CREAT | O_NOFOLLOW | O_CLOEXEC, 0600));
-  if (!out.valid()) return files::ErrnoStatus(errno, "creating", unfinished_);
-  if ((flock(out.get(), LOCK_EX | LOCK_NB) != 0 && errno == EWOULDBLOCK) || files::FileExists(file_))
-    return absl::UnavailableError(file_ + " is being written by another command: name another file");
-  out_ = std::move(out);
-  // A killed process may have left the file.
-  if (ftruncate(out_.get(), 0) != 0) return files::ErrnoStatus(errno, "emptying", unfinished_);
-  const auto salt = Secret<kPassphraseSaltBytes>::Random();
-  ASSIGN_OR_RETURN(const Secret<32> key, KeyFromPassphrase(passphrase, salt.view()));
+  RETURN_IF_ERROR(out_.Create());
+  ASSIGN_OR_RETURN(const SaltedKey made, NewPassphraseKey(passphrase));
   Bytes header;
-  crypto_secretstream_xchacha20poly1305_init_push(&state_, Resized(header, kStreamHeaderBytes), key.data());
+  crypto_secretstream_xchacha20poly1305_init_push(&state_, Resized(header, kStreamHeaderBytes),
+                                                  made.key.data());
   // An empty message comes first, so that damage to the content is not taken for a wrong passphrase.
   SealChunk(state_, "", kMoreChunks, sealed_);
-  const Bytes beginning = Writer().Label(label).Raw(salt.view()).Raw(header).Raw(sealed_).Take();
-  first_chunk_at_ = beginning.size();
+  beginning_ = Writer().Label(label).Raw(made.salt).Raw(header).Raw(sealed_).Take();
   plain_.reserve(kPlainChunkBytes);
-  return files::WriteAt(out_, 0, beginning, unfinished_);
+  return out_.Write(0, beginning_);
 }
 
 uint64_t EncryptedWriter::size() const {
@@ -96,11 +85,11 @@ absl::Status EncryptedWriter::Append(ByteView bytes) {
 }
 
 absl::Status EncryptedWriter::PushChunk(unsigned char tag) {
-  const uint64_t at = first_chunk_at_ + before_chunks_.size() * kSealedChunkBytes;
+  const uint64_t at = beginning_.size() + before_chunks_.size() * kSealedChunkBytes;
   before_chunks_.push_back(state_);
   SealChunk(state_, plain_, tag, sealed_);
   plain_.clear();
-  return files::WriteAt(out_, at, sealed_, unfinished_);
+  return out_.Write(at, sealed_);
 }
 
 // Both ends of a secretstream go through the same states, so the writer's state opens the chunk that it has sealed.
@@ -110,24 +99,33 @@ absl::StatusOr<Bytes> EncryptedWriter::ReadBack(uint64_t position, size_t size) 
   for (uint64_t chunk = position / kPlainChunkBytes, at = position % kPlainChunkBytes; found.size() < size;
        ++chunk, at = 0) {
     if (chunk == before_chunks_.size()) return found.append(plain_, at, size - found.size());
-    RETURN_IF_ERROR(files::ReadAt(out_, first_chunk_at_ + chunk * kSealedChunkBytes, kSealedChunkBytes,
-                                  sealed_, unfinished_));
+    RETURN_IF_ERROR(out_.Read(beginning_.size() + chunk * kSealedChunkBytes, kSealedChunkBytes, sealed_));
     StreamState state = before_chunks_.at(chunk);
     const bool is_intact = OpenChunk(state, sealed_, plain).has_value();
     sodium_memzero(&state, sizeof state);
-    if (!is_intact) return DamagedStream(unfinished_);
+    if (!is_intact) return DamagedStream(out_.path());
     found.append(plain, at, size - found.size());
   }
   return found;
 }
 
+// This goes through the states as a reader does, but need not make the key again. The last chunk is never a full one, so
+// added bytes spoil it.
+absl::Status EncryptedWriter::CheckWritten() {
+  RETURN_IF_ERROR(out_.Read(0, beginning_.size(), sealed_));
+  if (sealed_ != beginning_) return DamagedStream(out_.path());
+  state_ = before_chunks_.front();
+  for (size_t chunk = 0; chunk < before_chunks_.size(); ++chunk) {
+    RETURN_IF_ERROR(out_.Read(beginning_.size() + chunk * kSealedChunkBytes, kSealedChunkBytes, sealed_));
+    if (OpenChunk(state_, sealed_, plain_) != (chunk + 1 == before_chunks_.size() ? kLastChunk : kMoreChunks))
+      return DamagedStream(out_.path());
+  }
+  return absl::OkStatus();
+}
+
 absl::Status EncryptedWriter::Finish() {
   RETURN_IF_ERROR(PushChunk(kLastChunk));
-  if (fsync(out_.get()) != 0) return files::ErrnoStatus(errno, "syncing", unfinished_);
-  if (std::rename(unfinished_.c_str(), file_.c_str()) != 0)
-    return files::ErrnoStatus(errno, "renaming", unfinished_);
-  out_ = files::FileDescriptor();
-  return files::SyncDirectory(std::filesystem::absolute(file_).parent_path().string());
+  return out_.Finish([this] { return CheckWritten(); });
 }
 
 EncryptedReader::~EncryptedReader() {
@@ -146,9 +144,12 @@ absl::Status EncryptedReader::Begin(ByteView label, ByteView passphrase) {
   const ByteView header = beginning.Raw(kStreamHeaderBytes, "header");
   const ByteView empty = beginning.Raw(kChunkOverhead, "first message");
   if (!beginning.ok()) return DamagedStream(file_);
-  ASSIGN_OR_RETURN(const Secret<32> key, KeyFromPassphrase(passphrase, salt));
-  crypto_secretstream_xchacha20poly1305_init_pull(&state_, Data(header), key.data());
-  if (OpenChunk(state_, empty, plain_) == kMoreChunks) return absl::OkStatus();
+  const auto opens = [&](const Secret<32>& key) -> absl::StatusOr<bool> {
+    crypto_secretstream_xchacha20poly1305_init_pull(&state_, Data(header), key.data());
+    return OpenChunk(state_, empty, plain_) == kMoreChunks;
+  };
+  ASSIGN_OR_RETURN(const bool is_open, TryPassphraseKeys(passphrase, salt, opens));
+  if (is_open) return absl::OkStatus();
   return WithReason(
       absl::InvalidArgumentError(file_ + ": this is not its passphrase, or its first bytes are damaged"),
       "wrong_passphrase");

@@ -12,12 +12,13 @@
 
 #include "base/bytes.h"
 #include "files/file_descriptor.h"
+#include "files/unfinished_file.h"
 
 namespace symbolon::office {
 
 class EncryptedWriter {
  public:
-  explicit EncryptedWriter(std::string file) : file_(std::move(file)) {}
+  explicit EncryptedWriter(std::string file) : out_(std::move(file)) {}
   // Leaves nothing behind unless Finish has succeeded.
   ~EncryptedWriter();
 
@@ -28,15 +29,15 @@ class EncryptedWriter {
   uint64_t size() const;
   // Returns bytes that were appended before.
   absl::StatusOr<Bytes> ReadBack(uint64_t position, size_t size);
-  // Makes the file durable, and gives it its name.
+  // Makes the file durable, decrypts all of it from the disk, and only then gives it its name. DataLoss: it differs.
   absl::Status Finish();
 
  private:
   absl::Status PushChunk(unsigned char tag);
+  absl::Status CheckWritten();
 
-  const std::string file_, unfinished_ = file_ + ".unfinished";
-  files::FileDescriptor out_;
-  uint64_t first_chunk_at_ = 0;
+  files::UnfinishedFile out_;
+  Bytes beginning_;  // all that stands before the first chunk
   crypto_secretstream_xchacha20poly1305_state state_{};
   std::deque<crypto_secretstream_xchacha20poly1305_state> before_chunks_;  // for ReadBack
   Bytes plain_, sealed_;

@@ -9,6 +9,7 @@
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/vault/approvals/request_endings.h"
+#include "office/vault/base/unlock.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/records/causes.h"
@@ -21,6 +22,8 @@
 
 namespace symbolon::office {
 namespace {
+
+constexpr char kPassphraseLost[] = "passphrase lost";
 
 // Returns the ending that the file gets when it is retired, or nothing if it is missing. It depends on the content, so that no
 // other key is overwritten.
@@ -86,6 +89,18 @@ absl::Status VaultBackups::NoteRestored() {
   return transaction.Commit();
 }
 
+absl::Status VaultBackups::NotePassphraseLost() {
+  return Settings(database_).Set(kPassphraseLost, "");
+}
+
+// An earlier release leaves the setting when it sets a passphrase.
+absl::StatusOr<bool> VaultBackups::HasLostPassphrase() {
+  ASSIGN_OR_RETURN(const bool is_noted, Settings(database_).Has(kPassphraseLost));
+  if (!is_noted) return false;
+  ASSIGN_OR_RETURN(const Bytes lock, LockOfVault(database_));
+  return !VaultKey::NeedsPassphrase(lock);
+}
+
 absl::Status VaultBackups::RetireKeyFile(const std::string& key_file) {
   ASSIGN_OR_RETURN(const std::string ending, RetiredEnding(key_file, /*copies=*/true));
   return ending.empty() ? absl::OkStatus() : Settings(database_).Set("retired " + ending, "");
@@ -110,6 +125,7 @@ absl::Status VaultBackups::ChangeLock(ByteView passphrase, const std::string& ke
                                                           : vault_.key().LockWithPassphrase(passphrase));
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   RETURN_IF_ERROR(Settings(database_).Set("key", locked));
+  RETURN_IF_ERROR(Settings(database_).Remove(kPassphraseLost));
   RETURN_IF_ERROR(vault_.log().Add({Act::kChangeLock, {}, passphrase.empty() ? "key file" : "passphrase"}));
   if (!passphrase.empty()) RETURN_IF_ERROR(RetireKeyFile(key_file));
   RETURN_IF_ERROR(transaction.Commit());

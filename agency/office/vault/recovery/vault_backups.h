@@ -19,7 +19,7 @@ class VaultBackups {
 
   // Fails with FailedPrecondition for a vault on a database server, which makes its own backups.
   absl::Status CheckIsFile() const;
-  // Writes a copy that the passphrase encrypts whole. Fails with AlreadyExists rather than overwrite a file.
+  // Writes a copy that the passphrase encrypts whole, and reads it back. Fails with AlreadyExists rather than overwrite a file.
   absl::Status BackUp(const std::string& file, ByteView passphrase);
   // Returns when the last backup was written, or 0 if there was none.
   absl::StatusOr<uint64_t> LastBackupMs();
@@ -32,6 +32,9 @@ class VaultBackups {
   // Makes the vault open with this passphrase, or with the key file if the passphrase is empty. A key file that is no
   // longer needed is retired (see below), and never used again.
   absl::Status ChangeLock(ByteView passphrase, const std::string& key_file);
+  // Notes that a restore has put a key file in the place of a passphrase. The next ChangeLock ends that.
+  absl::Status NotePassphraseLost();
+  absl::StatusOr<bool> HasLostPassphrase();
   // Keeps a copy of the key file, if there is one, for earlier backups of the database. It needs a transaction.
   absl::Status RetireKeyFile(const std::string& key_file);
   // Returns the copies that RetireKeyFile has made and that are still beside the key file.

@@ -20,6 +20,7 @@
 #include "base/text_encoding.h"
 #include "client/profile/profile.h"
 #include "client/visible.h"
+#include "office/passphrase_forms.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/database/open_database.h"
 #include "office/vault/database/queries.h"
@@ -48,6 +49,19 @@ absl::StatusOr<std::string> HashOfPassphrase(std::string_view passphrase, bool i
     return absl::ResourceExhaustedError("64 MiB of memory are needed to hash a passphrase");
   }
   return std::string(hash.data());
+}
+
+// All forms are one attempt. A wrong passphrase takes equally long for every name, whether it has a costly hash, the cheap
+// one of a random passphrase, or none.
+bool IsPassphraseOf(const std::string& hash, std::string_view passphrase) {
+  const bool is_costly =
+      !hash.empty() && crypto_pwhash_str_needs_rehash(hash.c_str(), crypto_pwhash_OPSLIMIT_INTERACTIVE,
+                                                      crypto_pwhash_MEMLIMIT_INTERACTIVE) != 1;
+  PassphraseForms forms(passphrase);
+  return std::ranges::any_of(forms.All(/*with_rare=*/false), [&](const std::string& form) {
+    if (!is_costly) HashOfPassphrase(form).IgnoreError();
+    return !hash.empty() && crypto_pwhash_str_verify(hash.c_str(), form.data(), form.size()) == 0;
+  });
 }
 
 std::string NewStamp() {
@@ -290,7 +304,7 @@ absl::Status Staff::Change(const std::string& name, const std::function<absl::St
 }
 
 absl::Status Staff::Add(const Actor& person, std::string_view passphrase) {
-  ASSIGN_OR_RETURN(std::string hash, HashOfPassphrase(passphrase));
+  ASSIGN_OR_RETURN(std::string hash, HashOfPassphrase(PassphraseForms(passphrase).words()));
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   RETURN_IF_ERROR(CheckRoom(/*for_service=*/false, 1));
   RETURN_IF_ERROR(Insert({person, std::move(hash)}));
@@ -381,7 +395,7 @@ absl::Status Staff::Readmit(const std::string& name) {
 }
 
 absl::Status Staff::SetPassphrase(const std::string& name, std::string_view passphrase) {
-  ASSIGN_OR_RETURN(const std::string hash, HashOfPassphrase(passphrase));
+  ASSIGN_OR_RETURN(const std::string hash, HashOfPassphrase(PassphraseForms(passphrase).words()));
   return Change(name, [&](StaffMember& one) -> absl::Status {
     RETURN_IF_ERROR(CheckHasPassphrase(one));
     RETURN_IF_ERROR(StaffRemovals(vault_).NoteRemoved(StaffRemovals::PassphraseTrackingKey(one.actor.name)));
@@ -455,15 +469,8 @@ absl::StatusOr<Actor> Staff::LogIn(const std::string& name, std::string_view pas
     tried = one;
     return absl::OkStatus();
   });
-  if (absl::IsNotFound(counted)) {
-    HashOfPassphrase(passphrase).IgnoreError();  // takes as long as with a name that exists
-    return wrong;
-  }
-  if (!counted.ok()) return counted;
-  if (crypto_pwhash_str_needs_rehash(tried.hash.c_str(), crypto_pwhash_OPSLIMIT_INTERACTIVE,
-                                     crypto_pwhash_MEMLIMIT_INTERACTIVE) == 1)
-    HashOfPassphrase(passphrase).IgnoreError();  // likewise
-  if (crypto_pwhash_str_verify(tried.hash.c_str(), passphrase.data(), passphrase.size()) != 0) {
+  if (!counted.ok() && !absl::IsNotFound(counted)) return counted;
+  if (!IsPassphraseOf(tried.hash, passphrase)) {
     if (tried.tries == kMostWrongTries)
       RETURN_IF_ERROR(vault_.log().Note({Act::kLockOut, {}, tried.actor.name}));
     return wrong;
