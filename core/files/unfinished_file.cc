@@ -46,7 +46,8 @@ absl::Status UnfinishedFile::Finish(absl::FunctionRef<absl::Status()> read_back)
   }
   if (std::rename(path_.c_str(), file_.c_str()) != 0) return ErrnoStatus(errno, "renaming", path_);
   out_ = FileDescriptor();
-  return SyncDirectory(std::filesystem::absolute(file_).parent_path().string());
+  // The path stays relative, because the user may have no right to the folders above the current one.
+  return SyncDirectory((std::filesystem::path(file_).parent_path() / ".").string());
 }
 
 }  // namespace symbolon::files

@@ -1,6 +1,7 @@
 """Operators' mishaps. They are recorded from 0.6.0 on."""
 import json
 import pathlib
+import re
 import struct
 import subprocess
 
@@ -57,12 +58,19 @@ def empty_key_backup(night):
 
 
 def restored_lock(night):
-    folder = pathlib.Path(jobs.LOCKED.split()[-1]).parent
-    night.must(f'records backup --out new/locked --backup-passphrase-file passphrase --passphrase-file passphrase {jobs.LOCKED}')
-    for name, unlock, expected in ('restored_key_file', '', None), ('restored_lock', '--passphrase-file passphrase', {'exit': 2}):
-        write(folder / f'{name}.toml', f'vault = "{name}.vault"\n' + read(folder / 'client.toml'))
-        night.must(f'records restore new/locked --backup-passphrase-file passphrase {unlock} --profile {folder}/{name}.toml')
-        night.step(name, f'records list --profile {folder}/{name}.toml', only=[], expected=expected)
+    def new_vault(name):
+        folder = f'network/{KEN}/registrar'
+        write(f'{folder}/{name}.toml', f'vault = "{name}.vault"\n' + re.sub(r'(?m)^vault =.*', '', read(f'{folder}/client.toml')))
+        return f'--profile {folder}/{name}.toml'
+
+    locked, unlock = new_vault('locked'), '--passphrase-file passphrase'
+    night.must(f'clerk add ana --new-passphrase-file passphrase {locked}')
+    night.must(f'records passphrase --new-passphrase-file passphrase {locked}')
+    night.must(f'records backup --out new/locked --backup-passphrase-file passphrase {unlock} {locked}')
+    for name, given, expected in ('restored_key_file', '', None), ('restored_lock', unlock, {'exit': 2}):
+        restored = new_vault(name)
+        night.must(f'records restore new/locked --backup-passphrase-file passphrase {given} {restored}')
+        night.step(name, f'clerk list {restored}', only=[], expected=expected)
 
 
 JOBS = [full_output, two_values, unreachable_address, empty_backup, unchecked_nodes, lost_data, empty_key_backup, restored_lock]
