@@ -18,6 +18,7 @@ import jobs_operating
 import jobs_oversight
 import jobs_proposals
 import jobs_register
+import jobs_returns
 import jobs_tables
 import jobs_verdicts
 from stored import Stored, pack
@@ -87,6 +88,8 @@ def run(release):
         for job in jobs_oversight.JOBS + jobs_journal.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
             job(night)
         for job in jobs_disclosures.JOBS + jobs_tables.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
+            job(night)
+        for job in jobs_returns.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b', '98aae48') else []:
             job(night)
     return night
 

@@ -410,7 +410,7 @@ TEST_F(ClerksTest, AnApprovalIsAnothersAndCoversWhatWasAskedOnce) {
   EXPECT_EQ(Revoking({1, 2}), "");
   End({1, 2}, Standing::kToRevoke);
   EXPECT_THAT(Lines({.act = "revoke"}), ElementsAre("ana revoke 1-2 forged ben"));
-  EXPECT_EQ(Revoking({1, 2}), "approval_needed");
+  EXPECT_EQ(Revoking({1, 2}), "revoked");  // An unused approval would have let it pass.
 }
 
 TEST_F(ClerksTest, ARequestEndsWithItsApproverItsRecordOrItsTime) {

@@ -131,16 +131,16 @@ absl::StatusOr<bool> Admitter::WasRestricted(const identity::Record& record, Byt
 }
 
 absl::StatusOr<bool> Admitter::HasLastingGround(RecordId version) {
-  ASSIGN_OR_RETURN(const LoggedActs::Lines grounds, revocations_.WithGround(version));
-  return std::ranges::any_of(
-      grounds, [&](const auto& line) { return line.records.Has(version) && line.ground != "error"; });
+  ASSIGN_OR_RETURN(const LoggedActs::Lines lines, revocations_.AboutVersion(version));
+  return std::ranges::any_of(lines,
+                             [](const auto& line) { return !line.ground.empty() && line.ground != "error"; });
 }
 
 // Released jobs revoke a record and publish it again. That undoes nobody else's decision, unless a ground stands against it.
 absl::StatusOr<bool> Admitter::IsOwnRevocation(RecordId version, Ending ending) {
   ASSIGN_OR_RETURN(const bool has_ground, HasLastingGround(version));
-  ASSIGN_OR_RETURN(LoggedActs::Lines actors, revocations_.About(version));
-  std::erase_if(actors, [&](const auto& line) { return !line.records.Has(version) || line.actor.empty(); });
+  ASSIGN_OR_RETURN(LoggedActs::Lines actors, revocations_.AboutVersion(version));
+  std::erase_if(actors, [](const auto& line) { return line.actor.empty(); });
   ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault_, version));
   // An upgrade has called each revocation a clerk's whose ground shows that.
   return (!has_ground || ending == Ending::kUnknown) && !survivor && !actors.empty() &&
@@ -158,9 +158,10 @@ absl::Status Admitter::AddRevocation(const Comparison& found, RecordFacts& facts
                    found.ending != Ending::kByTable ? IsOwnRevocation(*found.newest, found.ending) : false);
   if (is_own) facts.revoked_by.clear();
   ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(*found.newest));
+  ASSIGN_OR_RETURN(const std::vector<RecordId> versions, VersionsAcrossMoves(vault_, *found.newest));
   for (const RecordEvent& event : history) {
-    if (event.kind != RecordEvent::kRevoked || event.version != found.newest || event.is_undone ||
-        event.source_name.empty())
+    if (event.kind != RecordEvent::kRevoked || std::ranges::count(versions, event.version) == 0 ||
+        event.is_undone || event.source_name.empty())
       continue;
     facts.revoked_by.insert(IdOfSource(event.source_name));
     if (vault_.log().author().source.HasName(event.source_name)) continue;

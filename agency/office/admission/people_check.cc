@@ -388,9 +388,8 @@ absl::StatusOr<bool> PeopleCheck::WasOnlyCancelled(const StoredVersion& stored,
   if (stored.version.standing == Standing::kValid || grounds.empty() ||
       !std::ranges::all_of(grounds, IsHarmlessGround))
     return false;
-  ASSIGN_OR_RETURN(const auto revocations, revocations_.WithGround(stored.version.id));
-  return std::ranges::any_of(revocations,
-                             [&](const auto& line) { return line.records.Has(stored.version.id); });
+  ASSIGN_OR_RETURN(const auto revocations, revocations_.AboutVersion(stored.version.id));
+  return std::ranges::any_of(revocations, [](const auto& line) { return !line.ground.empty(); });
 }
 
 // Looks at the person's records of all types. A hidden one must leave no trace.

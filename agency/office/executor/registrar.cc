@@ -224,10 +224,11 @@ absl::StatusOr<ledger::BatchBody> Registrar::MakeBody(std::vector<Digest> commit
   std::vector<const identity::Record*> contents;
   std::vector<ByteView> numbers;
   std::vector<TagScope> scopes;
+  TagLimits limits(vault_);
   for (const HeldRecord& held : records) {
     contents.push_back(&held.record);
     numbers.emplace_back(held.number);
-    ASSIGN_OR_RETURN(scopes.emplace_back(), TagLimits(vault_).ScopeOfNew(held));
+    ASSIGN_OR_RETURN(scopes.emplace_back(), limits.ScopeOfNew(held));
   }
   const uint64_t mark = MarkOfKeys(vault_, LookupKeys());
   std::vector<std::vector<ledger::LookupTag>> known(early.size());

@@ -245,6 +245,13 @@ absl::Status Approvals::Permit(const Intent& wanted) {
     log.SetApprover(used == all.end() ? "" : used->approver.name);
     return transaction.Commit();
   }
+  // Such a request would lapse before any clerk saw it.
+  ASSIGN_OR_RETURN(const bool has_ended, HasLostItsVersions(vault_, intent));
+  if (has_ended)
+    return WithReason(absl::FailedPreconditionError(
+                          "nothing was changed, and no approval was requested: an attestation that you have "
+                          "named is revoked already. `symbolon records show` prints its record's status"),
+                      "revoked");
   const std::string& broken = allowed.broken_rule;
   uint64_t number = same == all.end() ? 0 : same->number;
   if (number == 0) {

@@ -89,6 +89,10 @@ class Approvals {
 // suspension.
 absl::Status EndOutdatedRequests(VaultWithSearch& vault, RecordId version, const Causes& added);
 
+// A change of status that its author must finish is bound to versions. Returns whether it cannot be finished, because one
+// of them has ended, or the survivor that it names.
+absl::StatusOr<bool> HasLostItsVersions(VaultWithSearch& vault, const Intent& intent);
+
 // Returns whether a request of any office would change this version. A request about a restricted record never counts.
 absl::StatusOr<bool> HasRequestToChange(VaultWithSearch& vault, RecordId version);
 

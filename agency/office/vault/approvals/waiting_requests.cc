@@ -53,8 +53,20 @@ absl::StatusOr<bool> IsStale(VaultWithSearch& vault, const ApprovalRequest& requ
   return false;
 }
 
-// A change of status that its author must finish is bound to versions. It fails once one of them has ended, or the
-// survivor that it names.
+// A request to change a record is about whichever version it has now. An approval is not.
+absl::Status FollowVersions(VaultWithSearch& vault, ApprovalRequest& request) {
+  if (!request.intent.is_whole) return absl::OkStatus();
+  std::vector<RecordId> ids = request.intent.records.First(SIZE_MAX);
+  for (RecordId& id : ids) {
+    ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(id));
+    if (std::exchange(id, newest) != newest) request.approver = {};
+  }
+  request.intent.records = IdRanges::Of(std::move(ids));
+  return absl::OkStatus();
+}
+
+}  // namespace
+
 absl::StatusOr<bool> HasLostItsVersions(VaultWithSearch& vault, const Intent& intent) {
   constexpr size_t kMostLookedAt = 100;
   if (intent.is_whole ||
@@ -71,20 +83,6 @@ absl::StatusOr<bool> HasLostItsVersions(VaultWithSearch& vault, const Intent& in
   }
   return false;
 }
-
-// A request to change a record is about whichever version it has now. An approval is not.
-absl::Status FollowVersions(VaultWithSearch& vault, ApprovalRequest& request) {
-  if (!request.intent.is_whole) return absl::OkStatus();
-  std::vector<RecordId> ids = request.intent.records.First(SIZE_MAX);
-  for (RecordId& id : ids) {
-    ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(id));
-    if (std::exchange(id, newest) != newest) request.approver = {};
-  }
-  request.intent.records = IdRanges::Of(std::move(ids));
-  return absl::OkStatus();
-}
-
-}  // namespace
 
 absl::StatusOr<std::vector<ApprovalRequest>> Approvals::LoadFirst(size_t most) {
   RETURN_IF_ERROR(RequestEndings(vault_).EndOld(now_ms_));

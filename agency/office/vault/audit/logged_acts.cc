@@ -1,6 +1,7 @@
 #include "office/vault/audit/logged_acts.h"
 
 #include "base/status_macros.h"
+#include "office/vault/sources/publications.h"
 
 namespace symbolon::office {
 
@@ -20,6 +21,15 @@ absl::StatusOr<LoggedActs::Lines> LoggedActs::About(RecordId id) {
 absl::StatusOr<LoggedActs::Lines> LoggedActs::WithGround(RecordId id) {
   ASSIGN_OR_RETURN(Lines lines, About(id));
   std::erase_if(lines, [](const LoggedAct& line) { return line.ground.empty(); });
+  return lines;
+}
+
+absl::StatusOr<LoggedActs::Lines> LoggedActs::AboutVersion(RecordId id) {
+  ASSIGN_OR_RETURN(Lines lines, About(id));
+  ASSIGN_OR_RETURN(const std::vector<RecordId> versions, VersionsAcrossMoves(vault_, id));
+  std::erase_if(lines, [&](const LoggedAct& line) {
+    return std::ranges::none_of(versions, [&](RecordId version) { return line.records.Has(version); });
+  });
   return lines;
 }
 

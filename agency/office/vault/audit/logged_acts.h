@@ -17,6 +17,8 @@ class LoggedActs {
   absl::StatusOr<Lines> About(RecordId id);
   // Returns only those that have a ground.
   absl::StatusOr<Lines> WithGround(RecordId id);
+  // Returns only the acts on this version, including those from before a move to a successor network.
+  absl::StatusOr<Lines> AboutVersion(RecordId id);
 
  private:
   VaultWithSearch& vault_;

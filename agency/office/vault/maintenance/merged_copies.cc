@@ -27,9 +27,9 @@ absl::StatusOr<bool> SpeaksAgainstCopy(Vault& vault, const Version& ended, Recor
   suspension.causes.erase(Cause{Cause::kDuplicate});
   if (!suspension.causes.empty() || ended.standing == Standing::kValid) return !suspension.causes.empty();
   ASSIGN_OR_RETURN(const Ending ending, Publications(vault).EndingOf(ended.id));
-  ASSIGN_OR_RETURN(const auto grounds, LoggedActs(vault, Act::kRevoke).WithGround(ended.id));
-  const auto last = std::ranges::find_if(grounds, [&](const auto& one) { return one.records.Has(ended.id); });
-  return ending != Ending::kUndone && (last == grounds.end() || last->ground != "duplicate");
+  ASSIGN_OR_RETURN(const auto lines, LoggedActs(vault, Act::kRevoke).AboutVersion(ended.id));
+  const auto last = std::ranges::find_if(lines, [](const auto& one) { return !one.ground.empty(); });
+  return ending != Ending::kUndone && (last == lines.end() || last->ground != "duplicate");
 }
 
 }  // namespace

@@ -8,6 +8,9 @@
 #include "ledger/entries/batch.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/database/vault_format.h"
+#include "office/vault/records/filings.h"
+#include "office/vault/records/number_shape.h"
+#include "office/vault/records/recovery_notes.h"
 #include "office/vault/search/people_index.h"
 
 namespace symbolon::office {
@@ -48,7 +51,39 @@ absl::StatusOr<TagScope> TagLimits::ScopeOfNew(const HeldRecord& next) {
     ASSIGN_OR_RETURN(const TagScope other, ScopeOf(match.id));
     if (version.attestation && other != TagScope::kNone) return TagScope::kNumberWhileRestricted;
   }
-  return scope;
+  ASSIGN_OR_RETURN(const bool repeats_erased, HasNumberOfErasedWithTags(next));
+  if (repeats_erased) return TagScope::kNumberWhileRestricted;
+  RecoveryNotes notes(vault_);
+  if (!lost_restrictions_) {
+    ASSIGN_OR_RETURN(lost_restrictions_, notes.LostRestrictions());
+  }
+  const bool repeats_lost = lost_restrictions_->contains(notes.TaggedNumberMark(next.record, next.number));
+  return repeats_lost ? TagScope::kNumberWhileRestricted : scope;
+}
+
+// Nobody knows any more whose record it was, so the number alone decides.
+absl::StatusOr<bool> TagLimits::HasNumberOfErasedWithTags(const HeldRecord& next) {
+  const identity::RecordType& type = *next.record.type;
+  ASSIGN_OR_RETURN(const std::vector<Bytes> shapes, vault_.shapes().NumberShapes(type));
+  std::vector<Bytes> spellings = OtherSpellings(next.number, shapes);
+  spellings.push_back(next.number);
+  std::vector<RecordId> versions;
+  for (const OfficeId office : Filings(vault_).Lineage(type, next.office)) {
+    for (const Bytes& spelling : spellings) {
+      ASSIGN_OR_RETURN(const std::vector<RecordId> ids,
+                       vault_.search().WithNumberKey(vault_.hashes().NumberKey(type, spelling, office)));
+      versions.insert(versions.end(), ids.begin(), ids.end());
+    }
+  }
+  for (const RecordId id : versions) {
+    ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(id));
+    ASSIGN_OR_RETURN(const Version last, vault_.records().Get(newest));
+    if (!last.erased) continue;
+    ASSIGN_OR_RETURN(const TagScope scope, ScopeOf(id));
+    ASSIGN_OR_RETURN(const bool has_tags, scope == TagScope::kNone ? false : FindsAsRevoked(id));
+    if (has_tags) return true;
+  }
+  return false;
 }
 
 absl::StatusOr<std::map<RecordId, TagLimit>> TagLimits::Of(const AttestedBatch& batch) {

@@ -6,6 +6,9 @@
 #include <absl/status/statusor.h>
 
 #include <map>
+#include <optional>
+#include <set>
+#include <string>
 
 #include "office/rules/tag_scope.h"
 #include "office/vault/search/vault_with_search.h"
@@ -64,8 +67,11 @@ class TagLimits {
   absl::Status FinishMerge(VaultWithSearch& source, OfficeId office);
 
  private:
+  absl::StatusOr<bool> HasNumberOfErasedWithTags(const HeldRecord& next);
+
   VaultWithSearch& vault_;
   Database& database_;
+  std::optional<std::set<std::string>> lost_restrictions_;  // Loaded on first use.
 };
 
 }  // namespace symbolon::office

@@ -91,6 +91,10 @@ class RecoveryNotes {
 
   // Returns the line which says that the record with this type, register number and date of birth is restricted.
   std::string RestrictedNumberMark(const identity::Record& record, ByteView number) const;
+  // Returns the line which says that this record has look-up tags all the same.
+  std::string TaggedNumberMark(const identity::Record& record, ByteView number) const {
+    return RestrictedNumberMark(record, number) + ":tagged";
+  }
   // Returns the file's lines about restricted register numbers. The result is empty unless the vault has lost a
   // batch.
   absl::StatusOr<std::set<std::string>> LostRestrictions();

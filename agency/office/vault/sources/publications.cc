@@ -197,11 +197,29 @@ absl::StatusOr<RecordHistory> Publications::HistoryOf(RecordId id) {
 
 absl::StatusOr<Ending> Publications::EndingOf(RecordId id) {
   ASSIGN_OR_RETURN(const RecordHistory history, HistoryOf(id));
+  if (const std::optional<Ending> ending = EndingBy(history)) return *ending;
+  ASSIGN_OR_RETURN(const std::vector<RecordId> versions, VersionsAcrossMoves(vault_, id));
   // If an undoing has held the record back, it is still that table which has revoked it.
   const bool by_table = std::ranges::any_of(history, [&](const RecordEvent& event) {
-    return event.kind == RecordEvent::kRevoked && event.version == id;
+    return event.kind == RecordEvent::kRevoked && std::ranges::count(versions, event.version) > 0;
   });
-  return EndingBy(history).value_or(by_table ? Ending::kByTable : Ending::kUnknown);
+  return by_table ? Ending::kByTable : Ending::kUnknown;
+}
+
+absl::StatusOr<std::vector<RecordId>> VersionsAcrossMoves(VaultWithRecords& vault, RecordId id) {
+  std::vector<RecordId> ids = {id};
+  if (vault.network().moves() == 0) return ids;
+  const auto moves_since = [](const Version& version) {
+    return version.attestation.value_or(AttestationNumber()).value() / kOfPredecessor;
+  };
+  ASSIGN_OR_RETURN(Version version, vault.records().Get(id));
+  while (version.replaces) {
+    ASSIGN_OR_RETURN(const Version before, vault.records().Get(*version.replaces));
+    if (moves_since(before) <= moves_since(version)) break;
+    ids.push_back(before.id);
+    version = before;
+  }
+  return ids;
 }
 
 absl::StatusOr<Ending> Publications::EndingOfNumber(uint64_t key) {
@@ -274,6 +292,14 @@ absl::Status Publications::Note(RecordEvent::Kind kind, const std::vector<Record
   return Store(events);
 }
 
+// A clerk who undoes a thief's revocation decides nothing about the record, so undoing its table must still revoke it.
+absl::StatusOr<bool> Publications::WasOnlyEndedByOthers(RecordId id) {
+  ASSIGN_OR_RETURN(const Version version, vault_.records().Get(id));
+  if (!version.undecided) return false;
+  ASSIGN_OR_RETURN(const RecordHistory history, HistoryOf(id));
+  return !EndingBy(history);
+}
+
 absl::Status Publications::NoteBatch(const VaultBatch& batch) {
   if (current_ == Author::kUndoing) return absl::OkStatus();
   Rows events{4};
@@ -294,7 +320,9 @@ absl::Status Publications::NoteBatch(const VaultBatch& batch) {
     }
     RETURN_IF_ERROR(before.status());
     const bool returns = before->standing == Standing::kEnded;
-    if (current_ == 0 && returns) add(RecordEvent::kReturned).AddNull();
+    ASSIGN_OR_RETURN(const bool is_repair,
+                     current_ == 0 && returns ? WasOnlyEndedByOthers(*held.replaces) : false);
+    if (current_ == 0 && returns && !is_repair) add(RecordEvent::kReturned).AddNull();
     if (current_ == 0) continue;
     Bytes plain = EncodeChangedValues(ChangedValues(*before, held.record));
     const WipeOnExit wipe(plain);

@@ -73,6 +73,7 @@ class Publications {
 
  private:
   absl::StatusOr<std::vector<RecordId>> RestrictedVersionsOf(uint64_t number, Access wanted);
+  absl::StatusOr<bool> WasOnlyEndedByOthers(RecordId id);
   absl::Status AddEvents(RecordId id, RecordHistory& history);
   absl::Status Store(const Rows& events);
   absl::StatusOr<Bytes> Unseal(uint64_t number, ByteView sealed) const;
@@ -82,6 +83,10 @@ class Publications {
   // The number of the publication in progress, or 0.
   const uint64_t current_;
 };
+
+// Returns `id`, and the versions that it renews from earlier networks. A move attests a revoked record anew, but who has
+// revoked it, and why, stays noted for the version of that time.
+absl::StatusOr<std::vector<RecordId>> VersionsAcrossMoves(VaultWithRecords& vault, RecordId id);
 
 // Adds a hash to those of the register numbers that have ended without a stored record. It needs a transaction.
 absl::Status AddEndedNumber(Database& database, uint64_t key);

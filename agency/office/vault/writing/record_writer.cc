@@ -12,6 +12,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/model/by_hand.h"
+#include "office/rules/undo.h"
 #include "office/vault/approvals/request_endings.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/cases/cases.h"
@@ -186,6 +187,7 @@ absl::Status RecordWriter::Restrict(RecordId id, bool is_restricted) {
     if (std::ranges::all_of(births, [&](const PersonMatch& one) { return one.held.office == held.office; }))
       RETURN_IF_ERROR(TagLimits(vault_).Lift(id));
   }
+  RETURN_IF_ERROR(NoteTaggedNumber(id, held));
   ASSIGN_OR_RETURN(const std::optional<StoredNotice> death, NoticeStore(vault_).OfDeath(id));
   if (death) RETURN_IF_ERROR(NoticeMatches(vault_).Demand(death->id));  // other offices may hear of it now
   RETURN_IF_ERROR(log_.Add({is_restricted ? Act::kRestrict : Act::kUnrestrict, IdRanges::Span(id, 1)}));
@@ -331,6 +333,14 @@ absl::Status RecordWriter::AddRecords(VaultBatch& batch) {
   return PeopleIndex(vault_).NoteIndexedBelow(batch.first + indexed.size());
 }
 
+// After an undoing, the right table or a form publishes the record as a new one, and needs the approval for that.
+static absl::StatusOr<bool> FollowsUndoneAddition(VaultWithSearch& vault, const HeldRecord& next) {
+  if (IsRevokedAtOnce(next) || HasObjection(next.overrides, Objection::kRevoked)) return false;
+  ASSIGN_OR_RETURN(RecordHistory history, Publications(vault).HistoryOf(*next.replaces));
+  std::erase_if(history, [&](const RecordEvent& event) { return event.version > *next.replaces; });
+  return EndingBy(history) == Ending::kUndone;
+}
+
 // A line names all that its author has in the batch, and the old versions that these replace.
 absl::Status RecordWriter::LogBatch(const VaultBatch& batch) {
   struct Part {
@@ -346,6 +356,10 @@ absl::Status RecordWriter::LogBatch(const VaultBatch& batch) {
     part.ids.push_back(batch.first + i);
     if (!held.replaces) continue;
     const absl::StatusOr<HeldRecord> before = records_.Record(*held.replaces);
+    ASSIGN_OR_RETURN(const bool is_new, before.ok() && before->standing != Standing::kValid
+                                            ? FollowsUndoneAddition(vault_, held)
+                                            : false);
+    if (is_new) continue;
     (before.ok() && before->record.values == held.record.values ? part.reissued : part.corrected)
         .push_back(*held.replaces);
     for (const identity::Slot& slot : held.record.type->slots) {

@@ -124,6 +124,8 @@ class RecordWriter {
   // These two list restricted records in the erasures file, so that the restrictions survive a restore.
   absl::Status NoteRestriction(RecordId id);
   absl::Status NoteRestrictedNumbers(std::span<const HeldRecord> records);
+  // Notes there that look-ups can find this version, if they can.
+  absl::Status NoteTaggedNumber(RecordId id, const HeldRecord& held);
   // Deletes the data that an expired record keeps but an erased record must not: the origins of its suspensions, and
   // its entries in the list of protected people, such as refugees.
   absl::Status EraseWhatOutlastsExpiry(const std::vector<RecordId>& ids);

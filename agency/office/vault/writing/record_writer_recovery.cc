@@ -14,6 +14,7 @@
 #include "office/vault/cases/cases.h"
 #include "office/vault/database/vault_format.h"
 #include "office/vault/outbox/ledger_outbox.h"
+#include "office/vault/outbox/tag_limits.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/number_shape.h"
 #include "office/vault/records/recovery_notes.h"
@@ -197,6 +198,14 @@ absl::Status RecordWriter::NoteRestrictedNumbers(std::span<const HeldRecord> rec
       marks.insert(RecoveryNotes(vault_).RestrictedNumberMark(held.record, held.number));
   }
   return marks.empty() ? absl::OkStatus() : AddErasures(std::move(marks), vault_.erasures_file());
+}
+
+// If a restore loses the record, it returns restricted. Look-ups must then find more than its revoked attestation.
+absl::Status RecordWriter::NoteTaggedNumber(RecordId id, const HeldRecord& held) {
+  ASSIGN_OR_RETURN(const TagScope scope, TagLimits(vault_).ScopeOf(id));
+  if (scope == TagScope::kNone) return absl::OkStatus();
+  return AddErasures({RecoveryNotes(vault_).TaggedNumberMark(held.record, held.number)},
+                     vault_.erasures_file());
 }
 
 absl::Status RecordWriter::BlockNumber(uint64_t key) {

@@ -1,10 +1,13 @@
 #include "app/admin/approvals.h"
+#include "app/admin/backups.h"
+#include "app/admin/log.h"
 #include "app/admin/staff.h"
 #include "app/notices/incoming.h"
 #include "app/notices/partners.h"
 #include "app/operations/filing.h"
 #include "app/publishing/publications.h"
 #include "app/publishing/whole_vault.h"
+#include "app/verifying/statuses.h"
 #include "client/audit/export.h"
 #include "files/atomic_file.h"
 #include "office/rules/jurisdiction.h"
@@ -50,18 +53,21 @@ app::IncomingNotice NoticeOf(Stage& stage, const Entry& death) {
   throw std::runtime_error("a death reaches no clerk");
 }
 
-void ALiftedRestrictionStaysLiftedInASuccessorNetwork(Stage& stage) {
-  stage.OpenOffices();
-  const Entry birth = Add(stage, OfWife(Kind::kBirth));
-  stage.Do("N", app::RestrictRecord{SelectorOf(birth)});
-  stage.Do("N", app::UnrestrictRecord{SelectorOf(birth), true});
-
+void MoveToSuccessor(Stage& stage) {
   const std::string exported = stage.folder / "export", checkpoint = stage.federation->Checkpoint();
   Must(ExportFromNode({}, Must(LoadProfile(stage.border.post().profile())), exported));
   stage.home.Restart();
   stage.federation.emplace(1, checkpoint);
   stage.home.Join(*stage.federation);
   stage.Do("", app::ReattestVault{exported, stage.home.Write("agreement", checkpoint), true});
+}
+
+void ALiftedRestrictionStaysLiftedInASuccessorNetwork(Stage& stage) {
+  stage.OpenOffices();
+  const Entry birth = Add(stage, OfWife(Kind::kBirth));
+  stage.Do("N", app::RestrictRecord{SelectorOf(birth)});
+  stage.Do("N", app::UnrestrictRecord{SelectorOf(birth), true});
+  MoveToSuccessor(stage);
 
   ExpectStatus(stage, birth, "valid");
   Demand(!stage.Show(birth).value().restricted, "the move has restricted the birth again");
@@ -193,6 +199,125 @@ void ANumberIsShownAsItsRegisterWritesIt(Stage& stage) {
   Demand(shown == "0817/2024", "a number is not shown as registered; " + shown);
 }
 
+Entry BirthOf(Who person) {
+  return {.person = person, .kind = Kind::kBirth, .office = "N"};
+}
+
+void AddRestricted(Stage& stage, const Entry& birth) {
+  app::AddRecord form = FormOf(birth);
+  form.restricted = true;
+  form.decide = "valid";
+  Demand(stage.Do(birth.office, form).ok, "a form is refused; " + birth.Title());
+}
+
+// Look-ups could find one birth before it returned, but never the other.
+void ExpectOnlyOneToBeFound(Stage& stage, const Entry& known, const Entry& hidden) {
+  Demand(stage.Show(known).value().restricted && stage.Show(hidden).value().restricted,
+         "a birth has returned without its restriction");
+  Demand(stage.border.LookUp(known, kHome, known.Row(false)) == Verdict::kGreen,
+         "the look-up of the returned birth is not green");
+  Demand(stage.border.LookUp(hidden, kHome, hidden.Row(false)) == Verdict::kAmber,
+         "a look-up finds a birth that was always restricted");
+}
+
+void AnErasedBirthThatReturnsRestrictedIsNotRed(Stage& stage) {
+  stage.OpenOffices();
+  stage.Do("", app::SetOffices{.local_types = office::TypeBit(*identity::FindRecordType("birth"))});
+  Entry known = Add(stage, BirthOf(kWife)), hidden = BirthOf(kStranger);
+  AddRestricted(stage, hidden);
+  for (const Entry& birth : {known, hidden}) stage.Do("N", app::EraseRecords{The(birth)});
+  stage.Do("", app::HandOverRecords{.from = "N", .to = "S", .yes = true});
+
+  known.office = hidden.office = "S";
+  for (const Entry& birth : {known, hidden}) AddRestricted(stage, birth);
+  ExpectOnlyOneToBeFound(stage, known, hidden);
+}
+
+void ALostBirthThatReturnsRestrictedIsNotRed(Stage& stage) {
+  stage.OpenOffices();
+  Add(stage, BirthOf(kHusband));
+  const std::string backup = stage.folder / "backup";
+  stage.Do("", app::BackUpVault{backup, Passphrase});
+  const Entry known = Add(stage, BirthOf(kWife)), hidden = BirthOf(kStranger);
+  stage.Do("N", app::RestrictRecord{SelectorOf(known)});
+  AddRestricted(stage, hidden);
+
+  stage.home.Restart();
+  std::filesystem::remove(stage.home.folder / "records.vault");
+  stage.Do("", app::PlaceBackup{backup, Passphrase});
+  stage.Do("", app::FinishRestore{.revoke_lost = true, .yes = true});
+  app::PublishTable table = stage.Table("birth", {{known.Row(false)}, {hidden.Row(false)}});
+  table.decide = "valid";
+  stage.Do("N", table);
+  ExpectOnlyOneToBeFound(stage, known, hidden);
+}
+
+void NoApprovalIsAskedForTheStatusOfARevokedRecord(Stage& stage) {
+  stage.OpenOffices();
+  const Entry birth = Add(stage, BirthOf(kWife));
+  stage.Do("N", app::RevokeRecords{The(birth)});
+  const app::Principal asker = stage.home.Clerk("asker", "N");
+  stage.home.Clerk("approver", "N");
+  for (const char* const act : {"revoke", "suspend", "reinstate"}) stage.Do("", app::SetApprovalRule{act});
+
+  for (const char* const status : {"revoked", "suspended", "valid"}) {
+    const app::SetStatuses change{{AttestationOf(stage, birth)}, status};
+    const absl::Status said = stage.home.application().Call(asker, change).status();
+    Demand(ReasonOf(said) == "revoked", "the clerk is not told of the revocation; " + said.ToString());
+  }
+}
+
+void ARevocationKeepsItsAuthorAndGroundInASuccessorNetwork(Stage& stage) {
+  stage.OpenOffices();
+  Add(stage, BirthOf(kChild));  // Only a vault with a valid record moves.
+  const Entry forged = Add(stage, BirthOf(kStranger)), cancelled = Add(stage, BirthOf(kHusband)),
+              mistaken = Add(stage, BirthOf(kWife));
+  const auto table_of = [&](const char* source, const Entry& birth, const char* status) {
+    app::PublishTable table = stage.Table("birth", {{birth.Row(false), status}}, {.name = source});
+    table.again = table.skip_bad = true;
+    return table;
+  };
+  stage.Do("N", app::RevokeRecords{The(forged)}, "fraud");
+  stage.Do("N", table_of("police", cancelled, "revoked"));
+  stage.Do("N", app::RevokeRecords{The(mistaken)}, "error");
+  MoveToSuccessor(stage);
+
+  for (const Entry& birth : {forged, cancelled}) {
+    stage.Do("N", table_of("register", birth, "valid"));
+    ExpectStatus(stage, birth, "revoked");
+  }
+  stage.Do("N", table_of("police", cancelled, "valid"));
+  ExpectStatus(stage, cancelled, "valid");
+  Add(stage, OfWife(Kind::kSecondBirth));  // The ground `error` holds no new registration.
+}
+
+void AnUndoRevokesARecordThatWasReissuedAfterATheft(Stage& stage) {
+  const Entry birth = OfWife(Kind::kBirth, "");
+  const uint64_t wrong = stage.Do("", TableOf(stage, birth, "valid")).publication.value();
+  const app::AttestationNumber stolen = AttestationOf(stage, birth);
+  stage.federation->ForgeStatus(kHome, stage.home.key_id, {stolen.value(), ledger::Status::kRevoked, {}});
+  app::PublishTable recovery = TableOf(stage, OfWife(Kind::kPassport, ""), "valid");
+  recovery.revoke_lost = true;
+  stage.Do("", recovery);
+  stage.Do("", app::ReissueRecord{The(birth)});
+  ExpectStatus(stage, birth, "valid");
+
+  stage.Do("", app::UndoPublication{.publication = wrong, .yes = true});
+  ExpectStatus(stage, birth, "revoked");
+}
+
+// Otherwise an auditor would see a correction that nobody has approved.
+void TheRightTableAfterAnUndoIsLoggedAsAPublication(Stage& stage) {
+  Entry birth = OfWife(Kind::kBirth, "");
+  const uint64_t wrong = stage.Do("", TableOf(stage, birth, "valid")).publication.value();
+  stage.Do("", app::UndoPublication{.publication = wrong, .yes = true});
+  ++birth.edition;
+  stage.Do("", TableOf(stage, birth, "valid"));
+
+  const auto count = [&](const char* act) { return stage.Do("", app::ShowLog{.act = act}).lines.size(); };
+  Demand(count("publish") == 2 && count("correct") == 0, "the log calls a publication a correction");
+}
+
 }  // namespace
 
 std::vector<FixedHistory> Regressions() {
@@ -203,6 +328,12 @@ std::vector<FixedHistory> Regressions() {
           {"revoked_notice", AClerkSeesANoticeThatTurnsOutRevokedAsItIsOpened},
           {"return_after_fraud", AgainBringsBackNeitherAForgedBirthNorItsSecondRegistration},
           {"approved_fraud", ASecondClerkApprovesThatARevokedBirthWasAFraud},
+          {"erased_and_restricted", AnErasedBirthThatReturnsRestrictedIsNotRed},
+          {"lost_and_restricted", ALostBirthThatReturnsRestrictedIsNotRed},
+          {"request_for_revoked", NoApprovalIsAskedForTheStatusOfARevokedRecord},
+          {"moved_revocation", ARevocationKeepsItsAuthorAndGroundInASuccessorNetwork},
+          {"undo_after_theft", AnUndoRevokesARecordThatWasReissuedAfterATheft},
+          {"log_after_undo", TheRightTableAfterAnUndoIsLoggedAsAPublication},
           {"written_number", ANumberIsShownAsItsRegisterWritesIt}};
 }
 
