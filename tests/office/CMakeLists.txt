@@ -37,6 +37,7 @@ symbolon_long_test(seeds world_on_postgres ${world_on_postgres} --seconds 600)
 symbolon_long_test(seeds guarantees symbolon-world-sim --guarantees --seconds 900)
 symbolon_long_test(seeds guarantees_on_postgres ${world_on_postgres} --guarantees --seconds 300)
 set_property(TEST long.world PROPERTY TIMEOUT 4000)
+symbolon_test(office.faults_fit_the_code ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/world/plant.py --check)
 symbolon_long_test(seeds office_faults ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/world/plant.py ${CMAKE_BINARY_DIR})
 
 symbolon_test(office.postgres_test ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:office_test> --gtest_filter=PostgresPipeline.*)

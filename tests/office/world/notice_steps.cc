@@ -116,13 +116,21 @@ void ForgetOutdatedNotices(World& world) {
   });
 }
 
+// After a re-keying, a notice also goes out under the former card, whose fingerprint then ends the file's name. A partner that
+// has only the new card refuses this copy.
+bool IsUnderFormerCard(const std::filesystem::path& file) {
+  return file.stem().string().find('-') != std::string::npos;
+}
+
 // Brings an envelope to the home state, and its answer back. Unless the courier is reliable, either may be lost.
-void Deliver(World& world, const std::string& envelope, bool is_reliable) {
+void Deliver(World& world, const std::string& envelope, bool is_reliable, bool is_copy = false) {
   const auto is_lost = [&] { return !is_reliable && world.OneIn(5); };
   if (is_lost()) return world.Trace("an envelope is lost");
   Scene scene{kHome, "", world.Where([&](const Entry& entry) { return world.released.contains(entry.id); })};
   scene.must_finish = is_reliable;
+  scene.may_be_refused = is_copy;
   const auto result = world.Do(scene, app::DeliverNotice{envelope});
+  if (is_reliable && ReasonOf(result.status) != "unknown_partner") Must(result.status);
   if (result.reply && !is_lost()) Must(world.sites[kHost].Ask(app::DeliverNotice{result.reply->answer}));
 }
 
@@ -134,7 +142,8 @@ void Carry(World& world, bool is_reliable) {
   const auto outbox = world.sites[kHost].folder / "notices/outbox" / kAgencies[kHome];
   std::filesystem::create_directories(outbox);
   for (const auto& file : std::set<std::filesystem::path>(std::filesystem::directory_iterator(outbox), {})) {
-    Deliver(world, world.envelopes.emplace_back(Must(files::ReadWholeFile(file, 1 << 20))), is_reliable);
+    Deliver(world, world.envelopes.emplace_back(Must(files::ReadWholeFile(file, 1 << 20))), is_reliable,
+            world.sites[kHost].was_rekeyed && IsUnderFormerCard(file));
     std::filesystem::remove(file);
   }
   for (const auto& notice : NoticesAt(world, kHome)) {

@@ -1,6 +1,7 @@
 """plant.py BUILD [NAME...]: plants known faults in the office, one at a time, and fails if a test misses its fault.
 
-BUILD is a folder that scripts/build has made. With names, only the faults whose names contain one of them are planted."""
+BUILD is a folder that scripts/build has made. With names, only the faults whose names contain one of them are planted.
+`plant.py --check` builds nothing, and fails if the pattern of a fault no longer matches the code."""
 import pathlib
 import re
 import subprocess
@@ -70,8 +71,12 @@ FAULTS = {
         'tables/row_mapper.cc', r'key_ != raw', 'false',
         fixed_history('written_number', 'a number is not shown as registered'),
     ),
+    'a lost birth returns restricted without a tag': Fault(
+        'office/vault/outbox/tag_limits.cc', r'return repeats_lost', 'return false',
+        fixed_history('lost_and_restricted', 'the look-up of the returned birth is not green'),
+    ),
     'a dry run skips the vault': Fault(
-        'office/publish/publisher.cc', r'comparer \?', 'false ?',
+        'office/publish/check_file.cc', r'comparer \?', 'false ?',
         world('a dry run says something else'),
     ),
     'status lists wait for a command': Fault(
@@ -79,7 +84,7 @@ FAULTS = {
         world('(an SD-JWT has another verdict|a seal is)'),
     ),
     'a suspension does not reach the status list': Fault(
-        'office/vault/writing/record_writer_suspensions.cc', r'vault_.outbox\(\).MarkListDue\(last.id\)', 'absl::OkStatus()',
+        'office/vault/writing/record_writer_suspensions.cc', r'LedgerOutbox\(vault_\).MarkListDue\(last.id\)', 'absl::OkStatus()',
         world('(an SD-JWT has another verdict|a seal is)'),
     ),
     'a status in a table is passed over': Fault(
@@ -140,13 +145,29 @@ FAULTS = {
 }
 
 
+def planted_text(fault: Fault) -> str | None:
+    """Returns the file's text with the fault, or None if the fault no longer fits the code."""
+    path = AGENCY / fault.file
+    if not path.exists():
+        return None
+    text, count = re.subn(fault.pattern, fault.replacement, path.read_text())
+    return text if count > 0 else None
+
+
+def check() -> int:
+    stale = {name: fault for name, fault in FAULTS.items() if planted_text(fault) is None}
+    for name, fault in stale.items():
+        print(f'{name}: {fault.file} has no {fault.pattern}')
+    return int(bool(stale))
+
+
 def build_with(fault: Fault, build: str, folder: pathlib.Path) -> pathlib.Path:
     """Compiles only the changed file, unoptimised as the tests are, and returns the test's program with it.
 
     That file comes first on the linker's line, so its functions take the place of the library's. This misses a call which the
     compiler has inlined, so plant a fault in a large function."""
-    text, count = re.subn(fault.pattern, fault.replacement, (AGENCY / fault.file).read_text())
-    assert count > 0, f'{fault.file} has no {fault.pattern}'
+    text = planted_text(fault)
+    assert text is not None, f'{fault.file} has no {fault.pattern}'
     (folder / 'planted.cc').write_text(text)
     program = fault.test.program
     *commands, link = subprocess.check_output(['ninja', '-t', 'commands', program], cwd=build, text=True).splitlines()
@@ -177,4 +198,4 @@ def main(build: str, *names: str) -> int:
 
 
 if __name__ == '__main__':
-    sys.exit(main(*sys.argv[1:]))
+    sys.exit(check() if sys.argv[1:] == ['--check'] else main(*sys.argv[1:]))

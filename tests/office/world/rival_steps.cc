@@ -62,9 +62,11 @@ void NoteCause(World& world, const Entry& entry, Effect effect, const std::strin
 void ListByPolice(World& world) {
   Entry* const entry = DrawPassport(world);
   if (entry == nullptr) return;
-  const bool suspends = !world.judge.Possibly(*entry, [](const Fate& fate) {
-    return fate.causes.contains("police");
-  }) && !world.OneIn(4);
+  // Repeating a row that a clerk has overruled only opens a case. The histories of the guarantees judge that.
+  const auto has_cause = [](const Fate& fate) { return fate.causes.contains("police"); };
+  const bool is_listed =
+      world.listed_by_police.contains(entry->id) || world.judge.Possibly(*entry, has_cause);
+  const bool suspends = !is_listed && !world.OneIn(4);
   const auto of_police = [&](const char* name, const std::string& file) {
     return world.sites[entry->site].Write(
         name, absl::StrReplaceAll(Must(files::ReadWholeFile(file, 1 << 20)),
@@ -78,6 +80,8 @@ void ListByPolice(World& world) {
            .skip_bad = true,
            .yes = true}});
   if (result.effect == Effect::kNo) Must(result.status);
+  if (suspends) world.listed_by_police.insert(entry->id);
+  if (!suspends && result.effect == Effect::kYes) world.listed_by_police.erase(entry->id);
   // The status counts even if the row has other values than the record.
   NoteCause(world, *entry, result.effect, "police", suspends);
 }

@@ -342,7 +342,9 @@ office::OpenCrvsSettings ServeEvent(World& world, const Entry& entry, bool is_re
 Result<app::SyncReply> Trigger(World& world, const Scene& scene, const office::OpenCrvsSettings& settings) {
   const auto events = Must(office::OpenCrvsEvents::Create(settings.country));
   const auto queue = Must(world.sites[scene.site].Ask(app::OpenEventQueue(), scene.office)).queue;
-  Must(queue->Add("e", world.federation->ledger().now_ms()));
+  // The office's own clock says when the event is due. One that is fast is corrected during the call.
+  const int64_t slow_by_ms = std::max<int64_t>(0, -world.sites[scene.site].clock_error_ms);
+  Must(queue->Add("e", world.federation->ledger().now_ms() - slow_by_ms));
   office::EventWorker worker(*queue, *events, office::OpenCrvsClient(settings));
   auto result = world.Do(scene, app::FollowEvents{worker});
   // The next event has the same name, and one that waits would prevent a merge.

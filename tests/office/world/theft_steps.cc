@@ -88,6 +88,8 @@ void Steal(World& world) {
   if (restores) BackUp(world, victim->site);
   const ledger::Status forged = SignWithStolenKey(world, *victim);
   world.Meet(Hazard::kTheft);
+  // Like any paper that was red, it must not turn green while its holder's death is confirmed.
+  if (forged != ledger::Status::kValid) world.NoteRed(*victim);
 
   // A clerk who knows nothing of it yet can still decide against the record.
   const bool is_decided = !restores && world.OneIn(3);

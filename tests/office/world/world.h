@@ -105,6 +105,8 @@ class World {
   // Collects new papers, and judges each entry that a call was about or that has changed on the ledger.
   void Check();
   void CheckAll();
+  // Says that the entry's paper is red, although no check will see that.
+  void NoteRed(const Entry& entry) { was_red_[entry.id] = Effect::kYes; }
   // Moves all sites to a new network.
   void Succeed(const std::string& agreement);
 
@@ -120,11 +122,12 @@ class World {
   bool keeps_focus = false, is_renumbering = false;
   uint64_t keep_years = 80;
   std::vector<Publication> publications;
-  std::map<int, Backup> backups;  // by site
-  std::set<int> given;            // the entries that a vault was given
-  std::set<int> stored;           // the entries whose records the auditor has last seen in a vault
-  std::set<int> erased;           // the entries that a clerk has ever tried to erase
-  std::set<int> may_be_replaced;  // the entries whose good papers may be replaced until the next check
+  std::map<int, Backup> backups;   // by site
+  std::set<int> given;             // the entries that a vault was given
+  std::set<int> stored;            // the entries whose records the auditor has last seen in a vault
+  std::set<int> erased;            // the entries that a clerk has ever tried to erase
+  std::set<int> listed_by_police;  // the entries that the police have last called suspended
+  std::set<int> may_be_replaced;   // the entries whose good papers may be replaced until the next check
   // A clerk has decided about these pairs: a death and an entry, or a duplicate and its survivor.
   std::set<std::pair<int, int>> compared;
   // Each pair is a duplicate and the entry that a clerk has kept instead.
