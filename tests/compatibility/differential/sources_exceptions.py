@@ -129,7 +129,9 @@ def waiting_values(moment, number):
     if waits and moment.acts('adopt', number) and all(
             has_other_fields(one, moment) for one in followers_of_adoption(moment, number)):
         return 'after_adoption'
-    if not waits and 'changed_by_other_source' not in moment.new.reasons:
+    # 0.5.0 had no case for such a row, so only the upgraded copy can have followed a clerk's answer.
+    was_answered = moment.old.refusals.get(number) == 'other_person' and moment.acts('dismiss', number)
+    if not waits and not was_answered and 'changed_by_other_source' not in moment.new.reasons:
         return None
     if {'given_name', 'family_name'} <= set(changed):
         return 'both_names'
