@@ -234,6 +234,14 @@ def grounds(night):
          exit=0, status='suspended')
 
 
+def histories(night):
+    if night.release.name in ('7c40383', 'e2e476b', '98aae48', 'd161357'):
+        return
+    lines = show(night, ADOPTED, f'--history {SOUTH}')['history']
+    night.note('correction_elsewhere', {'named': [line['detail'] for line in lines if line['act'] == 'correct']},
+               expected={'named': ['']})
+
+
 def answered_cases(night):
     if not has_cases(night.release):
         return
@@ -290,4 +298,5 @@ def opencrvs(night):
     step(night, 'sealed_flag', sync, IN_OPENCRVS, exit=0, restricted=True)
 
 
-JOBS = [values, edited_mappings, returns, survivors, grounds, answered_cases, daily_and_full_export, restrictions, opencrvs]
+JOBS = [values, edited_mappings, returns, survivors, grounds, answered_cases, daily_and_full_export, restrictions, opencrvs,
+        histories]

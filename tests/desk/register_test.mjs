@@ -330,7 +330,9 @@ test('a clerk repeats an adoption that a restore has lost', async () => {
   await button(page, 'It was an adoption: Correct').waitFor();
   await wellMade(page);
   await button(page, 'It was an adoption: Correct').click();
-  await button(page, 'Continue to the correction').click();
+  await page.getByText('These are the values from the backup').waitFor();
+  await wellMade(page);
+  assert.equal(json('records', 'waiting').undecided.length, 1, 'opening the form decides nothing');
   await page.getByLabel('Mother: given names', { exact: true }).fill('Joy');
   await button(page, 'Continue').click();
   assert(await page.getByRole('radio', { name: /^Adoption The ledger/ }).isChecked());

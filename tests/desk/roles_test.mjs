@@ -24,7 +24,7 @@ async function setUp(language) {
   const file = (name, ...lines) => (writeFileSync(join(network.folder, name), lines.join('\n')), join(network.folder, name));
   office('records', 'migrate', '--to', postgres('database', server, language), '--yes');
   office('clerk', 'offices', file('offices.csv', 'code,name,parent', 'B,Bangkok,', 'D,Dusit,B', `C,Chiang Mai ${MARKUP},`));
-  const staff = ['ana,D,clerk', 'ben,D,clerk', `${FORMULA},C,clerk`, 'sam,B,supervisor', 'chief,*,supervisor', 'eva,,auditor'];
+  const staff = ['ana,D,clerk', 'ben,D,clerk', `${FORMULA},C,clerk`, 'sam,B,supervisor', 'chief,*,supervisor', 'deputy,*,clerk', 'eva,,auditor'];
   const handout = join(network.folder, 'passphrases.csv');
   office('clerk', 'import', file('clerks.csv', 'name,office,role', ...staff), '--out', handout);
   const rows = [...readFileSync(handout, 'utf8').matchAll(/^"'?(.*?)",.*,(.*)/gm)];
@@ -394,18 +394,21 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
   });
 
   day('after a restore, the supervisor of the state decides about lost records', async () => {
-    // The administrator brings back a copy of the database that lacks one birth.
+    // The administrator brings back a copy of the database that lacks one birth and one adoption.
     const sql = (statement) => postgres('sql', server, 'postgres', statement);
     const copy = (from, to) => {
       sql(`DROP DATABASE IF EXISTS ${to} WITH (FORCE)`);
       // A template must have no sessions, and the running desk reconnects at once.
       sql(`ALTER DATABASE ${from} ALLOW_CONNECTIONS false`);
       sql(`SELECT pg_terminate_backend(pid, 5000) FROM pg_stat_activity WHERE datname = '${from}'`);
-      sql(`CREATE DATABASE ${to} TEMPLATE ${from}`);
+      sql(`CREATE DATABASE ${to} TEMPLATE ${from} OWNER symbolon`);
       sql(`ALTER DATABASE ${from} ALLOW_CONNECTIONS true`);
     };
     office('clerk', 'rule', 'publish', '--off');
+    for (const act of ['revoke', 'correct']) office('clerk', 'rule', act);
     copy(language, 'earlier');
+    office('clerk', 'rule', 'correct', '--off');
+    office('records', 'correct', 'S-7', '--adoption', '--set=mother_family_name=Srisuk', '--office=D', '--yes');
     const lost = join(network.folder, 'lost.json');
     writeFileSync(lost, JSON.stringify({ registration_number: 'L-1', registration_date: '2024-05-06', family_name: 'Lost', sex: 'F' }));
     office('records', 'add', lost, '--type=birth', '--keep-years=9', '--office=D', '--yes');
@@ -415,14 +418,37 @@ for (const language of 'SYMBOLON_LONG_TESTS' in process.env ? ['en', 'ar'] : ['e
     const sam = await logIn('sam');
     await sam.go('supervision');
     await sam.says('recovery.state_wide');
-    const { go, field, press, look, text, words } = await logIn('chief');
+    const { go, field, press, look, says, text, words } = await logIn('chief');
     await go('supervision');
     assert((await text()).includes(MARKUP));
-    assert((await text()).includes(words['recovery.lost_warning'].replace('{count}', '1')));
+    assert((await text()).includes(words['recovery.lost_warning'].replace('{count}', '2')));
     await field('recovery.lost_tick').press('Space');
     await look('recovery');
     await press('recovery.lost_yes');
+    await says('recovery.approval_needed');
+    await look('recovery-approval');
+    const deputy = await logIn('deputy');
+    await deputy.task('to_approve');
+    await deputy.press('approvals.approve');
+    await press('recovery.lost_yes');
     assert(!(await text()).includes(words['recovery.lost']));
-    await (await logIn('ana')).says('start.enter_again');
+    const ana = await logIn('ana');
+    await ana.says('start.enter_again');
+
+    await ana.press('undecided.adoption');
+    await ana.says('undecided.adoption_what');
+    await ana.look('lost-adoption');
+    await ana.page.locator('#mother_family_name').fill('Srisuk');
+    await ana.press('records.go_on');
+    await ana.look('lost-adoption-review');
+    await ana.press('staff.ask');
+    await ana.says('trouble.approval_needed');
+    await ana.says('undecided.why');
+    await deputy.task('to_approve');
+    assert.match(await deputy.text(), /Wongsa[^]*Srisuk/);
+    await deputy.look('lost-adoption-request');
+    await deputy.press('approvals.carry_out');
+    await deputy.says('approvals.done');
+    assert.equal(office('records', 'show', 'S-7').attributes.mother_family_name, 'Srisuk');
   });
 }

@@ -5,6 +5,7 @@ import unittest
 import national_test
 from national_test import birth, registration
 from network import wait_until
+from readiness_test import Desk
 
 BEHIND = 503, 'vault_behind'
 RECOVER = 'records', 'restore', '--database', '--revoke-lost', '--yes'
@@ -42,6 +43,58 @@ class Fallback(national_test.State):
         self.a_log_that_has_grown_again_is_noticed()
         self.a_replaced_passphrase_ends_and_a_missing_trace_holds_rows()
         self.only_a_loss_on_the_ledger_raises_the_alarm()
+
+    def test_a_recovery_is_finished_under_a_rule_for_revocations(self):
+        self.share()
+        passphrase = self.file('passphrase', 'nobody will guess this')
+        for name, more in ('ana', '--office=N1'), ('chief', '--role=supervisor'):
+            self.must('clerk', 'add', name, more, '--new-passphrase-file', passphrase)
+        self.must('clerk', 'rule', 'revoke')
+        self.back_up()
+        lost = self.add(birth('L-1'), '--office=N1').json['attestation_number']
+        self.fall_back()
+        desk, service = Desk(self, self.profile), self.another_server('service')
+
+        def readiness():
+            status, text = desk.ask('/ready')
+            return status, 'vault_behind' in text
+
+        wait_until(lambda: readiness() == (503, True), 'the desk notices')
+        self.must(*RECOVER[:3])
+        wait_until(lambda: readiness() == (200, True), 'the load balancer lets the supervisor in')
+        wait_until(lambda: 'vault_behind' in str(service.ask('/ready')), 'the service notices')
+        self.assertEqual(service.ask('/ready')[0], 503)
+
+        def as_clerk(name):
+            return f'--clerk={name}', '--clerk-passphrase-file', passphrase
+
+        for name in 'ana', 'chief':
+            self.assertIn('without --clerk', self.refusal(*RECOVER, *as_clerk(name)))
+        for who in (), as_clerk('ana'), as_clerk('chief'):
+            self.assertIn(' '.join(RECOVER[:4]), self.refusal('records', 'waiting', '--revoke-lost', '--yes', *who))
+        self.assertEqual(len(self.must('clerk', 'requests')['requests']), 1)
+        self.assertTrue(self.must(*RECOVER)['lost_revoked'])
+        self.assertEqual(self.run_('status', 'get', lost).json['statuses'][0]['status'], 'revoked')
+        self.assertEqual(self.must('clerk', 'requests')['requests'], [])
+        self.assertEqual(self.add(birth('B-2', 'Bea'), '--office=N1').code, 0)
+        self.assertIn('login_needed', self.refusal('records', 'revoke', 'B-2', '--yes'))
+
+    def test_an_emptied_database_is_no_missing_record(self):
+        self.share()
+        token = self.must('clerk', 'token', 'court', '--may=read,find,print,revoke,publish')['token']
+        service = self.another_server('service')
+        first = {'attestationNumber': service.call('publish', registration('B-1'))['attestationNumber']}
+        calls = [('show', first), ('certificate', first), ('revoke', first), ('publish', registration('B-2', given='Bea'))]
+        for route, request in calls[:2]:
+            service.call(route, request, token=token)
+        self.server.sql('SET client_min_messages = error; DROP SCHEMA public CASCADE; CREATE SCHEMA public')
+        for route, request in calls:
+            for how in {}, {'token': token}:
+                if route != 'show' or how:
+                    refusal = service.error(route, request, **how)
+                    self.assertEqual(refusal[:2], (503, 'no_vault'), (route, refusal))
+                    self.assertNotIn('postgres', str(refusal))
+        self.assertEqual(self.run_('records', 'show', 'B-1').code, 2)
 
     def one_recovery_serves_all_servers(self):
         replayed = {'attestationNumber': 2, 'idempotencyKey': 'before the loss'}

@@ -186,7 +186,7 @@ class Pages(unittest.TestCase):
                      add_node)
 
     def test_national(self):
-        create, migrate, offices, hand_over, servers, token, dump, merge = blocks('national')
+        create, migrate, offices, approvals, hand_over, servers, token, dump, merge = blocks('national')
         compare, revoke_lost = [block for block in blocks('vault-recovery') if 'records restore' in block]
         cluster = Patroni(self)
         subnet = pathlib.Path(cluster.folder, 'subnet').read_text().strip()
@@ -196,7 +196,7 @@ class Pages(unittest.TestCase):
                      f"(umask 077; echo '*:*:vault:symbolon:{PASSWORD}' > ~/.pgpass)",
                      'symbolon network add-office $NET --agency THA-DOPA --name chiang-mai',
                      f'export PGHOST={cluster.folder}/{cluster.roles()[0]}', create, 'unset PGHOST')
-        printed = machine.type('exec 2>&1', migrate, offices, hand_over, token)
+        printed = machine.type('exec 2>&1', migrate, offices, approvals, hand_over, token)
         shown = ''.join(text for language, text in fenced('docs/operating/national.md') if language == 'text')
         self.assertEqual(missing(shown.splitlines(), printed), [])
         machine.type(compare, revoke_lost)

@@ -48,8 +48,10 @@ absl::StatusOr<RequestView> ViewRequest(Context& context, const office::Approval
     view.may_finish = !call.operation.empty();
   }
   if (intent.records.count() > 1) shown_as = ShownAs::kListed;
+  const bool corrects = intent.act == office::Act::kCorrect && intent.is_whole;
   ASSIGN_OR_RETURN(const auto records,
-                   context.View(ListedRecords(intent), IfWithheld::kNumberOnly, shown_as));
+                   context.View(ListedRecords(intent),
+                                corrects ? IfWithheld::kToCorrect : IfWithheld::kNumberOnly, shown_as));
   for (const RecordView& one : records)
     view.records.push_back(
         {one.id, one.record_type, one.number, one.attributes, one.Title(), one.number_as_registered});
@@ -86,7 +88,7 @@ absl::Status AddRequestEvidence(Context& context, const office::ApprovalRequest&
   if (reply.new_records.size() == 1) {
     ASSIGN_OR_RETURN(reply.check, CheckRequestedRecord(context, asked.asker.office, reply.new_records[0]));
   } else if (asked.intent.act == office::Act::kCorrect && asked.intent.is_whole && !reply.records.empty()) {
-    CheckCorrection correction{{.id = {reply.records[0].id}}, asked.facts.settings};
+    CheckCorrection correction{{.id = {reply.records[0].id}}, asked.facts.settings, /*to_correct=*/true};
     // A request that can no longer be carried out must still be shown, so that it can be returned.
     if (absl::StatusOr<FormCheck> check = correction.Run(context); check.ok())
       reply.check.emplace(*std::move(check));

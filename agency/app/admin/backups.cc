@@ -132,7 +132,8 @@ absl::StatusOr<office::Lost> CompareRestoredVault(office::Registrar& registrar, 
 // Returns false if only the revocation is left to do. Another recovery would end the request for its approval.
 absl::StatusOr<bool> BeginDatabaseRecovery(Context& context, const FinishRestore& request) {
   office::Vault& vault = context.vault();
-  RETURN_IF_ERROR(office::CheckIsStateWide(vault.log().actor()));
+  RETURN_IF_ERROR(Annotate(office::CheckIsStateWide(vault.log().actor()),
+                           "the administrator recovers the vault, without --clerk and --office"));
   ASSIGN_OR_RETURN(const auto before, office::RecoveryNotes(vault).Erasures());
   for (const std::string& file : request.erasures)
     RETURN_IF_ERROR(office::MergeErasures(file, vault.erasures_file()));
@@ -143,6 +144,16 @@ absl::StatusOr<bool> BeginDatabaseRecovery(Context& context, const FinishRestore
   }
   RETURN_IF_ERROR(office::Fallback(vault).BeginRecovery());
   return true;
+}
+
+// No office can register until this is done, and the backup may lack a second clerk of the whole agency. So the rules
+// do not stop the administrator, who could lift them anyway.
+absl::Status RevokeLostInRecovery(Context& context, bool yes) {
+  office::Vault& vault = context.vault();
+  office::Author author = vault.log().author();
+  author.actor.is_exempt |= vault.is_on_server() && HasWholeVault(author.actor);
+  const office::OfficeLog::As as(vault.log(), std::move(author));
+  return RevokeMissingAttestations(context, yes);
 }
 
 }  // namespace
@@ -220,7 +231,7 @@ absl::StatusOr<FinishRestore::Reply> FinishRestore::Run(Context& context) const 
   ASSIGN_OR_RETURN(const office::Lost lost, CompareRestoredVault(context.registrar(), reply));
   if (recovers) RETURN_IF_ERROR(office::Fallback(vault).EndRecovery(lost));
   if (revoke_lost) {
-    RETURN_IF_ERROR(RevokeMissingAttestations(context, yes));
+    RETURN_IF_ERROR(RevokeLostInRecovery(context, yes));
     reply.lost_revoked = true;
   }
   ASSIGN_OR_RETURN(const std::vector<office::Partner> partners, office::PartnersOf(vault));

@@ -1,6 +1,7 @@
 #include "app/admin/checkup.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <map>
@@ -25,6 +26,7 @@
 #include "files/atomic_file.h"
 #include "ledger/members/offices.h"
 #include "office/executor/lookup_tags.h"
+#include "office/national/token_reach.h"
 #include "office/signer.h"
 #include "office/tagging/old_number_tags.h"
 #include "office/vault/database/sqlite.h"
@@ -202,6 +204,21 @@ absl::Status CheckKeysAndMappings(office::Vault& vault, Checkup& checkup) {
   return absl::OkStatus();
 }
 
+absl::Status CheckTokens(office::Vault& vault, Checkup& checkup) {
+  constexpr size_t kMostNamed = 10;
+  ASSIGN_OR_RETURN(std::vector<std::string> names, office::TokensThatPrintAll(vault));
+  if (names.empty()) return absl::OkStatus();
+  if (names.size() > kMostNamed) {
+    names[kMostNamed] = fmt::format("and {} more", names.size() - kMostNamed);
+    names.resize(kMostNamed + 1);
+  }
+  checkup.Warn(
+      "database", "token_prints_all",
+      fmt::format("These tokens can print or export the records of all offices: {}.", fmt::join(names, ", ")),
+      office::kLimitPrinting);
+  return absl::OkStatus();
+}
+
 absl::Status CheckColumnQuestions(office::Vault& vault, const Principal& caller, Checkup& checkup) {
   const office::OfficeLog::As as(vault.log(), {caller.actor()});
   ASSIGN_OR_RETURN(const auto questions, office::MappingStore(vault).Questions());
@@ -304,6 +321,7 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
   RETURN_IF_ERROR(CheckColumnQuestions(*vault, context.caller(), checkup));
   RETURN_IF_ERROR(CheckUndoing(*vault, context.caller(), checkup));
   RETURN_IF_ERROR(CheckRetention(*vault, context.caller(), reads_all, checkup));
+  if (reads_all) RETURN_IF_ERROR(CheckTokens(*vault, checkup));
   // Other checks report a missing seed or node.
   if (reads_all && !checkup.Has("no_node") && !checkup.Has("no_writes") &&
       office::HasCardsThatAnswerAsPassports(*vault, profile, trust).value_or(false))

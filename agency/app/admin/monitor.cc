@@ -64,6 +64,7 @@ void Monitor::Check() {
   const absl::MutexLock lock(&mutex_);
   if (faults.contains("turn_held") && !latest_.contains("turn_held")) ++turns_held_;
   latest_ = std::move(faults);
+  has_lost_attestations_ = found.has_lost_attestations;
   unsent_ms_ = found.unsent_ms;
   checked_ = std::chrono::steady_clock::now();
   if (has_moved) ++failovers_;
@@ -94,6 +95,16 @@ Monitor::Faults Monitor::FaultsOfChanges() const {
   if (std::chrono::steady_clock::now() > checked_ + pause_ + kLongestCheck)
     faults[kCheckOverdue] = {true, "The database, a node or the hardware token keeps the checks waiting.",
                              "Run: symbolon doctor"};
+  return faults;
+}
+
+// A supervisor revokes lost records at a desk, so the load balancer must not cut off all desks until then.
+Monitor::Faults Monitor::FaultsForLoadBalancer() const {
+  Faults faults = FaultsOfChanges();
+  const auto behind = faults.find("vault_behind");
+  const absl::MutexLock lock(&mutex_);
+  if (has_callers_in_vault_ && has_lost_attestations_ && behind != faults.end())
+    behind->second.urgent = false;
   return faults;
 }
 
@@ -141,7 +152,7 @@ bool Monitor::DoubtsDatabase() const {
 
 std::optional<http::Response> Monitor::Readiness(std::string_view path) const {
   if (path != "/ready" && path != "/ready/verify") return std::nullopt;
-  const Faults faults = path == "/ready" ? FaultsOfChanges() : FaultsOfVerifying();
+  const Faults faults = path == "/ready" ? FaultsForLoadBalancer() : FaultsOfVerifying();
   const std::string why_not = WhyNotReady(faults);
   Json body = {
       {"status", why_not.empty() ? "READY" : "NOT_READY"}, {"reason", why_not}, {"faults", Json::array()}};

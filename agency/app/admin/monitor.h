@@ -41,6 +41,8 @@ class Monitor {
   // Returns the faults that affect changes to records. A server without an office reports FaultsOfVerifying instead.
   Faults FaultsOfChanges() const;
   Faults FaultsOfVerifying() const;
+  // Returns FaultsOfChanges, of which only those are urgent for which a load balancer should avoid this server.
+  Faults FaultsForLoadBalancer() const;
   Faults AllFaults() const;
 
   Application& application_;
@@ -53,6 +55,7 @@ class Monitor {
   mutable absl::Mutex mutex_;
   Faults latest_ ABSL_GUARDED_BY(mutex_);
   std::chrono::steady_clock::time_point checked_ ABSL_GUARDED_BY(mutex_) = std::chrono::steady_clock::now();
+  bool has_lost_attestations_ ABSL_GUARDED_BY(mutex_) = false;
   uint64_t unsent_ms_ ABSL_GUARDED_BY(mutex_) = 0;
   uint64_t failovers_ ABSL_GUARDED_BY(mutex_) = 0;
   // Counts the fault `turn_held` (another program holds the signing lock), which can come and go between two scrapes.

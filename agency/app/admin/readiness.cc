@@ -11,6 +11,7 @@
 #include "client/nodes/connect.h"
 #include "files/token.h"
 #include "office/vault/database/postgres.h"
+#include "office/vault/recovery/fallback.h"
 
 namespace symbolon::app {
 namespace {
@@ -128,7 +129,12 @@ absl::StatusOr<CheckReadiness::Reply> CheckReadiness::Run(Context& context) cons
   reply.is_readable = !found.Has("database_away") && !found.Has("transaction_pooler") &&
                       passes(CheckVaultOpens(context, reply));
   // The comparison may write, and would then wait for the standby.
-  if (reply.is_readable && !found.Has("standby_away")) passes(CheckVaultIsCurrent(context));
+  if (!reply.is_readable || found.Has("standby_away")) return reply;
+  const absl::StatusOr<bool> has_lost = HasLostAttestations(context);
+  reply.has_lost_attestations = passes(has_lost.status()) && *has_lost;
+  if (reply.has_lost_attestations)
+    passes(office::VaultBehind(
+        "nothing can be registered until --revoke-lost has revoked its lost attestations"));
   return reply;
 }
 

@@ -15,8 +15,10 @@ struct CheckReadiness {
   struct Reply : Done {
     Checkup checkup{};         // its urgent faults prevent changes to records
     bool is_readable = false;  // no fault keeps the vault from being opened
-    std::string primary{};     // the database server that has answered, if any
-    uint64_t unsent_ms = 0;    // the age of the oldest change that waits for the ledger
+    // The fault `vault_behind` only means that the records which a recovery has found lost are not revoked yet.
+    bool has_lost_attestations = false;
+    std::string primary{};   // the database server that has answered, if any
+    uint64_t unsent_ms = 0;  // the age of the oldest change that waits for the ledger
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

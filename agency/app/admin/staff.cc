@@ -1,5 +1,7 @@
 #include "app/admin/staff.h"
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <map>
 
@@ -9,6 +11,7 @@
 #include "client/files.h"
 #include "identity/catalogue/catalogue.h"
 #include "office/national/lists.h"
+#include "office/national/token_reach.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/staff/sharing.h"
 #include "office/vault/staff/staff.h"
@@ -40,9 +43,10 @@ absl::StatusOr<AddClerk::Reply> AddClerk::Run(Context& context) const {
 absl::StatusOr<ImportClerks::Reply> ImportClerks::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.create = true, .any_network = true}));
   ASSIGN_OR_RETURN(const auto done, office::ImportStaff(context.vault(), file, said, out));
-  return Reply{done.added,     done.added == 0 ? std::nullopt : std::optional(out),
-               done.left_out,  done.leavers,
-               {done.account}, done.moved};
+  return Reply{done.added,      done.added == 0 ? std::nullopt : std::optional(out),
+               done.left_out,   done.leavers,
+               {done.account},  done.moved,
+               done.added_again};
 }
 
 absl::StatusOr<AddToken::Reply> AddToken::Run(Context& context) const {
@@ -62,6 +66,11 @@ absl::StatusOr<AddToken::Reply> AddToken::Run(Context& context) const {
   const office::Actor actor{office::Actor::Kind::kService, name, "", context.vault().log().office(), exempt};
   ASSIGN_OR_RETURN(auto token,
                    office::Staff(context.vault()).AddService(actor, {may.begin(), may.end()}, quota));
+  // The token is shown only once, so nothing may fail the call now.
+  const auto printing = office::TokensThatPrintAll(context.vault()).value_or(std::vector<std::string>());
+  if (std::ranges::count(printing, name) > 0)
+    context.options().warn(fmt::format(
+        "warning: this token can print or export the records of all offices. {}", office::kLimitPrinting));
   return Reply{name, std::move(token)};
 }
 

@@ -49,7 +49,8 @@ struct ImportClerks {
     std::vector<std::string> leavers{};
     TableAccountView table{};
     std::vector<std::string> moved{};
-    SYMBOLON_FIELDS(added, file, left_out, leavers, table, moved);
+    std::vector<std::string> added_again{};  // the added people whose names were removed before
+    SYMBOLON_FIELDS(added, file, left_out, leavers, table, moved, added_again);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

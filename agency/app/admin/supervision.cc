@@ -7,7 +7,6 @@
 
 #include "app/core/context.h"
 #include "app/tasks/tasks.h"
-#include "base/error_reason.h"
 #include "client/files.h"
 #include "office/executor/executor.h"
 #include "office/national/supervision.h"
@@ -118,7 +117,7 @@ absl::StatusOr<ShowOverview::Reply> ShowOverview::Run(Context& context) const {
   if (by_backlog)
     std::ranges::stable_sort(reply.offices, std::greater(),
                              [](const Office& one) { return one.backlog.Sum(); });
-  reply.lost_attestations = ReasonOf(CheckVaultIsCurrent(context)) == "vault_behind";
+  reply.lost_attestations = HasLostAttestations(context).value_or(false);
   // That protection statuses were lost is itself a fact about restricted records.
   if (vault.log().office() != office::kWholeAgency) return reply;
   ASSIGN_OR_RETURN(reply.notices_stopped, office::NoticeStore(vault).HasLostRefugeeData());

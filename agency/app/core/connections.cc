@@ -85,6 +85,16 @@ absl::StatusOr<std::unique_ptr<office::Vault>> Connections::OpenVault(const Clie
   if (absl::IsNotFound(vault.status()) && profile.role != "registrar" && profile.vault_url.empty())
     return absl::NotFoundError("this " + profile.role +
                                " has no vault: give a registrar's profile with --profile");
+  // A running server's callers would take NotFound for a missing record. They need not know the database's address.
+  if (absl::IsNotFound(vault.status()) && options_.is_server &&
+      (known || (deferred && !profile.vault_url.empty())))
+    return WithReason(
+        absl::UnavailableError(
+            profile.vault_url.empty()
+                ? "there is no vault any more. An administrator must restore it (docs/guides/recovery.md)"
+                : "the database has no vault. An administrator must restore it "
+                  "(docs/operating/vault-recovery.md)"),
+        "no_vault");
   if (vault.ok() && (deferred || known || !options_.is_server)) KeepKeyOf(**vault);
   if (vault.ok() && !has_mappings_)
     has_mappings_ = office::ImportMappingFiles(**vault, options_.profile_file, options_.note);

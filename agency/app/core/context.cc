@@ -34,9 +34,9 @@ absl::StatusOr<office::Actor> CurrentActor(office::Vault& vault, const Principal
 
 }  // namespace
 
-absl::Status CheckVaultIsCurrent(Context& context) {
+absl::StatusOr<bool> HasLostAttestations(Context& context) {
   RETURN_IF_ERROR(context.OpenProfile());
-  if (context.profile().vault_url.empty()) return absl::OkStatus();
+  if (context.profile().vault_url.empty()) return false;
   const CallOptions& call = context.options();
   ASSIGN_OR_RETURN(const auto vault, context.connections().LeaseVault(context.profile(), call.ask_passphrase,
                                                                       /*create=*/false, call.vault_key.get(),
@@ -44,9 +44,7 @@ absl::Status CheckVaultIsCurrent(Context& context) {
   ASSIGN_OR_RETURN(const auto state, context.connections().watch().Check(context.profile(), *vault));
   ASSIGN_OR_RETURN(const bool is_settled,
                    state.last_lost == 0 ? true : vault->network().KnowsBatchIn(state.last_lost));
-  return is_settled
-             ? absl::OkStatus()
-             : office::VaultBehind("nothing can be registered until its lost attestations are revoked");
+  return !is_settled;
 }
 
 absl::Status WarnOfRecovery(office::Vault& vault, const Note& warn) {

@@ -30,6 +30,7 @@ enum class IfWithheld : uint8_t {
   kFail,
   kSkip,
   kNumberOnly,  // like kSkip, but a record that awaits a decision is returned without attributes
+  kToCorrect,   // like kNumberOnly, but with the backup's attributes for a caller who may change the record
 };
 
 // How the caller meets the records, which decides what the log says. Whatever an operation with Audit::kSearch shows is
@@ -87,6 +88,9 @@ class Context {
                                                ShownAs shown_as = ShownAs::kListed);
   // Opens one record.
   absl::StatusOr<RecordView> View(RecordId id);
+  // Does the same, but also opens a record that awaits the caller's decision after a recovery. A correction of it can then
+  // be entered without first making the backup's values valid.
+  absl::StatusOr<RecordView> ViewToCorrect(RecordId id);
   // Like View, but returns a map, for callers that look records up in another order or repeatedly. If `ids` is empty,
   // no vault is needed.
   absl::StatusOr<std::map<RecordId, RecordView>> ViewById(const std::vector<RecordId>& ids,
@@ -156,9 +160,9 @@ class Context {
   bool is_current_ = false;  // whether the vault has passed the rollback check during this call
 };
 
-// Fails with `vault_behind` if a vault on a database server was rolled back. Also fails that way if the vault has lost
-// records whose attestations (their hashes on the ledger) are not revoked yet.
-absl::Status CheckVaultIsCurrent(Context& context);
+// Tells whether a recovered vault on a database server has lost records whose attestations (their hashes on the ledger)
+// are not revoked yet. Fails with `vault_behind` if the vault was rolled back, and has yet to be recovered.
+absl::StatusOr<bool> HasLostAttestations(Context& context);
 
 // Warns if a restored vault still has items that a clerk must decide.
 absl::Status WarnOfRecovery(office::Vault& vault, const Note& warn);

@@ -150,7 +150,8 @@ absl::Status Principal::CheckRight(Right right, std::string_view profile_role) c
   // The administrator's commands would spare a supervisor the second person.
   if (right == Right::kAdminister && actor_.is_supervisor)
     return Denied(
-        "ask your administrator to do this. To change a clerk's log-in, use `symbolon clerk manage`");
+        "ask your administrator to do this, without --clerk. To change a clerk's log-in, use `symbolon clerk "
+        "manage`");
   // Whoever is at the terminal has the vault's key, so no clerk's log-in narrows the rights.
   if (channel_ == Channel::kTerminal)
     return right == Right::kReadLog || right == Right::kOwnLogIn ? absl::OkStatus()

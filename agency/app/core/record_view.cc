@@ -23,6 +23,14 @@ const char* StandingName(const office::Version& version) {
   return version.attestation ? "published" : "on its way";
 }
 
+// Until a restored vault is compared with the ledger, it has not repeated its erasures.
+absl::StatusOr<bool> AwaitsDecisionOfActor(office::Vault& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const bool is_restoring, office::RecoveryNotes(vault).IsRestoring());
+  ASSIGN_OR_RETURN(const office::Version version, vault.records().Get(id));
+  ASSIGN_OR_RETURN(const office::Access access, vault.records().AccessTo(id));
+  return !is_restoring && version.undecided && access == office::Access::kChange;
+}
+
 // Fills in all but what the record says about people.
 absl::Status DescribeVersion(office::Vault& vault, RecordId id, const office::HeldRecord& held,
                              RecordView& view) {
@@ -80,7 +88,9 @@ absl::StatusOr<std::vector<RecordView>> Context::View(const std::vector<RecordId
   for (const RecordId id : ids) {
     const absl::Status shown = vault().records().CheckMayShow(id);
     const bool is_undecided = ReasonOf(shown) == office::kNeedsDecision;
-    const bool is_readable = shown.ok() || (is_undecided && if_withheld == IfWithheld::kNumberOnly);
+    const bool to_correct = is_undecided && if_withheld == IfWithheld::kToCorrect;
+    const bool is_readable =
+        shown.ok() || to_correct || (is_undecided && if_withheld == IfWithheld::kNumberOnly);
     const absl::StatusOr<office::HeldRecord> held = is_readable ? vault().records().Record(id) : shown;
     if (if_withheld != IfWithheld::kFail &&
         (absl::IsNotFound(held.status()) || (is_undecided && !is_readable)))
@@ -88,7 +98,8 @@ absl::StatusOr<std::vector<RecordView>> Context::View(const std::vector<RecordId
     RETURN_IF_ERROR(held.status());
     RecordView view(*held->record.type);
     RETURN_IF_ERROR(DescribeVersion(vault(), id, *held, view));
-    if (shown.ok()) {
+    ASSIGN_OR_RETURN(const bool has_values, to_correct ? AwaitsDecisionOfActor(vault(), id) : shown.ok());
+    if (has_values) {
       view.record = held->record;
       view.attributes = AttributesOf(held->record);
       view.follows = office::LatinThatFollows(held->record);
@@ -101,6 +112,15 @@ absl::StatusOr<std::vector<RecordView>> Context::View(const std::vector<RecordId
 
 absl::StatusOr<RecordView> Context::View(RecordId id) {
   ASSIGN_OR_RETURN(std::vector<RecordView> views, View({id}, IfWithheld::kFail, ShownAs::kOpened));
+  return std::move(views.front());
+}
+
+absl::StatusOr<RecordView> Context::ViewToCorrect(RecordId id) {
+  RETURN_IF_ERROR(OpenVault());
+  ASSIGN_OR_RETURN(const bool awaits, AwaitsDecisionOfActor(vault(), id));
+  if (!awaits) return View(id);
+  ASSIGN_OR_RETURN(std::vector<RecordView> views, View({id}, IfWithheld::kToCorrect, ShownAs::kOpened));
+  if (views.empty()) return office::NoSuchRecord();
   return std::move(views.front());
 }
 

@@ -225,7 +225,8 @@ std::vector<std::string> WithGregorianYears(std::vector<std::string> settings) {
 
 absl::StatusOr<FormCheck> CheckCorrection::Run(Context& context) const {
   ASSIGN_OR_RETURN(const RecordId selected, SelectOne(context));
-  ASSIGN_OR_RETURN(const RecordView view, context.View(selected));
+  ASSIGN_OR_RETURN(const RecordView view,
+                   to_correct ? context.ViewToCorrect(selected) : context.View(selected));
   const auto found = office::PreviewCorrection(
       context.vault(), {.act = Act::kCorrect, .ids = {selected}, .settings = WithGregorianYears(set)});
   const std::string error(found.status().message()), attribute = error.substr(0, error.find(':'));

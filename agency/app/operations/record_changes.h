@@ -55,7 +55,8 @@ struct ChangeRequest : RecordSelector {
 struct CheckCorrection : RecordSelector {
   static constexpr Policy kPolicy{"records check-correction", Right::kManageOffice, Audit::kView};
   std::vector<std::string> set{};
-  SYMBOLON_MORE_FIELDS(RecordSelector, set);
+  bool to_correct = false;  // as in ShowRecord
+  SYMBOLON_MORE_FIELDS(RecordSelector, set, to_correct);
   using Reply = FormCheck;
   absl::StatusOr<Reply> Run(Context& context) const;
 };

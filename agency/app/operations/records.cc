@@ -266,8 +266,9 @@ absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {
                                                 ? SelectNewest(context, attestation[0])
                                                 : SelectOne(context));
   CompareNewDeaths(context);
-  ASSIGN_OR_RETURN(RecordView view, context.View(selected));
+  ASSIGN_OR_RETURN(RecordView view, to_correct ? context.ViewToCorrect(selected) : context.View(selected));
   Reply reply{std::move(view)};
+  if (to_correct && !context.vault().records().CheckMayShow(selected).ok()) reply.undecided = true;
   ASSIGN_OR_RETURN(const office::OfficePolicy policy, office::Offices(context.vault()).Policy());
   reply.may_print = reply.may_change || policy.prints_anywhere;
   ASSIGN_OR_RETURN(const office::Suspension suspension, office::SuspensionOf(context.vault(), selected));
@@ -290,8 +291,8 @@ absl::StatusOr<ShowRecord::Reply> ShowRecord::Run(Context& context) const {
   context.CloseVault();
   const absl::StatusOr<std::string> on_ledger = StatusOnLedger(context, *reply.attestation_number);
   reply.state.AddLedgerStatus(on_ledger.value_or(""));
-  reply.printable =
-      reply.may_print && reply.state.is_current && (reply.state.status != "suspended" || reply.deceased);
+  reply.printable = reply.may_print && !reply.undecided && reply.state.is_current &&
+                    (reply.state.status != "suspended" || reply.deceased);
   if (on_ledger.ok()) {
     reply.status = *on_ledger;
   } else if (even_offline && IsAway(on_ledger.status())) {

@@ -64,7 +64,8 @@ struct ShowRecord : RecordSelector {
   bool newest = false;        // If the selected version was replaced, the newest version is returned instead.
   bool linked = false;        // The reply also has the other records of the same people.
   bool even_offline = false;  // If no node answers, the call succeeds, and the record's state says so.
-  SYMBOLON_MORE_FIELDS(RecordSelector, history, newest, linked, even_offline);
+  bool to_correct = false;    // A record that awaits the caller's decision after a recovery is shown, too.
+  SYMBOLON_MORE_FIELDS(RecordSelector, history, newest, linked, even_offline, to_correct);
   struct Reply : RecordView {
     Omittable<std::string> status{};  // according to the ledger alone
     // Why the record is suspended, as far as the caller may know (withheld_grounds.h). Revoking a record does not clear
@@ -81,8 +82,9 @@ struct ShowRecord : RecordSelector {
     Omittable<std::vector<RecordView>> linked{};
     Omittable<std::string>
         ground{};  // why the record was revoked; set with `linked`, if the caller may change it
+    Omittable<bool> undecided{};  // The record awaits a decision, and its values are those of the backup.
     SYMBOLON_MORE_FIELDS(RecordView, status, causes, deceased, requests, history, may_print, printable,
-                         sources, linked, ground);
+                         sources, linked, ground, undecided);
   };
   // If no node reports the status, this callback receives the rest of the reply before the call fails.
   std::function<void(const Reply&)> without_status{};

@@ -16,6 +16,7 @@
 #include "office/executor/executor.h"
 #include "office/executor/publish_lists.h"
 #include "office/national/moving.h"
+#include "office/rules/recovery.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/maintenance/merged_copies.h"
@@ -257,7 +258,14 @@ absl::Status RevokeMissingAttestations(Context& context, bool yes) {
     return context.Confirm(yes, question);
   };
   RETURN_IF_ERROR(context.OpenRegistrar());
-  return office::BeginPublishing(context.registrar(), context.vault(), ask).status();
+  RETURN_IF_ERROR(office::BeginPublishing(context.registrar(), context.vault(), ask).status());
+  // Somebody else may have asked for the same.
+  office::Approvals approvals(context.vault(), NowMs());
+  ASSIGN_OR_RETURN(const std::vector<office::ApprovalRequest> requests, approvals.Requests());
+  for (const office::ApprovalRequest& one : requests) {
+    if (office::RevokesLost(one.intent)) RETURN_IF_ERROR(approvals.Lapse(one.number, "not_needed"));
+  }
+  return absl::OkStatus();
 }
 
 absl::Status ListRecoveryTasks(Context& context, RecoveryTasks& tasks, bool with_records) {

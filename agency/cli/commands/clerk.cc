@@ -72,7 +72,8 @@ std::vector<std::string> RequestLines(const app::RequestView& request) {
     lines.emplace_back("  unlinked: the old certificate will not lead to the new one");
     lines.emplace_back("  warning: every reader of the ledger can tell this from an ordinary correction");
   } else if (request.adoption) {
-    lines.emplace_back("  adoption: the ledger will show an ordinary correction");
+    lines.emplace_back(
+        "  adoption: the ledger will show an ordinary correction, but look-up tags suggest what has changed");
   }
   for (const auto& [type, attributes] : request.new_records) {
     lines.push_back("  the new " + type + " has:");

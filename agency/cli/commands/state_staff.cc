@@ -52,6 +52,11 @@ void PrintImportedClerks(const Console& console, const app::ImportClerks::Reply&
                     fmt::join(reply.leavers, ", ")));
   if (!reply.moved.empty())
     console.Good(fmt::format("moved to another office: {}", fmt::join(reply.moved, ", ")));
+  if (!reply.added_again.empty())
+    console.Doubtful(
+        fmt::format("removed before, and now added again: {}. If they have left, delete their rows, and run "
+                    "`symbolon clerk remove NAME` again",
+                    fmt::join(reply.added_again, ", ")));
   if (!reply.file) return console.Good("nobody is new");
   console.Good(fmt::format("added: {}. Their passphrases are in {}: hand them out, and delete it",
                            reply.added, *reply.file));

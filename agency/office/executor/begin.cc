@@ -72,6 +72,21 @@ absl::Status CheckOutboxCanBeSent(Registrar& registrar, Vault& vault) {
   return registrar.client().GetStatus({0}, {api::Freshness::Mode::kLinearizable, 0}, &as_of).status();
 }
 
+// Lost records belong to no office, so the usual advice of a refusal leads nowhere.
+absl::Status WithWayToRevokeLost(const absl::Status& status, const Vault& vault) {
+  const std::string reason = ReasonOf(status);
+  if (reason != "login_needed" && reason != "approval_needed" && reason != kReasonOtherOffice) return status;
+  const char* const way =
+      vault.is_on_server() ? "The administrator needs no approval, and runs `symbolon records restore "
+                             "--database --revoke-lost` "
+                             "without --clerk and --office (docs/operating/vault-recovery.md)"
+                           : "`symbolon clerk add NAME` without --office adds one (docs/guides/recovery.md)";
+  const std::string text =
+      fmt::format("{}. Only clerks of the whole agency can ask to revoke lost records, or approve that. {}",
+                  std::string(status.message()), way);
+  return WithReason(absl::Status(status.code(), text), reason);
+}
+
 }  // namespace
 
 std::string WhenSigned(const Lost& lost) {
@@ -124,9 +139,9 @@ absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const 
       Author author = vault.log().author();
       if (author.actor.stamp.empty()) author.actor.office = kWholeAgency;
       const OfficeLog::As for_all(vault.log(), std::move(author));
-      RETURN_IF_ERROR(CheckIsStateWide(vault.log().actor()));
+      RETURN_IF_ERROR(WithWayToRevokeLost(CheckIsStateWide(vault.log().actor()), vault));
       RETURN_IF_ERROR(revoke_lost(lost, question));
-      RETURN_IF_ERROR(Executor(registrar).Apply(DecideRevokeLost(lost)).status());
+      RETURN_IF_ERROR(WithWayToRevokeLost(Executor(registrar).Apply(DecideRevokeLost(lost)).status(), vault));
     }
   }
   RETURN_IF_ERROR(CheckNothingLost(registrar, vault));

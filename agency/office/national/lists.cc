@@ -11,6 +11,7 @@
 #include "base/status_macros.h"
 #include "client/visible.h"
 #include "files/atomic_file.h"
+#include "office/vault/audit/log_search.h"
 #include "office/vault/staff/staff.h"
 #include "tables/proposal/staff_tables.h"
 #include "tables/table/spreadsheet_text.h"
@@ -51,6 +52,22 @@ absl::StatusOr<std::vector<std::string>> FindLeavers(Vault& vault, const StaffTa
   }
   std::ranges::sort(leavers);
   return leavers;
+}
+
+// A removed log-in leaves nothing but its line in the log, which the caller's office may not be allowed to search.
+absl::StatusOr<std::vector<std::string>> FindRemovedBefore(Vault& vault, const std::vector<Actor>& people) {
+  std::vector<std::string> names;
+  if (people.empty()) return names;
+  std::set<std::string> removed;
+  const OfficeLog::As as(vault.log(), {SystemUser()});
+  RETURN_IF_ERROR(ReadMatching(vault, {.act = std::string(ActName(Act::kRemoveClerk))}, [&](LogLine& line) {
+    removed.insert(absl::AsciiStrToLower(line.detail));
+    return true;
+  }));
+  for (const Actor& person : people) {
+    if (removed.contains(absl::AsciiStrToLower(person.name))) names.push_back(person.name);
+  }
+  return names;
 }
 
 }  // namespace
@@ -124,6 +141,7 @@ absl::StatusOr<ImportedStaff> ImportStaff(Vault& vault, const std::string& file,
     codes.push_back(code);
   }
   done.added = people.size();
+  ASSIGN_OR_RETURN(done.added_again, FindRemovedBefore(vault, people));
   ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
   for (const Actor& person : moving) {
     RETURN_IF_ERROR(Annotate(Staff(vault).Move(person.name, person.office), Visible(person.name)));

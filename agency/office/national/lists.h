@@ -24,8 +24,9 @@ struct ImportedStaff {
   // These people can still log in, although the table says that they have left, or omits them from their office and
   // role.
   std::vector<std::string> leavers{};
-  TableAccount account{};            // the table's unused columns, and warnings
-  std::vector<std::string> moved{};  // the clerks who were moved to another office
+  TableAccount account{};                  // the table's unused columns, and warnings
+  std::vector<std::string> moved{};        // the clerks who were moved to another office
+  std::vector<std::string> added_again{};  // the added people whose names were removed before
 };
 
 // Reads the columns name, office (a code, or * for all) and optionally role. Each person whom the vault lacks is added

@@ -5,15 +5,25 @@
 #include <utility>
 
 namespace symbolon::office {
+namespace {
+
+constexpr char kNotInVault[] = ": not in the vault";
+
+}  // namespace
 
 IntendedPlan DecideRevokeLost(const Lost& lost) {
   Intent intent{Act::kRevoke};
   for (const LostBatch& batch : lost.batches) {
     intent.counts[Act::kRevoke] += batch.count;
-    intent.shown.push_back(fmt::format("attestations {} to {}: not in the vault", batch.first_attestation,
-                                       batch.first_attestation + batch.count - 1));
+    intent.shown.push_back(fmt::format("attestations {} to {}{}", batch.first_attestation,
+                                       batch.first_attestation + batch.count - 1, kNotInVault));
   }
   return {std::move(intent), RevokeLostPlan{lost}};
+}
+
+bool RevokesLost(const Intent& intent) {
+  return intent.act == Act::kRevoke && intent.records.count() == 0 && !intent.shown.empty() &&
+         intent.shown[0].ends_with(kNotInVault);
 }
 
 IntendedPlan DecideRelease(const RowHold& hold) {

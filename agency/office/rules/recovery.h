@@ -12,6 +12,8 @@ namespace symbolon::office {
 
 // Plans to revoke every attestation that the vault lacks. Each counts as a revocation for the approval rules.
 IntendedPlan DecideRevokeLost(const Lost& lost);
+// Tells whether DecideRevokeLost has made this intent.
+bool RevokesLost(const Intent& intent);
 
 // Plans to release the rows that are held back because a batch is missing from the vault. Publishing them may make
 // revoked records valid, so the approval rules count it as a reinstatement.

@@ -81,7 +81,7 @@ export interface Operations {
   'records case': { request: { id: number }; reply: ShownCase };
   'records cases': { request: { after: number }; reply: { cases: Array<ShownCase>; next?: number } };
   'records certificate': { request: { words: Array<string>; attestation: Array<string>; published: string; withhold_suspended: boolean; out: string; language: string; check_at: string }; reply: { pages: number; offline: boolean; file: string; withheld: number; to_review: Array<number> } };
-  'records check-correction': { request: RecordSelector & { set: Array<string> }; reply: FormCheck };
+  'records check-correction': { request: RecordSelector & { set: Array<string>; to_correct: boolean }; reply: FormCheck };
   'records correct': { request: ChangeRequest & { set: Array<string>; unlinked: boolean; decide: string; adoption: boolean }; reply: ChangeReply };
   'records decide': { request: { id: number; answer: string; survivor: number | null }; reply: { id: number; attestation_number: number | null } };
   'records deduplicate': { request: ChangeRequest & { survivor: number | null }; reply: ChangeReply };
@@ -103,7 +103,7 @@ export interface Operations {
   'records retention': { request: Record<string, never>; reply: { periods: Array<{ record_type: string; years: number }>; expiring: Array<RecordView>; too_short: Array<RecordView>; more: boolean } };
   'records revoke': { request: RecordSelector & { yes: boolean }; reply: ChangeReply };
   'records save-draft': { request: { form: string; text: string; attestation: number | null; type: string; number: string; create_vault: boolean; if_unchanged: boolean; known: Array<string> }; reply: Done };
-  'records show': { request: RecordSelector & { history: boolean; newest: boolean; linked: boolean; even_offline: boolean }; reply: RecordView & { status?: string; causes?: Array<string>; deceased: boolean; requests: Array<OpenRequest>; history?: Array<unknown>; may_print: boolean; printable: boolean; sources?: Array<CauseSource>; linked?: Array<RecordView>; ground?: string } };
+  'records show': { request: RecordSelector & { history: boolean; newest: boolean; linked: boolean; even_offline: boolean; to_correct: boolean }; reply: RecordView & { status?: string; causes?: Array<string>; deceased: boolean; requests: Array<OpenRequest>; history?: Array<unknown>; may_print: boolean; printable: boolean; sources?: Array<CauseSource>; linked?: Array<RecordView>; ground?: string; undecided?: boolean } };
   'records suspend': { request: ChangeRequest & { reference: string }; reply: ChangeReply };
   'records tag': { request: Record<string, never>; reply: TaggedRecords };
   'records undo': { request: { publication: number; earlier: string; mapping: string; skip_missing: boolean; check: boolean; yes: boolean }; reply: UndoOutcome & { ok: boolean; checked_only: boolean; publication: number; records: Array<{ number: string; attestation_number: number | null; act: string }> } };

@@ -215,7 +215,7 @@ Json LogLineJson(const LogLine& line) {
   json["reason_destroyed"] = IsReasonDestroyed(line);
   json["salt"] = ToHex(line.salt);
   json["commitment"] = ToHex(line.commitment);
-  json["hash"] = ToHex(line.hash);
+  json["hash"] = line.hash == Digest{} ? "" : ToHex(line.hash);  // It may be withheld.
   if (!line.merged_from.empty()) json["merged_from"] = line.merged_from;
   return json;
 }

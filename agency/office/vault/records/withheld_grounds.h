@@ -1,6 +1,6 @@
 #pragma once
-// Only a record's own office and those above it may read why the record was suspended or revoked. The stores apply these
-// functions to what they return, before anybody makes a sentence of it.
+// Only a record's own office and those above it may read why the record was suspended or revoked, and what a correction
+// has changed. The stores apply these functions to what they return, before anybody makes a sentence of it.
 
 #include <absl/status/statusor.h>
 

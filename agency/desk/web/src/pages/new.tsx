@@ -90,7 +90,7 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
   const yearsFor = (checked: Added) => typedYears ?? String(checked.keep_years || '');
   const endingAfter = async (error: DeskError, checked: Added): Promise<Ending> => {
     if (error.reason === 'approval_needed') return 'asked';
-    if (!isAway(error) || ['database_unavailable', 'vault_behind'].includes(error.reason)) throw error;
+    if (!isAway(error) || ['database_unavailable', 'vault_behind', 'no_vault'].includes(error.reason)) throw error;
     return (await isInVault(type, checked)) ? 'kept' : 'drafted';
   };
   const submit = async (checked: Added) => {

@@ -72,7 +72,7 @@ function OneRecord({ about, attestation, change }: { about: About; attestation: 
   const [before, setBefore] = useState<ShownRecord>();
   const { value, busy, error, reload } = useLoad(async () => {
     if (last) last.opened = attestation;
-    const record = await loadRecord(attestation);
+    const record = await loadRecord(attestation, change === 'correct');
     const drafts = await loadDrafts();
     return { record, drafts: drafts.filter((draft) => draft.attestation === record.attestation_number && draft.request === null) };
   });
@@ -84,10 +84,14 @@ function OneRecord({ about, attestation, change }: { about: About; attestation: 
     if (change === 'correct') return <Correction key={record.id} {...common} />;
     return change === 'deduplicate' ? <Deduplication record={record} /> : <RecordDetails about={about} record={record} drafts={drafts} reload={reload} />;
   };
+  const backLink = () => {
+    if (value?.record.undecided) return <a href="#start">{t('queue.back')}</a>;
+    return change ? <a href={`#records/${attestation}`}>{t('records.to_record')}</a> : <a href="#records">{t(last ? 'search.back' : 'records.title')}</a>;
+  };
   return (
     <div aria-busy={busy}>
       <div class="above">
-        {change ? <a href={`#records/${attestation}`}>{t('records.to_record')}</a> : <a href="#records">{t(last ? 'search.back' : 'records.title')}</a>}
+        {backLink()}
         {!change && <SearchForm last={NO_QUERY} isShort busy={false} onSearch={search} />}
       </div>
       {error && <Trouble error={error} />}

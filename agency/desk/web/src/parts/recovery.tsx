@@ -1,6 +1,7 @@
 // What a supervisor decides after a vault was restored (docs/guides/recovery.md).
 import { useState } from 'preact/hooks';
 import { call, type ReplyOf } from '../call';
+import type { DeskError } from '../desk';
 import { number, t, time } from '../words';
 import { FinalWarning } from './actions';
 import { useAttempt, useLoad } from './attempt';
@@ -20,10 +21,11 @@ interface StepProps {
 function Step({ says, warning, statement, action, mayDecide, onYes }: StepProps) {
   const [isStated, setStated] = useState(false);
   const { busy, error, attempt } = useAttempt();
+  const isRequested = (error as DeskError | undefined)?.reason === 'approval_needed';
   return (
     <li aria-busy={busy}>
       <p>{says}</p>
-      {error && <Trouble error={error} />}
+      {error && (isRequested ? <p class="notice" role="alert">{t('recovery.approval_needed')}</p> : <Trouble error={error} />)}
       {mayDecide ? (
         <>
           <FinalWarning>{warning && <p>{warning}</p>}</FinalWarning>

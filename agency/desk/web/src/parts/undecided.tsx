@@ -8,7 +8,7 @@ import { goTo } from './page_request';
 import { Trouble } from './trouble';
 import { callWithVault } from './vault';
 
-type Choice = 'revoke' | 'erase' | 'reissue' | 'reinstate' | 'suspend' | 'adoption';
+type Choice = 'revoke' | 'erase' | 'reissue' | 'reinstate' | 'suspend';
 
 // The last one undoes the change.
 const CHOICES: Record<string, Choice[]> = {
@@ -27,10 +27,8 @@ function Item({ record, onDecided }: { record: UndecidedRecord; onDecided: () =>
   const { busy, error, attempt } = useAttempt();
   const decide = () =>
     attempt(async () => {
-      // A form cannot show the values of a hidden record, so an adopted child's record is first brought back.
-      const reply = await callWithVault(`records ${chosen === 'adoption' ? 'reissue' : chosen!}`, { attestation: [record.attestation_number], yes: true });
+      await callWithVault(`records ${chosen!}`, { attestation: [record.attestation_number], yes: true });
       onDecided();
-      if (chosen === 'adoption') goTo(`records/${reply.attestation_number}/correct/adoption`);
     });
   return (
     <li aria-busy={busy}>
@@ -44,12 +42,12 @@ function Item({ record, onDecided }: { record: UndecidedRecord; onDecided: () =>
       </p>
       <p>{t(`undecided.${record.change.replace(/\W+/g, '_')}` as Key)}</p>
       {error && <Trouble error={error} />}
-      {chosen && <p role="status">{t(chosen === 'reissue' || chosen === 'adoption' ? `undecided.${chosen}_what` : (`records.${chosen}_what` as Key))}</p>}
+      {chosen && <p role="status">{t(chosen === 'reissue' ? 'undecided.reissue_what' : (`records.${chosen}_what` as Key))}</p>}
       <div class="choices">
         {chosen ? (
           <>
             <button type="button" class="danger" disabled={busy} onClick={decide}>
-              {t(chosen === 'adoption' ? 'undecided.adoption_yes' : (`records.${chosen}_yes` as Key))}
+              {t(`records.${chosen}_yes` as Key)}
             </button>
             <button type="button" class="quiet" onClick={() => setChosen(undefined)}>
               {t('records.back')}
@@ -62,7 +60,7 @@ function Item({ record, onDecided }: { record: UndecidedRecord; onDecided: () =>
             </button>
           ))
         )}
-        {!chosen && MAY_BE_ADOPTION.includes(record.change) && <Action label={t('undecided.adoption')} onClick={() => setChosen('adoption')} />}
+        {!chosen && MAY_BE_ADOPTION.includes(record.change) && <Action label={t('undecided.adoption')} onClick={() => goTo(`records/${record.attestation_number}/correct/adoption`)} />}
       </div>
     </li>
   );

@@ -44,6 +44,9 @@ async function wasAccepted({ state, attestation_number }: ShownRecord): Promise<
   return !!now?.unsent && (!state.unsent || now.status !== state.status); // An earlier change may be what waits.
 }
 
+/** A record that awaits a decision after a recovery has no page of its own. */
+const pageOf = (record: ShownRecord) => (record.undecided ? 'start' : `records/${record.attestation_number}`);
+
 /** Ends the draft, and shows the record as it is now. A request for approval keeps all that was typed. */
 async function conclude(change: Change | 'correct', record: ShownRecord, sent: Promise<Changed>, discard: () => Promise<void>): Promise<void> {
   const reply = await sent.catch(async (error: DeskError) => {
@@ -53,8 +56,8 @@ async function conclude(change: Change | 'correct', record: ShownRecord, sent: P
   });
   await discard();
   if (addressParts()[2] !== change) return; // The clerk has gone on to other work.
-  if (reply === 'unsent') finishAt(`records/${record.attestation_number}`);
-  else if (reply === 'requested') finishAt(`records/${record.attestation_number}`, { said: t('trouble.approval_needed') });
+  if (reply === 'unsent') finishAt(pageOf(record));
+  else if (reply === 'requested') finishAt(pageOf(record), { said: t('trouble.approval_needed') });
   else finishAt(change === 'erase' ? 'records' : `records/${reply.attestation_number}`, outcomeOf(change, reply));
 }
 
@@ -86,7 +89,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
   const set = Object.keys(typed).filter((name) => now[name] !== was[name]).map((name) => `${name}=${now[name] ?? ''}`);
   const check = async () => {
     if (set.length === 0) throw new DeskError(t('records.same'));
-    return callWithVault('records check-correction', { attestation: [attestation], set }).catch(ifReplaced(onReplaced));
+    return callWithVault('records check-correction', { attestation: [attestation], set, to_correct: true }).catch(ifReplaced(onReplaced));
   };
   const send = (isHeld: boolean) => callWithVault('records correct', { ...draft.request, attestation: [attestation], set, decide: isHeld ? decide : '', yes: true }, draft.why);
   const whoseIs = (
@@ -109,7 +112,12 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
   return (
     <RecordForm
       titles={{ fields: t('records.correct_title'), answers: t('records.correct_check'), submit: t('records.correct_yes') }}
-      lead={whoseIs}
+      lead={
+        <>
+          {whoseIs}
+          {record.undecided && <p class="notice">{t('undecided.adoption_what')}</p>}
+        </>
+      }
       type={type}
       values={values}
       onType={(part) => draft.change({ set: settingsOf({ ...typed, ...part }).filter((one) => !settingsOf(before).includes(one)), decide: '' })}
@@ -121,7 +129,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
       isFinal
       needsApproval={needsApproval}
       draft={draft}
-      onDiscarded={() => finishAt(`records/${attestation}`)}
+      onDiscarded={() => finishAt(pageOf(record))}
     />
   );
 }

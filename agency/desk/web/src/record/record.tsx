@@ -11,9 +11,9 @@ import { readableName, t, word } from '../words';
 
 export type ShownRecord = ReplyOf<'records show'>;
 
-/** Gives the record's newest version, also without the network. */
-export function loadRecord(attestation: number): Promise<ShownRecord> {
-  return callWithVault('records show', { attestation: [attestation], newest: true, linked: true, even_offline: true }).catch((error: DeskError) => {
+/** Gives the record's newest version, also without the network. To correct it, it may be one that awaits a decision after a recovery. */
+export function loadRecord(attestation: number, toCorrect = false): Promise<ShownRecord> {
+  return callWithVault('records show', { attestation: [attestation], newest: true, linked: true, even_offline: true, to_correct: toCorrect }).catch((error: DeskError) => {
     throw error.code === 'NOT_FOUND' ? new DeskError(t('records.gone')) : error;
   });
 }
