@@ -10,6 +10,7 @@
 
 #include "cli/office.h"
 #include "client/files.h"
+#include "office/model/approval.h"
 #include "office/rules/suspension.h"
 
 namespace symbolon::cli {
@@ -77,6 +78,20 @@ std::string OpenRequestText(const app::OpenRequest& request) {
   const bool is_approved = request.status == "approved" || request.status == "to_finish";
   return fmt::format("request {} of {} {}: {}", request.request, request.clerk,
                      is_approved ? "is approved, but not finished" : "waits", request.act);
+}
+
+void PrintLapsed(const Console& console, const std::vector<app::LapsedView>& lapsed) {
+  for (const app::LapsedView& one : lapsed) {
+    console.Line(fmt::format("{}  {}  {}, by {}, was not carried out: {}{}{}", one.item, one.time, one.counts,
+                             one.clerk, one.why, one.returned_by ? " by " + *one.returned_by : "",
+                             one.reason ? ": " + *one.reason : ""));
+    if (one.why != "rejected")
+      console.Line(fmt::format("  It has lapsed, because {}.", office::LapseInWords(one.why)));
+    for (const app::LapsedView::Record& record : one.records)
+      console.Line(fmt::format(
+          "  {} {}{}", record.record_type, record.number_as_registered,
+          record.attestation_number ? fmt::format(" (attestation {})", *record.attestation_number) : ""));
+  }
 }
 
 void PrintProblems(const Console& console, const std::vector<office::RecordProblem>& problems) {

@@ -13,6 +13,7 @@
 namespace symbolon::cli {
 
 std::string OpenRequestText(const app::OpenRequest& request);
+void PrintLapsed(const Console& console, const std::vector<app::LapsedView>& lapsed);
 void PrintProblems(const Console& console, const std::vector<office::RecordProblem>& problems);
 
 // Returns a callback that previews a change: it prints the people concerned, the differences and the warnings.

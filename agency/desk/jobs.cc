@@ -44,6 +44,10 @@ void Jobs::Run(Job& job, const Work& work) {
     if (job.warnings.size() < kMostWarnings && std::ranges::count(job.warnings, text) == 0)
       job.warnings.push_back(text);
   };
+  options.remark = [&](const app::RequestRemark& remark) {
+    const std::lock_guard lock(mutex_);
+    job.remarks.push_back(remark);
+  };
   options.progress = [&](std::string_view stage, uint64_t done, uint64_t total) {
     const std::lock_guard lock(mutex_);
     const auto now = std::chrono::steady_clock::now();
@@ -85,6 +89,7 @@ Json Jobs::Wait(const app::Principal& user, uint64_t number, uint64_t seen) {
   Json found = Describe(*job);
   if (job->exit_code) {
     found["objects"] = job->objects;
+    if (!job->remarks.empty()) found["remarks"] = app::Encode(job->remarks);
     if (job->thread.joinable())
       job->thread.join();  // it has nothing left to do, but keeps its memory until then
   }

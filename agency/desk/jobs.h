@@ -25,8 +25,8 @@ class Jobs {
 
   // `about` is for the pages: what they need to show the job again. Returns its number; 0: too many run already.
   uint64_t Start(const app::Principal& user, Work work, Json about);
-  // {"job", "about", "done", "exit", "objects", "progress", "total", "warnings"}. Waits a moment for the end, or for more progress than
-  // `seen`. null: there is no such job any more.
+  // {"job", "about", "done", "exit", "objects", "progress", "total", "warnings"}, and "remarks" about requests for approval if
+  // there are any. Waits a moment for the end, or for more progress than `seen`. null: there is no such job any more.
   Json Wait(const app::Principal& user, uint64_t number, uint64_t seen);
   // All, without their objects.
   Json List(const app::Principal& user);
@@ -40,6 +40,7 @@ class Jobs {
     Json about;
     Json objects = Json::array();
     std::vector<std::string> warnings;
+    std::vector<app::RequestRemark> remarks;
     uint64_t progress = 0;
     uint64_t total = 0;
     std::optional<int> exit_code;

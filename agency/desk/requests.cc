@@ -178,9 +178,12 @@ absl::StatusOr<std::vector<std::string>> ArgumentsOf(const Command& command, con
 struct Envelope {
   std::string reason, ground;
   app::File passphrase_file;
-  SYMBOLON_FIELDS(reason, ground, passphrase_file);
+  // As in CallOptions. A page that gives it, with either value, words the remarks about requests itself.
+  std::optional<bool> keeps_requests;
+  SYMBOLON_FIELDS(reason, ground, passphrase_file, keeps_requests);
 };
-constexpr std::array<std::string_view, 3> kEnvelopeOptions = {"reason", "ground", "passphrase-file"};
+constexpr std::array<std::string_view, 4> kEnvelopeOptions = {"reason", "ground", "passphrase-file",
+                                                              "keeps-requests"};
 // What a supervisor may do for an office below their own. The records that it has restricted stay hidden.
 constexpr std::array<std::string_view, 3> kOperationsForOffice = {"tasks queue", "records case",
                                                                   "records decide"};
@@ -208,6 +211,8 @@ absl::StatusOr<Work> DecodeOperation(std::string_view name, const Json& fields, 
           call](app::CallOptions options) -> absl::StatusOr<ExitCode> {
     if (!call.ok()) return absl::InvalidArgumentError(call.status().message());
     options.why = {envelope.ground, envelope.reason};
+    if (!envelope.keeps_requests) options.remark = nullptr;
+    options.keeps_requests = options.remark && envelope.keeps_requests == true;
     if (!envelope.passphrase_file.empty())
       options.ask_passphrase = app::PassphraseInFile(envelope.passphrase_file);
     return (*call)(application, user, options);

@@ -6,6 +6,7 @@ symbolon_room(office
                    vault/maintenance/merge.cc vault/maintenance/migration.cc vault/maintenance/rekeying.cc
                    vault/notices/notice_store.cc vault/approvals/approvals.cc vault/approvals/duplicate_requests.cc
                    vault/approvals/request_encoding.cc vault/approvals/request_text.cc
+                   vault/approvals/approvers.cc vault/approvals/lapse_forecast.cc vault/approvals/outdated_requests.cc
                    vault/approvals/waiting_requests.cc vault/sources/event_queue.cc vault/staff/reply_store.cc
                    vault/writing/task_lists.cc
               DEPENDS PkgConfig::systemd symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})

@@ -108,7 +108,7 @@ TEST_F(OneState, ARequestLapsesWhenAJobClosesItsCase) {
   const auto [id, request] = AskToKeepTheFirst();
   Do(DecideCase{id, "two-people"});
   EXPECT_EQ(Queue("clerk-N", "approval"), Texts{});
-  const Tasks::Lapsed lapsed = As("asker", ListTasks())->lapsed.at(0);
+  const LapsedView lapsed = As("asker", ListTasks())->lapsed.at(0);
   EXPECT_EQ(lapsed.request, request);
   EXPECT_EQ(lapsed.why, "case_closed");
 }

@@ -20,6 +20,7 @@ TEST_F(TableApprovals, OneOutlastsAChangeThatIsNoLongerNeeded) {
   EXPECT_EQ(ReasonOf(AsClerk("ana", list).status()), "approval_needed");
   ASSERT_TRUE(AsClerk("ben", ApproveRequest{OnlyRequest().request, true}).ok());
   Do(CorrectRecord{The(rows[0]), {"nationality=LAO"}});
+  EXPECT_EQ(OnlyRequest().approver, "ben");
 
   EXPECT_EQ(AsClerk("ana", list).status(), absl::OkStatus());
   EXPECT_EQ(Statuses(rows), "vrss");

@@ -157,6 +157,21 @@ def duplicates(night):
     night.must(f'clerk rule revoke --off {OFFICE}')
 
 
+def overtaken_request(night):
+    """Only releases from 0.7.0 on have recorded this."""
+    if night.release.name in ('7c40383', 'e2e476b', '98aae48'):
+        return
+    night.must(f'{export("births", [Row("B3003", "Wongsa")])} {OFFICE}')
+    night.must(f'clerk rule correct {OFFICE}')
+    night.ask(f'records correct B3003 --set family_name=Wongsaa --yes {ASKER}')
+    request = register.newest_request(night)
+    night.must(f'clerk rule correct --off {OFFICE}')
+    night.must(f'records correct B3003 --adoption --set family_name=Srisuk --yes {OFFICE}')
+    approved = night.ask(f'clerk approve {request} --yes {APPROVER}')
+    name = night.must(f'records show B3003 {OFFICE}')['attributes']['family_name']
+    night.note('overtaken_request', {'exit': approved.code, 'name': name}, expected={'exit': 2, 'name': 'Srisuk'})
+
+
 def overview(night):
     write('offices.csv', 'code,name\nN,North\n')
     night.must(f'clerk offices offices.csv {OFFICE}')
@@ -169,4 +184,4 @@ def overview(night):
     night.note('overview_of_agency', {'more_to_print': to_print() - before})
 
 
-JOBS = [approvals, visas, readings, lists, evisa, duplicates, overview]
+JOBS = [approvals, visas, readings, lists, evisa, duplicates, overtaken_request, overview]

@@ -103,3 +103,55 @@ longTest('a new record waits for a second clerk, and a request follows its recor
   const { refused, requests: left } = JSON.parse(symbolon('--json', 'records', 'waiting', '--profile', profile));
   assert.deepEqual([refused, left], [[], []]);
 });
+
+test('the desk asks before it ends a request, and tells its approver and its author', async () => {
+  const own = startNetwork('THA-DOPA');
+  const registrar = own.profile('THA-DOPA', 'registrar');
+  const office = (...args) => symbolon('--json', ...args, '--profile', registrar);
+  const file = (name, text) => (writeFileSync(join(own.folder, name), text), join(own.folder, name));
+  office('clerk', 'offices', file('offices.csv', 'code,name\nN,North\n'));
+  for (const name of ['ana', 'ben']) office('clerk', 'add', name, '--office', 'N', '--new-passphrase-file', file(name, `the words of ${name}`));
+  const birth = { registration_number: 'B-1', registration_date: '2024-06-01', family_name: 'Wongsa', given_name: 'Malee', sex: 'F', birth_date: '2024-05-06' };
+  office('records', 'add', file('birth.json', JSON.stringify(birth)), '--type', 'birth', '--keep-years', '110', '--yes', '--office', 'N');
+  const correct = (name, ...who) => office('records', 'correct', 'B-1', '--set', `family_name=${name}`, '--yes', ...who);
+  const waiting = () => JSON.parse(office('clerk', 'requests')).requests.map(({ request }) => request);
+  const askToMend = () => {
+    office('clerk', 'rule', 'correct');
+    assert.throws(() => correct('Wongsaa', '--clerk', 'ana', '--clerk-passphrase-file', join(own.folder, 'ana')));
+    office('clerk', 'rule', 'correct', '--off');
+    return waiting()[0];
+  };
+  const page = await open((await startDesk(registrar)).address);
+
+  askToMend();
+  await logIn(page, 'ben');
+  await page.getByRole('row').filter({ hasText: 'Needs approval' }).getByRole('button').click();
+  await button(page, 'Approve and carry out').waitFor();
+  correct('Srisuk', '--adoption', '--office', 'N');
+  await button(page, 'Approve and carry out').click();
+  await page.getByText('a value that it would set was changed after it was made').waitFor();
+  assert.equal(await button(page, 'Approve and carry out').count(), 0);
+
+  const request = askToMend();
+  await page.getByRole('link', { name: 'Find a record' }).click();
+  await page.getByRole('searchbox').fill('B-1');
+  await button(page, 'Find').click();
+  await button(page, 'Hide from other offices').click();
+  await button(page, 'Hide this record').click();
+  await page.getByRole('dialog').getByText(new RegExp(`Request ${request} .*ana.* will lapse`)).waitFor();
+  await checkAccess(page);
+  await button(page, 'Cancel').click();
+  await page.getByText('The requests are still waiting').waitFor();
+  assert.deepEqual(waiting(), [request]);
+  await button(page, 'Hide this record').click();
+  await button(page, 'Continue anyway').click();
+  await page.getByText('The record is hidden.').waitFor();
+  await page.getByText(new RegExp(`Request ${request} .* has lapsed`)).waitFor();
+
+  await page.getByRole('link', { name: 'Work queue' }).click();
+  await changeTo(page, 'ana');
+  await page.getByRole('row').filter({ hasText: 'Lapsed' }).filter({ hasText: 'B-1' }).first().getByRole('button').click();
+  await page.getByText('Its record was hidden from other offices.').waitFor();
+  await page.getByRole('link', { name: 'Open the record' }).click();
+  await button(page, 'Show to other offices').waitFor();
+});

@@ -13,6 +13,8 @@
 #include "office/registering/given_records.h"
 #include "office/rules/decide.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/approvals/approvers.h"
+#include "office/vault/approvals/lapse_forecast.h"
 #include "office/vault/records/withheld_grounds.h"
 #include "office/vault/staff/staff.h"
 
@@ -103,6 +105,21 @@ absl::Status AddRequestEvidence(Context& context, const office::ApprovalRequest&
   return absl::OkStatus();
 }
 
+// A job that rejects a request which another act has outdated has what it wants. A clerk at the desk is told instead,
+// because the reason for the rejection would reach nobody.
+absl::StatusOr<bool> IsOutdatedAlready(Context& context, uint64_t request) {
+  if (context.caller().channel() == Channel::kDesk) return false;
+  office::Approvals approvals(context.vault(), NowMs());
+  const absl::Status found = approvals.Find(request).status();
+  if (found.ok() || context.caller().actor().stamp.empty()) return false;
+  ASSIGN_OR_RETURN(const auto lapsed, approvals.FindLapsed(request));
+  constexpr std::string_view kOutdated[] = {"values_changed", "record_changed", "record_ended",
+                                            "case_closed"};
+  if (!lapsed || lapsed->number == 0 || std::ranges::count(kOutdated, lapsed->why) == 0) return false;
+  context.options().warn("warning: " + std::string(found.message()));
+  return true;
+}
+
 }  // namespace
 
 absl::StatusOr<ShowRequest::Reply> ShowRequest::Run(Context& context) const {
@@ -113,6 +130,9 @@ absl::StatusOr<ShowRequest::Reply> ShowRequest::Run(Context& context) const {
   if (call.request.is_object()) call.request.erase("out");
   Reply reply{std::move(view), {}, {}, call.operation, call.request};
   RETURN_IF_ERROR(AddRequestEvidence(context, asked, reply));
+  ASSIGN_OR_RETURN(const bool has_approver,
+                   reply.status == "asked" ? office::HasApprover(context.vault(), asked) : true);
+  if (!has_approver) reply.lacks_approver = true;
   return reply;
 }
 
@@ -132,6 +152,8 @@ absl::StatusOr<ListRequests::Reply> ListRequests::Run(Context& context) const {
   for (const auto& request : all) {
     ASSIGN_OR_RETURN(reply.requests.emplace_back(), ViewRequest(context, request, ShownAs::kListed));
   }
+  if (after != 0) return reply;
+  ASSIGN_OR_RETURN(reply.lapsed, ListLapsed(context, /*with_records=*/true));
   return reply;
 }
 
@@ -150,6 +172,8 @@ absl::StatusOr<ApproveRequest::Reply> ApproveRequest::Run(Context& context) cons
         absl::FailedPreconditionError(
             "another clerk must approve the reset of your passphrase. You can also change it yourself"),
         "own_passphrase");
+  if (asked.intent.is_whole || office::IsStaffChange(asked.intent.act))
+    RETURN_IF_ERROR(office::AskBeforeLapse(context.vault(), asked));
   if (office::IsStaffChange(asked.intent.act)) {
     RETURN_IF_ERROR(context.Confirm(yes, "This log-in will be changed. Has that person asked for it?"));
     ASSIGN_OR_RETURN(const std::string part, office::ApproveStaffChange(context.vault(), number));
@@ -176,6 +200,8 @@ absl::StatusOr<RejectRequest::Reply> RejectRequest::Run(Context& context) const 
   RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
   office::Vault& vault = context.vault();
   office::Approvals approvals(vault, NowMs());
+  ASSIGN_OR_RETURN(const bool is_outdated, IsOutdatedAlready(context, number));
+  if (is_outdated) return Reply{number};
   ASSIGN_OR_RETURN(office::Transaction transaction, vault.Begin());
   const absl::StatusOr<office::ApprovalRequest> asked = approvals.Find(number);
   RETURN_IF_ERROR(approvals.Reject(number));

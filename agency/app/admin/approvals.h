@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "app/core/lapsed_requests.h"
 #include "app/operations/record_changes.h"
 
 namespace symbolon::app {
@@ -58,8 +59,9 @@ struct ListRequests {
   SYMBOLON_FIELDS(after, page_size);
   struct Reply {
     std::vector<RequestView> requests;
-    Omittable<uint64_t> next{};  // Pass this as `after` to get the next page.
-    SYMBOLON_FIELDS(requests, next);
+    Omittable<uint64_t> next{};        // Pass this as `after` to get the next page.
+    std::vector<LapsedView> lapsed{};  // Only the first page has these.
+    SYMBOLON_FIELDS(requests, next, lapsed);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -76,15 +78,16 @@ struct ShowRequest {
     std::string operation{};
     // The arguments with which the author called `operation`, without file names. Null for a request about a table.
     Json options{};
-    SYMBOLON_MORE_FIELDS(RequestView, check, survivor, operation, options);
+    Omittable<bool> lacks_approver{};  // This is the caller's own request, and no other clerk can approve it.
+    SYMBOLON_MORE_FIELDS(RequestView, check, survivor, operation, options, lacks_approver);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
 
 // Approves a request, and executes it if it fully describes the change. Fails with `own_request` if the caller is the
-// request's author.
+// request's author, and with `values_changed` if a value that it would correct has been changed since it was made.
 struct ApproveRequest {
-  static constexpr Policy kPolicy{"clerk approve", Right::kApprove, Audit::kChange};
+  static constexpr Policy kPolicy{"clerk approve", Right::kApprove, Audit::kChange, kChangesStaff};
   std::optional<uint64_t> request{};
   bool yes = false;                                // skips the confirmation prompt
   std::function<void(const RequestView&)> show{};  // called before the caller is asked to confirm

@@ -16,6 +16,7 @@
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/notices/partners.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/database/open_database.h"
 #include "office/vault/maintenance/rekeying.h"
 #include "office/vault/maintenance/unpack_backup.h"
@@ -156,6 +157,20 @@ absl::Status RevokeLostInRecovery(Context& context, bool yes) {
   return RevokeMissingAttestations(context, yes);
 }
 
+absl::Status WarnOfRestoredRequests(Context& context) {
+  ASSIGN_OR_RETURN(const auto lapsed, office::Approvals(context.vault(), NowMs()).Lapsed());
+  std::set<uint64_t> numbers;
+  for (const office::LapsedRequest& one : lapsed) {
+    if (one.why == "vault_restored") numbers.insert(one.number);
+  }
+  if (!numbers.empty())
+    context.options().warn(
+        fmt::format("warning: these requests for approval have lapsed, because the vault was restored: {}. "
+                    "See `symbolon clerk requests`",
+                    fmt::join(numbers, ", ")));
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 absl::StatusOr<BackUpVault::Reply> BackUpVault::Run(Context& context) const {
@@ -219,6 +234,7 @@ absl::StatusOr<FinishRestore::Reply> FinishRestore::Run(Context& context) const 
   if (has_replaced_key)
     context.options().warn(
         "warning: this backup has a key that was replaced: run `symbolon records rekey` again");
+  RETURN_IF_ERROR(WarnOfRestoredRequests(context));
   ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(context.profile()));
   // Only a network with an agreement can be a successor. There, the vault is compared when it moves.
   if (trust.genesis().agreement != Digest{} &&

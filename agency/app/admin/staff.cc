@@ -13,6 +13,7 @@
 #include "office/national/lists.h"
 #include "office/national/token_reach.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/approvals/lapse_forecast.h"
 #include "office/vault/staff/sharing.h"
 #include "office/vault/staff/staff.h"
 
@@ -120,6 +121,7 @@ absl::StatusOr<StaffName> ChangeOwnPassphrase::Run(Context& context) const {
   RETURN_IF_ERROR(office::CheckHasPassphrase(own));
   // A command has just logged in. At a desk, somebody else may have found the session open.
   if (!is_command) RETURN_IF_ERROR(staff.LogIn(caller.name, present, NowMs()).status());
+  RETURN_IF_ERROR(office::AskBeforeLapseOfClerk(context.vault(), caller.name));
   RETURN_IF_ERROR(staff.SetPassphrase(caller.name, next));
   return Reply{caller.name};
 }

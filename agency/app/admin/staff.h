@@ -37,7 +37,7 @@ struct AddClerk {
 // Adds the new people of a table, and writes their random passphrases to `out`. People whom the table lists under
 // another office are moved there.
 struct ImportClerks {
-  static constexpr Policy kPolicy{"clerk import", Right::kAdminister, Audit::kChange};
+  static constexpr Policy kPolicy{"clerk import", Right::kAdminister, Audit::kChange, kChangesStaff};
   std::string file{}, out{};
   std::vector<std::string> said{};  // answers to questions about the table, as QUESTION=ANSWER
   struct Reply {
@@ -71,7 +71,7 @@ struct AddToken {
 
 // Removes a log-in or a token, and cancels its sessions, requests and approvals.
 struct RemoveClerk {
-  static constexpr Policy kPolicy{"clerk remove", Right::kAdminister, Audit::kChange};
+  static constexpr Policy kPolicy{"clerk remove", Right::kAdminister, Audit::kChange, kChangesStaff};
   std::string name{};
   struct Reply : StaffName {
     // `lacks_approver` means that approval rules remain, but nobody is left to approve. `ends_logins` means that nobody
@@ -83,7 +83,7 @@ struct RemoveClerk {
 
 // Moves a clerk to another office, and cancels the clerk's sessions, requests, approvals and drafts.
 struct MoveClerk {
-  static constexpr Policy kPolicy{"clerk move", Right::kAdminister, Audit::kChange};
+  static constexpr Policy kPolicy{"clerk move", Right::kAdminister, Audit::kChange, kChangesStaff};
   std::string name{};
   std::string to{};  // the code of an office, or "*" for all
   using Reply = StaffName;
@@ -100,7 +100,7 @@ struct ReadmitClerk {
 
 // Sets a person's passphrase, which ends their sessions, requests and approvals.
 struct SetClerkPassphrase {
-  static constexpr Policy kPolicy{"clerk passphrase", Right::kAdminister, Audit::kChange};
+  static constexpr Policy kPolicy{"clerk passphrase", Right::kAdminister, Audit::kChange, kChangesStaff};
   std::string name{};
   AskPassphrase new_passphrase{};
   using Reply = StaffName;
@@ -110,7 +110,7 @@ struct SetClerkPassphrase {
 // Changes the caller's passphrase. At the desk, `present` must be the current passphrase, and a mismatch counts as a
 // failed log-in.
 struct ChangeOwnPassphrase {
-  static constexpr Policy kPolicy{"clerk own-passphrase", Right::kOwnLogIn, Audit::kChange};
+  static constexpr Policy kPolicy{"clerk own-passphrase", Right::kOwnLogIn, Audit::kChange, kChangesStaff};
   std::string present{}, next{};
   SYMBOLON_FIELDS(present, next);
   using Reply = StaffName;

@@ -66,7 +66,7 @@ struct ShowOverview {
 // Removes a clerk at once, or requests a second clerk's approval to add a clerk, move a clerk or reset a passphrase
 // (office/national/supervision.h).
 struct ManageClerk {
-  static constexpr Policy kPolicy{"clerk manage", Right::kSupervise, Audit::kChange};
+  static constexpr Policy kPolicy{"clerk manage", Right::kSupervise, Audit::kChange, kChangesStaff};
   std::string change{};  // "add", "move", "reset" or "remove"
   std::string name{};
   std::string to{};  // the code of the clerk's new office; defaults to the caller's office

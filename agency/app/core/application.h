@@ -55,6 +55,16 @@ AskPassphrase PassphraseInFile(const std::string& file);
 // counted bytes, have accepted it. It also warns if typing the words may not give the same passphrase.
 absl::Status CheckNewPassphrase(std::string_view passphrase, const Note& warn);
 
+// Tells a caller how its call bears on a request for approval. One of another office has the number 0, and no details.
+struct RequestRemark {
+  uint64_t request = 0;
+  std::string clerk{}, act{};  // its author and its action
+  // This is "lapsed", or "no_approver" if no other clerk can approve the caller's own request. If the call has failed with
+  // `ends_requests`, it is "will_lapse" or "may_lapse".
+  std::string fate{};
+  SYMBOLON_FIELDS(request, clerk, act, fate);
+};
+
 // What a front end adds to any request: the caller's reason, and the ways to reach the caller while the operation runs.
 struct CallOptions {
   office::Why why{};
@@ -69,6 +79,10 @@ struct CallOptions {
   std::function<void(const Json&)> emit = [](const Json&) {};
   // A periodic task passes the vault's key here, so that it asks for a passphrase only once.
   std::shared_ptr<const office::VaultKey> vault_key{};
+  // A front end that words these remarks itself receives them here. Otherwise they become warnings.
+  std::function<void(const RequestRemark&)> remark{};
+  // Makes an act that would end waiting requests fail with `ends_requests` instead, so that a page can ask. It needs `remark`.
+  bool keeps_requests = false;
 };
 
 struct ApplicationOptions {

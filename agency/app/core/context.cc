@@ -80,7 +80,11 @@ absl::Status Context::OpenVault(VaultNeeds needs) {
     is_current_ = true;
   }
   ASSIGN_OR_RETURN(office::Actor actor, CurrentActor(*lease, caller_));
-  vault_.emplace(std::move(lease), office::Author{std::move(actor), options_.why});
+  vault_.emplace(std::move(lease),
+                 office::Author{.actor = std::move(actor),
+                                .why = options_.why,
+                                .lapse_guard = options_.keeps_requests ? &watch_ : nullptr});
+  if (policy_.Has(kChangesStaff)) RETURN_IF_ERROR(watch_.Begin(vault()));
   // The desk shows this on its start page, and `records waiting` lists it.
   const bool warns = caller_.channel() == Channel::kTerminal && policy_.name != "records waiting";
   return warns ? WarnOfRecovery(vault(), options_.warn) : absl::OkStatus();
@@ -104,7 +108,9 @@ absl::StatusOr<std::unique_ptr<office::Registrar>> Context::NewRegistrar(bool mo
       options_.warn(text);
     };
   }
-  return office::Registrar::Open(with_warnings, vault(), std::move(client), settings);
+  ASSIGN_OR_RETURN(auto opened, office::Registrar::Open(with_warnings, vault(), std::move(client), settings));
+  if (policy_.audit == Audit::kChange) RETURN_IF_ERROR(watch_.Begin(vault()));
+  return opened;
 }
 
 void Context::CloseVault() {
@@ -144,7 +150,8 @@ absl::Status Context::Submit(office::Mutation& mutation) {
   ASSIGN_OR_RETURN(mutation.author, Author());
   mutation.warn = options_.warn;
   CloseVault();
-  return queue->Run(mutation);
+  WatchedMutation watched(mutation, watch_);
+  return queue->Run(watched);
 }
 
 absl::Status Context::WithTurn(const office::TurnWork& work) {
@@ -209,6 +216,24 @@ absl::Status Context::KeepCall() {
   return call.Store(vault(), asked);
 }
 
+// The act is over, so a failure here changes no result. Outdated requests then lapse when they are next listed.
+absl::Status Context::ReportOnRequests(absl::Status result) {
+  const bool has_asked = ReasonOf(result) == "approval_needed", is_about_staff = policy_.Has(kChangesStaff);
+  const bool may_have_asked = has_asked || (is_about_staff && result.ok());
+  if ((!watch_.has_requests() && !may_have_asked) || (!vault_ && IsAway(result))) return result;
+  registrar_.reset();
+  if (!OpenVault({.any_network = true}).ok()) return result;
+  if (watch_.has_requests()) watch_.ReportLapses(vault(), is_about_staff).IgnoreError();
+  if (!may_have_asked) return result;
+  const std::string remark = watch_.ReportLackOfApprovers(vault(), /*may_repeat=*/has_asked).value_or("");
+  if (remark.empty()) return result;
+  if (has_asked)
+    return WithReason(absl::Status(result.code(), std::string(result.message()) + ". " + remark),
+                      "approval_needed");
+  if (!options_.remark) options_.warn("warning: " + remark);
+  return result;
+}
+
 absl::Status Context::Finish(absl::Status result) {
   // If this fails, the author can still repeat the call.
   if (!kept_request_.is_null() && ReasonOf(result) == "approval_needed") KeepCall().IgnoreError();
@@ -221,6 +246,7 @@ absl::Status Context::Finish(absl::Status result) {
       options_.warn("warning: run `symbolon notices exchange` before the outbox is carried away: " +
                     std::string(recalled.message()));
   }
+  result = ReportOnRequests(std::move(result));
   if (result.ok()) RememberChange().IgnoreError();  // The change is made, so the call has succeeded.
   CloseVault();
   // A connection that has failed may wait long before it tries again.

@@ -11,6 +11,7 @@
 
 #include "app/core/connections.h"
 #include "app/core/record_view.h"
+#include "app/core/request_watch.h"
 #include "office/vault/log/office_log.h"
 
 namespace symbolon::app {
@@ -137,9 +138,12 @@ class Context {
         connections_(application.connections()),
         caller_(caller),
         policy_(policy),
-        options_(options) {}
+        options_(options),
+        watch_(options) {}
   // Writes any audit log line that is still required, and returns the status of the call.
   absl::Status Finish(absl::Status result);
+  // Says what the call means for requests for approval, and returns `result`, perhaps with a longer text.
+  absl::Status ReportOnRequests(absl::Status result);
   // After a change, saves the state by which a later rollback of the database is detected.
   absl::Status RememberChange();
   // Keep holds the encoded request in memory. KeepCall stores it in the vault once the call has asked for approval.
@@ -151,6 +155,7 @@ class Context {
   const Principal& caller_;
   const Policy& policy_;
   const CallOptions& options_;
+  RequestWatch watch_;
   std::optional<ClientProfile> profile_;
   std::optional<BoundVault> vault_;
   std::optional<std::unique_ptr<office::Registrar>> registrar_;

@@ -8,6 +8,8 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/approvals/outdated_requests.h"
+#include "office/vault/approvals/request_text.h"
 #include "office/vault/log/office_log.h"
 #include "office/waiting/duplicate_cases.h"
 
@@ -15,7 +17,8 @@ namespace symbolon::app {
 namespace {
 
 bool OverridesObjection(const office::ApprovalRequest& request) {
-  return request.intent.act == office::Act::kPublish && !request.facts.overrides.empty();
+  return request.intent.act == office::Act::kPublish &&
+         office::HasLine(request.intent, office::kOverrideLine);
 }
 
 // A case may close in many ways, such as a suspension of one of two duplicates. Only reading it shows them all.
@@ -70,6 +73,16 @@ absl::StatusOr<std::vector<office::ApprovalRequest>> WaitingRequests(office::Vau
     }
     if (!has_lapsed) return all;
   }
+}
+
+absl::Status EndRequestsOfAllOffices(office::Vault& vault) {
+  ASSIGN_OR_RETURN(const std::vector<office::ApprovalRequest> about_cases, office::EndStaleRequests(vault));
+  office::CaseFinder cases(vault);
+  for (const office::ApprovalRequest& request : about_cases) {
+    ASSIGN_OR_RETURN(const bool is_closed, AnswersClosedCase(vault, cases, request));
+    if (is_closed) RETURN_IF_ERROR(office::Approvals(vault, NowMs()).Lapse(request.number, "case_closed"));
+  }
+  return absl::OkStatus();
 }
 
 absl::Status CheckCanBeFinished(office::Vault& vault, uint64_t request) {

@@ -17,6 +17,8 @@ namespace symbolon::app {
 // instead, for example if it answers a case that is closed. The vault must be in no transaction.
 absl::StatusOr<std::vector<office::ApprovalRequest>> WaitingRequests(office::Vault& vault,
                                                                      size_t most = SIZE_MAX);
+// Ends the requests that can no longer be finished, as WaitingRequests does, but in every jurisdiction.
+absl::Status EndRequestsOfAllOffices(office::Vault& vault);
 // Fails with `record_changed` if WaitingRequests ends this request.
 absl::Status CheckCanBeFinished(office::Vault& vault, uint64_t request);
 

@@ -41,6 +41,8 @@ enum Trait : uint8_t {
   kIsFrequent = 2,
   // The operation may use the reserved connections, so that clerks' work cannot delay a border check.
   kIsUrgent = 4,
+  // The operation may end a log-in and its requests for approval, or ask for that.
+  kChangesStaff = 8,
 };
 
 struct Policy {

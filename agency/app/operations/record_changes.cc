@@ -13,6 +13,7 @@
 #include "office/registering/given_records.h"
 #include "office/rules/suspension.h"
 #include "office/tagging/tag_published.h"
+#include "office/vault/approvals/lapse_forecast.h"
 #include "office/vault/offices/offices.h"
 #include "office/vault/records/withheld_grounds.h"
 
@@ -205,8 +206,11 @@ absl::StatusOr<RestrictRecord::Reply> RestrictSelected(Context& context, const R
   RETURN_IF_ERROR(context.OpenRegistrar());
   ASSIGN_OR_RETURN(const RecordId id, selector.SelectOne(context));
   ASSIGN_OR_RETURN(const office::Version version, context.vault().records().Get(id));
-  RETURN_IF_ERROR(office::RestrictRecord(context.vault(), id, restricted));
   ASSIGN_OR_RETURN(const RecordId newest, context.vault().records().NewestVersionOf(id));
+  RETURN_IF_ERROR(context.vault().records().CheckMayChange(newest));
+  if (restricted)
+    RETURN_IF_ERROR(office::AskBeforeLapse(context.vault(), office::Intent::Of(Act::kRestrict, {newest})));
+  RETURN_IF_ERROR(office::RestrictRecord(context.vault(), id, restricted));
   ASSIGN_OR_RETURN(auto found_by, office::LookUpsThatFind(context.vault(), context.registrar(), newest));
   if (!restricted) office::TagWhatIsDue(context.vault(), context.registrar());
   return RestrictRecord::Reply{restricted, version.attestation, std::move(found_by)};

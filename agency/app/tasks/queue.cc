@@ -10,6 +10,7 @@
 #include "office/national/supervision.h"
 #include "office/notices/decisions.h"
 #include "office/notices/outbox.h"
+#include "office/registering/given_records.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/staff/drafts.h"
 #include "office/waiting/duplicate_cases.h"
@@ -56,8 +57,9 @@ absl::StatusOr<TaskRows> ApprovalRows(office::Vault& vault, size_t most) {
   for (const office::LapsedRequest& one : std::span(lapsed).first(std::min(most, lapsed.size()))) {
     ASSIGN_OR_RETURN(const office::Draft kept, office::Drafts(vault, actor).OfRequest(one.number));
     rows.push_back({"approval", one.why == "rejected" ? "returned" : "lapsed", one.number,
-                    TimeText(one.time_ms), one.counts.substr(0, one.counts.find(' '))});
-    rows.back().record = kept.record.value_or(office::kNoRecord);
+                    TimeText(one.time_ms), one.ActText()});
+    rows.back().why = one.why;
+    if (one.records.count() > 0) rows.back().record = one.records.First(1)[0];
     rows.back().draft = kept.text;
   }
   for (const office::ApprovalRequest& one : requests) rows.push_back(RowOfRequest(one, actor));
@@ -176,8 +178,11 @@ absl::Status NamePeopleOfTasks(Context& context, office::Waiting& waiting, TaskR
     if (row.refused && row.topic == office::Unpublished::kRecord)
       RETURN_IF_ERROR(NameRefusedRecord(waiting, row));
     if (row.record == office::kNoRecord) continue;
-    ASSIGN_OR_RETURN(row.record,
-                     row.draft ? context.vault().records().NewestVersionOf(row.record) : row.record);
+    if (row.why) {
+      ASSIGN_OR_RETURN(row.record, office::NewestVersionForActor(context.vault(), row.record));
+    } else if (row.draft) {
+      ASSIGN_OR_RETURN(row.record, context.vault().records().NewestVersionOf(row.record));
+    }
     ids.push_back(row.record);
   }
   ASSIGN_OR_RETURN(const auto views, context.ViewById(ids, IfWithheld::kNumberOnly));

@@ -39,8 +39,9 @@ struct TaskRow {
   Omittable<std::string> draft{};  // the text of the caller's draft, or of a call saved for approval
   Omittable<RefusedInput> refused{};
   RecordId record{};
+  Omittable<std::string> why{};  // why a request was returned or has lapsed, as in LapsedView
   SYMBOLON_FIELDS(kind, status, id, time, topic, title, record_type, number, names, attestation_number, draft,
-                  refused);
+                  refused, why);
 };
 
 // Counts the tasks of each kind. It shows no names and logs nothing, so pages can poll it.

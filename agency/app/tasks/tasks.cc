@@ -7,7 +7,6 @@
 #include <utility>
 
 #include "app/core/context.h"
-#include "app/core/kept_call.h"
 #include "app/core/open_requests.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
@@ -150,20 +149,11 @@ absl::Status CountExpiring(office::Vault& vault, OfficeAlerts& tasks) {
   return absl::OkStatus();
 }
 
-absl::Status ListApprovalTasks(office::Vault& vault, Tasks& tasks) {
-  office::Approvals approvals(vault, NowMs());
-  ASSIGN_OR_RETURN(const auto requests, WaitingRequests(vault));
+absl::Status ListApprovalTasks(Context& context, bool with_records, Tasks& tasks) {
+  ASSIGN_OR_RETURN(const auto requests, WaitingRequests(context.vault()));
   for (const office::ApprovalRequest& one : requests)
     tasks.requests.push_back({one.number, one.asker.name, one.approver.name});
-  ASSIGN_OR_RETURN(const auto lapsed, approvals.Lapsed());
-  for (const office::LapsedRequest& one : lapsed) {
-    const std::string item = fmt::format("request-{}", one.number);
-    tasks.lapsed.push_back({item, one.number, TimeText(one.time_ms), one.asker, one.why, one.counts});
-    if (one.why != "rejected") continue;
-    ASSIGN_OR_RETURN(const KeptCall call, KeptCall::Load(vault, vault.log().actor(), one.number));
-    if (!call.returned_by.empty()) tasks.lapsed.back().returned_by = call.returned_by;
-    if (!call.returned_because.empty()) tasks.lapsed.back().reason = call.returned_because;
-  }
+  ASSIGN_OR_RETURN(tasks.lapsed, ListLapsed(context, with_records));
   return absl::OkStatus();
 }
 
@@ -214,7 +204,7 @@ absl::StatusOr<Tasks> CollectTasks(Context& context, const TaskChanges& changes,
   tasks.case_count = cases.size();
   RETURN_IF_ERROR(ListToPrint(waiting, imports, tasks));
   ASSIGN_OR_RETURN(tasks.notices, CountNotices(context));
-  RETURN_IF_ERROR(ListApprovalTasks(vault, tasks));
+  RETURN_IF_ERROR(ListApprovalTasks(context, with_records, tasks));
   return tasks;
 }
 

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "app/core/lapsed_requests.h"
 #include "app/core/record_view.h"
 #include "app/notices/incoming.h"
 
@@ -149,15 +150,6 @@ struct Tasks : OfficeAlerts {
     std::string clerk, approver;
     SYMBOLON_FIELDS(request, clerk, approver);
   };
-  // An approval request that was closed without an approval. Only its author sees who rejected it, and why.
-  struct Lapsed {
-    std::string item;
-    uint64_t request = 0;
-    // `why` is a code such as "rejected" or "too_old". `counts` has the number of records per action, as in "revoke 2".
-    std::string time, clerk, why, counts;
-    Omittable<std::string> returned_by{}, reason{};
-    SYMBOLON_FIELDS(item, request, time, clerk, why, returned_by, reason);
-  };
 
   std::vector<RefusedInput> refused;
   std::vector<Duplicate> duplicates;
@@ -166,7 +158,7 @@ struct Tasks : OfficeAlerts {
   std::optional<Unprinted> to_print;
   NoticeCounts notices;
   std::vector<Request> requests;
-  std::vector<Lapsed> lapsed;
+  std::vector<LapsedView> lapsed;
   Omittable<bool> merged_keys_valid;  // whether a merged office still has valid signing keys
   uint64_t case_count = 0;
   bool more_cases = false;

@@ -90,6 +90,7 @@ void PrintRequests(const Console& console, const app::ListRequests::Reply& reply
     for (const auto& record : request.records) console.Line("  " + record.title);
     if (request.more_records > 0) console.Line(fmt::format("  and {} more", request.more_records));
   }
+  PrintLapsed(console, reply.lapsed);
 }
 
 void ShowToApprover(const Console& console, const app::RequestView& request) {

@@ -28,10 +28,7 @@ std::string NumberWithOffice(const app::RecordView& record) {
 }
 
 void PrintTaskFailures(const Console& console, const app::Tasks& tasks) {
-  for (const app::Tasks::Lapsed& one : tasks.lapsed)
-    console.Line(fmt::format("{}  {}  {}, by {}, was not carried out: {}{}{}", one.item, one.time, one.counts,
-                             one.clerk, one.why, one.returned_by ? " by " + *one.returned_by : "",
-                             one.reason ? ": " + *one.reason : ""));
+  PrintLapsed(console, tasks.lapsed);
   for (const auto& [item, time, table, column] : tasks.columns)
     console.Doubtful(
         fmt::format("{}  {}  {}: do the new texts in \"{}\" say whether a record is valid? If so, publish "

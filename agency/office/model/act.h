@@ -126,6 +126,8 @@ struct Why {
   bool operator==(const Why&) const = default;
 };
 
+class LapseGuard;
+
 // Says in whose name an audit event is written, why, and who has approved it.
 struct Author {
   Actor actor{};
@@ -133,6 +135,7 @@ struct Author {
   std::string approver{};
   uint64_t publication = 0;  // the table import that the changes belong to, unless 0 or kUndoing
   Source source{};           // the register that the records were imported from, if any
+  const LapseGuard* lapse_guard = nullptr;  // If set, it is asked before an act ends requests (approval.h).
   // The value of `publication` for changes that undo an import.
   static constexpr uint64_t kUndoing = UINT64_MAX;
 

@@ -90,8 +90,32 @@ struct LapsedRequest {
   std::string asker;
   std::string counts;  // the number of records for each act, such as "revoke 2, erase 3"
   // The reason is rejected, too_old, causes_changed, record_ended (for example, the record was revoked or erased),
-  // record_changed, case_closed, record_restricted, record_handed_over, asker_gone, vault_restored or not_needed.
+  // values_changed, record_changed, case_closed, record_restricted, record_handed_over, asker_gone, vault_restored or
+  // not_needed.
   std::string why;
+  IdRanges records{};  // the versions that it was asked for
+  OfficeId office{};   // the asker's office
+
+  // Returns the name of the first act in `counts`.
+  std::string ActText() const { return counts.substr(0, counts.find(' ')); }
+};
+
+// Returns LapsedRequest::why as a clause, such as "its record was restricted".
+std::string_view LapseInWords(std::string_view why);
+
+// A waiting request that an intended act would end. One of another office has the number 0, and says nothing else.
+struct EndangeredRequest {
+  uint64_t number = 0;
+  std::string asker{}, act{};
+  bool is_certain = false;  // If false, that depends on details, such as the values in a table's row.
+};
+
+// Lets a person stop an act before it ends requests.
+class LapseGuard {
+ public:
+  virtual ~LapseGuard() = default;
+  // An error stops the act. The call may come from another thread, while the act's caller waits.
+  virtual absl::Status Confirm(const std::vector<EndangeredRequest>& requests) const = 0;
 };
 
 // True for kAddClerk, kMoveClerk and kSetPassphrase.

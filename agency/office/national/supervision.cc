@@ -8,6 +8,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/approvals/lapse_forecast.h"
 #include "office/vault/offices/offices.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/staff/staff.h"
@@ -111,6 +112,7 @@ absl::Status RemoveSupervised(Vault& vault, const std::string& name) {
   if (member.actor.stamp == vault.log().actor().stamp)
     return StaffRefusal("own_login",
                         "you cannot remove yourself: ask another supervisor, or the administrator");
+  RETURN_IF_ERROR(AskBeforeLapseOfClerk(vault, name));
   RETURN_IF_ERROR(Staff(vault).Remove(name));
   return transaction.Commit();
 }

@@ -39,6 +39,7 @@
 #include "office/publish/visa_rows.h"
 #include "office/tagging/tag_published.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/approvals/request_encoding.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/notices/protected_people.h"
@@ -83,7 +84,10 @@ class Publisher {
   absl::Status Begin() {
     ASSIGN_OR_RETURN(Begun begun, BeginPublishing(registrar_, vault_, callbacks_.revoke_lost));
     ASSIGN_OR_RETURN(const ApprovalRules rules, Approvals(vault_, NowMs()).Rules());
-    if (!rules.empty()) intent_.emplace();
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> guarded, vault_.log().author().lapse_guard
+                                                              ? StoredRequestNumbers(vault_)
+                                                              : std::vector<uint64_t>());
+    if (!rules.empty() || !guarded.empty()) intent_.emplace();
     ASSIGN_OR_RETURN(first_unsurveyed_, vault_.records().NextId());
     summary_.expired = begun.expired;
     finished_ = std::move(begun.batches);
@@ -531,7 +535,7 @@ class Publisher {
   uint64_t unchanged_ = 0;                // and not planned
   std::vector<PublishedBatch> finished_;  // that earlier runs had begun
   std::vector<RecordId> ids_;             // of the rows, if their credentials are wanted
-  std::optional<TableIntent> intent_;     // if the office has rules
+  std::optional<TableIntent> intent_;     // if the office has rules, or a LapseGuard has requests to guard
   uint64_t keep_until_ms_ = 0;
   std::vector<uint64_t> decided_;       // lines of rows that waited for a decision
   std::vector<uint64_t> waiting_;       // lines of rows that have begun to wait since the survey

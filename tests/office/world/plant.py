@@ -118,7 +118,7 @@ FAULTS = {
         world('RESOURCE_EXHAUSTED'),
     ),
     'a reissue drops a request': Fault(
-        'office/vault/approvals/waiting_requests.cc', r'!request.intent.is_whole', 'true',
+        'office/vault/approvals/outdated_requests.cc', r'!request.intent.is_whole', 'true',
         world('a request is dropped'),
     ),
     'the end of a request is not logged': Fault(

@@ -32,6 +32,7 @@ import { Emblem } from './parts/emblem';
 import { ErrorBoundary } from './parts/error_boundary';
 import { Help } from './parts/help';
 import { LanguageChoice } from './parts/language_choice';
+import { LapseQuestion } from './parts/lapse';
 import { LinkBanner } from './parts/link';
 import { Menu, MenuButton, titleOf } from './parts/menu';
 import { LastOutcome } from './parts/outcome';
@@ -162,6 +163,7 @@ function Desk() {
           {me && page && ['check', 'list', 'lookup', 'paper', 'wallet'].includes(page.name) && <LinkBanner first={me.link} />}
           <Warnings />
           {hasOffice && <Passphrase />}
+          <LapseQuestion />
           {me && page && (
             <ErrorBoundary key={visit} title={titleOf(page.name)}>
               <LastOutcome />

@@ -59,6 +59,15 @@ export interface Job {
   total: number;
   objects?: Json[];
   warnings?: string[];
+  remarks?: RequestRemark[];
+}
+
+/** How a job bears on a request for approval. One of another office has the number 0, and no details. */
+export interface RequestRemark {
+  request: number;
+  clerk: string;
+  act: string;
+  fate: 'will_lapse' | 'may_lapse' | 'lapsed' | 'no_approver';
 }
 
 /** Every failure has a sentence that a person can act on. */
@@ -67,6 +76,7 @@ export class DeskError extends Error {
     message: string,
     readonly code = '',
     readonly reason = '',
+    readonly remarks: RequestRemark[] = [],
   ) {
     super(message);
   }
@@ -201,7 +211,7 @@ export interface Command {
   about?: Json;
 }
 
-let showWarnings: ((texts: string[]) => void) | undefined;
+let showWarnings: ((texts: string[], remarks: RequestRemark[]) => void) | undefined;
 /** `show` gets the warnings of each job that ends, also if it has failed. */
 export const onWarnings = (show: typeof showWarnings) => void (showWarnings = show);
 
@@ -214,7 +224,9 @@ export async function follow(job: Job, onProgress?: (job: Job) => void, isQuiet 
   }
   // A clerk can do nothing about a node that was passed over. If all were, the job's error says so.
   const warnings = job.warnings?.filter((text) => !/ (cannot answer now|has stalled): asking /.test(text));
-  if (warnings?.length && !isQuiet) showWarnings?.(warnings);
+  const texts = (!isQuiet && warnings) || [];
+  const remarks = job.remarks?.filter(({ fate }) => fate === 'lapsed' || fate === 'no_approver') ?? [];
+  if (texts.length + remarks.length > 0) showWarnings?.(texts, remarks);
   return job;
 }
 
@@ -223,7 +235,7 @@ export async function finish(started: Job, onProgress?: (job: Job) => void, isQu
   const job = await follow(started, onProgress, isQuiet);
   const objects = job.objects ?? [];
   const error = objects.find((o) => o.error)?.error;
-  if (error) throw new DeskError(error.message, error.code, error.reason);
+  if (error) throw new DeskError(error.message, error.code, error.reason, job.remarks);
   return { ...job, objects };
 }
 

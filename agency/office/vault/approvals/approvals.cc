@@ -10,6 +10,8 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/vault/approvals/duplicate_requests.h"
+#include "office/vault/approvals/lapse_forecast.h"
+#include "office/vault/approvals/outdated_requests.h"
 #include "office/vault/approvals/request_encoding.h"
 #include "office/vault/approvals/request_endings.h"
 #include "office/vault/approvals/request_text.h"
@@ -210,7 +212,7 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   ASSIGN_OR_RETURN(Authorization allowed, Authorize(intent, log.actor(), {}));
   if (allowed.kind == Authorization::kExempt) return absl::OkStatus();
   ASSIGN_OR_RETURN(const bool is_unregulated, IsUnregulated(intent));
-  if (is_unregulated) return absl::OkStatus();
+  if (is_unregulated) return AskBeforeLapse(vault_, intent);
   const ReadScope reads(database_);
   ExpectPermission(vault_, log.actor());
   Settings(database_).Expect({kFirstUpgrade});
@@ -239,6 +241,7 @@ absl::Status Approvals::Permit(const Intent& wanted) {
     used = FindApprovalOfTable(all, intent, log);
   }
   if (allowed.kind != Authorization::kMustAsk || used != all.end()) {
+    RETURN_IF_ERROR(AskBeforeLapse(vault_, intent));
     if (same != all.end() && same != used)
       RETURN_IF_ERROR(RequestEndings(vault_).End(same->number, "not_needed"));
     RETURN_IF_ERROR(used == all.end() ? Count(intent) : Delete(used->number));

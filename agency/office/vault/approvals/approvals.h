@@ -44,13 +44,21 @@ class Approvals {
   absl::Status Delete(uint64_t number);
   // Ends a request that can no longer be carried out, unless it has ended already. `why` is as in LapsedRequest.
   absl::Status Lapse(uint64_t number, std::string_view why);
+  // Call this in the transaction that destroys the values of replaced versions, before it does so. A request of any
+  // office to correct one of them lapses if the next version has changed a value that it would set. Otherwise it is
+  // stored for the next version.
+  absl::Status CarryOver(const std::vector<RecordId>& replaced);
 
   // Lists the requests, the oldest first. This and the following functions see only the actor's jurisdiction.
   absl::StatusOr<std::vector<ApprovalRequest>> Requests(size_t most = SIZE_MAX);
   // Lists at most 100 requests that ended without being carried out, the newest first. Only an actor with access to
   // the whole vault sees other people's requests.
   absl::StatusOr<std::vector<LapsedRequest>> Lapsed();
-  // Fails with NotFound if the request no longer waits.
+  // Returns how a request has ended, if the actor may know that. Of another office's request about a record of the
+  // actor's jurisdiction, it returns only `why`.
+  absl::StatusOr<std::optional<LapsedRequest>> FindLapsed(uint64_t number);
+  // If the request no longer waits, it fails with a text that says why, as far as FindLapsed knows. The reason is
+  // `values_changed`, `record_changed`, or else `no_such_request` (NotFound).
   absl::StatusOr<ApprovalRequest> Find(uint64_t number);
   // Approves a request. Any clerk or service with a named token may do so, except the requester (`own_request`).
   absl::Status Approve(uint64_t number);
@@ -83,15 +91,6 @@ class Approvals {
   Database& database_;
   uint64_t now_ms_;
 };
-
-// Cancels all offices' requests to reinstate this version, or to suspend it for a cause in `added`. Requests for
-// other suspensions and for revocations remain. Call it in the transaction that changes the record's causes of
-// suspension.
-absl::Status EndOutdatedRequests(VaultWithSearch& vault, RecordId version, const Causes& added);
-
-// A change of status that its author must finish is bound to versions. Returns whether it cannot be finished, because one
-// of them has ended, or the survivor that it names.
-absl::StatusOr<bool> HasLostItsVersions(VaultWithSearch& vault, const Intent& intent);
 
 // Returns whether a request of any office would change this version. A request about a restricted record never counts.
 absl::StatusOr<bool> HasRequestToChange(VaultWithSearch& vault, RecordId version);

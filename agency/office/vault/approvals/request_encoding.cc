@@ -3,7 +3,11 @@
 #include <optional>
 #include <string>
 
+#include "base/secret.h"
 #include "base/status_macros.h"
+#include "client/files.h"
+#include "office/vault/base/vault_storage.h"
+#include "office/vault/database/queries.h"
 
 namespace symbolon::office {
 namespace {
@@ -63,6 +67,24 @@ absl::StatusOr<ApprovalRequest> DecodeRequest(uint64_t number, ByteView bytes) {
   }
   RETURN_IF_ERROR(in.ExpectEnd());
   return request;
+}
+
+absl::StatusOr<std::vector<ApprovalRequest>> StoredRequests(VaultWithLog& vault) {
+  ASSIGN_OR_RETURN(Statement get, vault.storage().database().Use(sql::kRequests));
+  for (std::vector<ApprovalRequest> all;;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return all;
+    Bytes plain = vault.key().Unseal(VaultKey::Sealed::kRequest, get.Integer(0), get.Blob(1)).value_or("");
+    const WipeOnExit wipe(plain);
+    absl::StatusOr<ApprovalRequest> request = DecodeRequest(get.Integer(0), plain);
+    if (request.ok() && get.Integer(2) > NowMs()) all.push_back(*std::move(request));
+  }
+}
+
+// This query costs no round trip where ExpectPermission has prefetched it.
+absl::StatusOr<std::vector<uint64_t>> StoredRequestNumbers(VaultWithLog& vault) {
+  ASSIGN_OR_RETURN(Statement get, vault.storage().database().Use(sql::kRequests));
+  return get.Integers();
 }
 
 }  // namespace symbolon::office

@@ -203,7 +203,7 @@ absl::StatusOr<std::vector<LoggedAct>> ReadLoggedActs(VaultWithSearch& vault, Ac
   std::vector<LoggedAct> found;
   const auto take = [&](LogLine& line) {
     if (line.act != ActName(act)) return true;
-    found.push_back({RangesIn(line.records), line.actor, line.ground});
+    found.push_back({RangesIn(line.records), line.actor, line.ground, line.detail});
     if (act == Act::kOverride) found.back().overridden = DecodeObjections(line.detail);
     return true;
   };

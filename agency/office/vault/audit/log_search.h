@@ -32,7 +32,8 @@ absl::Status ReadMatching(VaultWithSearch& vault, const LogQuery& query, const T
 struct LoggedAct {
   IdRanges records;
   std::string actor;
-  std::string ground;       // a category such as fraud, or empty
+  std::string ground;  // a category such as fraud, or empty
+  std::string detail{};
   Objections overridden{};  // only for Act::kOverride
 };
 // Returns the logged acts of this kind, the newest first. A shared vault indexes its log by record, and returns only those

@@ -13,6 +13,7 @@
 #include "client/files.h"
 #include "office/model/by_hand.h"
 #include "office/rules/undo.h"
+#include "office/vault/approvals/approvals.h"
 #include "office/vault/approvals/request_endings.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/cases/cases.h"
@@ -140,6 +141,7 @@ absl::Status RecordWriter::Confirm(RecordId first, ByteView receipt, uint64_t en
           "FROM records WHERE id >= ?1 AND id < (SELECT first + count FROM batches WHERE first = ?1))",
           first));
   if (continued.empty()) return transaction.Commit();
+  RETURN_IF_ERROR(Approvals(vault_, NowMs()).CarryOver(continued));
   RETURN_IF_ERROR(Destroy(continued));
   RETURN_IF_ERROR(transaction.Commit());
   return database_.PurgeDeleted();

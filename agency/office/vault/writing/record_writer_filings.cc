@@ -42,14 +42,16 @@ absl::Status Refiler::HandOver(const HandOverPlan& plan) {
   if (plan.is_whole) RETURN_IF_ERROR(CheckIsStateWide(vault_.log().actor()));
   ASSIGN_OR_RETURN(Transaction transaction, vault_.Begin());
   RETURN_IF_ERROR(CountChange());
-  std::vector<RecordId> ids;
+  std::vector<RecordId> ids, with_earlier;  // A request is linked to the version that it was made for.
   for (const Filing& filing : plan.filings) {
     if (!plan.is_whole) RETURN_IF_ERROR(vault_.records().CheckMayChange(filing.id));
     RETURN_IF_ERROR(File(filing, plan.to));
-    RETURN_IF_ERROR(SetOwner(filing.id, plan.from, plan.to));
+    ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_.records().AllVersions(filing.id));
+    RETURN_IF_ERROR(SetOwner(versions, plan.from, plan.to));
+    with_earlier.insert(with_earlier.end(), versions.begin(), versions.end());
     ids.push_back(filing.id);
   }
-  RETURN_IF_ERROR(RequestEndings(vault_).EndAbout(IdRanges::Of(ids), "record_handed_over"));
+  RETURN_IF_ERROR(RequestEndings(vault_).EndAbout(IdRanges::Of(with_earlier), "record_handed_over"));
   RETURN_IF_ERROR(MoveTasks(plan));
   if (plan.is_whole) RETURN_IF_ERROR(MappingStore(vault_).HandOver(plan.from, plan.to));
   RETURN_IF_ERROR(
@@ -155,8 +157,7 @@ absl::Status Refiler::SetKey(RecordId id, uint64_t key) {
   return database_.Run("UPDATE records SET number = ? WHERE id = ?", key, id);
 }
 
-absl::Status Refiler::SetOwner(RecordId id, OfficeId from, OfficeId to) {
-  ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault_.records().AllVersions(id));
+absl::Status Refiler::SetOwner(const std::vector<RecordId>& versions, OfficeId from, OfficeId to) {
   for (const RecordId version : versions) {
     RETURN_IF_ERROR(database_.Run(
         "INSERT INTO owners VALUES (?1, ?2, 0) ON CONFLICT (id) DO UPDATE SET office = excluded.office",
@@ -167,7 +168,7 @@ absl::Status Refiler::SetOwner(RecordId id, OfficeId from, OfficeId to) {
   }
   // A death that waits for a decision about this record goes with it.
   RETURN_IF_ERROR(NoticeUpkeep(database_).HandOverTasksOf(std::ranges::min(versions), from, to));
-  return Assignments(database_).SharePairsOf(id, to);
+  return Assignments(database_).SharePairsOf(versions[0], to);
 }
 
 absl::Status Refiler::MoveTasks(const HandOverPlan& plan) {

@@ -35,7 +35,7 @@ class Refiler {
   absl::Status AddNumber(RecordId id, ByteView number);
   // Replaces the hashed number by which a version is found, and stores the old hash as a former number.
   absl::Status SetKey(RecordId id, uint64_t key);
-  absl::Status SetOwner(RecordId id, OfficeId from, OfficeId to);
+  absl::Status SetOwner(const std::vector<RecordId>& versions, OfficeId from, OfficeId to);
   absl::Status MoveTasks(const HandOverPlan& plan);
 
   VaultWithSearch& vault_;

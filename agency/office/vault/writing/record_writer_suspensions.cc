@@ -7,7 +7,7 @@
 
 #include "base/status_macros.h"
 #include "office/rules/suspension.h"
-#include "office/vault/approvals/approvals.h"
+#include "office/vault/approvals/outdated_requests.h"
 #include "office/vault/log/log_line_facts.h"
 #include "office/vault/notices/notice_matches.h"
 #include "office/vault/notices/notice_store.h"

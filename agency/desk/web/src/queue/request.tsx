@@ -121,6 +121,7 @@ async function finish({ request, act, survivor }: Request): Promise<Outcome> {
 function Consequence({ asked, isOwn, waits }: { asked: Request; isOwn: boolean; waits: boolean }) {
   const { act, approver, clerk } = asked;
   if (!waits) return <p>{t(asked.may_finish ? 'approvals.yours_approved' : isOwn ? 'approvals.approved' : 'approvals.to_finish', { approver, clerk })}</p>;
+  if (asked.lacks_approver) return <p class="notice">{t('lapse.no_approver', { number: asked.request })}</p>;
   if (isOwn || STAFF_CHANGES[act] || !asked.carries_out) return <p>{t(isOwn ? 'approvals.own' : STAFF_CHANGES[act] ? 'approvals.staff' : 'approvals.once')}</p>;
   if (asked.shown.some((line) => line.startsWith('remains: '))) return null;
   const what = <p>{t(`records.${act}_what` as Key)}</p>;
@@ -133,6 +134,7 @@ export function RequestTask({ id, onDone }: { id: number; onDone: (outcome: Outc
   const [part, setPart] = useState<string>();
   if (!asked) return error ? <Trouble error={error} /> : <div aria-busy />;
   const { act, carries_out: carriesOut } = asked;
+  const hasEnded = ['values_changed', 'record_changed', 'no_such_request'].includes((error as DeskError | undefined)?.reason ?? '');
   const isOwn = ['asked', 'approved'].includes(asked.status);
   const waits = ['asked', 'to_approve'].includes(asked.status) || carriesOut; // A change of staff may have failed after its approval.
   const people = [...asked.new_records, ...asked.records];
@@ -154,14 +156,21 @@ export function RequestTask({ id, onDone }: { id: number; onDone: (outcome: Outc
       </section>
     );
   }
-  return (
-    <section class="request" aria-busy={busy}>
+  const head = (
+    <>
       <Heading>{isAboutOne ? `${actName(asked.conflict ? 'correct' : act)}: \u2068${whose(people[0].attributes)}\u2069` : STAFF_CHANGES[act] ? actName(act) : counts.join(' · ')}</Heading>
       <p class="hint">
         {isAboutOne && `${word('type', people[0].record_type)} · `}
         {t('approvals.request', { number: id })} · <bdi>{asked.clerk}</bdi> · {time(asked.time)}
       </p>
       {error && <Trouble error={error} />}
+    </>
+  );
+  // What the page has shown may no longer be true, and nothing is left to decide.
+  if (hasEnded) return <section class="request">{head}</section>;
+  return (
+    <section class="request" aria-busy={busy}>
+      {head}
       {overridesOf(asked).map((line) => (
         <p key={line} class="trouble">
           <strong>{t('approvals.despite')}</strong> {objectionsIn(line, !asked.check?.against)}

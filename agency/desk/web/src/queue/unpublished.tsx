@@ -12,7 +12,7 @@ import { SayWhy } from '../parts/why';
 import { STATUS_CHANGES } from '../record/change';
 import { addressOfDraft, callIn, newFormName } from '../record/draft';
 import { subjectOfNew } from '../record/fields';
-import { counted, type Key, number, t, time, whyOf, word } from '../words';
+import { counted, hasWords, type Key, number, t, time, whyOf, word } from '../words';
 import { subjectOf } from './rows';
 
 const CONNECTORS = new Map<string, Key>([['serve', 'start.by.serve'], ['watched folder', 'start.by.watched_folder']]);
@@ -22,6 +22,12 @@ export const dismiss = (item: string) => callWithVault('records waiting', { dism
 interface Props {
   row: TaskRow;
   onDone: () => void;
+}
+
+function whyLapsed({ status, why = '' }: TaskRow): string {
+  const key = `lapse.why.${why}`;
+  if (status !== 'lapsed') return '';
+  return t(hasWords(key) ? key : 'lapse.why.record_changed');
 }
 
 export function ReturnedTask({ row, onDone }: Props) {
@@ -44,10 +50,11 @@ export function ReturnedTask({ row, onDone }: Props) {
       {row.record_type && (
         <p>
           {word('type', row.record_type)} · <bdi class="breakable">{row.number}</bdi>
+          {attestation !== null && [' · ', <a key="record" href={`#records/${attestation}`}>{t('start.open')}</a>]}
         </p>
       )}
       {error && <Trouble error={error} />}
-      <p class="notice">{t(row.status === 'returned' ? 'start.returned' : 'start.lapsed', { request: row.id, time: time(row.time), clerk: `\u2068${kept.returned_by || '—'}\u2069` })}</p>
+      <p class="notice">{t(row.status === 'returned' ? 'start.returned' : 'start.lapsed', { request: row.id, time: time(row.time), clerk: `\u2068${kept.returned_by || '—'}\u2069` })} {whyLapsed(row)}</p>
       <SayWhy reason={kept.returned_because} />
       <div class="choices">
         {hasForm && <Action label={t('start.edit_again')} look="primary" disabled={busy} onClick={() => attempt(editAgain)} />}
