@@ -2,6 +2,7 @@
 
 #include <fcntl.h>
 #include <fmt/format.h>
+#include <sodium.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -9,17 +10,17 @@
 #include <cerrno>
 #include <cstdlib>
 #include <filesystem>
-#include <optional>
+#include <new>
 #include <utility>
 
 #include "base/encoding.h"
 #include "base/error_reason.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
-#include "cli/secretbox_stream.h"
 #include "files/atomic_file.h"
 #include "files/positioned_io.h"
-#include "files/unfinished_file.h"
+#include "office/backup_labels.h"
+#include "office/encrypted_stream.h"
 #include "office/passphrase_lock.h"
 
 namespace symbolon::cli {
@@ -27,63 +28,46 @@ namespace {
 
 namespace fs = std::filesystem;
 
-constexpr std::string_view kLabel = "symbolon/backup/v1";
-constexpr size_t kBackupTagAt = kLabel.size() + 1 + kPassphraseSaltBytes;
-constexpr size_t kBackupFilesAt = kBackupTagAt + SecretboxStream::kTagBytes;
-constexpr size_t kBackupPieceBytes = size_t{1} << 18;
+constexpr size_t kBackupPieceBytes = size_t{1} << 16;
 constexpr size_t kMaxPipedBytes = size_t{1} << 30;
 
-class KeyBackupWriter {
- public:
-  KeyBackupWriter(files::UnfinishedFile& out, const office::SaltedKey& key)
-      : out_(out), salt_(key.salt), box_(key.key) {}
+absl::Status AppendFileHead(office::EncryptedWriter& out, const std::string& name, mode_t mode,
+                            uint64_t size) {
+  if (name.size() > UINT16_MAX) return absl::InvalidArgumentError(name + ": the path is too long");
+  return out.Append(Writer().Vec16(name).U16(mode & 0777).U32(static_cast<uint32_t>(size)).bytes());
+}
 
-  absl::Status Add(const BackupSelection::File& file) {
-    struct stat about {};
-    if (stat(file.path.c_str(), &about) != 0) return files::ErrnoStatus(errno, "opening", file.path);
-    const auto size = static_cast<uint64_t>(about.st_size);
-    if (size > kMaxSavedFileBytes)
-      return absl::ResourceExhaustedError(file.path +
-                                          " has 4 GiB or more, which is too much for a backup of keys");
-    Bytes piece;
-    const WipeOnExit wipe(piece);
-    if (size <= kBackupPieceBytes) {  // A pipe shows its size only at its end.
-      ASSIGN_OR_RETURN(piece, files::ReadWholeFile(file.path, kMaxPipedBytes));
-      RETURN_IF_ERROR(AppendHead(file.name, about.st_mode, piece.size()));
-      return Append(piece);
-    }
-    const files::FileDescriptor in(open(file.path.c_str(), O_RDONLY | O_CLOEXEC));
-    if (!in.valid()) return files::ErrnoStatus(errno, "opening", file.path);
-    RETURN_IF_ERROR(AppendHead(file.name, about.st_mode, size));
-    for (uint64_t at = 0; at < size; at += piece.size()) {
-      RETURN_IF_ERROR(
-          files::ReadAt(in, at, std::min<uint64_t>(size - at, kBackupPieceBytes), piece, file.path));
-      if (piece.empty())
-        return absl::UnavailableError(file.path + " was changed while it was read: try again");
-      RETURN_IF_ERROR(Append(piece));
-    }
-    return absl::OkStatus();
+absl::Status AppendSavedFile(office::EncryptedWriter& out, const BackupSelection::File& file) {
+  struct stat about {};
+  if (stat(file.path.c_str(), &about) != 0) return files::ErrnoStatus(errno, "opening", file.path);
+  const auto size = static_cast<uint64_t>(about.st_size);
+  if (size > kMaxSavedFileBytes)
+    return absl::ResourceExhaustedError(file.path +
+                                        " has 4 GiB or more, which is too much for a backup of keys");
+  Bytes piece;
+  const WipeOnExit wipe(piece);
+  if (size <= kBackupPieceBytes) {  // A pipe shows its size only at its end.
+    ASSIGN_OR_RETURN(piece, files::ReadWholeFile(file.path, kMaxPipedBytes));
+    RETURN_IF_ERROR(AppendFileHead(out, file.name, about.st_mode, piece.size()));
+    return out.Append(piece);
   }
-
-  absl::Status End() { return out_.Write(0, Writer().Label(kLabel).Raw(salt_).Raw(box_.Tag()).bytes()); }
-
- private:
-  absl::Status AppendHead(const std::string& name, mode_t mode, uint64_t size) {
-    if (name.size() > UINT16_MAX) return absl::InvalidArgumentError(name + ": the path is too long");
-    Bytes head = Writer().Vec16(name).U16(mode & 0777).U32(static_cast<uint32_t>(size)).Take();
-    return Append(head);
+  const files::FileDescriptor in(open(file.path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!in.valid()) return files::ErrnoStatus(errno, "opening", file.path);
+  RETURN_IF_ERROR(AppendFileHead(out, file.name, about.st_mode, size));
+  for (uint64_t at = 0; at < size; at += piece.size()) {
+    RETURN_IF_ERROR(
+        files::ReadAt(in, at, std::min<uint64_t>(size - at, kBackupPieceBytes), piece, file.path));
+    if (piece.empty()) return absl::UnavailableError(file.path + " was changed while it was read: try again");
+    RETURN_IF_ERROR(out.Append(piece));
   }
+  return absl::OkStatus();
+}
 
-  absl::Status Append(Bytes& piece) {
-    box_.Encrypt(piece);
-    return out_.Write(std::exchange(end_, end_ + piece.size()), piece);
-  }
-
-  files::UnfinishedFile& out_;
-  const Bytes salt_;
-  SecretboxStream box_;
-  uint64_t end_ = kBackupFilesAt;
-};
+absl::Status NothingToBackUp(const std::vector<LeftOut>& left_out) {
+  std::string text = "no backup was made, because there is no file to save";
+  for (const auto& [path, why] : left_out) text += fmt::format(". Left out {}: {}", path, why.text);
+  return WithReason(absl::InvalidArgumentError(text), "empty_backup");
+}
 
 // A restore reads the backup twice, so what comes through a pipe is kept in a temporary file. It is still encrypted.
 absl::StatusOr<files::FileDescriptor> CopyOfPipe(const files::FileDescriptor& pipe, const std::string& name) {
@@ -103,116 +87,152 @@ absl::StatusOr<files::FileDescriptor> CopyOfPipe(const files::FileDescriptor& pi
   }
 }
 
-struct KeyBackupFile {
-  std::string path;
-  files::FileDescriptor in;
-  Bytes salt{}, tag{};
-};
-
-absl::StatusOr<KeyBackupFile> OpenKeyBackup(const std::string& path) {
-  KeyBackupFile backup{path, files::FileDescriptor(open(path.c_str(), O_RDONLY | O_CLOEXEC))};
-  if (!backup.in.valid()) return files::ErrnoStatus(errno, "opening", path);
-  if (lseek(backup.in.get(), 0, SEEK_CUR) < 0) {
-    ASSIGN_OR_RETURN(backup.in, CopyOfPipe(backup.in, path));
-  }
-  Bytes beginning;
-  RETURN_IF_ERROR(files::ReadAt(backup.in, 0, kBackupFilesAt, beginning, path));
-  Reader in(beginning, "backup");
-  in.Label(kLabel);
-  backup.salt = in.Raw(kPassphraseSaltBytes, "salt");
-  backup.tag = in.Raw(SecretboxStream::kTagBytes, "tag");
-  if (in.ok()) return backup;
+absl::Status NoKeyBackup(const std::string& path) {
   return absl::InvalidArgumentError(path + ": is no backup of `symbolon node backup`, or only its beginning");
 }
 
-// Reads a backup once. One tag covers all of it, so only a pass that has ended without an error can be trusted.
-class KeyBackupReader {
+// Reads a backup of release 0.7.0 or earlier as EncryptedReader reads a later one. It is one secretbox, which libsodium
+// opens only as a whole.
+class OldKeyBackupReader {
  public:
-  KeyBackupReader(const KeyBackupFile& backup, const Secret<32>& key) : backup_(backup), box_(key) {}
+  OldKeyBackupReader(std::string file, files::FileDescriptor in)
+      : file_(std::move(file)), in_(std::move(in)) {}
+  ~OldKeyBackupReader() { sodium_memzero(whole_.data(), whole_.size()); }
 
-  static absl::Status Wrong(const KeyBackupFile& backup) {
-    return WithReason(
-        absl::InvalidArgumentError(backup.path + ": the passphrase is wrong, or the file was changed"),
-        "wrong_passphrase");
-  }
-
-  // Returns the names of the files, and writes nothing.
-  absl::StatusOr<std::vector<std::string>> Check() {
-    std::vector<std::string> names;
-    while (true) {
-      ASSIGN_OR_RETURN(const std::optional<Head> head, NextHead());
-      if (!head) return names;
-      names.push_back(head->name);
-      RETURN_IF_ERROR(ReadContent(head->size, nullptr));
+  absl::Status Begin(ByteView label, ByteView passphrase) {
+    RETURN_IF_ERROR(Load());
+    Reader in(whole_, "backup");
+    in.Label(label);
+    const ByteView salt = in.Raw(kPassphraseSaltBytes, "salt");
+    const size_t box_bytes = in.remaining(), box_at = whole_.size() - box_bytes;
+    if (!in.ok() || box_bytes < crypto_secretbox_MACBYTES) return NoKeyBackup(file_);
+    // The box is opened in place. libsodium checks the tag first, so a wrong key leaves the box as it was.
+    const auto opens = [&](const Secret<32>& key) -> absl::StatusOr<bool> {
+      constexpr unsigned char kZeroNonce[crypto_secretbox_NONCEBYTES] =
+          {};  // The salt gives each backup its own key.
+      auto* const box = reinterpret_cast<unsigned char*>(whole_.data()) + box_at;
+      return crypto_secretbox_open_easy(box + crypto_secretbox_MACBYTES, box, box_bytes, kZeroNonce,
+                                        key.data()) == 0;
+    };
+    ASSIGN_OR_RETURN(const bool is_open, office::TryPassphraseKeys(passphrase, salt, opens));
+    if (!is_open) {
+      return WithReason(
+          absl::InvalidArgumentError(file_ + ": the passphrase is wrong, or the file was changed"),
+          "wrong_passphrase");
     }
+    unread_ = content_ = ByteView(whole_).substr(box_at + crypto_secretbox_MACBYTES);
+    return absl::OkStatus();
   }
 
-  // Writes the files that Check has found, and adds each one's path to `written`.
-  absl::Status Unpack(const std::vector<std::string>& names, const fs::path& folder,
-                      std::vector<std::string>& written) {
-    for (const std::string& name : names) {
-      ASSIGN_OR_RETURN(const std::optional<Head> head, NextHead());
-      if (!head || head->name != name) return Wrong(backup_);
-      const fs::path path = folder / name;
-      RETURN_IF_ERROR(files::CreateDirectories(path.parent_path(), 0750));
-      ASSIGN_OR_RETURN(files::GrowingFile file, files::GrowingFile::Create(path, head->mode));
-      RETURN_IF_ERROR(ReadContent(head->size, &file));
-      written.push_back(path);
-      RETURN_IF_ERROR(file.Finish());
-    }
-    ASSIGN_OR_RETURN(const std::optional<Head> more, NextHead());
-    return more ? Wrong(backup_) : absl::OkStatus();
+  absl::StatusOr<Bytes> Read(size_t size) {
+    if (size > unread_.size()) return absl::DataLossError(file_ + " is cut off or damaged");
+    return Bytes(std::exchange(unread_, unread_.substr(size)).substr(0, size));
   }
+  absl::StatusOr<bool> IsAtEnd() const { return unread_.empty(); }
+  void Rewind() { unread_ = content_; }
 
  private:
-  struct Head {
-    std::string name;
-    uint16_t mode = 0;
-    uint32_t size = 0;
-  };
-
-  absl::Status Read(size_t size, Bytes& piece) {
-    RETURN_IF_ERROR(files::ReadAt(backup_.in, at_, size, piece, backup_.path));
-    at_ += piece.size();
-    box_.Decrypt(piece);
-    return absl::OkStatus();
-  }
-
-  // Returns nothing at the end, if the tag is right.
-  absl::StatusOr<std::optional<Head>> NextHead() {
-    constexpr size_t kModeAndSizeBytes = 6;
-    Bytes length, rest;
-    RETURN_IF_ERROR(Read(sizeof(uint16_t), length));
-    if (length.empty() && box_.HasTag(backup_.tag)) return std::nullopt;
-    if (length.size() < sizeof(uint16_t)) return Wrong(backup_);
-    const size_t name_bytes = Reader(length, "backup").U16("length");
-    RETURN_IF_ERROR(Read(name_bytes + kModeAndSizeBytes, rest));
-    Reader in(rest, "backup");
-    Head head{std::string(in.Raw(name_bytes, "name")), in.U16("mode"), in.U32("size")};
-    if (!in.ok() || LeadsOutOfFolder(head.name) || head.mode > 0777) return Wrong(backup_);
-    return head;
-  }
-
-  absl::Status ReadContent(uint64_t size, files::GrowingFile* into) {
-    Bytes piece;
-    const WipeOnExit wipe(piece);
-    for (; size > 0; size -= piece.size()) {
-      RETURN_IF_ERROR(Read(std::min<uint64_t>(size, kBackupPieceBytes), piece));
-      if (piece.empty()) return Wrong(backup_);
-      if (into != nullptr) RETURN_IF_ERROR(into->Append(piece));
+  absl::Status Load() {
+    constexpr off_t kMaxOldBackupBytes = off_t{2} << 30;  // No release has written or read a longer one.
+    const off_t size = lseek(in_.get(), 0, SEEK_END);
+    if (size < 0) return files::ErrnoStatus(errno, "reading", file_);
+    if (size > kMaxOldBackupBytes)
+      return absl::ResourceExhaustedError(file_ + " has more than 2 GiB, which is too much for its format");
+    try {
+      whole_.reserve(size);
+    } catch (const std::bad_alloc&) {
+      return absl::ResourceExhaustedError(fmt::format(
+          "there is too little memory for {}: a backup of release 0.7.0 or earlier is opened as a whole, and "
+          "this "
+          "one needs {} MiB more than a new one. Raise the limit (ulimit -v), or use another computer",
+          file_, (size >> 20) + 1));
     }
-    return absl::OkStatus();
+    return files::ReadAt(in_, 0, size, whole_, file_);
   }
 
-  const KeyBackupFile& backup_;
-  SecretboxStream box_;
-  uint64_t at_ = kBackupFilesAt;
+  const std::string file_;
+  const files::FileDescriptor in_;
+  Bytes whole_;
+  ByteView content_, unread_;  // parts of whole_
 };
 
-absl::Status NothingToBackUp(const std::vector<LeftOut>& left_out) {
-  std::string text = "no backup was made, because there is no file to save";
-  for (const auto& [path, why] : left_out) text += fmt::format(". Left out {}: {}", path, why.text);
-  return WithReason(absl::InvalidArgumentError(text), "empty_backup");
+struct SavedFileHead {
+  std::string name;
+  uint16_t mode = 0;
+  uint32_t size = 0;
+};
+
+template <typename BackupReader>
+absl::StatusOr<SavedFileHead> ReadFileHead(BackupReader& in) {
+  constexpr size_t kModeAndSizeBytes = 6;
+  ASSIGN_OR_RETURN(const Bytes length, in.Read(sizeof(uint16_t)));
+  const size_t name_bytes = Reader(length, "backup").U16("length");
+  ASSIGN_OR_RETURN(const Bytes rest, in.Read(name_bytes + kModeAndSizeBytes));
+  Reader fields(rest, "backup");
+  SavedFileHead head{std::string(fields.Raw(name_bytes, "name")), fields.U16("mode"), fields.U32("size")};
+  if (LeadsOutOfFolder(head.name) || head.mode > 0777)
+    return absl::InvalidArgumentError("the backup has a file whose path or mode is not allowed");
+  return head;
+}
+
+template <typename BackupReader>
+absl::Status ReadFileContent(BackupReader& in, size_t size, files::GrowingFile* into) {
+  while (size > 0) {
+    ASSIGN_OR_RETURN(Bytes piece, in.Read(std::min(size, kBackupPieceBytes)));
+    const WipeOnExit wipe(piece);
+    if (into != nullptr) RETURN_IF_ERROR(into->Append(piece));
+    size -= piece.size();
+  }
+  return absl::OkStatus();
+}
+
+// Reads the backup to its end, and writes nothing.
+template <typename BackupReader>
+absl::Status CheckRestorable(BackupReader& in, const fs::path& folder) {
+  while (true) {
+    ASSIGN_OR_RETURN(const bool is_at_end, in.IsAtEnd());
+    if (is_at_end) return absl::OkStatus();
+    ASSIGN_OR_RETURN(const SavedFileHead head, ReadFileHead(in));
+    if (const fs::path path = folder / head.name; files::FileExists(path)) {
+      return absl::AlreadyExistsError(
+          fmt::format("{} exists, and nothing is overwritten; name another folder (--to)", path.string()));
+    }
+    RETURN_IF_ERROR(ReadFileContent(in, head.size, nullptr));
+  }
+}
+
+// Adds the path of each file to `written`.
+template <typename BackupReader>
+absl::Status UnpackSavedFiles(BackupReader& in, const fs::path& folder, std::vector<std::string>& written) {
+  while (true) {
+    ASSIGN_OR_RETURN(const bool is_at_end, in.IsAtEnd());
+    if (is_at_end) return absl::OkStatus();
+    ASSIGN_OR_RETURN(const SavedFileHead head, ReadFileHead(in));
+    const fs::path path = folder / head.name;
+    RETURN_IF_ERROR(files::CreateDirectories(path.parent_path(), 0750));
+    ASSIGN_OR_RETURN(files::GrowingFile file, files::GrowingFile::Create(path, head.mode));
+    RETURN_IF_ERROR(ReadFileContent(in, head.size, &file));
+    written.push_back(path);
+    RETURN_IF_ERROR(file.Finish());
+  }
+}
+
+template <typename BackupReader>
+absl::StatusOr<std::vector<std::string>> RestoreSavedFiles(BackupReader in, ByteView label,
+                                                           ByteView passphrase, const fs::path& folder) {
+  std::vector<std::string> written;
+  const absl::Status status = [&]() -> absl::Status {
+    RETURN_IF_ERROR(in.Begin(label, passphrase));
+    RETURN_IF_ERROR(CheckRestorable(in, folder));
+    in.Rewind();
+    return UnpackSavedFiles(in, folder, written);
+  }();
+  if (status.ok()) return written;
+  // They would be in the way of the next attempt.
+  for (const std::string& path : written) unlink(path.c_str());
+  // In every release, a damaged backup of keys is bad input, with exit code 2.
+  return Annotate(absl::IsDataLoss(status) ? absl::InvalidArgumentError(status.message()) : status,
+                  "nothing was restored");
 }
 
 }  // namespace
@@ -220,50 +240,34 @@ absl::Status NothingToBackUp(const std::vector<LeftOut>& left_out) {
 absl::StatusOr<BackupSelection> WriteBackup(const std::vector<std::string>& paths, const std::string& backup,
                                             ByteView passphrase) {
   if (files::FileExists(backup)) return absl::AlreadyExistsError(backup + " exists: name another file");
-  files::UnfinishedFile out(backup);
-  ASSIGN_OR_RETURN(BackupSelection selection, SelectForBackup(paths, out.path()));
+  office::EncryptedWriter out(backup);
+  ASSIGN_OR_RETURN(BackupSelection selection, SelectForBackup(paths, out.unfinished_path()));
   if (selection.files.empty()) return NothingToBackUp(selection.left_out);
-  RETURN_IF_ERROR(out.Create());
-  ASSIGN_OR_RETURN(const office::SaltedKey key, office::NewPassphraseKey(passphrase));
-  KeyBackupWriter writer(out, key);
-  for (const BackupSelection::File& file : selection.files) RETURN_IF_ERROR(writer.Add(file));
-  RETURN_IF_ERROR(writer.End());
-  RETURN_IF_ERROR(out.Finish([&]() -> absl::Status {
-    ASSIGN_OR_RETURN(const KeyBackupFile written, OpenKeyBackup(out.path()));
-    const absl::Status read = KeyBackupReader(written, key.key).Check().status();
-    if (written.salt == key.salt && ReasonOf(read) != "wrong_passphrase") return read;
-    return absl::DataLossError(out.path() + " is cut off or damaged");
-  }));
+  RETURN_IF_ERROR(out.Begin(office::kKeyBackupLabel, passphrase));
+  for (const BackupSelection::File& file : selection.files) RETURN_IF_ERROR(AppendSavedFile(out, file));
+  RETURN_IF_ERROR(out.Finish());
   return selection;
 }
 
 absl::StatusOr<std::vector<std::string>> RestoreBackup(const std::string& backup, const std::string& folder,
                                                        ByteView passphrase) {
-  ASSIGN_OR_RETURN(const KeyBackupFile file, OpenKeyBackup(backup));
-  Secret<32> key;
-  std::vector<std::string> names;
-  const auto opens = [&](const Secret<32>& tried) -> absl::StatusOr<bool> {
-    auto found = KeyBackupReader(file, tried).Check();
-    if (ReasonOf(found.status()) == "wrong_passphrase") return false;
-    ASSIGN_OR_RETURN(names, std::move(found));
-    key = tried.Clone();
-    return true;
-  };
-  ASSIGN_OR_RETURN(const bool is_open, office::TryPassphraseKeys(passphrase, file.salt, opens));
-  if (!is_open) return KeyBackupReader::Wrong(file);
-  for (const std::string& name : names) {
-    if (const fs::path path = fs::path(folder) / name; files::FileExists(path)) {
-      return absl::AlreadyExistsError(fmt::format(
-          "nothing was restored: {} exists, and nothing is overwritten; name another folder (--to)",
-          path.string()));
-    }
+  files::FileDescriptor in(open(backup.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!in.valid()) return files::ErrnoStatus(errno, "opening", backup);
+  if (lseek(in.get(), 0, SEEK_CUR) < 0) {
+    ASSIGN_OR_RETURN(in, CopyOfPipe(in, backup));
   }
-  std::vector<std::string> written;
-  const absl::Status unpacked = KeyBackupReader(file, key).Unpack(names, folder, written);
-  if (unpacked.ok()) return written;
-  // They may be damaged, and would be in the way of the next attempt.
-  for (const std::string& path : written) unlink(path.c_str());
-  return Annotate(unpacked, "nothing was restored");
+  Bytes label;
+  RETURN_IF_ERROR(files::ReadAt(in, 0, office::kVaultBackupLabel.size(), label, backup));  // the longest one
+  if (label.starts_with(office::kKeyBackupLabel))
+    return RestoreSavedFiles(office::EncryptedReader(backup, std::move(in)), office::kKeyBackupLabel,
+                             passphrase, folder);
+  if (label.starts_with(office::kOldKeyBackupLabel))
+    return RestoreSavedFiles(OldKeyBackupReader(backup, std::move(in)), office::kOldKeyBackupLabel,
+                             passphrase, folder);
+  if (label.starts_with(office::kVaultBackupLabel) || label.starts_with(office::kOldVaultBackupLabel))
+    return absl::InvalidArgumentError(backup +
+                                      " is a backup of a vault, not of keys: use `symbolon records restore`");
+  return NoKeyBackup(backup);
 }
 
 }  // namespace symbolon::cli

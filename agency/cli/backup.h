@@ -1,6 +1,6 @@
 #pragma once
 // Keys and configuration in one encrypted file, and back (docs/specification/formats.md section 13). The memory that
-// these functions need does not depend on the size of the files.
+// these functions need does not depend on the size of the files, except for a backup of release 0.7.0 or earlier.
 
 #include <absl/status/statusor.h>
 
@@ -18,7 +18,7 @@ absl::StatusOr<BackupSelection> WriteBackup(const std::vector<std::string>& path
                                             ByteView passphrase);
 
 // Puts every file where it was, but below `folder`, with its mode. AlreadyExists when one of them is there. After an
-// error no file is restored. Returns what was written.
+// error no file is restored. ResourceExhausted if the memory is too small. Returns what was written.
 absl::StatusOr<std::vector<std::string>> RestoreBackup(const std::string& backup, const std::string& folder,
                                                        ByteView passphrase);
 

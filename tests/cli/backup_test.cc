@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
+#include <sodium.h>
 #include <sys/stat.h>
 #include <unistd.h>
 
@@ -11,9 +12,11 @@
 #include <map>
 #include <thread>
 
+#include "base/encoding.h"
 #include "base/error_reason.h"
-#include "cli/secretbox_stream.h"
+#include "base/passphrase_key.h"
 #include "files/atomic_file.h"
+#include "office/vault/recovery/backup_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -65,8 +68,7 @@ TEST_F(BackupTest, KeysAndConfigurationComeBackAndNothingElse) {
   ASSERT_TRUE(WriteBackup({folder_ / "AGENCY"}, backup, kPassphrase).ok());
   EXPECT_THAT(*files::ReadWholeFile(backup, 1 << 20), testing::Not(testing::HasSubstr("secret")));
 
-  EXPECT_THAT(std::string(RestoreBackup(backup, there, "a wrong passphrase").status().message()),
-              testing::HasSubstr("the passphrase is wrong"));
+  EXPECT_EQ(ReasonOf(RestoreBackup(backup, there, "a wrong passphrase").status()), "wrong_passphrase");
   const auto restored = RestoreBackup(backup, there, kPassphrase);
   ASSERT_TRUE(restored.ok()) << restored.status();
   const fs::path node = there / folder_.relative_path() / "AGENCY" / "node", key = node / "log.key";
@@ -182,11 +184,12 @@ TEST_F(BackupTest, LinkedKeysComeBackAsFilesAndTheBackupDoesNotHoldItself) {
   EXPECT_TRUE(*files::ReadWholeFile(restored, 1 << 20) == large);
 
   const Bytes whole = *files::ReadWholeFile(backup, 1 << 20);
-  for (const Bytes& damaged :
-       {whole.substr(0, whole.size() - 1), whole + "x", Bytes(whole).replace(500'000, 8, "damaged!")}) {
+  for (const Bytes& damaged : {whole.substr(0, 30), whole.substr(0, whole.size() - 1), whole + "x",
+                               Bytes(whole).replace(500'000, 8, "damaged!")}) {
     Write("damaged", damaged, 0600);
-    EXPECT_EQ(ReasonOf(RestoreBackup(folder_ / "damaged", folder_ / "new", kPassphrase).status()),
-              "wrong_passphrase");
+    const absl::Status status = RestoreBackup(folder_ / "damaged", folder_ / "new", kPassphrase).status();
+    EXPECT_TRUE(absl::IsInvalidArgument(status)) << status;
+    EXPECT_THAT(std::string(status.message()), testing::HasSubstr("is cut off or damaged"));
     EXPECT_FALSE(fs::exists(folder_ / "new"));
   }
 }
@@ -206,27 +209,52 @@ TEST_F(BackupTest, OneThatDoesNotReadBackIsNotMade) {
   EXPECT_FALSE(fs::exists(backup) || fs::exists(unfinished));
 }
 
-TEST(SecretboxStream, GivesLibsodiumsSecretboxForPiecesOfAnySize) {
-  const auto key = Secret<32>::Random();
+// Returns a backup of one file, as release 0.7.0 makes it.
+Bytes OldKeyBackup(ByteView name, ByteView content, ByteView passphrase) {
+  const Bytes salt(kPassphraseSaltBytes, 's'), plain = Writer().Vec16(name).U16(0600).Vec32(content).Take();
   const std::array<unsigned char, crypto_secretbox_NONCEBYTES> nonce{};
-  Bytes plain(1000, '\0'), box(plain.size() + crypto_secretbox_MACBYTES, '\0');
-  randombytes_buf(plain.data(), plain.size());
+  Bytes box(plain.size() + crypto_secretbox_MACBYTES, '\0');
   crypto_secretbox_easy(reinterpret_cast<unsigned char*>(box.data()), Data(plain), plain.size(), nonce.data(),
-                        key.data());
-  for (const size_t size : {1, 31, 32, 33, 64, 65, 999, 1000}) {
-    SecretboxStream sealing(key), opening(key);
-    Bytes sealed, opened;
-    for (size_t at = 0; at < plain.size(); at += size) {
-      Bytes piece = plain.substr(at, size);
-      sealing.Encrypt(piece);
-      sealed += piece;
-      opening.Decrypt(piece);
-      opened += piece;
-    }
-    EXPECT_EQ(sealing.Tag() + sealed, box) << size;
-    EXPECT_EQ(opened, plain) << size;
-    EXPECT_TRUE(opening.HasTag(box.substr(0, crypto_secretbox_MACBYTES))) << size;
+                        KeyFromPassphrase(passphrase, salt).value().data());
+  return Writer().Label("symbolon/backup/v1").Raw(salt).Raw(box).Take();
+}
+
+TEST_F(BackupTest, AnOldOneRestoresAlsoAfterAWrongFormOfItsPassphrase) {
+  Bytes large(200'001, '\0');
+  randombytes_buf(large.data(), large.size());
+  Write("old", OldKeyBackup("node/large", large, kPassphrase), 0600);
+  ASSERT_EQ(RestoreBackup(folder_ / "old", folder_ / "there", "a long passphrase ").status(),
+            absl::OkStatus());
+  EXPECT_TRUE(files::ReadWholeFile(folder_ / "there/node/large", 1 << 20).value() == large);
+}
+
+TEST_F(BackupTest, AnOldOneThatIsCutOrLeadsOutOfTheFolderLeavesNothing) {
+  const Bytes whole = OldKeyBackup("key", "secret", kPassphrase);
+  for (const auto& [bad, why] :
+       std::map<Bytes, std::string>{{whole.substr(0, 40), "only its beginning"},
+                                    {whole.substr(0, whole.size() - 1), "the file was changed"},
+                                    {OldKeyBackup("../key", "secret", kPassphrase), "not allowed"}}) {
+    Write("old", bad, 0600);
+    EXPECT_THAT(std::string(RestoreBackup(folder_ / "old", folder_ / "new", kPassphrase).status().message()),
+                testing::HasSubstr(why));
+    EXPECT_FALSE(fs::exists(folder_ / "new") || fs::exists(folder_ / "key"));
   }
+}
+
+TEST_F(BackupTest, ARestoreOfTheOtherKindNamesTheRightCommand) {
+  ASSERT_TRUE(WriteBackup({folder_ / "AGENCY"}, folder_ / "keys", kPassphrase).ok());
+  Write("old keys", "symbolon/backup/v1", 0600);
+  for (const char* const name : {"keys", "old keys"}) {
+    const absl::Status status = office::UnpackBackupFile(folder_ / name, nullptr, folder_ / "new").status();
+    EXPECT_THAT(std::string(status.message()), testing::HasSubstr("use `symbolon node restore`"));
+  }
+  for (const char* const label : {"symbolon/vaultbackup/v1", "SQLite format 3"}) {
+    Write("vault", label, 0600);
+    EXPECT_THAT(
+        std::string(RestoreBackup(folder_ / "vault", folder_ / "new", kPassphrase).status().message()),
+        testing::HasSubstr("use `symbolon records restore`"));
+  }
+  EXPECT_FALSE(fs::exists(folder_ / "new"));
 }
 
 }  // namespace

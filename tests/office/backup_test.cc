@@ -9,11 +9,11 @@
 
 #include "base/error_reason.h"
 #include "files/atomic_file.h"
+#include "office/encrypted_stream.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/database/sqlite.h"
 #include "office/vault/maintenance/unpack_backup.h"
 #include "office/vault/recovery/backup_file.h"
-#include "office/vault/recovery/encrypted_stream.h"
 #include "office/vault/vault.h"
 
 namespace symbolon::office {

@@ -41,6 +41,15 @@ class Backups(unittest.TestCase):
             self.assertEqual((self.folder / 'back' / name).stat().st_size, size)
         self.assertLess(peaks[1], peaks[0] + 32)
 
+    def test_an_old_backup_of_keys_names_its_lack_of_memory(self):
+        with open(self.folder / 'old.backup', 'wb') as file:
+            file.write(b'symbolon/backup/v1\0')
+            file.truncate(1024 * MIB)
+        done = subprocess.run([BIN / 'symbolon', 'node', 'restore', 'old.backup', '--to', 'old', '--passphrase-file', self.words],
+                              cwd=self.folder, text=True, capture_output=True, preexec_fn=limited(1024), check=False)
+        self.assertIn('too little memory', done.stderr)
+        self.assertEqual((done.returncode, (self.folder / 'old').exists()), (3, False))
+
     def test_a_backup_of_keys_names_what_it_lacks_and_passes_through_pipes(self):
         (self.folder / 'keys').mkdir()
         (self.folder / 'keys/disk').symlink_to('nowhere')

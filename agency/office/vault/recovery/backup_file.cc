@@ -10,14 +10,13 @@
 #include "base/status_macros.h"
 #include "files/atomic_file.h"
 #include "files/positioned_io.h"
+#include "office/backup_labels.h"
+#include "office/encrypted_stream.h"
 #include "office/vault/database/sqlite.h"
-#include "office/vault/recovery/encrypted_stream.h"
 
 namespace symbolon::office {
 namespace {
 
-constexpr std::string_view kVaultBackupLabel = "symbolon/vaultbackup/v1";
-constexpr std::string_view kReleasedBackupLabel = "SQLite format 3";
 constexpr size_t kBackupFieldHeadBytes = 12;
 
 // The content is a list of these: the time with the keys, and then each page after its offset.
@@ -123,7 +122,9 @@ absl::StatusOr<std::optional<UnpackedBackup>> UnpackBackupFile(
   const absl::Status read = in.valid() ? files::ReadAt(in, 0, kVaultBackupLabel.size(), label, file)
                                        : files::ErrnoStatus(errno, "opening", file);
   if (!read.ok()) return absl::NotFoundError(read.message());
-  const bool is_released = label.starts_with(kReleasedBackupLabel);
+  if (label.starts_with(kKeyBackupLabel) || label.starts_with(kOldKeyBackupLabel))
+    return absl::DataLossError(file + " is a backup of keys, not of a vault: use `symbolon node restore`");
+  const bool is_released = label.starts_with(kOldVaultBackupLabel);
   if (!is_released && label != kVaultBackupLabel) return absl::DataLossError(file + " is no backup");
   const files::FileDescriptor out(open(into.c_str(), O_WRONLY | O_CREAT | O_EXCL | O_CLOEXEC, 0600));
   if (!out.valid()) return files::ErrnoStatus(errno, "creating", into);

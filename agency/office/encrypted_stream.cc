@@ -1,4 +1,4 @@
-#include "office/vault/recovery/encrypted_stream.h"
+#include "office/encrypted_stream.h"
 
 #include <fcntl.h>
 
@@ -129,15 +129,16 @@ absl::Status EncryptedWriter::Finish() {
 }
 
 EncryptedReader::~EncryptedReader() {
+  sodium_memzero(&first_state_, sizeof first_state_);
   sodium_memzero(&state_, sizeof state_);
   sodium_memzero(Resized(plain_, kPlainChunkBytes), kPlainChunkBytes);
 }
 
 absl::Status EncryptedReader::Begin(ByteView label, ByteView passphrase) {
-  in_ = files::FileDescriptor(open(file_.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!in_.valid()) in_ = files::FileDescriptor(open(file_.c_str(), O_RDONLY | O_CLOEXEC));
   if (!in_.valid()) return files::ErrnoStatus(errno, "opening", file_);
-  next_chunk_at_ = label.size() + 1 + kPassphraseSaltBytes + kStreamHeaderBytes + kChunkOverhead;
-  RETURN_IF_ERROR(files::ReadAt(in_, 0, next_chunk_at_, sealed_, file_));
+  first_chunk_at_ = label.size() + 1 + kPassphraseSaltBytes + kStreamHeaderBytes + kChunkOverhead;
+  RETURN_IF_ERROR(files::ReadAt(in_, 0, first_chunk_at_, sealed_, file_));
   Reader beginning(sealed_, "encrypted file");
   beginning.Label(label);
   const ByteView salt = beginning.Raw(kPassphraseSaltBytes, "salt");
@@ -145,14 +146,22 @@ absl::Status EncryptedReader::Begin(ByteView label, ByteView passphrase) {
   const ByteView empty = beginning.Raw(kChunkOverhead, "first message");
   if (!beginning.ok()) return DamagedStream(file_);
   const auto opens = [&](const Secret<32>& key) -> absl::StatusOr<bool> {
-    crypto_secretstream_xchacha20poly1305_init_pull(&state_, Data(header), key.data());
-    return OpenChunk(state_, empty, plain_) == kMoreChunks;
+    crypto_secretstream_xchacha20poly1305_init_pull(&first_state_, Data(header), key.data());
+    return OpenChunk(first_state_, empty, plain_) == kMoreChunks;
   };
   ASSIGN_OR_RETURN(const bool is_open, TryPassphraseKeys(passphrase, salt, opens));
+  Rewind();
   if (is_open) return absl::OkStatus();
   return WithReason(
       absl::InvalidArgumentError(file_ + ": this is not its passphrase, or its first bytes are damaged"),
       "wrong_passphrase");
+}
+
+void EncryptedReader::Rewind() {
+  state_ = first_state_;
+  next_chunk_at_ = first_chunk_at_;
+  used_ = plain_.size();
+  has_last_chunk_ = false;
 }
 
 // The last chunk is never a full one. So bytes that were added to the file are read with it, and spoil it.
@@ -172,6 +181,7 @@ absl::StatusOr<bool> EncryptedReader::IsAtEnd() {
 
 absl::StatusOr<Bytes> EncryptedReader::Read(size_t size) {
   Bytes found;
+  found.reserve(std::min(size, kPlainChunkBytes));  // Growing would leave a copy that the caller cannot wipe.
   while (found.size() < size) {
     ASSIGN_OR_RETURN(const bool is_at_end, IsAtEnd());
     if (is_at_end) return DamagedStream(file_);
