@@ -4,7 +4,8 @@ symbolon_room(office
                    changes/change_records.cc publish/continued_source.cc publish/propose.cc publish/remembered.cc
                    registering/record_reporter.cc
                    vault/maintenance/merge.cc vault/maintenance/migration.cc vault/maintenance/rekeying.cc
-                   vault/notices/notice_store.cc vault/approvals/approvals.cc vault/approvals/duplicate_requests.cc
+                   vault/notices/notice_store.cc vault/approvals/approval_use.cc vault/approvals/approvals.cc
+                   vault/approvals/duplicate_requests.cc
                    vault/approvals/request_encoding.cc vault/approvals/request_text.cc
                    vault/approvals/approvers.cc vault/approvals/lapse_forecast.cc vault/approvals/outdated_requests.cc
                    vault/approvals/waiting_requests.cc vault/sources/event_queue.cc vault/staff/reply_store.cc

@@ -11,6 +11,7 @@
 #include "files/atomic_file.h"
 #include "office/national/sessions.h"
 #include "office/rules/suspension.h"
+#include "office/vault/approvals/approval_use.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/approvals/request_endings.h"
 #include "office/vault/audit/log_export.h"
@@ -408,9 +409,26 @@ TEST_F(ClerksTest, AnApprovalIsAnothersAndCoversWhatWasAskedOnce) {
   EXPECT_EQ(Revoking({1, 2}), "approval_needed");
   Because("forged");
   EXPECT_EQ(Revoking({1, 2}), "");
-  End({1, 2}, Standing::kToRevoke);
+  ASSERT_TRUE(StoreApproved(*vault_, vault_->log().author().request, [&] {
+                End({1, 2}, Standing::kToRevoke);
+                return absl::OkStatus();
+              }).ok());
   EXPECT_THAT(Lines({.act = "revoke"}), ElementsAre("ana revoke 1-2 forged ben"));
   EXPECT_EQ(Revoking({1, 2}), "revoked");  // An unused approval would have let it pass.
+}
+
+TEST_F(ClerksTest, ARequestThatIsRejectedAtTheLastMomentPermitsNothing) {
+  As("ana");
+  EXPECT_EQ(Revoking({1, 2}), "approval_needed");
+  As("ben");
+  const uint64_t request = FirstRequest();
+  ASSERT_TRUE(Now().Approve(request).ok());
+  As("ana");
+  EXPECT_EQ(Revoking({1, 2}), "");
+  As("ben");
+  ASSERT_TRUE(Now().Reject(request).ok());
+  const auto store = [] { return absl::InternalError("the change was stored"); };
+  EXPECT_EQ(ReasonOf(StoreApproved(*vault_, request, store)), "no_such_request");
 }
 
 TEST_F(ClerksTest, ARequestEndsWithItsApproverItsRecordOrItsTime) {

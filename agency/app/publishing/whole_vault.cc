@@ -43,7 +43,11 @@ absl::StatusOr<ReissueAllRecords::Reply> ReissueAllRecords::Run(Context& context
   RETURN_IF_ERROR(office::BeginPublishing(registrar, context.vault()).status());
   ASSIGN_OR_RETURN(const auto old, office::FindOldCertificates(registrar, context.vault()));
   Reply reply{old.ids.size(), old.suspended};
-  if (old.ids.empty()) return reply;
+  if (old.ids.empty()) {
+    // An interrupted run may have left nothing but its request for approval, which this ends.
+    RETURN_IF_ERROR(office::ReissueAll(registrar, context.vault(), {}, [](uint64_t) {}));
+    return reply;
+  }
   const std::string question = fmt::format(
       "Records that were signed with a former key: {}. They get new certificates, and the old ones will be "
       "refused.",

@@ -170,9 +170,12 @@ absl::StatusOr<std::optional<AttestationNumber>> AnswerCase(Registrar& registrar
   if (one.row && answer == Case::kAccepted) {
     ASSIGN_OR_RETURN(attested, PublishCase(registrar, vault, one));
   }
+  // A closed case cannot be answered again, so all that its answer stores needs the same commit.
+  ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
   RETURN_IF_ERROR(Cases(vault).Close(one, answer));
   if (answer == Case::kDismissed && one.reason == kConflict && one.record != kNoRecord)
     RETURN_IF_ERROR(KeepRecordOfCase(vault, one));
+  RETURN_IF_ERROR(transaction.Commit());
   return attested;
 }
 

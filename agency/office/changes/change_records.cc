@@ -160,19 +160,15 @@ absl::StatusOr<Applied> ApplyWithInheritance(Registrar& registrar, Vault& vault,
     ++decided.intent.counts[Act::kSuspend];
     decided.intent.shown.push_back("the survivor will be suspended for: " + CausesText(change.causes));
   }
-  Applied applied;
-  const auto steps = [&](const ApplyStep& step) -> absl::Status {
+  const auto bequeath = [&](const ApplyStep& step) -> absl::Status {
     for (const RecordId id : inherited.to_restrict) RETURN_IF_ERROR(RestrictRecord(vault, id, true));
     for (const auto& [duplicate, survivor] : inherited.to_keep) {
       RETURN_IF_ERROR(Retention(vault).PassDate(duplicate, survivor));
       RETURN_IF_ERROR(StoreSurvivorLink(vault, {duplicate, survivor}));
     }
-    RETURN_IF_ERROR(step(ChangePlan{inherited.statuses}).status());
-    ASSIGN_OR_RETURN(applied, step(std::move(decided.plan)));
-    return absl::OkStatus();
+    return step(ChangePlan{inherited.statuses}).status();
   };
-  RETURN_IF_ERROR(Executor(registrar).ApplyInSteps(decided.intent, steps));
-  return applied;
+  return Executor(registrar).Apply(std::move(decided), bequeath);
 }
 
 // The ledger takes no second revocation, so only the vault learns of the survivor of a record that is revoked already.

@@ -12,6 +12,7 @@
 #include "ledger/entries/batch_limits.h"
 #include "office/executor/begin.h"
 #include "office/executor/round.h"
+#include "office/vault/approvals/approval_use.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/office_log.h"
@@ -86,9 +87,9 @@ absl::Status StoreLocal(Vault&, RecordWriter& writer, const RetentionPlan& plan)
 }
 
 absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const RestrictionPlan& plan) {
-  if (!plan.is_restricted)
-    RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(Intent::Of(Act::kUnrestrict, {plan.id})));
-  return writer.Restrict(plan.id, plan.is_restricted);
+  if (plan.is_restricted) return writer.Restrict(plan.id, true);
+  RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(Intent::Of(Act::kUnrestrict, {plan.id})));
+  return StoreApproved(vault, vault.log().author().request, [&] { return writer.Restrict(plan.id, false); });
 }
 
 absl::Status StoreLocal(Vault&, RecordWriter& writer, const LastRowPlan& plan) {
@@ -105,27 +106,34 @@ Executor::Executor(Registrar& registrar) : registrar_(registrar), vault_(registr
   registrar_.writer_ = &vault_.writer(WritePermit());
 }
 
-absl::Status Executor::ApplyInSteps(const Intent& intent,
-                                    const std::function<absl::Status(const ApplyStep&)>& steps) {
+absl::StatusOr<Applied> Executor::ApplyPlan(const Intent& intent, Plan plan, bool completes) {
+  Round round(*this);
+  round.Add(intent, std::move(plan), absl::OkStatus(), completes);
+  const std::vector<Round::Entry> entries = std::move(round).Send();
+  RETURN_IF_ERROR(entries[0].status);
+  return entries[0].applied;
+}
+
+ApplyStep Executor::StepOf(const Intent& intent) {
+  return [this, &intent](Plan plan) { return ApplyPlan(intent, std::move(plan), /*completes=*/false); };
+}
+
+absl::Status Executor::ApplyInSteps(const Intent& intent, const Steps& steps) {
   RETURN_IF_ERROR(Approvals(vault_, NowMs()).Permit(intent));
-  const auto step = [&](Plan plan) -> absl::StatusOr<Applied> {
-    Round round(*this);
-    round.Add(intent, std::move(plan), absl::OkStatus());
-    const std::vector<Round::Entry> entries = std::move(round).Send();
-    RETURN_IF_ERROR(entries[0].status);
-    return entries[0].applied;
-  };
-  RETURN_IF_ERROR(steps(step));
+  const uint64_t request = vault_.log().author().request;
+  RETURN_IF_ERROR(BeginApproved(vault_, request));
+  RETURN_IF_ERROR(steps(StepOf(intent)));
+  RETURN_IF_ERROR(FinishApproved(vault_, request, absl::OkStatus));
   SignDueLists();
   return absl::OkStatus();
 }
 
-absl::StatusOr<Applied> Executor::Apply(IntendedPlan intended) {
-  absl::StatusOr<Applied> applied;
-  RETURN_IF_ERROR(ApplyInSteps(intended.intent, [&](const ApplyStep& step) {
-    applied = step(std::move(intended.plan));
-    return applied.status();
-  }));
+absl::StatusOr<Applied> Executor::Apply(IntendedPlan intended, const Steps& first) {
+  RETURN_IF_ERROR(Approvals(vault_, NowMs()).Permit(intended.intent));
+  if (first) RETURN_IF_ERROR(first(StepOf(intended.intent)));
+  ASSIGN_OR_RETURN(const Applied applied,
+                   ApplyPlan(intended.intent, std::move(intended.plan), /*completes=*/true));
+  SignDueLists();
   return applied;
 }
 
@@ -153,8 +161,8 @@ std::vector<Mutation*> Executor::ApplyRound(std::span<Mutation* const> mutations
     if (decided.ok() ? !claims.Claim(vault_, *decided) : !claims.ids.empty()) {
       later.push_back(mutation);
     } else if (decided.ok()) {
-      round.Add(decided->intent, std::move(decided->plan),
-                Approvals(vault_, NowMs()).Permit(decided->intent));
+      round.Add(decided->intent, std::move(decided->plan), Approvals(vault_, NowMs()).Permit(decided->intent),
+                /*completes=*/true);
       taken.push_back(mutation);
     }
   }

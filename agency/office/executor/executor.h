@@ -23,6 +23,8 @@ struct Applied {
 
 // Carries out one plan of a multi-plan change whose Intent was permitted as a whole.
 using ApplyStep = std::function<absl::StatusOr<Applied>(Plan)>;
+// Hands the plans of such a change over, one by one.
+using Steps = std::function<absl::Status(const ApplyStep&)>;
 
 // One caller's change, which can share a batch or a ledger transaction with those of other callers. While its methods
 // run, the vault acts for `author`. An exception in one of them fails this mutation alone.
@@ -50,10 +52,11 @@ class Executor {
  public:
   explicit Executor(Registrar& registrar);
 
-  // Carries out one plan. It changes no record unless Approvals::Permit allows the intent.
-  absl::StatusOr<Applied> Apply(IntendedPlan intended);
-  // Works like Apply for an intent that takes many plans, such as a table. `steps` hands them over one by one.
-  absl::Status ApplyInSteps(const Intent& intent, const std::function<absl::Status(const ApplyStep&)>& steps);
+  // Carries out one plan. It changes no record unless Approvals::Permit allows the intent. An approved request stays until the
+  // plan is stored. `first` runs under the same permission, before the plan.
+  absl::StatusOr<Applied> Apply(IntendedPlan intended, const Steps& first = nullptr);
+  // Works like Apply for an intent that takes many plans, such as a table. An approved request stays until all are stored.
+  absl::Status ApplyInSteps(const Intent& intent, const Steps& steps);
   // Has the effect of BeginChange and Apply for each mutation, and sets its status. A refusal does not stop the others.
   void ApplyTogether(std::span<Mutation* const> mutations);
   // Carries out a plan that needs no registrar, if the vault's author may change the records that it names.
@@ -84,6 +87,9 @@ class Executor {
   // suspended any.
   absl::StatusOr<bool> SuspendCopies();
 
+  // Stores and sends one plan of a permitted intent.
+  absl::StatusOr<Applied> ApplyPlan(const Intent& intent, Plan plan, bool completes);
+  ApplyStep StepOf(const Intent& intent);
   // Applies together the mutations that do not conflict with each other, and returns the rest for the next call.
   std::vector<Mutation*> ApplyRound(std::span<Mutation* const> mutations);
 

@@ -298,8 +298,8 @@ absl::StatusOr<VaultBatch> Registrar::Make(std::vector<ReadyRecord> records, uin
 }
 
 absl::StatusOr<PublishedBatch> Registrar::AttestReady(std::vector<ReadyRecord> records,
-                                                      uint64_t keep_until_ms,
-                                                      std::optional<Cause> to_suspend) {
+                                                      uint64_t keep_until_ms, std::optional<Cause> to_suspend,
+                                                      std::vector<uint64_t> requests) {
   // The agency may have new keys for look-ups.
   const auto sequence = AskPatiently(options_.retry_for_ms, [&]() -> absl::StatusOr<uint64_t> {
     RETURN_IF_ERROR(FollowMembers(*client_, *trust_).status());
@@ -309,6 +309,7 @@ absl::StatusOr<PublishedBatch> Registrar::AttestReady(std::vector<ReadyRecord> r
   ASSIGN_OR_RETURN(VaultBatch batch, Make(std::move(records), *sequence, /*shuffles=*/true));
   batch.keep_until_ms = keep_until_ms;
   batch.to_suspend = to_suspend;
+  batch.requests = std::move(requests);
   RETURN_IF_ERROR(writer_->Add(batch));
   ASSIGN_OR_RETURN(const PublishedBatch published, SendAndConfirm(batch));
   // The callers of a server read their new versions next. A table has no ReadScope, so this costs it nothing.

@@ -94,7 +94,8 @@ class Registrar {
   // Attests 1..4096 records of one type. The version that a record replaces is ended.
   // With `to_suspend` there are at most ledger::kMaxStatusChanges, and the next FlushOutbox of any program suspends them.
   absl::StatusOr<PublishedBatch> AttestReady(std::vector<ReadyRecord> records, uint64_t keep_until_ms,
-                                             std::optional<Cause> to_suspend = {});
+                                             std::optional<Cause> to_suspend = {},
+                                             std::vector<uint64_t> requests = {});
   // Tells the ledger what the office has decided (RecordWriter::SetStanding).
   absl::Status FlushOutbox();
   void SignDueLists();

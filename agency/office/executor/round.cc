@@ -15,6 +15,7 @@
 #include "client/profile/ownership.h"
 #include "office/rules/guarantees.h"
 #include "office/rules/hold.h"
+#include "office/vault/approvals/approval_use.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/records/filings.h"
@@ -131,11 +132,12 @@ absl::Status WarnOfLastingDispute(Registrar& registrar, Vault& vault, const Held
 
 }  // namespace
 
-void Executor::Round::Add(const Intent& intent, Plan plan, absl::Status permitted) {
+void Executor::Round::Add(const Intent& intent, Plan plan, absl::Status permitted, bool completes) {
   // Equal authors share one object, so that a batch gets one line of the log for each author.
   const Author& author = vault_.log().author();
   const auto same = std::ranges::find_if(entries_, [&](const Entry& one) { return *one.author == author; });
   entries_.push_back({same == entries_.end() ? std::make_shared<const Author>(author) : same->author});
+  if (completes) entries_.back().request = author.request;
   absl::Status& status = entries_.back().status = std::move(permitted);
   if (status.ok()) status = CheckJurisdiction(vault_, intent, plan);
   if (status.ok() && !IsAdmitted(plan, author.source))
@@ -176,7 +178,7 @@ absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
   return writer_.SetStanding(to_revoke, Standing::kToRevoke);
 }
 
-absl::Status Executor::Round::Store(const Intent& intent, ChangePlan& plan) {
+absl::Status Executor::Round::StoreAllButVersions(ChangePlan& plan) {
   // The binding stops compiling when the plan gets another part, so none can be overlooked here.
   auto& [statuses, to_erase, rows_to_end, format0, to_attest, ready, keep_until_ms, initial_status] = plan;
   RETURN_IF_ERROR(StoreStatuses(statuses));
@@ -185,12 +187,21 @@ absl::Status Executor::Round::Store(const Intent& intent, ChangePlan& plan) {
   RETURN_IF_ERROR(writer_.NoteErasures(to_erase));
   RETURN_IF_ERROR(writer_.Erase(to_erase));
   RETURN_IF_ERROR(writer_.BlockNumbers(rows_to_end));
-  if (format0) RETURN_IF_ERROR(writer_.SetStatusInFormat0(*format0->type, format0->numbers, format0->status));
+  return format0 ? writer_.SetStatusInFormat0(*format0->type, format0->numbers, format0->status)
+                 : absl::OkStatus();
+}
+
+// A plan with new versions is not stored before their batch is, so its approval lasts until then.
+absl::Status Executor::Round::Store(const Intent& intent, ChangePlan& plan) {
+  Entry& entry = entries_.back();
+  std::vector<ReadyRecord>& ready = plan.ready;
+  const bool attests = !plan.to_attest.empty() || !ready.empty();
+  RETURN_IF_ERROR(
+      StoreApproved(vault_, attests ? 0 : entry.request, [&] { return StoreAllButVersions(plan); }));
   must_flush_ = true;
   ends_validity_ |= EndsValidity(intent.act);
-  Entry& entry = entries_.back();
-  entry.revoked = std::move(statuses.to_revoke);
-  for (HeldRecord& held : to_attest) {
+  entry.revoked = std::move(plan.statuses.to_revoke);
+  for (HeldRecord& held : plan.to_attest) {
     ASSIGN_OR_RETURN(ready.emplace_back(), MakeReady(vault_, std::make_unique<HeldRecord>(std::move(held))));
   }
   std::vector<RecordId> replaced;
@@ -201,10 +212,11 @@ absl::Status Executor::Round::Store(const Intent& intent, ChangePlan& plan) {
       RETURN_IF_ERROR(writer_.ChangeCauses(Act::kSuspend, {{*one.held->replaces, one.held->causes}}));
     one.held->author = entry.author;
     if (!one.held->office) one.held->office = entry.author->actor.office;
-    Batch& batch =
-        batches_[{StoredNumberOf(*one.held->record.type), keep_until_ms / kKeptAlikeMs, initial_status}];
-    batch.keep_until_ms = std::max(batch.keep_until_ms, keep_until_ms);
+    Batch& batch = batches_[{StoredNumberOf(*one.held->record.type), plan.keep_until_ms / kKeptAlikeMs,
+                             plan.initial_status}];
+    batch.keep_until_ms = std::max(batch.keep_until_ms, plan.keep_until_ms);
     batch.entries.insert(entries_.size() - 1);
+    if (entry.request != 0) batch.requests.push_back(std::exchange(entry.request, 0));
     batch.records.reserve(ready.size());
     batch.records.push_back(std::move(one));
   }
@@ -215,7 +227,8 @@ absl::Status Executor::Round::Store(const Intent& intent, ChangePlan& plan) {
 // Here the ledger comes first: a decision in the outbox would be sent later, even if this transaction is refused. The audit event
 // and the due lists come before the ledger, so that no kill hides the change.
 absl::Status Executor::Round::Store(const Intent& intent, TransactionPlan& plan) {
-  if (plan.changes.empty()) return absl::OkStatus();
+  const uint64_t request = entries_.back().request;
+  if (plan.changes.empty()) return StoreApproved(vault_, request, absl::OkStatus);
   std::string detail = intent.CountsText();
   const std::optional<uint64_t> successor = plan.changes.front().successor;
   if (successor &&
@@ -233,7 +246,10 @@ absl::Status Executor::Round::Store(const Intent& intent, TransactionPlan& plan)
   if (api::IsRejected(sent.status()) || ReasonOf(sent.status()).starts_with("token_"))
     RETURN_IF_ERROR(vault_.log().Note({Act::kWithdraw, intent.records}));
   if (!sent.ok() && !KeepThoseOnLedger(registrar_, vault_, plan).ok()) return sent.status();
-  RETURN_IF_ERROR(StoreStatuses(plan.statuses));
+  // Without a definite answer, the approval stays for another attempt.
+  const bool is_answered = sent.ok() || api::IsRejected(sent.status());
+  RETURN_IF_ERROR(
+      FinishApproved(vault_, is_answered ? request : 0, [&] { return StoreStatuses(plan.statuses); }));
   if (sent.ok()) RETURN_IF_ERROR(vault_.network().CountTransaction());
   if (sent.ok() && announces) RETURN_IF_ERROR(Fallback(vault_).EndSubmitting());
   RETURN_IF_ERROR(registrar_.FlushOutbox());
@@ -244,11 +260,13 @@ absl::Status Executor::Round::Store(const Intent& intent, TransactionPlan& plan)
 
 absl::Status Executor::Round::Store(const Intent&, const RevokeLostPlan& plan) {
   RETURN_IF_ERROR(registrar_.RevokeLost(plan.lost));
+  RETURN_IF_ERROR(FinishApproved(vault_, entries_.back().request, absl::OkStatus));
   return registrar_.FlushOutbox();
 }
 
 absl::Status Executor::Round::Store(const Intent&, const ReleaseHoldPlan& plan) {
-  return writer_.ReleaseHold(plan.entry_index);
+  return StoreApproved(vault_, entries_.back().request,
+                       [&] { return writer_.ReleaseHold(plan.entry_index); });
 }
 
 absl::Status Executor::Round::Store(const Intent&, const BeginMovePlan& plan) {
@@ -256,7 +274,8 @@ absl::Status Executor::Round::Store(const Intent&, const BeginMovePlan& plan) {
 }
 
 absl::Status Executor::Round::Store(const Intent&, const EndMovePlan&) {
-  return writer_.EndMove();
+  // A move that has ended cannot be repeated, so nothing else would end its request.
+  return FinishApproved(vault_, vault_.log().author().request, [&] { return writer_.EndMove(); });
 }
 
 absl::StatusOr<PublishedBatch> Executor::Round::Attest(Batch& batch, InitialStatus status) {
@@ -265,8 +284,9 @@ absl::StatusOr<PublishedBatch> Executor::Round::Attest(Batch& batch, InitialStat
   if (status == InitialStatus::kSuspendedByOpenCrvs) cause = Cause{Cause::kOpenCrvs};
   if (status == InitialStatus::kSuspendedByTable) cause = vault_.log().author().TableCause();
   ProtectCopiesInBatch(batch.records);
-  ASSIGN_OR_RETURN(const PublishedBatch published,
-                   registrar_.AttestReady(std::move(batch.records), batch.keep_until_ms, cause));
+  ASSIGN_OR_RETURN(
+      const PublishedBatch published,
+      registrar_.AttestReady(std::move(batch.records), batch.keep_until_ms, cause, batch.requests));
   RETURN_IF_ERROR(AsUnsent(registrar_.FlushOutbox(), "a change of status"));
   return published;
 }

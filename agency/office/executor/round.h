@@ -29,14 +29,15 @@ class Executor::Round {
     // The records that the plan has marked as revoked in the vault. This is rolled back if the network denies the
     // office access.
     std::vector<RecordId> revoked{};
+    uint64_t request = 0;  // Storing the plan uses up this approved request.
   };
 
   explicit Round(Executor& executor)
       : registrar_(executor.registrar_), vault_(executor.vault_), writer_(*registrar_.writer_) {}
 
   // Stores the plan for the vault's present author. If `permitted` is an error, the plan only gets an entry
-  // with that status.
-  void Add(const Intent& intent, Plan plan, absl::Status permitted);
+  // with that status. If the plan completes its intent, the transaction that stores it uses up the author's approval.
+  void Add(const Intent& intent, Plan plan, absl::Status permitted, bool completes);
   // Sends the changes to the ledger, and returns one entry for each call of Add, in order.
   std::vector<Entry> Send() &&;
 
@@ -47,6 +48,7 @@ class Executor::Round {
     std::vector<ReadyRecord> records;
     uint64_t keep_until_ms = 0;
     std::set<size_t> entries;
+    std::vector<uint64_t> requests;
   };
 
   // Each overload stores one kind of Plan, for the last of `entries_`.
@@ -56,6 +58,7 @@ class Executor::Round {
   absl::Status Store(const Intent& intent, const ReleaseHoldPlan& plan);
   absl::Status Store(const Intent& intent, const BeginMovePlan& plan);
   absl::Status Store(const Intent& intent, const EndMovePlan& plan);
+  absl::Status StoreAllButVersions(ChangePlan& plan);
   absl::Status StoreStatuses(StatusDecisions& statuses);
   absl::Status Flush();
   absl::StatusOr<PublishedBatch> Attest(Batch& batch, InitialStatus status);

@@ -136,6 +136,7 @@ struct Author {
   uint64_t publication = 0;  // the table import that the changes belong to, unless 0 or kUndoing
   Source source{};           // the register that the records were imported from, if any
   const LapseGuard* lapse_guard = nullptr;  // If set, it is asked before an act ends requests (approval.h).
+  uint64_t request = 0;                     // the request that `approver` has approved
   // The value of `publication` for changes that undo an import.
   static constexpr uint64_t kUndoing = UINT64_MAX;
 

@@ -67,6 +67,7 @@ struct VaultBatch {
   std::vector<RecordKeys> keys{};
   // If set, `body` has all look-up tags for the set of look-up keys with this fingerprint (MarkOfKeys).
   std::optional<uint64_t> tagged_with{};
+  std::vector<uint64_t> requests{};  // Storing the batch uses up these approved requests.
 };
 
 // Describes a batch that the ledger has. Its ids and its attestation numbers are both consecutive.

@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/rules/flight.h"
+#include "office/vault/approvals/approval_use.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/notices/protected_people.h"
@@ -105,6 +106,7 @@ absl::StatusOr<uint64_t> EraseProtectedIdentity(Vault& vault, const std::vector<
   intent.shown = {intent.content = fmt::format("the protection of {}", fmt::join(words, " "))};
   RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(intent));
   ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
+  RETURN_IF_ERROR(UseUpApproval(vault, vault.log().author().request));
   for (const identity::Record& kept : found) RETURN_IF_ERROR(people.Erase(kept));
   RETURN_IF_ERROR(vault.log().Append({Act::kErase, {}, "a protected identity"}).status());
   RETURN_IF_ERROR(transaction.Commit());

@@ -13,6 +13,7 @@
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/rules/admit.h"
+#include "office/vault/approvals/approval_use.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/records/recovery_notes.h"
@@ -244,9 +245,12 @@ absl::Status Undoing::CarryOut(Registrar& registrar, const UndoPreview& preview,
     }
     RETURN_IF_ERROR(Cases(vault_).EndRowsOf(publication_.number));
     if (!is_complete_) return absl::OkStatus();
-    if (has_hidden_ || publication_.is_handed_over)
-      return Publications(vault_).NoteVisibleUndone(publication_);
-    return Executor::ApplyLocal(vault_, PublicationPlan{publication_.number, Publication::kUndone});
+    // An undone publication cannot be undone again, so nothing else would end its request.
+    return FinishApproved(vault_, vault_.log().author().request, [&] {
+      return has_hidden_ || publication_.is_handed_over
+                 ? Publications(vault_).NoteVisibleUndone(publication_)
+                 : Executor::ApplyLocal(vault_, PublicationPlan{publication_.number, Publication::kUndone});
+    });
   });
 }
 

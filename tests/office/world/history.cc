@@ -8,6 +8,7 @@
 #include "app/operations/records.h"
 #include "tests/office/world/auditor.h"
 #include "tests/office/world/steps.h"
+#include "tests/office/world/sweep/sweep.h"
 
 namespace symbolon::world {
 namespace {
@@ -63,7 +64,7 @@ void Live(World& world, const Coverage::Pair& aim) {
   // Each history leaves some kinds of steps out, so that the others meet more often.
   std::vector<const Step*> urn = {StepFor("publish")};
   for (const Step& step : AllSteps()) urn.insert(urn.end(), world.OneIn(3) ? 0 : step.weight, &step);
-  if (!world.database.empty() && world.OneIn(2)) StepFor("records move")->take(world);
+  if (!world.database.empty() && (world.OneIn(2) || world.before_call)) StepFor("records move")->take(world);
   if (world.OneIn(3)) StepFor("clerk set-offices")->take(world);
   PublishRegisters(world, world.Where([&](const Entry& entry) {
     const bool is_common = entry.kind == Kind::kBirth || entry.kind == Kind::kPassport ||
@@ -105,10 +106,11 @@ Coverage::Pair AimOf(uint64_t seed) {
 }
 
 History RunHistory(uint64_t seed, const std::filesystem::path& folder, const std::string& database,
-                   Coverage& coverage) {
+                   Coverage& coverage, Sweep* sweep) {
   History history;
   RunSeeded(seed, [&] {
     World world(seed, folder, database, coverage, history.trace);
+    if (sweep != nullptr) world.before_call = std::bind_front(&Sweep::Take, sweep, std::ref(world));
     try {
       Live(world, AimOf(seed));
     } catch (const std::exception& broken) {

@@ -8,6 +8,8 @@
 
 namespace symbolon::world {
 
+class Sweep;
+
 struct History {
   std::string trace;
   std::string violation;  // empty: there was none
@@ -20,8 +22,9 @@ std::set<std::string> UndrawnOperations();
 Coverage::Pair AimOf(uint64_t seed);
 
 // `folder` is made and removed. With a `database`, one vault moves there, and all that the database had is deleted.
+// A `sweep` gets the history's calls.
 History RunHistory(uint64_t seed, const std::filesystem::path& folder, const std::string& database,
-                   Coverage& coverage);
+                   Coverage& coverage, Sweep* sweep = nullptr);
 
 // Makes the product's random bytes follow from the seeds. Call it before sodium_init.
 void UseSeededRandomness();

@@ -7,12 +7,14 @@
 
 #include <chrono>
 #include <cstdlib>
+#include <optional>
 #include <random>
 
 #include "tests/office/world/fixed/histories.h"
 #include "tests/office/world/guarantees/history.h"
 #include "tests/office/world/history.h"
 #include "tests/office/world/stage.h"
+#include "tests/office/world/sweep/sweep.h"
 
 namespace symbolon::world {
 namespace {
@@ -45,11 +47,18 @@ bool PlayFixed(const std::string& name) {
   return played > 0 && failed == 0;
 }
 
+// A run of so many histories must have met each operation.
+constexpr uint64_t kForAllOperations = 60;
+
 class Run {
  public:
-  explicit Run(bool of_guarantees) : of_guarantees_(of_guarantees) {}
+  Run(bool of_guarantees, Sweep* sweep) : of_guarantees_(of_guarantees), sweep_(sweep) {}
 
   void Take(uint64_t seed, bool prints_steps) {
+    if (sweep_ != nullptr) {
+      fmt::print("sweeping history {}\n", seed);
+      std::fflush(stdout);
+    }
     const History history = Live(seed);
     ++histories_;
     if (prints_steps || std::getenv("SYMBOLON_TRACE") != nullptr)
@@ -73,8 +82,9 @@ class Run {
 
   // Returns whether the run has passed.
   bool Report() {
-    if (histories_ == 1) return violations_.empty();
-    const bool is_covered = of_guarantees_ || ReportCoverage();
+    if (histories_ == 1 && sweep_ == nullptr) return violations_.empty();
+    const bool is_covered = sweep_ != nullptr ? sweep_->Report(Operations(), histories_ >= kForAllOperations)
+                                              : of_guarantees_ || ReportCoverage();
     size_t count = 0;
     for (const auto& [kind, seeds] : violations_) {
       fmt::print("{:>6} times, first with seed {}: {}\n", seeds.size(), seeds[0], kind);
@@ -86,7 +96,7 @@ class Run {
 
  private:
   History Live(uint64_t seed) {
-    if (!of_guarantees_) return RunHistory(seed, folder_, database_, coverage_);
+    if (!of_guarantees_) return RunHistory(seed, folder_, database_, coverage_, sweep_);
     History history;
     history.violation =
         Play(seed, folder_, database_, history.trace, [&](Stage& stage) { guarantees::Live(stage, seed); });
@@ -95,7 +105,7 @@ class Run {
 
   // Returns whether the run has covered enough. A longer one must have covered more.
   bool ReportCoverage() {
-    constexpr uint64_t kForAllOperations = 60, kForAllPairs = 1000, kMostListed = 50;
+    constexpr uint64_t kForAllPairs = 1000, kMostListed = 50;
     bool is_covered = true;
     fmt::print("{:>8} {:>8} {:>8}\n", "done", "refused", "cut");
     for (const std::string& name : Operations()) {
@@ -124,6 +134,8 @@ class Run {
     if (database_.empty())
       std::erase_if(names,
                     [](const auto& name) { return name == "records move" || name == "records migrate"; });
+    // A vault on a server is restored with the server's own programs.
+    if (sweep_ != nullptr && !database_.empty()) names.erase("records place-backup");
     return names;
   }
 
@@ -140,6 +152,7 @@ class Run {
   }
 
   const bool of_guarantees_;
+  Sweep* const sweep_;
   const std::filesystem::path folder_ = Folder();
   const std::string database_ = Database();
   Coverage coverage_;
@@ -149,10 +162,17 @@ class Run {
 
 int Main(std::vector<std::string> words) {
   const bool of_guarantees = std::erase(words, "--guarantees") > 0;
+  std::optional<Sweep> sweep;
+  if (words.size() > 2 && words[0] == "--sweep") {
+    const bool has_only = words.size() > 4 && words[2] == "--only";
+    sweep.emplace(std::stoull(words[1]), has_only ? words[3] : "");
+    words.erase(words.begin(), words.begin() + (has_only ? 4 : 2));
+  }
   UseSeededRandomness();
   if (words.empty() || words.size() > 2 || sodium_init() < 0) {
     fmt::print(stderr,
-               "usage: symbolon-world-sim [--guarantees] SEED | FIRST END | --seconds SECONDS\n"
+               "usage: symbolon-world-sim [--guarantees | --sweep CALLS [--only OPERATION]] SEED | FIRST END "
+               "| --seconds SECONDS\n"
                "       symbolon-world-sim --fixed [NAME]\n");
     return 2;
   }
@@ -162,7 +182,7 @@ int Main(std::vector<std::string> words) {
     return 1;
   }
   if (words[0] == "--fixed") return PlayFixed(words.size() == 2 ? words[1] : "") ? 0 : 1;
-  Run run(of_guarantees);
+  Run run(of_guarantees, sweep ? &*sweep : nullptr);
   if (words[0] == "--seconds") {
     run.TakeFor(std::chrono::seconds(std::stoull(words.at(1))), std::random_device()());
   } else if (words.size() == 1) {

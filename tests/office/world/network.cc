@@ -294,6 +294,31 @@ Federation::Federation(int generation, const std::string& agreement)
 
 Federation::~Federation() = default;
 
+// A ledger's state cannot be copied, so this replays its entries.
+static std::unique_ptr<Federation::Shared> CopyOf(const Federation::Shared& shared) {
+  const ledger::fixtures::TestLedger& original = shared.network.ledger;
+  std::unique_ptr<Federation::Shared> copy(
+      new Federation::Shared{{ledger::fixtures::TestLedger(original.network().genesis()),
+                              shared.network.entry_of_transaction, shared.network.on_entry},
+                             shared.agencies,
+                             shared.tagged,
+                             shared.pages});
+  ledger::fixtures::TestLedger& replayed = copy->network.ledger;
+  for (const auto& entry : original.entries()) replayed.AppendBytes(entry.header, entry.body);
+  replayed.Wait(original.now_ms() - replayed.now_ms());
+  return copy;
+}
+
+std::shared_ptr<const Federation::Shared> Federation::Copy() const {
+  return CopyOf(*shared_);
+}
+
+void Federation::GoBackTo(const Shared& copy) {
+  shared_ = CopyOf(copy);
+  the_federation = shared_.get();
+  TheMachine().true_ms = ledger().now_ms();
+}
+
 ledger::fixtures::TestLedger& Federation::ledger() {
   return shared_->network.ledger;
 }

@@ -49,6 +49,9 @@ class Federation {
   std::function<void(const ledger::EntryHeader&)> on_entry;
 
   struct Shared;
+  // These copy the ledger and all that the nodes keep, and go back to such a copy. No client may outlive `GoBackTo`.
+  std::shared_ptr<const Shared> Copy() const;
+  void GoBackTo(const Shared& copy);
 
  private:
   std::unique_ptr<Shared> shared_;

@@ -142,6 +142,11 @@ FAULTS = {
         'office/notices/outbox.cc', r'if \(!is_protected\) return false', 'if (true) return false',
         world('lost protection: a notice has arrived'),
     ),
+    'an approval is used up before its change is stored': Fault(
+        'office/vault/approvals/approval_use.cc', r'(  RETURN_IF_ERROR\(UseUpApproval\(vault, request\)\);\n)[^}]*',
+        r'\1  RETURN_IF_ERROR(transaction.Commit());\n  return store();\n',
+        Test('symbolon-world-sim', ['--sweep', '1', '0', '4'], 'a request is gone'),
+    ),
 }
 
 

@@ -9,6 +9,7 @@
 #include "app/publishing/whole_vault.h"
 #include "app/registering/operations.h"
 #include "app/tasks/cases.h"
+#include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "identity/record_tree.h"
 #include "office/connectors/event_worker.h"
@@ -341,14 +342,23 @@ office::OpenCrvsSettings ServeEvent(World& world, const Entry& entry, bool is_re
 
 Result<app::SyncReply> Trigger(World& world, const Scene& scene, const office::OpenCrvsSettings& settings) {
   const auto events = Must(office::OpenCrvsEvents::Create(settings.country));
-  const auto queue = Must(world.sites[scene.site].Ask(app::OpenEventQueue(), scene.office)).queue;
+  Site& site = world.sites[scene.site];
+  const auto open_queue = [&] { return site.Ask(app::OpenEventQueue(), scene.office); };
   // The office's own clock says when the event is due. One that is fast is corrected during the call.
-  const int64_t slow_by_ms = std::max<int64_t>(0, -world.sites[scene.site].clock_error_ms);
-  Must(queue->Add("e", world.federation->ledger().now_ms() - slow_by_ms));
-  office::EventWorker worker(*queue, *events, office::OpenCrvsClient(settings));
-  auto result = world.Do(scene, app::FollowEvents{worker});
+  const int64_t slow_by_ms = std::max<int64_t>(0, -site.clock_error_ms);
+  Must(Must(open_queue()).queue->Add("e", world.federation->ledger().now_ms() - slow_by_ms));
+  Result<app::SyncReply> result;
+  // The queue is opened within the call, as a connector does after each power cut.
+  const auto follow = [&](const app::Principal& caller, const app::CallOptions& options) -> absl::Status {
+    ASSIGN_OR_RETURN(const auto opened, open_queue());
+    office::EventWorker worker(*opened.queue, *events, office::OpenCrvsClient(settings));
+    ASSIGN_OR_RETURN(result.reply, site.application().Call(caller, app::FollowEvents{worker}, options));
+    return result.reply->stopped;
+  };
+  static_cast<Outcome&>(result) = world.Perform(scene, app::FollowEvents::kPolicy, follow);
+  if (result.effect != Effect::kYes) result.reply.reset();
   // The next event has the same name, and one that waits would prevent a merge.
-  Must(world.sites[scene.site].Ask(app::OpenEventQueue(), scene.office)).queue->Forget("e").IgnoreError();
+  Must(open_queue()).queue->Forget("e").IgnoreError();
   return result;
 }
 

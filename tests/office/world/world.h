@@ -146,6 +146,8 @@ class World {
   std::set<int> erased_notices;  // The home state has erased these entries' notices, so none need return.
   std::vector<std::string> envelopes;  // all that have left the host state
   std::string last_operation;
+  // If set, it gets each call first, and must leave the world as it has found it.
+  std::function<void(const Scene&, const app::Policy&, const Call&)> before_call;
 
  private:
   struct Attestation {

@@ -9,6 +9,7 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/vault/approvals/approval_use.h"
 #include "office/vault/approvals/duplicate_requests.h"
 #include "office/vault/approvals/lapse_forecast.h"
 #include "office/vault/approvals/outdated_requests.h"
@@ -35,6 +36,15 @@ namespace {
 bool PredatesObjections(const Intent& asked, const Intent& now) {
   if (asked.act != Act::kPublish || HasLine(asked, kOverrideLine) || now.shown.empty()) return false;
   return !HasLine(asked, kValuesLine) || asked.shown[0] != now.shown[0];
+}
+
+// The content of a table's intent begins with the hash of its file. An undoing names its publication in the first line.
+bool HaveOneSubject(const Intent& one, const Intent& other) {
+  const auto subject = [](const Intent& intent) {
+    if (!intent.content.empty()) return intent.content.substr(0, std::tuple_size_v<Digest>);
+    return intent.shown.empty() ? "" : intent.shown[0];
+  };
+  return one.act == other.act && subject(one) == subject(other);
 }
 
 }  // namespace
@@ -85,7 +95,7 @@ absl::Status Approvals::Store(const ApprovalRequest& request) {
 
 absl::Status Approvals::Delete(uint64_t number) {
   RETURN_IF_ERROR(DestroyDraftOfRequest(database_, number));
-  return database_.Run("DELETE FROM requests WHERE line = ?", number);
+  return DeleteRequest(database_, number);
 }
 
 absl::Status Approvals::Lapse(uint64_t number, std::string_view why) {
@@ -201,9 +211,18 @@ absl::StatusOr<bool> Approvals::CoverTable(const Intent& intent) {
   return FindApprovalOfTable(all, intent, vault_.log()) != all.end();
 }
 
+// What an interrupted act has left is another intent. If the old approval does not cover it, that is of no further use.
+absl::Status Approvals::DeleteIfResumed(const ApprovalRequest& request, const Intent& intent) {
+  if (request.approver.name.empty() || request.asker.stamp != vault_.log().actor().stamp ||
+      !HaveOneSubject(request.intent, intent))
+    return absl::OkStatus();
+  ASSIGN_OR_RETURN(const bool is_begun, IsBegun(vault_, request.number));
+  return is_begun ? Delete(request.number) : absl::OkStatus();
+}
+
 absl::Status Approvals::Permit(const Intent& wanted) {
   OfficeLog& log = vault_.log();
-  log.SetApprover("");
+  log.SetApproval("", 0);
   // The clerk may have been removed while the command waited for its turn.
   RETURN_IF_ERROR(Staff(vault_).CheckLogIn(log.actor()));
   Intent intent = wanted;
@@ -240,12 +259,15 @@ absl::Status Approvals::Permit(const Intent& wanted) {
   if (allowed.kind == Authorization::kMustAsk) {
     used = FindApprovalOfTable(all, intent, log);
   }
+  for (auto one = all.begin(); one != all.end(); ++one) {
+    if (one != same && one != used) RETURN_IF_ERROR(DeleteIfResumed(*one, intent));
+  }
   if (allowed.kind != Authorization::kMustAsk || used != all.end()) {
     RETURN_IF_ERROR(AskBeforeLapse(vault_, intent));
     if (same != all.end() && same != used)
       RETURN_IF_ERROR(RequestEndings(vault_).End(same->number, "not_needed"));
-    RETURN_IF_ERROR(used == all.end() ? Count(intent) : Delete(used->number));
-    log.SetApprover(used == all.end() ? "" : used->approver.name);
+    if (used == all.end()) RETURN_IF_ERROR(Count(intent));
+    if (used != all.end()) log.SetApproval(used->approver.name, used->number);
     return transaction.Commit();
   }
   // Such a request would lapse before any clerk saw it.
@@ -300,7 +322,7 @@ absl::Status Approvals::Reject(uint64_t number) {
   if (request.asker.stamp == vault_.log().actor().stamp) {
     RETURN_IF_ERROR(Delete(number));
   } else {
-    RETURN_IF_ERROR(database_.Run("DELETE FROM requests WHERE line = ?", number));
+    RETURN_IF_ERROR(DeleteRequest(database_, number));
     RETURN_IF_ERROR(
         database_.Run("INSERT INTO lapsed VALUES (?, ?, ?)", number, now_ms_, ByteView("rejected")));
   }
@@ -316,7 +338,9 @@ absl::Status HandOut(VaultWithSearch& vault, Act act, const std::vector<RecordId
   intent.shown = {form};
   intent.content = content;
   RETURN_IF_ERROR(Approvals(vault, NowMs()).Permit(intent));
-  return vault.log().Note({act, intent.records, form});
+  return StoreApproved(vault, vault.log().author().request, [&] {
+    return vault.log().Note({act, intent.records, form});
+  });
 }
 
 void ExpectPermission(VaultWithSearch& vault, const Actor& actor) {

@@ -28,8 +28,8 @@ class Approvals {
   // a rule fails with FailedPrecondition if there are fewer than two clerks.
   absl::Status SetRule(Act act, std::optional<uint64_t> above);
 
-  // Succeeds if the rules allow the intended action, or a clerk has approved it. An approval is used up by this call,
-  // and the log names the approver from then on. Otherwise the call stores a request and fails with
+  // Succeeds if the rules allow the intended action, or a clerk has approved it. The log's author then has the approver and the request,
+  // which the caller must use up (approval_use.h). Otherwise the call stores a request and fails with
   // `approval_needed`, or fails with `login_needed` if the actor cannot make requests. Connectors (automatic
   // importers) need no approval. Nobody may change records outside their jurisdiction, which is their office and the
   // offices below it. A request to revoke a duplicate fails with `request_waits` if other requests revoke every
@@ -78,6 +78,8 @@ class Approvals {
   // Returns true if no rule covers the action, and no stored request needs to be handled first.
   absl::StatusOr<bool> IsUnregulated(const Intent& intent);
   absl::StatusOr<ApprovalState> ReadState();
+  // Deletes the request if its act was interrupted, and `intent` resumes that act.
+  absl::Status DeleteIfResumed(const ApprovalRequest& request, const Intent& intent);
   // Adds the action's records to the counts that are compared with the rules' limits.
   absl::Status Count(const Intent& intent);
   // Stores and logs a request, and returns its number. Fails if the actor has too many requests in `waiting`.

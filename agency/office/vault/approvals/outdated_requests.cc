@@ -189,6 +189,7 @@ absl::Status EndOutdatedRequests(VaultWithSearch& vault, RecordId version, const
     const WipeOnExit wipe(plain);
     absl::StatusOr<ApprovalRequest> request = DecodeRequest(get.Integer(0), plain);
     if (!request.ok()) continue;  // A damaged request permits nothing, and must not prevent a suspension.
+    if (request->number == vault.log().author().request) continue;  // It has asked for this very change.
     const bool is_done = request->intent.is_whole && request->intent.act == Act::kSuspend &&
                          added.contains(Cause::OfGround(request->why.ground, ReferenceOf(request->intent)));
     if (is_done || request->intent.counts[Act::kReinstate] > 0)

@@ -6,6 +6,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/vault/approvals/approval_use.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/database/vault_format.h"
@@ -17,7 +18,7 @@ RequestEndings::RequestEndings(VaultWithLog& vault)
     : log_(vault.log()), database_(vault.storage().database()) {}
 
 absl::Status RequestEndings::End(uint64_t number, std::string_view why) {
-  RETURN_IF_ERROR(database_.Run("DELETE FROM requests WHERE line = ?", number));
+  RETURN_IF_ERROR(DeleteRequest(database_, number));
   RETURN_IF_ERROR(DestroyDraftOfRequest(database_, number));
   RETURN_IF_ERROR(
       database_.Run("INSERT INTO lapsed VALUES (?, ?, ?) ON CONFLICT DO NOTHING", number, NowMs(), why));

@@ -34,13 +34,21 @@ absl::StatusOr<LapsedRequest> DescribeLapse(OfficeLog& log, Statement& note) {
   return lapsed;
 }
 
-absl::Status NoRequestWaits(uint64_t number, const std::optional<LapsedRequest>& lapsed) {
+absl::StatusOr<bool> IsAboutErasedRecord(VaultWithSearch& vault, const LapsedRequest& lapsed) {
+  if (lapsed.why != "record_ended" || lapsed.records.count() == 0) return false;
+  ASSIGN_OR_RETURN(const RecordId id, vault.records().NewestVersionOf(lapsed.records.First(1)[0]));
+  return absl::IsNotFound(vault.records().Record(id).status());
+}
+
+// Programs rely on `no_such_request` for the request about an erased record.
+absl::Status NoRequestWaits(VaultWithSearch& vault, uint64_t number, const std::optional<LapsedRequest>& lapsed) {
   const std::string fate = lapsed && lapsed->why != "rejected"
                                ? fmt::format("it has lapsed, because {}", LapseInWords(lapsed->why))
                                : "it is done, was rejected or has lapsed";
   const std::string text =
       fmt::format("no request {} waits: {}. See `symbolon clerk requests`", number, fate);
-  const std::string why = lapsed ? lapsed->why : "";
+  ASSIGN_OR_RETURN(const bool is_erased, lapsed ? IsAboutErasedRecord(vault, *lapsed) : false);
+  const std::string why = lapsed && !is_erased ? lapsed->why : "";
   if (why == "values_changed") return WithReason(absl::FailedPreconditionError(text), why);
   if (why == "record_changed" || why == "record_ended" || why == "case_closed")
     return WithReason(absl::FailedPreconditionError(text), "record_changed");
@@ -105,7 +113,7 @@ absl::StatusOr<ApprovalRequest> Approvals::Load(uint64_t number) {
   const auto found = std::ranges::find(all, number, &ApprovalRequest::number);
   if (found != all.end()) return std::move(*found);
   ASSIGN_OR_RETURN(const std::optional<LapsedRequest> lapsed, FindLapsed(number));
-  return NoRequestWaits(number, lapsed && lapsed->number != 0 ? lapsed : std::nullopt);
+  return NoRequestWaits(vault_, number, lapsed && lapsed->number != 0 ? lapsed : std::nullopt);
 }
 
 absl::StatusOr<std::vector<ApprovalRequest>> Approvals::Requests(size_t most) {

@@ -112,6 +112,11 @@ absl::Status Database::CheckKey() {
   return FitsKey(mark.value_or(0)) ? absl::OkStatus() : KeyIsReplaced();
 }
 
+absl::Status Database::PurgeDeleted() {
+  is_purge_due_ = is_writing();
+  return is_purge_due_ ? absl::OkStatus() : PurgeLog();
+}
+
 absl::StatusOr<Transaction> Transaction::Begin(Database& database) {
   const ReadScope reads(database);
   if (database.writing_ == 0) {
@@ -142,8 +147,8 @@ Database::Transaction::~Transaction() {
 absl::Status Transaction::Commit() {
   RETURN_IF_ERROR(depth_ > 1 ? database_->Run("RELEASE part") : database_->End(/*commits=*/true));
   if (depth_ > 0) --database_->writing_;
-  database_ = nullptr;
-  return absl::OkStatus();
+  Database& database = *std::exchange(database_, nullptr);
+  return depth_ == 1 && database.is_purge_due_ ? database.PurgeDeleted() : absl::OkStatus();
 }
 
 }  // namespace symbolon::office

@@ -180,8 +180,8 @@ class Database {
   bool FitsKey(uint64_t mark) const { return key_mark_.value_or(mark) == mark; }
   absl::Status CheckKey();
 
-  // Overwrites the copies of deleted rows in the database's own log. Call it outside a transaction.
-  virtual absl::Status PurgeDeleted() = 0;
+  // Overwrites the copies of deleted rows in the database's own log. Within a transaction, that happens after its commit.
+  absl::Status PurgeDeleted();
 
   // Prefetches a query that will follow within the present ReadScope or transaction: a server gets it with the next
   // round trip. Prefetching too few or too many queries costs time, but changes no result.
@@ -211,10 +211,12 @@ class Database {
   virtual absl::Status Begin(bool writes) = 0;
   virtual absl::Status End(bool commits) = 0;
   virtual bool IsInTransaction() const = 0;
+  virtual absl::Status PurgeLog() = 0;
 
   std::optional<uint64_t> key_mark_;
   int writing_ = 0;  // the nesting depth of write transactions
   uint64_t write_id_ = 0;
+  bool is_purge_due_ = false;
 };
 
 // Reads and writes the table `settings`. A value is bytes or a number.

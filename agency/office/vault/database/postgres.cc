@@ -158,7 +158,7 @@ class Postgres final : public Database {
   }
 
   // That is left to the server (docs/operating/national.md#what-the-database-knows).
-  absl::Status PurgeDeleted() override { return absl::OkStatus(); }
+  absl::Status PurgeLog() override { return absl::OkStatus(); }
 
   void BeginScope() override {
     if (!keeps_answers()) reads_.DropAnswers();

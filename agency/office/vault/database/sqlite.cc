@@ -211,7 +211,7 @@ class Sqlite final : public Database {
 
   // The write-ahead log would keep what was erased until it is overwritten. Another program that reads at this moment may
   // prevent it; then the next erasure does it.
-  absl::Status PurgeDeleted() override { return Execute("PRAGMA wal_checkpoint(TRUNCATE)"); }
+  absl::Status PurgeLog() override { return Execute("PRAGMA wal_checkpoint(TRUNCATE)"); }
 
   absl::Status CopyInto(VirtualFile& file) {
     return WithSqliteUri(

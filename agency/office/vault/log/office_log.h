@@ -59,8 +59,11 @@ class OfficeLog {
   OfficeLog(Database& database, const VaultKey& key, uint64_t base = 0)
       : database_(database), key_(key), base_(base) {}
 
-  // Sets the approving clerk's name for the lines that the current author writes from now on.
-  void SetApprover(std::string name) { author_.approver = std::move(name); }
+  // Sets the approval under which the current author acts from now on. Its lines name the approving clerk.
+  void SetApproval(std::string approver, uint64_t request) {
+    author_.approver = std::move(approver);
+    author_.request = request;
+  }
   const Author& author() const { return author_; }
   const Actor& actor() const { return author_.actor; }
   const Why& why() const { return author_.why; }

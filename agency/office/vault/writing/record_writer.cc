@@ -13,6 +13,7 @@
 #include "client/files.h"
 #include "office/model/by_hand.h"
 #include "office/rules/undo.h"
+#include "office/vault/approvals/approval_use.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/approvals/request_endings.h"
 #include "office/vault/base/vault_storage.h"
@@ -85,6 +86,7 @@ absl::Status RecordWriter::Add(VaultBatch& batch, std::optional<RecordId> instea
   const ReadScope reads(database_);
   ReadAhead(vault_).Batch(batch);
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
+  for (const uint64_t request : batch.requests) RETURN_IF_ERROR(UseUpApproval(vault_, request));
   if (instead_of) RETURN_IF_ERROR(Remove(*instead_of));
   RETURN_IF_ERROR(PeopleIndex(vault_).CatchUp());
   ASSIGN_OR_RETURN(batch.first, records_.NextId());
