@@ -29,7 +29,7 @@ symbolon_test(office.simulation_of_guarantees symbolon-world-sim --guarantees 0 
 symbolon_test(office.simulation_of_world_on_postgres ${world_on_postgres} 0 6)
 symbolon_test(office.simulation_of_guarantees_on_postgres ${world_on_postgres} --guarantees 0 6)
 symbolon_test(office.simulation_of_crashes symbolon-world-sim --sweep 1 0 4)
-symbolon_test(office.simulation_of_crashes_on_postgres ${world_on_postgres} --sweep 1 --only "records revoke" 0 4)
+symbolon_test(office.simulation_of_crashes_on_postgres ${world_on_postgres} --sweep 1 --only "records revoke" 0 12)
 get_directory_property(simulations TESTS)
 list(FILTER simulations INCLUDE REGEX ^office.simulation)
 symbolon_exhaustive(${simulations})

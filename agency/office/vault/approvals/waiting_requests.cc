@@ -41,7 +41,8 @@ absl::StatusOr<bool> IsAboutErasedRecord(VaultWithSearch& vault, const LapsedReq
 }
 
 // Programs rely on `no_such_request` for the request about an erased record.
-absl::Status NoRequestWaits(VaultWithSearch& vault, uint64_t number, const std::optional<LapsedRequest>& lapsed) {
+absl::Status NoRequestWaits(VaultWithSearch& vault, uint64_t number,
+                            const std::optional<LapsedRequest>& lapsed) {
   const std::string fate = lapsed && lapsed->why != "rejected"
                                ? fmt::format("it has lapsed, because {}", LapseInWords(lapsed->why))
                                : "it is done, was rejected or has lapsed";

@@ -36,13 +36,15 @@ void AddRecords(World& world, Site& site, Facts& facts) {
   for (const office::DueChange& version : Must(vault->records().Attested(office::kNoRecord, SIZE_MAX))) {
     const auto held = vault->records().Record(version.id);
     if (!held.ok()) continue;
+    office::Causes causes = Must(office::SuspensionOf(*vault, version.id)).causes;
+    // Repeating a restore, a move or a merge adds this cause to records that are suspended already.
+    causes.erase(office::Cause{office::Cause::kRestore});
     const uint64_t kept_ms =
         Must(vault->records().KeepUntil(version.id)) - ledger::fixtures::kStartTime * 1000;
     facts.insert(fmt::format(
         "{} of office {}: {} ({}), standing {}, version {}, restricted {}, kept {} months, notes {} {}, {}",
         ToHex(Must(office::Filings(*vault).FiledNumber(version.id, held->number))), held->office.value(),
-        StatusOnLedger(world, version.attestation.value()),
-        office::CausesText(Must(office::SuspensionOf(*vault, version.id)).causes),
+        StatusOnLedger(world, version.attestation.value()), office::CausesText(causes),
         static_cast<int>(held->standing), Must(vault->records().AllVersions(version.id)).size(),
         held->is_restricted, kept_ms / kMsPerMonth, held->behind.size(), held->changes.size(),
         app::Encode(app::AttributesOf(held->record)).dump()));
