@@ -31,16 +31,18 @@ OUT_OF_REACH = [
 PURE = ('consensus/', 'ledger/', 'identity/', 'tables/', *JUDGE, *OFFICE_RULES)
 DOES_IO = (*STORAGE, 'storage/', 'files/', 'http/', 'api/client.h', 'api/peer.h', 'api/server.h', 'client/files.h')
 SYSTEM_HEADER = re.compile(r'(thread|condition_variable|future|random|fstream|iostream|filesystem|unistd\.h|fcntl\.h|'
-                           r'dirent\.h|netdb\.h|pthread\.h|(sys|netinet|absl/random)/.*|absl/time/clock\.h)$')
+                           r'dirent\.h|netdb\.h|pthread\.h|(sys|netinet|absl/random)/.*|absl/time/clock\.h|fmt/os\.h)$')
 # What pure code calls may guard a cache, or convert a certificate's date.
 ONLY_IN_HELPERS = ('mutex', 'shared_mutex', 'ctime', 'time.h')
 # These compile without their own header, because others include it. <chrono> and Abseil also have calendars, which are pure.
 SYSTEM_USE = {
-    'a file': r'\b(basic_)?[io]?fstream\b|\bfilebuf\b|\bfilesystem::|(?<![\w.>])(f(re)?open|popen|open(at|dir)?|[lf]?stat)\(',
+    'a file': r'\b(basic_)?[io]?fstream\b|\bfilebuf\b|\bfilesystem::|(?<![\w.>])(f(re)?open|popen|open(at|dir)?|[lf]?stat)\(|'
+              r'\bfmt::(output_|buffered_)?file\b|\b(BIO_new_file|parse_file|X509_STORE_load_\w+|X509_STORE_set_default_paths)\(',
     'a clock': r'\b(system|steady|high_resolution|utc|file)_clock\b|\babsl::(Now|GetCurrentTimeNanos)\(|\bNowMs\(|'
-               r'(?<![\w.>])(time|clock|clock_gettime|gettimeofday|timespec_get)\(',
+               r'(?<![\w.>])(time|clock|clock_gettime|gettimeofday|timespec_get|X509_cmp_current_time|X509_gmtime_adj)\(',
     'the environment': r'\b(secure_)?getenv\(|\benviron\b',
-    'the time zone': r'\b(localtime(_r)?|mktime|tzset|ctime(_r)?|current_zone|locate_zone|(Local|Load)TimeZone|createDefault)\(',
+    'the time zone': r'\b(localtime(_r)?|mktime|tzset|ctime(_r)?|current_zone|locate_zone|(Local|Load)TimeZone|createDefault)\(|'
+                     r'\bFormatTime\((?![^;]*Zone)',
 }
 COMMENT_OR_TEXT = re.compile(r"""//.*|/\*[\s\S]*?\*/|'(\\.|[^'\\])'|"(\\.|[^"\\\n])*\"""")
 

@@ -70,7 +70,7 @@ class Check:
         return '' if is_free else f'{verb} {table}, which belongs to {owner}'
 
     def faults_of_code(self) -> Iterator[str]:
-        accesses = set(statements(self.sources, VAULT + 'database/', self.tables))
+        accesses = set(statements(self.sources, VAULT, self.tables))
         for file, source in self.sources.items():
             accesses.update(triggers(file, source, self.tables))
             if any(IN_SMALL_LETTERS.search(literal) for literal in source.literals):
@@ -133,6 +133,9 @@ class Ownership(unittest.TestCase):
             ('Execute("DELETE FROM notice_" + part);', f'writes {unnamed}'),
             ('Use(SqlText::Intern("SELECT 1 FROM ties, " + table));', f'reads {unnamed}'),
             ('Run("delete from cases");', 'in capitals'),
+            ('Run("Delete From cases");', 'in capitals'),
+            ('Use("with one as (select cases.id from cases) select 1 from one");', 'in capitals'),
+            ('Run(kDropCases);', writes),
             ('Use("SELECT 1 FROM nowhere");', 'reads nowhere'),
             ('Execute("CREATE TRIGGER t AFTER INSERT ON log BEGIN DELETE FROM cases; END");', 'a trigger on log writes cases',
              'office/vault/maintenance'),
@@ -143,11 +146,12 @@ class Ownership(unittest.TestCase):
         files = {f'{(*place, VAULT + "log")[0]}/planted{i}.cc': (code, words) for i, (code, words, *place) in enumerate(cases)}
         permitted = {VAULT + 'log/permitted.cc': parse('// DELETE FROM cases\nRun("DELETE FROM ties WHERE line IN '
                                                        '(SELECT id FROM records) AND \'cases\' = ?"); Json{{"cases", 1}};')}
+        permitted[VAULT + 'cases/permitted.h'] = parse('inline constexpr char kDropCases[] = "DELETE FROM cases";')
         found = Check(product() | permitted | {file: parse(code) for file, (code, _) in files.items()}, vault_tables).findings()
         for file, (code, words) in files.items():
             with self.subTest(code):
                 self.assertRegex('\n'.join(one for one in found if one.startswith(file)), words)
-        self.assertEqual([one for one in found if 'permitted.cc' in one], [])
+        self.assertEqual([one for one in found if 'permitted.' in one], [])
 
     def test_planted_faults_of_the_list_are_found(self):
         lists = types.SimpleNamespace(**vars(vault_tables))

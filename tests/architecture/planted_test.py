@@ -122,10 +122,12 @@ class Planted(unittest.TestCase):
             (void)std::getenv("HOME");
             (void)std::time(nullptr);
             (void)absl::LocalTimeZone();""")
+        self.append('agency/client/judge/libraries.h', 'absl::FormatTime(time); fmt::file file; X509_cmp_current_time(end);')
         self.append('agency/client/judge/included.h', '#include "client/files.h"\n#include "client/visas/visa_query.h"')
         self.assert_finds('layers', [
             "record_steps.cc:.*'ReadTrustFile' was not declared", 'included.h -> client/files.h',
             'included.h -> client/visas/visa_query.h -> client/visas/visa_query.cc: reads the time zone',
+            *(f'libraries.h: reads {what}' for what in ('a file', 'a clock', 'the time zone')),
             *(f'record_steps.cc: reads {what}' for what in ('a file', 'the environment', 'a clock', 'the time zone'))])
 
     def test_writes(self):

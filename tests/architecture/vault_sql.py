@@ -19,7 +19,8 @@ NAMES = re.compile(rf'\b(?:(?P<writes>{WRITING})|FROM|JOIN)\b(?P<names>(?: [\w.]
 KEYWORD = re.compile(r'\b(SELECT|FROM|JOIN|WHERE|USING|IN)\b')
 SUBQUERY_NAME = re.compile(r'(\w+)(?: \([\w, ]+\))? AS \(')
 CATALOGUE = re.compile(r'(pg_|sqlite_|pragma_|information_schema\.)\w+')
-IN_SMALL_LETTERS = re.compile(r'^ ?(select [^.]* from \w|insert (or \w+ )?into \w|delete from \w|update \w+ set \w)')
+IN_SMALL_LETTERS = re.compile(r'(^|\() ?(?=[A-Z]?[a-z])'
+                              r'(?i:select ([^.]|\.\w)* from \w|insert (or \w+ )?into \w|delete from \w|update \w+ set \w)')
 SHARED_CONSTANT = re.compile(r'\bconst(?:expr)? [^;=(){}]*?\b(k\w+)(?:\[\])? =([^;]*);')
 
 

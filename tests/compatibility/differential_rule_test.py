@@ -62,6 +62,30 @@ class Sources(unittest.TestCase):
         self.assertEqual(judged([PUBLISHED, refused], act('accept'), showing('revoked'), showing('revoked', 'valid', row=RENAMED),
                                 upgrade=2), 'broken')
 
+    def test_a_cancelled_row_from_before_the_upgrade_may_not_become_a_valid_paper(self):
+        refused = table(REGISTER, RENAMED.but(state='Cancelled')), showing('valid', refusal='other_person')
+        new = showing('revoked', 'valid', row=RENAMED)
+        for old in showing('revoked'), showing('valid'):
+            self.assertEqual(judged([PUBLISHED, refused], act('accept'), old, new, upgrade=2), 'broken')
+
+    def test_no_exception_brings_back_a_replaced_paper_or_a_revoked_record(self):
+        refused = table(REGISTER, RENAMED)
+        self.assertEqual(judged([PUBLISHED, (refused, showing('valid', refusal='other_person'))], act('accept'),
+                                showing('revoked', 'valid', row=RENAMED), showing('valid', 'valid', row=RENAMED)), 'broken')
+        cancelled = [PUBLISHED, (table(REGISTER, CANCELLED), showing('revoked')),
+                     (refused, showing('revoked', refusal='other_person'))]
+        self.assertEqual(judged(cancelled, act('accept'), showing('revoked'), showing('revoked', 'valid', row=RENAMED)), 'broken')
+
+    def test_a_loss_that_is_over_ends_no_paper(self):
+        earlier = [PUBLISHED, REPORTED, (table(POLICE, ROW), showing('valid')),
+                   (table(REGISTER, RENAMED), showing('valid', refusal='other_person'))]
+        self.assertEqual(judged(earlier, act('accept'), showing('valid'), showing('suspended')), 'broken')
+
+    def test_a_known_fault_hides_no_other_false_green(self):
+        narrower = table(dataclasses.replace(PROPOSED, has_personal_number=False), CANCELLED)
+        self.assertEqual(judged([(table(PROPOSED, ROW), showing('valid'))], narrower, showing('revoked'),
+                                showing('revoked', 'valid', without='personal_number')), 'broken')
+
     def test_accepting_a_valid_row_may_give_the_record_only_that_rows_values(self):
         earlier = [PUBLISHED, (table(REGISTER, RENAMED), showing('valid', refusal='other_person'))]
         for row, label in (RENAMED, 'listed renamed_and_cancelled'), (ROW.but(family='Phiri'), 'broken'):
@@ -122,6 +146,23 @@ class OtherParts(unittest.TestCase):
         self.assertEqual(self.judged_visa([{}], 'red', 'green'), 'listed corrected_visa')
         self.assertEqual(self.judged_visa([{}], 'green', 'red'), 'broken')
         self.assertEqual(self.judged_visa([{'state': 'lost'}], 'red', 'green'), 'broken')
+        self.assertEqual(self.judged_visa([{'state': 'void'}], 'red', 'not_checked'), 'broken')
+
+    def test_each_paper_of_a_file_is_judged_by_itself(self):
+        plan, place = checks_plan.Plan(1, False, (0, 5, 0)), ('after its sync', 0)
+        passport = plan.passports[0]
+        plan.records = [checks_plan.Record('passport', passport, 'valid', False, passport)]
+        good, revoked = (checks_plan.Record('visa', passport, fate, False, passport) for fate in ('valid', 'revoke'))
+
+        def lines(code, *answers):
+            return Result(code, '\n'.join(json.dumps({'answer': one, 'part': 'the passport'}) for one in answers), '')
+
+        for is_new, option, new in ((True, '--distrust THA-1', lines(0, 'verified', 'verified')),
+                                    (False, '--check-passport', lines(1, 'not_verified', 'verified'))):
+            papers = checks_plan.Paper('evisa', good, is_new=is_new), checks_plan.Paper('evisa', revoked)
+            plan.checks = {place[0]: [checks_plan.Check(papers, 'lines', 'offline', passport.zone, (option,))]}
+            found = checks_judge.findings((0, 5, 0), plan, {place: lines(1, 'verified', 'not_verified')}, {place: new})
+            self.assertEqual([one.label for one in found], ['broken'], option)
 
     def test_an_unconfirmed_passport_is_red_only_if_it_has_been_ended(self):
         old, new = (Result(code, json.dumps(said), '') for code, said in (

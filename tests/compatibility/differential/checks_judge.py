@@ -55,8 +55,17 @@ def is_refused_as_no_visa(said):
     return said.get('error', {}).get('reason') == 'no_visa'
 
 
-def corrected_verdict(check, old, new):
-    """Returns the step of differences.md that lets the object `old` become `new`, if there is one."""
+def has_verdict_for_each_paper(check, *results):
+    has_passport_line = check.entrance == 'follows' and check.passport
+    return not has_passport_line and all(len(result.objects) == len(check.papers) for result in results)
+
+
+def has_red_exit_code_alone(result):
+    return result.code == 1 and 'red' not in colours(result)[1:]
+
+
+def corrected_verdict(check, old, new, papers=None):
+    """Returns the step of differences.md that lets the object `old` become `new`, if any. It is about one of `papers`."""
     expects_visa = check.passport and check.entrance != 'follows' and any(map(is_no_visa, check.papers))
     is_cautious = colour(new) == 'amber' or (expects_visa and is_refused_as_no_visa(new))
     if not is_cautious:
@@ -64,7 +73,7 @@ def corrected_verdict(check, old, new):
     if expects_visa and ('holder' in old or (is_refused_as_no_visa(new) and colour(old) != 'red')):
         return 'certificate_as_visa'
     has_slow_clock = check.way.endswith('earlier')
-    if has_slow_clock and old.get('reason') == 'bad_signature' and any(map(is_good_document, check.papers)):
+    if has_slow_clock and old.get('reason') == 'bad_signature' and any(map(is_good_document, papers or check.papers)):
         return 'slow_clock'
     return 'cut_response' if '--cut-response' in check.options and old.get('reason') == 'challenge_failed' else None
 
@@ -81,7 +90,8 @@ def correction(check, old, new):
         before = [before[0], *before[2:]]  # A visa that is no longer red waits for its passport, and both get one verdict.
     if len(before) != len(after):
         return None
-    names = [corrected_verdict(check, one, other) for one, other in zip(before, after)
+    papers = [[paper] for paper in check.papers] if has_verdict_for_each_paper(check, old, new) else [None] * len(after)
+    names = [corrected_verdict(check, one, other, its_papers) for one, other, its_papers in zip(before, after, papers)
              if not keeps_promise(colour(one), colour(other))]
     return names[0] if names and all(names) else None
 
@@ -97,22 +107,33 @@ def explanation_from_0_5_0(plan, situation, check, old, new):
 
 
 def changes_in(plan, check, old, new):
-    """A passport may share one verdict with its visa, so this counts the verdicts of each colour, and does not pair them."""
-    fates = {paper.record.fate for paper in check.papers if paper.record and not paper.is_new}
-    # A correction leaves a passport's zone valid.
-    fates |= {record.fate for record in plan.records if record.row.zone == check.passport != '' and record.fate != 'correct'}
-    is_ended = bool(fates - {'valid'})
-    return [Change(one, may_be_valid=not is_ended, may_be_ended=is_ended) for one in ('green', 'red')
-            if colours(new)[1:].count(one) > colours(old)[1:].count(one)]
+    """Pairs each verdict with its paper. If a passport shares one verdict with its visa, it can only count the colours."""
+    def change(to, papers):
+        fates = {paper.record.fate for paper in papers if paper.record and not paper.is_new}
+        # A correction leaves a passport's zone valid.
+        fates |= {record.fate for record in plan.records if record.row.zone == check.passport != '' and record.fate != 'correct'}
+        is_ended = bool(fates - {'valid'})
+        return Change(to, may_be_valid=not is_ended, may_be_ended=is_ended)
+
+    if has_verdict_for_each_paper(check, old, new):
+        return [change(colour(after), [paper]) for paper, before, after in zip(check.papers, old.objects, new.objects)
+                if colour(before) != colour(after)]
+    return [change(one, check.papers) for one in ('green', 'red') if colours(new)[1:].count(one) > colours(old)[1:].count(one)]
+
+
+def without_new_papers(check, result):
+    """Each copy has printed its own new papers, and the quickest voters have signed them. `--distrust` meets them by chance."""
+    return [colour(said) for paper, said in zip(check.papers, result.objects) if not paper.is_new]
 
 
 def findings(version, plan, stayed, upgraded):
     for (situation, place), old in stayed.items():
         check, new = plan.checks[situation][place], upgraded[situation, place]
         failed = has_failed(old, new)
-        # Each copy has printed its own new papers, and the quickest voters have signed them.
         if not failed and any(paper.is_new for paper in check.papers) and any('--distrust' in one for one in check.options):
-            continue
+            others = zip(without_new_papers(check, old), without_new_papers(check, new))
+            if not has_verdict_for_each_paper(check, old, new) or all(itertools.starmap(keeps_promise, others)):
+                continue
         if not failed and all(itertools.starmap(keeps_promise, itertools.zip_longest(colours(old), colours(new)))):
             yield kept(colours(old)[0])
             continue
@@ -122,5 +143,7 @@ def findings(version, plan, stayed, upgraded):
         name = correction(check, old, new) if version <= (0, 6, 0) else None
         if not name and version == (0, 5, 0) and not failed:
             name = explanation_from_0_5_0(plan, situation, check, old, new)
+        if has_red_exit_code_alone(new) and not has_red_exit_code_alone(old):
+            name = None
         yield difference(f'{situation}, {papers} ({form}): exit code {old.code} {reasons(old)} became {new.code} {reasons(new)}',
                          changes_in(plan, check, old, new), name)

@@ -86,7 +86,10 @@ def waiting_visa(old, new, plan):
     if old.row is None:
         has_such_row = any(row.number in numbers for row in old.exported)
         return 'visa_corrected' if has_such_row and (new.value == 'applied' or new.asked_again) else None
-    return 'corrected_visa' if old.row.number in numbers else None
+    # Only the zone of a row that waits is unknown to the ledger.
+    first_zone = next(row.zone for row in rows if (row.number, row.issued) == (old.row.number, old.row.issued))
+    is_possible = new.value in ('green', 'red') or (not old.travellers and old.row.zone != first_zone)
+    return 'corrected_visa' if old.row.number in numbers and is_possible else None
 
 
 def kept_suspension(new, upgraded, plan):
@@ -94,6 +97,8 @@ def kept_suspension(new, upgraded, plan):
     jobs = [one for one in upgraded.values() if one.exported and one.night <= new.night and new.row and
             any(row.number == new.row.number and row.state == 'ok' for row in one.exported)]
     if new.value != 'red' or not jobs:
+        return None
+    if not any(row.number == new.row.number and row.state == 'lost' for row in rows_until(new.night, plan)):
         return None
     if jobs[-1].value == 'refused':
         return 'differing_values'
@@ -181,6 +186,6 @@ def findings(version, plan, stayed, upgraded):
             continue
         if new.travellers and new.value == 'green' and (new.night, new.row.number) in shared_numbers:
             name = 'second_visa'
-        elif not (name := old.value in ('green', 'expired') and kept_suspension(new, upgraded, plan)):
+        elif not (name := version <= (0, 6, 0) and old.value in ('green', 'expired') and kept_suspension(new, upgraded, plan)):
             name = next(filter(None, (allows(old, new, plan) for allows in EXCEPTIONS[version])), None)
         yield difference(sentence, changes_in(what, old, new, upgraded, plan), name)

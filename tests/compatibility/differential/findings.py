@@ -8,6 +8,8 @@ import differences
 # The outcomes of a job that an upgrade must keep, each with those that are as good.
 AS_GOOD = {'finished': {'finished'}, 'applied': {'applied', 'finished'}, 'refused': {'refused', 'applied', 'finished'}}
 KNOWN_FAULTS = re.findall(r'^\| `(\w+)` ', pathlib.Path(__file__).with_name('known_faults.md').read_text(encoding='utf-8'), re.M)
+# These faults break the rule of Change, each with one colour. Any other breach beside a known fault is a new one.
+KNOWN_BREACHES = {'proposal_loses_column': 'red', 'returned_row': 'green'}
 
 
 @dataclasses.dataclass(frozen=True)
@@ -46,7 +48,7 @@ def difference(sentence, changes, name):
     """`name` is a step of differences.md or a fault of known_faults.md. Any other difference breaks the promise."""
     objections = sorted({change.objection for change in changes} - {None})
     sentence = '; '.join([sentence, *objections])
-    if name in KNOWN_FAULTS:
+    if name in KNOWN_FAULTS and all(change.colour == KNOWN_BREACHES.get(name) for change in changes if change.objection):
         return Finding('known', name, sentence)
     if objections:
         return Finding('broken', '', sentence)

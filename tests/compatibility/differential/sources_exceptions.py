@@ -59,7 +59,8 @@ def kept_suspension(moment, number):
     if not (old and new and (old.status, new.status) == ('valid', 'suspended')):
         return None
     mappings = {one.mapping for one in moment.suspending_sources(number)}
-    shared_name = not source.name and len({one.source.words for one in moment.exports_of_release() if not one.source.name}) > 1
+    words = {one.source.words for one in moment.exports_of_release() if not one.source.name}
+    shared_name = not source.name and len(words) > 1 and moment.is_suspended_since_release(number)
     if shared_name or (source.proposes and moment.has_new_layout_since_upgrade()):
         return 'edited_mapping_lifts'
     return 'edited_mapping_lifts' if mappings - {source.mapping} else None
@@ -82,7 +83,7 @@ def continued_proposal(moment, number):
 
 
 def dismissed_number(moment, number):
-    if number not in moment.new.refusals or moment.before(number):
+    if number not in moment.new.refusals or number in moment.new.records:
         return None
     for place, act in moment.acts('dismiss', number):
         is_same_row = act.row.but(state='') == row_in(moment.step, number).but(state='')
@@ -145,7 +146,8 @@ def skipped_lifting(moment, number):
     is_own = mappings == {source.mapping}
     is_skipped = (number in moment.old.refusals and moment.new.outcome != 'refused'
                   and row_in(moment.step, number).state == 'Valid')
-    return 'differing_values' if is_own and is_skipped and new.attributes == moment.before(number).attributes else None
+    is_lifted = is_own and is_skipped and new.status == 'valid'
+    return 'differing_values' if is_lifted and new.attributes == moment.before(number).attributes else None
 
 
 def changed_act(moment, number):
@@ -156,7 +158,8 @@ def changed_act(moment, number):
     exports = [(step, result) for step, result in moment.earlier if isinstance(step, Export)]
     refused = [step for step, result in exports if result.refusals.get(number) == 'other_person']
     if moment.step.verb == 'accept':
-        takes_row = any(takes_only_stated_values(before, new, stated_in(step, number)) for step in refused)
+        takes_row = any(takes_only_stated_values(before, new, stated_in(step, number))
+                        and (new.status != 'valid' or row_in(step, number).state == 'Valid') for step in refused)
         return 'renamed_and_cancelled' if takes_row else None
     if moment.step.verb != 'reinstate' or new.attributes != before.attributes:
         return None
@@ -245,7 +248,9 @@ def explanation_from_0_6_0(moment, number):
         return changed_act(moment, number or moment.step.row.number)
     if number is None:
         # The approver of 0.6.0 has not seen that the lost column removes values.
-        return 'approved_with_held_row' if moment.new.asked_again and not moment.step.source.has_personal_number else None
+        had_column = any(export.source.has_personal_number for _, export in moment.exports_of_source())
+        has_lost_column = had_column and not moment.step.source.has_personal_number
+        return 'approved_with_held_row' if moment.new.asked_again and has_lost_column else None
     if not row_in(moment.step, number):
         return None
     recognisers = (reached_record, repeated_row, empty_cell, refused_lifting, kept_suspension, continued_proposal,

@@ -88,6 +88,10 @@ class Moment:
                 authors = authors | {author_of(step)} if row.state == 'Lost' else authors - {author_of(step)}
         return authors
 
+    def is_suspended_since_release(self, number):
+        records = [result.records.get(number) for _, result in self.earlier[self.steps_before_upgrade - 1:]]
+        return all(record and record.status == 'suspended' for record in records)
+
     def suspending_sources(self, number):
         """The source of each export that has called the record lost during its present suspension."""
         sources = []

@@ -92,6 +92,14 @@ class Node:
         return self.process is not None and self.process.poll() is None
 
     def kill(self):
+        """Raises RuntimeError if the node has crashed just before, which the kill would hide."""
+        try:
+            self._judge_own_end()
+        finally:
+            self.remove()
+
+    def remove(self):
+        """Ends it without judging it."""
         self.wanted = False
         if self.running():
             self.process.kill()
@@ -105,7 +113,7 @@ class Node:
 
     def await_stop(self):
         """After ask_to_stop. RuntimeError when it does not end, or not well."""
-        if self.process is None:
+        if self.process is None or self.ended is not None:
             return
         try:
             code = self.process.wait(self.STOPS_WITHIN)
@@ -149,18 +157,19 @@ class Node:
     def tend(self):
         """Starts it again some time after a planned stop, which it returns once, as a sentence. Raises RuntimeError if the node
         has ended in any other way."""
-        if not self.wanted or self.running():
-            return None
-        if self.ended is None:
-            self.ended = time.monotonic()
-            self.own_exits += 1
-            said = f'{self} ended by itself with {self.process.returncode}: {self.last_words()}'
-            if not self._is_planned_stop(self.process.returncode):
-                raise RuntimeError(said)
-            return said
-        if time.monotonic() > self.ended + self.RESTART_AFTER:
+        if self.wanted and self.ended is not None and time.monotonic() > self.ended + self.RESTART_AFTER:
             self.start()
-        return None
+        return self._judge_own_end()
+
+    def _judge_own_end(self):
+        if not self.wanted or self.running() or self.ended is not None:
+            return None
+        self.ended = time.monotonic()
+        self.own_exits += 1
+        said = f'{self} ended by itself with {self.process.returncode}: {self.last_words()}'
+        if not self._is_planned_stop(self.process.returncode):
+            raise RuntimeError(said)
+        return said
 
     def last_words(self):
         try:
@@ -195,7 +204,7 @@ class Bed:
 
     def __exit__(self, *_):
         for node in self.nodes:
-            node.kill()
+            node.remove()
         for node in self.nodes:
             if self.disks:
                 if self.keep:

@@ -36,7 +36,7 @@ class Stops(unittest.TestCase):
 
     def test_a_harm_allows_exit_code_1_and_no_other_failure(self):
         for harm in damage, bed.Node.disk_is_full:
-            for notice in bed.Node.tend, stop:
+            for notice in bed.Node.tend, bed.Node.kill, stop:
                 with self.subTest(harm=harm.__name__, notice=notice.__name__):
                     node = self.node()
                     harm(node)
@@ -49,6 +49,7 @@ class Stops(unittest.TestCase):
         node = self.node()
         damage(node)
         self.assertIn('ended by itself with 1', self.end(node, PLANNED).tend())
+        stop(node)  # The same end is not judged twice.
         self.assertRaises(RuntimeError, self.end(node, PLANNED).tend)
 
     def test_a_well_node_may_not_stop(self):
