@@ -40,7 +40,7 @@ void PrintListedRecords(const Console& console, app::FindRecords::Reply page) {
 }
 
 std::string OpenCaseText(const app::OpenCase& one) {
-  if (!one.id) return "its office has an open case about it";
+  if (!one.id) return "its office has an open case or request about it";
   if (one.kind == "notice")
     return fmt::format("a death may be this person's: symbolon notices show {}", *one.id);
   return fmt::format("case {} is open: {}", *one.id, office::CaseSentence(one.reason.value()));

@@ -295,6 +295,13 @@ void Revoke(World& world, Entry& entry) {
 
 void Erase(World& world, Entry& entry) {
   world.erased.insert(entry.id);
+  // A partner's notice is erased with a record that it has suspended.
+  for (const Entry& death : world.entries) {
+    const auto is_for_it = [&](const Fate& fate) {
+      return fate.causes.contains(fmt::format("death {}", death.id));
+    };
+    if (world.judge.Possibly(entry, is_for_it)) world.erased_notices.insert(death.id);
+  }
   const Effect effect =
       Granted(world, entry, DoToTheEnd(world, About(entry), RequestFor<app::EraseRecords>(world, entry)));
   world.judge.Note(entry, effect, [](Fate& fate) {

@@ -84,19 +84,17 @@ void Steal(World& world) {
   if (victim == nullptr) return;
   if (world.OneIn(3)) Suspend(world, *victim);
   world.Check();
-  const bool restores = victim->site != kOutpost && world.OneIn(3);
+  // A shared vault cannot tell a theft from a database that has lost changes. It refuses all work until it is recovered.
+  const bool is_shared = !world.sites[victim->site].database.empty();
+  const bool restores = victim->site != kOutpost && (world.OneIn(3) || is_shared);
   if (restores) BackUp(world, victim->site);
-  const uint64_t attestations = world.federation->ledger().state().attestation_count();
   const ledger::Status forged = SignWithStolenKey(world, *victim);
   world.Meet(Hazard::kTheft);
   // Like any paper that was red, it must not turn green while its holder's death is confirmed.
   if (forged != ledger::Status::kValid) world.NoteRed(*victim);
 
   // A clerk who knows nothing of it yet can still decide against the record.
-  // But a shared vault that lacks attestations refuses every act, because its database may have lost decisions.
-  const bool is_behind = !world.sites[victim->site].database.empty() &&
-                         world.federation->ledger().state().attestation_count() > attestations;
-  const bool is_decided = !restores && world.OneIn(3) && !is_behind;
+  const bool is_decided = !restores && world.OneIn(3);
   if (is_decided) world.OneOf(std::array{SuspendAsLost, Revoke, Erase})(world, *victim);
   const absl::Status published = world.sites[victim->site].Ask(EmptyTable(world, victim->site)).status();
   Demand(is_decided || published.message().find("with your key") != std::string::npos ||

@@ -46,8 +46,9 @@ absl::Status NoRequestWaits(VaultWithSearch& vault, uint64_t number,
   const std::string fate = lapsed && lapsed->why != "rejected"
                                ? fmt::format("it has lapsed, because {}", LapseInWords(lapsed->why))
                                : "it is done, was rejected or has lapsed";
-  const std::string text =
-      fmt::format("no request {} waits: {}. See `symbolon clerk requests`", number, fate);
+  const std::string text = fmt::format(
+      "no request {} waits: {}. See `symbolon clerk requests`{}", number, fate,
+      lapsed ? "" : ". If its approval was interrupted, `symbolon records waiting --send` completes it");
   ASSIGN_OR_RETURN(const bool is_erased, lapsed ? IsAboutErasedRecord(vault, *lapsed) : false);
   const std::string why = lapsed && !is_erased ? lapsed->why : "";
   if (why == "values_changed") return WithReason(absl::FailedPreconditionError(text), why);
