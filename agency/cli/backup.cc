@@ -1,5 +1,6 @@
 #include "cli/backup.h"
 
+#include <absl/functional/function_ref.h>
 #include <fcntl.h>
 #include <fmt/format.h>
 #include <sodium.h>
@@ -11,6 +12,7 @@
 #include <cstdlib>
 #include <filesystem>
 #include <new>
+#include <set>
 #include <utility>
 
 #include "base/encoding.h"
@@ -117,7 +119,8 @@ class OldKeyBackupReader {
     ASSIGN_OR_RETURN(const bool is_open, office::TryPassphraseKeys(passphrase, salt, opens));
     if (!is_open) {
       return WithReason(
-          absl::InvalidArgumentError(file_ + ": the passphrase is wrong, or the file was changed"),
+          absl::InvalidArgumentError(fmt::format("{}: the passphrase is wrong, or the file was changed. {}",
+                                                 file_, office::kTryOriginalPassphraseFile)),
           "wrong_passphrase");
     }
     unread_ = content_ = ByteView(whole_).substr(box_at + crypto_secretbox_MACBYTES);
@@ -175,33 +178,74 @@ absl::StatusOr<SavedFileHead> ReadFileHead(BackupReader& in) {
   return head;
 }
 
+// Gives each piece of a file's content to `take`.
 template <typename BackupReader>
-absl::Status ReadFileContent(BackupReader& in, size_t size, files::GrowingFile* into) {
+absl::Status ReadFileContent(BackupReader& in, size_t size, absl::FunctionRef<absl::Status(ByteView)> take) {
   while (size > 0) {
     ASSIGN_OR_RETURN(Bytes piece, in.Read(std::min(size, kBackupPieceBytes)));
     const WipeOnExit wipe(piece);
-    if (into != nullptr) RETURN_IF_ERROR(into->Append(piece));
+    RETURN_IF_ERROR(take(piece));
     size -= piece.size();
   }
   return absl::OkStatus();
 }
 
-// Reads the backup to its end, and writes nothing.
+absl::Status SkipPiece(ByteView /*piece*/) {
+  return absl::OkStatus();
+}
+
 template <typename BackupReader>
-absl::Status CheckRestorable(BackupReader& in, const fs::path& folder) {
-  while (true) {
+absl::Status CheckHasSavedContent(BackupReader& in, size_t size, const fs::path& path) {
+  const auto differs = [&] {
+    return absl::AlreadyExistsError(
+        fmt::format("{} exists, and nothing is overwritten; name another folder (--to)", path.string()));
+  };
+  std::error_code error;
+  if (!fs::is_regular_file(path, error) || fs::file_size(path, error) != size) return differs();
+  const files::FileDescriptor file(open(path.c_str(), O_RDONLY | O_CLOEXEC));
+  if (!file.valid()) return differs();
+  Bytes found;
+  const WipeOnExit wipe(found);
+  uint64_t at = 0;
+  return ReadFileContent(in, size, [&](ByteView piece) -> absl::Status {
+    RETURN_IF_ERROR(files::ReadAt(file, at, piece.size(), found, path));
+    at += piece.size();
+    return found == piece ? absl::OkStatus() : differs();
+  });
+}
+
+// Reads the backup to its end, and writes nothing. Returns the paths of its files.
+template <typename BackupReader>
+absl::StatusOr<std::vector<std::string>> CheckRestorable(BackupReader& in, const fs::path& folder) {
+  for (std::vector<std::string> paths;;) {
     ASSIGN_OR_RETURN(const bool is_at_end, in.IsAtEnd());
-    if (is_at_end) return absl::OkStatus();
+    if (is_at_end) return paths;
     ASSIGN_OR_RETURN(const SavedFileHead head, ReadFileHead(in));
-    if (const fs::path path = folder / head.name; files::FileExists(path)) {
-      return absl::AlreadyExistsError(
-          fmt::format("{} exists, and nothing is overwritten; name another folder (--to)", path.string()));
-    }
-    RETURN_IF_ERROR(ReadFileContent(in, head.size, nullptr));
+    const fs::path path = folder / head.name;
+    RETURN_IF_ERROR(files::FileExists(path) ? CheckHasSavedContent(in, head.size, path)
+                                            : ReadFileContent(in, head.size, SkipPiece));
+    paths.push_back(path);
   }
 }
 
-// Adds the path of each file to `written`.
+// A killed restore leaves a part of a key under a temporary name, `PATH.tmp.PID`.
+void RemoveHalfRestoredFiles(const std::vector<std::string>& paths) {
+  const std::set<fs::path> saved(paths.begin(), paths.end());
+  std::set<fs::path> folders;
+  for (const fs::path& path : saved) folders.insert(path.parent_path());
+  for (const fs::path& folder : folders) {
+    std::error_code error;
+    for (fs::directory_iterator i(folder.empty() ? fs::path(".") : folder, error), end; !error && i != end;
+         i.increment(error)) {
+      const fs::path name = i->path().filename();
+      if (files::IsUnfinished(name.native()) && saved.contains(folder / name.stem().stem()) &&
+          !saved.contains(folder / name))
+        unlink(i->path().c_str());
+    }
+  }
+}
+
+// Writes the files that are missing, and adds the path of each to `written`.
 template <typename BackupReader>
 absl::Status UnpackSavedFiles(BackupReader& in, const fs::path& folder, std::vector<std::string>& written) {
   while (true) {
@@ -209,9 +253,14 @@ absl::Status UnpackSavedFiles(BackupReader& in, const fs::path& folder, std::vec
     if (is_at_end) return absl::OkStatus();
     ASSIGN_OR_RETURN(const SavedFileHead head, ReadFileHead(in));
     const fs::path path = folder / head.name;
+    // An old backup may have a name twice, and then the last file counts.
+    if (files::FileExists(path) && std::ranges::find(written, path.native()) == written.end()) {
+      RETURN_IF_ERROR(ReadFileContent(in, head.size, SkipPiece));
+      continue;
+    }
     RETURN_IF_ERROR(files::CreateDirectories(path.parent_path(), 0750));
     ASSIGN_OR_RETURN(files::GrowingFile file, files::GrowingFile::Create(path, head.mode));
-    RETURN_IF_ERROR(ReadFileContent(in, head.size, &file));
+    RETURN_IF_ERROR(ReadFileContent(in, head.size, [&](ByteView piece) { return file.Append(piece); }));
     written.push_back(path);
     RETURN_IF_ERROR(file.Finish());
   }
@@ -220,15 +269,15 @@ absl::Status UnpackSavedFiles(BackupReader& in, const fs::path& folder, std::vec
 template <typename BackupReader>
 absl::StatusOr<std::vector<std::string>> RestoreSavedFiles(BackupReader in, ByteView label,
                                                            ByteView passphrase, const fs::path& folder) {
-  std::vector<std::string> written;
+  std::vector<std::string> paths, written;
   const absl::Status status = [&]() -> absl::Status {
     RETURN_IF_ERROR(in.Begin(label, passphrase));
-    RETURN_IF_ERROR(CheckRestorable(in, folder));
+    ASSIGN_OR_RETURN(paths, CheckRestorable(in, folder));
+    RemoveHalfRestoredFiles(paths);
     in.Rewind();
     return UnpackSavedFiles(in, folder, written);
   }();
-  if (status.ok()) return written;
-  // They would be in the way of the next attempt.
+  if (status.ok()) return paths;
   for (const std::string& path : written) unlink(path.c_str());
   // In every release, a damaged backup of keys is bad input, with exit code 2.
   return Annotate(absl::IsDataLoss(status) ? absl::InvalidArgumentError(status.message()) : status,

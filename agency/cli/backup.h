@@ -17,8 +17,9 @@ namespace symbolon::cli {
 absl::StatusOr<BackupSelection> WriteBackup(const std::vector<std::string>& paths, const std::string& backup,
                                             ByteView passphrase);
 
-// Puts every file where it was, but below `folder`, with its mode. AlreadyExists when one of them is there. After an
-// error no file is restored. ResourceExhausted if the memory is too small. Returns what was written.
+// Puts every file where it was, but below `folder`, with its mode. It finishes a restore that was killed: a file with
+// the saved content stays, and half-written ones are removed. AlreadyExists if a file has other content. After an error
+// no file is added. ResourceExhausted if the memory is too small. Returns the paths of all the backup's files.
 absl::StatusOr<std::vector<std::string>> RestoreBackup(const std::string& backup, const std::string& folder,
                                                        ByteView passphrase);
 

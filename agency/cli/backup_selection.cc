@@ -20,7 +20,14 @@ namespace fs = std::filesystem;
 namespace omitted {
 constexpr Omission kDataFolder{"data_folder", "a node's data, which must never be put back", true};
 // A copy of a vault's file may be broken, and would bring back what was erased.
-constexpr Omission kVault{"vault", "part of a vault, which needs `symbolon records backup`", true};
+constexpr Omission kVault{"vault",
+                          "part of a vault, which needs its own backup (docs/guides/recovery.md; for a "
+                          "shared vault, docs/operating/national.md#backups)",
+                          true};
+constexpr Omission kLoneVaultKey{
+    "vault",
+    "the key of a vault that is not beside it. A shared vault's database cannot be read without a copy of "
+    "this file, so keep one, apart from the database's backups"};
 constexpr Omission kLog{"log", "a log or a cache", true};
 constexpr Omission kBrokenLink{"broken_link", "a link that leads nowhere: is its disk mounted?"};
 constexpr Omission kLoop{"link_loop", "a link to itself, or to a folder that contains it"};
@@ -42,6 +49,10 @@ bool IsDataFolder(const fs::path& path) {
 
 bool IsVaultFile(const fs::path& path) {
   return path.filename().string().find(".vault") != std::string::npos;
+}
+
+bool IsKeyWithoutVault(const fs::path& path) {
+  return path.extension() == ".key" && !files::FileExists(fs::path(path).replace_extension());
 }
 
 bool FolderContains(const fs::path& folder, const fs::path& path) {
@@ -116,7 +127,8 @@ class BackupWalk {
       return AddFolder(path, real, is_behind_link || is_link);
     }
     if (!fs::is_regular_file(status)) return Omit(path, omitted::kSpecial);
-    if (IsVaultFile(path) || IsVaultFile(real)) return Omit(path, omitted::kVault);
+    if (IsVaultFile(path) || IsVaultFile(real))
+      return Omit(path, IsKeyWithoutVault(path) ? omitted::kLoneVaultKey : omitted::kVault);
     if (path.extension() == ".log" || path.extension() == ".audit-cache") return Omit(path, omitted::kLog);
     if (is_behind_link && faccessat(AT_FDCWD, path.c_str(), R_OK, AT_EACCESS) != 0)
       return Omit(path, omitted::kUnreadable);

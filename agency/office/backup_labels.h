@@ -11,4 +11,8 @@ inline constexpr std::string_view kOldKeyBackupLabel = "symbolon/backup/v1";  //
 inline constexpr std::string_view kVaultBackupLabel = "symbolon/vaultbackup/v1";
 inline constexpr std::string_view kOldVaultBackupLabel = "SQLite format 3";  // up to release 0.6.0
 
+// Earlier releases took the bytes of a passphrase's file as they were, so no typed form may match them.
+inline constexpr std::string_view kTryOriginalPassphraseFile =
+    "If release 0.7.0 or earlier has made this backup, give the original file of its passphrase";
+
 }  // namespace symbolon::office

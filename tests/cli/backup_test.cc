@@ -17,6 +17,7 @@
 #include "base/passphrase_key.h"
 #include "files/atomic_file.h"
 #include "office/vault/recovery/backup_file.h"
+#include "office/vault/recovery/erasures_copy.h"
 
 namespace symbolon::cli {
 namespace {
@@ -76,10 +77,64 @@ TEST_F(BackupTest, KeysAndConfigurationComeBackAndNothingElse) {
   EXPECT_EQ(*files::ReadWholeFile(key, 100), "secret");
   EXPECT_EQ(fs::status(key).permissions(), fs::perms(0600));
 
-  // Not over what is there, not even the files that are missing.
+  // Beside a file with other content, not even the missing ones come back.
   fs::remove(key);
+  Write(node / "node.toml", "node = 2\n", 0644);
   EXPECT_TRUE(absl::IsAlreadyExists(RestoreBackup(backup, there, kPassphrase).status()));
   EXPECT_FALSE(files::FileExists(key));
+  EXPECT_EQ(*files::ReadWholeFile(node / "node.toml", 100), "node = 2\n");
+}
+
+TEST_F(BackupTest, AKilledRestoreIsFinishedByItsRepetition) {
+  Write("AGENCY/node/log.key.tmp.7", "saved under this name", 0600);
+  Write("AGENCY/node/large", Bytes(200'000, 'a') + "b", 0600);
+  const fs::path backup = folder_ / "backup", there = folder_ / "there",
+                 node = there / folder_.relative_path() / "AGENCY/node";
+  ASSERT_TRUE(WriteBackup({folder_ / "AGENCY"}, backup, kPassphrase).ok());
+  const std::vector<std::string> all = RestoreBackup(backup, there, kPassphrase).value();
+  fs::rename(node / "node.toml", node / "node.toml.tmp.123");
+  Write(node / "other.tmp.123", "not of this restore", 0600);
+  EXPECT_EQ(RestoreBackup(backup, there, kPassphrase).value(), all);
+  std::vector<std::string> names;
+  for (const auto& file : fs::directory_iterator(node)) names.push_back(file.path().filename());
+  EXPECT_THAT(names, testing::UnorderedElementsAre("large", "log.key", "log.key.tmp.7", "node.toml",
+                                                   "other.tmp.123"));
+  EXPECT_EQ(*files::ReadWholeFile(node / "node.toml", 100), "node = 1\n");
+}
+
+TEST_F(BackupTest, AKeyWithoutItsVaultGetsAWarning) {
+  for (const char* const name : {"own/records.vault", "own/records.vault.key", "shared/records.vault.key"})
+    Write(name, "secret", 0600);
+  std::vector<std::string> warned;
+  const BackupSelection selection = SelectForBackup({folder_ / "own", folder_ / "shared"}, "").value();
+  for (const auto& [path, why] : selection.left_out) {
+    if (!why.is_usual) warned.push_back(path);
+  }
+  EXPECT_THAT(warned, testing::ElementsAre(folder_ / "shared/records.vault.key"));
+}
+
+TEST_F(BackupTest, OnlyAFileOfErasuresPassesAsItsCopy) {
+  const auto read = [&](const std::string& content) {
+    Write("erasures", content, 0600);
+    return office::ReadErasuresCopy(folder_ / "erasures");
+  };
+  for (const std::string note :
+       {"432b3b04f4d4355d", "4321567890123456", "66db22218b88d42f 2514265170217807074 1 0509",
+        "restricted 3fcc6115676ecd78", "restricted_number:3fcc6115676ecd78:tagged", "revoke:3fcc6115676ecd78",
+        "suspend:3fcc6115676ecd78", "fraud:revoke:38197f083f05f54f:000000000027:on",
+        "protected 66db22218b88d42f 3934974654", "removed:2514265170217807074:1799104461000",
+        "replaced:3fcc6115676ecd78"}) {
+    for (size_t size = 0; size <= note.size(); ++size)
+      EXPECT_TRUE(read(note.substr(0, size)).ok()) << note << size;
+    EXPECT_THAT(read("\uFEFF" + note + "\r\n").value(), testing::ElementsAre(note));
+  }
+  EXPECT_TRUE(read("later_kind:3fcc6115676ecd78:v2\n").ok());
+  EXPECT_TRUE(read("432b3b04f4d4355d\na row,that an earlier release has merged\n").ok());
+  for (const char* const other : {"PGDMP\1\16\n", "number,name\n432b3b04f4d4355d,Ada\n", "only for training",
+                                  "number\n4321567890123456\n",
+                                  "COPY public.settings FROM stdin;\nprotected 66db22218b88d42f 39\t\\x\n",
+                                  "0-5 4321567890123456 .\n1-\n"})
+    EXPECT_EQ(ReasonOf(read(other).status()), "no_erasures_file") << other;
 }
 
 TEST_F(BackupTest, ADataFolderIsRefused) {
@@ -230,10 +285,10 @@ TEST_F(BackupTest, AnOldOneRestoresAlsoAfterAWrongFormOfItsPassphrase) {
 
 TEST_F(BackupTest, AnOldOneThatIsCutOrLeadsOutOfTheFolderLeavesNothing) {
   const Bytes whole = OldKeyBackup("key", "secret", kPassphrase);
-  for (const auto& [bad, why] :
-       std::map<Bytes, std::string>{{whole.substr(0, 40), "only its beginning"},
-                                    {whole.substr(0, whole.size() - 1), "the file was changed"},
-                                    {OldKeyBackup("../key", "secret", kPassphrase), "not allowed"}}) {
+  for (const auto& [bad, why] : std::map<Bytes, std::string>{
+           {whole.substr(0, 40), "only its beginning"},
+           {whole.substr(0, whole.size() - 1), "the original file of its passphrase"},
+           {OldKeyBackup("../key", "secret", kPassphrase), "not allowed"}}) {
     Write("old", bad, 0600);
     EXPECT_THAT(std::string(RestoreBackup(folder_ / "old", folder_ / "new", kPassphrase).status().message()),
                 testing::HasSubstr(why));

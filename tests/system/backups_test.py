@@ -97,6 +97,14 @@ class Backups(unittest.TestCase):
             done = symbolon('records', 'restore', backup, '--backup-passphrase-file', self.words, *given, *office)
             self.assertEqual((done.code, is_locked(), 'had a passphrase' in done.err), (0, keeps_lock, not keeps_lock))
 
+    def test_a_restore_of_keys_names_the_next_step(self):
+        for role, advice in ('node', [True, False]), ('registrar', [False, True]):
+            backup, locked = self.folder / f'{role}.keys', ('--passphrase-file', self.words)
+            self.net.must('node', 'backup', self.net.path / THA / role, '--out', backup, *locked)
+            said = subprocess.check_output([BIN / 'symbolon', 'node', 'restore', backup, '--to', self.folder / 'next', *locked],
+                                           text=True)
+            self.assertEqual([command in said for command in ('replace-node', 'records restore')], advice)
+
     def test_the_service_runs_or_names_its_lack_of_memory(self):
         def serve(mib):
             with subprocess.Popen([BIN / 'symbolon', 'serve', '--token-file', self.folder / 'token', '--http', '127.0.0.1:0',

@@ -79,6 +79,34 @@ class Fallback(national_test.State):
         self.assertEqual(self.add(birth('B-2', 'Bea'), '--office=N1').code, 0)
         self.assertIn('login_needed', self.refusal('records', 'revoke', 'B-2', '--yes'))
 
+    def test_a_lost_server_and_a_hold_for_all_offices(self):
+        self.share()
+        self.assertEqual(self.add(birth('B-1'), '--office=N1').code, 0)
+        self.back_up()
+        self.must('records', 'restrict', 'B-1')
+        self.assertEqual(self.add(birth('L-1', 'Lea'), '--office=N1').code, 0)
+        self.must('records', 'revoke', 'L-1', '--yes')
+        self.fall_back()
+        own = self.profile.with_name('records.vault.erasures')
+        copy = own.rename(self.net.folder / 'copy')
+        notes = len(copy.read_text().splitlines())
+
+        table = self.file('table.csv', 'number,name\nB-1,Ayesha\n')
+        refused = self.run_(*RECOVER, '--erasures', copy, '--erasures', table)
+        self.assertEqual((refused.code, refused.json['error']['reason'], own.exists()), (2, 'no_erasures_file', False))
+        self.assert_is_behind()
+        foreign = self.file('foreign', 'protected 66db22218b88d42f 3934974654\n')
+        done = self.run_(*RECOVER, '--erasures', copy, '--erasures', foreign, '--erasures', copy)
+        self.assertEqual([(one['notes'], one['new_notes']) for one in done.json['erasures']],
+                         [(notes, notes), (1, 1), (notes, 0)])
+        self.assertEqual([f'{file} belongs to another vault' in done.err for file in (copy, foreign)], [False, True])
+        self.assertEqual([self.found('B-1', f'--office={code}') for code in ('N1', 'S1')], [['B-1'], []])
+
+        [hold] = self.must('records', 'waiting', '--office=S1')['held']
+        dismiss = 'records', 'waiting', '--dismiss', hold['item'], '--yes'
+        self.assertIn('without --office', self.refusal(*dismiss, '--office=N1'))
+        self.assertEqual(self.must(*dismiss)['held'], [])
+
     def test_an_emptied_database_is_no_missing_record(self):
         self.share()
         token = self.must('clerk', 'token', 'court', '--may=read,find,print,revoke,publish')['token']

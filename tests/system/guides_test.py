@@ -78,7 +78,10 @@ class Operating(Pages):
         self.checkout.type(f"export DATABASE='{postgres('database', server, 'vault')}'")
         self.follow()
 
-    test_vault_recovery = test_national
+    def test_vault_recovery(self):
+        self.test_national()
+        for office in '--office 1001', '':
+            self.checkout.type(f'symbolon records waiting {office} > left\n[ $(grep -cE "again-|lost-|hidden" left) = 0 ]')
 
 
 if __name__ == '__main__':

@@ -249,8 +249,18 @@ class Records(unittest.TestCase):
                             '1,2024-05-06,Late,Comer,F,2023-01-01,Somewhere,1\n')
         self.assertEqual(self.counts(), (1, 19, 1))
 
+        def doctor_warns():
+            checkup = symbolon('doctor', '--profile', self.registrar).json
+            return 'lost_attestations' in [one['reason'] for one in checkup['warnings']]
+
         self.vault.unlink()
-        restored = self.do('restore', backup, *passphrase)
+        wrong = secrets.with_name('wrong')
+        wrong.write_text('some other words\n')
+        self.assertIn('original file', self.net.records(ISSUER, 'restore', backup, '--backup-passphrase-file', wrong).out)
+        backup.with_name('erasures').write_text(self.csv.read_text())
+        done = self.net.records(ISSUER, 'restore', backup, *passphrase)
+        self.assertEqual((done.code, 'is no copy of records.vault.erasures' in done.err, doctor_warns()), (0, True, True))
+        restored = done.json
         self.assertEqual([restored['erased'], restored['replaced'], restored['lost']], [1, 2, 3])
         log = self.net.must('log', 'show', '--profile', self.registrar)['lines']
         self.assertEqual([line['act'] for line in log[:4]], ['begin_log', 'publish', 'back_up', 'restore'])
@@ -260,6 +270,7 @@ class Records(unittest.TestCase):
         self.assertIn('--revoke-lost', self.publish(code=2)['error']['message'])
         self.assertIn('--revoke-lost', self.net.records(ISSUER, 'reissue', '980000000007', '--yes').out)
         self.assertEqual(self.counts('--revoke-lost', '--decide', 'valid', '--yes'), (3, 17, 1))
+        self.assertFalse(doctor_warns())
         lost = self.net.must('status', 20, 21, 22, '--linearizable', '--profile', self.registrar)['statuses']
         self.assertEqual({s['status'] for s in lost}, {'revoked'})
         for number in ('980000000005', '980000000006', '1'):

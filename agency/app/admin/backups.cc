@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <map>
 
@@ -13,6 +14,7 @@
 #include "client/files.h"
 #include "client/nodes/patience.h"
 #include "files/atomic_file.h"
+#include "office/backup_labels.h"
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/notices/partners.h"
@@ -21,6 +23,7 @@
 #include "office/vault/maintenance/rekeying.h"
 #include "office/vault/maintenance/unpack_backup.h"
 #include "office/vault/records/recovery_notes.h"
+#include "office/vault/recovery/erasures_copy.h"
 #include "office/vault/recovery/scheduled_backups.h"
 #include "office/vault/staff/staff.h"
 
@@ -130,16 +133,55 @@ absl::StatusOr<office::Lost> CompareRestoredVault(office::Registrar& registrar, 
   return lost;
 }
 
+// Takes over nothing unless all files are files of erasures.
+absl::StatusOr<std::vector<FinishRestore::TakenErasures>> TakeOverErasures(
+    Context& context, const std::vector<std::string>& copies) {
+  office::RecoveryNotes notes(context.vault());
+  ASSIGN_OR_RETURN(std::set<std::string> all, notes.Erasures());
+  std::vector<FinishRestore::TakenErasures> taken;
+  for (const std::string& file : copies) {
+    ASSIGN_OR_RETURN(const std::set<std::string> lines, office::ReadErasuresCopy(file));
+    if (office::AreOfAnotherVault(lines, notes.NumbersMark()))
+      context.options().warn(
+          fmt::format("warning: {} belongs to another vault, so its notes have no effect here. Repeat this "
+                      "command with the right file",
+                      file));
+    const size_t before = all.size();
+    all.insert(lines.begin(), lines.end());
+    taken.push_back({file, lines.size(), all.size() - before});
+  }
+  RETURN_IF_ERROR(office::AddErasures(std::move(all), context.vault().erasures_file()));
+  return taken;
+}
+
+// Nobody has named these two files, so a wrong one does not stop the restore.
+absl::Status TakeOverErasuresOfFolder(Context& context, const std::string& backup) {
+  const auto read = [&](const std::string& file) -> absl::StatusOr<std::set<std::string>> {
+    if (!files::FileExists(file)) return std::set<std::string>();
+    absl::StatusOr<std::set<std::string>> lines = office::ReadErasuresCopy(file);
+    if (ReasonOf(lines.status()) != "no_erasures_file") return lines;
+    context.options().warn(
+        fmt::format("warning: {}. Erasures and restrictions since the backup may be lost: put the right file "
+                    "there, and restore again",
+                    std::string(lines.status().message())));
+    return std::set<std::string>();
+  };
+  const std::string own = office::ErasuresFile(context.profile().vault_file);
+  RETURN_IF_ERROR(read(own).status());
+  ASSIGN_OR_RETURN(std::set<std::string> lines, read(office::ErasuresIn(Path(backup).parent_path())));
+  return office::AddErasures(std::move(lines), own);
+}
+
 // Returns false if only the revocation is left to do. Another recovery would end the request for its approval.
-absl::StatusOr<bool> BeginDatabaseRecovery(Context& context, const FinishRestore& request) {
+absl::StatusOr<bool> BeginDatabaseRecovery(Context& context, const FinishRestore& request,
+                                           FinishRestore::Reply& reply) {
   office::Vault& vault = context.vault();
   RETURN_IF_ERROR(Annotate(office::CheckIsStateWide(vault.log().actor()),
                            "the administrator recovers the vault, without --clerk and --office"));
-  ASSIGN_OR_RETURN(const auto before, office::RecoveryNotes(vault).Erasures());
-  for (const std::string& file : request.erasures)
-    RETURN_IF_ERROR(office::MergeErasures(file, vault.erasures_file()));
-  ASSIGN_OR_RETURN(const auto after, office::RecoveryNotes(vault).Erasures());
-  if (request.revoke_lost && before == after) {
+  ASSIGN_OR_RETURN(reply.erasures, TakeOverErasures(context, request.erasures));
+  const bool has_new_notes =
+      std::ranges::any_of(reply.erasures, [](const auto& one) { return one.new_notes > 0; });
+  if (request.revoke_lost && !has_new_notes) {
     const auto state = context.connections().watch().Check(context.profile(), vault);
     if (state.ok() && state->last_lost != 0) return false;
   }
@@ -203,12 +245,16 @@ absl::StatusOr<Done> PlaceBackup::Run(Context& context) const {
   const absl::StatusOr<RestoredLock> lock = AdoptBackup(context, *this, unfinished);
   if (!lock.ok()) {
     remove_unfinished();
+    if (ReasonOf(lock.status()) == "wrong_passphrase") {
+      return WithReason(absl::InvalidArgumentError(fmt::format("{}. {}", std::string(lock.status().message()),
+                                                               office::kTryOriginalPassphraseFile)),
+                        "wrong_passphrase");
+    }
     if (!absl::IsDataLoss(lock.status())) return lock.status();
     return absl::DataLossError(backup +
                                " is cut off or damaged, or is no backup: copy it again, or take another");
   }
-  RETURN_IF_ERROR(office::MergeErasures(office::ErasuresIn(Path(backup).parent_path()),
-                                        office::ErasuresFile(profile.vault_file)));
+  RETURN_IF_ERROR(TakeOverErasuresOfFolder(context, backup));
   // SQLite would apply what the former vault has left in its write-ahead log.
   for (const char* const ending : {"-wal", "-shm"})
     std::filesystem::rename(profile.vault_file + ending, profile.vault_file + ".former" + ending, error);
@@ -226,8 +272,8 @@ absl::StatusOr<FinishRestore::Reply> FinishRestore::Run(Context& context) const 
   if (context.profile().vault_url.empty() == database) return WrongKindOfRestore(context.profile());
   RETURN_IF_ERROR(context.OpenVault({.any_network = true, .even_if_rolled_back = true}));
   office::Vault& vault = context.vault();
-  ASSIGN_OR_RETURN(const bool recovers, database ? BeginDatabaseRecovery(context, *this) : false);
   Reply reply;
+  ASSIGN_OR_RETURN(const bool recovers, database ? BeginDatabaseRecovery(context, *this, reply) : false);
   reply.on_server = database;
   reply.vault = vault.file();
   ASSIGN_OR_RETURN(const bool has_replaced_key, office::HasReplacedKey(vault));
@@ -246,6 +292,8 @@ absl::StatusOr<FinishRestore::Reply> FinishRestore::Run(Context& context) const 
   RETURN_IF_ERROR(context.OpenRegistrar());
   ASSIGN_OR_RETURN(const office::Lost lost, CompareRestoredVault(context.registrar(), reply));
   if (recovers) RETURN_IF_ERROR(office::Fallback(vault).EndRecovery(lost));
+  if (!database && !lost.batches.empty())
+    RETURN_IF_ERROR(office::RecoveryNotes(vault).NoteLastLostBatch(lost.batches.back().entry_index));
   if (revoke_lost) {
     RETURN_IF_ERROR(RevokeLostInRecovery(context, yes));
     reply.lost_revoked = true;

@@ -39,6 +39,7 @@ struct FinishRestore {
   static constexpr Policy kPolicy{"records restore", Right::kAdminister, Audit::kChange};
   bool database = false;  // PostgreSQL was restored with its own tools
   // With `database`, the paths of other servers' records.vault.erasures files, which list the erased records.
+  // Another kind of file is refused with the reason `no_erasures_file`, before anything changes.
   std::vector<std::string> erasures{};
   // `revoke_lost` revokes the office's attestations (record hashes on the ledger) whose records the vault lacks. `yes`
   // skips the confirmation prompt.
@@ -46,6 +47,11 @@ struct FinishRestore {
   struct Event {
     std::string time, change, attestations;
     SYMBOLON_FIELDS(time, change, attestations);
+  };
+  struct TakenErasures {
+    std::string file;
+    uint64_t notes = 0, new_notes = 0;  // how many the file has, and how many of them this server lacked
+    SYMBOLON_FIELDS(file, notes, new_notes);
   };
   struct Reply : RecoveryTasks {
     std::string vault;
@@ -59,9 +65,10 @@ struct FinishRestore {
     std::optional<uint64_t> lost;  // the number of attestations that the vault lacks, if known yet
     std::string about_lost;        // when those attestations were signed, or why that is unknown
     Omittable<bool> lost_revoked;
+    std::vector<TakenErasures> erasures;
     bool on_server = false;  // whether the vault is on a database server
     SYMBOLON_MORE_FIELDS(RecoveryTasks, vault, needs_reattest, happened, has_partners, erased, replaced, lost,
-                         lost_revoked);
+                         lost_revoked, erasures);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

@@ -316,6 +316,13 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
   if (is_restoring || !undecided.empty() || !holds.empty())
     checkup.Later("database", "needs_decision", "A recovery waits for your decisions.",
                   "symbolon records waiting");
+  ASSIGN_OR_RETURN(const bool has_lost_batch, notes.HasLostBatchToRevoke());
+  if (has_lost_batch)
+    checkup.Warn(
+        "database", "lost_attestations",
+        "A recovery is not finished: the vault lacks attestations, and nothing can be published until they "
+        "are revoked.",
+        "Restore a newer backup, or publish the register with --revoke-lost (docs/guides/recovery.md)");
   RETURN_IF_ERROR(CheckBackup(*vault, checkup));
   RETURN_IF_ERROR(CheckKeysAndMappings(*vault, checkup));
   RETURN_IF_ERROR(CheckColumnQuestions(*vault, context.caller(), checkup));

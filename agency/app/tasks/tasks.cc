@@ -8,6 +8,7 @@
 
 #include "app/core/context.h"
 #include "app/core/open_requests.h"
+#include "base/error_reason.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/admission/vault_check.h"
@@ -15,6 +16,7 @@
 #include "office/executor/executor.h"
 #include "office/executor/publish_lists.h"
 #include "office/national/moving.h"
+#include "office/rules/jurisdiction.h"
 #include "office/rules/recovery.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/cases/cases.h"
@@ -161,6 +163,10 @@ absl::Status DismissLostBatch(Context& context, const std::string& item, bool ye
   ASSIGN_OR_RETURN(const std::vector<office::RowHold> holds, office::RecoveryNotes(context.vault()).Holds());
   for (const office::RowHold& hold : holds) {
     if (item != fmt::format("lost-{}", hold.entry_index)) continue;
+    RETURN_IF_ERROR(Annotate(
+        office::CheckIsStateWide(context.vault().log().actor()),
+        fmt::format("the administrator or a clerk of the whole agency dismisses {}, without --office",
+                    item)));
     RETURN_IF_ERROR(
         context.Confirm(yes,
                         "Rows that you have not decided will be published as valid, also those that "

@@ -2,10 +2,13 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
 #include "cli/passphrase.h"
+#include "files/atomic_file.h"
 
 namespace symbolon::cli {
 namespace {
@@ -36,13 +39,31 @@ absl::StatusOr<ExitCode> Backup(const Console& console, const BackupOptions& o) 
   return kOk;
 }
 
+// The files may have any name, so their settings tell what they are.
+bool RestoredSettingsHave(const std::vector<std::string>& paths, std::string_view key) {
+  constexpr size_t kMostBytes = 1 << 20;
+  return std::ranges::any_of(paths, [&](const std::string& path) {
+    return path.ends_with(".toml") &&
+           ("\n" + files::ReadWholeFile(path, kMostBytes).value_or("")).find(fmt::format("\n{}", key)) !=
+               std::string::npos;
+  });
+}
+
 absl::StatusOr<ExitCode> Restore(const Console& console, const BackupOptions& o) {
   ASSIGN_OR_RETURN(std::string passphrase, AskPassphrase(console, "backup", o.passphrase_file));
   const WipeOnExit wipe(passphrase);
   ASSIGN_OR_RETURN(const std::vector<std::string> files, RestoreBackup(o.backup, o.folder, passphrase));
   console.Good(fmt::format("{} files are back:", files.size()));
   for (const std::string& name : files) console.Line("  " + name);
-  console.Line("  next: if the node's data folder is lost, replace the node (symbolon network replace-node)");
+  if (RestoredSettingsHave(files, "log_key"))
+    console.Line(
+        "  next: if the node's data folder is lost, replace the node (symbolon network replace-node)");
+  if (RestoredSettingsHave(files, "[batch_key]")) {
+    console.Line("  next: if the vault is lost, restore its own backup (symbolon records restore)");
+    console.Line(
+        "        A server of a shared vault needs records.vault.key instead "
+        "(docs/operating/vault-recovery.md)");
+  }
   console.Object({{"ok", true}, {"files", files}});
   return kOk;
 }

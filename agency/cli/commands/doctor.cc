@@ -39,7 +39,9 @@ void Print(const Console& console, const app::RunCheckup::Reply& checkup) {
     console.Line("    " + warning.remedy);
   }
   const size_t count = checkup.faults.size();
-  console.Line(count == 0 ? "all is well" : fmt::format("{} fault{}", count, count == 1 ? "" : "s"));
+  const char* const well =
+      checkup.warnings.empty() ? "all is well" : "all is well, apart from the warnings above";
+  console.Line(count == 0 ? well : fmt::format("{} fault{}", count, count == 1 ? "" : "s"));
 }
 
 absl::StatusOr<ExitCode> Doctor(const Console& console, DoctorOptions o) {

@@ -26,6 +26,9 @@ void PrintVaultBackup(const Console& console, const app::BackUpVault::Reply& rep
 }
 
 void PrintRestoredVault(const Console& console, const app::FinishRestore::Reply& reply) {
+  for (const auto& [file, notes, new_notes] : reply.erasures)
+    console.Line(
+        fmt::format("notes taken over from {}: {}, of which this server lacked {}", file, notes, new_notes));
   if (reply.needs_reattest) {
     console.Good(
         fmt::format("the records are back in {}. They were attested on another network", reply.vault));

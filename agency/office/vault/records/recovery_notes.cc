@@ -29,6 +29,11 @@ absl::StatusOr<std::set<std::string>> ReadErasures(const std::string& file) {
   return marks;
 }
 
+// An entry's index means nothing on a successor network.
+std::string LastLostBatchSetting(VaultWithRecords& vault) {
+  return fmt::format("last lost batch {}", vault.network().moves());
+}
+
 }  // namespace
 
 absl::Status AddErasures(std::set<std::string> marks, const std::string& file) {
@@ -150,6 +155,18 @@ absl::StatusOr<std::map<RecordId, ChangeByOthers>> RecoveryNotes::Undecided() {
     if (!more) return all;
     all[RecordId(get.Integer(0))] = static_cast<ChangeByOthers>(get.Integer(1));
   }
+}
+
+absl::Status RecoveryNotes::NoteLastLostBatch(uint64_t entry_index) {
+  return Settings(database_).Set(LastLostBatchSetting(vault_), entry_index);
+}
+
+absl::StatusOr<bool> RecoveryNotes::HasLostBatchToRevoke() {
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> entry,
+                   Settings(database_).Number(LastLostBatchSetting(vault_)));
+  if (!entry) return false;
+  ASSIGN_OR_RETURN(const bool is_revoked, vault_.network().KnowsBatchIn(*entry));
+  return !is_revoked;
 }
 
 absl::StatusOr<std::vector<RowHold>> RecoveryNotes::Holds() {

@@ -65,6 +65,11 @@ class RecoveryNotes {
   // Returns the versions that await a person's decision, and what has happened to each.
   absl::StatusOr<std::map<RecordId, ChangeByOthers>> Undecided();
 
+  // Notes the ledger entry of the last batch that a vault in a file lacks after its restore.
+  absl::Status NoteLastLostBatch(uint64_t entry_index);
+  // Tells whether that batch has yet to be revoked.
+  absl::StatusOr<bool> HasLostBatchToRevoke();
+
   // Returns the lost batches for which table rows are still blocked from publication.
   absl::StatusOr<std::vector<RowHold>> Holds();
 
