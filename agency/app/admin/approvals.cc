@@ -148,12 +148,14 @@ absl::StatusOr<ListRequests::Reply> ListRequests::Run(Context& context) const {
   // Viewed together, the records of all requests take one line of the log.
   std::vector<RecordId> ids;
   for (const auto& request : all) std::ranges::copy(ListedRecords(request.intent), std::back_inserter(ids));
-  RETURN_IF_ERROR(context.View(ids, IfWithheld::kNumberOnly).status());
+  if (after == 0) {
+    ASSIGN_OR_RETURN(reply.lapsed, ListLapsed(context, /*with_records=*/true, ids));
+  } else {
+    RETURN_IF_ERROR(context.View(ids, IfWithheld::kNumberOnly).status());
+  }
   for (const auto& request : all) {
     ASSIGN_OR_RETURN(reply.requests.emplace_back(), ViewRequest(context, request, ShownAs::kListed));
   }
-  if (after != 0) return reply;
-  ASSIGN_OR_RETURN(reply.lapsed, ListLapsed(context, /*with_records=*/true));
   return reply;
 }
 

@@ -2,6 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+#include <iterator>
+
 #include "app/core/context.h"
 #include "app/core/kept_call.h"
 #include "client/files.h"
@@ -10,7 +13,8 @@
 
 namespace symbolon::app {
 
-absl::StatusOr<std::vector<LapsedView>> ListLapsed(Context& context, bool with_records) {
+absl::StatusOr<std::vector<LapsedView>> ListLapsed(Context& context, bool with_records,
+                                                   std::vector<RecordId> listed_with) {
   constexpr size_t kMostNamed = 10;
   office::Vault& vault = context.vault();
   ASSIGN_OR_RETURN(const auto lapsed, office::Approvals(vault, NowMs()).Lapsed());
@@ -29,7 +33,8 @@ absl::StatusOr<std::vector<LapsedView>> ListLapsed(Context& context, bool with_r
     if (!call.returned_by.empty()) all.back().returned_by = call.returned_by;
     if (!call.returned_because.empty()) all.back().reason = call.returned_because;
   }
-  ASSIGN_OR_RETURN(const auto views, context.ViewById(ids, IfWithheld::kNumberOnly));
+  std::ranges::copy(ids, std::back_inserter(listed_with));
+  ASSIGN_OR_RETURN(const auto views, context.ViewById(listed_with, IfWithheld::kNumberOnly));
   for (size_t i = 0; i < ids.size(); ++i) {
     if (!views.contains(ids[i])) continue;
     const RecordView& view = views.at(ids[i]);

@@ -31,6 +31,8 @@ struct LapsedView {
 };
 
 // Lists the caller's own, or all if the caller holds the whole vault, the newest first. The vault must be open.
-absl::StatusOr<std::vector<LapsedView>> ListLapsed(Context& context, bool with_records);
+// One line of the office log names their records together with those of `listed_with`.
+absl::StatusOr<std::vector<LapsedView>> ListLapsed(Context& context, bool with_records,
+                                                   std::vector<RecordId> listed_with = {});
 
 }  // namespace symbolon::app
