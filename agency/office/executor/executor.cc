@@ -131,8 +131,7 @@ absl::Status Executor::ApplyInSteps(const Intent& intent, const Steps& steps) {
 absl::StatusOr<Applied> Executor::Apply(IntendedPlan intended, const Steps& first) {
   RETURN_IF_ERROR(Approvals(vault_, NowMs()).Permit(intended.intent));
   if (first) RETURN_IF_ERROR(first(StepOf(intended.intent)));
-  ASSIGN_OR_RETURN(const Applied applied,
-                   ApplyPlan(intended.intent, std::move(intended.plan), /*completes=*/true));
+  ASSIGN_OR_RETURN(Applied applied, ApplyPlan(intended.intent, std::move(intended.plan), /*completes=*/true));
   SignDueLists();
   return applied;
 }

@@ -81,6 +81,12 @@ void Live(World& world, const Coverage::Pair& aim) {
     world.Check();
     AuditRecords(world);
   }
+  // Drawn steps seldom withdraw a notice from a vault on PostgreSQL, but a sweep must meet every operation.
+  if (world.before_call) {
+    for (const char* const operation : {"notices release", "notices withdraw"})
+      StepFor(operation)->take(world);
+    world.Check();
+  }
   world.last_operation = "the end";
   DeliverAllNotices(world);
   world.CheckAll();
