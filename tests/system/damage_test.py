@@ -157,6 +157,10 @@ class Damage(ThreeNodes):
 class Lost(ThreeNodes):
     """What no node comes back from as a member: it says so, and ends."""
 
+    def expect_refusal(self):
+        self.assertEqual(self.victim.process.wait(WAIT), 1)
+        self.victim.remove()  # A later kill would report this end as a crash.
+
     def test_a_copy_is_refused_and_the_folder_itself_is_not(self):
         original = self.folder / 'original'
 
@@ -164,7 +168,7 @@ class Lost(ThreeNodes):
             shutil.move(node.data, original)
             shutil.copytree(original, node.data)
         log = self.harm_and_start(harm, gracefully=True)
-        self.assertEqual(self.victim.process.wait(WAIT), 1)
+        self.expect_refusal()
         self.assertIn('Never start a copy or a backup', log())
         shutil.rmtree(self.victim.data)
         shutil.move(original, self.victim.data)
@@ -174,7 +178,7 @@ class Lost(ThreeNodes):
     def test_a_lost_store_or_mark_is_refused(self):
         kept = self.folder / 'kept'
         log = self.harm_and_start(lambda node: shutil.move(node.data, kept), gracefully=True)
-        self.assertEqual(self.victim.process.wait(WAIT), 1)
+        self.expect_refusal()
         self.assertIn('only a node that has never run may begin with nothing', log())
         self.assertFalse(self.victim.data.exists())
 
@@ -182,7 +186,7 @@ class Lost(ThreeNodes):
             shutil.move(kept, node.data)
             overwrite(node.data / 'MARK', 0, 1)
         log = self.harm_and_start(harm, gracefully=False)
-        self.assertEqual(self.victim.process.wait(WAIT), 1)
+        self.expect_refusal()
         self.assertIn('replace the node under a new identity', log())
 
 
