@@ -48,6 +48,23 @@ absl::Status ReadType(const TomlTable& file, Mapping& mapping) {
   return absl::OkStatus();
 }
 
+absl::Status ReadNameOfSource(const TomlTable& file, Mapping& mapping) {
+  ASSIGN_OR_RETURN(mapping.source, file.StringOr("source", ""));
+  if (mapping.source.size() > 200 || std::ranges::any_of(mapping.source, [](uint8_t c) { return c < ' '; }))
+    return file.Error("source", "must be one line of at most 200 bytes");
+  if (mapping.HasLimit() && absl::StripAsciiWhitespace(mapping.source).empty())
+    return file.Error("source", "must name the register or list in version 4, as in source = \"Police\"");
+  return absl::OkStatus();
+}
+
+absl::Status ReadChangeLimit(const TomlTable& file, Mapping& mapping) {
+  if (!file.Has("change_limit")) return absl::OkStatus();
+  if (!mapping.HasLimit()) return file.Error("change_limit", "needs version = 4");
+  ASSIGN_OR_RETURN(const int64_t limit, file.Integer("change_limit", 0, 1'000'000'000));
+  mapping.change_limit = static_cast<uint64_t>(limit);
+  return absl::OkStatus();
+}
+
 absl::Status ReadCsv(const TomlTable& csv, Mapping& mapping) {
   RETURN_IF_ERROR(csv.OnlyThese({"encoding", "delimiter", "key"}));
   // Mappings of format 0 name it. The vault knows a record by no other.
@@ -458,16 +475,15 @@ const FieldMapping* Mapping::Find(const identity::Slot& slot) const {
 
 absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string& file_name) {
   ASSIGN_OR_RETURN(const TomlTable file, TomlTable::Parse(toml, file_name));
-  RETURN_IF_ERROR(
-      file.OnlyThese({"version", "record_type", "record_version", "keep_years", "ef_sod", "sheet", "csv",
-                      "placeholders", "fields", "status", "columns", "source", "only_statuses"}));
+  RETURN_IF_ERROR(file.OnlyThese({"version", "record_type", "record_version", "keep_years", "ef_sod", "sheet",
+                                  "csv", "placeholders", "fields", "status", "columns", "source",
+                                  "only_statuses", "change_limit"}));
   Mapping mapping;
   RETURN_IF_ERROR(ReadType(file, mapping));
   ASSIGN_OR_RETURN(const int64_t years, file.IntegerOr("keep_years", 1, 200, 0));
   mapping.keep_years = static_cast<uint64_t>(years);
-  ASSIGN_OR_RETURN(mapping.source, file.StringOr("source", ""));
-  if (mapping.source.size() > 200 || std::ranges::any_of(mapping.source, [](uint8_t c) { return c < ' '; }))
-    return file.Error("source", "must be one line of at most 200 bytes");
+  RETURN_IF_ERROR(ReadNameOfSource(file, mapping));
+  RETURN_IF_ERROR(ReadChangeLimit(file, mapping));
   ASSIGN_OR_RETURN(const TomlTable csv,
                    file.Has("csv") ? file.Table("csv") : TomlTable::Parse("", file_name));
   RETURN_IF_ERROR(ReadCsv(csv, mapping));

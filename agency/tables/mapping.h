@@ -21,7 +21,9 @@ namespace symbolon::office {
 inline constexpr size_t kMaxMappingBytes = 1 << 20;
 
 // A released mapping keeps its meaning, so a stricter reading of rows needs a new version.
-inline constexpr int kNewestMappingVersion = 3;
+inline constexpr int kNewestMappingVersion = 4;
+// This is the last version whose source may be guessed, and whose runs have no limit.
+inline constexpr int kLastUnlimitedVersion = 3;
 
 inline bool HoldsDate(const identity::Slot& slot) {
   return slot.type == identity::ValueType::kDate || slot.type == identity::ValueType::kPartialDate ||
@@ -120,7 +122,10 @@ struct Mapping {
   std::string source{};            // names the register or list that its tables come from; may be empty
   bool only_statuses = false;      // its tables change no value, and publish no valid record
   int version = 1;
+  std::optional<uint64_t> change_limit{};  // It replaces the default limit of a run.
 
+  // Whether the mapping is the source that it names, without any guess, and its runs have a limit.
+  bool HasLimit() const { return version > kLastUnlimitedVersion; }
   // Whether a row is refused for a cell that versions 1 and 2 publish with a warning.
   bool RefusesDoubtfulCells() const { return version >= 3; }
   KnownColumn Known(const std::string& column) const;

@@ -271,7 +271,8 @@ Admission AdmitRow(const Applicant& row, std::span<const Refusal> warnings, cons
                                                              : policy.decision.has_value();
   if (row.facts.may_be_expired && !is_decided) return {{RowDecision::kRefuse, kNeedsDecision}};
   if (row.facts.changes_status && !policy.changes_statuses) return {{RowDecision::kRefuse, kStatusChanged}};
-  Admission admission = AdmitValues(row, warnings, policy);
+  Admission admission = policy.is_past_limit ? Admission{{RowDecision::kRefuse, kPastLimit}}
+                                             : AdmitValues(row, warnings, policy);
   if (row.facts.changed_meanwhile && (admission.attests() || admission.version))
     return {{RowDecision::kRefuse, kChangedMeanwhile}};
   const bool is_in_doubt = admission.action == RowDecision::kRefuse && row.facts.damage;

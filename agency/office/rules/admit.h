@@ -35,6 +35,7 @@ struct RowPolicy {
   Entrance entrance = kSingleRecord;
   bool changes_statuses = true;  // If this is false, a row is refused if its status would change its record.
   bool changes_values = true;    // It is false for a list that carries only statuses.
+  bool is_past_limit = false;    // The row may neither replace nor end a record or number.
 };
 
 // The following constants are the reasons for refusing a row.
@@ -53,6 +54,9 @@ inline constexpr char kStatusChanged[] = "status_changed";
 
 // Another program has changed the row's record while the table was being published.
 inline constexpr char kChangedMeanwhile[] = "changed_meanwhile";
+
+// The row's change is one of more than a run may make, and waits for a person (office/publish/run_limit.h).
+inline constexpr char kPastLimit[] = "past_limit";
 
 // This warning says that a row does not bring back what a clerk may have revoked or erased.
 inline constexpr char kEndedByClerk[] = "ended_by_clerk";

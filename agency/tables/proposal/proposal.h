@@ -47,7 +47,7 @@ struct Proposal {
   uint64_t keep_years = 0;     // always a guess: the law of the country decides
   std::string source{};        // the source that it continues, unless the mapping has that name anyway
   bool only_statuses = false;  // as in Mapping
-  int version = kNewestMappingVersion;
+  int version = kLastUnlimitedVersion;
   std::vector<std::string> placeholders;
   std::vector<ProposedField> fields;  // in slot order
   std::string ef_sod;                 // the column with the chip's security object; empty for none
@@ -81,7 +81,7 @@ struct ProposalOptions {
   std::map<std::pair<std::string, std::string>, std::string> chosen_values{};
   uint64_t keep_years = 0;  // 0: a guess
   // Remembered mappings pass their version on, because a job may propose its mapping every night.
-  int version = kNewestMappingVersion;
+  int version = kLastUnlimitedVersion;
   // The mapping file with which the office has published such a table before. It counts more than a guess, and less than what
   // is chosen.
   const Mapping* before = nullptr;
