@@ -7,6 +7,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
+#include "office/answers/confirm_changes.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/approvals/outdated_requests.h"
 #include "office/vault/approvals/request_text.h"
@@ -25,7 +26,9 @@ bool OverridesObjection(const office::ApprovalRequest& request) {
 absl::StatusOr<bool> AnswersClosedCase(office::Vault& vault, office::CaseFinder& cases,
                                        const office::ApprovalRequest& request) {
   const office::Intent& intent = request.intent;
-  if (intent.is_whole || (intent.act != office::Act::kRevoke && !OverridesObjection(request))) return false;
+  if (intent.is_whole || (intent.act != office::Act::kRevoke && !OverridesObjection(request) &&
+                          !office::ConfirmsChanges(intent)))
+    return false;
   ASSIGN_OR_RETURN(const KeptCall call, KeptCall::Load(vault, request.asker, request.number));
   if (call.operation != "records decide") return false;
   const office::OfficeLog::As as(vault.log(), office::Author{request.asker});
@@ -49,6 +52,7 @@ bool PublishesHeldRow(const office::ApprovalRequest& request, const office::Case
 bool WouldSettle(const office::ApprovalRequest& request, const office::Case& one) {
   using office::Act;
   if (one.row) return PublishesHeldRow(request, one);
+  if (one.reason == office::kCasePastLimit) return office::ConfirmsChanges(request.intent, one.id);
   const office::Intent& intent = request.intent;
   if (!intent.records.Has(one.record) &&
       (!office::IsDuplicateCase(one.id) || !intent.records.Has(one.against)))

@@ -174,7 +174,7 @@ absl::Status ReportTwice(Context& context, const std::vector<office::Twice>& twi
 
 absl::Status ReportOutcome(Context& context, const office::PublishSummary& s, TableReport& report) {
   static_cast<office::TableOutcome&>(report) = static_cast<const office::TableOutcome&>(s);
-  report.ok = s.refused == 0 || !s.refused_file.empty();
+  report.ok = (s.refused == 0 || !s.refused_file.empty()) && s.past_limit_case == 0;
   report.is_stopped = s.is_stopped;
   report.has_blocking_rows = s.has_blocking_rows;
   report.kept_count = s.kept.size();

@@ -12,6 +12,7 @@
 #include "client/files.h"
 #include "office/admission/vault_check.h"
 #include "office/answers/answer_case.h"
+#include "office/answers/confirm_changes.h"
 #include "office/executor/begin.h"
 #include "office/rules/admission_words.h"
 #include "office/vault/cases/cases.h"
@@ -28,6 +29,7 @@ enum class CaseKind : uint8_t {
   kHeldRow,
   kOtherValues,
   kTwoSources,
+  kPastLimit,
   kDuplicate,
   kSurvivor,
   kUnsealed,
@@ -49,6 +51,11 @@ constexpr AnswerOfKind kCaseAnswers[] = {
     {CaseKind::kOtherValues, "keep-record", kDismiss, "Keep the record's values."},
     {CaseKind::kTwoSources, "same-source", kAccept, "Treat both tables as one source from now on."},
     {CaseKind::kTwoSources, "different-sources", kDismiss, "Keep treating the tables as different sources."},
+    {CaseKind::kPastLimit, "apply", kAccept,
+     "Confirm these changes. Then publish their table again, which makes them."},
+    {CaseKind::kPastLimit, "discard", kDismiss,
+     "Close this case, because the table was wrong. Then publish the right one, which lifts its "
+     "suspensions."},
     {CaseKind::kDuplicate, "one-person", kAccept, "Keep one record, and revoke the other."},
     {CaseKind::kDuplicate, "two-people", kDismiss, "Keep both records."},
     {CaseKind::kSurvivor, "keep-status", kDismiss, "Leave the record's status as it is."},
@@ -64,6 +71,7 @@ CaseKind KindOfCase(const office::Case& one) {
     return changes_values ? CaseKind::kOtherValues : CaseKind::kHeldRow;
   }
   if (one.reason == office::kCaseOtherSource) return CaseKind::kTwoSources;
+  if (one.reason == office::kCasePastLimit) return CaseKind::kPastLimit;
   if (one.reason == office::kCaseDuplicate) return CaseKind::kDuplicate;
   if (one.reason == office::kCaseDuplicateEnded) return CaseKind::kSurvivor;
   if (one.reason == office::kCaseUnsealed) return CaseKind::kUnsealed;
@@ -98,9 +106,30 @@ absl::StatusOr<std::string> AcceptOrDismiss(Context& context, uint64_t id, const
                                                 word, id, fmt::join(choices, " or ")));
 }
 
-absl::StatusOr<ShownCase> DescribeCase(office::Vault& vault, const office::Case& one,
+absl::Status DescribeChanges(Context& context, const office::Case& question, ShownCase& shown) {
+  ASSIGN_OR_RETURN(const office::ChangesOfCase changes, office::ChangesOf(context.vault(), question));
+  shown.changes = changes.waiting;
+  shown.sentence = fmt::to_string(fmt::join(changes.waiting.Sentences(), " "));
+  shown.evidence.clear();
+  std::vector<RecordId> ids;
+  ids.reserve(changes.examples.size());
+  for (const auto& example : changes.examples) ids.push_back(example.record);
+  ASSIGN_OR_RETURN(const auto views, context.ViewById(ids, IfWithheld::kSkip));
+  shown.examples.emplace();
+  for (const auto& [act, id, row] : changes.examples) {
+    if (!views.contains(id)) continue;
+    shown.examples->push_back({std::string(ActName(act)), views.at(id)});
+    if (row)
+      shown.examples->back().row = {std::string(row->record.type->name), row->AsRegistered(),
+                                    AttributesOf(row->record)};
+  }
+  return absl::OkStatus();
+}
+
+absl::StatusOr<ShownCase> DescribeCase(Context& context, const office::Case& one,
                                        const std::map<RecordId, RecordView>& views,
                                        const std::vector<office::ApprovalRequest>& waiting) {
+  office::Vault& vault = context.vault();
   ShownCase shown{one.id,
                   TimeText(one.time_ms),
                   one.reason,
@@ -112,6 +141,7 @@ absl::StatusOr<ShownCase> DescribeCase(office::Vault& vault, const office::Case&
   shown.requests = RequestsThatSettle(one, waiting, vault.log().actor());
   if (views.contains(one.record)) shown.record.emplace(views.at(one.record));
   if (views.contains(one.against) && one.against != one.record) shown.against.emplace(views.at(one.against));
+  if (one.reason == office::kCasePastLimit) RETURN_IF_ERROR(DescribeChanges(context, one, shown));
   if (!one.row) return shown;
   shown.explanation = office::ObjectionsInWords(one.objections);
   ASSIGN_OR_RETURN(const identity::Record row,
@@ -158,7 +188,7 @@ absl::StatusOr<ListCases::Reply> ListCases::Run(Context& context) const {
   ASSIGN_OR_RETURN(const auto views, context.ViewById(ids, IfWithheld::kSkip));
   ASSIGN_OR_RETURN(const auto waiting, WaitingRequests(context.vault()));
   for (const office::Case& one : all) {
-    ASSIGN_OR_RETURN(reply.cases.emplace_back(), DescribeCase(context.vault(), one, views, waiting));
+    ASSIGN_OR_RETURN(reply.cases.emplace_back(), DescribeCase(context, one, views, waiting));
   }
   return reply;
 }
@@ -170,7 +200,7 @@ absl::StatusOr<ShownCase> ShowCase::Run(Context& context) const {
   std::erase(ids, office::kNoRecord);
   ASSIGN_OR_RETURN(const auto views, context.ViewById(ids, IfWithheld::kSkip, ShownAs::kOpened));
   ASSIGN_OR_RETURN(const auto waiting, WaitingRequests(context.vault()));
-  return DescribeCase(context.vault(), one, views, waiting);
+  return DescribeCase(context, one, views, waiting);
 }
 
 absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {

@@ -8,6 +8,7 @@
 
 #include "app/core/operation.h"
 #include "app/core/record_view.h"
+#include "office/model/run_memory.h"
 
 namespace symbolon::app {
 
@@ -28,6 +29,13 @@ struct ShownCase {
     Attributes attributes;  // the values that accepting the case would publish
     SYMBOLON_FIELDS(record_type, number, attributes);
   };
+  // One of the changes that a case `past_limit` asks about. `act` is correct, revoke or reinstate.
+  struct Example {
+    std::string act;
+    RecordView record;
+    std::optional<Row> row{};  // the values after a correction
+    SYMBOLON_FIELDS(act, record, row);
+  };
   uint64_t id = 0;
   // `reason` is a code, which `sentence` explains. `evidence` names the attestations, grounds, attributes or sources
   // involved, but no values. `origin` is a text such as "births.csv, line 7".
@@ -39,8 +47,11 @@ struct ShownCase {
   std::optional<RecordView> record{}, against{};
   std::string explanation{};            // It has a sentence for each objection to `row`.
   std::vector<OpenRequest> requests{};  // the waiting requests that would settle the case
+  // Only a case `past_limit` has these.
+  Omittable<office::WaitingChanges> changes{};
+  Omittable<std::vector<Example>> examples{};
   SYMBOLON_FIELDS(id, time, reason, sentence, evidence, origin, can_accept, answers, row, record, against,
-                  requests);
+                  requests, changes, examples);
 };
 
 // Lists up to 50 open cases, the oldest first, and then the possible duplicates, the newest first.

@@ -46,6 +46,10 @@ uint64_t HeldRows(const app::TableReport& s) {
   return held;
 }
 
+bool IsPastLimit(const office::ReasonSum& sum) {
+  return sum.reason == office::kPastLimit;
+}
+
 bool CanSkipBadRows(const app::TableReport& s) {
   return s.has_blocking_rows && s.rows > 0 && !s.is_stopped;
 }
@@ -260,10 +264,18 @@ absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {
   ASSIGN_OR_RETURN(auto s, session.Call(app::PublishTable{o.publish}));
   console.Object(app::ReplyJson(s));
   ForgetWhatWasShown(shown, s);
-  if (!s.ok) return PrintBadTable(console, o.publish.file, s);
+  if (s.refused > 0 && s.refused_file.empty()) return PrintBadTable(console, o.publish.file, s);
+  std::vector<office::ReasonSum> question;
+  std::ranges::copy_if(s.sums, std::back_inserter(question), IsPastLimit);
+  std::erase_if(s.sums, IsPastLimit);
   PrintResult(console, s, /*explains_bad_rows=*/shown.refused != s.refused);
   if (!o.publish.out.empty()) console.Line("  credentials in " + o.publish.out);
-  return kOk;
+  if (!question.empty()) {
+    console.Bad(fmt::format("{}: some changes were not made, and wait in case {}", o.publish.file,
+                            s.past_limit_case));
+    PrintSums(console, question);
+  }
+  return s.exit_code();
 }
 
 }  // namespace

@@ -84,11 +84,11 @@ absl::StatusOr<ExitCode> RunWaiting(const Console& console, const WaitingOptions
   return CallAndPrint(console, o.office, request, PrintTasks);
 }
 
-void PrintHeldRow(const Console& console, const app::ShownCase& one) {
-  console.Line(fmt::format("  held row: {} {}", one.row->record_type, one.row->number));
-  app::Attributes before, after = ShownAttributes(one.row->record_type, one.row->number, one.row->attributes);
-  if (const auto& record = one.record)
-    before = ShownAttributes(record->record_type, record->number_as_registered, record->attributes);
+// Prints the values in which the row differs from the record.
+void PrintValuesOfRow(const Console& console, const app::ShownCase::Row& row,
+                      const std::optional<app::RecordView>& record) {
+  app::Attributes before, after = ShownAttributes(row.record_type, row.number, row.attributes);
+  if (record) before = ShownAttributes(record->record_type, record->number_as_registered, record->attributes);
   for (const auto& [name, value] : before) after.emplace(name, "(none)");
   for (const auto& [name, value] : after) {
     if (before[name] != value)
@@ -125,7 +125,14 @@ void PrintCases(const Console& console, const app::ListCases::Reply& reply) {
     if (one.against)
       console.Line((one.row ? "  contradicted by: " : "  other record: ") +
                    TitleWithAttestation(*one.against));
-    if (one.row) PrintHeldRow(console, one);
+    if (one.row) {
+      console.Line(fmt::format("  held row: {} {}", one.row->record_type, one.row->number));
+      PrintValuesOfRow(console, *one.row, one.record);
+    }
+    for (const auto& [act, record, row] : one.examples.value_or(std::vector<app::ShownCase::Example>())) {
+      console.Line(fmt::format("  for example, {}: {}", act, TitleWithAttestation(record)));
+      if (row) PrintValuesOfRow(console, *row, record);
+    }
     for (const app::OpenRequest& request : one.requests) console.Line("  " + OpenRequestText(request));
     PrintAnswersTo(console, one);
   }
@@ -156,7 +163,8 @@ void AddCases(CLI::App& records, Context& context) {
       ->add_option(
           "ANSWER", decide.request.answer,
           "A word that `records cases` offers for this case. Or accept, which publishes the held row or says "
-          "that two sources or records are the same, or dismiss, which changes no record")
+          "that two sources or records are the same or that a table's changes are right, or dismiss, which "
+          "changes no record")
       ->required()
       ->check(CLI::IsMember(app::AllAnswerWords()));
   decide.command->add_option_function<uint64_t>(

@@ -7,6 +7,7 @@
 #include "base/status_macros.h"
 #include "office/admission/admitter.h"
 #include "office/admission/known.h"
+#include "office/answers/confirm_changes.h"
 #include "office/executor/executor.h"
 #include "office/publish/table_intent.h"
 #include "office/vault/cases/cases.h"
@@ -167,6 +168,10 @@ absl::StatusOr<std::optional<AttestationNumber>> AnswerCase(Registrar& registrar
   ASSIGN_OR_RETURN(Author author, AuthorOfAnswer(vault, one));
   const OfficeLog::As as(vault.log(), std::move(author));
   std::optional<AttestationNumber> attested;
+  if (one.reason == kCasePastLimit) {
+    RETURN_IF_ERROR(AnswerQuestionOfRun(vault, registrar.Now(), one, answer));
+    return attested;
+  }
   if (one.row && answer == Case::kAccepted) {
     ASSIGN_OR_RETURN(attested, PublishCase(registrar, vault, one));
   }

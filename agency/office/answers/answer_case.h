@@ -8,14 +8,15 @@ namespace symbolon::office {
 
 // Tells whether accepting the case would have an effect. Other cases only ask the clerk to look at a record.
 inline bool CanAccept(const Case& one) {
-  return one.row || one.reason == kCaseOtherSource || one.reason == kCaseDuplicate;
+  return one.row || one.reason == kCaseOtherSource || one.reason == kCaseDuplicate ||
+         one.reason == kCasePastLimit;
 }
 
 // Returns the values that accepting the case of a held row would publish.
 absl::StatusOr<identity::Record> ValuesIfAccepted(Vault& vault, const Case& one);
 
 // Accepting a case publishes the row that was held back, which may need a second clerk's approval, or declares two data
-// sources to be the same. Dismissing a conflict leaves the record unchanged until the source's row changes again.
+// sources to be the same, or confirms the changes past a source's limit. Dismissing a conflict leaves the record unchanged until the source's row changes again.
 // Returns the new attestation, if any. Fails with `case_changed` if there is now a reason against publishing the row
 // that the case did not show. Call BeginPublishing first.
 absl::StatusOr<std::optional<AttestationNumber>> AnswerCase(Registrar& registrar, Vault& vault, uint64_t id,

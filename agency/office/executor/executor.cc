@@ -14,6 +14,7 @@
 #include "office/executor/round.h"
 #include "office/vault/approvals/approval_use.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/cases/run_memories.h"
 #include "office/vault/database/read_scope.h"
 #include "office/vault/log/office_log.h"
 #include "office/vault/maintenance/merged_copies.h"
@@ -75,6 +76,7 @@ absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const RenumberPlan& 
 
 absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const HandOverPlan& plan) {
   RETURN_IF_ERROR(Refiler(vault, writer).HandOver(plan));
+  if (plan.is_whole) RETURN_IF_ERROR(TakeOverRunMemories(vault, vault, plan.from, plan.to));
   return RowSources(vault).TakeOver(vault, plan.from, plan.to);
 }
 

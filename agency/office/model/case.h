@@ -21,13 +21,14 @@ namespace symbolon::office {
 // - duplicate: Two records seem to be about the same person.
 // - duplicate_ended: The record was kept in place of a duplicate, whose status a table has changed.
 // - visa_may_have_ended: A revoked or suspended row may be about this visa, or about another with its number.
+// - past_limit: A source's run has withheld more changes than its limit allows (office/model/run_memory.h).
 // The case of a held row instead has the name of its first objection (office/model/objection.h).
 inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[] = "birth_was_fraud",
                       kCaseEndedElsewhere[] = "ended_in_other_register",
                       kCaseSealedButFound[] = "sealed_but_found", kCaseUnsealed[] = "unsealed",
                       kCaseHolderDied[] = "holder_died", kCaseRevived[] = "revived",
                       kCaseDuplicate[] = "duplicate", kCaseDuplicateEnded[] = "duplicate_ended",
-                      kCaseVisaMayHaveEnded[] = "visa_may_have_ended";
+                      kCaseVisaMayHaveEnded[] = "visa_may_have_ended", kCasePastLimit[] = "past_limit";
 
 // The evidence of a case `duplicate_ended` whose suspended survivor may be reinstated.
 inline constexpr char kDuplicateIsValid[] = "valid";
@@ -39,7 +40,8 @@ inline constexpr uint64_t kHeldRowLastsMs = uint64_t{30} * 86'400'000;
 inline constexpr size_t kMostCasesOfTable = 1000;
 
 struct Case {
-  enum State : uint8_t { kOpen, kDismissed, kAccepted };  // Vaults store these numbers.
+  // Vaults store these numbers. An example is no question, but one of the changes that a case `past_limit` shows.
+  enum State : uint8_t { kOpen, kDismissed, kAccepted, kExample };
 
   std::string reason{};
   RecordId record{};       // This is kNoRecord for a new row.

@@ -1,6 +1,7 @@
 #include "office/publish/check_file.h"
 
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "office/publish/column_questions.h"
 #include "office/publish/ended_rows.h"
 #include "office/publish/judge_row.h"
@@ -26,6 +27,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   std::optional<Admitter> admitter;
   std::optional<RowComparer> comparer;
   std::optional<VisaRows> visas;
+  std::optional<RunLimit> limit;
   std::optional<RowStatuses> statuses;
   RevokedRows revoked_rows(vault, options);
   RETURN_IF_ERROR(revoked_rows.Begin(mapping));
@@ -41,7 +43,8 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
     admitter.emplace(*vault, Admitter::kTable);
     comparer.emplace(*vault);
     visas.emplace(*vault, options, mapping);
-    statuses.emplace(*vault, *source, *listed);
+    ASSIGN_OR_RETURN(RunLimit of_source, RunLimit::Read(*vault, mapping, NowMs()));
+    statuses.emplace(*vault, *source, *listed, limit.emplace(std::move(of_source)));
     numbering.emplace(*vault, options, mapping);
     run.emplace(*vault, options);
     hooks.prepare = [&](SurveyedRow& row) { PrepareComparison(*comparer, row); };
@@ -78,6 +81,10 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   if (run) RETURN_IF_ERROR(run->EndSurvey(mapping, survey));
   RETURN_IF_ERROR(ApplyEarlierAnswer(vault, mapping, survey));
   RETURN_IF_ERROR(ReportSurvey(vault, survey, mapping, lookups, summary));
+  if (limit) {
+    RETURN_IF_ERROR(limit->EndSurvey(survey, run->checksum(), survey.unreadable).status());
+    limit->Forecast(summary);
+  }
   if (statuses) statuses->WarnOfOtherCauses(summary);
   revoked_rows.Report(summary);
   return summary;

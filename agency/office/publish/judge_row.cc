@@ -98,7 +98,7 @@ RowPolicy PolicyOf(const PublishOptions& options, const ImportedRow& row) {
 absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter* admitter,
                                    const EndedRows& ended, const PublishOptions& options, SurveyedRow& row,
                                    const Comparison& found, PublishSummary& summary) {
-  const RowPolicy policy = PolicyOf(options, row);
+  RowPolicy policy = PolicyOf(options, row);
   row.is_correction = policy.correct;
   if (row.has_only_status && row.status == RowStatus::kValid &&
       (found.known == Known::kNew || found.known == Known::kUndecided))
@@ -129,6 +129,9 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
   }
   facts.damage = NewDamage(row, found);
   Admission decision = Admit(*row.record, row.warnings, found, std::move(facts), policy);
+  policy.is_past_limit = vault != nullptr && !statuses->limit().AllowsDecision(row, found, decision);
+  if (policy.is_past_limit)
+    decision = Admit(*row.record, row.warnings, found, std::move(decision.facts), policy);
   if (row.IsLeftOut()) row.warnings.clear();
   row.doubts = decision.warnings;
   row.objections = decision.objections.empty() ? "" : ExplainWaiting(decision);

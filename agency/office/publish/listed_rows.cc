@@ -12,13 +12,10 @@
 #include "office/vault/sources/publications.h"
 
 namespace symbolon::office {
-namespace {
 
 uint64_t MarkOfNumber(const ImportedRow& row) {
   return MarkOfValue(Sha256(WithoutSpelling(row.key) + "\n" + identity::SeriesOf(*row.record)));
 }
-
-}  // namespace
 
 void ListedRows::Versions::Add(RecordId id) {
   if (bits_.size() <= id.value()) bits_.resize(id.value() + 1);

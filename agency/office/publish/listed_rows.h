@@ -12,6 +12,9 @@
 
 namespace symbolon::office {
 
+// Hashes the row's number in any spelling, with its series.
+uint64_t MarkOfNumber(const ImportedRow& row);
+
 // Not thread-safe.
 class ListedRows {
  public:

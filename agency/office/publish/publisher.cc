@@ -62,16 +62,17 @@ class Publisher {
  public:
   Publisher(Registrar& registrar, Vault& vault, const PublishOptions& options,
             const PublishCallbacks& callbacks, const Mapping& mapping, TableSource& source,
-            ListedRows& listed)
+            ListedRows& listed, RunLimit& limit)
       : registrar_(registrar),
         vault_(vault),
         options_(options),
         callbacks_(callbacks),
         source_(source),
         listed_(listed),
+        limit_(limit),
         comparer_(vault),
         visas_(vault, options, mapping),
-        statuses_(vault, source, listed),
+        statuses_(vault, source, listed, limit),
         revoked_rows_(&vault, options),
         run_(vault, options),
         concurrent_(registrar, vault,
@@ -81,16 +82,21 @@ class Publisher {
   PublishSummary& summary() { return summary_; }
   const std::vector<uint64_t>& waiting() const { return waiting_; }
 
-  absl::Status Begin() {
-    ASSIGN_OR_RETURN(Begun begun, BeginPublishing(registrar_, vault_, callbacks_.revoke_lost));
+  uint64_t checksum() const { return run_.checksum(); }
+
+  // `begun` has the work of earlier readings of the same table.
+  absl::Status Begin(std::optional<Begun>& begun) {
+    if (!begun) {
+      ASSIGN_OR_RETURN(begun, BeginPublishing(registrar_, vault_, callbacks_.revoke_lost));
+    }
     ASSIGN_OR_RETURN(const ApprovalRules rules, Approvals(vault_, NowMs()).Rules());
     ASSIGN_OR_RETURN(const std::vector<uint64_t> guarded, vault_.log().author().lapse_guard
                                                               ? StoredRequestNumbers(vault_)
                                                               : std::vector<uint64_t>());
     if (!rules.empty() || !guarded.empty()) intent_.emplace();
     ASSIGN_OR_RETURN(first_unsurveyed_, vault_.records().NextId());
-    summary_.expired = begun.expired;
-    finished_ = std::move(begun.batches);
+    summary_.expired = begun->expired;
+    finished_ = begun->batches;
     summary_.batches = finished_;
     for (const PublishedBatch& batch : finished_) summary_.attested += batch.count;
     return absl::OkStatus();
@@ -132,7 +138,8 @@ class Publisher {
                            (found.known == Known::kNew || found.known == Known::kUndecided ||
                             (found.known == Known::kEnded && options_.again));
       if (reason.empty() && (!row.IsLeftOut() || may_end)) RETURN_IF_ERROR(PlanRow(row.place, found));
-      if (reason.empty()) RETURN_IF_ERROR(revoked_rows_.Note(row, found));
+      if (reason.empty() && !(found.newest && limit_.Withholds(Act::kRevoke)))
+        RETURN_IF_ERROR(revoked_rows_.Note(row, found));
       return reason;
     };
     ASSIGN_OR_RETURN(Survey survey, SurveyFile(options_.file, mapping, check, hooks));
@@ -209,6 +216,7 @@ class Publisher {
     RETURN_IF_ERROR(notes_.Store(run_.name(), summary_.publication));
     RETURN_IF_ERROR(
         listed_.Store([&](RecordId id) { return !is_reduced || statuses_.Ends(id); }, /*is_refused=*/false));
+    RETURN_IF_ERROR(limit_.Finish(run_.name(), summary_));
     RETURN_IF_ERROR(ReportUnapplied());
     if (summary_.still_suspended > 0) {  // The new values may link further documents to a fraudulent birth.
       ASSIGN_OR_RETURN(std::vector<RecordId> forged, SuspendedBy(vault_, {Cause::kFraud}));
@@ -234,11 +242,14 @@ class Publisher {
     if (is_confirmed) {
       Intent intent = intent_ ? TableIntent().Finish(survey.digest, 0, 0) : Intent();
       if (intent_) statuses_.AddTo(intent);
+      limit_.ReduceCounts(intent);
       applied = CarryOut(intent, [](const ApplyStep&) { return absl::OkStatus(); });
       if (only_differs || ReasonOf(applied) != "approval_needed") RETURN_IF_ERROR(applied);
     }
     if (only_differs && (is_confirmed || survey.waits_for_clerk))
       RETURN_IF_ERROR(notes_.Store(run_.name(), summary_.publication));
+    if (!statuses_.HasChanges() || (is_confirmed && applied.ok()))
+      RETURN_IF_ERROR(limit_.Finish(run_.name(), summary_));
     if (!is_confirmed || !applied.ok()) statuses_.DropAll(summary_);
     RETURN_IF_ERROR(listed_.Store([&](RecordId id) { return statuses_.Ends(id); }, /*is_refused=*/true));
     return ReportUnapplied(std::string(applied.message()));
@@ -248,6 +259,7 @@ class Publisher {
   // Revokes and suspends before `publish` attests the rows, and reinstates afterwards.
   absl::Status CarryOut(const Intent& intent, const std::function<absl::Status(const ApplyStep&)>& publish) {
     const auto steps = [&](const ApplyStep& step) -> absl::Status {
+      RETURN_IF_ERROR(limit_.Begin(run_.name()));
       RETURN_IF_ERROR(source_.Note());
       RETURN_IF_ERROR(listed_.StoreUnconfirmed());
       for (const Act act : {Act::kRevoke, Act::kSuspend})
@@ -309,6 +321,7 @@ class Publisher {
     statuses.AddTo(intent);
     for (const auto& [act, count] : new_not_valid_) intent.counts[act] += count;
     revoked_rows_.AddTo(intent);
+    limit_.ReduceCounts(intent);
     if (decided_.empty()) return intent;
     intent.counts[ActOf(*options_.decision)] += decided_.size();
     intent.shown.push_back(DecisionText());
@@ -514,6 +527,7 @@ class Publisher {
   const PublishCallbacks& callbacks_;
   TableSource& source_;
   ListedRows& listed_;
+  RunLimit& limit_;
   Admitter admitter_{vault_, Admitter::kTable};
   EndedRows ended_rows_;
   RowComparer comparer_;
@@ -547,35 +561,33 @@ class Publisher {
   PublishSummary summary_;
 };
 
-}  // namespace
-
-absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const PublishOptions& options,
-                                       const PublishCallbacks& callbacks) {
-  if (std::error_code ignored; std::filesystem::is_other(options.file, ignored)) {
-    return absl::InvalidArgumentError(
-        options.file + " is a pipe or a device, but the table is read twice: save it as a file");
-  }
-  ASSIGN_OR_RETURN(const Mapping mapping, LoadMappingWithAnswers(options, &vault));
-  if (!options.guesses_confirmed) RETURN_IF_ERROR(mapping.CheckAnswered(options.mapping_file));
-  if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
+// Returns nothing, and has written nothing, if a further kind of change is past the limit.
+absl::StatusOr<std::optional<PublishSummary>> PublishWithinLimit(Registrar& registrar, Vault& vault,
+                                                                 const PublishOptions& options,
+                                                                 const PublishCallbacks& callbacks,
+                                                                 const Mapping& mapping, RunLimit& limit,
+                                                                 std::optional<Begun>& begun) {
   ASSIGN_OR_RETURN(TableSource source, TableSource::Find(vault, options, mapping));
   ASSIGN_OR_RETURN(ListedRows listed, ListedRows::Read(vault, mapping, source.source(), source.headings()));
   const OfficeLog::As from_source(vault.log(), AuthorFrom(vault, listed.source()));
-  Publisher publisher(registrar, vault, options, callbacks, mapping, source, listed);
-  RETURN_IF_ERROR(publisher.Begin());
+  Publisher publisher(registrar, vault, options, callbacks, mapping, source, listed, limit);
+  RETURN_IF_ERROR(publisher.Begin(begun));
   ASSIGN_OR_RETURN(Survey survey, publisher.SurveyRows(mapping));
   RETURN_IF_ERROR(ApplyEarlierAnswer(&vault, mapping, survey));
+  const uint64_t waiting = survey.held + survey.unanswered.size();
+  const bool is_refused = survey.unreadable ? survey.bad > 0 : !options.skip_bad && survey.bad > waiting;
+  ASSIGN_OR_RETURN(const bool is_past_limit, limit.EndSurvey(survey, publisher.checksum(), is_refused));
+  if (is_past_limit) return std::nullopt;
   RETURN_IF_ERROR(OpenColumnQuestions(vault, options, mapping, survey));
   PublishSummary& summary = publisher.summary();
   RETURN_IF_ERROR(ReportSurvey(&vault, survey, mapping,
                                LookupRulesOf(registrar.trust(), registrar.profile().agency), summary));
-  const uint64_t waiting = survey.held + survey.unanswered.size();
-  if (survey.bad > (options.skip_bad || survey.unreadable ? 0 : waiting)) {
-    if (!options.skip_bad || survey.unreadable) {
-      const bool only_differs = !survey.unreadable && survey.bad == waiting + survey.differing;
-      RETURN_IF_ERROR(publisher.PublishOnlyEndings(survey, only_differs));
-      return std::move(summary);
-    }
+  if (is_refused) {
+    const bool only_differs = !survey.unreadable && survey.bad == waiting + survey.differing;
+    RETURN_IF_ERROR(publisher.PublishOnlyEndings(survey, only_differs));
+    return std::move(summary);
+  }
+  if (survey.bad > 0 && options.skip_bad) {
     summary.refused_file = BadRowsFile(options);
     RETURN_IF_ERROR(WriteBadRows(options.file, mapping, survey, summary.refused_file));
   }
@@ -587,6 +599,25 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   RETURN_IF_ERROR(CloseColumnQuestions(vault, mapping, survey));
   RETURN_IF_ERROR(ReviewRetentionWarning(vault, mapping, summary));
   return std::move(summary);
+}
+
+}  // namespace
+
+absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const PublishOptions& options,
+                                       const PublishCallbacks& callbacks) {
+  if (std::error_code ignored; std::filesystem::is_other(options.file, ignored)) {
+    return absl::InvalidArgumentError(
+        options.file + " is a pipe or a device, but the table is read twice: save it as a file");
+  }
+  ASSIGN_OR_RETURN(const Mapping mapping, LoadMappingWithAnswers(options, &vault));
+  if (!options.guesses_confirmed) RETURN_IF_ERROR(mapping.CheckAnswered(options.mapping_file));
+  if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
+  ASSIGN_OR_RETURN(RunLimit limit, RunLimit::Read(vault, mapping, registrar.Now()));
+  for (std::optional<Begun> begun;;) {
+    ASSIGN_OR_RETURN(std::optional<PublishSummary> summary,
+                     PublishWithinLimit(registrar, vault, options, callbacks, mapping, limit, begun));
+    if (summary) return *std::move(summary);
+  }
 }
 
 }  // namespace symbolon::office

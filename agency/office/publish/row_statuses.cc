@@ -34,6 +34,11 @@ bool NamesItsHolder(const ImportedRow& row, const Comparison& found) {
   return found.before && !found.is_other_twin && NamesHolder(stated, found.before->record);
 }
 
+// A row that is somebody else's, or that waits without a record, says nothing about the status under its number.
+bool IsAboutItsRecord(const Comparison& found, const Admission& admission) {
+  return admission.action != RowDecision::kRefuse || found.known == Known::kChanged;
+}
+
 }  // namespace
 
 // A record whose addition was undone counts as new, but may still be suspended by another table.
@@ -85,7 +90,7 @@ absl::StatusOr<std::optional<RowStatuses::Demand>> RowStatuses::DemandOfCause(co
                                                                               RecordId id, bool stays_red) {
   ASSIGN_OR_RETURN(const Causes own, OwnCauses(row, id));
   if (row.status != RowStatus::kValid && !own.empty()) not_valid_.insert(id);
-  if (row.status == RowStatus::kRevoked) return Demand{Act::kRevoke};
+  if (row.status == RowStatus::kRevoked) return Demand{.act = Act::kRevoke, .own = own};
   const bool lifts = row.status == RowStatus::kValid && !own.empty();
   if (!lifts && (row.status != RowStatus::kSuspended || !AddsTo(vault_.log().author().TableCause(), own)))
     return std::nullopt;
@@ -155,7 +160,10 @@ absl::StatusOr<bool> RowStatuses::WarnOfExpired(const ImportedRow& row, const Co
 absl::StatusOr<bool> RowStatuses::IsOverruled(const std::optional<Demand>& demand, const ImportedRow& row,
                                               const TableRow& cells, RecordId id) {
   if (!demand || demand->act == Act::kReinstate || demand->kind == Demand::kOnlyNoted) return false;
+  // The row has only suspended the record so far, and no clerk has taken that back.
+  if (!demand->own.empty() && limit_.HasWithheldRevoking(row)) return false;
   ASSIGN_OR_RETURN(const bool is_repeated, listed_.IsRepeated(row, cells, id));
+  if (is_repeated) limit_.NoteStatus(row);
   if (is_repeated) unapplied_.AddRepeated(id, demand->act, row.line, listed_.MarkOfRow(row, cells));
   return is_repeated;
 }
@@ -167,6 +175,8 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
     returning_.insert(id);
   listed_.NoteValues(row, found, admission.attests());
   if (!admission.applies_status) return;
+  if (row.status && row.status != RowStatus::kLeaveOut && (demand || IsAboutItsRecord(found, admission)))
+    limit_.NoteStatus(row);
   if (row.status == RowStatus::kSuspended || row.status == RowStatus::kRevoked) {
     const bool holds = found.known == Known::kUnchanged || found.known == Known::kChanged ||
                        (found.known == Known::kEnded && !found.is_erased);
@@ -200,6 +210,7 @@ absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const Table
     ASSIGN_OR_RETURN(const bool is_overruled, IsOverruled(demand, row, cells, id));
     if (is_overruled) return true;
     if (is_reached) listed_.NoteEnding(row, cells, demand ? std::optional(id) : std::nullopt);
+    if (is_reached) limit_.NoteStatus(row);
     if (!demand || demand->kind == Demand::kOnlyNoted) continue;
     if (is_reached) {
       in_doubt_.emplace(id, demand->act);
@@ -213,6 +224,11 @@ absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const Table
 
 void RowStatuses::Queue(Demand demand, const ImportedRow& row, RecordId id, bool is_certain,
                         PublishSummary& summary) {
+  if (demand.act == Act::kReinstate && !limit_.AllowsLifting(row, id)) return;
+  if (demand.act == Act::kRevoke && !limit_.AllowsRevoking(row, id, !demand.own.empty())) {
+    if (!AddsTo(vault_.log().author().TableCause(), demand.own)) return;
+    demand.act = Act::kSuspend;
+  }
   const Act act = demand.act;
   if (act != Act::kReinstate) {
     const auto [ending, is_first] = endings_.try_emplace({id, act}, false);

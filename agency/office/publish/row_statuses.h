@@ -13,6 +13,7 @@
 #include "office/publish/concurrent_changes.h"
 #include "office/publish/listed_rows.h"
 #include "office/publish/publish_options.h"
+#include "office/publish/run_limit.h"
 #include "office/publish/table_source.h"
 #include "office/publish/unapplied_statuses.h"
 
@@ -30,6 +31,7 @@ class RowStatuses {
     Act act = Act::kSuspend;
     Kind kind = kChangesStatus;
     Causes remaining{};  // With kBesideOtherCause, these are the other causes.
+    Causes own{};        // For a revocation, these are the source's own causes.
 
     // A job that may not change statuses must refuse the row.
     bool NeedsPerson() const {
@@ -37,8 +39,10 @@ class RowStatuses {
     }
   };
 
-  RowStatuses(Vault& vault, TableSource& source, ListedRows& listed)
-      : vault_(vault), source_(source), listed_(listed) {}
+  RowStatuses(Vault& vault, TableSource& source, ListedRows& listed, RunLimit& limit)
+      : vault_(vault), source_(source), listed_(listed), limit_(limit) {}
+
+  RunLimit& limit() { return limit_; }
 
   // Returns what the row demands, if anything. `may_return` says that the row asks to publish a revoked record again.
   absl::StatusOr<std::optional<Demand>> DemandOf(const ImportedRow& row, const Comparison& found,
@@ -97,6 +101,7 @@ class RowStatuses {
   // These work like DemandOf, for a record that stays revoked, and for any other.
   std::optional<Demand> DemandWhileRevoked(RowStatus status, const StoredVersion& revoked);
   absl::StatusOr<std::optional<Demand>> DemandOfCause(const ImportedRow& row, RecordId id, bool stays_red);
+  // Past the limit, it queues a suspension in place of a revocation, and no reinstatement.
   void Queue(Demand demand, const ImportedRow& row, RecordId id, bool is_certain, PublishSummary& summary);
   // Drops the queued changes for which `is_dropped` is true.
   void Drop(const std::function<bool(RecordId, Act)>& is_dropped, bool needs_case, PublishSummary& summary);
@@ -106,6 +111,7 @@ class RowStatuses {
   Vault& vault_;
   TableSource& source_;
   ListedRows& listed_;
+  RunLimit& limit_;
   UnappliedStatuses unapplied_;
   // For each queued suspension and revocation, this says whether a row plainly names the record's holder.
   std::map<std::pair<RecordId, Act>, bool> endings_;

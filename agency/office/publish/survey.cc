@@ -306,6 +306,8 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
       }
       if (row.ok() && other.empty()) {
         NoteGoodRow(*records, mapping, row, survey);
+      } else if (other == kPastLimit) {
+        ++survey.past_limit;
       } else if (row.status == RowStatus::kLeaveOut) {  // a draft need not be complete
         ++survey.left_out;
       } else {
@@ -313,7 +315,7 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
       }
     }
     const double share = std::min(source->share_read(), 1.0);
-    return hooks.between(survey.good + survey.bad + survey.left_out,
+    return hooks.between(survey.good + survey.bad + survey.left_out + survey.past_limit,
                          share > 0 ? static_cast<uint64_t>(static_cast<double>(cut) / share) : 0);
   };
   RETURN_IF_ERROR(pipeline.Run(*records));

@@ -34,14 +34,15 @@ struct Survey {
   std::optional<uint64_t> first_unread_line;  // From here on, rows may not even have been read.
   bool waits_for_clerk = false;               // One of those needs its case, although the table is refused.
   uint64_t left_out = 0;                      // by their status
-  std::vector<Refused> refusals;              // the first kMaxShown of each sum
-  std::vector<ReasonSum> sums;                // of all refusals
-  std::vector<Refused> odd;                   // about good rows, likewise
-  std::vector<ReasonSum> warnings;            // of all these
-  std::vector<BadRow> bad_rows;               // all
-  std::vector<NumberedRecord> examples;       // the first good ones
-  std::vector<Bytes> example_numbers;         // their numbers, as the register writes them
-  std::optional<identity::Record> seen;       // of the good rows, as NoteAttributes gathers it
+  uint64_t past_limit = 0;  // So many rows are neither good nor bad, because their changes wait for a person.
+  std::vector<Refused> refusals;         // the first kMaxShown of each sum
+  std::vector<ReasonSum> sums;           // of all refusals
+  std::vector<Refused> odd;              // about good rows, likewise
+  std::vector<ReasonSum> warnings;       // of all these
+  std::vector<BadRow> bad_rows;          // all
+  std::vector<NumberedRecord> examples;  // the first good ones
+  std::vector<Bytes> example_numbers;    // their numbers, as the register writes them
+  std::optional<identity::Record> seen;  // of the good rows, as NoteAttributes gathers it
   std::vector<std::string>
       columns;  // as DistinctNames gives them, up to the last that is named or in question
   std::map<std::string, ColumnCodes> questions;  // the columns with unexplained texts that may be a status

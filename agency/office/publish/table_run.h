@@ -28,6 +28,7 @@ class TableRun {
   // Returns how many of the republished rows replace a record whose retention period is over.
   uint64_t superseded() const { return superseded_; }
   const std::string& name() const { return publication_.name; }
+  uint64_t checksum() const { return publication_.source; }
   // Returns the text with which the user is asked to confirm the republishing.
   std::string Question() const;
 

@@ -79,6 +79,7 @@ std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const Record
 
 std::string_view CaseSentence(std::string_view reason) {
   if (reason == kCaseDuplicate) return "These two records seem to be about one person";
+  if (reason == kCasePastLimit) return "A table would make changes that a person must confirm";
   if (reason == kCaseHolderDied)
     return "This record is valid, but a clerk has confirmed its holder's death for another record";
   if (reason == kCaseRevived)

@@ -74,7 +74,7 @@ TEST(Mapping, ErrorsNameFileLineAndField) {
       Error("version = 1\nkeep_years = 9\nrecord_type = \"birht\"\n"),
       "m.toml, line 3, field record_type: is not a record type; the record types are birth, death, marriage, "
       "identity_document, travel_document, protection_status, visa");
-  EXPECT_EQ(Error("version = 4\n"), "m.toml, line 1, field version: must be from 1 to 3");
+  EXPECT_EQ(Error("version = 5\n"), "m.toml, line 1, field version: must be from 1 to 4");
   EXPECT_EQ(Error("version = 1\nkeep_years = 9\nrecord_type = \"birth\"\nrecord_version = 2\n"),
             "m.toml, line 4, field record_version: is not a known version; the newest is 1");
 }

@@ -147,12 +147,7 @@ absl::Status Cases::Open(const Case& one) {
     }
     return transaction.Commit();
   }
-  RETURN_IF_ERROR(RefuseProgramsWithoutSources(database_));
   Case stored = one;
-  ASSIGN_OR_RETURN(const std::optional<uint64_t> last, Settings(database_).Number(kLastCase));
-  stored.id = last.value_or(0) + 1;
-  stored.time_ms = NowMs();
-  RETURN_IF_ERROR(Settings(database_).Set(kLastCase, stored.id));
   ASSIGN_OR_RETURN(stored.office, OfficeOfCase(vault_, one));
   std::optional<uint64_t> number;
   if (one.row) number = vault_.hashes().NumberKey(*one.row->record.type, one.row->number, stored.office);
@@ -162,11 +157,54 @@ absl::Status Cases::Open(const Case& one) {
     if (old.row && identity::SeriesOf(old.row->record) != identity::SeriesOf(one.row->record)) continue;
     if (old.source == one.source && old.office == stored.office) RETURN_IF_ERROR(Remove(old.id));
   }
-  RETURN_IF_ERROR(database_.Run("INSERT INTO cases VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", stored.id, mark,
-                                number, one.record, one.against, stored.office, uint64_t{one.state},
-                                one.row ? stored.time_ms + kHeldRowLastsMs : uint64_t{INT64_MAX},
-                                SealCase(vault_.key(), stored)));
+  RETURN_IF_ERROR(Insert(stored, mark, number));
   return transaction.Commit();
+}
+
+absl::Status Cases::Insert(Case& one, uint64_t mark, std::optional<uint64_t> number) {
+  RETURN_IF_ERROR(RefuseProgramsWithoutSources(database_));
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> last, Settings(database_).Number(kLastCase));
+  one.id = last.value_or(0) + 1;
+  one.time_ms = NowMs();
+  RETURN_IF_ERROR(Settings(database_).Set(kLastCase, one.id));
+  const bool expires = one.row || one.state == Case::kExample;
+  return database_.Run("INSERT INTO cases VALUES (?, ?, ?, ?, ?, ?, ?, ?, ?)", one.id, mark, number,
+                       one.record, one.against, one.office, uint64_t{one.state},
+                       expires ? one.time_ms + kHeldRowLastsMs : uint64_t{INT64_MAX},
+                       SealCase(vault_.key(), one));
+}
+
+absl::StatusOr<uint64_t> Cases::AddExample(Case one) {
+  one.state = Case::kExample;
+  ASSIGN_OR_RETURN(one.office, OfficeOfCase(vault_, one));
+  std::optional<uint64_t> number;
+  if (one.row) number = vault_.hashes().NumberKey(*one.row->record.type, one.row->number, one.office);
+  RETURN_IF_ERROR(Insert(one, /*mark=*/0, number));
+  return one.id;
+}
+
+absl::StatusOr<std::optional<Case>> Cases::Example(uint64_t id) {
+  const absl::StatusOr<Case> one = Read(id);
+  if (absl::IsNotFound(one.status())) return std::nullopt;
+  RETURN_IF_ERROR(one.status());
+  ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(one->record));
+  return newest == one->record ? std::optional(*one) : std::nullopt;
+}
+
+absl::StatusOr<uint64_t> Cases::QuestionOfSource(const std::string& source, const identity::RecordType& type,
+                                                 OfficeId office) {
+  ASSIGN_OR_RETURN(
+      const std::vector<uint64_t> ids,
+      database_.Integers("SELECT id FROM cases WHERE state = 0 AND office = ? AND record + 0 = 0 "
+                         "AND number + 0 IS NULL",
+                         office));
+  for (const uint64_t id : ids) {
+    ASSIGN_OR_RETURN(const Case one, Read(id));
+    if (one.reason == kCasePastLimit && one.source == source &&
+        one.evidence.starts_with(std::string(type.name) + " "))
+      return id;
+  }
+  return 0;
 }
 
 absl::StatusOr<std::vector<Case>> Cases::WithNumber(uint64_t key) {
@@ -174,7 +212,7 @@ absl::StatusOr<std::vector<Case>> Cases::WithNumber(uint64_t key) {
   std::vector<Case> all;
   for (const uint64_t id : ids) {
     absl::StatusOr<Case> one = Read(id);
-    if (absl::IsNotFound(one.status())) continue;
+    if (absl::IsNotFound(one.status()) || (one.ok() && one->state == Case::kExample)) continue;
     ASSIGN_OR_RETURN(all.emplace_back(), std::move(one));
   }
   return all;
@@ -323,6 +361,7 @@ absl::Status Cases::Withdraw(const Case& one) {
 
 // The row of a case must not keep the names from before an adoption.
 absl::Status Cases::DeleteSupersededRows(uint64_t key, const std::string& source, const HeldRecord& now) {
+  RETURN_IF_ERROR(database_.Run("DELETE FROM cases WHERE number = ? AND state + 0 = 3", key));
   ASSIGN_OR_RETURN(const std::vector<Case> all, WithNumber(key));
   for (const Case& one : all) {
     if (one.state == Case::kDismissed) continue;
@@ -418,6 +457,7 @@ absl::Status Cases::TakeOver(VaultWithSearch& source, const MergedVault& merged)
     absl::StatusOr<Case> one = other.Read(id);
     if (absl::IsNotFound(one.status())) continue;
     RETURN_IF_ERROR(one.status());
+    if (one->reason == kCasePastLimit) continue;  // TakeOverRunMemories opens it anew.
     for (RecordId* const record : {&one->record, &one->against}) {
       if (*record != kNoRecord) *record += merged.offset;
     }

@@ -20,6 +20,13 @@ class Cases {
   // else to the acting office. A held row replaces the open case of an earlier row with the same register number and the
   // same source (the export or connector that supplied the row).
   absl::Status Open(const Case& one);
+  // Stores an example, and returns its id. It is destroyed like a held row.
+  absl::StatusOr<uint64_t> AddExample(Case one);
+  // Returns the example, or nothing if it has been destroyed or its record has a newer version. It checks no access.
+  absl::StatusOr<std::optional<Case>> Example(uint64_t id);
+  // Returns the id of an office's open case `past_limit` about this source, or 0.
+  absl::StatusOr<uint64_t> QuestionOfSource(const std::string& source, const identity::RecordType& type,
+                                            OfficeId office);
   // Returns the state of the stored case that equals `one`, if there is such a case.
   absl::StatusOr<std::optional<Case::State>> StateOf(const Case& one);
   // Returns the cases, including dismissed cases, of all held rows whose register number has this keyed hash. It does
@@ -67,6 +74,8 @@ class Cases {
   // Returns the keyed hash by which equal cases are recognised.
   absl::StatusOr<uint64_t> MarkOf(const Case& one);
   absl::StatusOr<Case> Read(uint64_t id);
+  // Gives the case its id and time, and stores it.
+  absl::Status Insert(Case& one, uint64_t mark, std::optional<uint64_t> number);
   // Whether the acting user still has to decide this case. Also points `one` at the newest versions of its records, and
   // removes evidence that the user may not see.
   absl::StatusOr<bool> WaitsForActor(Case& one);

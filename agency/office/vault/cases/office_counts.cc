@@ -74,6 +74,28 @@ absl::Status CountRecordsOfOffices(VaultWithSearch& vault, uint64_t first_day, W
   return absl::OkStatus();
 }
 
+absl::StatusOr<uint64_t> CountRecordsOfType(VaultWithSearch& vault, const identity::RecordType& type) {
+  Database& database = vault.storage().database();
+  const OfficeId office = vault.log().office();
+  ASSIGN_OR_RETURN(
+      Statement get,
+      office == kWholeAgency
+          ? database.Use(
+                "SELECT signed, (SELECT count(*) FROM records WHERE id >= first AND id < first + count "
+                "AND +standing = 0) FROM batches")
+          : database.UseWith(
+                "SELECT signed, own FROM (SELECT (SELECT max(first) FROM batches WHERE first <= id) "
+                "AS batch, count(*) AS own FROM owners JOIN records USING (id) WHERE office = ?1 AND "
+                "+standing = 0 GROUP BY 1) AS found JOIN batches ON first = batch",
+                office));
+  for (uint64_t count = 0;;) {
+    ASSIGN_OR_RETURN(const bool more, get.Step());
+    if (!more) return count;
+    ASSIGN_OR_RETURN(const ledger::SignedBatch batch, ledger::DecodeSignedBatch(get.Blob(0)));
+    if (batch.header.record_type == type.type) count += get.Integer(1);
+  }
+}
+
 absl::StatusOr<std::vector<OfficeId>> OfficesThatMayHaveTasks(VaultWithSearch& vault) {
   return vault.storage().database().Integers<OfficeId>(
       "SELECT office FROM assigned UNION SELECT office FROM cases WHERE state = 0 UNION SELECT office "

@@ -19,6 +19,7 @@
 #include "office/vault/base/unlock.h"
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/cases/cases.h"
+#include "office/vault/cases/run_memories.h"
 #include "office/vault/database/open_database.h"
 #include "office/vault/database/vault_format.h"
 #include "office/vault/log/log_index.h"
@@ -208,6 +209,7 @@ class Merger {
           StoreSurvivorLink(target_, {link.duplicate + merged.offset, link.survivor + merged.offset}));
     RETURN_IF_ERROR(Cases(target_).TakeOver(*source_, merged));
     RETURN_IF_ERROR(IndexLog(merged));
+    RETURN_IF_ERROR(TakeOverRunMemories(target_, *source_, kWholeAgency, merged.office));
     RETURN_IF_ERROR(TakeStaff(merged, result));
     RETURN_IF_ERROR(MappingStore(target_).TakeOver(*source_, merged.office));
     for (uint64_t list = 0; !merged.lists_url.empty() && list * documents::kRecordsPerList <= merged.count;

@@ -45,7 +45,7 @@ absl::StatusOr<std::vector<uint64_t>> RefusalStore::WithoutOtherTask(const Actor
   return Assignments(database_).Of(
       actor, TaskKind::kRefusal, {.most = most},
       "EXISTS (SELECT 1 FROM refused WHERE refusal = {} AND "
-      "NOT EXISTS (SELECT 1 FROM cases WHERE cases.number = refused.number) AND "
+      "NOT EXISTS (SELECT 1 FROM cases WHERE cases.number = refused.number AND state + 0 <> 3) AND "
       "NOT EXISTS (SELECT 1 FROM drafts WHERE drafts.number = refused.number AND line + 0 > 0))");
 }
 

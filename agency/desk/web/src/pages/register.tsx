@@ -201,6 +201,11 @@ function Published({ result, onFile }: { result: Json; onFile: OnFile }) {
         {counted('register.attested', result.attested)}
       </Heading>
       <p class="breakable" dir="auto">{result.name}</p>
+      {result.past_limit_case > 0 && (
+        <p class="notice">
+          {t('case.past_limit')} <a href={`#start/task/case/${result.past_limit_case}`}>{t('limit.open')}</a>
+        </p>
+      )}
       {result.corrected > 0 && <p>{counted('register.corrected', result.corrected)}</p>}
       {result.still_suspended > 0 && <p>{t('register.still_suspended', { count: number(result.still_suspended) })}</p>}
       {statusesIn(result) > 0 && <p>{t('register.statuses_done', { count: number(statusesIn(result)) })}</p>}
@@ -261,7 +266,7 @@ export function Register(_: { about: About }) {
   };
   const show = ({ job: number, objects, about }: { job: number; objects: Json[]; about: Json }) => {
     const published = objects[objects.length - 1];
-    if (!published.ok) throw new DeskError(t('register.meanwhile'));
+    if (!published.ok && !(published.applied && published.past_limit_case)) throw new DeskError(t('register.meanwhile'));
     void discardDraft(TABLE_DRAFT);
     keep({ result: { ...published, name: about.name, mended: about.mended, job: number } });
   };

@@ -15,12 +15,15 @@ import { callWithVault } from '../parts/vault';
 import { KeepOne, numbersOf } from '../record/duplicate';
 import { OpenRequests } from '../record/open_tasks';
 import { type Key, t, time, word } from '../words';
+import { WaitingChanges } from './waiting_changes';
 
 /** What the clerk is told before an answer is final. Any other answer only closes the case. */
-const CONSEQUENCES: Record<string, Key> = { publish: 'case.publish_what', 'take-row': 'case.publish_what', 'keep-refused': 'case.keep_refused_what', 'same-source': 'case.same_source_what' };
+const CONSEQUENCES: Record<string, Key> = { publish: 'case.publish_what', 'take-row': 'case.publish_what', 'keep-refused': 'case.keep_refused_what', 'same-source': 'case.same_source_what', apply: 'limit.apply_what', discard: 'limit.discard_what' };
 
 /** Compares the case's row, or else its record, with each of the other records. */
-export function Evidence({ of: { row, record, against } }: { of: ShownCase }) {
+export function Evidence({ of: one }: { of: ShownCase }) {
+  if (one.changes) return <WaitingChanges of={one} />;
+  const { row, record, against } = one;
   const held: Side[] = row ? [{ title: t('differences.after'), type: row.record_type, attributes: { ...row.attributes, [numberOf(row.record_type)]: row.number } }] : [];
   const [subject, ...others] = [...held, ...[record, against].flatMap((one) => (one ? [sideOf(one)] : []))];
   if (!subject) return null;
@@ -51,7 +54,7 @@ export function CaseTask({ id, forOffice, onDone }: { id: number; forOffice?: st
   const button = ({ word: answer, same_as }: CaseAnswer) => {
     const accepts = same_as === 'accept';
     return (
-      <FinalAction key={answer} label={word('case.answer', answer)} look={accepts ? 'quiet final' : 'quiet'} disabled={busy} onClick={() => decide({ answer }, t(accepts && row ? 'new.done' : 'case.closed'))}>
+      <FinalAction key={answer} label={word('case.answer', answer)} look={accepts ? 'quiet final' : 'quiet'} disabled={busy} onClick={() => decide({ answer }, t(accepts && row ? 'new.done' : answer === 'apply' ? 'limit.confirmed' : 'case.closed'))}>
         <p>{t(CONSEQUENCES[answer] ?? 'queue.dismiss_what')}</p>
         {accepts && row && record && <p>{t('records.correct_what')}</p>}
       </FinalAction>
@@ -60,13 +63,13 @@ export function CaseTask({ id, forOffice, onDone }: { id: number; forOffice?: st
   return (
     <section aria-busy={busy}>
       <p class="caption">{t(`queue.status.${reason === 'duplicate' ? reason : row ? 'held' : 'to_review'}`)}</p>
-      <Heading dir="auto">{subject ? whose(subject.attributes) : t('case.title')}</Heading>
+      <Heading dir="auto">{subject ? whose(subject.attributes) : t(one.changes ? 'limit.title' : 'case.title')}</Heading>
       <p class="hint breakable">
         {time(one.time)}
         {one.origin && ` · ${t('case.origin', { origin: `\u2068${one.origin}\u2069` })}`}
       </p>
       {error && <Trouble error={error} />}
-      <p class="notice">{row ? objectionsIn(one.evidence, !against) : sentenceOf(reason)}</p>
+      {!one.changes && <p class="notice">{row ? objectionsIn(one.evidence, !against) : sentenceOf(reason)}</p>}
       {reason === 'duplicate_ended' && <p>{t('case.duplicate_status', { status: word('records', `status_${one.evidence}`) })}</p>}
       <OpenRequests requests={one.requests} />
       {withSurvivor && record && against ? (

@@ -25,12 +25,12 @@ import { type Key, number, readableName, t, time, word } from '../words';
 import { Evidence } from './case';
 import { renewCounts } from './counts';
 
-/** `conflict` is the case that the request would accept, if that replaces a record. */
+/** `conflict` is the case that the request would accept, if that replaces a record or confirms a table's changes. */
 type Request = ReplyOf<'clerk request'> & { conflict?: ShownCase };
 
 async function loadRequest(id: number): Promise<Request> {
   const asked = await call('clerk request', { request: id });
-  if (asked.operation !== 'records decide' || !asked.counts.correct) return asked;
+  if (asked.operation !== 'records decide' || (!asked.counts.correct && (asked.new_records.length > 0 || asked.act !== 'publish'))) return asked;
   // An approver of another office cannot open the case, and reads the request's own lines instead.
   return { ...asked, conflict: await call('records case', { id: (asked.options as Json).id }).catch(() => undefined) };
 }
@@ -65,6 +65,7 @@ const overridesOf = ({ shown }: Request) => [...new Set(shown.filter((line) => l
 
 /** Returns the lines that no comparison shows. */
 function linesOf(asked: Request): string[] {
+  if (asked.conflict?.changes) return [];
   const isCompared = (line: string) => isCorrection(asked) || (asked.conflict && line.includes(' → ')) || (asked.new_records.length === 1 && line.startsWith('+ ')) || (asked.survivor && /^(attestation \d|survivor:)/.test(line));
   const options = Object.entries(asked.options ?? {}).filter(([name, value]) => value && String(value) && !SHOWN_OPTIONS.includes(name));
   return [
@@ -107,12 +108,13 @@ function Values({ asked }: { asked: Request }) {
 }
 
 /** Carries out the caller's approved request. A certificate or an export is saved as a file. */
-async function finish({ request, act, survivor }: Request): Promise<Outcome> {
+async function finish({ request, act, survivor, conflict }: Request): Promise<Outcome> {
   const out = newFile(act === 'print' ? 'pdf' : 'json');
   const { ok, operation, result }: Json = await call('clerk finish', { request, out });
   if (!ok) throw new DeskError(whyOfField(result.refusals?.[0]?.reason));
   if (result.file) saveAs(await read(out), `${request}.${act === 'print' ? 'pdf' : result.as === 'credential' ? 'json' : 'txt'}`);
   if (operation === 'records decide' && !survivor && result.attestation_number !== null) return { said: t('new.done'), toPrint: result.attestation_number };
+  if (conflict?.changes) return { said: t('limit.confirmed') };
   if (operation !== 'records add') return { said: t('approvals.done', { number: request }) };
   return { said: `${t('new.done')}: \u2068${whose(result.attributes)}\u2069`, toPrint: result.attestation_number };
 }
@@ -138,7 +140,7 @@ export function RequestTask({ id, onDone }: { id: number; onDone: (outcome: Outc
   const isOwn = ['asked', 'approved'].includes(asked.status);
   const waits = ['asked', 'to_approve'].includes(asked.status) || carriesOut; // A change of staff may have failed after its approval.
   const people = [...asked.new_records, ...asked.records];
-  const isAboutOne = people.length === 1 && asked.more_records === 0;
+  const isAboutOne = people.length === 1 && asked.more_records === 0 && !asked.conflict?.changes;
   const counts = Object.entries(asked.counts).map(([one, count]) => `${actName(one)}: ${number(count)}`);
   const look = isFinal(act) || overridesOf(asked).length > 0 ? 'danger' : 'primary';
   const approve = async () => {

@@ -1,0 +1,212 @@
+// A mapping of version 4 limits what a spoilt table can do to a register.
+
+#include <gmock/gmock.h>
+
+#include "tests/app/small_office.h"
+
+namespace symbolon::app::walk {
+namespace {
+
+class RunLimit : public SmallOffice {
+ protected:
+  void SetUp() override {
+    UseNewVault();
+    for (size_t i = 0; i < 7; ++i) register_.push_back(Paper().With({{"father_family_name", "Somchai"}}));
+    ASSERT_TRUE(Do(Night(register_)).ok);
+  }
+
+  PublishTable Night(const Papers& papers, const std::string& status = "valid",
+                     const std::string& keys = "") {
+    PublishTable table{Table(papers, status, "status", source_)};
+    Edit(table.mapping, "version = 1", "version = 4\n" + keys);
+    table.skip_bad = true;
+    return table;
+  }
+  static Papers Each(Papers papers, const office::GivenAttributes& changes) {
+    for (Paper& one : papers) one = one.With(changes);
+    return papers;
+  }
+  Papers Some(ptrdiff_t from, ptrdiff_t to) const {
+    return {register_.begin() + from, register_.begin() + to};
+  }
+  bool HasNoCase() { return Do(ListCases()).cases.empty(); }
+
+  const std::string source_ = "Register";
+  Papers register_;
+};
+
+TEST_F(RunLimit, AnEmptiedColumnChangesNoRecordAndAsksOnce) {
+  Papers spoilt = Each(register_, {{"father_family_name", ""}});
+  spoilt.push_back(birth_.With({{"father_family_name", ""}}));
+  PublishTable night = Night(spoilt);
+  night.decide = "valid";
+  const TableReport report = Do(night);
+  EXPECT_EQ(report.exit_code(), kBadInput);
+  EXPECT_EQ(report.corrected, 0U);
+  EXPECT_EQ(Status(birth_), "valid");
+  EXPECT_EQ(Value(register_[0], "father_family_name"), "Somchai");
+  EXPECT_THAT(report.sums.at(0).sentence,
+              HasSubstr("The father's family name would be removed from 7 of 7 births."));
+  const ShownCase question = OnlyCase("past_limit");
+  EXPECT_EQ(question.examples->size(), 3U);
+  EXPECT_EQ(Do(night).past_limit_case, question.id);
+
+  const TableReport sound = Do(Night(register_));
+  EXPECT_TRUE(sound.ok);
+  EXPECT_EQ(ReasonsOf(sound.warnings), "question_ended");
+  EXPECT_TRUE(HasNoCase());
+}
+
+TEST_F(RunLimit, AConfirmationCoversTheChangesThatItsCaseHasShown) {
+  const Papers right = Each(register_, {{"father_family_name", "Anan"}});
+  const uint64_t replaced = Do(Night(Each(register_, {{"father_family_name", "Wrong"}}))).past_limit_case;
+  const uint64_t question = Do(Night(right)).past_limit_case;
+  EXPECT_EQ(ReasonOf(Try(DecideCase{replaced, "accept"}).status()), "waits_no_more");
+  Do(DecideCase{question, "apply"});
+  Papers later = right;
+  later[0] = later[0].With({{"father_family_name", "Other"}});
+  const TableReport report = Do(Night(later, "valid", "change_limit = 0"));
+  EXPECT_EQ(report.corrected, 6U);
+  EXPECT_EQ(Value(register_[0], "father_family_name"), "Somchai");
+  EXPECT_EQ(OnlyCase("past_limit").changes->corrections, 1U);
+}
+
+TEST_F(RunLimit, RunsOfOneDayCountTogether) {
+  EXPECT_EQ(Do(Night(Each(Some(0, 5), {{"father_family_name", "Anan"}}))).corrected, 5U);
+  EXPECT_FALSE(Do(Night(Each(Some(5, 6), {{"father_family_name", "Anan"}}))).ok);
+  EXPECT_TRUE(Do(Night(Some(6, 7), "revoked")).ok) << "each kind has its own count";
+}
+
+TEST_F(RunLimit, TooManyRevocationsOnlySuspendAndEndNoNumber) {
+  Papers all = register_;
+  all.push_back(birth_.With({{"father_family_name", "Tom"}}));
+  EXPECT_FALSE(Do(Night(all, "revoked")).ok);
+  EXPECT_FALSE(Do(Night(all, "revoked")).ok);
+  EXPECT_EQ(Statuses(register_), "sssssss");
+  Do(DecideCase{OnlyCase("past_limit").id, "discard"});
+  EXPECT_TRUE(Do(Night(all, "valid", "change_limit = 0")).ok);
+  EXPECT_EQ(Statuses(all), "vvvvvvvv");
+}
+
+TEST_F(RunLimit, ConfirmedRevocationsAreMadeByTheNextRun) {
+  Do(DecideCase{Do(Night(register_, "revoked")).past_limit_case, "apply"});
+  EXPECT_TRUE(Do(Night(register_, "revoked")).ok);
+  EXPECT_EQ(Statuses(register_), "rrrrrrr");
+  EXPECT_TRUE(HasNoCase());
+}
+
+TEST_F(RunLimit, ARefusedTableHasTheLimitToo) {
+  PublishTable night = Night(Each(register_, {{"birth_date", "the day before"}}), "revoked");
+  night.skip_bad = false;
+  EXPECT_NE(Do(night).past_limit_case, 0U);
+  EXPECT_EQ(Statuses(register_), "sssssss");
+  EXPECT_TRUE(Do(Night(register_)).ok);
+  EXPECT_EQ(Statuses(register_), "vvvvvvv");
+}
+
+TEST_F(RunLimit, SuspensionsHaveNoLimitButLiftingThemHas) {
+  EXPECT_TRUE(Do(Night(register_, "suspended")).ok);
+  EXPECT_FALSE(Do(Night(register_, "revoked")).ok);
+  const PublishTable found = Night({register_.rbegin(), register_.rend()});
+  EXPECT_FALSE(Do(found).ok) << "a withheld revocation does not make an ordinary suspension easier to lift";
+  EXPECT_EQ(Statuses(register_), "sssssss");
+  Do(DecideCase{OnlyCase("past_limit").id, "apply"});
+  EXPECT_TRUE(Do(found).ok);
+  EXPECT_EQ(Statuses(register_), "vvvvvvv");
+}
+
+TEST_F(RunLimit, AClerkWhoReinstatesASuspendedRecordOverrulesItsRevocation) {
+  Do(Night(register_, "revoked"));
+  Do(ReinstateRecord{The(register_[0])});
+  Do(Night(Some(0, 1), "revoked"));
+  EXPECT_EQ(Status(register_[0]), "valid");
+  EXPECT_EQ(ReasonsOf(Do(ListCases()).cases), "past_limit ended_in_other_register");
+}
+
+TEST_F(RunLimit, ALaterTableReplacesTheQuestionOnlyForItsRecords) {
+  Do(Night(register_, "revoked"));
+  const TableReport report = Do(Night(Some(0, 3)));
+  EXPECT_TRUE(report.ok);
+  EXPECT_EQ(ReasonsOf(report.warnings), "question_waits");
+  EXPECT_EQ(OnlyCase("past_limit").changes->revocations, 4U);
+  EXPECT_EQ(Statuses(register_), "vvvssss");
+}
+
+TEST_F(RunLimit, AnEarlierTableReversesNothing) {
+  Do(Night(Some(0, 1), "suspended"));
+  Do(Night(Each(Some(1, 2), {{"father_family_name", "Anan"}})));
+  EXPECT_FALSE(Do(Night(register_)).ok);
+  EXPECT_EQ(Status(register_[0]), "suspended");
+  EXPECT_EQ(Value(register_[1], "father_family_name"), "Anan");
+  EXPECT_TRUE(OnlyCase("past_limit").changes->is_earlier_table);
+}
+
+TEST_F(RunLimit, AListOfStatusesMayRepeatItself) {
+  for (const char* const status : {"valid", "suspended", "valid"})
+    EXPECT_TRUE(Do(Night(Some(0, 1), status, "only_statuses = true")).ok);
+  EXPECT_EQ(Status(register_[0]), "valid");
+}
+
+TEST_F(RunLimit, AFirstTableMayHaveManyCancelledRows) {
+  PublishTable first = Night(Papers(7), "revoked");
+  Edit(first.mapping, source_, "Archive");
+  EXPECT_TRUE(Do(first).ok);
+}
+
+TEST_F(RunLimit, ACheckForetellsTheQuestion) {
+  EXPECT_EQ(ReasonsOf(Do(CheckTable{Night(register_, "revoked")}).warnings), "past_limit");
+  EXPECT_TRUE(HasNoCase());
+}
+
+TEST_F(RunLimit, AnErasedRecordIsNoExample) {
+  Do(Night(Each(register_, {{"father_family_name", "Anan"}})));
+  Do(EraseRecords{The(register_[0])});
+  EXPECT_EQ(OnlyCase("past_limit").examples->size(), 2U);
+}
+
+TEST_F(RunLimit, AConfirmationNeedsTheApprovalThatItsRunThenDoesNot) {
+  DemandApproval("revoke");
+  const PublishTable night = Night(register_, "revoked");
+  const DecideCase confirm{Do(night).past_limit_case, "apply"};
+  EXPECT_EQ(ReasonOf(AsClerk("ana", confirm).status()), "approval_needed");
+  EXPECT_EQ(OnlyCase("past_limit").requests.size(), 1U);
+  ASSERT_TRUE(AsClerk("ben", ApproveRequest{OnlyRequest().request, true}).ok());
+  EXPECT_EQ(AsClerk("ana", confirm).status(), absl::OkStatus());
+  EXPECT_TRUE(Do(ListRequests()).requests.empty());
+  EXPECT_TRUE(Do(night).ok);
+  EXPECT_EQ(Statuses(register_), "rrrrrrr");
+}
+
+TEST_F(RunLimit, ARequestToConfirmLapsesWithItsQuestion) {
+  DemandApproval("revoke");
+  const DecideCase confirm{Do(Night(register_, "revoked")).past_limit_case, "apply"};
+  EXPECT_EQ(ReasonOf(AsClerk("ana", confirm).status()), "approval_needed");
+  Do(Night(register_));
+  EXPECT_TRUE(Do(ListRequests()).requests.empty());
+}
+
+TEST_F(RunLimit, AThousandRecordsAllowOneMoreChange) {
+  Papers more(1000 - register_.size());
+  Do(PublishTable{Rows(more)});
+  EXPECT_EQ(Do(Night(Some(0, 6), "revoked")).statuses.revoked, 6U);
+  EXPECT_FALSE(Do(Night(Some(6, 7), "revoked")).ok);
+}
+
+TEST_F(RunLimit, TheQuestionFollowsAMergeAndAHandOverOnPostgres) {
+  Do(Night(register_, "revoked"));
+  const std::string merged = vault_->profile();
+  UseNewVault();
+  AddOffices("A,Hill,\nB,Coast,\n");
+  MoveToPostgres();
+  Do(MergeVaults{.merge = {"A=" + merged}, .yes = true});
+  vault_->Do(HandOverRecords{.from = "A", .to = "B", .yes = true});
+  EXPECT_EQ(OnlyCase("past_limit").changes->revocations, 7U);
+  office_ = "B";
+  EXPECT_FALSE(Do(Night(register_, "revoked")).ok);
+  EXPECT_EQ(OnlyCase("past_limit").changes->records, 7U);
+  EXPECT_TRUE(Do(Night(register_)).ok);
+  EXPECT_EQ(Statuses(register_), "vvvvvvv");
+}
+
+}  // namespace
+}  // namespace symbolon::app::walk
