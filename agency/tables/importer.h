@@ -36,6 +36,8 @@ struct ImportedRow {
   std::vector<Refusal> refusals;
   std::vector<Refusal> warnings;                         // it is allowed, but often a mistake
   std::shared_ptr<const identity::Record> incomplete{};  // what could be read of a refused row
+  std::shared_ptr<const identity::Record>
+      unmerged{};  // what was read, if `record` has since got values from the vault
   RowReading reading{};
   bool is_shifted = false;       // Only Salvage sets it. The cells may stand in other columns than their own.
   bool has_only_status = false;  // Mapping::only_statuses

@@ -10,6 +10,7 @@
 #include "identity/canonical/register_number.h"
 #include "identity/canonical/value.h"
 #include "identity/validate.h"
+#include "tables/source_names.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/text_decoder.h"
 #include "tables/text/time_of_day.h"
@@ -54,6 +55,26 @@ absl::Status ReadNameOfSource(const TomlTable& file, Mapping& mapping) {
     return file.Error("source", "must be one line of at most 200 bytes");
   if (mapping.HasLimit() && absl::StripAsciiWhitespace(mapping.source).empty())
     return file.Error("source", "must name the register or list in version 4, as in source = \"Police\"");
+  const std::string plain = absl::AsciiStrToLower(absl::StripAsciiWhitespace(mapping.source));
+  if (mapping.HasLimit() && IsUnnamed(plain))
+    return file.Error("source", "must be a name of your own in version 4. Give this text as former_source");
+  if (mapping.HasLimit() && plain == absl::AsciiStrToLower(kOpenCrvsSource))
+    return file.Error("source", "is the name of the connector to OpenCRVS. Choose another one");
+  return absl::OkStatus();
+}
+
+absl::Status ReadFormerSources(const TomlTable& file, Mapping& mapping) {
+  if (!file.Has("former_source")) return absl::OkStatus();
+  if (!mapping.HasLimit()) return file.Error("former_source", "needs version = 4");
+  const absl::StatusOr<std::string> one = file.String("former_source");
+  const absl::StatusOr<std::vector<std::string>> all =
+      one.ok() ? std::vector{*one} : file.Strings("former_source");
+  if (!all.ok() || !std::ranges::all_of(*all, IsUnnamed))
+    return file.Error(
+        "former_source",
+        "must be a text such as \"unnamed mapping 1a2b3c4d\", or a list of them. A source that has a "
+        "name is continued by stating that name as source");
+  mapping.former_sources = *all;
   return absl::OkStatus();
 }
 
@@ -477,12 +498,13 @@ absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string&
   ASSIGN_OR_RETURN(const TomlTable file, TomlTable::Parse(toml, file_name));
   RETURN_IF_ERROR(file.OnlyThese({"version", "record_type", "record_version", "keep_years", "ef_sod", "sheet",
                                   "csv", "placeholders", "fields", "status", "columns", "source",
-                                  "only_statuses", "change_limit"}));
+                                  "only_statuses", "change_limit", "former_source"}));
   Mapping mapping;
   RETURN_IF_ERROR(ReadType(file, mapping));
   ASSIGN_OR_RETURN(const int64_t years, file.IntegerOr("keep_years", 1, 200, 0));
   mapping.keep_years = static_cast<uint64_t>(years);
   RETURN_IF_ERROR(ReadNameOfSource(file, mapping));
+  RETURN_IF_ERROR(ReadFormerSources(file, mapping));
   RETURN_IF_ERROR(ReadChangeLimit(file, mapping));
   ASSIGN_OR_RETURN(const TomlTable csv,
                    file.Has("csv") ? file.Table("csv") : TomlTable::Parse("", file_name));

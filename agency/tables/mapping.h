@@ -122,7 +122,8 @@ struct Mapping {
   std::string source{};            // names the register or list that its tables come from; may be empty
   bool only_statuses = false;      // its tables change no value, and publish no valid record
   int version = 1;
-  std::optional<uint64_t> change_limit{};  // It replaces the default limit of a run.
+  std::optional<uint64_t> change_limit{};     // It replaces the default limit of a run.
+  std::vector<std::string> former_sources{};  // These unnamed sources get the name in `source`.
 
   // Whether the mapping is the source that it names, without any guess, and its runs have a limit.
   bool HasLimit() const { return version > kLastUnlimitedVersion; }

@@ -2,7 +2,7 @@
 
 #include <filesystem>
 
-#include "office/rules/identify_source.h"
+#include "office/older_mappings/identify_source.h"
 #include "tests/app/life.h"
 
 namespace symbolon::app::walk {

@@ -67,7 +67,7 @@ constexpr AnswerOfKind kCaseAnswers[] = {
 
 CaseKind KindOfCase(const office::Case& one) {
   if (one.row) {
-    const bool changes_values = one.reason == office::kConflict || one.reason == office::kNewReading;
+    const bool changes_values = office::IsAboutSomeValues(one) || one.reason == office::kNewReading;
     return changes_values ? CaseKind::kOtherValues : CaseKind::kHeldRow;
   }
   if (one.reason == office::kCaseOtherSource) return CaseKind::kTwoSources;

@@ -48,6 +48,20 @@ bool OnlyDoubtsMapping(const Case& one) {
   return one.objections.size() == 1 && one.objections[0].kind == Objection::kNotForeseen;
 }
 
+bool WasHeldForFraud(const Case& one) {
+  return std::ranges::any_of(one.objections, [](const Objection& objection) {
+    return objection.kind == Objection::kRestsOnFraud ||
+           std::ranges::count(objection.evidence.grounds, "fraud") > 0;
+  });
+}
+
+// A clerk has said that the record must not return, so its revocation is no longer only its author's to take back.
+bool KeepsRecordRevoked(const Case& dismissed) {
+  return dismissed.may_return && std::ranges::any_of(dismissed.objections, [](const Objection& one) {
+           return one.kind == Objection::kRevokedByOther && !one.IsRefusal();
+         });
+}
+
 }  // namespace
 
 absl::Status Admitter::Expect(const identity::Record& record, ByteView number) {
@@ -100,6 +114,9 @@ absl::StatusOr<RecordFacts> Admitter::Gather(const identity::Record& record, Byt
   }
   if (found.before || found.known != Known::kChanged)
     RETURN_IF_ERROR(AddHeldRows(record, number, found, facts));
+  if (found.known == Known::kEnded && found.ending != Ending::kByTable &&
+      std::ranges::any_of(facts.dismissed, KeepsRecordRevoked))
+    facts.revoked_by.insert(IdOfClerk());
   if (!facts.revoked_by.empty() || !facts.dismissed.empty()) facts.source = vault_.log().author().source;
   const std::optional<RecordId> like = found.newest ? found.newest : found.with_shorter_number;
   if (!like || (found.known != Known::kUndecided && !HasOtherNames(found))) return facts;
@@ -207,15 +224,19 @@ absl::StatusOr<std::vector<Case>> Admitter::RefusalsBeforeRenumbering(const iden
 }
 
 // Release 0.5.0 noted the ground only in the log. A refusal stands if its line cannot be found, as after a merge.
+// An answer without a ground of its own inherits `fraud` from its case.
 absl::StatusOr<bool> Admitter::RefusesNumber(const Case& dismissed) {
   if (OnlyDoubtsMapping(dismissed)) return false;
   if (dismissed.record != kNoRecord) return true;  // The answer is about a record, which stays as it is.
-  if (dismissed.values_mark != 0) return !dismissed.refuses_only_values;
+  const bool is_of_0_5_0 = dismissed.values_mark == 0;
+  if (!is_of_0_5_0 && !dismissed.refuses_only_values) return true;
+  if (!is_of_0_5_0 && !WasHeldForFraud(dismissed)) return false;
   if (!dismissal_grounds_) {
     ASSIGN_OR_RETURN(dismissal_grounds_, GroundsOfDismissals(vault_));
   }
   const auto ground = dismissal_grounds_->find(dismissed.id);
-  return ground == dismissal_grounds_->end() || IsGraveGround(ground->second);
+  return ground == dismissal_grounds_->end() || IsGraveGround(ground->second) ||
+         (ground->second.empty() && !is_of_0_5_0);
 }
 
 // What other sources have decided about a held row counts, whichever of them publishes it. The refusal of a correction
@@ -232,7 +253,7 @@ absl::Status Admitter::AddHeldRows(const identity::Record& record, ByteView numb
     const bool has_values =
         one.values_mark != 0 && one.values_mark == MarkOfValues(found.unmerged ? *found.unmerged : record);
     const bool is_about_row = found.before
-                                  ? has_values && (one.reason != kConflict || !found.merge.conflicts.empty())
+                                  ? has_values && (!IsAboutSomeValues(one) || !found.merge.conflicts.empty())
                                   : !is_correction || found.known == Known::kUndecided ||
                                         (has_values && !found.merge.conflicts.empty());
     if (one.state == Case::kDismissed && is_about_row && !is_undoing_) {

@@ -50,6 +50,28 @@ absl::Status AddCandidates(Vault& vault, uint64_t key, bool is_close, std::vecto
   return absl::OkStatus();
 }
 
+// An older mapping only seems to be an edit of its source's earlier ones, so what those have stated is not certain.
+absl::Status AddListings(Vault& vault, const Source& source, RecordId id, TableChanges& tables) {
+  const Listings& listings = *source.listings;
+  ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault.records().AllVersions(id));
+  SlotSet stated_earlier;
+  bool is_listed = listings.present.Has(versions);
+  const bool is_first_row = !is_listed;
+  for (const Listing& earlier : listings.earlier) {
+    stated_earlier |= earlier.StatedOf(versions);
+    is_listed |= earlier.Has(versions);
+  }
+  tables.never_listed = ~listings.present.StatedOf(versions);
+  if (source.is_declared) tables.never_listed &= ~stated_earlier;
+  if (is_first_row) tables.perhaps_listed = stated_earlier;
+  if (!is_listed && listings.unlisted_until_ms != 0) {
+    ASSIGN_OR_RETURN(const Version first, vault.records().Get(std::ranges::min(versions)));
+    if (first.time_ms <= listings.unlisted_until_ms) tables.perhaps_listed.set();
+  }
+  tables.perhaps_listed &= tables.never_listed;
+  return absl::OkStatus();
+}
+
 // Only a row that would change a value needs the record's history.
 absl::Status AddTableChanges(Vault& vault, const identity::Record& row, RecordId id, HeldRecord& held) {
   const Source& source = vault.log().author().source;
@@ -63,17 +85,7 @@ absl::Status AddTableChanges(Vault& vault, const identity::Record& row, RecordId
   if (!source.IsJob() || (held.behind.empty() && std::ranges::none_of(row.type->slots, would_change)))
     return absl::OkStatus();
   RETURN_IF_ERROR(RowSources(vault).AddTableChanges(id, held));
-  if (!source.listing) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault.records().AllVersions(id));
-  const auto has_record = [&](const IdRanges& listed) {
-    return std::ranges::any_of(versions, [&](RecordId version) { return listed.Has(version); });
-  };
-  if (!has_record(source.listing->versions)) held.tables.never_listed.set();
-  for (const auto& [slot, listed] : source.listing->with_empty_cell) {
-    if (has_record(listed))
-      held.tables.never_listed.set(slot % Listing::kStatedLater, slot < Listing::kStatedLater);
-  }
-  return absl::OkStatus();
+  return source.listings ? AddListings(vault, source, id, held.tables) : absl::OkStatus();
 }
 
 absl::StatusOr<Comparison> MatchWithHistory(Vault& vault, identity::Record& record, ByteView number,

@@ -48,7 +48,7 @@ Intent IntentOfCase(const Case& one, const Comparison& found, const HeldRecord& 
   if (found.before) table.AddCorrection(*found.newest, *found.before, next.record);
   if (!found.before) table.AddNew(next.record, next.AsRegistered());
   Intent intent = table.Finish({}, 0, one.keep_years);
-  if (one.reason != kConflict || one.objections.size() > 1) intent.counts[Act::kReinstate] = 1;
+  if (!IsAboutSomeValues(one) || one.objections.size() > 1) intent.counts[Act::kReinstate] = 1;
   intent.is_restricted |= next.is_restricted;
   intent.shown.push_back(std::string(kOverrideLine) + one.evidence);
   return intent;
@@ -113,7 +113,7 @@ absl::StatusOr<AttestationNumber> PublishCase(Registrar& registrar, Vault& vault
 // Somebody may have changed the record since the case was opened. The answer still covers what the case has named.
 std::set<uint8_t> SlotsInConflict(const Case& one, const identity::Record& kept, std::set<uint8_t> now) {
   for (const Objection& objection : one.objections) {
-    if (objection.kind != Objection::kConflict) continue;
+    if (objection.kind != Objection::kConflict && objection.kind != Objection::kDoubtfulValue) continue;
     for (const identity::Slot& slot : kept.type->slots) {
       if (std::ranges::count(objection.evidence.attributes, slot.name) > 0 &&
           kept.values[slot.number] != one.row->record.values[slot.number])
@@ -178,7 +178,7 @@ absl::StatusOr<std::optional<AttestationNumber>> AnswerCase(Registrar& registrar
   // A closed case cannot be answered again, so all that its answer stores needs the same commit.
   ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
   RETURN_IF_ERROR(Cases(vault).Close(one, answer));
-  if (answer == Case::kDismissed && one.reason == kConflict && one.record != kNoRecord)
+  if (answer == Case::kDismissed && IsAboutSomeValues(one) && one.record != kNoRecord)
     RETURN_IF_ERROR(KeepRecordOfCase(vault, one));
   RETURN_IF_ERROR(transaction.Commit());
   return attested;

@@ -49,6 +49,8 @@ struct TableChanges {
   std::vector<ValueChange> changes{};     // the oldest first, without those that were undone
   // The table that is being read has never listed the record with a value in these slots, except to add or change it.
   SlotSet never_listed{};
+  // For these of them that is not certain, because its source has run under an older release, or with another mapping.
+  SlotSet perhaps_listed{};
 };
 
 // Somebody has corrected the record here, and not in the register (office/model/by_hand.h).

@@ -3,8 +3,8 @@
 
 #include <vector>
 
+#include "office/older_mappings/identify_source.h"
 #include "office/publish/remembered.h"
-#include "office/rules/identify_source.h"
 
 namespace symbolon::office {
 

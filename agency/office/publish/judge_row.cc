@@ -100,6 +100,7 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
                                    const Comparison& found, PublishSummary& summary) {
   RowPolicy policy = PolicyOf(options, row);
   row.is_correction = policy.correct;
+  row.unmerged = found.unmerged;
   if (row.has_only_status && row.status == RowStatus::kValid &&
       (found.known == Known::kNew || found.known == Known::kUndecided))
     return LeaveOut(

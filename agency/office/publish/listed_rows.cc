@@ -2,7 +2,6 @@
 
 #include <algorithm>
 
-#include "base/secret.h"
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "identity/travel_documents.h"
@@ -10,6 +9,7 @@
 #include "office/rules/holder.h"
 #include "office/vault/records/number_shape.h"
 #include "office/vault/sources/publications.h"
+#include "office/vault/sources/row_sources.h"
 
 namespace symbolon::office {
 
@@ -35,34 +35,41 @@ IdRanges ListedRows::Versions::Ranges() const {
 
 absl::StatusOr<ListedRows> ListedRows::Read(Vault& vault, const Mapping& mapping, const Source& source,
                                             std::vector<std::string> headings) {
-  ListedRows rows(vault, mapping, source);
-  rows.headings_ = std::move(headings);
+  ListedRows rows(vault, mapping, source, std::move(headings));
   ASSIGN_OR_RETURN(rows.unconfirmed_, rows.memory_.MarksOf({}));
-  ASSIGN_OR_RETURN(Listing listing, rows.memory_.ListingOf(source));
-  rows.source_.listing = std::make_shared<const Listing>(std::move(listing));
-  ASSIGN_OR_RETURN(rows.marks_, mapping.statuses.empty() ? RowMarks() : rows.memory_.MarksOf(source));
+  ASSIGN_OR_RETURN(const KnownSources known, RowSources(vault).Known(*mapping.type, {}));
+  const bool has_run_unlisted =
+      std::ranges::any_of(known.have_run_unlisted, [&](SourceId id) { return source.HasId(id); });
+  ASSIGN_OR_RETURN(Listings listings, rows.memory_.ListingsOf(source, has_run_unlisted));
+  rows.source_.listings = std::make_shared<const Listings>(std::move(listings));
+  if (mapping.statuses.empty()) return rows;
+  ASSIGN_OR_RETURN(rows.marks_, rows.memory_.MarksOf(source));
+  if (!source.is_declared) return rows;
+  // The marks under a former name count until the source has its own for that number.
+  RowMarks former;
+  for (const std::string& name : source.joined) {
+    ASSIGN_OR_RETURN(const RowMarks some, rows.memory_.MarksOf({name}));
+    for (const auto& [number, marks] : some)
+      former[number].insert(former[number].end(), marks.begin(), marks.end());
+  }
+  rows.marks_.merge(former);
   return rows;
 }
 
-// A mended mapping may give the same cells another status. Empty columns, and the order of columns, change nothing.
+std::optional<uint32_t> ListedRows::FindStored(const ImportedRow& row, const MarksOfRow& marks) const {
+  const auto stored = marks_.find(MarkOfNumber(row));
+  return stored == marks_.end() ? std::nullopt
+                                : marks.FindIn(stored->second, row.status.value_or(RowStatus::kValid));
+}
+
 uint32_t ListedRows::MarkOfRow(const ImportedRow& row, const TableRow& cells) const {
-  // Behind a new row with its number, the same cells may report a second loss.
-  const bool follows_another =
-      std::ranges::count(row.refusals, identity::RejectCode::kDuplicateKey, &Refusal::reason) > 0;
-  uint64_t mark = (row.status == RowStatus::kRevoked ? 1 : 0) + (follows_another ? 2 : 0);
-  for (size_t i = 0; i < cells.fields.size(); ++i) {
-    if (cells.fields[i].empty()) continue;
-    Bytes text = (i < headings_.size() ? headings_[i] : std::to_string(i)) + '\0' + cells.fields[i];
-    const WipeOnExit wipe(text);
-    mark += MarkOfValue(Sha256(text));
-  }
-  return static_cast<uint32_t>(mark);
+  const MarksOfRow marks = marker_.Of(row, cells);
+  return FindStored(row, marks).value_or(marks.of_cells);
 }
 
 // If an undo or the source itself has taken the status back, no clerk has decided against the row.
 absl::StatusOr<bool> ListedRows::IsRepeated(const ImportedRow& row, const TableRow& cells, RecordId id) {
-  const auto mark = marks_.find(MarkOfNumber(row));
-  if (mark == marks_.end() || std::ranges::count(mark->second, MarkOfRow(row, cells)) == 0) return false;
+  if (!marks_.contains(MarkOfNumber(row)) || !FindStored(row, marker_.Of(row, cells))) return false;
   NoteEnding(row, cells, std::nullopt);
   ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
   const auto last = std::find_if(history.rbegin(), history.rend(), [&](const RecordEvent& event) {
@@ -84,6 +91,7 @@ void ListedRows::NoteValid(const ImportedRow& row) {
 }
 
 void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, bool is_attested) {
+  has_read_row_ = true;
   const bool is_valid = row.status <= RowStatus::kValid;
   if ((is_valid && found.known != Known::kOtherPerson) || found.is_erased) NoteValid(row);
   if (row.has_only_status && row.status == RowStatus::kSuspended &&
@@ -97,6 +105,8 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
   const std::optional<HeldRecord>& held = found.returning ? found.returning->held : found.before;
   if (found.known == Known::kUnchanged && !found.before) listed_.Add(*found.newest);
   if (!held || !found.newest || found.has_other_names || found.is_other_twin) return;
+  // The doubt must last until a clerk has answered its case.
+  if (found.merge.perhaps_withdrawn.any()) return;
   listed_.Add(*found.newest);
   // Unless the row takes effect, it has not stated the values that differ from its own.
   SlotSet unstated = found.merge.silent;
@@ -108,7 +118,7 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
     if (stated.values[slot] ? differs : is_ending) unstated.set(slot);
   }
   unstated &= ~source_.unmapped;
-  for (const auto& [slot, versions] : source_.listing->with_empty_cell) {
+  for (const auto& [slot, versions] : source_.listings->present.with_empty_cell) {
     if (slot < Listing::kStatedLater && stated.values[slot] && !unstated[slot])
       with_empty_cell_[slot + Listing::kStatedLater].Add(*found.newest);
   }
@@ -119,13 +129,26 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
 
 void ListedRows::NoteEnding(const ImportedRow& row, const TableRow& cells,
                             std::optional<RecordId> waits_for) {
-  const uint64_t number = MarkOfNumber(row);
-  const uint32_t mark = MarkOfRow(row, cells);
-  const bool is_known = marks_.contains(number) && std::ranges::count(marks_.at(number), mark) > 0;
-  if (waits_for && !is_known) {
-    waiting_marks_.push_back({*waits_for, number, mark});
-  } else if (std::ranges::count(present_marks_[number], mark) == 0) {
-    present_marks_[number].push_back(mark);
+  has_read_row_ = true;
+  const MarksOfRow marks = marker_.Of(row, cells);
+  const std::optional<uint32_t> known = FindStored(row, marks);
+  if (waits_for && !known) {
+    waiting_marks_.push_back({*waits_for, MarkOfNumber(row), marks.ToStore(known)});
+  } else {
+    AddPresent(MarkOfNumber(row), marks.ToStore(known));
+  }
+}
+
+void ListedRows::AddPresent(uint64_t number, const std::vector<uint32_t>& row) {
+  auto& marks = present_marks_[number];
+  if (std::ranges::search(marks, row).empty()) marks.insert(marks.end(), row.begin(), row.end());
+}
+
+// The marks stay, because they do not show whether their row has suspended or revoked.
+void ListedRows::NoteAbsentRows() {
+  for (const auto& [number, marks] : marks_) {
+    if (present_marks_.contains(number) || std::ranges::count(marks, kWasAbsent) > 0) continue;
+    (present_marks_[number] = marks).push_back(kWasAbsent);
   }
 }
 
@@ -135,7 +158,12 @@ absl::Status ListedRows::StoreUnconfirmed() {
 
 absl::Status ListedRows::Store(const std::function<bool(RecordId)>& has_changed, bool is_refused) {
   for (const auto& [id, number, row] : waiting_marks_) {
-    if (has_changed(id)) present_marks_[number].push_back(row);
+    if (has_changed(id)) AddPresent(number, row);
+  }
+  if (has_read_row_) NoteAbsentRows();
+  for (auto& [number, marks] : present_marks_) {
+    // Without any mark, those under a former name would count again.
+    if (marks.empty() && source_.is_declared && !source_.joined.empty()) marks.push_back(kWasAbsent);
   }
   absl::erase_if(present_marks_, [&](const auto& one) {
     return marks_.contains(one.first) && marks_.at(one.first) == one.second;

@@ -5,6 +5,7 @@
 #include <map>
 #include <vector>
 
+#include "office/publish/row_marks.h"
 #include "office/rules/match.h"
 #include "office/vault/sources/row_memory.h"
 #include "office/vault/vault.h"
@@ -23,11 +24,12 @@ class ListedRows {
 
   // Returns the source with its listing.
   const Source& source() const { return source_; }
-  // Tells whether this suspended or revoked row has taken effect on the record before, and is no new act.
+  // Tells whether this suspended or revoked row has taken effect on the record before, and is no new act. A suspending
+  // row is a new act if its source has run without it since.
   absl::StatusOr<bool> IsRepeated(const ImportedRow& row, const TableRow& cells, RecordId id);
   // Tells whether a list of statuses has sent this number before any record had it, and no register has called it valid since.
   bool IsUnconfirmed(const ImportedRow& row) const;
-  // Returns a short hash of the row's status and cells.
+  // Returns a short hash of the row's status and cells. It stays the same when values are only written in another way.
   uint32_t MarkOfRow(const ImportedRow& row, const TableRow& cells) const;
 
   // Call it for each good row.
@@ -55,16 +57,25 @@ class ListedRows {
   struct WaitingMark {
     RecordId id;
     uint64_t number;
-    uint32_t row;
+    std::vector<uint32_t> row;
   };
 
-  ListedRows(Vault& vault, const Mapping& mapping, Source source)
-      : vault_(vault), memory_(vault, *mapping.type), source_(std::move(source)) {}
+  ListedRows(Vault& vault, const Mapping& mapping, Source source, std::vector<std::string> headings)
+      : vault_(vault),
+        memory_(vault, *mapping.type),
+        source_(std::move(source)),
+        marker_(mapping, std::move(headings)) {}
+
+  // Returns what MarksOfRow::FindIn says of the marks from before this run.
+  std::optional<uint32_t> FindStored(const ImportedRow& row, const MarksOfRow& marks) const;
+  void AddPresent(uint64_t number, const std::vector<uint32_t>& row);
+  void NoteAbsentRows();
 
   Vault& vault_;
   RowMemory memory_;
   Source source_;
-  std::vector<std::string> headings_;
+  RowMarker marker_;
+  bool has_read_row_ = false;
   RowMarks marks_, unconfirmed_;                            // as they were before this run
   RowMarks present_marks_, newly_unconfirmed_, confirmed_;  // of the numbers that this table has
   std::vector<WaitingMark> waiting_marks_;

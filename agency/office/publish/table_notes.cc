@@ -9,6 +9,7 @@
 #include "office/admission/admitter.h"
 #include "office/admission/known.h"
 #include "office/executor/executor.h"
+#include "office/publish/doubtful_values.h"
 #include "office/rules/guarantees.h"
 #include "office/rules/hold.h"
 #include "office/vault/cases/cases.h"
@@ -66,7 +67,7 @@ absl::Status TableNotes::AddSettledConflicts(const ImportedRow& row, const Compa
   ASSIGN_OR_RETURN(const std::vector<Case> earlier, Cases(vault_).WithNumber(key));
   for (const Case& one : earlier) {
     // A narrower table of the same source says nothing about the values in conflict.
-    if (one.state == Case::kOpen && one.reason == kConflict && one.IsOfSeries(*row.record) &&
+    if (one.state == Case::kOpen && IsAboutSomeValues(one) && one.IsOfSeries(*row.record) &&
         source_.source().HasId(IdOfSource(one.source)) &&
         (one.unmapped.none() || (source_.source().unmapped & ~one.unmapped).none()))
       settled_.push_back(one.id);
@@ -94,15 +95,18 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
                                    .evidence = std::string(kRowStatusNames[static_cast<size_t>(*row.status)]),
                                    .source = source});
   }
-  const bool is_held = admission.needs_case();
+  Objections doubts = DoubtsAboutValues(row, found, admission);
+  const bool is_held = admission.needs_case() || !doubts.empty();
   if (!is_held) RETURN_IF_ERROR(AddSettledConflicts(row, found));
   const bool ends_others =
       found.of_other_office && (row.status == RowStatus::kRevoked || row.status == RowStatus::kSuspended);
   if ((!is_held && !ends_others) || counted_cases_ >= kMostCasesOfTable) return absl::OkStatus();
   Case one;
   if (is_held) {
-    one = CaseOfRow({.number = row.key, .record = *row.record, .written = row.written}, found, admission,
-                    policy, vault_.log().author());
+    Admission asked = admission;
+    if (!doubts.empty()) asked.objections = std::move(doubts);
+    one = CaseOfRow({.number = row.key, .record = *row.record, .written = row.written}, found, asked, policy,
+                    vault_.log().author());
     one.origin = fmt::format(", line {}", row.line);
     one.keep_years = keep_years_;
   } else {

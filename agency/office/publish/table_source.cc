@@ -1,13 +1,16 @@
 #include "office/publish/table_source.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <filesystem>
 
-#include "base/sha256.h"
+#include "base/error_reason.h"
 #include "base/status_macros.h"
-#include "base/text_encoding.h"
+#include "client/json.h"
+#include "files/atomic_file.h"
+#include "office/older_mappings/source_hints.h"
 #include "office/publish/file_source.h"
 #include "office/publish/publish_options.h"
 #include "office/publish/remembered.h"
@@ -20,30 +23,6 @@
 namespace symbolon::office {
 namespace {
 
-KnownMapping DescribeMapping(const Mapping& mapping, const std::string& layout) {
-  return {.name = NameOfMapping(mapping),
-          .headings = layout,
-          .status_words = StatusWordsOf(mapping.statuses),
-          .slots = SlotsOf(mapping)};
-}
-
-bool DifferInOneColumn(const Mapping& one, const Mapping& other) {
-  const auto count_own = [](const std::vector<std::string>& own, const std::vector<std::string>& others) {
-    return std::ranges::count_if(
-        own, [&](const std::string& column) { return std::ranges::count(others, column) == 0; });
-  };
-  return count_own(one.Columns(), other.Columns()) <= 1 && count_own(other.Columns(), one.Columns()) <= 1;
-}
-
-bool CallsValidWhatWasRevoked(const Mapping& mapping, const Mapping& earlier) {
-  return std::ranges::any_of(mapping.statuses, [&](const StatusMapping& now) {
-    const auto before = std::ranges::find(earlier.statuses, now.column, &StatusMapping::column);
-    return before != earlier.statuses.end() && std::ranges::any_of(now.values, [&](const auto& word) {
-             return word.second == RowStatus::kValid && before->Find(word.first) == RowStatus::kRevoked;
-           });
-  });
-}
-
 // A pipe can be read only once, and the survey says what is wrong with a file that cannot be read.
 std::vector<std::string> HeadingsOfTable(const std::string& file, const Mapping& mapping) {
   if (std::error_code ignored; std::filesystem::is_other(file, ignored)) return mapping.Columns();
@@ -53,109 +32,155 @@ std::vector<std::string> HeadingsOfTable(const std::string& file, const Mapping&
   return table.ok() ? (*table)->header().fields : std::vector<std::string>();
 }
 
-// Release 0.5.0 knew its sources only by their ids, so this also adds the remembered mappings that matter to `known`.
-absl::StatusOr<SourceHints> CompareWithRemembered(Vault& vault, const Mapping& mapping,
-                                                  const std::vector<std::string>& headings,
-                                                  KnownSources& known) {
+absl::StatusOr<Source> GuessSource(Vault& vault, const PublishOptions& options, const Mapping& mapping,
+                                   const std::vector<std::string>& headings, KnownSources& known) {
   ASSIGN_OR_RETURN(const StoredMappings stored, MappingStore(vault).Of(vault.log().office()));
-  const auto add = [&](const Mapping& earlier, const std::string& layout) {
-    if (std::ranges::count(known.mappings, layout, &KnownMapping::headings) > 0) return;
-    KnownMapping one = DescribeMapping(earlier, layout);
-    const auto same = std::ranges::find(known.mappings, one.name, &KnownMapping::name);
-    one.source = same == known.mappings.end() ? LineageOf(one.name) : same->source;
-    known.mappings.push_back(std::move(one));
-  };
-  SourceHints hints;
-  for (const Remembered& one : AllRemembered(stored)) {
-    if (one.mapping.type != mapping.type || !DifferInOneColumn(one.mapping, mapping)) continue;
-    hints.neighbours.insert(one.layout);
-    add(one.mapping, one.layout);
-  }
+  const std::vector<Remembered> all = AllRemembered(stored);
+  std::vector<MappingOfLayout> remembered;
+  remembered.reserve(all.size());
+  for (const Remembered& one : all) remembered.push_back({one.mapping, one.layout});
   const std::optional<Remembered> last = RememberedMapping(stored, headings).value_or(std::nullopt);
-  if (!last || last->mapping.type != mapping.type) return hints;
-  add(last->mapping, NameOfAnsweredMapping(headings));
-  if (CallsValidWhatWasRevoked(mapping, last->mapping)) hints.mended = NameOfMapping(last->mapping);
-  return hints;
+  const MappingOfLayout own{mapping, NameOfAnsweredMapping(headings)};
+  SourceHints hints = CompareWithRemembered(
+      mapping, remembered, last ? std::optional(MappingOfLayout{last->mapping, own.layout}) : std::nullopt,
+      known);
+  hints.corrects = options.correct;
+  // A pipe has nothing left for a second reading.
+  if (std::error_code ignored; std::filesystem::is_regular_file(options.mapping_file, ignored)) {
+    ASSIGN_OR_RETURN(const Bytes text, files::ReadWholeFile(options.mapping_file, kMaxMappingBytes));
+    hints.is_as_proposed = IsAsProposed(mapping, text);
+  } else {
+    hints.is_as_proposed = mapping.lists_columns;
+  }
+  if (MayHaveLostColumn(mapping, known, hints)) {
+    ASSIGN_OR_RETURN(const auto publications, Publications(vault).List(0, kPublicationsForSenders));
+    hints.senders = SendersOfTable(NameOfTable(options), publications);
+  }
+  return IdentifySource(own.Described(), known, hints);
 }
 
-// A nightly export may have the date in its name.
-absl::StatusOr<std::set<SourceId>> SendersOfTable(Vault& vault, const std::string& table) {
-  constexpr size_t kMostPublications = 200;
-  const auto without_digits = [](std::string name) {
-    std::erase_if(name, [](char letter) { return letter >= '0' && letter <= '9'; });
-    return name;
+absl::StatusOr<std::vector<OfficeSource>> ListKnownSources(Vault& vault, const identity::RecordType& type,
+                                                           const KnownSources& known) {
+  std::vector<OfficeSource> all;
+  const auto add = [&](const std::string& name, const Publication& last = {}) {
+    if (name.empty() || std::ranges::count(all, name, &OfficeSource::name) > 0) return;
+    const Source source = SourceNamed(name, known);
+    const auto named = std::ranges::find_if_not(source.joined, IsUnnamed);
+    const std::string& own = IsUnnamed(source.name) && named != source.joined.end() ? *named : source.name;
+    if (std::ranges::count(all, own, &OfficeSource::name) == 0)
+      all.push_back({own, known.declared.contains(own), last.name, last.time_ms});
   };
-  ASSIGN_OR_RETURN(const std::vector<Publication> all, Publications(vault).List(0, kMostPublications));
-  std::set<SourceId> senders;
-  for (const Publication& one : all) {
-    if (without_digits(one.name) == without_digits(table)) senders.insert(IdOfSource(one.source_name));
+  ASSIGN_OR_RETURN(const std::vector<Publication> publications, Publications(vault).List(0, SIZE_MAX));
+  for (const Publication& one : publications) {
+    if (one.type->name == type.name && one.office == vault.log().office()) add(one.source_name, one);
   }
-  return senders;
+  for (const auto& [name, declared] : known.declared) add(name);
+  for (const KnownMapping& one : known.mappings) add(NameForCauses(one, known));
+  return all;
+}
+
+// Release 0.5.0 has left only the id of a source whose tables have changed nothing.
+bool HasRunUnder(const std::string& name, const KnownSources& known) {
+  return name == LineageOf(name) && known.have_run.contains(IdOfSource(name));
+}
+
+absl::Status CheckMayTakeOver(Vault& vault, const Mapping& mapping, const std::string& former,
+                              const KnownSources& known) {
+  const Source source = SourceNamed(former, known);
+  if (source.HasName(mapping.source)) return absl::OkStatus();
+  const auto named = std::ranges::find_if_not(source.joined, IsUnnamed);
+  if (source.is_declared || named != source.joined.end())
+    return WithReason(absl::InvalidArgumentError(fmt::format(
+                          "former_source \"{}\" already has the name \"{}\". State that name as `source`, or "
+                          "remove this former_source",
+                          former, source.is_declared ? source.name : *named)),
+                      "unknown_source");
+  ASSIGN_OR_RETURN(const std::vector<OfficeSource> all, ListKnownSources(vault, *mapping.type, known));
+  if (std::ranges::count(all, former, &OfficeSource::name) > 0 || HasRunUnder(former, known))
+    return absl::OkStatus();
+  std::vector<std::string> unnamed;
+  for (const OfficeSource& one : all) {
+    if (IsUnnamed(one.name))
+      unnamed.push_back(
+          fmt::format("\"{}\"{}", one.name, one.last_table.empty() ? "" : " (" + one.last_table + ")"));
+  }
+  return WithReason(
+      absl::InvalidArgumentError(fmt::format(
+          "this office does not know the former_source \"{}\". {}", former,
+          unnamed.empty() ? fmt::format("It has no unnamed source of the type {}", mapping.type->name)
+                          : fmt::format("Its unnamed sources of the type {} are {}", mapping.type->name,
+                                        fmt::join(unnamed, ", ")))),
+      "unknown_source");
+}
+
+// Adds what a mapping of version 4 says of its source to `known`.
+absl::StatusOr<Source> DeclareSource(Vault& vault, const Mapping& mapping, KnownSources& known) {
+  for (const std::string& former : mapping.former_sources) {
+    RETURN_IF_ERROR(CheckMayTakeOver(vault, mapping, former, known));
+    known.declared[mapping.source].former_names.insert(former);
+  }
+  known.declared[mapping.source].slots |= SlotsOf(mapping);
+  Source source = SourceNamed(mapping.source, known);
+  source.unmapped = ~SlotsOf(mapping);
+  return source;
 }
 
 }  // namespace
-
-Digest MeaningOf(const Mapping& mapping) {
-  std::string text(mapping.type->name);
-  for (const FieldMapping& field : mapping.fields)
-    text +=
-        fmt::format("\n{}\t{}\t{}", field.slot->name, field.ReportedColumn(), field.constant.value_or(""));
-  for (const StatusMapping& status : mapping.statuses) {
-    for (const auto& [value, meaning] : status.values)
-      text +=
-          fmt::format("\n{}\t{}\t{}", status.column, value, kRowStatusNames[static_cast<size_t>(meaning)]);
-  }
-  return Sha256(text);
-}
-
-// A register stays the same when it is renumbered.
-std::string NameOfMapping(Mapping mapping) {
-  if (!mapping.source.empty()) return mapping.source;
-  std::erase_if(mapping.fields,
-                [&](const FieldMapping& field) { return field.slot->number == mapping.type->key_slot; });
-  return std::string(kUnnamedSource) + ToHex(MeaningOf(mapping)).substr(0, 8);
-}
-
-std::set<std::string> StatusWordsOf(const std::vector<StatusMapping>& statuses) {
-  std::set<std::string> words;
-  for (const StatusMapping& status : statuses) {
-    for (const auto& [word, meaning] : status.values) words.insert(status.column + "\t" + word);
-  }
-  return words;
-}
-
-SlotSet SlotsOf(const Mapping& mapping) {
-  SlotSet slots;
-  for (const FieldMapping& field : mapping.fields) slots.set(field.slot->number);
-  return slots;
-}
 
 std::string NameOfTable(const PublishOptions& options) {
   return options.name.empty() ? std::filesystem::path(options.file).filename().string() : options.name;
 }
 
+absl::StatusOr<std::vector<OfficeSource>> SourcesOfOffice(Vault& vault, const identity::RecordType& type) {
+  ASSIGN_OR_RETURN(const KnownSources known, KnownSourcesOf(vault, type));
+  return ListKnownSources(vault, type, known);
+}
+
+std::string Version4Lines::Text() const {
+  // A name has no control characters, so JSON quotes it as TOML does.
+  const auto quoted = [](const Json& value) {
+    return value.dump(-1, ' ', false, Json::error_handler_t::replace);
+  };
+  std::string text = fmt::format("version = 4\nsource = {}\n", quoted(source));
+  if (former_sources.empty()) return text;
+  return fmt::format("{}former_source = {}\n", text,
+                     quoted(former_sources.size() == 1 ? Json(former_sources[0]) : Json(former_sources)));
+}
+
+absl::StatusOr<Version4Lines> LinesForVersion4(Vault& vault, const Mapping& older,
+                                               const std::string& new_name) {
+  ASSIGN_OR_RETURN(KnownSources known, KnownSourcesOf(vault, *older.type));
+  ASSIGN_OR_RETURN(const std::vector<OfficeSource> all, ListKnownSources(vault, *older.type, known));
+  const std::string name = NameOfMapping(older);
+  const auto last = std::find_if(known.mappings.rbegin(), known.mappings.rend(),
+                                 [&](const KnownMapping& one) { return one.name == name; });
+  const Source source = last == known.mappings.rend()
+                            ? SourceNamed(name, known)
+                            : IdentifySource(*last, known, {.is_continued = IsUnnamed(older.source)});
+  if (!IsUnnamed(source.name)) return Version4Lines{source.name};
+  const auto named = std::ranges::find_if_not(source.joined, IsUnnamed);
+  if (named != source.joined.end()) return Version4Lines{*named};
+  Version4Lines lines{new_name, {source.name}};
+  lines.former_sources.insert(lines.former_sources.end(), source.joined.begin(), source.joined.end());
+  std::erase_if(lines.former_sources, [&](const std::string& former) {
+    return std::ranges::count(all, former, &OfficeSource::name) == 0 && !HasRunUnder(former, known);
+  });
+  return lines;
+}
+
 absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const PublishOptions& options,
                                               const Mapping& mapping) {
   TableSource found(vault, *mapping.type);
-  const std::vector<std::string>& headings = found.headings_ = HeadingsOfTable(options.file, mapping);
+  found.headings_ = HeadingsOfTable(options.file, mapping);
   ASSIGN_OR_RETURN(found.known_, KnownSourcesOf(vault, *mapping.type));
-  ASSIGN_OR_RETURN(SourceHints hints, CompareWithRemembered(vault, mapping, headings, found.known_));
-  hints.corrects = options.correct;
-  hints.is_continued = IsUnnamed(mapping.source);
-  const SlotSet unread = ~SlotsOf(mapping);
-  const auto reads_more = [&](const KnownMapping& one) {
-    return hints.neighbours.contains(one.headings) && (one.slots & unread).any();
-  };
-  if (std::ranges::any_of(found.known_.mappings, reads_more)) {
-    ASSIGN_OR_RETURN(hints.senders, SendersOfTable(vault, NameOfTable(options)));
-  }
-  found.source_ =
-      IdentifySource(DescribeMapping(mapping, NameOfAnsweredMapping(headings)), found.known_, hints);
+  ASSIGN_OR_RETURN(found.source_, mapping.HasLimit()
+                                      ? DeclareSource(vault, mapping, found.known_)
+                                      : GuessSource(vault, options, mapping, found.headings_, found.known_));
   return found;
 }
 
 absl::Status TableSource::Note() const {
-  return RowSources(vault_).Note(type_, source_, known_.mappings);
+  return RowSources(vault_).Note(type_, source_, known_);
 }
 
 absl::Status TableSource::NoteDisagreement(const std::string& other, RecordId id) {
@@ -163,6 +188,7 @@ absl::Status TableSource::NoteDisagreement(const std::string& other, RecordId id
     return (answer.one == other && source_.HasName(answer.other)) ||
            (answer.other == other && source_.HasName(answer.one));
   };
+  if (source_.is_declared || BelongsToDeclared(other, known_)) return absl::OkStatus();
   if (source_.HasName(other) || (!IsUnnamed(other) && !IsUnnamed(source_.name)) ||
       std::ranges::any_of(known_.answers, is_answer) || !tables_.emplace(other, other).second)
     return absl::OkStatus();

@@ -28,7 +28,8 @@ constexpr std::array<std::string_view, Objection::kNames.size()> kObjectionSente
     "The row contradicts its zone or a constant of the mapping, or has a text that the mapping does not "
     "list. If "
     "the row is right, propose the mapping again",
-    "This record was revoked"};
+    "This record was revoked",
+    "The row would replace a published value with one that looks damaged, or that seems to mean \"none\""};
 
 std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const RecordFacts& facts) {
   std::vector<RecordProblem> warnings;
@@ -156,7 +157,7 @@ std::string DamageSentence(std::string_view reason) {
     if (reason != identity::ReasonName(code)) continue;
     return fmt::format(
         "This row would replace a published value with a doubtful one ({}), so it waits. {} If the row is "
-        "right, use `symbolon records correct`.",
+        "right, accept its case in `symbolon records cases`, or use `symbolon records correct`.",
         reason, identity::ReasonSentence(code));
   }
   return "";
@@ -204,9 +205,18 @@ std::vector<RecordProblem> WarningsOf(const Admission& admission, const Comparis
     warnings = WarningsOfFacts(found, {});
   if (found.before && (found.merge.silent & ~found.source.unmapped).any() && policy.changes_values &&
       !found.merge.keeps_others && admission.action != RowDecision::kRefuse)
-    warnings.push_back({"", "changed_by_other_source",
-                        "The record keeps values for which this row has empty cells, because this source has "
-                        "never stated them. If the row is right, use `symbolon records correct`."});
+    warnings.push_back(
+        {"", "changed_by_other_source",
+         found.merge.perhaps_withdrawn.any()
+             ? "The record keeps values for which this row has empty cells, because the vault cannot tell "
+               "whether this source has stated them. A clerk decides in `symbolon records cases`."
+             : "The record keeps values for which this row has empty cells, because this source has "
+               "never stated them. If the row is right, use `symbolon records correct`."});
+  if (found.merge.keeps_zeros && policy.changes_values && admission.action != RowDecision::kRefuse)
+    warnings.push_back(
+        {"", kOtherZeros,
+         "A number in this row has lost its leading zeros, so the record keeps its own. Spreadsheets "
+         "remove them. If the row is right, use `symbolon records correct`."});
   if (admission.action == RowDecision::kKeep && admission.needs_case())
     warnings.push_back(
         {"", std::string(admission.objections[0].reason()),

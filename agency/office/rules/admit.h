@@ -121,8 +121,13 @@ struct RecordFacts {
   }
 };
 
-// These are the reasons of the cases for Objection::kConflict and Objection::kNewReading.
-inline constexpr char kConflict[] = "conflict", kNewReading[] = "new_reading";
+// These are the reasons of the cases for Objection::kConflict, kNewReading and kDoubtfulValue.
+inline constexpr char kConflict[] = "conflict", kNewReading[] = "new_reading",
+                      kDoubtfulValue[] = "doubtful_value";
+// Tells whether the case names attributes. If a clerk keeps their values, the row's other changes take effect.
+inline bool IsAboutSomeValues(const Case& one) {
+  return one.reason == kConflict || one.reason == kDoubtfulValue;
+}
 
 // The decision about a row, with the findings that led to it.
 struct Admission : RowDecision {

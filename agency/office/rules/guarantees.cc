@@ -20,6 +20,13 @@ bool MayLift(const Initiator& who, const Cause& cause) {
   return cause.kind == Cause::kTable && (cause.source.empty() || who.source.HasName(cause.source));
 }
 
+// Without that column, both Latin names of the person would be derived anew.
+bool HasLostLatinColumn(const identity::Slot& latin, const Source& source) {
+  const SlotSet lost = source.once_read & source.unmapped;
+  return lost[latin.number] ||
+         lost[latin.name.ends_with("given_name_latin") ? latin.number - 1 : latin.number + 1];
+}
+
 // A Latin name follows its original. A mended mapping takes back what its own table has put there.
 bool IsSilentAbout(const identity::Slot& slot, const HeldRecord& held, const identity::Record& after,
                    const Source& source) {
@@ -32,7 +39,8 @@ bool IsSilentAbout(const identity::Slot& slot, const HeldRecord& held, const ide
                                                          : after.values[at].has_value();
   if (is_stated || IsFromUndoneTable(held, at)) return false;
   if (!source.unmapped[at]) return !after.values[at] && !HasStatedValue(source, held, at);
-  return !((is_latin || source.dropped[at]) && IsValueOf(source, held, at));
+  return !(((is_latin && !HasLostLatinColumn(slot, source)) || source.dropped[at]) &&
+           IsValueOf(source, held, at));
 }
 
 // A register whose last row had the values from after the adoption has nothing left to disclose.

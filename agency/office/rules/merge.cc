@@ -103,6 +103,22 @@ void KeepChangesOfOthers(const HeldRecord& held, identity::Record& row, RowMerge
   }
 }
 
+// Spreadsheets remove them. A connector's numbers have passed through none.
+bool KeepLeadingZeros(const HeldRecord& held, const Source& source, identity::Record& row) {
+  if (!source.IsJob() || source.name == kOpenCrvsSource) return false;
+  bool keeps_any = false;
+  for (const identity::Slot& slot : row.type->slots) {
+    const std::optional<Bytes>& before = held.record.values[slot.number];
+    std::optional<Bytes>& value = row.values[slot.number];
+    if (slot.type != identity::ValueType::kNumber || !before || !value || before->size() <= value->size() ||
+        !before->ends_with(*value) || before->find_first_not_of('0') < before->size() - value->size())
+      continue;
+    value = before;
+    keeps_any = true;
+  }
+  return keeps_any;
+}
+
 Breaches BreachesOfRow(const HeldRecord& held, const Source& source, const identity::Record& row) {
   return CheckGuarantees({&held.record}, {&row}, {source}, {&held});
 }
@@ -110,6 +126,7 @@ Breaches BreachesOfRow(const HeldRecord& held, const Source& source, const ident
 void KeepGuarantees(const HeldRecord& held, const Source& source, identity::Record& row, RowMerge& merge) {
   const Breaches breaches = BreachesOfRow(held, source, row);
   merge.silent = breaches.silent;
+  merge.perhaps_withdrawn = merge.silent & held.tables.perhaps_listed & ~source.unmapped;
   for (const identity::Slot& slot : row.type->slots) {
     const uint8_t at = slot.number;
     if (breaches.replaced[at]) merge.conflicts.insert(at);
@@ -170,7 +187,7 @@ void UpdateNotes(const HeldRecord& held, const Source& source, RowMerge& merge) 
 }  // namespace
 
 RowMerge MergeRow(const HeldRecord& held, const Source& source, identity::Record& row) {
-  RowMerge merge{.notes = held.by_hand};
+  RowMerge merge{.keeps_zeros = KeepLeadingZeros(held, source, row), .notes = held.by_hand};
   if (held.by_hand || !held.behind.empty()) {
     merge.source = IdOfSource(source.name);
     merge.silent = BreachesOfRow(held, source, row).silent;
@@ -192,7 +209,10 @@ void KeepNotesByHand(const HeldRecord& held, const RowMerge& merge, HeldRecord& 
   ValueHashes& former = entries[BeforeConflict(merge.source)];
   for (const uint8_t slot : merge.conflicts) former.insert(entries[merge.source].extract(slot));
   SetBehind(next, entries);
-  if (!merge.notes || !merge.notes->before.contains(held.record.type->key_slot)) return;
+  const uint8_t key = held.record.type->key_slot;
+  const bool has_lost_zeros = merge.keeps_zeros && next.record.values[key] == held.record.values[key] &&
+                              next.number.size() < held.number.size();
+  if (!has_lost_zeros && (!merge.notes || !merge.notes->before.contains(key))) return;
   next.number = held.number;
   next.written = held.written;
 }

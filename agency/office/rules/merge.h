@@ -17,6 +17,9 @@ struct RowMerge {
   bool keeps_others = false;      // The source has not changed a value that another source has changed.
   SlotSet kept{};    // In these slots, the source has not changed what somebody else has changed.
   SlotSet silent{};  // The record has these values, and the source says nothing about them.
+  // The row has empty cells for these silent values, and its source may have stated them before. Only a clerk can tell.
+  SlotSet perhaps_withdrawn{};
+  bool keeps_zeros = false;  // A number of the row has only lost its leading zeros, and has got them back.
   // A clerk must decide about these slots. The merged row has the source's values there.
   std::set<uint8_t> conflicts{};
   // The source's values contradict those about which it is silent, so nobody may publish the merged row.
@@ -28,7 +31,7 @@ struct RowMerge {
   // These are the source's entries in HeldRecord::behind from now on, unless its conflicts are accepted.
   ValuesBySource behind{};
 
-  bool ChangesRow() const { return kept.any() || silent.any(); }
+  bool ChangesRow() const { return kept.any() || silent.any() || keeps_zeros; }
 };
 
 // Gives `row` the values of `held` wherever the source is silent, or only others have changed them. Unless
@@ -38,7 +41,7 @@ RowMerge MergeRow(const HeldRecord& held, const Source& source, identity::Record
 inline bool KeepByHand(const HeldRecord& held, identity::Record& row) {
   return MergeRow(held, {}, row).keeps_correction;
 }
-// Gives the next version of `held` the notes of a merge, and a number that was corrected by hand.
+// Gives the next version of `held` the notes of a merge, and a number that was corrected by hand or has lost its zeros.
 void KeepNotesByHand(const HeldRecord& held, const RowMerge& merge, HeldRecord& next);
 
 }  // namespace symbolon::office

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "office/model/case.h"
-#include "office/rules/identify_source.h"
+#include "office/rules/known_sources.h"
 #include "office/vault/search/vault_with_search.h"
 
 namespace symbolon::office {

@@ -16,7 +16,7 @@ Evidence DecodeEvidence(Objection::Kind kind, const std::string& text) {
   absl::string_view digits = evidence.subject;
   if (uint64_t number = 0; absl::ConsumePrefix(&digits, "attestation ") && absl::SimpleAtoi(digits, &number))
     evidence.attestation = AttestationNumber(number);
-  if (kind == Objection::kConflict || kind == Objection::kNotForeseen)
+  if (kind == Objection::kConflict || kind == Objection::kNotForeseen || kind == Objection::kDoubtfulValue)
     evidence.attributes = absl::StrSplit(evidence.subject, ", ");
   return evidence;
 }

@@ -2,15 +2,18 @@
 
 #include <fmt/format.h>
 
+#include <sstream>
+
 #include "base/encoding.h"
 #include "base/status_macros.h"
+#include "client/files.h"
 #include "office/vault/base/vault_storage.h"
 
 namespace symbolon::office {
 namespace {
 
 constexpr auto kSealed = VaultKey::Sealed::kMappings;
-constexpr char kListing[] = "listing", kMarks[] = "row marks";
+constexpr char kListing[] = "listing", kMarks[] = "row marks", kListedSince[] = "start of listings";
 
 Bytes EncodeListing(const Listing& listing) {
   Writer out;
@@ -68,6 +71,34 @@ absl::Status RowMemory::ExtendListing(const std::string& setting, const Listing&
   if (const Bytes after = EncodeListing(listing); after != before)
     RETURN_IF_ERROR(vault_.storage().SetSealedSetting(setting, kSealed, after));
   return transaction.Commit();
+}
+
+absl::StatusOr<Listings> RowMemory::ListingsOf(const Source& source, bool has_run_unlisted) {
+  Settings settings(vault_.storage().database());
+  const std::string start = StartOfSetting(kListing, type_, vault_.log().office());
+  ASSIGN_OR_RETURN(const std::vector<std::string> names, settings.Names(start));
+  Listings all;
+  for (const std::string& name : names) {
+    uint64_t id = 0, unmapped = 0;
+    std::istringstream(name) >> id >> unmapped;
+    if (!source.HasId(id)) continue;
+    const std::string setting = fmt::format("{} {}", start, name);
+    Listing& one = setting == SettingOfListing(source) ? all.present : all.earlier.emplace_back();
+    ASSIGN_OR_RETURN(one, ReadListing(setting));
+    one.unmapped = unmapped;
+  }
+  if (!has_run_unlisted) return all;
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> since_ms,
+                   settings.Number(StartOfSetting(kListedSince, type_, vault_.log().office())));
+  all.unlisted_until_ms = since_ms.value_or(UINT64_MAX);
+  return all;
+}
+
+absl::Status RowMemory::AddToListing(const Source& source, const Listing& more) {
+  if (source.listings && source.listings->unlisted_until_ms == UINT64_MAX)
+    RETURN_IF_ERROR(Settings(vault_.storage().database())
+                        .Set(StartOfSetting(kListedSince, type_, vault_.log().office()), NowMs()));
+  return ExtendListing(SettingOfListing(source), more);
 }
 
 absl::StatusOr<RowMarks> RowMemory::MarksOf(const Source& source) {

@@ -12,7 +12,8 @@
 
 namespace symbolon::office {
 
-// By a hash of their number, this has a short hash of each row whose suspension or revocation has taken effect.
+// By a hash of their number, this has the short hashes of each row whose suspension or revocation has taken effect
+// (office/publish/row_marks.h).
 using RowMarks = absl::flat_hash_map<uint64_t, absl::InlinedVector<uint32_t, 2>>;
 
 // The class is cheap to make, and not thread-safe. All data belong to the acting office.
@@ -21,10 +22,9 @@ class RowMemory {
   RowMemory(VaultWithRecords& vault, const identity::RecordType& type) : vault_(vault), type_(type) {}
 
   // A source has a listing for each set of attributes that it reads.
-  absl::StatusOr<Listing> ListingOf(const Source& source) { return ReadListing(SettingOfListing(source)); }
-  absl::Status AddToListing(const Source& source, const Listing& more) {
-    return ExtendListing(SettingOfListing(source), more);
-  }
+  // `has_run_unlisted` says that it has run under a release that kept none.
+  absl::StatusOr<Listings> ListingsOf(const Source& source, bool has_run_unlisted);
+  absl::Status AddToListing(const Source& source, const Listing& more);
 
   // The marks of `Source()` are the numbers that only lists of statuses have sent.
   absl::StatusOr<RowMarks> MarksOf(const Source& source);

@@ -70,6 +70,37 @@ absl::Status AddKnownMappings(VaultWithRecords& vault, const std::string& settin
   return transaction.Commit();
 }
 
+std::string SettingOfDeclared(const identity::RecordType& type, OfficeId office) {
+  return fmt::format("declared sources {} {}", type.name, office);
+}
+
+absl::StatusOr<DeclaredSources> ReadDeclared(VaultWithRecords& vault, const std::string& setting) {
+  ASSIGN_OR_RETURN(const Bytes text, vault.storage().SealedSetting(setting, VaultKey::Sealed::kMappings));
+  DeclaredSources all;
+  for (const Json& one : text.empty() ? Json::array() : ParseJson(text))
+    all[TextField(one, "name")] = {one.value("former_names", std::set<std::string>()),
+                                   one.value("slots", uint64_t{0})};
+  return all;
+}
+
+absl::Status AddDeclared(VaultWithRecords& vault, const std::string& setting, const DeclaredSources& more) {
+  if (more.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
+  ASSIGN_OR_RETURN(const DeclaredSources before, ReadDeclared(vault, setting));
+  DeclaredSources all = before;
+  for (const auto& [name, one] : more) {
+    all[name].former_names.insert(one.former_names.begin(), one.former_names.end());
+    all[name].slots |= one.slots;
+  }
+  if (all == before) return transaction.Commit();
+  Json json = Json::array();
+  for (const auto& [name, one] : all)
+    json.push_back({{"name", name}, {"former_names", one.former_names}, {"slots", one.slots.to_ullong()}});
+  RETURN_IF_ERROR(vault.storage().SetSealedSetting(
+      setting, VaultKey::Sealed::kMappings, json.dump(-1, ' ', false, Json::error_handler_t::replace)));
+  return transaction.Commit();
+}
+
 }  // namespace
 
 absl::StatusOr<KnownSources> RowSources::Known(const identity::RecordType& type,
@@ -79,14 +110,23 @@ absl::StatusOr<KnownSources> RowSources::Known(const identity::RecordType& type,
   ASSIGN_OR_RETURN(known.mappings, ReadKnownMappings(vault_, MappingsOfSources(type, office)));
   known.answers = std::move(answers);
   ASSIGN_OR_RETURN(const std::vector<Run> runs, RunsAt(type, office));
-  for (const Run& run : runs) known.have_run.insert(run.id);
+  for (const Run& run : runs) {
+    known.have_run.insert(run.id);
+    if (run.is_of_0_5_0) known.have_run_unlisted.insert(run.id);
+  }
+  for (const KnownMapping& one : known.mappings) {
+    if (!one.has_own_causes) known.have_run_unlisted.insert(IdOfSource(one.source));
+  }
+  ASSIGN_OR_RETURN(known.declared, ReadDeclared(vault_, SettingOfDeclared(type, office)));
   return known;
 }
 
 absl::Status RowSources::Note(const identity::RecordType& type, const Source& source,
-                              const std::vector<KnownMapping>& mappings) {
+                              const KnownSources& known) {
   const OfficeId office = vault_.log().office();
-  if (!mappings.empty()) RETURN_IF_ERROR(AddKnownMappings(vault_, MappingsOfSources(type, office), mappings));
+  if (!known.mappings.empty())
+    RETURN_IF_ERROR(AddKnownMappings(vault_, MappingsOfSources(type, office), known.mappings));
+  RETURN_IF_ERROR(AddDeclared(vault_, SettingOfDeclared(type, office), known.declared));
   Settings settings(vault_.storage().database());
   const std::string name = fmt::format("{0} {1} {1} {2}", PrefixOfSources(type, office),
                                        IdOfSource(source.name), (~source.unmapped).to_ullong());
@@ -106,7 +146,7 @@ absl::StatusOr<std::vector<RowSources::Run>> RowSources::RunsAt(const identity::
   for (const auto& [name, day] : noted) {
     uint64_t id = 0, layout = 0, slots = 0;
     std::istringstream(name) >> id >> layout >> slots;
-    all.push_back({id, slots});
+    all.push_back({id, slots, layout != id});
   }
   return all;
 }
@@ -186,6 +226,8 @@ absl::Status RowSources::TakeOver(VaultWithRecords& source, OfficeId from, Offic
           Settings(vault_.storage().database()).Set(PrefixOfSources(*type, to) + " " + name, value));
     ASSIGN_OR_RETURN(const auto mappings, ReadKnownMappings(source, MappingsOfSources(*type, from)));
     if (!mappings.empty()) RETURN_IF_ERROR(AddKnownMappings(vault_, MappingsOfSources(*type, to), mappings));
+    ASSIGN_OR_RETURN(const DeclaredSources declared, ReadDeclared(source, SettingOfDeclared(*type, from)));
+    RETURN_IF_ERROR(AddDeclared(vault_, SettingOfDeclared(*type, to), declared));
   }
   return absl::OkStatus();
 }

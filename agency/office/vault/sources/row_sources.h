@@ -5,7 +5,7 @@
 
 #include <map>
 
-#include "office/rules/identify_source.h"
+#include "office/rules/known_sources.h"
 #include "office/vault/records/vault_with_records.h"
 
 namespace symbolon::office {
@@ -17,9 +17,8 @@ class RowSources {
 
   // Returns what the acting office knows of its sources of this type, together with its clerks' answers about them.
   absl::StatusOr<KnownSources> Known(const identity::RecordType& type, std::vector<SourceAnswer> answers);
-  // Stores that this source of the acting office has run today, and what IdentifySource has learnt about its mapping.
-  absl::Status Note(const identity::RecordType& type, const Source& source,
-                    const std::vector<KnownMapping>& mappings = {});
+  // Stores that this source of the acting office has run today, and what its mapping has added to `known`.
+  absl::Status Note(const identity::RecordType& type, const Source& source, const KnownSources& known = {});
   // Fills in `held.tables` from the history of the record with this version.
   absl::Status AddTableChanges(RecordId id, HeldRecord& held);
   // Fills in `next.behind` and `next.changes`. Call it while the version that `next` replaces can still be read.
@@ -32,7 +31,8 @@ class RowSources {
  private:
   struct Run {
     SourceId id = 0;
-    SlotSet slots{};  // The source supplies these attributes.
+    SlotSet slots{};           // The source supplies these attributes.
+    bool is_of_0_5_0 = false;  // That release has noted the run.
   };
   // Returns the office's sources for this record type, the most recently run first.
   absl::StatusOr<std::vector<Run>> RunsAt(const identity::RecordType& type, OfficeId office);

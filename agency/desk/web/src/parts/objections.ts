@@ -10,7 +10,7 @@ const SAID_AS: Record<string, string> = {
   recovery: 'uncertain_number',
   lifted: 'uncertain_number',
 };
-const OF_TABLES = ['other_twin', 'dissolution_removed', 'not_foreseen', 'new_reading', 'visa_may_have_ended'];
+const OF_TABLES = ['other_twin', 'dissolution_removed', 'not_foreseen', 'new_reading', 'doubtful_value', 'visa_may_have_ended'];
 
 export const sentenceOf = (reason: string) => word(OF_TABLES.includes(reason) ? 'why' : 'case', SAID_AS[reason] ?? reason);
 

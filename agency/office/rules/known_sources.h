@@ -1,6 +1,8 @@
 #pragma once
-// These pure rules say which mappings are one source (docs/specification/office.md#sources).
+// What an office knows of its sources of one record type, and the pure rule that says which names are one source
+// (docs/specification/office.md#sources).
 
+#include <map>
 #include <set>
 #include <string>
 #include <vector>
@@ -9,7 +11,16 @@
 
 namespace symbolon::office {
 
-// A mapping with which an office has published tables of one layout.
+// What the mappings of version 4 have said of their source.
+struct DeclaredSource {
+  std::set<std::string> former_names{};  // It has taken over these unnamed sources.
+  SlotSet slots{};                       // One of its mappings has read these attributes.
+
+  bool operator==(const DeclaredSource&) const = default;
+};
+using DeclaredSources = std::map<std::string, DeclaredSource>;  // by name
+
+// A mapping before version 4, with which an office has published tables of one layout.
 struct KnownMapping {
   std::string name{};      // the name that it states, or kUnnamedSource with a hash of what it reads
   std::string headings{};  // a hash of all headings of the table
@@ -33,29 +44,21 @@ struct SourceAnswer {
   bool are_same = false;
 };
 
-// What an office knows of its sources of one record type.
 struct KnownSources {
   std::vector<KnownMapping> mappings{};  // the oldest first
   std::vector<SourceAnswer> answers{};
   std::set<SourceId> have_run{};  // Release 0.5.0 kept only these ids.
+  DeclaredSources declared{};
+  std::set<SourceId>
+      have_run_unlisted{};  // These have run under release 0.5.0 or 0.6.0, which kept no listings.
 };
 
-// What a table's other mappings suggest about its present one.
-struct SourceHints {
-  std::set<std::string> neighbours{};  // the layouts whose mappings read one column more, fewer or instead
-  std::string mended{};          // the mapping of this layout that revokes what the present one calls valid
-  std::set<SourceId> senders{};  // the sources that have published a table of this name
-  bool is_continued = false;     // A proposal has stated that it continues this unnamed source.
-  bool corrects = false;         // The job may replace records.
-};
-
-// A proposal that continues an unnamed source with other headings has that source's name, this text, and a hash of the headings.
-inline constexpr std::string_view kOtherLayout = "/+";
-std::string WithoutLayout(const std::string& name);
-
-// Finds the source of `mapping`, and adds the mapping to `known`.
-Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHints& hints = {});
-// Returns the source with this name, and with all its aliases.
+// Returns the source that has this name, with all its other names. For a name that a source of version 4 has taken over, that
+// is the source of version 4. No other source shares anything with one of version 4.
 Source SourceNamed(const std::string& name, const KnownSources& known);
+// Tells whether this is the name of a source of version 4, or one that such a source has taken over.
+bool BelongsToDeclared(const std::string& name, const KnownSources& known);
+// Returns the attributes that the mappings of this source have read before version 4.
+SlotSet SlotsOnceRead(const Source& source, const KnownSources& known);
 
 }  // namespace symbolon::office

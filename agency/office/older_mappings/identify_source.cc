@@ -1,4 +1,4 @@
-#include "office/rules/identify_source.h"
+#include "office/older_mappings/identify_source.h"
 
 #include <algorithm>
 #include <map>
@@ -11,13 +11,21 @@ struct StatusWords {
   std::set<std::string> all{}, newest{};
 };
 
+// A source of version 4 has the values of each lineage of which it has taken over a part.
+bool IsLineageOfDeclared(const std::string& lineage, const KnownSources& known) {
+  return std::ranges::any_of(known.declared, [&](const auto& one) {
+    return SourceNamed(one.first, known).aliases.contains(lineage);
+  });
+}
+
 // A list with another name that reads fewer attributes is not the register. With another layout, it is only if it has the
 // same status words.
 std::map<std::string, StatusWords> UnnamedSourcesLike(const KnownMapping& mapping, const KnownSources& known,
                                                       const std::set<std::string>& layouts) {
   std::map<std::string, StatusWords> sources;
   for (const KnownMapping& one : known.mappings) {
-    if (!IsUnnamed(one.source) || !layouts.contains(one.headings)) continue;
+    if (!IsUnnamed(one.source) || !layouts.contains(one.headings) || IsLineageOfDeclared(one.source, known))
+      continue;
     const bool may_read_less = IsUnnamed(mapping.name) &&
                                (one.headings == mapping.headings || one.status_words == mapping.status_words);
     if (!may_read_less && (one.slots & ~mapping.slots).any()) continue;
@@ -76,17 +84,6 @@ SlotSet SlotsOfLostColumn(const KnownMapping& mapping, const KnownSources& known
   return read & ~mapping.slots;
 }
 
-// If release 0.6.0 has noted several mappings' suspensions under one name, none of them may keep it.
-std::string NameForCauses(const KnownMapping& mapping, const KnownSources& known) {
-  const auto shares_name = [&](const KnownMapping& one) {
-    return !one.has_own_causes && one.source == mapping.name && one.name != mapping.name;
-  };
-  if (!IsUnnamed(mapping.name) ||
-      (mapping.source == LineageOf(mapping.name) && std::ranges::none_of(known.mappings, shares_name)))
-    return mapping.name;
-  return mapping.source + "/" + mapping.name.substr(kUnnamedSource.size());
-}
-
 // Under release 0.6.0, a job's proposals gained a word whenever its table showed a new one, and had one name for their causes.
 bool EndsGrowthOfWords(const KnownMapping& mapping, const KnownSources& known) {
   const KnownMapping* last = nullptr;
@@ -117,21 +114,19 @@ std::set<std::string> NamesOfEarlierLayouts(const KnownMapping& mapping, KnownSo
   return have_alternated ? std::set<std::string>() : names;
 }
 
-using SourceLinks = std::vector<std::pair<std::string, std::string>>;
-
-// Two names are never one source, so a chain of links ends at a name.
-std::set<std::string> LinkedSources(const std::string& name, const SourceLinks& links) {
-  std::set<std::string> found;
-  std::vector<std::string> to_follow = {name};
-  while (!to_follow.empty()) {
-    const std::string next = std::move(to_follow.back());
-    to_follow.pop_back();
-    for (const auto& [from, to] : links) {
-      if (from != next || to.empty() || to == name || (!IsUnnamed(to) && !IsUnnamed(name))) continue;
-      if (found.insert(to).second && IsUnnamed(to)) to_follow.push_back(to);
-    }
+// A proposal removes a value only if it has read the same table anew, so that the value may now be another attribute's.
+SlotSet DroppedSlots(const KnownMapping& mapping, const Source& source, const KnownSources& known,
+                     const SourceHints& hints) {
+  SlotSet read;
+  for (const KnownMapping& one : known.mappings) {
+    if (one.source == mapping.source && one.headings == mapping.headings &&
+        (!hints.is_as_proposed || (mapping.slots & ~one.slots).any()))
+      read |= one.slots;
+    if (hints.corrects && !hints.is_as_proposed && one.slots == mapping.slots &&
+        source.HasId(IdOfSource(one.source)))
+      read |= one.dropped;
   }
-  return found;
+  return read & ~mapping.slots;
 }
 
 }  // namespace
@@ -140,9 +135,20 @@ std::string WithoutLayout(const std::string& name) {
   return IsUnnamed(name) ? name.substr(0, name.find(kOtherLayout)) : name;
 }
 
+// If release 0.6.0 has noted several mappings' suspensions under one name, none of them may keep it.
+std::string NameForCauses(const KnownMapping& mapping, const KnownSources& known) {
+  const auto shares_name = [&](const KnownMapping& one) {
+    return !one.has_own_causes && one.source == mapping.name && one.name != mapping.name;
+  };
+  if (!IsUnnamed(mapping.name) ||
+      (mapping.source == LineageOf(mapping.name) && std::ranges::none_of(known.mappings, shares_name)))
+    return mapping.name;
+  return mapping.source + "/" + mapping.name.substr(kUnnamedSource.size());
+}
+
 Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHints& hints) {
   FindLineageOf(mapping, known, hints);
-  mapping.dropped = SlotsOfLostColumn(mapping, known, hints);
+  if (!hints.is_as_proposed) mapping.dropped = SlotsOfLostColumn(mapping, known, hints);
   const auto is_same = [&](const KnownMapping& one) {
     return one.name == mapping.name && one.headings == mapping.headings &&
            one.status_words == mapping.status_words && one.slots == mapping.slots;
@@ -150,7 +156,7 @@ Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHin
   if (std::ranges::none_of(known.mappings, is_same)) known.mappings.push_back(mapping);
   const auto mended = std::ranges::find(known.mappings, hints.mended, &KnownMapping::name);
   if (mended != known.mappings.end() && IsUnnamed(mended->source) && IsUnnamed(mapping.name) &&
-      mended->source != mapping.source) {
+      mended->source != mapping.source && !IsLineageOfDeclared(mended->source, known)) {
     std::string& former = std::ranges::find_if(known.mappings, is_same)->former_name;
     if (former.empty()) former = mended->source;
   }
@@ -160,28 +166,14 @@ Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHin
     if (one.former_name == mapping.source) one.former_name.clear();
   }
   Source source = SourceNamed(NameForCauses(mapping, known), known);
-  source.joined.merge(NamesOfEarlierLayouts(mapping, known, hints.is_continued));
-  SlotSet once_read;
-  for (const KnownMapping& one : known.mappings) {
-    if (one.source == mapping.source && one.headings == mapping.headings) once_read |= one.slots;
-    if (hints.corrects && one.slots == mapping.slots && source.HasId(IdOfSource(one.source)))
-      once_read |= one.dropped;
+  for (const std::string& name : NamesOfEarlierLayouts(mapping, known, hints.is_continued)) {
+    if (!source.is_declared && !BelongsToDeclared(name, known)) source.joined.insert(name);
   }
   source.unmapped = ~mapping.slots;
-  source.dropped = once_read & ~mapping.slots;
+  if (source.is_declared) return source;
+  source.dropped = DroppedSlots(mapping, source, known, hints);
+  if (hints.is_as_proposed) source.once_read = SlotsOnceRead(source, known) & ~source.dropped;
   return source;
-}
-
-Source SourceNamed(const std::string& name, const KnownSources& known) {
-  SourceLinks answered, likely;
-  for (const auto& [one, other, are_same] : known.answers) {
-    if (are_same) answered.insert(answered.end(), {{one, other}, {other, one}});
-  }
-  for (const auto& [from, to] : answered) likely.emplace_back(LineageOf(from), LineageOf(to));
-  for (const KnownMapping& one : known.mappings) likely.emplace_back(one.source, one.former_name);
-  return {.name = name,
-          .aliases = LinkedSources(LineageOf(name), likely),
-          .joined = LinkedSources(name, answered)};
 }
 
 }  // namespace symbolon::office

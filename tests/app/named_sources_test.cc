@@ -1,0 +1,136 @@
+// A mapping of version 4 is the source that it names.
+
+#include <gmock/gmock.h>
+
+#include "office/publish/table_source.h"
+#include "tests/app/life.h"
+
+namespace symbolon::app::walk {
+namespace {
+
+using testing::HasSubstr;
+
+class NamedSource : public Life {
+ protected:
+  // Returns a table whose mapping has version 4, and `more` lines at its top.
+  TableRequest Named(const std::vector<Paper>& papers, const std::string& status,
+                     const std::string& more = "") {
+    const TableRequest table = Table(papers, status, heading_, town_);
+    Edit(table.mapping, "version = 1\n", "version = 4\n" + more + "\n");
+    return table;
+  }
+  PublishTable::Reply Run(const Paper& paper, const std::string& status = "valid",
+                          const std::string& more = "") {
+    return Do(PublishTable{Named({paper}, status, more)});
+  }
+  // Returns the lines that turn the unnamed mapping of this paper's table into version 4.
+  office::Version4Lines LinesFor(const Paper& paper) {
+    const std::string text = files::ReadWholeFile(Table({paper}, "valid", heading_).mapping, 1 << 20).value();
+    return office::LinesForVersion4(*vault_->Open(), office::ParseMapping(text, "").value(), town_).value();
+  }
+  std::string TakingOver(const Paper& paper) {
+    return fmt::format("former_source = '{}'", LinesFor(paper).former_sources.at(0));
+  }
+  // The library's functions act for the whole vault, so the tables do too.
+  void SetUp() override {
+    Life::SetUp();
+    office_ = "";
+  }
+
+  const std::string heading_ = "state" + NewNumber(), town_ = NewName();
+};
+
+TEST_F(NamedSource, StaysItselfWhateverItsTableLooksLike) {
+  Export(birth_.With({{"family_name", "Typo"}, {"birth_place", "Nan"}}), "suspended", "other" + heading_,
+         town_);
+  Run(birth_);
+  EXPECT_EQ(Status(birth_) + Value(birth_, "family_name"), "valid" + birth_.values.at("family_name"));
+}
+
+TEST_F(NamedSource, TakesNothingOfAnUnnamedSourceThatLooksTheSameAndAsksNothing) {
+  const Paper changed = birth_.With({{"family_name", "Changed"}});
+  Export(birth_, "valid", heading_);
+  Export(changed, "suspended", heading_);
+  Run(birth_);
+  EXPECT_EQ(Status(birth_) + Value(birth_, "family_name"), "suspendedChanged");
+  OnlyCase("conflict");
+}
+
+TEST_F(NamedSource, RemovesNoValueWhenItsMappingLosesALine) {
+  const Paper full = birth_.With({{"birth_place", "Nan"}, {"family_name_latin", "Otherwise"}});
+  Run(full);
+  EXPECT_EQ(Run(full.Without({"birth_place"})).unchanged, 1U);
+  EXPECT_EQ(Run(birth_).unchanged, 1U);
+}
+
+TEST_F(NamedSource, WithdrawsAValueThatItHasStatedWithAnotherMapping) {
+  const Paper born = Add(birth_.With({{"birth_place", "Nan"}}));
+  Run(born);
+  Run(born.With({{"birth_place", ""}, {"personal_number", ""}}));
+  EXPECT_EQ(Value(born, "birth_place"), "");
+}
+
+TEST_F(NamedSource, TakesOverAllOfAFormerSourceForGood) {
+  const Paper lost, cancelled, restored;
+  for (const Paper& paper : {birth_, cancelled, restored}) Export(paper, "valid", heading_);
+  Export(birth_.With({{"family_name", "Typo"}}), "valid", heading_);
+  Export(lost, "suspended", heading_);
+  for (const Paper& paper : {cancelled, restored}) Export(paper, "revoked", heading_);
+  ReissueRecord back{The(restored)};
+  back.decide = "valid";
+  Do(back, "court_order");
+  const office::Version4Lines lines = LinesFor(birth_);
+  EXPECT_EQ(lines.Text(), fmt::format("version = 4\nsource = \"{}\"\nformer_source = \"{}\"\n", town_,
+                                      lines.former_sources.at(0)));
+
+  Run(Paper(), "valid", TakingOver(birth_));
+  PublishTable again{Named({birth_, lost, cancelled}, "valid")};
+  again.again = true;
+  EXPECT_TRUE(Do(again).ok);
+  Run(restored, "revoked");
+  EXPECT_EQ(Value(birth_, "family_name"), birth_.values.at("family_name"));
+  for (const Paper& paper : {lost, cancelled, restored}) EXPECT_EQ(Status(paper), "valid");
+
+  const auto vault = vault_->Open();
+  const office::OfficeLog::As as(vault->log(), {office::SystemUser()});
+  const auto sources = office::SourcesOfOffice(*vault, *identity::FindRecordType("birth")).value();
+  EXPECT_EQ(sources.at(0).name + " " + sources[0].last_table, town_ + " " + heading_ + ".csv");
+  EXPECT_EQ(std::ranges::count(sources, lines.former_sources[0], &office::OfficeSource::name), 0);
+}
+
+TEST_F(NamedSource, LendsNothingToAnEditOfItsFormerMapping) {
+  Export(birth_, "valid", heading_);
+  Run(birth_.With({{"family_name", "Changed"}}), "suspended", TakingOver(birth_));
+  const TableRequest edited = Table({birth_}, "valid", heading_);
+  Edit(edited.mapping, "valid = 'valid'", "valid = 'valid'\nfrozen = 'suspended'");
+  Do(PublishTable{edited});
+  EXPECT_EQ(Status(birth_) + Value(birth_, "family_name"), "suspendedChanged");
+  OnlyCase("conflict");
+}
+
+TEST_F(NamedSource, RefusesAFormerSourceThatIsUnknownOrHasAnotherName) {
+  Export(birth_, "valid", heading_);
+  const std::string former = LinesFor(birth_).former_sources.at(0), taking_over = TakingOver(birth_);
+  const absl::Status unknown =
+      Try(PublishTable{Named({birth_}, "valid", "former_source = ['unnamed mapping 0']")}).status();
+  EXPECT_THAT(std::string(unknown.message()), HasSubstr(fmt::format("\"{}\" ({}.csv)", former, heading_)));
+
+  Run(birth_, "valid", taking_over);
+  const TableRequest rival = Named({birth_}, "valid", taking_over);
+  Edit(rival.mapping, town_, "Rival");
+  EXPECT_THAT(std::string(Try(PublishTable{rival}).status().message()),
+              HasSubstr("already has the name \"" + town_));
+}
+
+TEST_F(NamedSource, HasNoNameThatTheOfficeGivesItself) {
+  for (const std::string name : {"unnamed mapping 1a2b3c4d", "opencrvs"}) {
+    const TableRequest table = Named({birth_}, "valid");
+    Edit(table.mapping, town_, name);
+    EXPECT_THAT(std::string(Try(PublishTable{table}).status().message()),
+                testing::ContainsRegex("name of (your own|the connector)"))
+        << name;
+  }
+}
+
+}  // namespace
+}  // namespace symbolon::app::walk
