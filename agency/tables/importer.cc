@@ -9,6 +9,8 @@
 #include "identity/same_person.h"
 #include "identity/travel_documents.h"
 #include "tables/record_rules.h"
+#include "tables/shifted_row.h"
+#include "tables/short_row.h"
 #include "tables/text/sum_row.h"
 
 namespace symbolon::office {
@@ -136,6 +138,7 @@ void RecordReader::Convert(RowInWork& row) const {
   row.warnings.clear();
   row.damage.clear();
   row.has_only_status = mapping_.only_statuses;
+  row.is_short = row.is_only_repeated = false;
   ReadRow(row);
   NoticeSum(row);
 }
@@ -280,6 +283,7 @@ void RecordReader::ReadRow(RowInWork& row) const {
   }
   row.written =
       row.mapper_->Map(cells.fields, record, row.key, row.refusals, row.warnings, cells.kinds, &row.reading);
+  row.is_short = mapping_.only_statuses && ExcuseMissingValues(mapping_, record, row.refusals);
   row.refusals_of_cells_ = row.refusals.size();
   RefuseFutureDates(mapping_, options_.today, record, row);
   warnings_->OfRow(cells, row.warnings);
@@ -307,46 +311,95 @@ void RecordReader::NoteDamage(RowInWork& row) const {
   }
 }
 
-ImportedRow RecordReader::Salvage(const RowInWork& row) const {
-  ImportedRow best;
-  if (row.mapper_ == nullptr || mapping_.statuses.empty() ||
-      (row.cells.problem && identity::IsOfWholeFile(*row.cells.problem)))
-    return best;
-  const bool is_shifted = row.cells.problem && (row.cells.fields.size() != table_->header().fields.size() ||
-                                                row.cells.problem == identity::RejectCode::kWrongColumnCount);
-  std::optional<RowStatus> status = row.status;
-  for (size_t i = 0; row.cells.problem && i < row.cells.fields.size(); ++i) {
-    const std::string& cell = row.cells.fields[i];
+std::optional<RowStatus> RecordReader::StatusIn(const std::vector<std::string>& cells) const {
+  std::optional<RowStatus> status;
+  for (const StatusMapping& column : mapping_.statuses) {
+    const identity::Canonical<Bytes> text = identity::CanonicalText(cells[positions_.at(column.column)]);
+    if (text.ok()) status = std::max(status, column.Find(*text));
+  }
+  return status;
+}
+
+std::optional<RowStatus> RecordReader::StatusInAnyCell(const std::vector<std::string>& cells) const {
+  std::optional<RowStatus> status;
+  for (const std::string& cell : cells) {
     const identity::Canonical<Bytes> text = identity::CanonicalText(cell);
     for (const StatusMapping& column : mapping_.statuses) {
-      if (!text.ok() || (!is_shifted && (i != positions_.at(column.column) || i == row.cells.problem_field)))
-        continue;
       // The mapping's entry for all other texts would fit any name.
-      if (!is_shifted || (!text->empty() && column.Find(*text) != column.Find(cell + " and more")))
+      if (text.ok() && !text->empty() && column.Find(*text) != column.Find(cell + " and more"))
         status = std::max(status, column.Find(*text));
     }
   }
-  if (!status || status == RowStatus::kLeaveOut) return best;
-  // The number may stand before or behind the place where the cells have shifted.
-  const size_t width = is_shifted ? table_->header().fields.size() : row.cells.fields.size();
-  for (const bool counts_from_end : {false, true}) {
-    std::vector<std::string> cells = row.cells.fields;
-    if (counts_from_end) std::ranges::reverse(cells);
-    cells.resize(width);
-    if (counts_from_end) std::ranges::reverse(cells);
-    ImportedRow read;
-    read.record.emplace(*mapping_.type);
-    row.mapper_->Map(cells, *read.record, read.key, read.refusals, read.warnings, row.cells.kinds);
-    if (!read.key.empty() && (!best.record || read.refusals.size() < best.refusals.size()))
-      best = std::move(read);
+  return status;
+}
+
+ImportedRow RecordReader::ReadCells(const RowInWork& row, const std::vector<std::string>& cells) const {
+  ImportedRow read;
+  read.record.emplace(*mapping_.type);
+  row.mapper_->Map(cells, *read.record, read.key, read.refusals, read.warnings, row.cells.kinds);
+  return read;
+}
+
+// Any alignment may have the right number. But a text that counts only in its own column, such as a date of cancellation,
+// is taken from those with the fewest mistakes.
+std::vector<ImportedRow> RecordReader::ReadShifted(const RowInWork& row) const {
+  std::set<size_t> columns;
+  for (const auto& [name, position] : positions_) columns.insert(position);
+  const size_t width = std::max(table_->header().fields.size(), *columns.rbegin() + 1);
+  const auto alignments = AlignmentsOf(row.cells.fields, width, columns, table_->delimiter());
+  std::optional<RowStatus> status = StatusInAnyCell(row.cells.fields);
+  const auto may_end = [&](const auto& cells) {
+    return std::max(status, StatusIn(cells)) > RowStatus::kValid;
+  };
+  if (std::ranges::none_of(alignments, may_end)) return {};
+  std::vector<ImportedRow> readings;
+  for (const std::vector<std::string>& cells : alignments)
+    readings.emplace_back(ReadCells(row, cells)).status = StatusIn(cells);
+  const auto mistakes = [](const ImportedRow& one) { return one.refusals.size() + (one.status ? 0 : 1); };
+  std::ranges::stable_sort(readings, {}, mistakes);
+  for (const ImportedRow& one : readings) {
+    const bool is_best = mistakes(one) == mistakes(readings.front());
+    // A guess that the row is a draft must not hide its suspension.
+    if (is_best && one.status != RowStatus::kLeaveOut) status = std::max(status, one.status);
   }
-  best.line = row.line;
-  best.status = status;
-  best.is_shifted = is_shifted;
-  best.has_only_status = mapping_.only_statuses;
-  best.refusals = row.refusals;
-  best.warnings = row.warnings;
-  return best;
+  std::set<Bytes> numbers;
+  std::erase_if(readings, [&](const ImportedRow& one) { return !numbers.insert(one.key).second; });
+  for (ImportedRow& one : readings) {
+    one.status = status;
+    one.is_shifted = true;
+  }
+  return readings;
+}
+
+std::vector<ImportedRow> RecordReader::Salvage(const RowInWork& row) const {
+  const TableRow& cells = row.cells;
+  if (row.mapper_ == nullptr || mapping_.statuses.empty() ||
+      (cells.problem && identity::IsOfWholeFile(*cells.problem)))
+    return {};
+  std::vector<ImportedRow> readings;
+  if (cells.problem && (cells.fields.size() != table_->header().fields.size() ||
+                        cells.problem == identity::RejectCode::kWrongColumnCount)) {
+    readings = ReadShifted(row);
+  } else {
+    std::optional<RowStatus> status = row.status;
+    for (const StatusMapping& column : mapping_.statuses) {
+      const size_t at = positions_.at(column.column);
+      if (!cells.problem || at == cells.problem_field) continue;
+      const identity::Canonical<Bytes> text = identity::CanonicalText(cells.fields[at]);
+      if (text.ok()) status = std::max(status, column.Find(*text));
+    }
+    if (status) readings.emplace_back(ReadCells(row, cells.fields)).status = status;
+  }
+  std::erase_if(readings, [](const ImportedRow& one) {
+    return one.key.empty() || !one.status || one.status == RowStatus::kLeaveOut;
+  });
+  for (ImportedRow& one : readings) {
+    one.line = row.line;
+    one.has_only_status = mapping_.only_statuses;
+    one.refusals = row.refusals;
+    one.warnings = row.warnings;
+  }
+  return readings;
 }
 
 // 0012 and 12 are one number that a spreadsheet has changed, unless they belong to two people.
@@ -386,11 +439,13 @@ void RecordReader::TakePersonalNumbers(const identity::Record& record, RowInWork
     auto& number = row.personal_numbers_.emplace_back();
     number = {&field, FingerprintOf(options_.fingerprint_key, text), {}};
     if (name == kEnding && (record.type->name == "birth" || record.type->name == "death")) continue;
-    // Family names change.
+    // Family names change. An adoption or a change of sex also changes the given name, but not the birthday.
     const std::string whose(name.substr(0, name.size() - kEnding.size()));
-    for (const char* const part : {"given_name_latin", "given_name", "family_name_latin", "family_name"}) {
+    for (const char* const part :
+         {"birth_date", "given_name_latin", "given_name", "family_name_latin", "family_name"}) {
       const identity::Slot* const slot = identity::FindSlot(*record.type, whose + part);
-      if (slot == nullptr || !record.values[slot->number]) continue;
+      // Only the holder's date is sure to be complete in all rows.
+      if (slot == nullptr || !record.values[slot->number] || (HoldsDate(*slot) && !whose.empty())) continue;
       text += *record.values[slot->number];
       break;
     }
@@ -424,8 +479,10 @@ absl::Status RecordReader::FindRepeated(RowInWork& row) {
   if (const uint64_t earlier = std::min(same_key, same_names); earlier != row.line) {
     const FieldMapping* const field = mapping_.Find(mapping_.type->slots[mapping_.type->key_slot]);
     const size_t at = std::min(row.refusals_of_cells_, row.refusals.size());
+    row.is_only_repeated = mapping_.only_statuses && row.ok();
     row.refusals.insert(row.refusals.begin() + static_cast<ptrdiff_t>(at),
                         {row.line, field->ReportedColumn(), identity::RejectCode::kDuplicateKey, earlier});
+    if (row.ok()) return absl::OkStatus();
     row.record.reset();
     NoticeSum(row);
   } else if (row.of_person_) {
@@ -433,7 +490,8 @@ absl::Status RecordReader::FindRepeated(RowInWork& row) {
     if (same_person != row.line)
       row.warnings.push_back({row.line, "", identity::RejectCode::kSamePerson, same_person});
   }
-  return row.ok() ? FindSharedNumbers(row) : absl::OkStatus();
+  // A register keeps its cancelled entries beside those that have replaced them.
+  return row.ok() && row.status != RowStatus::kRevoked ? FindSharedNumbers(row) : absl::OkStatus();
 }
 
 void RefuseFutureDates(const Mapping& mapping, const std::string& today, const identity::Record& record,

@@ -25,7 +25,7 @@ struct ImportOptions {
   bool is_checked = false;
 };
 
-// The result of one row: either a complete and valid record, or at least one refusal.
+// The result of one row: either a valid record, which is complete unless the row is short, or at least one refusal.
 struct ImportedRow {
   uint64_t line = 0;                       // physical line where the row starts, from 1
   std::optional<identity::Record> record;  // absent if there are refusals
@@ -41,10 +41,13 @@ struct ImportedRow {
   RowReading reading{};
   bool is_shifted = false;       // Only Salvage sets it. The cells may stand in other columns than their own.
   bool has_only_status = false;  // Mapping::only_statuses
+  bool is_short = false;         // It has only a status, and lacks values that a record needs (short_row.h).
+  // A list of statuses may repeat a number. Such a row has the refusal `duplicate_key`, but is good.
+  bool is_only_repeated = false;
   // By slot, these are the warnings that an export or a spreadsheet has spoilt a value.
   std::vector<std::pair<uint8_t, identity::RejectCode>> damage{};
 
-  bool ok() const { return refusals.empty(); }
+  bool ok() const { return refusals.size() == (is_only_repeated ? 1 : 0); }
   // Returns the record's number as the register writes it.
   const Bytes& AsRegistered() const { return written.empty() ? key : written; }
   // Returns the record, complete or not. It is null if the row could not be split into cells.
@@ -110,8 +113,8 @@ class RecordReader {
   // The part of Convert that sets the status. The cells must have no problem.
   void ReadStatus(RowInWork& row) const;
   // Reads of a refused row what it can: the key, the status and a record that may lack any value. Of a row with too many or too
-  // few cells, any cell may give the status. The result has the row's refusals, and no record if the cells cannot be told apart.
-  ImportedRow Salvage(const RowInWork& row) const;
+  // few cells, any cell may give the status, and there is a result for each number that it may have. Each has the row's refusals.
+  std::vector<ImportedRow> Salvage(const RowInWork& row) const;
   // A hint, a row or two before FindRepeated.
   void Expect(const RowInWork& row) const;
   // After the last row: columns that are evidently written in another way than the mapping says. If there is one, the rows
@@ -138,6 +141,10 @@ class RecordReader {
   void BeginConversion();
   void ReadRow(RowInWork& row) const;
   void NoteDamage(RowInWork& row) const;
+  std::optional<RowStatus> StatusIn(const std::vector<std::string>& cells) const;
+  std::optional<RowStatus> StatusInAnyCell(const std::vector<std::string>& cells) const;
+  std::vector<ImportedRow> ReadShifted(const RowInWork& row) const;
+  ImportedRow ReadCells(const RowInWork& row, const std::vector<std::string>& cells) const;
   void TakeFingerprints(const identity::Record& record, RowInWork& row) const;
   void TakePersonalNumbers(const identity::Record& record, RowInWork& row) const;
   absl::Status FindSharedNumbers(RowInWork& row);

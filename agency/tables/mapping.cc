@@ -10,6 +10,7 @@
 #include "identity/canonical/register_number.h"
 #include "identity/canonical/value.h"
 #include "identity/validate.h"
+#include "tables/short_row.h"
 #include "tables/source_names.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/text_decoder.h"
@@ -318,6 +319,7 @@ absl::Status CheckComplete(const TomlTable& file, const Mapping& mapping) {
   for (const identity::Finding& finding : identity::Validate(record).errors) {
     if (finding.slot->type == identity::ValueType::kLatinName)
       continue;  // It may follow from the name itself.
+    if (mapping.only_statuses && !IsNeededForStatus(mapping, *finding.slot)) continue;
     if (finding.reason == identity::RejectCode::kMissingValue ||
         finding.reason == identity::RejectCode::kNoName)
       missing += (missing.empty() ? "" : ", ") + std::string(finding.slot->name);
@@ -511,9 +513,9 @@ absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string&
   RETURN_IF_ERROR(ReadCsv(csv, mapping));
   ASSIGN_OR_RETURN(mapping.table.sheet, file.StringOr("sheet", ""));
   RETURN_IF_ERROR(ReadPlaceholders(file, mapping));
+  ASSIGN_OR_RETURN(mapping.only_statuses, file.BooleanOr("only_statuses", false));
   RETURN_IF_ERROR(ReadFields(file, mapping));
   RETURN_IF_ERROR(ReadStatuses(file, mapping));
-  ASSIGN_OR_RETURN(mapping.only_statuses, file.BooleanOr("only_statuses", false));
   if (mapping.only_statuses && mapping.statuses.empty())
     return file.Error("only_statuses", "needs a column of statuses under [status]");
   RETURN_IF_ERROR(ReadKnownColumns(file, mapping));

@@ -89,13 +89,14 @@ TableWarnings::TableWarnings(const Mapping& mapping, const std::unordered_map<st
   for (const FieldMapping& field : mapping.fields) {
     const identity::Slot* const slot = field.slot;
     if (slot->number > 0 && slot[-1].presence == identity::Presence::kRequiredOneName &&
-        mapping.Find(slot[-1]) == nullptr)
+        mapping.Find(slot[-1]) == nullptr && !mapping.only_statuses)
       lacking_.emplace_back(slot[-1].name);
     const bool is_alone = field.columns.size() == 1 && !field.values;
     const bool is_name = slot->presence == identity::Presence::kRequiredOneName ||
                          (slot->number > 0 && slot[-1].presence == identity::Presence::kRequiredOneName);
     for (const std::string& name : field.columns)
-      columns_.push_back({name, positions.at(name), slot, is_alone, is_alone && is_name,
+      columns_.push_back({name, positions.at(name), slot, is_alone,
+                          is_alone && is_name && !mapping.only_statuses,
                           HoldsDate(*slot) && !field.utc_offset});
   }
 }

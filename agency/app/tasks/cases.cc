@@ -4,6 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
+#include <tuple>
 
 #include "app/core/context.h"
 #include "app/core/open_requests.h"
@@ -15,6 +16,7 @@
 #include "office/answers/confirm_changes.h"
 #include "office/executor/begin.h"
 #include "office/rules/admission_words.h"
+#include "office/rules/unapplied_case.h"
 #include "office/vault/cases/cases.h"
 #include "office/waiting/duplicate_cases.h"
 
@@ -34,6 +36,7 @@ enum class CaseKind : uint8_t {
   kSurvivor,
   kUnsealed,
   kSealedButFound,
+  kUnknownNumber,
   kValidRecord
 };
 
@@ -62,10 +65,12 @@ constexpr AnswerOfKind kCaseAnswers[] = {
     {CaseKind::kUnsealed, "keep-restricted", kDismiss, "Keep the record restricted."},
     {CaseKind::kSealedButFound, "acknowledge", kDismiss,
      "Confirm that you know this. Published look-up tags cannot be removed."},
+    {CaseKind::kUnknownNumber, "acknowledge", kDismiss, "Confirm that you have checked the number."},
     {CaseKind::kValidRecord, "keep-valid", kDismiss, "Keep the record valid."},
 };
 
 CaseKind KindOfCase(const office::Case& one) {
+  if (one.reason == office::kCaseUnknownNumber) return CaseKind::kUnknownNumber;
   if (one.row) {
     const bool changes_values = office::IsAboutSomeValues(one) || one.reason == office::kNewReading;
     return changes_values ? CaseKind::kOtherValues : CaseKind::kHeldRow;
@@ -136,18 +141,31 @@ absl::StatusOr<ShownCase> DescribeCase(Context& context, const office::Case& one
                   std::string(office::CaseSentence(one.reason)) + ".",
                   one.VisibleEvidence(),
                   one.origin,
-                  CanAccept(one),
+                  CanAccept(one) && KindOfCase(one) != CaseKind::kUnknownNumber,
                   AnswersToCase(one)};
   shown.requests = RequestsThatSettle(one, waiting, vault.log().actor());
   if (views.contains(one.record)) shown.record.emplace(views.at(one.record));
   if (views.contains(one.against) && one.against != one.record) shown.against.emplace(views.at(one.against));
   if (one.reason == office::kCasePastLimit) RETURN_IF_ERROR(DescribeChanges(context, one, shown));
+  if (one.reason == office::kCaseEndedElsewhere) {
+    const office::UnappliedCase words = office::DescribeUnapplied(one);
+    std::tie(shown.sentence, shown.origin) = std::tie(words.sentence, words.origin);
+    shown.status_in_table = words.status;
+    shown.not_applied = words.why;
+  }
   if (!one.row) return shown;
-  shown.explanation = office::ObjectionsInWords(one.objections);
+  shown.explanation = one.objections.empty() ? shown.sentence : office::ObjectionsInWords(one.objections);
   ASSIGN_OR_RETURN(const identity::Record row,
                    shown.record ? office::ValuesIfAccepted(vault, one) : one.row->record);
   shown.row = {std::string(row.type->name), one.row->AsRegistered(), AttributesOf(row)};
   return shown;
+}
+
+absl::Status CheckRowIsComplete(office::Vault& vault, uint64_t id) {
+  ASSIGN_OR_RETURN(const office::Case one, office::Cases(vault).Get(id));
+  if (KindOfCase(one) != CaseKind::kUnknownNumber) return absl::OkStatus();
+  return absl::InvalidArgumentError(
+      "nothing was changed: this row is too short to be published. Answer acknowledge");
 }
 
 // The page may have been loaded before the request was made.
@@ -221,6 +239,7 @@ absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {
     RETURN_IF_ERROR(office::AnswerDuplicateCase(context.registrar(), context.vault(), id, survivor));
     return Reply{id, survivor};
   }
+  if (accepts) RETURN_IF_ERROR(CheckRowIsComplete(context.vault(), id));
   ASSIGN_OR_RETURN(const auto attested,
                    office::AnswerCase(context.registrar(), context.vault(), id,
                                       accepts ? office::Case::kAccepted : office::Case::kDismissed));

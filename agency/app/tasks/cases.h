@@ -50,8 +50,11 @@ struct ShownCase {
   // Only a case `past_limit` has these.
   Omittable<office::WaitingChanges> changes{};
   Omittable<std::vector<Example>> examples{};
+  // A case `ended_in_other_register` says which status its table gives the record, and why that was not applied:
+  // other_office, shifted_row, doubtful_row, unconfirmed, overruled, or unknown if an earlier release has opened it.
+  Omittable<std::string> status_in_table{}, not_applied{};
   SYMBOLON_FIELDS(id, time, reason, sentence, evidence, origin, can_accept, answers, row, record, against,
-                  requests, changes, examples);
+                  requests, changes, examples, status_in_table, not_applied);
 };
 
 // Lists up to 50 open cases, the oldest first, and then the possible duplicates, the newest first.

@@ -11,6 +11,7 @@
 #include "office/notices/decisions.h"
 #include "office/notices/outbox.h"
 #include "office/registering/given_records.h"
+#include "office/rules/unapplied_case.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/staff/drafts.h"
 #include "office/waiting/duplicate_cases.h"
@@ -91,9 +92,10 @@ absl::StatusOr<TaskRows> CaseRows(office::Vault& vault, size_t most) {
         TaskRow{"case", "to_review", one.id, TimeText(one.time_ms), one.reason, one.origin});
     row.record = one.record;
     if (one.reason == office::kCaseDuplicate) row.status = "duplicate";
+    if (one.reason == office::kCaseEndedElsewhere) row.title = office::DescribeUnapplied(one).origin;
     if (!one.row || one.record != office::kNoRecord) continue;
     NameTask(one.row->record.type->name, AttributesOf(one.row->record), row);
-    row.status = "held";
+    if (one.reason != office::kCaseUnknownNumber) row.status = "held";
     row.number = one.row->AsRegistered();
   }
   if (all.empty()) return rows;

@@ -104,7 +104,12 @@ std::string TitleWithAttestation(const app::RecordView& record) {
 }
 
 void PrintAnswersTo(const Console& console, const app::ShownCase& one) {
-  if (!one.can_accept)
+  if (one.status_in_table && one.record && one.record->attestation_number) {
+    const char* const verb = *one.status_in_table == "revoked" ? "revoke" : "suspend";
+    console.Line(fmt::format("  If the table is right, {} the record. That closes this case.", verb));
+    console.Line(
+        fmt::format("    symbolon records {} --attestation {}", verb, *one.record->attestation_number));
+  } else if (!one.can_accept && !one.row)
     console.Line("  If the record must change, do that with the commands of `symbolon records` instead.");
   for (const app::CaseAnswer& answer : one.answers) {
     console.Line("  " + answer.sentence);
@@ -119,7 +124,7 @@ void PrintCases(const Console& console, const app::ListCases::Reply& reply) {
     console.Doubtful(fmt::format("case {}  {}  {}", one.id, one.time, one.origin));
     console.Line("  " + (one.row ? one.explanation : one.sentence));
     const bool is_status = one.reason == "duplicate_ended";
-    if (!one.row && !one.evidence.empty())
+    if (!one.row && !one.evidence.empty() && !one.status_in_table)
       console.Line((is_status ? "  the table calls the duplicate: " : "  details: ") + one.evidence);
     if (one.record) console.Line("  record: " + TitleWithAttestation(*one.record));
     if (one.against)

@@ -7,11 +7,13 @@
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
+#include "identity/travel_documents.h"
 #include "office/admission/known.h"
 #include "office/admission/people_check.h"
 #include "office/publish/file_source.h"
 #include "office/publish/survey.h"
 #include "office/rules/hold.h"
+#include "office/rules/holder.h"
 #include "office/vault/records/number_shape.h"
 
 namespace symbolon::office {
@@ -80,19 +82,19 @@ absl::StatusOr<EndedRows> EndedRows::Read(const std::string& file, const Mapping
   if (std::error_code ignored; mapping.statuses.empty() || std::filesystem::is_other(file, ignored))
     return all;
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
-  ASSIGN_OR_RETURN(const auto records, OpenRecords(*source, mapping, /*is_checked=*/true));
+  ASSIGN_OR_RETURN(const auto records, OpenRecords(*source, mapping, /*is_checked=*/!mapping.only_statuses));
   for (RowInWork row;; row.status.reset(), row.refusals.clear()) {
     ASSIGN_OR_RETURN(const bool more, records->Cut(row));
     if (!more || !row.refusals.empty()) return all;  // The survey reports a bad header.
     if (!row.cells.problem) records->ReadStatus(row);
     if (row.status != RowStatus::kRevoked && row.status != RowStatus::kSuspended) continue;
     records->Convert(row);
-    if (row.ok()) all.Add(row);
+    if (row.ok() || (mapping.only_statuses && row.AsRead() != nullptr)) all.Add(row);
   }
 }
 
 void EndedRows::Add(const ImportedRow& row) {
-  const identity::Record& record = *row.record;
+  const identity::Record& record = *row.AsRead();
   by_number_[WithoutSpelling(row.key)].push_back(static_cast<uint32_t>(rows_.size()));
   for (const NamedPerson& person : SubjectsOf(record)) {
     const std::vector<Bytes> periods = BirthDateKeys(person.birth_date, /*asks=*/false);
@@ -108,7 +110,32 @@ void EndedRows::Add(const ImportedRow& row) {
     const std::optional<Bytes>& value = record.values[slot.number];
     if (value && slot.type != identity::ValueType::kBytes) out.U8(slot.number).Vec32(*value);
   }
-  rows_.push_back({out.Take(), row.line, row.status == RowStatus::kRevoked});
+  rows_.push_back({out.Take(), row.line, row.status == RowStatus::kRevoked, row.ok(), row.is_short});
+}
+
+bool EndedRows::Have(ByteView number) const {
+  return by_number_.contains(WithoutSpelling(number));
+}
+
+bool EndedRows::Outrank(const ImportedRow& row, const Comparison& found) const {
+  const auto same = by_number_.find(WithoutSpelling(row.key));
+  if (same == by_number_.end() || row.status == RowStatus::kLeaveOut) return false;
+  const bool is_unknown = found.known == Known::kNew || found.known == Known::kUndecided;
+  const identity::Record& record = found.before ? found.before->record : *row.record;
+  return std::ranges::any_of(same->second, [&](uint32_t place) {
+    const Row& other = rows_[place];
+    const HeldRecord ended = DecodeEndedRow(*record.type, other.encoded);
+    const std::string_view kind = identity::TravelKindOf(ended.record);
+    const bool is_other_paper = ended.record.Get("mrz").empty()
+                                    ? !kind.empty() && kind != identity::TravelKindOf(record)
+                                    : IsOfOtherSeries(ended, record);
+    if (is_other_paper || !SeparatorsAgree(row.key, ended.number)) return false;
+    if (row.status == RowStatus::kValid) return MayNameHolder(ended.record, record);
+    // A row that can be published does not give way to one that cannot.
+    if (!is_unknown || !other.is_good || (other.is_short && !row.is_short)) return false;
+    const bool is_revoked = row.status == RowStatus::kRevoked;
+    return other.is_revoked == is_revoked ? other.line < row.line : other.is_revoked;
+  });
 }
 
 absl::StatusOr<bool> EndedRows::Hold(const ImportedRow& row, Vault* vault) const {

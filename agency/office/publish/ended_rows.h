@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "office/rules/match.h"
 #include "office/vault/vault.h"
 #include "tables/importer.h"
 
@@ -18,6 +19,7 @@ class EndedRows {
     Bytes encoded;  // the register number, followed by each attribute's slot number and value
     uint64_t line = 0;
     bool is_revoked = false;
+    bool is_good = true, is_short = false;  // These are known only in a list of statuses.
   };
 
   // Loads the file's revoked and suspended rows into memory. It reads nothing if the file is a pipe, or if the mapping
@@ -26,6 +28,11 @@ class EndedRows {
   // Tells whether `row` must wait for a clerk: it repeats a collected row under another number, or it may repeat a
   // collected row that has a similar number. `vault` may be null.
   absl::StatusOr<bool> Hold(const ImportedRow& row, Vault* vault) const;
+  // Tells whether another row of a list of statuses counts in place of `row`, which `found` compares with the vault. A
+  // valid row gives way to any other that may name its holder. Of the rows for an unknown number, the first of the worst counts.
+  bool Outrank(const ImportedRow& row, const Comparison& found) const;
+  // Tells whether a row revokes or suspends this number.
+  bool Have(ByteView number) const;
 
  private:
   void Add(const ImportedRow& row);

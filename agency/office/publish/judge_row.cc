@@ -75,6 +75,14 @@ std::optional<identity::RejectCode> NewDamage(const ImportedRow& row, const Comp
   return std::nullopt;
 }
 
+// A list of statuses publishes none of this row's values, and need not have the newest ones.
+void ForgetDoubtsOfValues(SurveyedRow& row) {
+  std::erase_if(row.warnings, [](const Refusal& warning) {
+    return !warning.column.empty() && warning.reason != identity::RejectCode::kMarkedRow;
+  });
+  std::erase_if(row.doubts, [](const RecordProblem& one) { return one.reason == "changed_by_other_source"; });
+}
+
 Admission LeaveOut(SurveyedRow& row, std::vector<RecordProblem> warnings) {
   row.status = RowStatus::kLeaveOut;
   row.warnings.clear();
@@ -101,17 +109,21 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
   RowPolicy policy = PolicyOf(options, row);
   row.is_correction = policy.correct;
   row.unmerged = found.unmerged;
-  if (row.has_only_status && row.status == RowStatus::kValid &&
-      (found.known == Known::kNew || found.known == Known::kUndecided))
-    return LeaveOut(
-        row,
-        {{"", "unknown_number",
-          "This row is left out, because no record has its number, and its mapping says only_statuses."}});
+  if (row.has_only_status && ended.Outrank(row, found)) return LeaveOut(row, {});
+  const bool is_unknown = found.known == Known::kNew || found.known == Known::kUndecided;
+  if (row.has_only_status && is_unknown && row.status != RowStatus::kLeaveOut &&
+      (row.is_short || row.status == RowStatus::kValid)) {
+    ASSIGN_OR_RETURN(auto warnings,
+                     vault != nullptr ? statuses->AddUnknown(row) : std::vector<RecordProblem>());
+    return LeaveOut(row, std::move(warnings));
+  }
   const bool needs_facts = NeedsFacts(found, policy);
   RecordFacts facts;
   if (needs_facts) {
     ASSIGN_OR_RETURN(facts, vault != nullptr ? admitter->Gather(*row.record, row.key, found) : RecordFacts());
     ASSIGN_OR_RETURN(facts.repeats_row, found.newest ? false : ended.Hold(row, vault));
+    if (facts.replaces_valid_document)
+      facts.replaces_valid_document = !ended.Have(row.record->Get("replaces_document_number"));
   }
   std::optional<RowStatuses::Demand> demand;
   if (vault != nullptr) {
@@ -120,10 +132,10 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
     facts.changes_status = demand && demand->NeedsPerson();
     ASSIGN_OR_RETURN(const bool is_overruled,
                      statuses->IsOverruled(demand, row, row.cells, RecordOfRow(found)));
-    if (is_overruled)
-      return LeaveOut(row, {{"", kCaseEndedElsewhere,
-                             "A clerk has made this record valid again, and its row has not changed since, "
-                             "so it stays valid. Mend the source, or see `symbolon records cases`."}});
+    if (is_overruled) {
+      ASSIGN_OR_RETURN(auto warnings, statuses->WarningsOfOverruled(*demand, row, RecordOfRow(found)));
+      return LeaveOut(row, std::move(warnings));
+    }
     if (found.known == Known::kOtherPerson &&
         (row.status == RowStatus::kSuspended || row.status == RowStatus::kRevoked))
       RETURN_IF_ERROR(statuses->AddRefused(row, row.cells, options.changes_statuses, summary).status());
@@ -135,6 +147,7 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
     decision = Admit(*row.record, row.warnings, found, std::move(decision.facts), policy);
   if (row.IsLeftOut()) row.warnings.clear();
   row.doubts = decision.warnings;
+  if (row.has_only_status && !decision.attests()) ForgetDoubtsOfValues(row);
   row.objections = decision.objections.empty() ? "" : ExplainWaiting(decision);
   row.is_kept_refused = decision.is_answered;
   row.may_be_misread = found.has_other_names && found.before && !decision.is_answered &&
@@ -151,7 +164,7 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
       (found.known == Known::kUnchanged || found.known == Known::kChanged))
     row.warnings.push_back({row.line, "", identity::RejectCode::kLeftOutButValid});
   if (decision.action == RowDecision::kRefuse || row.IsLeftOut()) return decision;
-  NoteKept(row, found, summary);
+  if (!row.has_only_status) NoteKept(row, found, summary);
   RETURN_IF_ERROR(NoteTwice(*vault, row, found, decision.facts, summary));
   const bool reinstates = demand && demand->act == Act::kReinstate && demand->remaining.empty();
   if (found.known == Known::kChanged && decision.attests())

@@ -137,6 +137,11 @@ class Publisher {
       const bool may_end = row.status == RowStatus::kRevoked &&
                            (found.known == Known::kNew || found.known == Known::kUndecided ||
                             (found.known == Known::kEnded && options_.again));
+      if (row.is_short) {  // It is never attested, so it is not read again.
+        const bool has_ended = found.known == Known::kEnded || found.known == Known::kRevokedInRegister;
+        if (reason.empty() && !row.IsLeftOut()) ++(has_ended ? summary_.ended : unchanged_);
+        return reason;
+      }
       if (reason.empty() && (!row.IsLeftOut() || may_end)) RETURN_IF_ERROR(PlanRow(row.place, found));
       if (reason.empty() && !(found.newest && limit_.Withholds(Act::kRevoke)))
         RETURN_IF_ERROR(revoked_rows_.Note(row, found));

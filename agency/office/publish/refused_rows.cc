@@ -14,11 +14,16 @@ absl::StatusOr<RecordsOfRefusedRow> FindRecordsOfRefusedRow(Vault& vault, const 
   RETURN_IF_ERROR(FollowFilings(vault, *row.record, row.key, candidates));
   const bool is_misread = row.is_shifted || cells.doubt == identity::RejectCode::kCutLine;
   // Without its zone, a row does not show whether it is about a passport, a card or a visa.
-  const bool shows_series = row.ok() || !row.record->Get("mrz").empty();
-  RecordsOfRefusedRow meant;
+  const bool shows_series = (row.ok() && !row.is_short) || !row.record->Get("mrz").empty();
+  RecordsOfRefusedRow meant{.ids = {}, .is_misread = is_misread};
   std::vector<RecordId> named;
   for (const auto& [stored, is_close] : candidates) {
-    if (!stored.held || !is_close || stored.version.standing != Standing::kValid) continue;
+    if (!is_close) continue;
+    if (stored.version.id == kNoRecord || stored.version.standing != Standing::kValid) {
+      meant.has_ended |= !stored.held || MayNameHolder(*row.record, stored.held->record);
+      continue;
+    }
+    if (!stored.held) continue;
     ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(stored.version.id));
     const bool is_other_series = IsOfOtherSeries(*stored.held, *row.record);
     if (access != Access::kChange || (is_other_series && shows_series && !is_misread)) continue;

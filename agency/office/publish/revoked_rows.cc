@@ -48,7 +48,7 @@ absl::Status RevokedRows::Begin(const Mapping& mapping) {
 }
 
 absl::Status RevokedRows::Note(SurveyedRow& row, const Comparison& found) {
-  if (row.status != RowStatus::kRevoked) return absl::OkStatus();
+  if (row.status != RowStatus::kRevoked || row.is_short) return absl::OkStatus();
   // A scan finds a visa only by its zone, so one that is corrected and cancelled at once has two zones to refuse.
   const bool has_new_zone = found.before && IsOfOtherSeries(*found.before, *row.record);
   if (found.newest && !has_new_zone) return absl::OkStatus();

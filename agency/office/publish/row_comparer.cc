@@ -6,6 +6,7 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "office/admission/former_numbers.h"
+#include "office/publish/short_rows.h"
 #include "office/vault/records/number_shape.h"
 
 namespace symbolon::office {
@@ -121,6 +122,7 @@ absl::StatusOr<Comparison> RowComparer::Compare(identity::Record& record, ByteVi
     may_know = !before_merge.empty() || !ErasedSpellings(vault_, record, number).empty();
   }
   if (!may_know) return Comparison{Known::kNew, {}, {}, false, /*is_stranger=*/true};
+  RETURN_IF_ERROR(CompleteShortRow(vault_, record, number));
   ASSIGN_OR_RETURN(Comparison found, CompareWithVault(vault_, record, number, status));
   if (reads_ahead && found.known == Known::kUnchanged && found.newest) {
     credit_ = std::min(credit_ + 1, kMostCredit);

@@ -69,7 +69,11 @@ absl::StatusOr<Causes> RowStatuses::OwnCauses(const ImportedRow& row, RecordId i
   for (const Cause& cause : suspension.causes) {
     if (cause.kind != Cause::kTable || own.contains(cause)) continue;
     if (!cause.source.empty()) RETURN_IF_ERROR(source_.NoteDisagreement(cause.source, id));
-    if (not_lifted_.empty() || not_lifted_.back() != row.line) not_lifted_.push_back(row.line);
+    if (LiftableCauses({cause}, {source_.source()}).empty()) {
+      not_lifted_[cause.source].push_back(row.line);
+    } else {
+      with_graver_ground_.insert(row.line);
+    }
   }
   return own;
 }
@@ -95,7 +99,7 @@ absl::StatusOr<std::optional<RowStatuses::Demand>> RowStatuses::DemandOfCause(co
   if (!lifts && (row.status != RowStatus::kSuspended || !AddsTo(vault_.log().author().TableCause(), own)))
     return std::nullopt;
   if (lifts && row.has_only_status && listed_.IsUnconfirmed(row)) {
-    unconfirmed_.push_back(row.line);
+    unconfirmed_.insert(row.line);
     return std::nullopt;
   }
   if (!lifts && !own.empty()) return Demand{Act::kSuspend, Demand::kOnlyNoted};
@@ -164,8 +168,35 @@ absl::StatusOr<bool> RowStatuses::IsOverruled(const std::optional<Demand>& deman
   if (!demand->own.empty() && limit_.HasWithheldRevoking(row)) return false;
   ASSIGN_OR_RETURN(const bool is_repeated, listed_.IsRepeated(row, cells, id));
   if (is_repeated) limit_.NoteStatus(row);
-  if (is_repeated) unapplied_.AddRepeated(id, demand->act, row.line, listed_.MarkOfRow(row, cells));
+  if (is_repeated)
+    unapplied_.AddRepeated(id, demand->act,
+                           {row.line, NotApplied::kOverruled, listed_.MarkOfRow(row, cells)});
   return is_repeated;
+}
+
+absl::StatusOr<std::vector<RecordProblem>> RowStatuses::WarningsOfOverruled(const Demand& demand,
+                                                                            const RowInWork& row,
+                                                                            RecordId id) {
+  ASSIGN_OR_RETURN(const bool is_answered,
+                   UnappliedStatuses::IsAnswered(vault_, id, demand.act, listed_.MarkOfRow(row, row.cells)));
+  if (is_answered) return std::vector<RecordProblem>();
+  return std::vector<RecordProblem>{
+      {"", kCaseEndedElsewhere,
+       "A clerk has made this record valid again, and its row has not changed since, so it stays valid. Mend "
+       "the source, or see `symbolon records cases`."}};
+}
+
+absl::StatusOr<std::vector<RecordProblem>> RowStatuses::AddUnknown(const ImportedRow& row) {
+  if (row.status == RowStatus::kValid) {
+    RETURN_IF_ERROR(unapplied_.unknown_numbers().AddValid(vault_, row));
+    return std::vector<RecordProblem>();
+  }
+  ASSIGN_OR_RETURN(const bool is_open, unapplied_.unknown_numbers().Add(vault_, row));
+  if (!is_open) return std::vector<RecordProblem>();
+  return std::vector<RecordProblem>{
+      {"", kCaseUnknownNumber,
+       "No record was found for this number, and the row is too short to be published. Check the number, and "
+       "see `symbolon records cases`."}};
 }
 
 void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const Comparison& found,
@@ -188,6 +219,7 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
   }
   if (!demand) return;
   const Act act = demand->act;
+  if (act == Act::kReinstate && row.has_only_status && !lifted_.insert(id).second) return;
   // A record whose return waits for a clerk only loses the cause.
   const bool stays_revoked = act == Act::kReinstate && found.returning && !admission.attests();
   if (demand->kind == Demand::kOnlyNoted || stays_revoked) return unasked_[act].push_back(id);
@@ -205,6 +237,7 @@ absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const Table
   }
   ASSIGN_OR_RETURN(const RecordsOfRefusedRow meant, FindRecordsOfRefusedRow(vault_, row, cells));
   const bool is_reached = meant.is_certain && changes_statuses;
+  bool holds = meant.has_ended || !meant.ids.empty();
   for (const RecordId id : meant.ids) {
     ASSIGN_OR_RETURN(std::optional<Demand> demand, DemandOfCause(row, id, /*stays_red=*/false));
     ASSIGN_OR_RETURN(const bool is_overruled, IsOverruled(demand, row, cells, id));
@@ -216,10 +249,14 @@ absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const Table
       in_doubt_.emplace(id, demand->act);
       Queue(*std::move(demand), row, id, /*is_certain=*/true, summary);
     } else {
-      unapplied_.Add(id, demand->act, row.line, /*needs_case=*/true, listed_.MarkOfRow(row, cells));
+      const NotApplied why = meant.is_certain   ? NotApplied::kUnconfirmed
+                             : meant.is_misread ? NotApplied::kShiftedRow
+                                                : NotApplied::kDoubtfulRow;
+      unapplied_.Add(id, demand->act, {row.line, why, listed_.MarkOfRow(row, cells)});
+      holds = false;
     }
   }
-  return is_reached;
+  return holds;
 }
 
 void RowStatuses::Queue(Demand demand, const ImportedRow& row, RecordId id, bool is_certain,
@@ -246,7 +283,7 @@ void RowStatuses::Queue(Demand demand, const ImportedRow& row, RecordId id, bool
   shown_.push_back(fmt::format("{}: {}", ActName(act), WhoseIs(*row.record, row.AsRegistered())));
 }
 
-void RowStatuses::Drop(const std::function<bool(RecordId, Act)>& is_dropped, bool needs_case,
+void RowStatuses::Drop(const std::function<bool(RecordId, Act)>& is_dropped, std::optional<NotApplied> why,
                        PublishSummary& summary) {
   for (auto* const part : {&changes_, &with_other_causes_}) {
     for (const auto& [act, changes] : std::exchange(*part, {})) {
@@ -256,7 +293,7 @@ void RowStatuses::Drop(const std::function<bool(RecordId, Act)>& is_dropped, boo
           (*part)[act].ids.push_back(id);
           (*part)[act].lines.push_back(changes.lines[i]);
         } else if (act != Act::kReinstate && part == &changes_) {
-          unapplied_.Add(id, act, changes.lines[i], needs_case);
+          unapplied_.Add(id, act, {changes.lines[i], why.value_or(NotApplied::kUnknown)}, why.has_value());
         }
       }
     }
@@ -274,20 +311,25 @@ void RowStatuses::Drop(const std::function<bool(RecordId, Act)>& is_dropped, boo
 
 void RowStatuses::KeepOnlyEndings(bool only_certain, PublishSummary& summary) {
   unasked_.erase(Act::kReinstate);
+  unapplied_.unknown_numbers().WithdrawNothing();
   remaining_.clear();
   returning_.clear();
   const auto is_dropped = [&](RecordId id, Act act) {
     return act == Act::kReinstate || (only_certain && !endings_.at({id, act}));
   };
-  Drop(is_dropped, /*needs_case=*/true, summary);
+  Drop(is_dropped, NotApplied::kDoubtfulRow, summary);
 }
 
 void RowStatuses::DropChangesInDoubt(PublishSummary& summary) {
-  Drop([&](RecordId id, Act act) { return in_doubt_.contains({id, act}); }, /*needs_case=*/true, summary);
+  Drop(
+      [&](RecordId id, Act act) {
+        return in_doubt_.contains({id, act});
+      },
+      NotApplied::kUnconfirmed, summary);
 }
 
 void RowStatuses::DropAll(PublishSummary& summary) {
-  Drop([](RecordId, Act) { return true; }, /*needs_case=*/false, summary);
+  Drop([](RecordId, Act) { return true; }, std::nullopt, summary);
 }
 
 std::string RowStatuses::Question() const {
@@ -323,21 +365,28 @@ void RowStatuses::AddTo(Intent& intent) const {
 }
 
 void RowStatuses::WarnOfOtherCauses(PublishSummary& summary) const {
-  if (!not_lifted_.empty())
-    summary.warnings.push_back(
-        {"", kCaseOtherSource,
-         std::string("These records stay suspended, because another source's table has suspended them, or "
-                     "because the ground `lost` lifts no fraud, death or court order.") +
-             (source_.Questions("").empty() ? ""
-                                            : " If that was this register with another mapping, say so in "
-                                              "`symbolon records cases`, and publish again."),
-         not_lifted_.size(), LinesText(not_lifted_).substr(sizeof "lines")});
-  if (!unconfirmed_.empty())
-    summary.warnings.push_back(
-        {"", "other_cause",
-         "These records stay suspended, because only this list knows them, and it carries only statuses. Its "
-         "next run lifts them once a register has listed them as valid.",
-         unconfirmed_.size(), LinesText(unconfirmed_).substr(sizeof "lines")});
+  const auto warn = [&](const char* reason, const std::set<uint64_t>& set, const char* sentence) {
+    const std::vector<uint64_t> lines(set.begin(), set.end());
+    if (!lines.empty())
+      summary.warnings.push_back(
+          {"", reason, sentence, lines.size(), LinesText(lines).substr(sizeof "lines")});
+  };
+  std::set<uint64_t> in_question;
+  const std::vector<Case> questions = source_.Questions("");
+  for (const auto& [other, lines] : not_lifted_) {
+    const Case question = QuestionAboutSources(source_.source().name, other);
+    if (std::ranges::count(questions, question.evidence, &Case::evidence) > 0)
+      in_question.insert(lines.begin(), lines.end());
+  }
+  warn(kCaseOtherSource, in_question,
+       "These records stay suspended, because a table with another mapping has suspended them. Say in "
+       "`symbolon records cases` whether that was this register, and publish again.");
+  warn("other_cause", with_graver_ground_,
+       "These records stay suspended for fraud, a death or a court order, because the ground `lost` lifts "
+       "none of those.");
+  warn("other_cause", unconfirmed_,
+       "These records stay suspended, because only this list knows them, and it carries only statuses. Its "
+       "next run lifts them once a register has listed them as valid.");
   if (remaining_.empty()) return;
   summary.warnings.push_back(
       {"", "other_cause",

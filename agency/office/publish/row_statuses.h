@@ -56,12 +56,17 @@ class RowStatuses {
   void Add(std::optional<Demand> demand, const RowInWork& row, const Comparison& found,
            const Admission& admission, PublishSummary& summary);
   // Takes a row that is refused for a mistake, or as another person's. Returns true if its suspension or revocation reaches
-  // its record all the same, or has done so before. Otherwise the records that it may mean are noted as unapplied.
+  // its record all the same, or holds already. Otherwise the records that it may mean are noted as unapplied.
   absl::StatusOr<bool> AddRefused(const ImportedRow& row, const TableRow& cells, bool changes_statuses,
                                   PublishSummary& summary);
   // Tells whether a clerk has taken back what this very row has done before. The row then only gets a case.
   absl::StatusOr<bool> IsOverruled(const std::optional<Demand>& demand, const ImportedRow& row,
                                    const TableRow& cells, RecordId id);
+  // Returns the warning for such a row, unless a clerk has answered its case.
+  absl::StatusOr<std::vector<RecordProblem>> WarningsOfOverruled(const Demand& demand, const RowInWork& row,
+                                                                 RecordId id);
+  // Takes a valid or short row of a list of statuses whose number no record has, and returns its warnings.
+  absl::StatusOr<std::vector<RecordProblem>> AddUnknown(const ImportedRow& row);
   // Call it if the table is refused. It drops the reinstatements, and with `only_certain` also the changes by rows that do
   // not plainly name their record's holder.
   void KeepOnlyEndings(bool only_certain, PublishSummary& summary);
@@ -85,7 +90,8 @@ class RowStatuses {
   // Applies the collected changes of the kind `act`. Call it to revoke and suspend before the table's rows are
   // attested, and to reinstate afterwards, so that no outdated version is valid in between.
   absl::Status CarryOut(Act act, const ApplyStep& step, ConcurrentChanges& concurrent);
-  // Warns of records that stay suspended although their rows are valid.
+  // Warns of records that stay suspended although their rows are valid. That another source has suspended one is
+  // ordinary, unless a clerk must still say whether that is this source.
   void WarnOfOtherCauses(PublishSummary& summary) const;
 
  private:
@@ -103,8 +109,9 @@ class RowStatuses {
   absl::StatusOr<std::optional<Demand>> DemandOfCause(const ImportedRow& row, RecordId id, bool stays_red);
   // Past the limit, it queues a suspension in place of a revocation, and no reinstatement.
   void Queue(Demand demand, const ImportedRow& row, RecordId id, bool is_certain, PublishSummary& summary);
-  // Drops the queued changes for which `is_dropped` is true.
-  void Drop(const std::function<bool(RecordId, Act)>& is_dropped, bool needs_case, PublishSummary& summary);
+  // Drops the queued changes for which `is_dropped` is true. With `why`, each gets a case.
+  void Drop(const std::function<bool(RecordId, Act)>& is_dropped, std::optional<NotApplied> why,
+            PublishSummary& summary);
   absl::Status AddToPlan(Act act, RecordId newest, StatusDecisions& statuses);
   std::vector<RecordId> IdsFor(Act act) const;
 
@@ -117,11 +124,14 @@ class RowStatuses {
   std::map<std::pair<RecordId, Act>, bool> endings_;
   std::set<std::pair<RecordId, Act>> in_doubt_;
   // The rows on these lines are valid, but only this list of statuses knows their suspended records.
-  std::vector<uint64_t> unconfirmed_;
+  std::set<uint64_t> unconfirmed_;
   // These records only gain or lose this table's cause, and keep their status.
   std::map<Act, std::vector<RecordId>> unasked_;
-  // The rows on these lines are valid, but another source has suspended their records.
-  std::vector<uint64_t> not_lifted_;
+  // The rows on these lines are valid, but the source with this name has suspended their records.
+  std::map<std::string, std::vector<uint64_t>> not_lifted_;
+  // The rows on these lines are valid, but this table's ground does not lift what their source has suspended them for.
+  std::set<uint64_t> with_graver_ground_;
+  absl::flat_hash_set<RecordId> lifted_;  // A list may have several valid rows for one record.
   // The records that any table has suspended; loaded on first use.
   std::optional<absl::flat_hash_set<RecordId>> by_table_;
   // The records that this source has suspended, and for which the table still has a row that is not valid.

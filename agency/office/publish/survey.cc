@@ -17,6 +17,7 @@
 #include "office/publish/keys_on_disk.h"
 #include "office/publish/row_pipeline.h"
 #include "office/publish/row_statuses.h"
+#include "office/publish/unread_columns.h"
 #include "office/publish/unsearchable.h"
 #include "office/rules/admission_words.h"
 #include "tables/proposal/column_changes.h"
@@ -90,6 +91,7 @@ void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::
     Note(records, &row, std::move(refused), survey.sums, survey.refusals);
   };
   for (const Refusal& r : row.refusals) {
+    if (row.has_only_status && r.reason == identity::RejectCode::kDuplicateKey) continue;
     add(AsRefused(r));
     survey.unreadable |= identity::IsOfWholeFile(r.reason);
   }
@@ -102,6 +104,7 @@ void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::
     if (!row.status_applies) add(AsRefused({row.line, "", identity::RejectCode::kStatusNotApplied}));
     // The earlier row with its number would be published as valid.
     survey.unreadable |=
+        !row.has_only_status &&
         std::ranges::count(row.refusals, identity::RejectCode::kDuplicateKey, &Refusal::reason) > 0;
   }
   survey.bad_rows.push_back(std::move(bad));
@@ -128,6 +131,8 @@ void NoteGoodRow(const RecordReader& records, const Mapping& mapping, SurveyedRo
     ++survey.left_out;
     return;
   }
+  const bool states_values = !row.has_only_status || (row.is_new && !row.is_short);
+  if (!states_values) row.lacks.clear();
   for (const FieldMapping* const field : row.lacks) {
     const bool is_birth = field->slot->type == identity::ValueType::kBirthDate;
     if (is_birth && row.record->values[field->slot->number]) continue;  // it was corrected by hand
@@ -135,8 +140,8 @@ void NoteGoodRow(const RecordReader& records, const Mapping& mapping, SurveyedRo
     Note(records, &row, {row.line, field->ReportedColumn(), reason, SentenceFor(reason)}, survey.warnings,
          survey.odd);
   }
-  if (!survey.seen) survey.seen.emplace(*mapping.type);
-  NoteAttributes(*row.record, *survey.seen);
+  if (states_values)
+    NoteAttributes(*row.record, survey.seen ? *survey.seen : survey.seen.emplace(*mapping.type));
   if (++survey.good > kMostExamples) return;
   survey.example_numbers.push_back(row.AsRegistered());
   survey.examples.push_back({std::move(row.key), *std::move(row.record)});
@@ -297,8 +302,11 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
       if (row.ok()) {
         ASSIGN_OR_RETURN(other, check(row));
       } else {
-        const ImportedRow salvaged = records->Salvage(row);
-        ASSIGN_OR_RETURN(row.status_applies, salvaged.record ? hooks.refused(salvaged, row.cells) : false);
+        row.status_applies = false;
+        for (const ImportedRow& reading : records->Salvage(row)) {
+          ASSIGN_OR_RETURN(const bool applies, hooks.refused(reading, row.cells));
+          row.status_applies |= applies;
+        }
       }
       if (counts_as_valid) {
         if (!watch) watch.emplace(mapping, records->table().header().fields, records->positions());
@@ -329,7 +337,9 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
   ForgetWhatIsUsual(survey);
   ASSIGN_OR_RETURN(const std::vector<Refusal> warnings, records->Warnings());
   for (const Refusal& w : warnings) Note(*records, nullptr, AsRefused(w), survey.warnings, survey.odd);
-  NoteColumnChanges(*records, watch ? watch->Finish() : std::vector<ColumnChange>(), survey);
+  std::vector<ColumnChange> changes = watch ? watch->Finish() : std::vector<ColumnChange>();
+  std::erase_if(changes, [&](const ColumnChange& one) { return IsOrdinaryChange(mapping, one); });
+  NoteColumnChanges(*records, changes, survey);
   NoteUnknownStatuses(mapping, survey);
   NoteDoubts(*records, survey);
   NameWhatIsThere(records->table(), survey);

@@ -37,6 +37,7 @@ absl::Status ReportSurvey(Vault* vault, Survey& survey, const Mapping& mapping,
   summary.warnings.insert(summary.warnings.begin(), survey.warnings.begin(), survey.warnings.end());
   summary.examples = std::move(survey.examples);
   summary.example_numbers = std::move(survey.example_numbers);
+  if (mapping.only_statuses && !survey.seen) return absl::OkStatus();  // It has no record to keep.
   return WarnOfRetention(vault, mapping, summary);
 }
 

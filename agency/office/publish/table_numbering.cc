@@ -81,6 +81,7 @@ absl::Status TableNumbering::Review(const ImportedRow& row, Comparison& found) {
     return absl::OkStatus();
   }
   if (found.is_erased) return ReviewErased(row, found);
+  if (row.is_short) return absl::OkStatus();  // It publishes nobody a second time.
   const uint64_t place = ++(found.is_stranger ? strangers_ : others_);
   const bool is_early =
       found.is_stranger ? place <= kStrangersSearched : read_for_others_ < kMostReadForOthers;

@@ -9,24 +9,36 @@
 #include "office/vault/cases/cases.h"
 
 namespace symbolon::office {
+namespace {
 
-void UnappliedStatuses::Add(RecordId id, Act act, uint64_t line, bool needs_case, uint32_t row_mark) {
-  counted_.try_emplace({id, act}, line);
-  if (needs_case) to_ask_.try_emplace({id, act}, line, row_mark);
+Case CaseOfUnapplied(Vault& vault, RecordId id, Act act, uint32_t mark) {
+  const std::string status = act == Act::kRevoke ? "revoked" : "suspended";
+  return {.reason = kCaseEndedElsewhere,
+          .record = id,
+          .evidence = mark == 0 ? status
+                                : fmt::format("{}, by the row with the checksum {:03x}", status, mark % 4096),
+          .source = mark == 0 ? vault.log().author().source.name : ""};
+}
+
+}  // namespace
+
+void UnappliedStatuses::Add(RecordId id, Act act, const Row& row, bool needs_case) {
+  counted_.try_emplace({id, act}, row.line);
+  if (needs_case) to_ask_.try_emplace({id, act}, row);
+}
+
+absl::StatusOr<bool> UnappliedStatuses::IsAnswered(Vault& vault, RecordId id, Act act, uint32_t mark) {
+  ASSIGN_OR_RETURN(const std::optional<Case::State> known,
+                   Cases(vault).StateOf(CaseOfUnapplied(vault, id, act, mark)));
+  return known.value_or(Case::kOpen) != Case::kOpen;
 }
 
 absl::Status UnappliedStatuses::OpenCases(Vault& vault, const std::string& table) const {
+  RETURN_IF_ERROR(unknown_numbers_.Store(vault, table));
   size_t open = 0;
   for (const auto& [change, row] : to_ask_) {
-    const auto [line, mark] = row;
-    const std::string status = change.second == Act::kRevoke ? "revoked" : "suspended";
-    const Case one{
-        .reason = kCaseEndedElsewhere,
-        .record = change.first,
-        .evidence =
-            mark == 0 ? status : fmt::format("{}, by the row with the checksum {:03x}", status, mark % 4096),
-        .origin = fmt::format("{}, line {}", table, line),
-        .source = mark == 0 ? vault.log().author().source.name : ""};
+    Case one = CaseOfUnapplied(vault, change.first, change.second, row.mark);
+    one.origin = OriginOfUnapplied(table, row.line, row.why);
     ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault).StateOf(one));
     if (known) continue;
     RETURN_IF_ERROR(Cases(vault).Open(one));

@@ -6,6 +6,7 @@
 
 #include "office/rules/jurisdiction.h"
 #include "office/rules/suspension.h"
+#include "office/rules/unapplied_case.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -96,8 +97,11 @@ std::string_view CaseSentence(std::string_view reason) {
   if (reason == kCaseFraudulentBirth)
     return "This document is valid, but its holder's birth record was revoked or suspended for fraud";
   if (reason == kCaseEndedElsewhere)
-    return "A table calls this record revoked or suspended, but may not change it. The table is another "
-           "office's, or its row is in doubt, or a clerk has overruled that row";
+    return "A table calls this record revoked or suspended, but its row was not applied";
+  if (reason == kCaseUnknownNumber)
+    return "A list of statuses reports this paper, but no record was found for its number, and the row is "
+           "too "
+           "short to be published. If a register publishes the number later, it begins suspended";
   if (reason == kCaseVisaMayHaveEnded)
     return "A table has corrected, revoked or suspended a visa with this number and holder, and may mean "
            "this one. "

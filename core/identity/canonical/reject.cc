@@ -212,9 +212,8 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "By the heading above it, this column is about another person than the mapping says. Propose the "
      "mapping again."},
     {RejectCode::kStatusNotRead, "status_not_read",
-     "This column seems to have a status, but the mapping does not read it, so every row counts as valid. "
-     "Propose the "
-     "mapping again."},
+     "This column seems to have a status, but the mapping does not read it, so it revokes and suspends "
+     "nothing. Propose the mapping again."},
     {RejectCode::kLeftOutButValid, "left_out_but_valid",
      "The status of this row means \"leave out\", but its record is published and not revoked. Revoke it, or "
      "say that the "
@@ -225,8 +224,9 @@ constexpr std::array kReasons = std::to_array<Reason>({
     {RejectCode::kOtherSheet, "other_sheet",
      "This sheet is not read. If it has no records, name the one that has them in the mapping."},
     {RejectCode::kStatusNotApplied, "status_not_applied",
-     "The status of a refused row changes nothing: a published record stays valid. Correct the row, or "
-     "change the record by hand."},
+     "This row's status was not applied, because the row is refused. Correct the row, or change its record "
+     "by "
+     "hand."},
     {RejectCode::kTooManyColumns, "too_many_columns",
      "The table has more than 4,096 columns. Delete those that are not needed, also empty ones."},
     {RejectCode::kOtherFileType, "other_file_type",

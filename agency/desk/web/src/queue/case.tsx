@@ -37,6 +37,11 @@ export function Evidence({ of: one }: { of: ShownCase }) {
   );
 }
 
+function whyItWaits({ reason, evidence, row, against, status_in_table, not_applied }: ShownCase) {
+  if (status_in_table && not_applied) return `${word('case.table_says', status_in_table)} ${word('case.not_applied', not_applied)}`;
+  return row && reason !== 'unknown_number' ? objectionsIn(evidence, !against) : sentenceOf(reason);
+}
+
 export function CaseTask({ id, forOffice, onDone }: { id: number; forOffice?: string; onDone: (outcome: Outcome) => void }) {
   const { value: one, busy, error, attempt } = useLoad(() => callWithVault('records case', { id }, { forOffice }));
   if (!one) return error ? <Trouble error={error} /> : <div aria-busy />;
@@ -62,14 +67,15 @@ export function CaseTask({ id, forOffice, onDone }: { id: number; forOffice?: st
   };
   return (
     <section aria-busy={busy}>
-      <p class="caption">{t(`queue.status.${reason === 'duplicate' ? reason : row ? 'held' : 'to_review'}`)}</p>
+      <p class="caption">{t(`queue.status.${reason === 'duplicate' ? reason : row && one.can_accept ? 'held' : 'to_review'}`)}</p>
       <Heading dir="auto">{subject ? whose(subject.attributes) : t(one.changes ? 'limit.title' : 'case.title')}</Heading>
       <p class="hint breakable">
         {time(one.time)}
         {one.origin && ` · ${t('case.origin', { origin: `\u2068${one.origin}\u2069` })}`}
       </p>
       {error && <Trouble error={error} />}
-      {!one.changes && <p class="notice">{row ? objectionsIn(one.evidence, !against) : sentenceOf(reason)}</p>}
+      {!one.changes && <p class="notice">{whyItWaits(one)}</p>}
+      {one.not_applied && <p>{t('case.if_table_is_right')}</p>}
       {reason === 'duplicate_ended' && <p>{t('case.duplicate_status', { status: word('records', `status_${one.evidence}`) })}</p>}
       <OpenRequests requests={one.requests} />
       {withSurvivor && record && against ? (
