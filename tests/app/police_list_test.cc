@@ -111,6 +111,18 @@ TEST_F(PoliceLists, OfRepeatedRowsTheWorstCountsAndTheOtherRowsGoOn) {
   EXPECT_EQ(Status(passport_), "revoked");
 }
 
+TEST_F(PoliceLists, TheLimitCountsEachRecordOfShortRowsOnce) {
+  Papers cards, reports;
+  for (int i = 0; i < 6; ++i) cards.push_back(Born(NewName() + ", " + NewName()).Card());
+  Do(Job("Register", cards));
+  for (const Paper& card : cards) reports.push_back(Reported(card));
+  EXPECT_EQ(Complaints(PoliceList(reports, "rrrrrr")), "past_limit failed case:past_limit");
+  EXPECT_EQ(Statuses(cards), "ssssss");
+  Do(PoliceList(reports, "ssssss"));
+  EXPECT_EQ(Complaints(PoliceList(Papers(6, reports[0]), "vvvvvv")), "");
+  EXPECT_EQ(Statuses(cards), "vsssss");
+}
+
 TEST_F(PoliceLists, AnOverruledRowWarnsUntilItsCaseIsAnsweredAndASecondReportActs) {
   Add(passport_);
   Do(PoliceList({report_}, "s"));
