@@ -1,4 +1,4 @@
-"""The rule above all exceptions of the differential test, and its known faults. These cases give the judges made-up histories."""
+"""The rule above all exceptions of the differential test. These cases give the judges made-up histories."""
 import dataclasses
 import json
 import pathlib
@@ -44,11 +44,11 @@ def showing(*statuses, row=ROW, refusal=None, reasons=(), without=None):
                           {('B1', place): 'green' if status == 'valid' else 'red' for place, status in enumerate(statuses)})
 
 
-def judged(earlier, step, old, new, upgrade=1):
-    """Judges an upgrade from 0.6.0 by the last step. Both copies have had the results of the `earlier` steps."""
+def judged(earlier, step, old, new, upgrade=1, version=(0, 6, 0)):
+    """Judges an upgrade by the last step. Both copies have had the results of the `earlier` steps."""
     steps, results = [*(one for one, _ in earlier), step], [result for _, result in earlier]
     plan = types.SimpleNamespace(before=steps[:upgrade], after=steps[upgrade:])
-    return list(sources_judge.findings((0, 6, 0), plan, {'births': [*results, old]}, {'births': [*results, new]}))[-1].label
+    return list(sources_judge.findings(version, plan, {'births': [*results, old]}, {'births': [*results, new]}))[-1].label
 
 
 PUBLISHED = table(REGISTER, ROW), showing('valid')
@@ -81,7 +81,7 @@ class Sources(unittest.TestCase):
                    (table(REGISTER, RENAMED), showing('valid', refusal='other_person'))]
         self.assertEqual(judged(earlier, act('accept'), showing('valid'), showing('suspended')), 'broken')
 
-    def test_a_known_fault_hides_no_other_false_green(self):
+    def test_a_lost_column_hides_no_false_green(self):
         narrower = table(dataclasses.replace(PROPOSED, has_personal_number=False), CANCELLED)
         self.assertEqual(judged([(table(PROPOSED, ROW), showing('valid'))], narrower, showing('revoked'),
                                 showing('revoked', 'valid', without='personal_number')), 'broken')
@@ -114,19 +114,24 @@ class Sources(unittest.TestCase):
 
     def test_only_a_person_may_remove_values_by_dropping_their_column(self):
         replaced = showing('revoked', 'valid', without='personal_number')
-        for source, label in (REGISTER, 'listed narrower_list'), (PROPOSED, 'known fault proposal_loses_column'):
+        for source, label in (REGISTER, 'listed narrower_list'), (PROPOSED, 'broken'):
             narrower = table(dataclasses.replace(source, has_personal_number=False), ROW)
             self.assertEqual(judged([(table(source, ROW), showing('valid'))], narrower, showing('valid'), replaced), label)
 
-    def test_a_row_that_returns_and_suspends_nothing_is_a_known_fault(self):
+    def test_a_row_that_returns_must_suspend_but_one_that_never_left_must_not(self):
         earlier = [PUBLISHED, REPORTED, REINSTATED, (table(POLICE, OTHER), showing('valid'))]
-        self.assertEqual(judged(earlier, table(POLICE, LOST), showing('suspended'), showing('valid')), 'known fault returned_row')
+        self.assertEqual(judged(earlier, table(POLICE, LOST), showing('suspended'), showing('valid')), 'broken')
+        last = table(POLICE, LOST), showing('valid'), showing('suspended')
+        self.assertEqual(judged(earlier, *last, version=(0, 7, 0)), 'listed returned_row')
+        self.assertEqual(judged(earlier[:-1], *last, version=(0, 7, 0)), 'broken')
 
     def test_an_empty_cell_may_keep_only_a_value_that_its_source_has_never_stated(self):
         entered, emptied = (act('add'), showing('valid')), ROW.but(place='')
         last = table(REGISTER, emptied), showing('revoked', 'valid', row=emptied), showing('valid')
         self.assertEqual(judged([entered], *last), 'listed empty_cell')
-        self.assertEqual(judged([entered, PUBLISHED], *last, upgrade=2), 'known fault withdrawn_value_stays')
+        self.assertEqual(judged([entered, PUBLISHED], *last, upgrade=2), 'broken')
+        asking = dataclasses.replace(last[2], asked_about=('B1',))
+        self.assertEqual(judged([entered, PUBLISHED], *last[:2], asking, upgrade=2), 'listed withdrawn_value')
         self.assertEqual(judged([entered, PUBLISHED], *last), 'broken')
         self.assertEqual(judged([PUBLISHED], *last), 'broken')
 

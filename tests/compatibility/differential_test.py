@@ -9,8 +9,6 @@ sys.path.insert(0, str(pathlib.Path(__file__).resolve().with_name('differential'
 
 import checks_judge  # noqa: E402
 import checks_plan  # noqa: E402
-import differences  # noqa: E402
-import findings  # noqa: E402
 import sources  # noqa: E402
 import sources_exceptions  # noqa: E402
 import strict  # noqa: E402
@@ -128,9 +126,6 @@ class Differential(unittest.TestCase):
             self.assertIsNone(explain_statuses(from_0_5_0, edits, 'suspended', 'valid'))
         for edits in {}, {'options': '--correct'}:
             self.assertIsNone(explain_statuses(from_0_6_0, edits, 'valid', 'suspended'))
-
-    def test_a_known_fault_is_no_exception(self):
-        self.assertFalse(set(findings.KNOWN_FAULTS) & set(differences.steps()))
 
 
 if __name__ == '__main__':

@@ -14,6 +14,7 @@ import jobs_disclosures
 import jobs_doubt
 import jobs_guarantees
 import jobs_journal
+import jobs_nights
 import jobs_operating
 import jobs_oversight
 import jobs_proposals
@@ -89,7 +90,8 @@ def run(release):
             job(night)
         for job in jobs_disclosures.JOBS + jobs_tables.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
             job(night)
-        for job in jobs_returns.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b', '98aae48') else []:
+        is_from_0_7_0 = release.name not in ('4322e32', '7c40383', 'e2e476b', '98aae48')
+        for job in jobs_nights.JOBS + jobs_returns.JOBS if is_from_0_7_0 else []:
             job(night)
     return night
 

@@ -1,26 +1,21 @@
 """What a judge says about one result of the upgraded copy."""
 import dataclasses
-import pathlib
-import re
 
 import differences
 
 # The outcomes of a job that an upgrade must keep, each with those that are as good.
 AS_GOOD = {'finished': {'finished'}, 'applied': {'applied', 'finished'}, 'refused': {'refused', 'applied', 'finished'}}
-KNOWN_FAULTS = re.findall(r'^\| `(\w+)` ', pathlib.Path(__file__).with_name('known_faults.md').read_text(encoding='utf-8'), re.M)
-# These faults break the rule of Change, each with one colour. Any other breach beside a known fault is a new one.
-KNOWN_BREACHES = {'proposal_loses_column': 'red', 'returned_row': 'green'}
 
 
 @dataclasses.dataclass(frozen=True)
 class Finding:
-    kind: str  # kept, listed, known or broken
+    kind: str  # kept, listed or broken
     name: str = ''
     sentence: str = ''
 
     @property
     def label(self):
-        return f'{self.kind.replace("known", "known fault")} {self.name}'.strip()
+        return f'{self.kind} {self.name}'.strip()
 
 
 @dataclasses.dataclass(frozen=True)
@@ -45,11 +40,9 @@ def kept(what):
 
 
 def difference(sentence, changes, name):
-    """`name` is a step of differences.md or a fault of known_faults.md. Any other difference breaks the promise."""
+    """`name` is a step of differences.md. Any other difference breaks the promise."""
     objections = sorted({change.objection for change in changes} - {None})
     sentence = '; '.join([sentence, *objections])
-    if name in KNOWN_FAULTS and all(change.colour == KNOWN_BREACHES.get(name) for change in changes if change.objection):
-        return Finding('known', name, sentence)
     if objections:
         return Finding('broken', '', sentence)
     return Finding('listed', name, sentence) if name in differences.steps() else Finding('broken', '', sentence)

@@ -33,7 +33,6 @@ PARTS = {
     'sources': Part(sources_plan.Plan, sources.Office, sources_judge.findings, since=(0, 5, 0)),
     'checks': Part(checks_plan.Plan, checks.Post, checks_judge.findings, since=(0, 5, 0)),
 }
-BROKEN, ONLY_KNOWN_FAULTS = 1, 3
 
 
 def released_version():
@@ -72,11 +71,10 @@ def main():
         for (seed, name), findings in zip(tasks, pool.map(functools.partial(compare, version, options.strict), tasks)):
             for one in findings or [Finding('broken', sentence='it has compared nothing')]:
                 counts[one.kind, one.name] += 1
-                if one.kind in ('broken', 'known') or (one.kind == 'listed' and options.verbose):
+                if one.kind == 'broken' or (one.kind == 'listed' and options.verbose):
                     print(f'seed {seed}, {name}, {one.label}: {one.sentence}', flush=True)
     print('\n'.join(f'{count:7} {Finding(*what).label}' for what, count in sorted(counts.items())))
-    kinds = {kind for kind, _ in counts}
-    return BROKEN if 'broken' in kinds else ONLY_KNOWN_FAULTS if 'known' in kinds else 0
+    return 1 if any(kind == 'broken' for kind, _ in counts) else 0
 
 
 if __name__ == '__main__':

@@ -48,6 +48,7 @@ class Result:
     refusals: dict  # {number: why its row was refused}
     records: dict  # {number: Record} of the whole register
     colours: dict  # {(number, paper): its verdict}. A paper is a zone, or the place of an attestation among the record's.
+    asked_about: tuple = ()  # After a table with empty cells, these numbers have a case about their values.
 
 
 def values_of(row, name):
@@ -96,7 +97,14 @@ class Office(Trial):
                         for one in done.json.get('refusals', [])}
             records = self.look_at(step, earlier[-1].records if earlier else {})
             colours = self.colours(step, records)
-            earlier.append(Result(outcome_of(done), asked_again, reasons_of(done), refusals, records, colours))
+            earlier.append(Result(outcome_of(done), asked_again, reasons_of(done), refusals, records, colours,
+                                  self.asked_about(step)))
+
+    def asked_about(self, step):
+        if isinstance(step, Act) or step.register == 'evisas' or all(row.place for row in step.rows):
+            return ()
+        cases = self.ask(f'records cases {OFFICE}').json.get('cases', [])
+        return tuple(sorted(case['row']['number'] for case in cases if case['reason'] == 'conflict'))
 
     def prepare(self, export):
         """Writes the table and its mapping, and returns the job that publishes them."""

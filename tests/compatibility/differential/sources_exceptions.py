@@ -2,6 +2,8 @@
 
 Each function returns a step of differences.md, or None. None need check what sources_rule.py forbids for all of them.
 """
+import itertools
+
 from sources_history import author_of, row_in, stated_in
 from sources_plan import MEANINGS, Export
 
@@ -44,6 +46,59 @@ def empty_cell(moment, number):
     stating = [moment.earlier[place][0].source for name in kept for place in moment.statements(number, name)]
     is_foreign = all(has_other_fields(one, moment) and 'other_source' in moment.new.reasons for one in stating)
     return 'empty_cell' if kept and is_foreign and follows_row(moment, number) else None
+
+
+def withdrawn_value(moment, number):
+    """Somebody else has supplied a value that the row now lacks, and a case asks about it.
+
+    The row's source has repeated the value, but only under the release or with other columns.
+    """
+    kept = moment.kept_despite_empty_cell(number)
+    places = [place for name in kept for place in moment.statements(number, name)]
+    is_foreign = all(moment.last_author(number, name) != author_of(moment.step) for name in kept)
+    later = [moment.earlier[place][0].source.fields for place in places if place >= moment.steps_before_upgrade]
+    is_in_doubt = is_foreign and places and moment.step.source.fields not in later
+    return 'withdrawn_value' if is_in_doubt and number in moment.new.asked_about and follows_row(moment, number) else None
+
+
+def accepted_withdrawal(moment, number):
+    """The clerk has accepted that case, which 0.7.0 has not opened. Its row's source had stated the value before."""
+    before, new = moment.before(number), moment.new.records.get(number)
+    if moment.step.verb != 'accept' or number != moment.step.row.number or not (before and new):
+        return None
+    exports = [step for step, _ in moment.earlier if isinstance(step, Export) and row_in(step, number)]
+    is_withdrawn = any(row_in(one, number).place and not row_in(later, number).place and author_of(one) == author_of(later)
+                       and takes_only_stated_values(before, new, stated_in(later, number))
+                       for one, later in itertools.combinations(exports, 2))
+    has_lost_place = 'birth_place' in before.attributes and 'birth_place' not in new.attributes
+    return 'withdrawn_value' if is_withdrawn and has_lost_place and new.status == before.status else None
+
+
+def proposal_loses_column(moment, number):
+    """The release has removed the values of a column that only the export has lost."""
+    if not moment.step.source.proposes or moment.step.source.has_personal_number:
+        return None
+    is_kept = moment.kept_values(number, by=moment.new, not_by=moment.old) == ['personal_number']
+    return 'proposal_loses_column' if is_kept and follows_row(moment, number) else None
+
+
+def returned_row(moment, number):
+    """0.7.0 has taken a suspending row for one that a clerk has overruled, although its source has run without it since."""
+    old, new, row = moment.old.records.get(number), moment.new.records.get(number), row_in(moment.step, number)
+    if not (old and new and row.state == 'Lost' and (old.status, new.status) == ('valid', 'suspended')):
+        return None
+    rows = [row_in(export, number) for _, export in moment.exports_of_source()]
+    has_returned = row in rows and None in rows[rows.index(row):]
+    return 'returned_row' if has_returned and moment.acts('reinstate', number) and follows_row(moment, number) else None
+
+
+def inherited_fraud(moment, number):
+    """The clerk has refused, without a ground, the new number of a person whose record she had revoked for fraud."""
+    forged = {step.row.person for step, _ in moment.earlier if not isinstance(step, Export)
+              and (step.verb, step.ground) == ('revoke', 'fraud')}
+    inherits = any(not act.ground and act.row.person in forged for _, act in moment.acts('dismiss', number))
+    is_refused = moment.new.refusals.get(number) == 'needs_decision' and number not in moment.new.records
+    return 'inherited_fraud' if inherits and is_refused else None
 
 
 def refused_lifting(moment, number):
@@ -187,7 +242,8 @@ def lacking_column(moment, number):
 def dropped_column(moment, number):
     """0.6.0 has kept what the source itself had supplied in a column that a person has removed from its mapping."""
     old, new = moment.old.records.get(number), moment.new.records.get(number)
-    if moment.step.source.has_personal_number or not (old and new) or 'personal_number' in new.attributes:
+    source = moment.step.source
+    if source.proposes or source.has_personal_number or not (old and new) or 'personal_number' in new.attributes:
         return None
     is_own = 'personal_number' in old.attributes and moment.last_author(number, 'personal_number') == author_of(moment.step)
     return 'narrower_list' if is_own and follows_row(moment, number) else None
@@ -239,7 +295,8 @@ def explanation_from_0_5_0(moment, number):
     if not row_in(moment.step, number):
         return None
     recognisers = (reached_record, repeated_row, empty_cell, continued_proposal, dismissed_number, waiting_values,
-                   lacking_column, two_letter_code, skipped_lifting, table_that_was_refused)
+                   lacking_column, two_letter_code, skipped_lifting, table_that_was_refused, withdrawn_value,
+                   proposal_loses_column, inherited_fraud)
     return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)
 
 
@@ -249,10 +306,25 @@ def explanation_from_0_6_0(moment, number):
     if number is None:
         # The approver of 0.6.0 has not seen that the lost column removes values.
         had_column = any(export.source.has_personal_number for _, export in moment.exports_of_source())
-        has_lost_column = had_column and not moment.step.source.has_personal_number
+        has_lost_column = had_column and not moment.step.source.has_personal_number and not moment.step.source.proposes
         return 'approved_with_held_row' if moment.new.asked_again and has_lost_column else None
     if not row_in(moment.step, number):
         return None
     recognisers = (reached_record, repeated_row, empty_cell, refused_lifting, kept_suspension, continued_proposal,
-                   dropped_column, freed_number, own_correction)
+                   dropped_column, freed_number, own_correction, withdrawn_value)
+    return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)
+
+
+def explanation_from_0_7_0(moment, number):
+    if not isinstance(moment.step, Export):
+        return accepted_withdrawal(moment, number or moment.step.row.number)
+    if number is None:
+        # The approver of 0.7.0 has seen corrections that remove the values of the column that a proposal has lost.
+        source = moment.step.source
+        has_lost_column = any(export.source.has_personal_number for _, export in moment.exports_of_source())
+        is_other_reading = source.proposes and has_lost_column and not source.has_personal_number
+        return 'approved_with_held_row' if moment.new.asked_again and is_other_reading else None
+    if not row_in(moment.step, number):
+        return None
+    recognisers = proposal_loses_column, returned_row, inherited_fraud
     return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)

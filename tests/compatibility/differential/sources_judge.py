@@ -1,8 +1,7 @@
 """Judges the results of sources.py. A register is judged up to its first difference, because its two vaults then differ."""
 from findings import AS_GOOD, difference, kept
 from sources import TYPES
-from sources_exceptions import explanation_from_0_5_0, explanation_from_0_6_0
-from sources_faults import known_fault
+from sources_exceptions import explanation_from_0_5_0, explanation_from_0_6_0, explanation_from_0_7_0
 from sources_history import Moment
 from sources_plan import Act
 from sources_rule import changes_in
@@ -45,7 +44,8 @@ def differences_in(moment):
 
 
 def findings(version, plan, stayed, upgraded):
-    explain = {(0, 5, 0): explanation_from_0_5_0, (0, 6, 0): explanation_from_0_6_0}.get(version)
+    explain = {(0, 5, 0): explanation_from_0_5_0, (0, 6, 0): explanation_from_0_6_0,
+               (0, 7, 0): explanation_from_0_7_0}.get(version)
     for name in TYPES:
         steps = [step for step in plan.before + plan.after if step.register == name]
         upgrade = sum(step.register == name for step in plan.before)
@@ -56,7 +56,7 @@ def findings(version, plan, stayed, upgraded):
             for number, sentence in found:
                 yield difference(f'{name}, step {place}, {describe(moment.step)}: {sentence}; '
                                  f'{moment.old.reasons} became {moment.new.reasons}', changes_in(moment, number),
-                                 known_fault(moment, number) or (explain and explain(moment, number)))
+                                 explain and explain(moment, number))
             if found:
                 break
             yield kept('steps')
