@@ -124,6 +124,9 @@ class Sources(unittest.TestCase):
         last = table(POLICE, LOST), showing('valid'), showing('suspended')
         self.assertEqual(judged(earlier, *last, version=(0, 7, 0)), 'listed returned_row')
         self.assertEqual(judged(earlier[:-1], *last, version=(0, 7, 0)), 'broken')
+        beside = [(act('suspend'), showing('suspended')), REPORTED]
+        for steps, label in (earlier, 'listed returned_row'), (earlier[:-1], 'broken'):
+            self.assertEqual(judged(steps + beside, act('reinstate'), *last[1:], version=(0, 7, 0)), label)
 
     def test_an_empty_cell_may_keep_only_a_value_that_its_source_has_never_stated(self):
         entered, emptied = (act('add'), showing('valid')), ROW.but(place='')

@@ -82,14 +82,29 @@ def proposal_loses_column(moment, number):
     return 'proposal_loses_column' if is_kept and follows_row(moment, number) else None
 
 
+def has_returned(moment, export, place, number):
+    """The export has a suspending row that a clerk has overruled, and its source has run without that row since."""
+    row = row_in(export, number)
+    rows = {at: row_in(step, number) for at, (step, _) in enumerate(moment.earlier[:place])
+            if author_of(step) == author_of(export)}
+    first = next((at for at, one in rows.items() if one == row), place)
+    is_overruled = any(first < at < place for at, _ in moment.acts('reinstate', number))
+    return bool(row) and row.state == 'Lost' and is_overruled and any(at > first and not one for at, one in rows.items())
+
+
 def returned_row(moment, number):
-    """0.7.0 has taken a suspending row for one that a clerk has overruled, although its source has run without it since."""
-    old, new, row = moment.old.records.get(number), moment.new.records.get(number), row_in(moment.step, number)
-    if not (old and new and row.state == 'Lost' and (old.status, new.status) == ('valid', 'suspended')):
+    """0.7.0 has ignored such a row. If the record was suspended anyway, that shows only when its other cause is lifted."""
+    old, new = moment.old.records.get(number), moment.new.records.get(number)
+    if not (old and new and (old.status, new.status) == ('valid', 'suspended')):
         return None
-    rows = [row_in(export, number) for _, export in moment.exports_of_source()]
-    has_returned = row in rows and None in rows[rows.index(row):]
-    return 'returned_row' if has_returned and moment.acts('reinstate', number) and follows_row(moment, number) else None
+    standing = {}  # {author: whether its row has returned since the upgrade, and still suspends}
+    for place, (step, result) in enumerate([*moment.earlier, (moment.step, moment.new)]):
+        if number not in result.records or result.records[number].status != 'suspended':
+            standing = {}
+        elif isinstance(step, Export) and place >= moment.steps_before_upgrade and row_in(step, number):
+            standing[author_of(step)] = has_returned(moment, step, place, number)
+    keeps_values = follows_row(moment, number) if isinstance(moment.step, Export) else new.attributes == old.attributes
+    return 'returned_row' if any(standing.values()) and keeps_values else None
 
 
 def inherited_fraud(moment, number):
@@ -317,7 +332,8 @@ def explanation_from_0_6_0(moment, number):
 
 def explanation_from_0_7_0(moment, number):
     if not isinstance(moment.step, Export):
-        return accepted_withdrawal(moment, number or moment.step.row.number)
+        number = number or moment.step.row.number
+        return accepted_withdrawal(moment, number) or returned_row(moment, number)
     if number is None:
         # The approver of 0.7.0 has seen corrections that remove the values of the column that a proposal has lost.
         source = moment.step.source
