@@ -88,6 +88,12 @@ TEST_F(RunLimit, TooManyRevocationsOnlySuspendAndEndNoNumber) {
   EXPECT_EQ(Statuses(all), "vvvvvvvv");
 }
 
+TEST_F(RunLimit, AValidRowLiftsSuchASuspensionWhateverTheGroundsAre) {
+  Do(Night(register_, "revoked"), "fraud");
+  EXPECT_TRUE(Do(Night(register_), "lost").ok);
+  EXPECT_EQ(Statuses(register_), "vvvvvvv");
+}
+
 TEST_F(RunLimit, ConfirmedRevocationsAreMadeByTheNextRun) {
   Do(DecideCase{Do(Night(register_, "revoked")).past_limit_case, "apply"});
   EXPECT_TRUE(Do(Night(register_, "revoked")).ok);

@@ -19,6 +19,17 @@ class LifeWithSources : public Life {
   }
 };
 
+TEST_F(LifeWithSources, ATableThatSuspendsADuplicateAndReinstatesItsSurvivorOpensACase) {
+  const Paper survivor = Add(Add(birth_).Again());
+  Keep(survivor);
+  From("Police", survivor, "suspended");
+  const PublishTable both{Table({birth_, survivor}, "valid", "status", "Police")};
+  Edit(both.file, "valid," + Row(birth_), "suspended," + Row(birth_));
+  Do(both);
+  EXPECT_EQ(Status(survivor), "valid");
+  OnlyCase("duplicate_ended");
+}
+
 TEST_F(LifeWithSources, TheRowOfADuplicateGivesItsSurvivorACaseOnce) {
   const Paper survivor = Add(Add(birth_).Again());
   Keep(survivor);

@@ -259,11 +259,17 @@ absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const Table
   return holds;
 }
 
+// It has no ground, because any valid row must lift it, and a spoilt table must not raise suspicions of fraud.
+Cause RowStatuses::CauseInPlaceOfRevoking() const {
+  return Cause::OfTable(source_.source().name, Cause::kNoGround);
+}
+
 void RowStatuses::Queue(Demand demand, const ImportedRow& row, RecordId id, bool is_certain,
                         PublishSummary& summary) {
   if (demand.act == Act::kReinstate && !limit_.AllowsLifting(row, id)) return;
   if (demand.act == Act::kRevoke && !limit_.AllowsRevoking(row, id, !demand.own.empty())) {
-    if (!AddsTo(vault_.log().author().TableCause(), demand.own)) return;
+    if (!AddsTo(CauseInPlaceOfRevoking(), demand.own)) return;
+    in_place_of_revoking_.insert(id);
     demand.act = Act::kSuspend;
   }
   const Act act = demand.act;
@@ -404,7 +410,7 @@ std::vector<RecordId> RowStatuses::IdsFor(Act act) const {
   return ids;
 }
 
-absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, StatusDecisions& statuses) {
+absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, const Cause& cause, StatusDecisions& statuses) {
   if (act == Act::kRevoke) {
     statuses.to_revoke.push_back(newest);
     return absl::OkStatus();
@@ -414,15 +420,15 @@ absl::Status RowStatuses::AddToPlan(Act act, RecordId newest, StatusDecisions& s
     AdmitLifting(stored, Liftable(stored.causes), statuses);
     return absl::OkStatus();
   }
-  statuses.to_suspend.push_back({newest, {vault_.log().author().TableCause()}});
+  statuses.to_suspend.push_back({newest, {cause}});
   ASSIGN_OR_RETURN(const Version version, vault_.records().Get(newest));
   if (version.standing == Standing::kValid) return absl::OkStatus();
   ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault_, newest));
   // The source may only have got a name, or an edited mapping, since it suspended the record.
   ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault_, newest));
-  const bool is_news = std::ranges::none_of(suspension.causes, [&](const Cause& cause) {
-    return cause.kind == Cause::kTable &&
-           (cause.source.empty() || source_.source().HasId(IdOfSource(cause.source)));
+  const bool is_news = std::ranges::none_of(suspension.causes, [&](const Cause& one) {
+    return one.kind == Cause::kTable &&
+           (one.source.empty() || source_.source().HasId(IdOfSource(one.source)));
   });
   return survivor || !is_news ? absl::OkStatus() : OpenCasesForSurvivors(vault_, newest);
 }
@@ -437,7 +443,9 @@ absl::Status RowStatuses::CarryOut(Act act, const ApplyStep& step, ConcurrentCha
       ASSIGN_OR_RETURN(const RecordId newest, vault_.records().NewestVersionOf(id));
       const bool has_changed = concurrent.HasChanged(id) || concurrent.HasChanged(newest);
       if (act == Act::kReinstate && (has_changed || not_valid_.contains(id))) continue;
-      RETURN_IF_ERROR(AddToPlan(act, newest, statuses));
+      const Cause cause =
+          in_place_of_revoking_.contains(id) ? CauseInPlaceOfRevoking() : vault_.log().author().TableCause();
+      RETURN_IF_ERROR(AddToPlan(act, newest, cause, statuses));
     }
     RETURN_IF_ERROR(step(ChangePlan{std::move(statuses)}).status());
     RETURN_IF_ERROR(concurrent.LetOthersWork());

@@ -112,7 +112,9 @@ class RowStatuses {
   // Drops the queued changes for which `is_dropped` is true. With `why`, each gets a case.
   void Drop(const std::function<bool(RecordId, Act)>& is_dropped, std::optional<NotApplied> why,
             PublishSummary& summary);
-  absl::Status AddToPlan(Act act, RecordId newest, StatusDecisions& statuses);
+  Cause CauseInPlaceOfRevoking() const;
+  // A suspension adds `cause`.
+  absl::Status AddToPlan(Act act, RecordId newest, const Cause& cause, StatusDecisions& statuses);
   std::vector<RecordId> IdsFor(Act act) const;
 
   Vault& vault_;
@@ -123,6 +125,7 @@ class RowStatuses {
   // For each queued suspension and revocation, this says whether a row plainly names the record's holder.
   std::map<std::pair<RecordId, Act>, bool> endings_;
   std::set<std::pair<RecordId, Act>> in_doubt_;
+  absl::flat_hash_set<RecordId> in_place_of_revoking_;  // These are suspended because of the limit.
   // The rows on these lines are valid, but only this list of statuses knows their suspended records.
   std::set<uint64_t> unconfirmed_;
   // These records only gain or lose this table's cause, and keep their status.

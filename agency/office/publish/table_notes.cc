@@ -38,8 +38,7 @@ absl::Status TableNotes::AddForSurvivor(const ImportedRow& row, const Comparison
   const bool is_known = row.status == RowStatus::kSuspended && found.returning &&
                         !LiftableCauses(found.returning->causes, {source_.source()}).empty();
   if (!row.status || is_known) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault_, *ended));
-  if (!survivor && row.status == RowStatus::kSuspended) without_survivor_.emplace_back(*ended, *row.record);
+  if (row.status == RowStatus::kSuspended) suspended_duplicates_.emplace_back(*ended, *row.record);
   return AddCasesOfSurvivor(vault_, *ended, &*row.record, source_.source(), *row.status, for_others_);
 }
 
@@ -146,7 +145,7 @@ absl::Status TableNotes::Store(const std::string& table, uint64_t publication) {
   for (const uint64_t id : settled_) RETURN_IF_ERROR(Cases(vault_).Remove(id));
   for (Case& one : duplicates_) RETURN_IF_ERROR(OfferReturn(std::move(one)));
   CaseChanges of_returned;
-  for (const auto& [duplicate, values] : without_survivor_)
+  for (const auto& [duplicate, values] : suspended_duplicates_)
     RETURN_IF_ERROR(
         AddCasesOfSurvivor(vault_, duplicate, &values, source_.source(), RowStatus::kSuspended, of_returned));
   RETURN_IF_ERROR(of_returned.Apply(vault_));

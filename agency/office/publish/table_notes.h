@@ -43,8 +43,8 @@ class TableNotes {
   const uint64_t keep_years_;
   std::vector<Case> held_;        // the rows that stay unpublished until a clerk decides
   std::vector<Case> duplicates_;  // the valid rows of revoked duplicates
-  // The suspended rows of duplicates whose survivor is revoked. The same table may bring it back.
-  std::vector<std::pair<RecordId, identity::Record>> without_survivor_;
+  // The newly suspended rows of duplicates. The same table may reinstate their survivors, or bring them back.
+  std::vector<std::pair<RecordId, identity::Record>> suspended_duplicates_;
   CaseChanges for_others_;
   std::optional<std::vector<uint64_t>> held_numbers_;  // Cases::HeldNumbers, loaded on first use
   // The data source's latest values for attributes that a clerk or another source has changed.
