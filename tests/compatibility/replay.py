@@ -17,6 +17,7 @@ import jobs_journal
 import jobs_nights
 import jobs_operating
 import jobs_oversight
+import jobs_police
 import jobs_proposals
 import jobs_register
 import jobs_returns
@@ -91,7 +92,7 @@ def run(release):
         for job in jobs_disclosures.JOBS + jobs_tables.JOBS if release.name not in ('4322e32', '7c40383', 'e2e476b') else []:
             job(night)
         is_from_0_7_0 = release.name not in ('4322e32', '7c40383', 'e2e476b', '98aae48')
-        for job in jobs_nights.JOBS + jobs_returns.JOBS if is_from_0_7_0 else []:
+        for job in jobs_nights.JOBS + jobs_police.JOBS + jobs_returns.JOBS if is_from_0_7_0 else []:
             job(night)
     return night
 
