@@ -131,8 +131,7 @@ void NoteGoodRow(const RecordReader& records, const Mapping& mapping, SurveyedRo
     ++survey.left_out;
     return;
   }
-  const bool states_values = !row.has_only_status || (row.is_new && !row.is_short);
-  if (!states_values) row.lacks.clear();
+  if (row.has_only_status && !row.is_new) row.lacks.clear();
   for (const FieldMapping* const field : row.lacks) {
     const bool is_birth = field->slot->type == identity::ValueType::kBirthDate;
     if (is_birth && row.record->values[field->slot->number]) continue;  // it was corrected by hand
@@ -140,7 +139,7 @@ void NoteGoodRow(const RecordReader& records, const Mapping& mapping, SurveyedRo
     Note(records, &row, {row.line, field->ReportedColumn(), reason, SentenceFor(reason)}, survey.warnings,
          survey.odd);
   }
-  if (states_values)
+  if (!row.is_short)
     NoteAttributes(*row.record, survey.seen ? *survey.seen : survey.seen.emplace(*mapping.type));
   if (++survey.good > kMostExamples) return;
   survey.example_numbers.push_back(row.AsRegistered());

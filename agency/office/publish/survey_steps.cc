@@ -24,6 +24,8 @@ absl::Status ExpectSurveyed(RowComparer& comparer, std::span<const SurveyedRow> 
 absl::Status ReportSurvey(Vault* vault, Survey& survey, const Mapping& mapping,
                           const ledger::LookupRules& lookups, PublishSummary& summary) {
   if (survey.seen && survey.good > 0) summary.unsearchable = FindUnsearchable(*survey.seen, lookups);
+  // Look-ups find a list's records by their register's values, so nobody is warned.
+  for (Unsearchable& way : summary.unsearchable) way.has_key &= !mapping.only_statuses;
   if (vault != nullptr) RETURN_IF_ERROR(WarnOfVanishedStatus(*vault, mapping, survey));
   summary.rows = survey.good;
   summary.refused = survey.bad;
