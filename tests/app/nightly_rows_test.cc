@@ -146,6 +146,24 @@ TEST_F(NightlyRows, AnEmptyCellOpensACaseIfItsSourceMayHaveStatedTheValue) {
   EXPECT_EQ(Value(birth_, "father_family_name"), "");
 }
 
+TEST_F(NightlyRows, AnEmptyCellOfANewMappingOpensACaseUntilTheSimilarOneRunsAgain) {
+  UseNewVault();
+  const Paper other = Add(Paper().With({{"father_family_name", "Other"}}));
+  const office::GivenAttributes emptied = {{"father_family_name", ""}};
+  // Each mapping has a status word of its own, so none is taken for an edit of another.
+  const auto night = [&](const std::vector<Paper>& papers, const std::string& word) {
+    const TableRequest table = Table(papers);
+    Edit(table.mapping, "revoked = ", word + " = ");
+    Do(PublishTable{table});
+  };
+  night({Add(fathered_), other}, "void");
+  night({fathered_.With(emptied)}, "annulled");
+  Do(DecideCase{OnlyCase("conflict").id, "keep-record"});
+  night({other}, "void");
+  night({other.With(emptied)}, "annulled");
+  EXPECT_TRUE(HasNoCase());
+}
+
 TEST_F(NightlyRows, AnEmptyCellOpensOneCaseForARecordFromBeforeTheListings) {
   UseNewVault();
   Night(Add(fathered_));

@@ -42,10 +42,13 @@ struct Source {
   std::shared_ptr<const Listings> listings{};  // It is set only while a table is read.
   SlotSet once_read{};       // Even a Latin name stays if it is among these attributes, and no longer mapped.
   bool is_declared = false;  // A mapping of version 4 has named the source, so nothing about it is guessed.
+  std::set<SourceId>
+      may_follow{};  // It may be an edit of these sources, although nothing of theirs counts as its own.
 
   bool IsJob() const { return !name.empty(); }
   bool HasName(const std::string& other) const { return other == name || joined.contains(other); }
   bool HasId(SourceId id) const;
+  bool MayHaveHadId(SourceId id) const { return HasId(id) || may_follow.contains(id); }
   bool operator==(const Source&) const = default;
 };
 

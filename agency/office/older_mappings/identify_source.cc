@@ -1,6 +1,7 @@
 #include "office/older_mappings/identify_source.h"
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 
 namespace symbolon::office {
@@ -49,12 +50,28 @@ std::string PredecessorOf(const KnownMapping& mapping, const KnownSources& known
   return related.size() == 1 ? related[0] : "";
 }
 
+// The mapping may fit several of these, and then takes over from none.
+std::set<std::string> SourcesOfSimilarTables(const KnownMapping& mapping, const KnownSources& known,
+                                             const SourceHints& hints) {
+  std::set<std::string> all;
+  for (const KnownMapping& one : known.mappings) {
+    if (!IsUnnamed(one.source) ||
+        (one.headings != mapping.headings && !hints.neighbours.contains(one.headings)) ||
+        IsLineageOfDeclared(one.source, known))
+      continue;
+    all.insert(one.source);
+    all.insert(one.may_follow.begin(), one.may_follow.end());
+  }
+  return all;
+}
+
 void FindLineageOf(KnownMapping& mapping, const KnownSources& known, const SourceHints& hints) {
   const std::string own = LineageOf(mapping.name);
   const auto same =
       std::ranges::find(known.mappings, own, [](const auto& one) { return LineageOf(one.name); });
   mapping.source = same == known.mappings.end() ? own : same->source;
   if (same != known.mappings.end() || known.have_run.contains(IdOfSource(own))) return;
+  mapping.may_follow = SourcesOfSimilarTables(mapping, known, hints);
   std::string predecessor = PredecessorOf(mapping, known, {mapping.headings});
   const bool has_same_layout = !predecessor.empty();
   if (!has_same_layout && IsUnnamed(own)) predecessor = PredecessorOf(mapping, known, hints.neighbours);
@@ -164,6 +181,7 @@ Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHin
     // If the former mapping still runs, then the later one is another list.
     if (one.source == mapping.source || one.former_name == mapping.source) one.dropped &= ~mapping.slots;
     if (one.former_name == mapping.source) one.former_name.clear();
+    one.may_follow.erase(mapping.source);
   }
   Source source = SourceNamed(NameForCauses(mapping, known), known);
   for (const std::string& name : NamesOfEarlierLayouts(mapping, known, hints.is_continued)) {
@@ -171,6 +189,11 @@ Source IdentifySource(KnownMapping mapping, KnownSources& known, const SourceHin
   }
   source.unmapped = ~mapping.slots;
   if (source.is_declared) return source;
+  for (const KnownMapping& one : known.mappings) {
+    if (one.source == mapping.source)
+      std::ranges::transform(one.may_follow, std::inserter(source.may_follow, source.may_follow.end()),
+                             IdOfSource);
+  }
   source.dropped = DroppedSlots(mapping, source, known, hints);
   if (hints.is_as_proposed) source.once_read = SlotsOnceRead(source, known) & ~source.dropped;
   return source;

@@ -39,7 +39,7 @@ absl::StatusOr<ListedRows> ListedRows::Read(Vault& vault, const Mapping& mapping
   ASSIGN_OR_RETURN(rows.unconfirmed_, rows.memory_.MarksOf({}));
   ASSIGN_OR_RETURN(const KnownSources known, RowSources(vault).Known(*mapping.type, {}));
   const bool has_run_unlisted =
-      std::ranges::any_of(known.have_run_unlisted, [&](SourceId id) { return source.HasId(id); });
+      std::ranges::any_of(known.have_run_unlisted, [&](SourceId id) { return source.MayHaveHadId(id); });
   ASSIGN_OR_RETURN(Listings listings, rows.memory_.ListingsOf(source, has_run_unlisted));
   rows.source_.listings = std::make_shared<const Listings>(std::move(listings));
   if (mapping.statuses.empty()) return rows;

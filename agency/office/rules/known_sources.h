@@ -34,6 +34,8 @@ struct KnownMapping {
   bool has_alternated =
       false;  // An earlier layout of its proposals has run after it, so they may be two lists.
   bool has_own_causes = true;  // Release 0.6.0 noted a mapping's suspensions under its lineage.
+  // It may be an edit of any of these unnamed lineages, which have not run since. That only lets a clerk be asked.
+  std::set<std::string> may_follow{};
 
   bool operator==(const KnownMapping&) const = default;
 };

@@ -34,7 +34,8 @@ absl::StatusOr<std::vector<KnownMapping>> ReadKnownMappings(VaultWithRecords& va
     all.push_back({TextField(one, "name"), TextField(one, "headings"),
                    one.value("status_words", std::set<std::string>()), one.value("slots", uint64_t{0}),
                    TextField(one, "source"), TextField(one, "former_name"), one.value("dropped", uint64_t{0}),
-                   one.value("has_alternated", false), one.value("has_own_causes", false)});
+                   one.value("has_alternated", false), one.value("has_own_causes", false),
+                   one.value("may_follow", std::set<std::string>())});
   return all;
 }
 
@@ -48,6 +49,7 @@ absl::Status AddKnownMappings(VaultWithRecords& vault, const std::string& settin
     const auto same = std::ranges::find_if(all, [&](KnownMapping stored) {
       stored.former_name = one.former_name;
       stored.dropped = one.dropped;
+      stored.may_follow = one.may_follow;
       stored.has_alternated = one.has_alternated;
       return stored == one;
     });
@@ -64,7 +66,8 @@ absl::Status AddKnownMappings(VaultWithRecords& vault, const std::string& settin
                     {"former_name", one.former_name},
                     {"dropped", one.dropped.to_ullong()},
                     {"has_alternated", one.has_alternated},
-                    {"has_own_causes", one.has_own_causes}});
+                    {"has_own_causes", one.has_own_causes},
+                    {"may_follow", one.may_follow}});
   RETURN_IF_ERROR(vault.storage().SetSealedSetting(
       setting, VaultKey::Sealed::kMappings, json.dump(-1, ' ', false, Json::error_handler_t::replace)));
   return transaction.Commit();
