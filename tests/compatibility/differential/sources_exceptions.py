@@ -93,8 +93,11 @@ def has_returned(moment, export, place, number):
 
 
 def returned_row(moment, number):
-    """0.7.0 has ignored such a row. If the record was suspended anyway, that shows only when its other cause is lifted."""
+    """0.7.0 has ignored such a row, with its values. Beside another cause, its own shows only when that one is lifted."""
     old, new = moment.old.records.get(number), moment.new.records.get(number)
+    if isinstance(moment.step, Export) and new and new.status == 'suspended' and follows_row(moment, number):
+        if has_returned(moment, moment.step, len(moment.earlier), number):
+            return 'returned_row'
     if not (old and new and (old.status, new.status) == ('valid', 'suspended')):
         return None
     standing = {}  # {author: whether its row has returned since the upgrade, and still suspends}
