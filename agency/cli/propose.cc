@@ -43,6 +43,13 @@ void PrintQuestions(const Console& console, const office::Proposal& proposal,
     if (!question.open) continue;
     for (const std::string& line : QuestionLines(console, question)) console.Line(line);
   }
+  const auto is_open_source = [](const office::Question& one) {
+    return one.open && one.kind == office::Question::Kind::kSource;
+  };
+  if (proposal.version > office::kLastUnlimitedVersion &&
+      std::ranges::none_of(proposal.questions, is_open_source))
+    console.Line(fmt::format("  Beside those answers, give --source '{}'.",
+                             absl::StrReplaceAll(proposal.source, {{"'", "'\\''"}})));
 }
 
 // Names of columns only, never what is in them.
@@ -75,8 +82,10 @@ absl::StatusOr<app::ProposeMapping::Reply> ProposeInDialogue(const Console& cons
                                                              app::ProposeMapping request,
                                                              Questioner& questioner) {
   // A command that brings its own answers may be part of a script.
-  if (MayAskAboutMapping(console, request) && request.answer.empty())
+  if (MayAskAboutMapping(console, request) && request.answer.empty()) {
+    request.for_person = true;
     request.ask = std::bind_front(&Questioner::Ask, &questioner);
+  }
   return session.Call(request);
 }
 
@@ -208,7 +217,7 @@ std::string MappingDialogue::FileNumber(int number) const {
 absl::Status MappingDialogue::Choose() {
   while (files::FileExists(FileNumber(earlier_files_ + 1))) ++earlier_files_;
   const bool has_choices = !request_.type.empty() || !request_.column.empty() || !request_.value.empty() ||
-                           !request_.answer.empty() || request_.keep_years;
+                           !request_.answer.empty() || !request_.source.empty() || request_.keep_years;
   if (earlier_files_ == 0 || has_choices) return Propose(/*asks_everything=*/false);
   request_.mapping = FileNumber(earlier_files_);
   console_.Note(fmt::format("The mapping {} is used. Without that file, you get a new proposal.",
@@ -224,7 +233,13 @@ absl::Status MappingDialogue::Propose(bool asks_everything) {
   app::ProposeMapping proposing{request_};
   proposing.mapping = {};
   proposing.propose = file;
-  proposing.assign = std::bind_front(&Questioner::Assign, &questioner);
+  proposing.for_person = true;
+  // Whoever brings their own answers is asked for no others, but may not know that there is another source.
+  proposing.ask = [&](const office::Proposal& proposal, const office::Question& question) {
+    return question.kind == office::Question::Kind::kSource ? questioner.Ask(proposal, question)
+                                                            : std::vector<std::string>();
+  };
+  if (request_.answer.empty()) proposing.assign = std::bind_front(&Questioner::Assign, &questioner);
   ASSIGN_OR_RETURN(const auto reply, ProposeInDialogue(console_, session_, proposing, questioner));
   if (!reply.mapping.ok() || !reply.mapping->open_lines.empty()) {
     PrintProposal(console_, proposing, reply, questioner);

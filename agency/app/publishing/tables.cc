@@ -14,6 +14,7 @@
 #include "identity/canonical/iso3166.h"
 #include "office/publish/check_file.h"
 #include "office/publish/propose.h"
+#include "office/publish/proposed_source.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
 #include "office/publish/unsearchable.h"
@@ -38,6 +39,8 @@ absl::StatusOr<std::string> CountryOfAgency(Context& context) {
 absl::Status ReadChoices(const TableRequest& options, office::ProposalOptions& known) {
   known.keep_years = options.keep_years.value_or(0);
   for (const std::string& answer : options.answer) RETURN_IF_ERROR(office::AddAnswer(answer, known.answers));
+  if (!options.source.empty()) RETURN_IF_ERROR(office::CheckNameOfSource(options.source));
+  known.source = options.source;
   if (!options.sheet.empty()) RETURN_IF_ERROR(office::AddAnswer("sheet=" + options.sheet, known.answers));
   // A choice without a column names an attribute that the table lacks.
   for (const std::string& choice : options.column) {
@@ -72,7 +75,7 @@ absl::Status ProposeRetention(Context& context, office::Proposal& proposal) {
 // A proposal needs no vault. The folder of older releases may hold any office's answers, so beside a vault it serves only a command
 // that acts for the whole agency.
 absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::string& file,
-                                                  const office::ProposalOptions& known) {
+                                                  office::ProposalOptions known) {
   office::StoredMappings in_folder = office::MappingFilesBeside(context.profile_file());
   if (!context.OpenProfile().ok() || !HasVault(context.profile()))
     return office::ProposeForFile(file, known, in_folder);
@@ -82,6 +85,7 @@ absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::s
     context.options().warn("the answers in the vault are not used: " + std::string(opened.message()));
     if (!in_folder.empty())
       in_folder = office::CurrentMappingFiles(context.profile_file(), VaultPlace(context.profile()));
+    known.finds_source = false;  // The table may be that of a source in the vault.
     return office::ProposeForFile(file, known, in_folder);
   }
   office::MappingStore store(context.vault());
@@ -306,6 +310,13 @@ absl::Status KeepBadRows(Context& context, const TableRequest& request,
                            request.mapping, summary);
 }
 
+// The source tells which attributes are needed, and which columns stay unused is known only after the other answers.
+int TurnOf(office::Question::Kind kind) {
+  using enum office::Question::Kind;
+  if (kind == kUnused || kind == kStatus) return 2;
+  return kind == kAttribute || kind == kValue ? 1 : 0;
+}
+
 // The table is read again after each answer, because an answer can settle other questions or raise new ones.
 absl::Status AskOpenQuestions(Context& context, const ProposeMapping& request, office::ProposalOptions& known,
                               office::Proposal& proposal) {
@@ -314,13 +325,10 @@ absl::Status AskOpenQuestions(Context& context, const ProposeMapping& request, o
     const auto is_due = [&](const office::Question& question) {
       return question.open && !question.choices.empty() && !asked.contains(question.id);
     };
-    // Which columns stay unused is known only after the other answers.
-    auto next = std::ranges::find_if(proposal.questions, [&](const office::Question& question) {
-      using enum office::Question::Kind;
-      return is_due(question) && question.kind != kUnused && question.kind != kStatus;
+    const auto next = std::ranges::min_element(proposal.questions, {}, [&](const office::Question& question) {
+      return std::pair(!is_due(question), TurnOf(question.kind));
     });
-    if (next == proposal.questions.end()) next = std::ranges::find_if(proposal.questions, is_due);
-    if (next == proposal.questions.end()) return absl::OkStatus();
+    if (next == proposal.questions.end() || !is_due(*next)) return absl::OkStatus();
     asked.insert(next->id);
     const std::vector<std::string> answers = request.ask(proposal, *next);
     if (answers.empty()) continue;
@@ -342,6 +350,8 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
   office::ProposalOptions known{.record_type = type, .country = "", .find_provinces = {}};
   ASSIGN_OR_RETURN(known.country, CountryOfAgency(context));
   RETURN_IF_ERROR(ReadChoices(*this, known));
+  known.is_for_person = for_person;
+  known.finds_source = for_person || known.answers.contains("source");
   known.issued_types = IssuedTypesOf(context, /*asks_node=*/false);
   ASSIGN_OR_RETURN(office::Proposal proposal, ProposeForOffice(context, file, known));
   // The members may have allowed the type since this computer last asked.

@@ -74,6 +74,7 @@ struct TableRequest {
   // `name` is the table's name in the task list. `decide` is the status to give to rows that wait for a clerk's
   // decision: "valid", "suspended" or "revoked".
   std::string type{}, name{}, decide{};
+  std::string source{};  // It makes a proposal write version 4, for the source of this name.
   // The user's choices for a proposed mapping, as COLUMN=ATTRIBUTE, ATTRIBUTE:TEXT=VALUE and QUESTION=ANSWER.
   std::vector<std::string> column{}, value{}, answer{};
   std::optional<uint64_t> keep_years{};  // the retention period
@@ -81,8 +82,8 @@ struct TableRequest {
   // published versions. `again` also publishes records that were revoked or erased before. `yes` skips the confirmation
   // prompts. `attest_revoked` publishes rows that arrive revoked, so that look-ups find them as revoked.
   bool skip_bad = false, correct = false, again = false, yes = false, attest_revoked = false;
-  SYMBOLON_FIELDS(file, mapping, propose, type, name, decide, column, value, answer, keep_years, skip_bad,
-                  correct, again, yes, attest_revoked);
+  SYMBOLON_FIELDS(file, mapping, propose, type, name, decide, source, column, value, answer, keep_years,
+                  skip_bad, correct, again, yes, attest_revoked);
 
   std::string sheet{}, out{};  // `out` is a folder that receives each row's credential
   uint32_t batch_size = 4096;
@@ -101,7 +102,9 @@ struct TableRequest {
 struct ProposeMapping : TableRequest {
   static constexpr Policy kPolicy{"publish propose", Right::kPublish, Audit::kNone};
   bool check = false;  // accepted, but ignored
-  SYMBOLON_MORE_FIELDS(TableRequest, check);
+  // A person sees the proposal and answers its questions, so a new source gets version 4. A job leaves it unset.
+  bool for_person = false;
+  SYMBOLON_MORE_FIELDS(TableRequest, check, for_person);
   // If set, it is called with each open question. It returns the chosen answers, or none to leave the question open.
   std::function<std::vector<std::string>(const office::Proposal&, const office::Question&)> ask{};
   // If set, it is called after those questions. It returns attributes for columns that the proposal does not use.

@@ -291,6 +291,12 @@ void AddPublish(CLI::App& app, Context& context) {
   publish
       ->add_option("--propose", o->publish.propose, "Write a mapping file for this table; publishes nothing")
       ->excludes(mapping);
+  publish
+      ->add_option(
+          "--source", o->publish.source,
+          "Name of the register or list, for --propose: the mapping gets version 4, whose runs have a limit")
+      ->check([](const std::string& name) { return name.empty() ? "needs a name" : ""; })
+      ->excludes(mapping);
   publish->add_option("--column", o->publish.column, "COLUMN=ATTRIBUTE: map a column for --propose");
   publish->add_option("--value", o->publish.value,
                       "ATTRIBUTE:TEXT=VALUE, such as sex:Varon=M: map a value for --propose");

@@ -8,7 +8,7 @@
 
 #include "base/sha256.h"
 #include "base/text_encoding.h"
-#include "identity/canonical/text.h"
+#include "office/publish/proposed_source.h"
 #include "office/publish/table_source.h"
 
 namespace symbolon::office {
@@ -17,24 +17,6 @@ namespace {
 bool TableHasColumn(const TableSample& table, const std::string& name) {
   return std::ranges::count(table.columns, ColumnKey(name),
                             [](const SampleColumn& one) { return ColumnKey(one.name); }) > 0;
-}
-
-// "*" would hide the words of later tables, so it counts only where it is asked for.
-std::vector<StatusMapping> AnsweredStatuses(const Answers& answers, const Proposal& proposal) {
-  std::vector<StatusMapping> all;
-  for (const StatusMapping& status : proposal.statuses) {
-    const std::string start = "status:" + status.column + ":";
-    StatusMapping& answered = all.emplace_back(StatusMapping{status.column, {}});
-    for (const auto& [id, answer] : answers) {
-      const auto* const meaning = std::ranges::find(kRowStatusNames, answer);
-      if (!id.starts_with(start) || meaning == std::end(kRowStatusNames)) continue;
-      const std::string word = id.substr(start.size());
-      const identity::Canonical<Bytes> text = identity::CanonicalText(word);
-      if (status.values.contains(word) || (text.ok() && *text == word && word != StatusMapping::kAnyText))
-        answered.values[word] = static_cast<RowStatus>(meaning - kRowStatusNames);
-    }
-  }
-  return all;
 }
 
 // A narrower table is no evidence for a name that somebody has given to another.
@@ -46,38 +28,10 @@ bool MayPassOnName(const Mapping& earlier, const TableSample& table) {
   });
 }
 
-}  // namespace
-
-std::vector<Remembered> MappingsThatFit(const StoredMappings& stored, const Proposal& proposal) {
-  std::vector<Remembered> all = AllRemembered(stored);
-  std::erase_if(all, [&](const Remembered& one) {
-    const auto is_there = [&](const std::string& name) { return TableHasColumn(proposal.table, name); };
-    return one.mapping.type != proposal.type || !std::ranges::all_of(one.mapping.Columns(), is_there);
-  });
-  return all;
-}
-
-void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& guess,
-                       ProposalOptions& options) {
-  for (const SampleColumn& column : guess.table.columns) {
-    const std::string key = ColumnKey(column.name);
-    const auto has_had = [&](const Remembered& one) { return one.mapping.known_columns.contains(key); };
-    const auto has_read = [&](const Remembered& one) {
-      return std::ranges::count(one.mapping.Columns(), key, ColumnKey) > 0;
-    };
-    if (guess.FieldOf(column.name) != nullptr && std::ranges::any_of(earlier, has_had) &&
-        std::ranges::none_of(earlier, has_read))
-      options.chosen.emplace(column.name, "");
-  }
-}
-
-void ContinueSource(const KnownSources& known_sources, const std::vector<Remembered>& earlier,
-                    bool has_same_headings, const Answers& answers, Proposal& proposal) {
-  const std::vector<StatusMapping> answered = AnsweredStatuses(answers, proposal);
-  const std::set<std::string> without_answers = StatusWordsOf(proposal.statuses),
-                              stated = StatusWordsOf(answered);
-  for (size_t i = 0; i < answered.size(); ++i)
-    proposal.statuses[i].values.insert(answered[i].values.begin(), answered[i].values.end());
+void GuessSource(const KnownSources& known_sources, const std::vector<Remembered>& earlier,
+                 bool has_same_headings, const Answers& answers, Proposal& proposal) {
+  const std::set<std::string> without_answers = StatusWordsOf(proposal.statuses);
+  const std::set<std::string> stated = StatusWordsOf(AddAnsweredWords(answers, proposal));
   const std::set<std::string> words = StatusWordsOf(proposal.statuses);
   proposal.source.clear();
   const absl::StatusOr<Mapping> unnamed = ParseMapping(MappingText(proposal), "the proposal");
@@ -142,6 +96,41 @@ void ContinueSource(const KnownSources& known_sources, const std::vector<Remembe
     proposal.only_statuses &=
         one.mapping.lists_columns;  // A mapping that somebody has written is another job's.
   }
+}
+
+}  // namespace
+
+std::vector<Remembered> MappingsThatFit(const StoredMappings& stored, const Proposal& proposal) {
+  std::vector<Remembered> all = AllRemembered(stored);
+  std::erase_if(all, [&](const Remembered& one) {
+    const auto is_there = [&](const std::string& name) { return TableHasColumn(proposal.table, name); };
+    return one.mapping.type != proposal.type || !std::ranges::all_of(one.mapping.Columns(), is_there);
+  });
+  return all;
+}
+
+void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& guess,
+                       ProposalOptions& options) {
+  for (const SampleColumn& column : guess.table.columns) {
+    const std::string key = ColumnKey(column.name);
+    const auto has_had = [&](const Remembered& one) { return one.mapping.known_columns.contains(key); };
+    const auto has_read = [&](const Remembered& one) {
+      return std::ranges::count(one.mapping.Columns(), key, ColumnKey) > 0;
+    };
+    if (guess.FieldOf(column.name) != nullptr && std::ranges::any_of(earlier, has_had) &&
+        std::ranges::none_of(earlier, has_read))
+      options.chosen.emplace(column.name, "");
+  }
+}
+
+void ContinueSource(KnownSources known_sources, const std::vector<Remembered>& earlier,
+                    bool has_same_headings, const Answers& answers, Proposal& proposal) {
+  //RIVALS
+  proposal.version = std::min(proposal.version, kLastUnlimitedVersion);
+  GuessSource(known_sources, earlier, has_same_headings, answers, proposal);
+  const auto continued =
+      std::ranges::find(earlier, proposal.source, [](const Remembered& one) { return one.mapping.source; });
+  if (continued != earlier.end() && continued->mapping.HasLimit()) TakeSourceOf(continued->mapping, proposal);
 }
 
 }  // namespace symbolon::office

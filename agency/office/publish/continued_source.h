@@ -16,9 +16,10 @@ std::vector<Remembered> MappingsThatFit(const StoredMappings& stored, const Prop
 void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& guess,
                        ProposalOptions& options);
 
-// Adds the answered status words that the table lacks. If exactly one source in `earlier` then has the same words, the
+// Calls AddAnsweredWords. If exactly one source in `earlier` then has the same words, the
 // proposal gets its name. Otherwise it gets none of theirs. `has_same_headings` says that `earlier` is the mapping of this very layout.
-void ContinueSource(const KnownSources& known_sources, const std::vector<Remembered>& earlier,
+// The proposal gets version 4 only if it continues a mapping of that version.
+void ContinueSource(KnownSources known_sources, const std::vector<Remembered>& earlier,
                     bool has_same_headings, const Answers& answers, Proposal& proposal);
 
 }  // namespace symbolon::office

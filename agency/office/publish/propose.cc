@@ -10,6 +10,7 @@
 #include "office/publish/column_questions.h"
 #include "office/publish/continued_source.h"
 #include "office/publish/file_source.h"
+#include "office/publish/proposed_source.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
 #include "office/vault/cases/cases.h"
@@ -86,8 +87,11 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
     KeepColumnsUnread(earlier, guess, options);
     AddWhatWasSaid(remembered, guess, options);
   }
+  options.only_statuses = options.before != nullptr && options.before->only_statuses;
+  const bool follows_older = options.before != nullptr && !options.before->HasLimit();
+  if (!options.source.empty() || (options.finds_source && !follows_older))
+    return ProposeWithSource(table, options, AllRemembered(remembered), vault);
   ASSIGN_OR_RETURN(Proposal proposal, ProposeMapping(std::move(table), options));
-  proposal.only_statuses = options.before != nullptr && options.before->only_statuses;
   ASSIGN_OR_RETURN(const KnownSources known, vault != nullptr && proposal.type != nullptr
                                                  ? KnownSourcesOf(*vault, *proposal.type)
                                                  : KnownSources());

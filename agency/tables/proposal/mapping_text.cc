@@ -123,6 +123,20 @@ std::string StatusTables(const Proposal& proposal) {
   return text;
 }
 
+std::string SourceLines(const Proposal& proposal) {
+  // Whoever has stated the source's name leaves no guess in the file.
+  const auto asked = std::ranges::find(proposal.questions, Question::Kind::kSource, &Question::kind);
+  const std::string comment =
+      asked != proposal.questions.end() && asked->is_required ? CommentFor({&*asked}) : "";
+  std::string text;
+  if (!proposal.source.empty()) text += fmt::format("source = {}{}\n", TomlString(proposal.source), comment);
+  if (!proposal.former_sources.empty())
+    text += fmt::format("former_source = {}\n", TomlList(proposal.former_sources));
+  if (proposal.change_limit) text += fmt::format("change_limit = {}\n", *proposal.change_limit);
+  if (proposal.only_statuses && !proposal.statuses.empty()) text += "only_statuses = true\n";
+  return text;
+}
+
 std::string KnownColumnsTable(const Proposal& proposal) {
   std::string text = "[columns]   # later exports are compared with these checksums of the table's codes\n";
   for (const auto& [key, known] : proposal.known_columns)
@@ -136,8 +150,7 @@ std::string KnownColumnsTable(const Proposal& proposal) {
 std::string MappingText(const Proposal& proposal) {
   const TableSettings& table = proposal.table.settings;
   std::string top = proposal.ef_sod.empty() ? "" : fmt::format("ef_sod = {}\n", TomlString(proposal.ef_sod));
-  if (!proposal.source.empty()) top += fmt::format("source = {}\n", TomlString(proposal.source));
-  if (proposal.only_statuses && !proposal.statuses.empty()) top += "only_statuses = true\n";
+  top += SourceLines(proposal);
   if (!table.sheet.empty())
     top +=
         fmt::format("sheet = {}{}\n", TomlString(table.sheet), CommentFor(proposal, Question::Kind::kSheet));

@@ -47,12 +47,14 @@ bool IsInPassportZone(const identity::Slot& slot, const Proposal& proposal) {
 }
 
 bool NoRecordCanLack(const identity::Slot& slot, const Proposal& proposal) {
+  const bool is_name = slot.presence == identity::Presence::kRequiredOneName;
+  if (proposal.only_statuses && !is_name) return slot.number == proposal.type->key_slot;
   const auto is_hash = [](const ProposedField& field) {
     return field.slot->presence == identity::Presence::kOptionalHash;
   };
   if (slot.presence == identity::Presence::kRequiredWithHash)
     return std::ranges::any_of(proposal.fields, is_hash);
-  if (slot.presence == identity::Presence::kRequiredOneName) return proposal.FieldFor((&slot)[1]) == nullptr;
+  if (is_name) return proposal.FieldFor((&slot)[1]) == nullptr;
   // A Latin name may follow from the name itself.
   return slot.presence == identity::Presence::kRequired && slot.type != identity::ValueType::kLatinName;
 }

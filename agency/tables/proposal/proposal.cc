@@ -277,6 +277,7 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   RETURN_IF_ERROR(ChooseType(options, columns, result));
   result.keep_years = UsualYears(*result.type);
   result.version = options.before != nullptr ? options.before->version : options.version;
+  result.only_statuses = options.only_statuses;
   const bool is_visa = IsEvisa(*result.type);
   if (is_visa) ChooseNamedLastDay(columns);
 
@@ -286,7 +287,8 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   proposer.AddColumns(/*provinces=*/true);  // the other columns have told the country
   proposer.AddSexByCells();
   if (options.before == nullptr) RETURN_IF_ERROR(AddDividedDates(columns, options, result));
-  proposer.AddDateByCells();
+  // The further date of a police list is that of the report.
+  if (!options.only_statuses || options.before != nullptr) proposer.AddDateByCells();
   AddPassportFields(result);
   TranslateAsChosen(options, result);  // a province that was chosen tells its country, too
   AddWhatGoesWithoutSaying(proposer.Country(), result);
@@ -304,7 +306,7 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   RETURN_IF_ERROR(AskAboutRecords(columns, as_read, options, result));
   if (options.keep_years > 0) result.keep_years = options.keep_years;
   RETURN_IF_ERROR(AskForWhatIsNeeded(columns, options, result));
-  if (is_visa) KeepNationality(result);
+  if (is_visa) KeepNationality(options, result);
   DescribeColumns(as_read, options, result);
   return result;
 }

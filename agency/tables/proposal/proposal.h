@@ -44,9 +44,13 @@ struct Proposal {
   const identity::RecordType* type = nullptr;
   // The columns fit this type better, but the agency may not issue it. It is usually null.
   const identity::RecordType* forbidden_type = nullptr;
-  uint64_t keep_years = 0;     // always a guess: the law of the country decides
-  std::string source{};        // the source that it continues, unless the mapping has that name anyway
-  bool only_statuses = false;  // as in Mapping
+  uint64_t keep_years = 0;  // always a guess: the law of the country decides
+  // Before version 4, it is the source that the proposal continues, unless the mapping has that name anyway.
+  std::string source{};
+  // These four are as in Mapping.
+  std::vector<std::string> former_sources{};
+  std::optional<uint64_t> change_limit{};
+  bool only_statuses = false;
   int version = kLastUnlimitedVersion;
   std::vector<std::string> placeholders;
   std::vector<ProposedField> fields;  // in slot order
@@ -82,6 +86,14 @@ struct ProposalOptions {
   uint64_t keep_years = 0;  // 0: a guess
   // Remembered mappings pass their version on, because a job may propose its mapping every night.
   int version = kLastUnlimitedVersion;
+  // A person sees the guesses, so they need not be those that released jobs rely on.
+  bool is_for_person = false;
+  // With either of these two, ProposeForFile writes version 4. The first finds a name, and leaves a remembered older mapping
+  // as it is. The second states the name.
+  bool finds_source = false;
+  std::string source{};
+  // The table is a list of statuses, which needs few attributes.
+  bool only_statuses = false;
   // The mapping file with which the office has published such a table before. It counts more than a guess, and less than what
   // is chosen.
   const Mapping* before = nullptr;
@@ -100,6 +112,9 @@ struct ProposalOptions {
 };
 
 absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions& given);
+
+// Adds the status words that are answered although the table lacks them. Returns all answered words, by column.
+std::vector<StatusMapping> AddAnsweredWords(const Answers& answers, Proposal& proposal);
 
 // This comment tells a proposal from those of releases that left such texts out.
 inline constexpr std::string_view kAnsweredWords =

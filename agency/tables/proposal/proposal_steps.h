@@ -57,7 +57,7 @@ absl::Status AskAboutUnitOfStay(const std::vector<ColumnFacts>& columns, const P
 // Makes an open question about the form of a visa's first or last day a required one, unless a mapping is remembered.
 void RequireOrderOfVisaDates(Proposal& proposal);
 // A column of nationalities that was chosen for the passport's state still gives the nationality.
-void KeepNationality(Proposal& proposal);
+void KeepNationality(const ProposalOptions& options, Proposal& proposal);
 
 // Where every year, book or office counts from 1, its column belongs to the number of the record.
 void MakeKeyUnique(const std::vector<ColumnFacts>& columns, Proposal& proposal);

@@ -9,19 +9,20 @@
 namespace symbolon::office {
 namespace {
 
-constexpr std::string_view kQuestionKinds[] = {
-    "sheet", "encoding",  "date",  "sex",       "none",   "join", "type",   "unused", "status",     "heading",
-    "zone",  "attribute", "value", "estimated", "titles", "unit", "column", "state",  "nationality"};
+constexpr std::string_view kQuestionKinds[] = {"sheet", "encoding",  "date",   "sex",       "none",
+                                               "join",  "type",      "unused", "status",    "heading",
+                                               "zone",  "attribute", "value",  "estimated", "titles",
+                                               "unit",  "source",    "column", "state",     "nationality"};
 
 }  // namespace
 
 absl::Status AddAnswer(const std::string& said, Answers& answers) {
   const std::string kind = said.substr(0, said.find_first_of(":="));
   // Names of sheets and columns can have '=', and so can texts. No question has them on both sides.
-  const size_t end =
-      kind == "sheet" || kind == "unused" || kind == "join" || kind == "column" || kind == "attribute"
-          ? said.find('=')
-          : said.rfind('=');
+  const size_t end = kind == "sheet" || kind == "unused" || kind == "join" || kind == "column" ||
+                             kind == "attribute" || kind == "source"
+                         ? said.find('=')
+                         : said.rfind('=');
   if (end == std::string::npos || std::ranges::find(kQuestionKinds, kind) == std::end(kQuestionKinds)) {
     return absl::InvalidArgumentError(
         "write --answer \"QUESTION=ANSWER\" as the question shows it, such as \"encoding=windows-1250\"");
@@ -125,6 +126,10 @@ std::string Question::Sentence(bool with_values) const {
           "Some names in {} have a title or a remark, such as Miss or Late. Shall those be removed?", column);
     case Kind::kUnit:
       return fmt::format("In which unit does \"{}\" give the stay?", column);
+    case Kind::kSource:
+      return "Does this table come from the same register or list as an earlier one, or from a new source? "
+             "Only the "
+             "same source can change that table's values and lift its suspensions.";
     case Kind::kColumn:
       if (text == "expiry") return fmt::format("Which column of {} has the passports' expiry dates?", column);
       return text == "number"

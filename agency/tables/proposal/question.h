@@ -60,6 +60,9 @@ struct Question {
     kTitles,
     // "unit": what do the numbers of a visa's stay count? "hours", "days", "weeks", "months" or "years"
     kUnit,
+    // "source": which register or list does the table come from? "same:SOURCE", "new", or "statuses" for a new list that
+    // carries only statuses
+    kSource,
     // The remaining kinds concern lists of travellers.
     // "column:number", "column:state", "column:expiry": which column has this detail of the document? A column, "none",
     // or one issuing state for all rows

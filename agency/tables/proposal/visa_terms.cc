@@ -262,12 +262,14 @@ void RequireOrderOfVisaDates(Proposal& proposal) {
   }
 }
 
-void KeepNationality(Proposal& proposal) {
+void KeepNationality(const ProposalOptions& options, Proposal& proposal) {
   const identity::Slot& slot = *identity::FindSlot(*proposal.type, "nationality");
   const ProposedField* const state = proposal.FieldFor(*identity::FindSlot(*proposal.type, "passport_state"));
   const ProposedField* const own = proposal.FieldFor(slot);
   // Records that an older mapping has published lack the nationality, and would all have changed.
-  if (proposal.version < 3 || state == nullptr || state->columns.size() != 1 ||
+  const bool was_older =
+      options.before != nullptr && options.before->HasLimit() && options.before->Find(slot) == nullptr;
+  if (proposal.version < 3 || was_older || state == nullptr || state->columns.size() != 1 ||
       MeaningOf(state->columns[0]).what != "nationality" ||
       (own != nullptr && own->columns != state->columns))
     return;

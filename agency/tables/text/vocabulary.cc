@@ -219,6 +219,10 @@ is_suspended: suspended, blocked, on hold, suspendu, bloqué, suspendido, suspen
 is_revoked: revoked, cancelled, canceled, void, annulled, invalid, stolen, lost, withdrawn, révoqué, annulé, volé, perdu,
   revocado, anulado, anulada, cancelado, cancelada, robado, extraviado, revogado, roubado, ملغى, مسروق, مفقود, ยกเลิก,
   เพิกถอน, สูญหาย, বাতিল, đã hủy, bị mất, kanselado, imefutwa, imeibiwa, dibatalkan, dicabut, hilang
+# A person is offered a suspension for these. A job's guess goes by the rows above.
+is_lost: lost, stolen, lost or stolen, lost stolen, reported lost, reported stolen, perdu, perdue, volé, volée, égaré, perdido,
+  perdida, extraviado, extraviada, robado, robada, roubado, roubada, furtado, مفقود, مسروق, ضائع, สูญหาย, ถูกขโมย, হারানো,
+  bị mất, bị đánh cắp, nawala, ninakaw, imepotea, imeibiwa, hilang, dicuri
 is_draft: draft, pending, rejected, brouillon, en attente, rejeté, borrador, pendiente, rechazado, rascunho, pendente,
   مسودة, ร่าง, খসড়া, bản nháp, rasimu, draf
 

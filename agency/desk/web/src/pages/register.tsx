@@ -323,8 +323,10 @@ export function Register(_: { about: About }) {
       if (mine === latest.current) keep({ table: next });
     });
   const say = (change: (said: Said) => Said) => {
-    const { sheet } = said.current.answer;
+    const { type, answer: { sheet } } = said.current;
     said.current = change(said.current);
+    // Each type of records has its own sources.
+    if (said.current.type !== type || said.current.answer.sheet !== sheet) said.current = { ...said.current, answer: changed(said.current.answer, 'source', '') };
     if (said.current.answer.sheet !== sheet) edits.current = {}; // they were for the lines of the other sheet
     lookAgain();
   };

@@ -5,7 +5,7 @@ import { SelectField } from './select_field';
 
 export interface Question {
   id: string;
-  kind: 'sheet' | 'encoding' | 'date' | 'sex' | 'none' | 'join' | 'type' | 'unused' | 'status' | 'heading' | 'zone' | 'estimated' | 'titles' | 'unit' | 'attribute';
+  kind: 'sheet' | 'encoding' | 'date' | 'sex' | 'none' | 'join' | 'type' | 'unused' | 'status' | 'heading' | 'zone' | 'estimated' | 'titles' | 'unit' | 'source' | 'attribute';
   column: string;
   text: string;
   choices: { answer: string; reads: string }[];
@@ -46,6 +46,8 @@ function nameOf({ kind, text }: Question, answer: string, reads: string): string
       const [, is, column] = /^(\w+):?(.*)$/.exec(answer)!;
       return t(`question.unused_${is}` as Key, { column, reads });
     }
+    case 'source':
+      return answer.startsWith('same:') ? t('question.source_same', { name: reads || answer.slice('same:'.length) }) : t(`question.source_${answer}` as Key);
     case 'titles':
       return t(`question.titles_${answer}` as Key, { reads: reads || '—' });
     case 'estimated':
@@ -72,6 +74,7 @@ const LABELS: Record<Question['kind'], Key> = {
   estimated: 'register.text',
   titles: 'question.titles',
   unit: 'register.text',
+  source: 'question.source',
   attribute: 'register.missing',
 };
 
@@ -83,6 +86,7 @@ function labelOf({ kind, text, choices }: Question): string {
 
 function hintOf({ kind, column, text }: Question): string {
   if (kind === 'type') return text && `${word('type', text)}: ${t('field.record_type_not_allowed')}`;
+  if (kind === 'source') return t('question.source_hint');
   return kind === 'attribute' ? t('register.visa_last_day') : column || text;
 }
 

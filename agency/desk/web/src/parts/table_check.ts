@@ -38,7 +38,7 @@ export async function keptRows(refused: number, name: string): Promise<Source> {
 
 async function propose(file: string, mapping: string, { column, value, answer, type, 'keep-years': years }: Said): Promise<Proposal> {
   const pairs = (all: Record<string, string>) => Object.entries(all).flatMap(([what, is]) => is.split('\n').map((one) => `${what}=${one}`));
-  const request = { file, propose: mapping, type, keep_years: years ? Number(years) : null, column: pairs(column), value: pairs(value), answer: pairs(answer) };
+  const request = { file, propose: mapping, for_person: true, type, keep_years: years ? Number(years) : null, column: pairs(column), value: pairs(value), answer: pairs(answer) };
   const proposal = (await callWithVault('publish propose', request)) as Proposal;
   // The page asks for attributes and codes beside their columns, where it can offer names for the codes.
   const mayLack = proposal.questions.filter(({ id, choices }) => id.startsWith('attribute:') && choices.some((one) => one.answer === 'none'));

@@ -1,0 +1,171 @@
+// Which version and which source a proposed mapping gets.
+
+#include <gmock/gmock.h>
+
+#include <filesystem>
+
+#include "tests/app/life.h"
+
+namespace symbolon::app::walk {
+namespace {
+
+using testing::ElementsAre;
+using testing::HasSubstr;
+
+class ProposedSource : public Life {
+ protected:
+  ProposedSource() { UseNewVault(); }
+
+  // The table has one status column, whose heading sets it apart from other tables.
+  ProposeMapping ByJob(const Paper& paper, const std::string& cell, const std::string& heading = "status",
+                       std::vector<std::string> answers = {}) {
+    const TableRequest table = Table({paper}, cell, heading);
+    std::filesystem::remove(std::string(table.mapping));
+    answers.push_back("unused=status:" + heading);
+    for (const std::string word : {"valid", "suspended"})
+      answers.push_back(fmt::format("status:{0}:{1}={1}", heading, word));
+    return {{.file = table.file, .propose = table.mapping, .type = paper.type, .answer = answers}};
+  }
+  ProposeMapping ByPerson(const Paper& paper, const auto&... how) {
+    ProposeMapping request = ByJob(paper, how...);
+    request.for_person = true;
+    return request;
+  }
+  static ProposeMapping Named(const std::string& source, ProposeMapping request) {
+    request.source = source;
+    return request;
+  }
+  static std::vector<std::string> Said(const std::string& answer) { return {"source=" + answer}; }
+
+  // Proposes, and publishes with the result.
+  office::Mapping Publish(const ProposeMapping& request) {
+    const office::Mapping mapping = Do(request).mapping.value();
+    const auto report =
+        Do(PublishTable{{.file = request.file, .mapping = request.propose, .correct = true, .yes = true}});
+    EXPECT_TRUE(report.ok) << Encode(report.sums);
+    EXPECT_EQ(report.unchecked_guesses, 0U);
+    return mapping;
+  }
+  // Returns the choices of the open question about the source, if there is one.
+  std::vector<std::string> Choices(const ProposeMapping& request) {
+    std::vector<std::string> all;
+    for (const office::Question& question : Do(request).proposal.questions) {
+      if (question.id == "source" && question.open)
+        std::ranges::transform(question.choices, std::back_inserter(all), &office::Question::Choice::answer);
+    }
+    return all;
+  }
+  std::string Advice() {
+    for (const auto& warning : Do(RunCheckup()).warnings) {
+      if (warning.reason == "older_mapping") return warning.remedy;
+    }
+    return "";
+  }
+
+  const Paper born_;
+};
+
+TEST_F(ProposedSource, TheFirstSourceGetsANameWithoutAQuestionAndKeepsIt) {
+  const office::Mapping first = Publish(ByPerson(born_, "suspended"));
+  EXPECT_EQ(first.version, 4);
+  EXPECT_EQ(Publish(ByPerson(born_, "valid")).source, first.source);
+  EXPECT_EQ(Status(born_), "valid");
+}
+
+TEST_F(ProposedSource, AFurtherMappingIsAskedOnceAndLiftsASuspensionOnlyAsTheSameSource) {
+  const std::string same = "same:" + Publish(ByPerson(born_, "suspended")).source;
+  const ProposeMapping unanswered = ByPerson(born_, "valid", "other");
+  EXPECT_THAT(Choices(unanswered), ElementsAre(same, "new", "statuses"));
+  EXPECT_FALSE(Try(PublishTable{{.file = unanswered.file, .mapping = unanswered.propose, .yes = true}})
+                   .value_or(TableReport())
+                   .ok);
+  Publish(ByPerson(born_, "valid", "other", Said("new")));
+  Publish(ByPerson(born_, "valid", "other"));
+  EXPECT_EQ(Status(born_), "suspended");
+  Publish(ByPerson(born_, "valid", "renamed", Said(same)));
+  EXPECT_EQ(Status(born_), "valid");
+}
+
+TEST_F(ProposedSource, TablesThatAreProposedBeforeEitherIsPublishedAreTwoSources) {
+  const std::string first = Do(ByPerson(born_, "valid")).proposal.source;
+  EXPECT_NE(Do(ByPerson(born_, "valid", "other")).proposal.source, first);
+}
+
+TEST_F(ProposedSource, TheFirstSourcesOfTwoOfficesHaveTwoNames) {
+  UseNewSharedVault();
+  const std::string north = Publish(ByPerson(born_, "valid")).source;
+  office_ = "";
+  EXPECT_NE(Do(ByPerson(born_, "valid")).proposal.source, north);
+}
+
+TEST_F(ProposedSource, ARememberedOlderMappingKeepsItsVersionUntilAFurtherOneTakesItsSourceOver) {
+  EXPECT_EQ(Publish(ByJob(born_, "suspended")).version, 3);
+  EXPECT_EQ(Publish(ByPerson(born_, "suspended")).version, 3);
+  const std::string same = Choices(ByPerson(born_, "valid", "renamed")).at(0);
+  const office::Mapping named = Publish(ByPerson(born_, "valid", "renamed", Said(same)));
+  EXPECT_EQ(Status(born_), "valid");
+  EXPECT_THAT(Choices(ByPerson(born_, "valid", "third")),
+              ElementsAre("same:" + named.source, "new", "statuses"));
+}
+
+TEST_F(ProposedSource, AJobGetsVersion4OnlyByNameOrByContinuingSuchAMapping) {
+  const ProposeMapping request = Named("Town", ByJob(born_, "valid"));
+  Do(request);
+  Edit(request.propose, "source =", "change_limit = 50\nsource =");
+  Do(PublishTable{{.file = request.file, .mapping = request.propose, .yes = true}});
+  for (const std::string name : {"", "Town"}) {
+    const office::Mapping night = Publish(Named(name, ByJob(born_, "valid")));
+    EXPECT_EQ(std::tuple(night.version, night.source, night.change_limit), std::tuple(4, "Town", 50U));
+  }
+  // Other headings and other status words both make another source, as in the releases.
+  for (const std::string heading : {"other", "status"}) {
+    const auto reply = Do(ByJob(born_, "valid", heading, {"status:" + heading + ":void=revoked"}));
+    EXPECT_EQ(std::tuple(reply.mapping->version, reply.mapping->source), std::tuple(3, ""));
+    EXPECT_EQ(std::ranges::count(reply.proposal.questions, "source", &office::Question::id), 0);
+  }
+}
+
+TEST_F(ProposedSource, ANightlyJobTakesItsUnnamedSourceOverOnlyWithAnAnswer) {
+  Publish(ByJob(born_, "suspended"));
+  const std::string same = Choices(Named("Town", ByJob(born_, "valid"))).at(0);
+  Publish(Named("Police", ByJob(born_, "valid")));
+  EXPECT_EQ(Status(born_), "suspended");
+  for (int night = 0; night < 2; ++night) Publish(Named("Town", ByJob(born_, "valid", "status", Said(same))));
+  EXPECT_EQ(Status(born_), "valid");
+}
+
+TEST_F(ProposedSource, ANameThatNoMappingMayStateIsRefused) {
+  for (const std::string name : {" ", "two\nlines", "unnamed mapping 1a2b3c4d"})
+    EXPECT_TRUE(absl::IsInvalidArgument(Try(Named(name, ByJob(born_, "valid"))).status())) << name;
+}
+
+TEST_F(ProposedSource, OnlyAPersonIsOfferedASuspensionForALostDocument) {
+  const auto status_of = [&](const ProposeMapping& request, const std::string& word) {
+    return Do(request).proposal.statuses.at(0).Find(word);
+  };
+  for (const std::string word : {"Lost", "STOLEN", "Volé", "สูญหาย"}) {
+    EXPECT_EQ(status_of(ByPerson(born_, word), word), office::RowStatus::kSuspended) << word;
+    EXPECT_EQ(status_of(ByJob(born_, word), word), office::RowStatus::kRevoked) << word;
+  }
+  EXPECT_EQ(status_of(ByPerson(born_, "Cancelled"), "Cancelled"), office::RowStatus::kRevoked);
+}
+
+TEST_F(ProposedSource, APoliceListNeedsNoZone) {
+  const Paper passport = born_.Passport();
+  Export(passport, "valid", "status", "Passports");
+  const Paper reported = passport.Without(
+      {"mrz", "mrz_format", "sex", "issue_date", "expiry_date", "document_code", "issuing_state"});
+  EXPECT_TRUE(Publish(ByPerson(reported, "suspended", "report", Said("statuses"))).only_statuses);
+  EXPECT_EQ(Status(passport), "suspended");
+  EXPECT_THAT(Do(ByPerson(reported, "valid", "report")).proposal.missing, ElementsAre());
+  Publish(ByPerson(reported, "valid", "report"));
+  EXPECT_EQ(Status(passport), "valid");
+}
+
+TEST_F(ProposedSource, TheLinesThatDoctorRecommendsContinueTheSourceAndEndTheAdvice) {
+  Export(born_, "suspended");
+  EXPECT_THAT(Advice(), HasSubstr("version = 4"));
+}
+
+}  // namespace
+}  // namespace symbolon::app::walk
