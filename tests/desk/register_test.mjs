@@ -25,7 +25,12 @@ const table = (rows, name = 'nacimientos.csv') => ({
   mimeType: 'text/csv',
   buffer: Buffer.from([HEADER, ...rows, ''].join('\r\n'), 'latin1'),
 });
-const choose = (page, file) => page.setInputFiles('input[type=file]', file);
+const sourceQuestion = (page) => page.getByLabel('Where does this table come from?');
+/** All these tables come from one register. The page asks that only if an earlier test has published other headings. */
+async function choose(page, file) {
+  await page.setInputFiles('input[type=file]', file);
+  if (await sourceQuestion(page).isVisible()) await sourceQuestion(page).selectOption({ index: 1 });
+}
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { name, exact: true });
 /** The page as it is without the result of the last publication. */
@@ -648,4 +653,31 @@ test('a clerk names the columns of both names, and two columns with a status', a
   await button(page, 'Choose another file').click();
   const { attributes } = JSON.parse(symbolon('--json', 'records', 'show', '0970/24', '--profile', profile));
   assert.deepEqual([attributes.given_name, attributes.family_name], ['Ida', 'Roa']);
+});
+
+test('a clerk says once that a further table is a list of statuses', async () => {
+  const page = await start();
+  await choose(page, table(['0981/24;03.02.2024;Mora;Noa;Mujer;14.01.2024;Ibarra']));
+  await button(page, 'Publish 1 record').click();
+  await heading(page, '1 record is attested').waitFor();
+  const report = (word) => page.setInputFiles('input[type=file]', {
+    name: 'policia.csv',
+    mimeType: 'text/csv',
+    buffer: Buffer.from(`N.º de acta;Apellidos;Nombres;Fecha de nacimiento;Status\n0981/24;Mora;Noa;14.01.2024;${word}\n`),
+  });
+  await report('Lost');
+  await page.getByLabel('What type of records').selectOption('Birth');
+  assert.match(await sourceQuestion(page).innerText(), /The same as nacimientos\.csv\s+Another register\s+Another list/);
+  await wellMade(page);
+  await sourceQuestion(page).selectOption('statuses');
+  await page.getByLabel('Does one of these columns').selectOption('status:Status');
+  await page.getByLabel('“Lost” means').selectOption('suspended');
+  await button(page, 'Change the statuses').click();
+  await page.getByText('Records with a new status: 1.').waitFor();
+  await report('Found');
+  await page.getByLabel('“Found” means').selectOption('valid');
+  assert.equal(await sourceQuestion(page).count(), 0);
+  await button(page, 'Change the statuses').click();
+  await page.getByText('Records with a new status: 1.').waitFor();
+  assert.equal(JSON.parse(symbolon('--json', 'records', 'show', '0981/24', '--profile', profile)).status, 'valid');
 });

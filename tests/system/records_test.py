@@ -9,6 +9,7 @@ import unittest
 from network import BIN, ONE_NODE, SAMPLES, Network, start, symbolon, write_births
 
 ISSUER = 'THA-DOPA'
+NEW_SOURCE = '2\n'  # This answers that a table does not come from the office's only source.
 
 
 def at_terminal(answer, *arguments):
@@ -84,7 +85,8 @@ class Records(unittest.TestCase):
         table = self.net.folder / 'other.csv'
         table.write_text('Registration number,Registration date,Surname,Given name,Sex,Date of birth,Miejsce\n'
                          '7/24,2024-05-26,Nowak,Jan,Male,2024-05-20,Radom\n')
-        code, seen = at_terminal('1\nchange\n1\n1 place\n1 birth_place\n\nyes', 'publish', table, '--profile', self.registrar)
+        code, seen = at_terminal(f'{NEW_SOURCE}1\nchange\n{NEW_SOURCE}1\n1 place\n1 birth_place\n\nyes',
+                                 'publish', table, '--profile', self.registrar)
         self.assertEqual(code, 0, seen)
         self.assertIn('with an attribute from the list', seen)
         self.assertEqual(self.do('show', '7/24')['attributes']['birth_place'], 'Radom')
@@ -95,12 +97,12 @@ class Records(unittest.TestCase):
                          '7/24,26/05/2024,Maria dos Santos,F,20/05/2024,Ana dos Santos,SP\n'
                          '8/24,26/05/2024,Jo?o Lima,M,21/05/2024,Eva Lima,SP\nTotal: 2\n')
         publish = ('publish', table, '--profile', self.registrar)
-        code, seen = at_terminal('no', *publish)
+        code, seen = at_terminal(NEW_SOURCE + 'no', *publish)
         self.assertEqual((code, len(self.do('list')['records'])), (2, 20), seen)
         self.assertRegex(seen, r'(?s) Name +Maria dos Santos.* Name +Ana dos Santos.*Not used: UF.*No unused column says'
                                r'.*Please look at this.*line 3.*is a sum.*Publish the 2 good rows\?')
         self.assertFalse(table.with_suffix('.mapping.toml').exists(), 'refused guesses must not be used again')
-        at_terminal('', *publish, '--check')
+        at_terminal(NEW_SOURCE, *publish, '--check')
         code, seen = at_terminal('', *publish, '--mapping', table.with_suffix('.mapping.toml'))
         self.assertEqual(code, 2, seen)
         self.assertIn('add --skip-bad', seen)
@@ -120,7 +122,7 @@ class Records(unittest.TestCase):
                     for i, (name, note) in enumerate(zip(('Kofi', 'Yaw', 'Kojo', 'Nii', 'Ato'), notes, strict=True)))
             header = 'Birth registration number,Registered on,Surname,Given name,Sex,Date of birth,Note\n'
             table.write_text(header + '\n'.join(rows))
-            return at_terminal(answers, 'publish', table, '--profile', self.registrar)[1]
+            return at_terminal(NEW_SOURCE + answers, 'publish', table, '--profile', self.registrar)[1]
         self.assertRegex(publish('no', 'Late', 'At home', 'Struck out by order', 'Twin', 'Name added'),
                          r'(?s)says "Struck out by order".*Publish the 5 good rows')
         self.assertIn('nothing was published', publish('\n\n\nyes', 'Kept', 'Kept', 'Gone', 'Kept', 'Kept'))
@@ -167,9 +169,10 @@ class Records(unittest.TestCase):
 
     def test_a_proposal_asks_a_person_and_no_script(self):
         propose = ('publish', SAMPLES / 'exports/births_per.csv', '--profile', self.registrar, '--propose')
-        code, seen = at_terminal('99\n1\n\x04', *propose, self.net.folder / 'asked.toml')
+        code, seen = at_terminal(NEW_SOURCE + '99\n1\n\x04', *propose, self.net.folder / 'asked.toml')
         self.assertEqual((code, seen.count('Type each number')), (0, 2), seen)
-        symbolon(*propose, self.net.folder / 'answered.toml', '--answer', 'unused=none')
+        source = re.search(r'version = 4\n.*\nsource = "(.*)"', (self.net.folder / 'asked.toml').read_text())[1]
+        symbolon(*propose, self.net.folder / 'answered.toml', '--answer', 'unused=none', '--source', source)
         self.assertEqual(*((self.net.folder / name).read_text() for name in ('asked.toml', 'answered.toml')))
         self.assertNotIn('press Enter', at_terminal('', *propose, self.net.folder / 'script.toml', '--yes')[1])
 
