@@ -1,7 +1,8 @@
 symbolon_room(office
               COLD answers certificate connectors format0 national notices pictures undo waiting wallet
                    passphrase_forms.cc passphrase_lock.cc
-                   changes/change_records.cc publish/continued_source.cc publish/propose.cc publish/proposed_source.cc publish/remembered.cc
+                   changes/change_records.cc older_mappings/continued_source.cc publish/older_sources.cc
+                   publish/propose.cc publish/proposed_source.cc publish/remembered.cc
                    registering/record_reporter.cc
                    vault/maintenance/merge.cc vault/maintenance/migration.cc vault/maintenance/rekeying.cc
                    vault/notices/notice_store.cc vault/approvals/approval_use.cc vault/approvals/approvals.cc

@@ -56,7 +56,7 @@ class ProposedSource : public Life {
     return all;
   }
   std::string Advice() {
-    for (const auto& warning : Do(RunCheckup()).warnings) {
+    for (const auto& warning : Do(RunCheckup{.reads_whole_vault = true}).warnings) {
       if (warning.reason == "older_mapping") return warning.remedy;
     }
     return "";
@@ -134,9 +134,17 @@ TEST_F(ProposedSource, ANightlyJobTakesItsUnnamedSourceOverOnlyWithAnAnswer) {
   EXPECT_EQ(Status(born_), "valid");
 }
 
-TEST_F(ProposedSource, ANameThatNoMappingMayStateIsRefused) {
+TEST_F(ProposedSource, AJobContinuesTheMappingThatHasTakenItsSourceOver) {
+  Publish(ByJob(born_, "suspended"));
+  const std::string same = Choices(Named("Town", ByJob(born_, "suspended"))).at(0);
+  Publish(Named("Town", ByJob(born_, "suspended", "status", Said(same))));
+  EXPECT_EQ(Publish(ByJob(born_, "valid")).source, "Town");
+  EXPECT_EQ(Status(born_), "valid");
+}
+
+TEST_F(ProposedSource, ANameThatNoMappingMayStateGivesNoUsableMapping) {
   for (const std::string name : {" ", "two\nlines", "unnamed mapping 1a2b3c4d"})
-    EXPECT_TRUE(absl::IsInvalidArgument(Try(Named(name, ByJob(born_, "valid"))).status())) << name;
+    EXPECT_FALSE(Do(Named(name, ByJob(born_, "valid"))).mapping.ok()) << name;
 }
 
 TEST_F(ProposedSource, OnlyAPersonIsOfferedASuspensionForALostDocument) {
@@ -164,7 +172,14 @@ TEST_F(ProposedSource, APoliceListNeedsNoZone) {
 
 TEST_F(ProposedSource, TheLinesThatDoctorRecommendsContinueTheSourceAndEndTheAdvice) {
   Export(born_, "suspended");
-  EXPECT_THAT(Advice(), HasSubstr("version = 4"));
+  const std::string advice = Advice();
+  ASSERT_THAT(advice, HasSubstr("status.csv, write:\n  version = 4\n"));
+  const TableRequest table = Table({born_});
+  Edit(table.mapping, "source = ''\n", "");
+  Edit(table.mapping, "version = 1", advice.substr(advice.find("version = 4")));
+  EXPECT_TRUE(Do(PublishTable{table}).ok);
+  EXPECT_EQ(Status(born_), "valid");
+  EXPECT_EQ(Advice(), "");
 }
 
 }  // namespace

@@ -1,5 +1,6 @@
 #include "app/admin/checkup.h"
 
+#include <absl/strings/str_split.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -27,6 +28,7 @@
 #include "ledger/members/offices.h"
 #include "office/executor/lookup_tags.h"
 #include "office/national/token_reach.h"
+#include "office/publish/older_sources.h"
 #include "office/signer.h"
 #include "office/tagging/old_number_tags.h"
 #include "office/vault/database/sqlite.h"
@@ -219,6 +221,28 @@ absl::Status CheckTokens(office::Vault& vault, Checkup& checkup) {
   return absl::OkStatus();
 }
 
+absl::Status CheckOlderMappings(office::Vault& vault, const Principal& caller, Checkup& checkup) {
+  constexpr uint64_t kDaysInUse = 90;
+  constexpr size_t kMostSources = 10;
+  const office::OfficeLog::As as(vault.log(), {caller.actor()});
+  ASSIGN_OR_RETURN(const auto sources,
+                   office::OlderSourcesInUse(vault, NowMs() - kDaysInUse * kMsOfOneDay, kMostSources));
+  if (sources.empty()) return absl::OkStatus();
+  std::string remedy = "Replace `version` and `source` in each mapping file (docs/guides/mapping.md).";
+  for (const auto& [table, code, lines] : sources) {
+    remedy += fmt::format("\nFor {}{}, write:", table, code.empty() ? "" : " of office " + code);
+    for (const std::string& line :
+         std::vector<std::string>(absl::StrSplit(lines.Text(), '\n', absl::SkipEmpty())))
+      remedy += "\n  " + line;
+  }
+  checkup.Warn(
+      "database", "older_mapping",
+      "Some tables are published with a mapping before version 4, so one spoilt export can replace or revoke "
+      "all their records.",
+      remedy);
+  return absl::OkStatus();
+}
+
 absl::Status CheckColumnQuestions(office::Vault& vault, const Principal& caller, Checkup& checkup) {
   const office::OfficeLog::As as(vault.log(), {caller.actor()});
   ASSIGN_OR_RETURN(const auto questions, office::MappingStore(vault).Questions());
@@ -329,6 +353,7 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
   RETURN_IF_ERROR(CheckUndoing(*vault, context.caller(), checkup));
   RETURN_IF_ERROR(CheckRetention(*vault, context.caller(), reads_all, checkup));
   if (reads_all) RETURN_IF_ERROR(CheckTokens(*vault, checkup));
+  if (reads_all) RETURN_IF_ERROR(CheckOlderMappings(*vault, context.caller(), checkup));
   // Other checks report a missing seed or node.
   if (reads_all && !checkup.Has("no_node") && !checkup.Has("no_writes") &&
       office::HasCardsThatAnswerAsPassports(*vault, profile, trust).value_or(false))

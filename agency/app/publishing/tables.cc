@@ -14,7 +14,6 @@
 #include "identity/canonical/iso3166.h"
 #include "office/publish/check_file.h"
 #include "office/publish/propose.h"
-#include "office/publish/proposed_source.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
 #include "office/publish/unsearchable.h"
@@ -39,7 +38,6 @@ absl::StatusOr<std::string> CountryOfAgency(Context& context) {
 absl::Status ReadChoices(const TableRequest& options, office::ProposalOptions& known) {
   known.keep_years = options.keep_years.value_or(0);
   for (const std::string& answer : options.answer) RETURN_IF_ERROR(office::AddAnswer(answer, known.answers));
-  if (!options.source.empty()) RETURN_IF_ERROR(office::CheckNameOfSource(options.source));
   known.source = options.source;
   if (!options.sheet.empty()) RETURN_IF_ERROR(office::AddAnswer("sheet=" + options.sheet, known.answers));
   // A choice without a column names an attribute that the table lacks.

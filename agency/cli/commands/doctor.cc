@@ -1,5 +1,6 @@
 // `symbolon doctor`: all that a role depends on.
 
+#include <absl/strings/str_split.h>
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -36,7 +37,8 @@ void Print(const Console& console, const app::RunCheckup::Reply& checkup) {
   }
   for (const auto& warning : checkup.warnings) {
     console.Doubtful("warning: " + warning.what);
-    console.Line("    " + warning.remedy);
+    for (const std::string& line : std::vector<std::string>(absl::StrSplit(warning.remedy, '\n')))
+      console.Line("    " + line);
   }
   const size_t count = checkup.faults.size();
   const char* const well =

@@ -7,8 +7,8 @@
 
 #include "base/status_macros.h"
 #include "office/certificate/provinces.h"
+#include "office/older_mappings/continued_source.h"
 #include "office/publish/column_questions.h"
-#include "office/publish/continued_source.h"
 #include "office/publish/file_source.h"
 #include "office/publish/proposed_source.h"
 #include "office/publish/remembered.h"
@@ -58,6 +58,19 @@ absl::StatusOr<bool> CoversAllCodes(Vault* vault, Mapping& before, const TableSa
   return IsFirstSinceUpgrade(*vault, before, NameOfAnsweredMapping(columns));
 }
 
+// The proposal gets version 4 only if it continues a mapping of that version.
+absl::Status GuessSourceOfJob(Vault* vault, const std::vector<Remembered>& earlier,
+                              const ProposalOptions& options, Proposal& proposal) {
+  ASSIGN_OR_RETURN(const KnownSources known,
+                   vault != nullptr ? KnownSourcesOf(*vault, *proposal.type) : KnownSources());
+  proposal.version = std::min(proposal.version, kLastUnlimitedVersion);
+  ContinueSource(known, earlier, options.before != nullptr, options.answers, proposal);
+  const auto continued =
+      std::ranges::find(earlier, proposal.source, [](const Remembered& one) { return one.mapping.source; });
+  if (continued != earlier.end() && continued->mapping.HasLimit()) proposal.TakeSourceOf(continued->mapping);
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions options,
@@ -92,10 +105,7 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
   if (!options.source.empty() || (options.finds_source && !follows_older))
     return ProposeWithSource(table, options, AllRemembered(remembered), vault);
   ASSIGN_OR_RETURN(Proposal proposal, ProposeMapping(std::move(table), options));
-  ASSIGN_OR_RETURN(const KnownSources known, vault != nullptr && proposal.type != nullptr
-                                                 ? KnownSourcesOf(*vault, *proposal.type)
-                                                 : KnownSources());
-  ContinueSource(known, earlier, options.before != nullptr, options.answers, proposal);
+  RETURN_IF_ERROR(GuessSourceOfJob(vault, earlier, options, proposal));
   return proposal;
 }
 

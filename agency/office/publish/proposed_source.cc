@@ -1,67 +1,67 @@
 #include "office/publish/proposed_source.h"
 
-#include <absl/strings/ascii.h>
 #include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
 
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "office/publish/table_source.h"
 #include "office/vault/cases/cases.h"
-#include "office/vault/sources/publications.h"
 
 namespace symbolon::office {
 namespace {
 
 constexpr std::string_view kSameSource = "same:", kNewSource = "new", kNewList = "statuses";
 
-absl::StatusOr<std::set<std::string>> NamesOfSources(Vault* vault, const std::vector<Remembered>& remembered,
-                                                     const identity::RecordType& type) {
-  std::set<std::string> names;
+struct EarlierSource {
+  std::string name{}, last_table{};
+  const Mapping* mapping = nullptr;  // the newest remembered one, if any
+  std::vector<std::string>
+      former_sources{};  // A mapping of version 4 states these to continue an unnamed source.
+};
+using EarlierSources = std::vector<EarlierSource>;
+
+const EarlierSource* FindEarlier(const EarlierSources& all, const std::string& name) {
+  const auto found = std::ranges::find(all, name, &EarlierSource::name);
+  return found == all.end() ? nullptr : &*found;
+}
+
+// The publications of early releases do not name their source, so the remembered mappings may add some.
+absl::StatusOr<EarlierSources> ListEarlierSources(Vault& vault, const std::vector<Remembered>& remembered,
+                                                  const identity::RecordType& type) {
+  ASSIGN_OR_RETURN(const std::vector<OfficeSource> listed, SourcesOfOffice(vault, type));
+  EarlierSources all;
+  for (const OfficeSource& one : listed) {
+    all.push_back({one.name, one.last_table});
+    if (IsUnnamed(one.name)) all.back().former_sources = {one.name};
+  }
   for (const Remembered& one : remembered) {
-    if (one.mapping.type == &type) names.insert(NameOfMapping(one.mapping));
+    if (one.mapping.type->name != type.name) continue;
+    ASSIGN_OR_RETURN(const Version4Lines lines, one.mapping.HasLimit()
+                                                    ? Version4Lines{one.mapping.source}
+                                                    : LinesForVersion4(vault, one.mapping, ""));
+    const std::string& name = lines.former_sources.empty() ? lines.source : lines.former_sources.front();
+    if (name.empty()) continue;
+    auto source = std::ranges::find(all, name, &EarlierSource::name);
+    if (source == all.end()) source = all.insert(source, {name});
+    if (source->mapping == nullptr) *source = {name, source->last_table, &one.mapping, lines.former_sources};
+    // Only a mapping of version 4 has the limit, and the older one may still run beside it.
+    if (one.mapping.HasLimit() && !source->mapping->HasLimit()) source->mapping = &one.mapping;
   }
-  return names;
+  return all;
 }
 
-// A person knows a source by its last table better than by a name that the program has made up.
-absl::Status AddLastTables(Vault& vault, const identity::RecordType& type, Question& question) {
-  constexpr size_t kMostPublications = 200;
-  ASSIGN_OR_RETURN(const std::vector<Publication> all, Publications(vault).List(0, kMostPublications));
-  for (Question::Choice& choice : question.choices) {
-    const auto last = std::ranges::find_if(all, [&](const Publication& one) {
-      return one.type == &type && one.office == vault.log().office() &&
-             choice.answer == std::string(kSameSource) + one.source_name;
-    });
-    if (last != all.end()) choice.reads = last->name;
-  }
-  return absl::OkStatus();
-}
-
-// The checksum keeps apart the sources of two offices, and two tables that are proposed before either is published.
-std::string NewName(const Proposal& proposal, OfficeId office, const std::set<std::string>& taken) {
+// The headings keep two tables apart that are proposed before either is published.
+std::string UnusedSourceName(const Proposal& proposal, OfficeId office, const EarlierSources& taken) {
   std::vector<std::string> headings;
   std::ranges::transform(proposal.table.columns, std::back_inserter(headings), &SampleColumn::written);
-  for (int attempt = 0;; ++attempt) {
-    const Digest hash = Sha256(fmt::format("{} {} {}", office, NameOfAnsweredMapping(headings), attempt));
-    std::string name =
-        fmt::format("{} {} {}", absl::StrReplaceAll(std::string(proposal.type->name), {{"_", " "}}),
-                    proposal.only_statuses ? "list" : "register", ToHex(hash).substr(0, 8));
-    if (!taken.contains(name)) return name;
+  for (std::string key = NameOfAnsweredMapping(headings);; key += '+') {
+    std::string name = MadeUpSourceName(*proposal.type, proposal.only_statuses, office, key);
+    if (FindEarlier(taken, name) == nullptr) return name;
   }
-}
-
-// Returns the newest remembered mapping of that source, or null.
-const Mapping* MappingOfSource(const std::string& name, const std::vector<Remembered>& remembered,
-                               const identity::RecordType& type) {
-  const auto found = std::ranges::find_if(remembered, [&](const Remembered& one) {
-    return one.mapping.type == &type && NameOfMapping(one.mapping) == name;
-  });
-  return found == remembered.end() ? nullptr : &found->mapping;
 }
 
 bool MayHaveStatuses(const Proposal& proposal) {
@@ -73,75 +73,77 @@ bool MayHaveStatuses(const Proposal& proposal) {
   return !proposal.statuses.empty() || std::ranges::any_of(proposal.questions, offers_status);
 }
 
-// It has no guess without a stated name, because either mistake would hurt.
-Question QuestionOfSource(std::set<std::string> sources, const std::string& said,
-                          const ProposalOptions& options, const Proposal& proposal) {
+std::string SourceAnswerOf(const ProposalOptions& options) {
+  return options.answers.contains("source") ? options.answers.at("source") : "";
+}
+
+// Without a stated name it has no guess, because either mistake would hurt. With one, only unnamed sources can be meant.
+Question QuestionOfSource(const EarlierSources& sources, const ProposalOptions& options,
+                          const Proposal& proposal) {
   const bool has_name = !options.source.empty();
   Question question{.kind = Question::Kind::kSource,
                     .id = "source",
                     .answer = has_name ? std::string(kNewSource) : "",
                     .is_required = !has_name};
-  // A job repeats its answer after that source has become part of the named one.
-  sources.insert(proposal.former_sources.begin(), proposal.former_sources.end());
-  for (const std::string& name : sources) {
-    if (!has_name || IsUnnamed(name)) question.choices.push_back({std::string(kSameSource) + name});
+  for (const EarlierSource& one : sources) {
+    if (!has_name || IsUnnamed(one.name))
+      question.choices.push_back({std::string(kSameSource) + one.name, one.last_table});
   }
   question.choices.push_back({std::string(kNewSource)});
-  if (said == kNewList || MayHaveStatuses(proposal)) question.choices.push_back({std::string(kNewList)});
+  if (SourceAnswerOf(options) == kNewList || MayHaveStatuses(proposal))
+    question.choices.push_back({std::string(kNewList)});
   return question;
 }
 
-std::string SourceAnswerOf(const ProposalOptions& options) {
-  return options.answers.contains("source") ? options.answers.at("source") : "";
+// A job repeats its answer every night, also after the unnamed source has got the job's name.
+absl::StatusOr<bool> IsTakenOver(Vault* vault, const std::string& former, const ProposalOptions& options,
+                                 const identity::RecordType& type) {
+  if (vault == nullptr || options.source.empty() || !IsUnnamed(former)) return false;
+  ASSIGN_OR_RETURN(const KnownSources known, KnownSourcesOf(*vault, type));
+  return SourceNamed(former, known).HasName(options.source);
 }
 
 absl::Status NameSource(Vault* vault, const std::vector<Remembered>& remembered,
                         const ProposalOptions& options, Proposal& proposal) {
   if (options.source.empty() && options.before != nullptr) {
-    TakeSourceOf(*options.before, proposal);
+    proposal.TakeSourceOf(*options.before);
     return absl::OkStatus();
   }
-  const identity::RecordType& type = *proposal.type;
-  ASSIGN_OR_RETURN(const std::set<std::string> sources, NamesOfSources(vault, remembered, type));
+  ASSIGN_OR_RETURN(EarlierSources sources, vault != nullptr
+                                               ? ListEarlierSources(*vault, remembered, *proposal.type)
+                                               : EarlierSources());
   const std::string said = SourceAnswerOf(options);
   const std::string same = said.starts_with(kSameSource) ? said.substr(kSameSource.size()) : "";
-  std::string name = options.source.empty() && !IsUnnamed(same) ? same : options.source;
-  const Mapping* earlier = MappingOfSource(name, remembered, type);
-  if (earlier == nullptr) earlier = MappingOfSource(same, remembered, type);
-  if (earlier != nullptr) TakeSourceOf(*earlier, proposal);
-  if (!said.empty() && same.empty()) proposal.only_statuses = said == kNewList;
-
-  Question question = QuestionOfSource(sources, said, options, proposal);
+  ASSIGN_OR_RETURN(const bool is_taken_over, IsTakenOver(vault, same, options, *proposal.type));
+  if (is_taken_over) sources.push_back({.name = same, .former_sources = {same}});
+  Question question = QuestionOfSource(sources, options, proposal);
   RETURN_IF_ERROR(question.Take(options.answers));
-  if (!question.open || (!sources.empty() && !sources.contains(name) && question.choices.size() > 1)) {
-    if (vault != nullptr) RETURN_IF_ERROR(AddLastTables(*vault, type, question));
+
+  const EarlierSource *const named = FindEarlier(sources, options.source), *const chosen =
+                                                                               FindEarlier(sources, same);
+  if (!question.open || (!sources.empty() && named == nullptr && question.choices.size() > 1))
     proposal.questions.push_back(std::move(question));
+  const EarlierSource* const earlier = named != nullptr ? named : chosen;
+  if (earlier != nullptr && earlier->mapping != nullptr) proposal.TakeSourceOf(*earlier->mapping);
+  if (!said.empty() && same.empty()) proposal.only_statuses = said == kNewList;
+  for (const std::string& former : chosen != nullptr ? chosen->former_sources : std::vector<std::string>()) {
+    if (std::ranges::count(proposal.former_sources, former) == 0) proposal.former_sources.push_back(former);
   }
-  if (IsUnnamed(same) && std::ranges::count(proposal.former_sources, same) == 0)
-    proposal.former_sources.push_back(same);
-  if (name.empty())
-    name = NewName(proposal, vault != nullptr ? vault->log().office() : kWholeAgency, sources);
-  proposal.source = std::move(name);
   proposal.version = kNewestMappingVersion;
+  proposal.source = options.source.empty() && !IsUnnamed(same) ? same : options.source;
+  if (proposal.source.empty())
+    proposal.source =
+        UnusedSourceName(proposal, vault != nullptr ? vault->log().office() : kWholeAgency, sources);
   return absl::OkStatus();
 }
 
 }  // namespace
 
-absl::Status CheckNameOfSource(const std::string& name) {
-  const bool is_one_line = std::ranges::none_of(name, [](uint8_t c) { return c < ' '; });
-  if (is_one_line && name.size() <= 200 && !absl::StripAsciiWhitespace(name).empty() && !IsUnnamed(name))
-    return absl::OkStatus();
-  return absl::InvalidArgumentError(
-      "--source: write a name of your own for the register or list, in one line of at most 200 bytes");
-}
-
-void TakeSourceOf(const Mapping& earlier, Proposal& proposal) {
-  proposal.version = earlier.version;
-  proposal.source = earlier.source;
-  //FORMER
-  proposal.change_limit = earlier.change_limit;
-  proposal.only_statuses = earlier.only_statuses;
+std::string MadeUpSourceName(const identity::RecordType& type, bool only_statuses, OfficeId office,
+                             const std::string& key) {
+  return fmt::format("{} {} {}", absl::StrReplaceAll(std::string(type.name), {{"_", " "}}),
+                     only_statuses ? "list" : "register",
+                     ToHex(Sha256(fmt::format("{} {}", office, key))).substr(0, 8));
 }
 
 absl::StatusOr<Proposal> ProposeWithSource(const TableSample& table, ProposalOptions options,

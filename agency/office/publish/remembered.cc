@@ -112,6 +112,29 @@ std::string NameOfAnsweredMapping(const std::vector<std::string>& columns) {
   return MappingNameFor(columns, /*is_answered=*/true);
 }
 
+std::vector<Remembered> MappingsThatFit(const StoredMappings& stored, const Proposal& proposal) {
+  std::vector<Remembered> all = AllRemembered(stored);
+  std::erase_if(all, [&](const Remembered& one) {
+    const auto is_there = [&](const std::string& name) { return proposal.table.HasColumn(name); };
+    return one.mapping.type != proposal.type || !std::ranges::all_of(one.mapping.Columns(), is_there);
+  });
+  return all;
+}
+
+void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& guess,
+                       ProposalOptions& options) {
+  for (const SampleColumn& column : guess.table.columns) {
+    const std::string key = ColumnKey(column.name);
+    const auto has_had = [&](const Remembered& one) { return one.mapping.known_columns.contains(key); };
+    const auto has_read = [&](const Remembered& one) {
+      return std::ranges::count(one.mapping.Columns(), key, ColumnKey) > 0;
+    };
+    if (guess.FieldOf(column.name) != nullptr && std::ranges::any_of(earlier, has_had) &&
+        std::ranges::none_of(earlier, has_read))
+      options.chosen.emplace(column.name, "");
+  }
+}
+
 void AddWhatWasSaid(const StoredMappings& stored, const Proposal& guess, ProposalOptions& options) {
   for (const Remembered& earlier : AllRemembered(stored)) {
     const Mapping& mapping = earlier.mapping;

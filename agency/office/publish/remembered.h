@@ -16,14 +16,6 @@ namespace symbolon::office {
 
 class Vault;
 
-struct Remembered {
-  Mapping mapping;
-  // No question was open in it. Version 0.1.0 asked none, so its files may have wrong guesses that nobody has seen.
-  bool is_answered = false;
-  std::string layout{};             // NameOfAnsweredMapping of its table's headings, as far as they are known
-  bool has_answered_words = false;  // It has the comment kAnsweredWords.
-};
-
 // Returns those that can be parsed, the newest first.
 std::vector<Remembered> AllRemembered(const StoredMappings& stored);
 
@@ -36,6 +28,14 @@ absl::StatusOr<std::optional<Remembered>> RememberedMapping(const StoredMappings
 // For a table with other columns: adds what was said about single columns with the same names, in records of the same type.
 // `guess` is what the program makes of the table without it.
 void AddWhatWasSaid(const StoredMappings& stored, const Proposal& guess, ProposalOptions& options);
+
+// Returns the remembered mappings of the proposal's type whose columns are all in its table.
+std::vector<Remembered> MappingsThatFit(const StoredMappings& stored, const Proposal& proposal);
+
+// Chooses no attribute for the columns that `guess` reads, but that the tables of `earlier` have left unread.
+// Otherwise all their records would count as corrected.
+void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& guess,
+                       ProposalOptions& options);
 
 // Returns the name under which a mapping for these columns is remembered, if it has no open question.
 std::string NameOfAnsweredMapping(const std::vector<std::string>& columns);

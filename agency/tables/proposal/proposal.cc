@@ -243,6 +243,14 @@ void Proposal::Ask(Question question, ProposedField& about) {
   questions.push_back(std::move(question));
 }
 
+void Proposal::TakeSourceOf(const Mapping& earlier) {
+  version = earlier.version;
+  source = earlier.source;
+  former_sources = earlier.former_sources;
+  change_limit = earlier.change_limit;
+  only_statuses = earlier.only_statuses;
+}
+
 void Proposal::Add(ProposedField field) {
   // A mapping names each attribute once. The columns of the less certain guess are listed as unused.
   if (const auto same = std::ranges::find(fields, field.slot, &ProposedField::slot); same != fields.end()) {

@@ -70,6 +70,17 @@ struct Proposal {
   const SampleColumn* OnlyColumnOf(const ProposedField& field) const;
   void Add(ProposedField field);
   void Ask(Question question, ProposedField& about);
+  // Copies the version of `earlier`, and all that it says about its source.
+  void TakeSourceOf(const Mapping& earlier);
+};
+
+// A mapping with which the office has published a table.
+struct Remembered {
+  Mapping mapping;
+  // No question was open in it. Version 0.1.0 asked none, so its files may have wrong guesses that nobody has seen.
+  bool is_answered = false;
+  std::string layout{};             // NameOfAnsweredMapping of its table's headings, as far as they are known
+  bool has_answered_words = false;  // It has the comment kAnsweredWords.
 };
 
 struct ProposalOptions {

@@ -195,6 +195,11 @@ void TableSample::CountValues() {
   }
 }
 
+bool TableSample::HasColumn(const std::string& name) const {
+  return std::ranges::count(columns, ColumnKey(name),
+                            [](const SampleColumn& one) { return ColumnKey(one.name); }) > 0;
+}
+
 std::string TableSample::Language() const {
   std::string names;
   for (const SampleColumn& column : columns) names += column.written + " ";

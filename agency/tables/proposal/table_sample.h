@@ -35,6 +35,8 @@ struct TableSample {
 
   // Sets `values` and `filled` from the rows.
   void CountValues();
+  // Tells whether a column has this name, as ColumnKey compares names.
+  bool HasColumn(const std::string& name) const;
   // Of the header (ISO 639); empty if it does not show it.
   std::string Language() const;
 };

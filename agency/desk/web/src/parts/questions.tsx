@@ -22,7 +22,15 @@ function dateChoice(answer: string, reads: string): string {
   return reads ? `${day(reads)} (${how})` : how;
 }
 
-function nameOf({ kind, text }: Question, answer: string, reads: string): string {
+/** A clerk knows a source by its last table, unless another source's table had the same name. */
+function sourceChoice(answer: string, table: string, choices: Question['choices']): string {
+  if (!answer.startsWith('same:')) return t(`question.source_${answer}` as Key);
+  const source = answer.slice('same:'.length);
+  const isShared = choices.filter(({ reads }) => reads === table).length > 1;
+  return t('question.source_same', { name: !table ? source : isShared ? `${table} (${source})` : table });
+}
+
+function nameOf({ kind, text, choices }: Question, answer: string, reads: string): string {
   switch (kind) {
     case 'sheet':
       return answer;
@@ -47,7 +55,7 @@ function nameOf({ kind, text }: Question, answer: string, reads: string): string
       return t(`question.unused_${is}` as Key, { column, reads });
     }
     case 'source':
-      return answer.startsWith('same:') ? t('question.source_same', { name: reads || answer.slice('same:'.length) }) : t(`question.source_${answer}` as Key);
+      return sourceChoice(answer, reads, choices);
     case 'titles':
       return t(`question.titles_${answer}` as Key, { reads: reads || '—' });
     case 'estimated':

@@ -1,4 +1,4 @@
-#include "office/publish/continued_source.h"
+#include "office/older_mappings/continued_source.h"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,28 +8,24 @@
 
 #include "base/sha256.h"
 #include "base/text_encoding.h"
-#include "office/publish/proposed_source.h"
-#include "office/publish/table_source.h"
+#include "office/older_mappings/mapping_name.h"
 
 namespace symbolon::office {
 namespace {
-
-bool TableHasColumn(const TableSample& table, const std::string& name) {
-  return std::ranges::count(table.columns, ColumnKey(name),
-                            [](const SampleColumn& one) { return ColumnKey(one.name); }) > 0;
-}
 
 // A narrower table is no evidence for a name that somebody has given to another.
 bool MayPassOnName(const Mapping& earlier, const TableSample& table) {
   if (earlier.source.empty() || IsUnnamed(earlier.source))
     return LineageOf(earlier.source) == WithoutLayout(earlier.source);
   return std::ranges::all_of(earlier.known_columns, [&](const auto& one) {
-    return one.second.name.empty() || TableHasColumn(table, one.second.name);
+    return one.second.name.empty() || table.HasColumn(one.second.name);
   });
 }
 
-void GuessSource(const KnownSources& known_sources, const std::vector<Remembered>& earlier,
-                 bool has_same_headings, const Answers& answers, Proposal& proposal) {
+}  // namespace
+
+void ContinueSource(const KnownSources& known_sources, const std::vector<Remembered>& earlier,
+                    bool has_same_headings, const Answers& answers, Proposal& proposal) {
   const std::set<std::string> without_answers = StatusWordsOf(proposal.statuses);
   const std::set<std::string> stated = StatusWordsOf(AddAnsweredWords(answers, proposal));
   const std::set<std::string> words = StatusWordsOf(proposal.statuses);
@@ -70,7 +66,8 @@ void GuessSource(const KnownSources& known_sources, const std::vector<Remembered
     const bool may_have_words = !other.has_own_causes && !other.status_words.empty() &&
                                 other.source != lineage && std::ranges::includes(words, other.status_words);
     return (other.status_words == words || may_have_words) && WithoutLayout(other.name) != name &&
-           !same.HasName(other.name);
+           !same.HasName(other.name) &&
+           !(same.is_declared && same.HasName(NameForCauses(other, known_sources)));
   };
   const bool is_only_one =
       sources.size() == 1 && std::ranges::none_of(known_sources.mappings, [&](const auto& other) {
@@ -96,41 +93,6 @@ void GuessSource(const KnownSources& known_sources, const std::vector<Remembered
     proposal.only_statuses &=
         one.mapping.lists_columns;  // A mapping that somebody has written is another job's.
   }
-}
-
-}  // namespace
-
-std::vector<Remembered> MappingsThatFit(const StoredMappings& stored, const Proposal& proposal) {
-  std::vector<Remembered> all = AllRemembered(stored);
-  std::erase_if(all, [&](const Remembered& one) {
-    const auto is_there = [&](const std::string& name) { return TableHasColumn(proposal.table, name); };
-    return one.mapping.type != proposal.type || !std::ranges::all_of(one.mapping.Columns(), is_there);
-  });
-  return all;
-}
-
-void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& guess,
-                       ProposalOptions& options) {
-  for (const SampleColumn& column : guess.table.columns) {
-    const std::string key = ColumnKey(column.name);
-    const auto has_had = [&](const Remembered& one) { return one.mapping.known_columns.contains(key); };
-    const auto has_read = [&](const Remembered& one) {
-      return std::ranges::count(one.mapping.Columns(), key, ColumnKey) > 0;
-    };
-    if (guess.FieldOf(column.name) != nullptr && std::ranges::any_of(earlier, has_had) &&
-        std::ranges::none_of(earlier, has_read))
-      options.chosen.emplace(column.name, "");
-  }
-}
-
-void ContinueSource(KnownSources known_sources, const std::vector<Remembered>& earlier,
-                    bool has_same_headings, const Answers& answers, Proposal& proposal) {
-  //RIVALS
-  proposal.version = std::min(proposal.version, kLastUnlimitedVersion);
-  GuessSource(known_sources, earlier, has_same_headings, answers, proposal);
-  const auto continued =
-      std::ranges::find(earlier, proposal.source, [](const Remembered& one) { return one.mapping.source; });
-  if (continued != earlier.end() && continued->mapping.HasLimit()) TakeSourceOf(continued->mapping, proposal);
 }
 
 }  // namespace symbolon::office
