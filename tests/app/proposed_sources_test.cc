@@ -14,7 +14,7 @@ using testing::HasSubstr;
 
 class ProposedSource : public Life {
  protected:
-  ProposedSource() { UseNewVault(); }
+  void SetUp() override { UseNewVault(); }
 
   // The table has one status column, whose heading sets it apart from other tables.
   ProposeMapping ByJob(const Paper& paper, const std::string& cell, const std::string& heading = "status",
