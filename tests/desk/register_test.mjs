@@ -539,24 +539,6 @@ test('a wrong cell of a workbook is corrected on the page', async () => {
   assert.match(list.toString(), /"Line","Column","Old","New"\r\n"5",Fecha de nacimiento,31\.02\.2024,13\.02\.2024\r\n$/);
 });
 
-longTest('a vault with a passphrase is opened once', async () => {
-  const page = await open(desk.address);
-  const file = join(network.folder, 'passphrase');
-  writeFileSync(file, 'correct horse battery\n');
-  symbolon('records', 'passphrase', '--new-passphrase-file', file, '--profile', profile);
-  await find(page, 'pena');
-  await page.getByLabel('Office passphrase').fill('wrong');
-  await button(page, 'Open').click();
-  await page.getByText('Incorrect passphrase.').waitFor();
-  await checkAccess(page);
-  await page.getByLabel('Office passphrase').fill('correct horse battery');
-  await button(page, 'Open').click();
-  await page.getByRole('link', { name: 'Lucía Peña' }).click();
-  await heading(page, 'Lucía Peña').waitFor();
-  await find(page, '0001/24');
-  await heading(page, 'Belén Muñoz').waitFor();
-});
-
 longTest('a column that may have become a status waits on the start page until the clerk answers', async () => {
   symbolon('network', 'add-office', join(network.folder, 'net'), '--agency', 'BGD-ORG', '--name', 'Sylhet');
   const sylhet = network.profile('BGD-ORG', 'office-Sylhet');
@@ -680,4 +662,32 @@ test('a clerk says once that a further table is a list of statuses', async () =>
   await button(page, 'Change the statuses').click();
   await page.getByText('Records with a new status: 1.').waitFor();
   assert.equal(JSON.parse(symbolon('--json', 'records', 'show', '0981/24', '--profile', profile)).status, 'valid');
+});
+
+// This test comes last, because it locks the vault.
+longTest('a vault with a passphrase is opened once', async () => {
+  const page = await open(desk.address);
+  const file = join(network.folder, 'passphrase');
+  writeFileSync(file, 'correct horse battery\n');
+  symbolon('records', 'passphrase', '--new-passphrase-file', file, '--profile', profile);
+  await find(page, 'pena');
+  await page.getByLabel('Office passphrase').fill('wrong');
+  await button(page, 'Open').click();
+  await page.getByText('Incorrect passphrase.').waitFor();
+  await checkAccess(page);
+  await page.getByLabel('Office passphrase').fill('correct horse battery');
+  await button(page, 'Open').click();
+  await page.getByRole('link', { name: 'Lucía Peña' }).click();
+  await heading(page, 'Lucía Peña').waitFor();
+  await find(page, '0001/24');
+  await heading(page, 'Belén Muñoz').waitFor();
+
+  // A table is read only with the vault, which knows its source.
+  const other = await open(desk.address);
+  await other.getByRole('link', { name: 'Publish records' }).click();
+  await other.setInputFiles('input[type=file]', table(['0991/24;03.02.2024;Gil;Eli;Mujer;14.01.2024;Ibarra']));
+  await other.getByLabel('Office passphrase').fill('correct horse battery');
+  await button(other, 'Open').click();
+  await button(other, 'Publish 1 record').waitFor();
+  assert.equal(await other.getByText('the answers in the vault are not used').count(), 0);
 });

@@ -9,6 +9,7 @@
 
 #include "app/core/context.h"
 #include "app/publishing/issued_types.h"
+#include "base/error_reason.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "identity/canonical/iso3166.h"
@@ -80,6 +81,9 @@ absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::s
   if (!context.caller().office_code().empty() || !office::HasWholeVault(context.caller().actor()))
     in_folder.clear();
   if (const absl::Status opened = context.OpenVault({.any_network = true}); !opened.ok()) {
+    // The desk then asks for the passphrase. Otherwise a known table would become another source.
+    const std::string reason(ReasonOf(opened));
+    if (known.is_for_person && (reason == "passphrase_needed" || reason == "wrong_passphrase")) return opened;
     context.options().warn("the answers in the vault are not used: " + std::string(opened.message()));
     if (!in_folder.empty())
       in_folder = office::CurrentMappingFiles(context.profile_file(), VaultPlace(context.profile()));
