@@ -147,6 +147,37 @@ TEST_F(RunLimit, AnEarlierTableReversesNothing) {
   EXPECT_TRUE(OnlyCase("past_limit").changes->is_earlier_table);
 }
 
+TEST_F(RunLimit, NorDoesATableFromBeforeVersion4) {
+  const Papers rows = {birth_, Paper()};
+  Do(PublishTable{Table(rows, "valid", "status", source_)});
+  Do(Night({birth_}, "suspended"));
+  EXPECT_FALSE(Do(Night(rows)).ok);
+  EXPECT_EQ(Status(birth_), "suspended");
+}
+
+TEST_F(RunLimit, OneConfirmationBringsRevokedRecordsBackWithoutTheirSuspension) {
+  Do(DecideCase{Do(Night(register_, "revoked")).past_limit_case, "apply"});
+  Do(Night(register_, "revoked"));
+  PublishTable again = Night({register_.rbegin(), register_.rend()});
+  again.again = true;
+  const uint64_t question = Do(again).past_limit_case;
+  EXPECT_EQ(Statuses(register_), "rrrrrrr");
+  Do(DecideCase{question, "apply"});
+  EXPECT_TRUE(Do(again).ok);
+  EXPECT_EQ(Statuses(register_), "vvvvvvv");
+}
+
+TEST_F(RunLimit, ARowThatReturnsToAnEmptiedListSuspendsAgain) {
+  const auto list = [&] { return Night(Some(0, 1), "suspended", "only_statuses = true"); };
+  Do(list());
+  Do(ReinstateRecord{The(register_[0])});
+  const PublishTable empty = list();
+  Edit(empty.file, "suspended," + Row(register_[0]) + "\n", "");
+  Do(empty);
+  Do(list());
+  EXPECT_EQ(Status(register_[0]), "suspended");
+}
+
 TEST_F(RunLimit, AListOfStatusesMayRepeatItself) {
   for (const char* const status : {"valid", "suspended", "valid"})
     EXPECT_TRUE(Do(Night(Some(0, 1), status, "only_statuses = true")).ok);

@@ -127,6 +127,9 @@ void PrintFinished(const Console& console, const app::FinishRequest::Reply& repl
                                          : "the record is attestation " + number.dump());
   for (const Json& refusal : reply.result.value("refusals", Json::array()))
     console.Bad(TextField(refusal, "sentence"));
+  for (const Json& sum : reply.result.value("sums", Json::array())) {
+    if (TextField(sum, "reason") == "past_limit") console.Bad(TextField(sum, "sentence"));
+  }
 }
 
 void PrintRejected(const Console& console, const app::RejectRequest::Reply& reply) {

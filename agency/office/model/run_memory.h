@@ -38,7 +38,7 @@ struct RunMemory {
     uint64_t until_ms = 0, count = 0;
     bool operator==(const Tally&) const = default;
   };
-  // A table, with the time and the newest publication at the end of its first run.
+  // A table, with the time of its first run, and the publication of that run or 0.
   struct Table {
     uint32_t checksum = 0;
     uint64_t time_ms = 0, publication = 0;

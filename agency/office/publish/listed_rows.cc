@@ -160,7 +160,7 @@ absl::Status ListedRows::Store(const std::function<bool(RecordId)>& has_changed,
   for (const auto& [id, number, row] : waiting_marks_) {
     if (has_changed(id)) AddPresent(number, row);
   }
-  if (has_read_row_) NoteAbsentRows();
+  if (has_read_row_ || !is_refused) NoteAbsentRows();
   for (auto& [number, marks] : present_marks_) {
     // Without any mark, those under a former name would count again.
     if (marks.empty() && source_.is_declared && !source_.joined.empty()) marks.push_back(kWasAbsent);

@@ -24,8 +24,8 @@ namespace {
 
 constexpr size_t kExamplesOfKind = 3, kWithheldLinesShown = 21;
 constexpr size_t kMostRememberedTables = 10'000;
-// Older mappings have left only the short checksum of each publication. Among more of them, one would fit by chance.
-constexpr size_t kPublicationsCompared = 200;
+// Older mappings have left only the short checksum of each publication. Among those of many years, one would fit by chance.
+constexpr uint64_t kShortChecksumLastsMs = 366 * kApprovalWindowMs;
 
 // A revocation has one of these in place of a hash of values.
 constexpr uint64_t kOfRecord = 0, kOfNumberAlone = 1;
@@ -63,10 +63,14 @@ std::span<const WithheldChange> RunLimit::WithheldFor(uint64_t number) const {
   return std::ranges::equal_range(before_.withheld, number, {}, &WithheldChange::number);
 }
 
-bool RunLimit::Allows(const WithheldChange& change, const ImportedRow& row, RecordId id) {
-  const bool is_confirmed = std::ranges::any_of(WithheldFor(change.number), [&](const WithheldChange& one) {
+bool RunLimit::IsConfirmed(const WithheldChange& change) const {
+  return std::ranges::any_of(WithheldFor(change.number), [&](const WithheldChange& one) {
     return one.state == WithheldChange::kConfirmed && one.Key() == change.Key();
   });
+}
+
+bool RunLimit::Allows(const WithheldChange& change, const ImportedRow& row, RecordId id) {
+  const bool is_confirmed = IsConfirmed(change);
   const bool is_allowed = is_confirmed || !Withholds(change.act);
   if (!found_.seen.insert(change.Key()).second) return is_allowed;
   if (is_confirmed) {
@@ -101,8 +105,10 @@ bool RunLimit::AllowsDecision(const ImportedRow& row, const Comparison& found, c
   if (!decision.attests() || (found.known != Known::kChanged && found.known != Known::kEnded)) return true;
   // As for approvals, continuing an expired record is a correction, and bringing back a revoked one a reinstatement.
   const Act act = found.known == Known::kChanged || found.is_expired ? Act::kCorrect : Act::kReinstate;
-  return Allows(NewVersionBy(row, act, found.before ? &found.before->record : nullptr), row,
-                found.newest.value_or(kNoRecord));
+  const WithheldChange change = NewVersionBy(row, act, found.before ? &found.before->record : nullptr);
+  const bool is_allowed = Allows(change, row, found.newest.value_or(kNoRecord));
+  if (is_allowed && act == Act::kReinstate) found_.last_return = change;
+  return is_allowed;
 }
 
 bool RunLimit::AllowsRevoking(const ImportedRow& row, RecordId id, bool is_suspended) {
@@ -116,6 +122,11 @@ bool RunLimit::AllowsRevoking(const ImportedRow& row, RecordId id, bool is_suspe
 bool RunLimit::AllowsLifting(const ImportedRow& row, RecordId id) {
   if (!mapping_.HasLimit()) return true;
   const WithheldChange change{MarkOfNumber(row), Act::kReinstate, kOfRecord};
+  // A record that returns and loses its suspension is one change.
+  if (found_.last_return.number == change.number) {
+    if (IsConfirmed(found_.last_return)) ++found_.exempt[Act::kReinstate];
+    return true;
+  }
   if (std::ranges::none_of(WithheldFor(change.number), &WithheldChange::has_suspended))
     return Allows(change, row, id);
   if (found_.seen.insert(change.Key()).second) ++found_.exempt[Act::kReinstate];
@@ -155,12 +166,16 @@ absl::StatusOr<std::optional<RunMemory::Table>> RunLimit::FindEarlierTable(uint6
   if (mapping_.only_statuses) return earlier;
   const auto known = std::ranges::find(before_.tables, checksum_, &RunMemory::Table::checksum);
   if (known != before_.tables.end()) earlier = *known;
-  const uint64_t first_ms = before_.tables.empty() ? UINT64_MAX : before_.tables.front().time_ms;
-  ASSIGN_OR_RETURN(const std::vector<Publication> all, Publications(vault_).List(0, kPublicationsCompared));
+  ASSIGN_OR_RETURN(
+      const std::vector<Publication> all,
+      Publications(vault_).OfTable(checksum, now_ms_ - std::min(now_ms_, kShortChecksumLastsMs)));
   for (const Publication& one : all) {
-    if (one.time_ms < first_ms && one.source == checksum && one.type->name == mapping_.type->name &&
+    const bool has_long_checksum =
+        std::ranges::count(before_.tables, one.number, &RunMemory::Table::publication) > 0;
+    if (!has_long_checksum && one.type->name == mapping_.type->name &&
+        (!earlier || one.time_ms <= earlier->time_ms) &&
         vault_.log().author().source.HasId(IdOfSource(one.source_name)))
-      earlier = {checksum_, one.time_ms, one.number};
+      return RunMemory::Table{checksum_, one.time_ms, one.number};
   }
   return earlier;
 }
@@ -269,7 +284,6 @@ bool RunLimit::IsReplaced(const WithheldChange& earlier) const {
 
 absl::Status RunLimit::Finish(const std::string& table, PublishSummary& summary) {
   if (!mapping_.HasLimit()) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::vector<Publication> newest, Publications(vault_).List(0, 1));
   const auto replace = [&](RunMemory& memory) -> absl::Status {
     RETURN_IF_ERROR(AddWithheld(table, memory));
     absl::flat_hash_set<std::tuple<uint64_t, Act, uint64_t>> withheld;
@@ -278,8 +292,8 @@ absl::Status RunLimit::Finish(const std::string& table, PublishSummary& summary)
       return !withheld.contains(one.Key()) && IsReplaced(one);
     });
     if (!is_refused_ && std::ranges::count(memory.tables, checksum_, &RunMemory::Table::checksum) == 0)
-      memory.tables.push_back({checksum_, now_ms_, newest.empty() ? 0 : newest[0].number});
-    if (memory.tables.size() > kMostRememberedTables) memory.tables.erase(memory.tables.begin() + 1);
+      memory.tables.push_back({checksum_, now_ms_, summary.publication});
+    if (memory.tables.size() > kMostRememberedTables) memory.tables.erase(memory.tables.begin());
     return absl::OkStatus();
   };
   RunMemories memories(vault_, *mapping_.type, vault_.log().office());

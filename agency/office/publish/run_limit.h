@@ -64,13 +64,15 @@ class RunLimit {
     // Of the numbers with a withheld change in the vault, the table states the values of these, and the status of those.
     absl::flat_hash_set<uint64_t> with_values{};
     absl::flat_hash_map<uint64_t, RowStatus> with_status{};
-    uint64_t records = 0;  // The table lists so many published records.
+    WithheldChange last_return{};  // of a revoked record, among the allowed ones
+    uint64_t records = 0;          // The table lists so many published records.
   };
 
   RunLimit(Vault& vault, const Mapping& mapping, uint64_t now_ms)
       : vault_(vault), mapping_(mapping), now_ms_(now_ms) {}
 
   std::span<const WithheldChange> WithheldFor(uint64_t number) const;
+  bool IsConfirmed(const WithheldChange& change) const;
   // Counts or withholds the change, unless it is confirmed.
   bool Allows(const WithheldChange& change, const ImportedRow& row, RecordId id);
   absl::Status CountRecords();

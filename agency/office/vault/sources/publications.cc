@@ -143,6 +143,21 @@ absl::StatusOr<std::vector<Publication>> Publications::List(uint64_t before, siz
   return all;
 }
 
+absl::StatusOr<std::vector<Publication>> Publications::OfTable(uint64_t source, uint64_t since_ms) {
+  ASSIGN_OR_RETURN(
+      const std::vector<uint64_t> numbers,
+      database_.Integers("SELECT publication FROM publications WHERE source = ? AND office = ? AND time >= ? "
+                         "ORDER BY time, publication",
+                         source, vault_.log().office(), since_ms));
+  std::vector<Publication> all;
+  for (const uint64_t number : numbers) {
+    absl::StatusOr<Publication> one = Get(number);
+    if (absl::IsNotFound(one.status())) continue;
+    ASSIGN_OR_RETURN(all.emplace_back(), std::move(one));
+  }
+  return all;
+}
+
 absl::StatusOr<std::map<RecordEvent::Kind, uint64_t>> Publications::CountsOf(uint64_t number) {
   ASSIGN_OR_RETURN(
       Statement get,

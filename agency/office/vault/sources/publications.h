@@ -39,6 +39,8 @@ class Publications {
   // Tells whether an earlier run of the table with the hash `source` has republished only some of the table's revoked
   // or erased records.
   absl::StatusOr<bool> WasPartial(uint64_t source);
+  // Lists the acting office's publications of the table with the hash `source` since that time, the oldest first.
+  absl::StatusOr<std::vector<Publication>> OfTable(uint64_t source, uint64_t since_ms);
   absl::StatusOr<RecordHistory> HistoryOf(RecordId id);
   // These tell why a record was revoked, and why a register number without a record is blocked from publication.
   absl::StatusOr<Ending> EndingOf(RecordId id);

@@ -111,6 +111,7 @@ function Values({ asked }: { asked: Request }) {
 async function finish({ request, act, survivor, conflict }: Request): Promise<Outcome> {
   const out = newFile(act === 'print' ? 'pdf' : 'json');
   const { ok, operation, result }: Json = await call('clerk finish', { request, out });
+  if (result.past_limit_case) return { said: t('case.past_limit') };
   if (!ok) throw new DeskError(whyOfField(result.refusals?.[0]?.reason));
   if (result.file) saveAs(await read(out), `${request}.${act === 'print' ? 'pdf' : result.as === 'credential' ? 'json' : 'txt'}`);
   if (operation === 'records decide' && !survivor && result.attestation_number !== null) return { said: t('new.done'), toPrint: result.attestation_number };
