@@ -86,6 +86,12 @@ TEST_F(PoliceLists, AnUnknownNumberOpensOneCaseAndIsSuspendedOnceItIsPublished) 
   EXPECT_EQ(Status(passport_), "revoked");
 }
 
+TEST_F(PoliceLists, AnUnknownNumberSuspendsNobodyElseWhoGetsIt) {
+  const Paper stranger = Born("Dvorak, Eva", "1990-03-04").Card();
+  Complaints(PoliceList({Reported(holder_.Card().With({{"document_number", stranger.number()}}))}, "s"));
+  EXPECT_EQ(Status(Add(stranger)), "valid");
+}
+
 TEST_F(PoliceLists, AFoundPaperWithdrawsTheCaseOfItsUnknownNumber) {
   Do(PoliceList({report_}, "s"));
   EXPECT_EQ(Complaints(PoliceList({report_}, "v")), "");

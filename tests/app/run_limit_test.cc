@@ -147,7 +147,18 @@ TEST_F(RunLimit, AnEarlierTableReversesNothing) {
   EXPECT_TRUE(OnlyCase("past_limit").changes->is_earlier_table);
 }
 
-TEST_F(RunLimit, NorDoesATableFromBeforeVersion4) {
+TEST_F(RunLimit, AMendedMappingMayReadAnEarlierTableAgain) {
+  const PublishTable night = Night(Some(0, 1));
+  Do(night);
+  const std::string right = "father_family_name = { column = 'father_family_name' }";
+  const std::string wrong = "father_family_name = { column = 'given_name' }";
+  Edit(night.mapping, right, wrong);
+  EXPECT_EQ(Do(night).corrected, 1U);
+  Edit(night.mapping, wrong, right);
+  EXPECT_EQ(Do(night).corrected, 1U);
+}
+
+TEST_F(RunLimit, ATableFromBeforeVersion4ReversesNothing) {
   const Papers rows = {birth_, Paper()};
   Do(PublishTable{Table(rows, "valid", "status", source_)});
   Do(Night({birth_}, "suspended"));

@@ -141,7 +141,7 @@ absl::StatusOr<ShownCase> DescribeCase(Context& context, const office::Case& one
                   std::string(office::CaseSentence(one.reason)) + ".",
                   one.VisibleEvidence(),
                   one.origin,
-                  CanAccept(one) && KindOfCase(one) != CaseKind::kUnknownNumber,
+                  CanAccept(one),
                   AnswersToCase(one)};
   shown.requests = RequestsThatSettle(one, waiting, vault.log().actor());
   if (views.contains(one.record)) shown.record.emplace(views.at(one.record));
@@ -159,13 +159,6 @@ absl::StatusOr<ShownCase> DescribeCase(Context& context, const office::Case& one
                    shown.record ? office::ValuesIfAccepted(vault, one) : one.row->record);
   shown.row = {std::string(row.type->name), one.row->AsRegistered(), AttributesOf(row)};
   return shown;
-}
-
-absl::Status CheckRowIsComplete(office::Vault& vault, uint64_t id) {
-  ASSIGN_OR_RETURN(const office::Case one, office::Cases(vault).Get(id));
-  if (KindOfCase(one) != CaseKind::kUnknownNumber) return absl::OkStatus();
-  return absl::InvalidArgumentError(
-      "nothing was changed: this row is too short to be published. Answer acknowledge");
 }
 
 // The page may have been loaded before the request was made.
@@ -239,7 +232,6 @@ absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {
     RETURN_IF_ERROR(office::AnswerDuplicateCase(context.registrar(), context.vault(), id, survivor));
     return Reply{id, survivor};
   }
-  if (accepts) RETURN_IF_ERROR(CheckRowIsComplete(context.vault(), id));
   ASSIGN_OR_RETURN(const auto attested,
                    office::AnswerCase(context.registrar(), context.vault(), id,
                                       accepts ? office::Case::kAccepted : office::Case::kDismissed));

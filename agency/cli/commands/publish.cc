@@ -92,9 +92,17 @@ void PrintWarnings(const Console& console, const app::TableReport& s) {
   for (const office::Unsearchable& way : s.unsearchable) {
     if (way.has_key) console.Doubtful(way.Sentence());
   }
-  if (s.warnings.empty()) return;
+  std::vector<office::ReasonSum> doubts;
+  for (const office::ReasonSum& sum : s.warnings) {
+    if (IsPastLimit(sum) || sum.reason.starts_with("question_")) {
+      console.Doubtful(sum.sentence);
+    } else {
+      doubts.push_back(sum);
+    }
+  }
+  if (doubts.empty()) return;
   console.Doubtful("Please look at this. It is allowed, but often a mistake:");
-  PrintSums(console, s.warnings);
+  PrintSums(console, doubts);
 }
 
 // What will be different. Personal data: only a person may see it unasked.

@@ -7,6 +7,7 @@
 #include "identity/travel_documents.h"
 #include "office/admission/former_numbers.h"
 #include "office/admission/known.h"
+#include "office/rules/holder.h"
 #include "office/vault/audit/log_export.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/records/filings.h"
@@ -270,7 +271,8 @@ absl::Status Admitter::AddHeldRows(const identity::Record& record, ByteView numb
     if (!is_correction) newest_of_source[one.source] = &one;
   }
   for (const auto& [source, one] : newest_of_source) {
-    if (one->is_suspended && !vault_.log().author().source.HasName(source))
+    const bool is_of_stranger = one->reason == kCaseUnknownNumber && !MayNameHolder(one->row->record, record);
+    if (one->is_suspended && !is_of_stranger && !vault_.log().author().source.HasName(source))
       facts.causes.insert(Cause::OfTable(source, one->ground));
   }
   return absl::OkStatus();

@@ -162,6 +162,9 @@ absl::StatusOr<identity::Record> ValuesIfAccepted(Vault& vault, const Case& one)
 absl::StatusOr<std::optional<AttestationNumber>> AnswerCase(Registrar& registrar, Vault& vault, uint64_t id,
                                                             Case::State answer) {
   ASSIGN_OR_RETURN(const Case one, Cases(vault).Get(id));
+  if (answer == Case::kAccepted && one.reason == kCaseUnknownNumber)
+    return absl::InvalidArgumentError(
+        "nothing was changed: this row is too short to be published. Answer acknowledge");
   if (answer == Case::kAccepted && !CanAccept(one))
     return absl::InvalidArgumentError(
         "this case offers no row: suspend or revoke its record, or give the answer that it lists");

@@ -8,6 +8,7 @@ namespace symbolon::office {
 
 // Tells whether accepting the case would have an effect. Other cases only ask the clerk to look at a record.
 inline bool CanAccept(const Case& one) {
+  if (one.reason == kCaseUnknownNumber) return false;  // Its row is too short to be published.
   return one.row || one.reason == kCaseOtherSource || one.reason == kCaseDuplicate ||
          one.reason == kCasePastLimit;
 }

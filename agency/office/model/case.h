@@ -30,6 +30,10 @@ inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[
                       kCaseDuplicate[] = "duplicate", kCaseDuplicateEnded[] = "duplicate_ended",
                       kCaseVisaMayHaveEnded[] = "visa_may_have_ended", kCasePastLimit[] = "past_limit";
 
+// A list of statuses suspends or revokes a number that no record has, and its row is too short to be published. The case
+// holds that row, and cannot be accepted.
+inline constexpr char kCaseUnknownNumber[] = "unknown_number";
+
 // The evidence of a case `duplicate_ended` whose suspended survivor may be reinstated.
 inline constexpr char kDuplicateIsValid[] = "valid";
 

@@ -77,7 +77,8 @@ bool RunLimit::Allows(const WithheldChange& change, const ImportedRow& row, Reco
     ++found_.exempt[change.act];
   } else if (is_allowed) {
     // A register's first table has all its cancellations of many years.
-    if (id != kNoRecord || !before_.tables.empty()) found_.counted[change.act].push_back(id);
+    if (id != kNoRecord || !before_.tables.empty())
+      found_.counted[change.act].emplace_back(id, change.changed | change.removed);
   } else {
     if (found_.lines.size() < kWithheldLinesShown) found_.lines.push_back(row.line);
     if (id != kNoRecord && found_.example_count[change.act]++ < kExamplesOfKind) {
@@ -161,15 +162,12 @@ absl::StatusOr<bool> RunLimit::IsTooMany(uint64_t count) {
   return count > Limit();
 }
 
-absl::StatusOr<std::optional<RunMemory::Table>> RunLimit::FindEarlierTable(uint64_t checksum) {
+std::optional<RunMemory::Table> RunLimit::FindEarlierTable() const {
   std::optional<RunMemory::Table> earlier;
   if (mapping_.only_statuses) return earlier;
   const auto known = std::ranges::find(before_.tables, checksum_, &RunMemory::Table::checksum);
   if (known != before_.tables.end()) earlier = *known;
-  ASSIGN_OR_RETURN(
-      const std::vector<Publication> all,
-      Publications(vault_).OfTable(checksum, now_ms_ - std::min(now_ms_, kShortChecksumLastsMs)));
-  for (const Publication& one : all) {
+  for (const Publication& one : of_same_table_) {
     const bool has_long_checksum =
         std::ranges::count(before_.tables, one.number, &RunMemory::Table::publication) > 0;
     if (!has_long_checksum && one.type->name == mapping_.type->name &&
@@ -182,15 +180,19 @@ absl::StatusOr<std::optional<RunMemory::Table>> RunLimit::FindEarlierTable(uint6
 
 absl::StatusOr<bool> RunLimit::ReversesLaterRun(const RunMemory::Table& earlier, Act act) {
   Publications publications(vault_);
-  for (const RecordId id : found_.counted.at(act)) {
+  for (const auto& [id, slots] : found_.counted.at(act)) {
+    const auto is_changed_again = [&changed = slots](const auto& value) { return changed[value.first]; };
     ASSIGN_OR_RETURN(const RecordHistory history, publications.HistoryOf(id));
     for (const RecordEvent& event : history) {
-      const bool is_reversed = act == Act::kCorrect ? event.kind == RecordEvent::kCorrected
-                                                    : event.kind == RecordEvent::kSuspended ||
-                                                          event.kind == RecordEvent::kStillSuspended;
+      const bool is_reversed =
+          act == Act::kCorrect
+              ? event.kind == RecordEvent::kCorrected && std::ranges::any_of(event.values, is_changed_again)
+              : event.kind == RecordEvent::kSuspended || event.kind == RecordEvent::kStillSuspended;
       if (!is_reversed || event.is_undone || event.publication == 0 ||
           !vault_.log().author().source.HasId(IdOfSource(event.source_name)))
         continue;
+      // A mended mapping may read the same table differently.
+      if (std::ranges::count(of_same_table_, event.publication, &Publication::number) > 0) continue;
       const absl::StatusOr<Publication> later = publications.Get(event.publication);
       if (absl::IsNotFound(later.status())) continue;  // It is another office's.
       RETURN_IF_ERROR(later.status());
@@ -207,11 +209,14 @@ absl::StatusOr<bool> RunLimit::EndSurvey(const Survey& survey, uint64_t checksum
   is_refused_ = is_refused;
   if (is_refused) {
     std::erase_if(found_.counted, [](const auto& kind) { return kind.first != Act::kRevoke; });
-    if (found_.counted.contains(Act::kRevoke)) std::erase(found_.counted[Act::kRevoke], kNoRecord);
+    if (found_.counted.contains(Act::kRevoke))
+      std::erase_if(found_.counted[Act::kRevoke], [](const auto& one) { return one.first == kNoRecord; });
   }
   std::optional<RunMemory::Table> earlier;
   if (found_.counted.contains(Act::kCorrect) || found_.counted.contains(Act::kReinstate)) {
-    ASSIGN_OR_RETURN(earlier, FindEarlierTable(checksum));
+    ASSIGN_OR_RETURN(of_same_table_, Publications(vault_).OfTable(
+                                         checksum, now_ms_ - std::min(now_ms_, kShortChecksumLastsMs)));
+    earlier = FindEarlierTable();
   }
   const size_t kinds_before = past_.size();
   for (const auto& [act, ids] : found_.counted) {

@@ -54,7 +54,8 @@ class RunLimit {
  private:
   // What one reading of the table has found.
   struct Findings {
-    std::map<Act, std::vector<RecordId>> counted{};  // A number without a record has kNoRecord.
+    // A number without a record has kNoRecord. A correction has the attributes that it changes.
+    std::map<Act, std::vector<std::pair<RecordId, SlotSet>>> counted{};
     std::map<Act, uint64_t> exempt{};  // These are confirmed, or lift a suspension for a revocation.
     absl::flat_hash_set<std::tuple<uint64_t, Act, uint64_t>> seen{};
     std::vector<WithheldChange> withheld{};
@@ -77,7 +78,7 @@ class RunLimit {
   bool Allows(const WithheldChange& change, const ImportedRow& row, RecordId id);
   absl::Status CountRecords();
   absl::StatusOr<bool> IsTooMany(uint64_t count);
-  absl::StatusOr<std::optional<RunMemory::Table>> FindEarlierTable(uint64_t checksum);
+  std::optional<RunMemory::Table> FindEarlierTable() const;
   absl::StatusOr<bool> ReversesLaterRun(const RunMemory::Table& earlier, Act act);
   uint64_t Limit() const;
   bool IsReplaced(const WithheldChange& earlier) const;
@@ -92,6 +93,7 @@ class RunLimit {
   std::set<Act> past_;  // the kinds that are withheld
   std::optional<uint64_t> records_;
   uint32_t checksum_ = 0;
+  std::vector<Publication> of_same_table_;  // by their short checksums
   bool is_earlier_table_ = false, is_refused_ = false;
 };
 

@@ -8,10 +8,6 @@
 
 namespace symbolon::office {
 
-// A list of statuses suspends or revokes a number that no record has, and its row is too short to be published. The case
-// holds that row, and cannot be accepted.
-inline constexpr char kCaseUnknownNumber[] = "unknown_number";
-
 // Why a case `ended_in_other_register` was opened. Releases up to 0.7.0 did not note that.
 enum class NotApplied : uint8_t {
   kUnknown,
