@@ -71,7 +71,8 @@ void GroupOptions(CLI::App& command) {
                                                "--visa-for", "--check-passport", "--compare-holder"});
     group("a wallet", {"--wallet", "--type", "--ask", "--qr", "--no-wait", "--ticket"});
   } else if (name == "publish") {
-    group("proposing a mapping", {"--propose", "--column", "--value", "--answer", "--keep-years"});
+    group("proposing a mapping",
+          {"--propose", "--source", "--column", "--value", "--answer", "--keep-years"});
     group("rows that have ended or wait", {"--again", "--decide", "--attest-revoked", "--revoke-lost"});
     group("large tables", {"--batch-size", "--tag-later"});
   } else if (name == "serve") {
