@@ -47,6 +47,15 @@ void Describe(Who who, int spelling, const std::string& prefix, Values& row) {
               {prefix + "nationality", "VNM"}});
 }
 
+// Returns the values in which a neighbour differs from the stranger, but for the numbers.
+Values NeighbourAs(int neighbour) {
+  constexpr const char* kNames[] = {"Bui",  "Chau", "Dang",  "Giang", "Hoang", "Kieu", "Mac", "Nghiem",
+                                    "Phan", "Tieu", "Trinh", "Doan",  "Thach", "Ung",  "Ly"};
+  return {{"family_name", kNames[neighbour]},
+          {"given_name", kNames[neighbour + 2]},
+          {"birth_date", fmt::format("{}-05-{}", 1960 + 3 * neighbour, 13 + neighbour)}};
+}
+
 std::string ZoneOf(const Values& row) {
   const auto checked = [](const std::string& text) { return text + identity::MrzCheckDigit(text); };
   std::string born = row.at("birth_date").substr(2);
@@ -112,7 +121,8 @@ std::string Entry::Type() const {
 }
 
 std::string Entry::Title() const {
-  return fmt::format("{}'s {}", kPersons[person].role,
+  return fmt::format("{}'s {}",
+                     neighbour > 0 ? fmt::format("neighbour {}", neighbour) : kPersons[person].role,
                      is_card ? "card" : kKinds[static_cast<int>(kind)].name);
 }
 
@@ -130,7 +140,9 @@ std::vector<Who> Entry::Named() const {
 
 Values Entry::Row(bool with_year) const {
   const Who twin = person == kWife ? kTwin : kWife;
-  Values row = {{Key(), NumberOf(has_twins_number ? twin : person, kind)}};
+  Values row = neighbour > 0 ? NeighbourAs(neighbour) : Values();
+  row[Key()] =
+      neighbour > 0 ? std::to_string(700 + neighbour) : NumberOf(has_twins_number ? twin : person, kind);
   row.insert(adopted.begin(), adopted.end());
   if (has_married_name && IsDeath()) row["family_name"] = kPersons[kHusband].family[0];
   const std::string mark = fmt::format("Desk {} {}", id, edition);
@@ -141,6 +153,7 @@ Values Entry::Row(bool with_year) const {
     Describe(person, IsDocument() || kind == Kind::kStatus ? 0 : edition + (kind == Kind::kBirth ? 0 : 1), "",
              row);
     row["personal_number"] = has_personal_number ? std::to_string(790'412'003 + 7'654'321 * person) : "";
+    if (neighbour > 0) row["personal_number"] = fmt::format("0{}", 553'191'234 + 1'234'567 * neighbour);
   }
   if (IsDocument()) {
     row["issuing_authority"] = mark;

@@ -44,6 +44,8 @@ struct Entry {
   Values adopted{};               // The register has taken these values over from a clerk or a court.
   bool has_twins_number = false;  // by mistake
   bool is_card = false;           // The document is an identity card.
+  int neighbour =
+      0;  // From 1 to 12, it is about that neighbour, who is like nobody else, and not about `person`.
 
   std::string Type() const;
   std::string Title() const;

@@ -52,7 +52,8 @@ constexpr uint64_t kForAllOperations = 60;
 
 class Run {
  public:
-  Run(bool of_guarantees, Sweep* sweep) : of_guarantees_(of_guarantees), sweep_(sweep) {}
+  Run(bool of_guarantees, int newest_version, Sweep* sweep)
+      : of_guarantees_(of_guarantees), newest_version_(newest_version), sweep_(sweep) {}
 
   void Take(uint64_t seed, bool prints_steps) {
     if (sweep_ != nullptr) {
@@ -84,7 +85,8 @@ class Run {
   bool Report() {
     if (histories_ == 1 && sweep_ == nullptr) return violations_.empty();
     const bool is_covered = sweep_ != nullptr ? sweep_->Report(Operations(), histories_ >= kForAllOperations)
-                                              : of_guarantees_ || ReportCoverage();
+                            : of_guarantees_  ? ReportRulesOfLimit()
+                                              : ReportCoverage();
     size_t count = 0;
     for (const auto& [kind, seeds] : violations_) {
       fmt::print("{:>6} times, first with seed {}: {}\n", seeds.size(), seeds[0], kind);
@@ -98,9 +100,22 @@ class Run {
   History Live(uint64_t seed) {
     if (!of_guarantees_) return RunHistory(seed, folder_, database_, coverage_, sweep_);
     History history;
-    history.violation =
-        Play(seed, folder_, database_, history.trace, [&](Stage& stage) { guarantees::Live(stage, seed); });
+    history.violation = Play(seed, folder_, database_, history.trace, [&](Stage& stage) {
+      stage.newest_version = newest_version_;
+      guarantees::Live(stage, seed, reached_);
+    });
     return history;
+  }
+
+  // Returns whether the run has reached enough of them.
+  bool ReportRulesOfLimit() const {
+    constexpr uint64_t kForAllRules = 500;
+    for (size_t i = 0; i < guarantees::Reached::kRules; ++i) {
+      const uint64_t count = reached_.counts()[i];
+      fmt::print("{:>8} times: {}{}\n", count, guarantees::Reached::kNames[i],
+                 count == 0 ? ": NEVER MET" : "");
+    }
+    return histories_ < kForAllRules || std::ranges::count(reached_.counts(), 0) == 0;
   }
 
   // Returns whether the run has covered enough. A longer one must have covered more.
@@ -152,16 +167,19 @@ class Run {
   }
 
   const bool of_guarantees_;
+  const int newest_version_;
   Sweep* const sweep_;
   const std::filesystem::path folder_ = Folder();
   const std::string database_ = Database();
   Coverage coverage_;
+  guarantees::Reached reached_;
   uint64_t histories_ = 0;
   std::map<std::string, std::vector<uint64_t>> violations_;  // seeds, by kind
 };
 
 int Main(std::vector<std::string> words) {
   const bool of_guarantees = std::erase(words, "--guarantees") > 0;
+  const int newest_version = std::erase(words, "--version-3") > 0 ? 3 : 4;
   std::optional<Sweep> sweep;
   if (words.size() > 2 && words[0] == "--sweep") {
     const bool has_only = words.size() > 4 && words[2] == "--only";
@@ -171,7 +189,8 @@ int Main(std::vector<std::string> words) {
   UseSeededRandomness();
   if (words.empty() || words.size() > 2 || sodium_init() < 0) {
     fmt::print(stderr,
-               "usage: symbolon-world-sim [--guarantees | --sweep CALLS [--only OPERATION]] SEED | FIRST END "
+               "usage: symbolon-world-sim [--guarantees [--version-3] | --sweep CALLS [--only OPERATION]] "
+               "SEED | FIRST END "
                "| --seconds SECONDS\n"
                "       symbolon-world-sim --fixed [NAME]\n");
     return 2;
@@ -182,7 +201,7 @@ int Main(std::vector<std::string> words) {
     return 1;
   }
   if (words[0] == "--fixed") return PlayFixed(words.size() == 2 ? words[1] : "") ? 0 : 1;
-  Run run(of_guarantees, sweep ? &*sweep : nullptr);
+  Run run(of_guarantees, newest_version, sweep ? &*sweep : nullptr);
   if (words[0] == "--seconds") {
     run.TakeFor(std::chrono::seconds(std::stoull(words.at(1))), std::random_device()());
   } else if (words.size() == 1) {

@@ -30,6 +30,10 @@ def world(violation: str) -> Test:
     return Test('symbolon-world-sim', ['0', str(MOST_SEEDS)], f'^seed .*{violation}')
 
 
+def guarantees(violation: str) -> Test:
+    return Test('symbolon-world-sim', ['--guarantees', '0', str(MOST_SEEDS)], f'^seed .*{violation}')
+
+
 def fixed_history(name: str, violation: str) -> Test:
     return Test('symbolon-world-sim', ['--fixed', name], f'^{name}: {violation}')
 
@@ -141,6 +145,14 @@ FAULTS = {
     'a late protection status is missed': Fault(
         'office/notices/outbox.cc', r'if \(!is_protected\) return false', 'if (true) return false',
         world('lost protection: a notice has arrived'),
+    ),
+    "the limit forgets a day's earlier runs": Fault(
+        'office/publish/run_limit.cc', r'now_ms_ \+ kApprovalWindowMs', 'now_ms_',
+        guarantees('more than the limit allows'),
+    ),
+    'a confirmation past the limit covers any values': Fault(
+        'office/publish/run_limit.cc', r'one.Key\(\) == change.Key\(\)', 'one.act == change.act',
+        guarantees('more than the limit allows'),
     ),
     'an approval is used up before its change is stored': Fault(
         'office/vault/approvals/approval_use.cc', r'(  RETURN_IF_ERROR\(UseUpApproval\(vault, request\)\);\n)[^}]*',

@@ -11,9 +11,12 @@ namespace {
 
 constexpr uint64_t kKeepYears = 80;
 
-std::string MappingOf(const std::string& type, const Values& example, const Layout& layout) {
-  std::string text =
-      fmt::format("version = 1\nrecord_type = '{}'\nrecord_version = 1\nkeep_years = {}\n", type, kKeepYears);
+std::string MappingOf(const std::string& type, const Values& example, const Layout& layout, int version) {
+  std::string text = fmt::format("version = {}\nrecord_type = '{}'\nrecord_version = 1\nkeep_years = {}\n",
+                                 version, type, kKeepYears);
+  if (version >= 4 && layout.change_limit) text += fmt::format("change_limit = {}\n", *layout.change_limit);
+  if (version >= 4 && !layout.former_source.empty())
+    text += fmt::format("former_source = '{}'\n", layout.former_source);
   if (layout.only_statuses) text += "only_statuses = true\n";
   if (!layout.name.empty()) text += fmt::format("source = '{}'\n", layout.name);
   text += fmt::format("[csv]\nencoding = 'utf-8'\ndelimiter = ','\n[status.{}]\n", layout.heading);
@@ -48,9 +51,9 @@ void Stage::OpenOffices() {
   Do("", app::SetOffices{home.Write("offices.csv", "code,name,parent\nN,North,\nS,South,\nW,West,\n")});
 }
 
-void Stage::LetDaysPass(uint64_t days) {
-  Trace(fmt::format("{} days pass", days));
-  federation->Wait(days * 24 * 3'600'000);
+void Stage::LetHoursPass(uint64_t hours) {
+  Trace(fmt::format("{} hours pass", hours));
+  federation->Wait(hours * 3'600'000);
   // Their caches expire by the machine's own clock, which has not jumped.
   border.post().Restart();
   home.Restart();
@@ -65,7 +68,9 @@ app::PublishTable Stage::Table(const std::string& type, const std::vector<TableR
     for (const auto& [name, value] : row.values) text += "," + value;
   }
   return {{.file = home.Write(layout.heading + ".csv", text + "\n"),
-           .mapping = home.Write(layout.heading + ".toml", MappingOf(type, rows[0].values, layout)),
+           .mapping =
+               home.Write(layout.heading + ".toml",
+                          MappingOf(type, rows[0].values, layout, std::min(layout.version, newest_version))),
            .yes = true}};
 }
 

@@ -10,6 +10,8 @@
 
 namespace symbolon::world {
 
+inline constexpr int kDefaultLimit = 5;
+
 // Describes a source's table and its mapping.
 struct Layout {
   std::string heading = "status";  // This names the status column.
@@ -19,6 +21,15 @@ struct Layout {
   bool has_extra_word = false;  // The mapping lists a status word that no row uses.
   std::string dropped{};        // The table has this attribute's column, but the mapping does not read it.
   bool only_statuses = false;
+  int version = 1;
+  // Only version 4 states these.
+  std::optional<int> change_limit{};
+  std::string former_source{};
+
+  // Returns the limit of its runs in an office with few records, or nothing if it has none.
+  std::optional<int> Limit() const {
+    return version < 4 ? std::nullopt : std::optional(change_limit.value_or(kDefaultLimit));
+  }
 };
 
 struct TableRow {
@@ -37,11 +48,15 @@ class Stage {
   template <typename Operation>
   absl::StatusOr<typename Operation::Reply> Try(const std::string& office, const Operation& request,
                                                 const std::string& ground = "") {
+    return TryAs(app::Principal::SystemUser(app::Channel::kTerminal).ForOffice(office), request, ground);
+  }
+  template <typename Operation>
+  absl::StatusOr<typename Operation::Reply> TryAs(const app::Principal& caller, const Operation& request,
+                                                  const std::string& ground = "") {
     federation->Wait(1000);
     auto reply = home.application().Call(
-        app::Principal::SystemUser(app::Channel::kTerminal).ForOffice(office), request,
-        {.why = {ground}, .confirm = [](const std::string&) { return absl::OkStatus(); }});
-    Trace(fmt::format("  {}: {} {} -> {} {:.160}", office, Operation::kPolicy.name, ground,
+        caller, request, {.why = {ground}, .confirm = [](const std::string&) { return absl::OkStatus(); }});
+    Trace(fmt::format("  {}: {} {} -> {} {:.160}", caller.office_code(), Operation::kPolicy.name, ground,
                       reply.ok() ? "done" : ReasonOf(reply.status()), std::string(reply.status().message())));
     return reply;
   }
@@ -53,7 +68,8 @@ class Stage {
 
   // Opens the offices N, S and W.
   void OpenOffices();
-  void LetDaysPass(uint64_t days);
+  void LetHoursPass(uint64_t hours);
+  void LetDaysPass(uint64_t days) { LetHoursPass(24 * days); }
   // Writes a table and its mapping. All rows have the same attributes.
   app::PublishTable Table(const std::string& type, const std::vector<TableRow>& rows,
                           const Layout& layout = {}) const;
@@ -65,6 +81,7 @@ class Stage {
   std::optional<Federation> federation;
   Site home;
   Border border;
+  int newest_version = 4;  // A mapping of a later version is written as one of this version.
 
  private:
   std::string& trace_;

@@ -26,7 +26,7 @@ void FillInForm(Town& town) {
                                form.restricted, form.decide));
   const auto reply = town.stage.Do(entry->office, form);
   town.judge->SeeAfterJob({.source = kClerk,
-                           .rows = {{entry->id, {InLowerCase(FilledIn(entry->Row(false)))}}},
+                           .rows = {{entry->id, {FilledIn(entry->Row(false))}}},
                            .restricts = form.restricted,
                            .is_clerks_word = !form.decide.empty(),
                            .was_warned = !reply.warnings.empty()},
@@ -113,7 +113,8 @@ void Deduplicate(Town& town) {
 // Only cases with a row are accepted, because all sources here are different, and Deduplicate settles duplicates.
 void AnswerCase(Town& town) {
   const std::string office = town.OneIn(3) ? town.entries[Town::kSecondBirth].office : town.north;
-  const std::vector<app::ShownCase> cases = town.stage.Cases(office);
+  std::vector<app::ShownCase> cases = town.stage.Cases(office);
+  std::erase_if(cases, [](const app::ShownCase& one) { return one.reason == "past_limit"; });
   if (cases.empty()) return;
   const app::ShownCase& one = cases[town.Below(cases.size())];
   const bool accepts = one.can_accept && town.judge->KnowsRowOf(one.id) && town.OneIn(3);
@@ -150,8 +151,7 @@ void CloseOffice(Town& town) {
 }
 
 void LetTimePass(Town& town) {
-  town.stage.LetDaysPass(town.OneIn(2) ? 3 : 35);
-  town.judge->SeeAfterClerk(town.Look());
+  town.LetHoursPass(24 * (town.OneIn(2) ? 3 : 35));
 }
 
 }  // namespace

@@ -1,5 +1,7 @@
 // Sources send tables that have something wrong with them, and clerks overrule sources.
 
+#include <absl/strings/match.h>
+
 #include "tests/office/world/guarantees/town.h"
 
 namespace symbolon::world::guarantees {
@@ -62,7 +64,10 @@ bool LoseLetters(Town& town, const Entry& entry, DoubtfulTable& table) {
 
 void SendDoubtfulTable(Town& town) {
   const Entry* const entry = town.Draw([](const Seen& seen) { return seen.IsLive() && seen.office != "S"; });
-  if (entry == nullptr) return;
+  // After a spoilt export has exchanged its names, a row in doubt is not clearly about a record.
+  if (entry == nullptr ||
+      !absl::EqualsIgnoreCase(town.SeenOf(*entry).ValueOf("given_name"), entry->Row(false).at("given_name")))
+    return;
   Source& source = town.OneIn(2) ? RegisterOf(town, *entry) : DrawList(town, *entry);
   const Status status =
       town.OneOf(std::array{Status::kValid, Status::kSuspended, Status::kSuspended, Status::kRevoked});
@@ -79,17 +84,17 @@ void SendDoubtfulTable(Town& town) {
   app::PublishTable table = town.stage.Table(source.type, doubtful.rows, source.layout);
   table.correct = true;
   table.skip_bad = doubtful.skips_bad;
-  const std::string ground = status == Status::kValid ? "" : source.ground;
-  town.stage.Do(entry->office, table, ground);
   const std::string cells = (spoil == RepeatRow ? "found, and then " : "") + CellsOf(doubtful.rows.back());
-  town.judge->SeeAfterDoubtfulTable(
-      {.source = source.title,
-       .rows = {{entry->id, {InLowerCase(doubtful.rows.back().values), status, cells}}},
-       .ground = ground,
-       .edition = EditionOfMapping(source),
-       .is_table = true,
-       .is_applied = false},
-      town.Look());
+  Job job{.source = source.title,
+          .rows = {{entry->id, {doubtful.rows.back().values, status, cells}}},
+          .ground = status == Status::kValid ? "" : source.ground,
+          .edition = EditionOfMapping(source),
+          .is_table = true,
+          .corrects = true,
+          .only_statuses = source.layout.only_statuses};
+  RunTable(town, source, entry->office, table, job);
+  job.is_applied = false;
+  town.judge->SeeAfterDoubtfulTable(job, town.Look());
 }
 
 // A paper is found although a list still calls it lost, or a register has cancelled a record by mistake.

@@ -3,6 +3,8 @@
 
 #include <cstdint>
 
+#include "tests/office/world/guarantees/reached.h"
+
 namespace symbolon::world {
 class Stage;
 }
@@ -10,6 +12,6 @@ class Stage;
 namespace symbolon::world::guarantees {
 
 // Throws if a guarantee is broken.
-void Live(Stage& stage, uint64_t seed);
+void Live(Stage& stage, uint64_t seed, Reached& reached);
 
 }  // namespace symbolon::world::guarantees

@@ -11,16 +11,6 @@
 namespace symbolon::world::guarantees {
 namespace {
 
-std::set<std::string> ChangedAttributes(const Seen& before, const Seen& now) {
-  std::set<std::string> names;
-  for (const Seen* const one : {&before, &now}) {
-    for (const auto& [name, value] : one->values) {
-      if (before.ValueOf(name) != now.ValueOf(name)) names.insert(name);
-    }
-  }
-  return names;
-}
-
 bool HasCaseAbout(const View& view, int record) {
   return std::ranges::any_of(view.cases, [&](const auto& one) { return one.second.record == record; });
 }
@@ -58,8 +48,20 @@ void Judge::NoteReinstatement(int record, const std::string& ground) {
 
 void Judge::NoteReturn(int record) {
   decisions_[record].revokers.clear();
+  decisions_[record].limited.clear();
   decisions_[record].is_overruled_anew = true;
   decisions_[record].refused_returns.clear();
+}
+
+void Judge::NoteNaming(const std::string& source, const std::string& edition) {
+  const auto rename = [&](auto& by_lister) {
+    if (auto former = by_lister.extract(source + edition)) by_lister.emplace(source, former.mapped());
+  };
+  for (Decisions& decided : decisions_) {
+    rename(decided.suspensions);
+    rename(decided.ending_rows);
+    rename(decided.absences);
+  }
 }
 
 void Judge::NoteDuplicate(int duplicate, int survivor) {
@@ -129,7 +131,7 @@ void Judge::CheckReturn(const Job& job, int record, const View& now) {
   if (seen.status == Status::kRevoked) {
     const bool must_ask = job.again && !job.only_statuses && job.is_applied && !may_lift &&
                           decided.refused_returns.empty() && job.rows.at(record).status == Status::kValid;
-    Demand(!must_ask || HasCaseAbout(now, record),
+    Demand(!must_ask || job.rows.at(record).is_refused || HasCaseAbout(now, record) || job.is_past_limit,
            "2: --again meets another's revocation, and opens no case; " + seen.title);
     return;
   }
@@ -178,11 +180,12 @@ void Judge::CheckChangedValues(const Job& job, int record, const Seen& now) cons
 }
 
 // The guarantees are no excuse for doing nothing. A correction applies if nobody else has changed a value, and after an adoption it waits.
-void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) const {
+void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) {
   const Decisions& decided = decisions_[record];
   const Seen& seen = now.records[record];
   if (!job.is_table || job.only_statuses || !job.corrects || !job.is_applied || !seen.IsLive() ||
-      !decided.dismissed.empty())
+      !decided.dismissed.empty() || job.rows.at(record).is_refused ||
+      job.rows.at(record).status == Status::kRevoked)
     return;
   const auto ending = decided.ending_rows.find(job.Lister());
   if (ending != decided.ending_rows.end() && ending->second == job.rows.at(record).cells &&
@@ -196,16 +199,21 @@ void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) cons
   Values row = job.rows.at(record).values;
   if (decided.authors.contains(job.dropped) && decided.authors.at(job.dropped) == job.source)
     row[job.dropped] = "";
-  const auto last = decided.last_rows.find(job.source);
+  const auto last = decided.listed.find(job.source);
   for (const auto& [name, value] : row) {
-    const bool was_stated = last != decided.last_rows.end() && last->second.values.contains(name) &&
-                            last->second.values.at(name) == seen.ValueOf(name);
+    const bool was_stated = last != decided.listed.end() && last->second.contains(name) &&
+                            last->second.at(name) == seen.ValueOf(name);
     if (seen.ValueOf(name) == value || (value.empty() && name != job.dropped && !was_stated)) continue;
     const std::string what =
         fmt::format("; {}, {} is '{}', and not '{}'", seen.title, name, seen.ValueOf(name), value);
+    if (job.is_past_limit && IsOnly(job.source, decided.editors) &&
+        seen.attestation == view_.records[record].attestation) {
+      findings_.left_out.emplace(record, Change::kCorrection);
+      return;
+    }
     Demand(!IsOnly(job.source, decided.editors), "1: an undisputed correction is not applied" + what);
     const bool is_news = !value.empty() && !decided.replacers.contains({name, value}) &&
-                         last != decided.last_rows.end() && last->second.values.at(name) != value;
+                         last != decided.listed.end() && last->second.at(name) != value;
     Demand(!decided.is_adopted || decided.followers.contains(job.source) || !is_news ||
                HasCaseAbout(now, record),
            "2: a change after an adoption opens no case" + what);
@@ -265,6 +273,9 @@ void Judge::NoteRow(const Job& job, int record, const Seen& now) {
   Decisions& decided = decisions_[record];
   const Row& row = job.rows.at(record);
   decided.last_rows.insert_or_assign(job.source, row);
+  const bool is_taken =
+      std::ranges::all_of(row.values, [&](const auto& one) { return now.ValueOf(one.first) == one.second; });
+  if (is_taken || !(job.is_past_limit || row.is_refused)) decided.listed[job.source] = row.values;
   std::erase_if(decided.refused_values,
                 [&](const auto& one) { return one.first == job.source && one.second != row.values; });
   if (now.status == Status::kAbsent) return;
@@ -283,29 +294,83 @@ void Judge::NoteRow(const Job& job, int record, const Seen& now) {
     decided.followers.insert(job.source);
 }
 
-// A repeated row is no new act, and a refused table lifts nothing.
+// A refused table lifts nothing. A row with a mistake need not.
+void Judge::NoteValidRow(const Job& job, int record, const Seen& now) {
+  Decisions& decided = decisions_[record];
+  decided.ending_rows.erase(job.Lister());
+  decided.limited.erase(job.source);
+  const bool is_in_doubt = job.rows.at(record).is_refused && now.causes == view_.records[record].causes;
+  if (!job.is_applied || is_in_doubt) return;
+  const std::string stand_in = job.source + kPastLimit;
+  const bool waits = job.is_past_limit && now.IsSuspendedBy(job.source);
+  if (decided.put_back.contains(stand_in) && decided.suspensions.contains(stand_in)) {
+    findings_.may_count.insert(record);
+    if (waits && now.IsLive()) findings_.left_out.emplace(record, Change::kLifting);
+    if (waits) return;
+  }
+  decided.put_back.erase(stand_in);
+  reached_.Note(Reached::kValidRowRestores, decided.suspensions.erase(stand_in) > 0);
+  const auto own = decided.suspensions.find(job.Lister());
+  if (own == decided.suspensions.end() || (job.ground == "lost" && IsGrave(own->second))) return;
+  if (waits) {
+    if (now.IsLive()) findings_.left_out.emplace(record, Change::kLifting);
+    return;
+  }
+  findings_.lifted.insert(record);
+  decided.suspensions.erase(own);
+}
+
+// A suspending row that has left its list is a new act when it returns.
+void Judge::NoteAbsences(const Job& job, bool is_whole_run) {
+  for (int record = 0; record < std::ssize(decisions_); ++record) {
+    Decisions& decided = decisions_[record];
+    for (const auto& [lister, cells] : decided.ending_rows) {
+      if (!job.rows.contains(record) && lister.starts_with(job.source) &&
+          cells.find("suspended {") != std::string::npos)
+        decided.absences[lister] |= is_whole_run && lister == job.Lister();
+    }
+  }
+}
+
+// A repeated row is no new act.
 void Judge::NoteStatus(const Job& job, int record, const View& now) {
   Decisions& decided = decisions_[record];
   const Row& row = job.rows.at(record);
   if (now.records[record].status == Status::kAbsent || !row.status) return;
-  if (row.status == Status::kValid) {
-    decided.ending_rows.erase(job.Lister());
-    const auto own = decided.suspensions.find(job.Lister());
-    if (job.is_applied && own != decided.suspensions.end() && !(job.ground == "lost" && IsGrave(own->second)))
-      decided.suspensions.erase(own);
-    return;
-  }
+  const auto absence = decided.absences.extract(job.Lister());
+  if (row.status == Status::kValid) return NoteValidRow(job, record, now.records[record]);
+  const Seen &before = view_.records[record], &seen = now.records[record];
+  const bool has_acted = seen.status != before.status || seen.causes != before.causes;
   const bool is_repeated =
       job.is_table && std::exchange(decided.ending_rows[job.Lister()], row.cells) == row.cells;
-  const bool holds =
-      row.status == Status::kRevoked ? !decided.revokers.empty() : decided.suspensions.contains(job.Lister());
-  if (is_repeated && !holds && view_.records[record].IsLive()) {
-    Demand(now.records[record].status != Status::kValid || HasCaseAbout(now, record) ||
-               !decided.dismissed.empty(),
-           "2: a clerk has overruled a row, and its repetition opens no case; " + now.records[record].title);
+  const bool holds = row.status == Status::kRevoked
+                         ? !decided.revokers.empty() || decided.limited.contains(job.source)
+                         : decided.suspensions.contains(job.Lister());
+  const bool was_overruled = is_repeated && !holds && before.IsLive();
+  const bool returns = absence && (absence.mapped() || has_acted);
+  reached_.Note(Reached::kRowReturns, was_overruled && returns);
+  if (was_overruled && !returns) {
+    Demand(seen.status != Status::kValid || HasCaseAbout(now, record) || !decided.dismissed.empty(),
+           "2: a clerk has overruled a row, and its repetition opens no case; " + seen.title);
+    return;
+  }
+  const bool is_limited = row.status == Status::kRevoked && job.is_past_limit && seen.IsLive();
+  // A spoilt row may no longer be clearly about its record.
+  if (row.is_refused && !has_acted && HasCaseAbout(now, record) && !holds &&
+      !(is_limited && seen.IsSuspendedBy(job.source)))
+    return;
+  if (is_limited) {
+    if (!decided.suspensions.contains(job.source + kPastLimit))
+      decided.put_back.erase(job.source + kPastLimit);
+    findings_.left_out.emplace(record, Change::kRevocation);
+    decided.suspensions.emplace(job.source + kPastLimit, "");
+    decided.limited.insert(job.source);
     return;
   }
   if (row.status == Status::kRevoked) decided.revokers.insert(job.source);
+  // A revocation may take the suspension along that has stood in for it.
+  if (!seen.IsLive()) decided.put_back.insert(job.source + kPastLimit);
+  if (!seen.IsLive() && !seen.IsSuspendedBy(job.source)) decided.suspensions.erase(job.source + kPastLimit);
   if (row.status == Status::kSuspended) decided.suspensions.emplace(job.Lister(), job.ground);
 }
 
@@ -356,6 +421,32 @@ void Judge::SeeAfterClerk(const View& now) {
     decisions_[record].only_by_hand.merge(ChangedAttributes(view_.records[record], now.records[record]));
   }
   CheckStatuses(now);
+  limits_.SeeAfterClerk(view_, now);
+  view_ = now;
+}
+
+void Judge::SeeAfterAnswer(const View& now) {
+  for (size_t one = 0; one < decisions_.size(); ++one) {
+    Demand(now.records[one].attestation == view_.records[one].attestation,
+           "limit: an answer replaces a certificate; " + now.records[one].title);
+  }
+  SeeAfterClerk(now);
+}
+
+void Judge::SeeAfterUndoing(const Job& job, const Memory& before, const View& now) {
+  for (const auto& [record, row] : job.rows) {
+    Demand(now.records[record].values == before.view.records[record].values,
+           "an undoing does not restore a value; " + now.records[record].title);
+    Decisions& decided = decisions_[record] = before.decisions[record];
+    if (row.status == Status::kValid || !view_.records[record].IsLive())
+      decided.put_back.insert(job.source + kPastLimit);
+    // The source has still sent that row.
+    std::erase_if(decided.ending_rows,
+                  [&](const auto& one) { return one.first == job.Lister() && one.second != row.cells; });
+  }
+  CheckStatuses(now);
+  limits_.NoteUndoing(job);
+  limits_.SeeAfterClerk(view_, now);
   view_ = now;
 }
 
@@ -376,7 +467,10 @@ void Judge::SeeAfterDoubtfulTable(const Job& job, const View& now) {
     Demand(now.records[one].values == view_.records[one].values,
            "1: a doubtful table changes a value; " + now.records[one].title);
   }
+  for (const auto& [name, value] : FilledIn(row.values)) decisions_[record].stated[job.source].insert(name);
   NoteStatus(job, record, now);
+  NoteAbsences(job, /*is_whole_run=*/false);
+  limits_.SeeAfterJob(job, std::exchange(findings_, {}), view_, now);
   CheckStatuses(now);
   view_ = now;
 }
@@ -406,6 +500,8 @@ void Judge::SeeAfterJob(const Job& job, const View& now) {
     NoteRow(job, record, now.records[record]);
     NoteStatus(job, record, now);
   }
+  if (job.is_table) NoteAbsences(job, job.is_applied && !job.rows.empty());
+  limits_.SeeAfterJob(job, std::exchange(findings_, {}), view_, now);
   CheckStatuses(now);
   view_ = now;
 }

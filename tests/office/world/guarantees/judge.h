@@ -2,17 +2,19 @@
 // Checks the office's three guarantees, and that restriction comes before tags. It remembers who has decided what, and knows
 // none of the product's rules: it never says whether a new row waits, or whose value a merge takes.
 
-#include "tests/office/world/guarantees/view.h"
+#include "tests/office/world/guarantees/limit_judge.h"
 
 namespace symbolon::world::guarantees {
 
 inline constexpr char kClerk[] = "clerk", kOpenCrvs[] = "OpenCRVS";
 // All acts here have one user, who may take back their own error with a table.
 inline constexpr char kClerkInError[] = "clerk, in error";
+// A suspension with this suffix stands in for a revocation.
+inline constexpr char kPastLimit[] = "/past the limit";
 
 // What has been decided about one record. People and sources go by the names in Job::source.
 struct Decisions {
-  // Each key is a source, or kClerk and a ground. The value is the ground.
+  // Each key is a source, a source and kPastLimit, or kClerk and a ground. The value is the ground.
   std::map<std::string, std::string> suspensions;
   std::set<std::string> revokers;
   std::optional<int> survivor;
@@ -20,6 +22,12 @@ struct Decisions {
   std::set<std::string> followers;  // These sources have had a row with the adopted child's family name.
   // By source, these are the cells of its last suspended or revoked row, unless it has called the record valid since.
   std::map<std::string, std::string> ending_rows;
+  // By source, a run has lacked that row, which suspends. The value says whether that run has surely counted as one.
+  std::map<std::string, bool> absences;
+  // An undoing has put these suspensions of the limit back, or their record has been revoked. Lifting them may count.
+  std::set<std::string> put_back;
+  std::set<std::string>
+      limited;  // The limit has turned the last revoked row of these sources into a suspension.
   std::map<std::string, std::set<std::string>> stated;  // by source: the attributes that it has given a value
 
   std::map<std::string, std::string> authors;                            // These have set each present value.
@@ -28,6 +36,7 @@ struct Decisions {
   std::set<std::string>
       only_by_hand;  // A clerk has corrected these attributes, and no source has followed yet.
   std::map<std::string, Row> last_rows;  // by source
+  std::map<std::string, Values> listed;  // by source: its last row that no limit has left out
 
   bool is_overruled_anew = false;         // A clerk has overruled a source since the last answer about that.
   bool is_refused = false;                // A clerk has dismissed its held row for fraud.
@@ -44,8 +53,16 @@ struct Decisions {
 // Each method throws if a guarantee is broken.
 class Judge {
  public:
-  explicit Judge(View start) : view_(std::move(start)), decisions_(view_.records.size()) {}
+  struct Memory {
+    View view;
+    std::vector<Decisions> decisions;
+  };
 
+  Judge(View start, Reached& reached)
+      : view_(std::move(start)), decisions_(view_.records.size()), limits_(reached), reached_(reached) {}
+
+  LimitJudge& limits() { return limits_; }
+  Memory Remember() const { return {view_, decisions_}; }
   const View& view() const { return view_; }
   const Decisions& About(int record) const { return decisions_[record]; }
   // Whether a job's row has opened this case.
@@ -65,12 +82,19 @@ class Judge {
   void NoteLifting(int record, const std::string& source) {
     decisions_[record].is_overruled_anew = true;
     decisions_[record].suspensions.erase(source);
+    decisions_[record].limited.erase(source.substr(0, source.find('/')));
   }
   void NoteReturn(int record);
+  // The source's unnamed mapping, which had only this edition, gets the source's name.
+  void NoteNaming(const std::string& source, const std::string& edition);
   void NoteDuplicate(int duplicate, int survivor);
   void NoteDismissal(uint64_t id, const std::string& ground);
 
   void SeeAfterClerk(const View& now);
+  // The answer to the limit's question changes no record.
+  void SeeAfterAnswer(const View& now);
+  // The job was the only act since `before`.
+  void SeeAfterUndoing(const Job& job, const Memory& before, const View& now);
   void SeeAfterAccepting(uint64_t id, const View& now);
   void SeeAfterJob(const Job& job, const View& now);
   // The job's only row, or its table, has a fault. With `lists_as_valid`, the table also calls the record valid.
@@ -86,7 +110,7 @@ class Judge {
   void CheckPublication(const Job& job, int record, const View& now);
   void CheckReturn(const Job& job, int record, const View& now);
   void CheckChangedValues(const Job& job, int record, const Seen& now) const;
-  void CheckAwaitedValues(const Job& job, int record, const View& now) const;
+  void CheckAwaitedValues(const Job& job, int record, const View& now);
   void CheckSurvivor(const Job& job, int record, const View& now) const;
   // Whether the job says nothing new about these records and their duplicates.
   bool RepeatsRowsAbout(const Job& job, const std::set<int>& records) const;
@@ -94,12 +118,17 @@ class Judge {
   void CheckNewCases(const Job& job, const View& now);
   void NoteRow(const Job& job, int record, const Seen& now);
   void NoteStatus(const Job& job, int record, const View& now);
+  void NoteValidRow(const Job& job, int record, const Seen& now);
+  void NoteAbsences(const Job& job, bool is_whole_run);
   void NoteValues(const std::string& author, int record, const Seen& now);
   void CheckStatuses(const View& now) const;
 
   View view_;  // before the act that is being judged
   std::vector<Decisions> decisions_;
   std::map<uint64_t, Question> questions_;  // by case
+  Findings findings_;                       // about the job that is being judged
+  LimitJudge limits_;
+  Reached& reached_;
 };
 
 // Tells whether `lost` must leave a suspension with this ground.

@@ -67,8 +67,7 @@ void FollowOpenCrvs(Town& town) {
            .Do(entry->office, app::SyncRegister{.settings = ServeEvent(town, *entry, event), .yes = true})
            .stopped);
   // No correction here empties a field, so OpenCRVS is silent about each empty one.
-  const Row row{InLowerCase(FilledIn(event.editions.back())),
-                event.is_revoked ? Status::kSuspended : Status::kValid};
+  const Row row{FilledIn(event.editions.back()), event.is_revoked ? Status::kSuspended : Status::kValid};
   town.judge->SeeAfterJob({.source = kOpenCrvs,
                            .rows = {{entry->id, row}},
                            .corrects = true,
@@ -82,7 +81,7 @@ void CallService(Town& town) {
   town.stage.Trace("a hospital sends the " + entry.Title());
   const auto reply = town.stage.Do(entry.office, app::PublishRecords{{{entry.Type(), values}}, 80});
   town.judge->SeeAfterJob({.source = "hospital",
-                           .rows = {{entry.id, {InLowerCase(values)}}},
+                           .rows = {{entry.id, {values}}},
                            .was_warned = !reply.outcomes.at(0).warnings.empty()},
                           town.Look());
 }

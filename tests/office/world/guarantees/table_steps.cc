@@ -2,23 +2,17 @@
 
 #include <fmt/ranges.h>
 
+#include "files/atomic_file.h"
+#include "office/older_mappings/mapping_name.h"
 #include "tests/office/world/guarantees/town.h"
 
 namespace symbolon::world::guarantees {
 namespace {
 
-struct Flags {
-  bool corrects = false, skips_bad = false, again = false, decides_valid = false;
-};
-
-constexpr Flags kNightly{.corrects = true, .skips_bad = true};
+constexpr size_t kMostBytes = 1 << 20;
 
 bool IsPublished(const Seen& seen) {
   return seen.status != Status::kAbsent;
-}
-
-bool Covers(const Source& source, const Entry& entry) {
-  return source.type == entry.Type() && source.is_southern == (entry.office == "S");
 }
 
 // Takes over the record's present values.
@@ -59,45 +53,10 @@ void EditStatus(Town& town, Source& source, const Entry& entry) {
 }
 
 void Send(Town& town, Source& source, const std::vector<const Entry*>& entries, Flags flags) {
-  // What OpenCRVS has revoked is mended there, so nobody expects a table to correct it or to bring it back.
-  for (const Entry* const entry : entries) {
-    if (town.events.contains(entry->id) && town.events[entry->id].is_revoked)
-      flags.corrects = flags.again = false;
-  }
-  Job job{.source = source.title,
-          .dropped = source.layout.dropped,
-          .edition = EditionOfMapping(source),
-          .is_table = true,
-          .corrects = flags.corrects,
-          .again = flags.again,
-          .decides_valid = flags.decides_valid,
-          .only_statuses = source.layout.only_statuses};
-  town.stage.Trace(
-      fmt::format("{} sends a table: name='{}' extra_word={:d} dropped='{}' omitted={} correct={:d} "
-                  "skip_bad={:d} again={:d} decide={:d}",
-                  source.title, source.layout.name, source.layout.has_extra_word, job.dropped, source.omitted,
-                  flags.corrects, flags.skips_bad, flags.again, flags.decides_valid));
-  std::vector<TableRow> rows;
-  for (const Entry* const entry : entries) {
-    const Status status = source.statuses.try_emplace(entry->id, Status::kValid).first->second;
-    rows.push_back({EditionsOf(source, *entry).back(), NameOf(status)});
-    Row& row = job.rows[entry->id] = {InLowerCase(rows.back().values), status, CellsOf(rows.back())};
-    row.values.erase(job.dropped);
-    town.stage.Trace(fmt::format("  {}: {} {}", entry->Title(), NameOf(status), Summary(rows.back().values)));
-  }
-  const bool ends_some = std::ranges::any_of(rows, [](const TableRow& row) { return row.status != "valid"; });
-  job.ground = ends_some ? source.ground : !source.is_register && town.OneIn(4) ? "lost" : "";
-
-  app::PublishTable table = town.stage.Table(source.type, rows, source.layout);
-  table.correct = flags.corrects;
-  table.skip_bad = flags.skips_bad;
-  table.again = flags.again;
-  table.decide = flags.decides_valid ? "valid" : "";
-  const app::TableReport report = town.stage.Do(entries[0]->office, table, job.ground);
-  for (const auto& refusal : report.refusals)
-    town.stage.Trace(fmt::format("    line {} is refused: {}", refusal.line, refusal.reason));
-  job.is_applied = report.ok || report.applied;
-  town.judge->SeeAfterJob(job, town.Look());
+  std::vector<Line> lines;
+  lines.reserve(entries.size());
+  for (const Entry* const entry : entries) lines.push_back(PresentLine(source, *entry));
+  SendLines(town, source, lines, flags);
 }
 
 // The table has this entry's row, and perhaps others that the source has sent before.
@@ -137,20 +96,37 @@ void SendList(Town& town) {
 void ListAnotherPerson(Town& town) {
   const Entry* const entry = town.Draw([](const Seen& seen) { return seen.is_birth && seen.IsLive(); });
   if (entry == nullptr) return;
-  const Source& source = RegisterOf(town, *entry);
+  Source& source = RegisterOf(town, *entry);
   Entry stranger = *entry;
   stranger.person = kStranger;
+  stranger.neighbour = 0;
   Values row = stranger.Row(false);
   row[entry->Key()] = entry->Row(false).at(entry->Key());
   town.stage.Trace(fmt::format("{} has a stranger under the number of the {}", source.title, entry->Title()));
   app::PublishTable table = town.stage.Table(source.type, {{row}}, source.layout);
   table.correct = table.skip_bad = true;
-  town.stage.Do(entry->office, table);
-  town.judge->SeeAfterJob({source.title}, town.Look());
+  Job job{.source = source.title, .is_table = true};
+  RunTable(town, source, entry->office, table, job);
+  town.judge->SeeAfterJob(job, town.Look());
 }
 
-// A mapping gains or loses a word, gets a name, or is mended.
+// A source keeps all that it has decided, by stating its name or its former one.
+void MoveToVersion4(Town& town, Source& source) {
+  if (source.was_renamed) return;
+  if (source.layout.name.empty()) {
+    if (source.was_edited || source.unnamed_as.empty()) return;
+    town.judge->NoteNaming(source.title, EditionOfMapping(source));
+    town.reached.Note(Reached::kFormerSource);
+    source.layout.name = source.title;
+    source.layout.former_source = source.unnamed_as;
+  }
+  source.layout.version = 4;
+}
+
+// A mapping gains or loses a word, gets a name or version 4, or is mended.
 void EditLayout(Town& town, Source& source) {
+  if (town.has_limits && !source.layout.Limit() && town.OneIn(2)) MoveToVersion4(town, source);
+  source.was_edited = true;
   const int way = town.Below(5);
   if (way < 3) source.layout.has_extra_word = !source.layout.has_extra_word;
   // A new name that also reads fewer attributes cannot be told from another office's narrower list.
@@ -189,6 +165,10 @@ void OverruleRegister(Town& town) {
 
 }  // namespace
 
+bool Covers(const Source& source, const Entry& entry) {
+  return source.type == entry.Type() && source.is_southern == (entry.office == "S");
+}
+
 Source& RegisterOf(Town& town, const Entry& entry) {
   return *std::ranges::find_if(town.sources,
                                [&](const Source& one) { return one.is_register && Covers(one, entry); });
@@ -216,7 +196,89 @@ std::string EditionOfMapping(const Source& source) {
 }
 
 std::string CellsOf(const TableRow& row) {
-  return fmt::format("{} {}", row.status, row.values);
+  Values values = row.values;
+  // A number without its leading zero is only written in another way.
+  if (values.contains("personal_number") && values["personal_number"].starts_with('0'))
+    values["personal_number"].erase(0, 1);
+  return fmt::format("{} {}", row.status, values);
+}
+
+Line PresentLine(Source& source, const Entry& entry) {
+  return {&entry, EditionsOf(source, entry).back(),
+          source.statuses.try_emplace(entry.id, Status::kValid).first->second};
+}
+
+void RunTable(Town& town, Source& source, const std::string& office, const app::PublishTable& table,
+              Job& job) {
+  job.limit = source.layout.Limit();
+  job.table = Must(files::ReadWholeFile(table.file, kMostBytes));
+  const app::TableReport report = town.stage.Do(office, table, job.ground);
+  for (const auto& refusal : report.refusals) {
+    town.stage.Trace(fmt::format("    line {} is refused: {}", refusal.line, refusal.reason));
+    // The rows are in the order of their entries, and begin in line 2.
+    if (job.is_spoilt && refusal.reason != "past_limit" && refusal.line >= 2)
+      std::next(job.rows.begin(), static_cast<int>(refusal.line - 2))->second.is_refused = true;
+  }
+  job.is_applied = report.ok || report.applied;
+  job.is_past_limit = std::ranges::count(report.sums, "past_limit", &office::ReasonSum::reason) > 0;
+  job.has_succeeded = report.exit_code() == kOk;
+  job.publication = report.publication.value_or(0);
+  if (job.publication != 0 && source.layout.name.empty()) {
+    const std::string mapping = Must(files::ReadWholeFile(table.mapping, kMostBytes));
+    source.unnamed_as = office::NameOfMapping(Must(office::ParseMapping(mapping, "")));
+    town.titles[source.unnamed_as] = source.title;
+  }
+  for (const office::ReasonSum& sum : report.sums) {
+    if (sum.reason == "past_limit") town.stage.Trace("    " + sum.sentence);
+  }
+  town.stage.Trace(fmt::format("    applied={:d} past_limit={:d} publication={}", job.is_applied,
+                               job.is_past_limit, job.publication));
+}
+
+Job SendLines(Town& town, Source& source, const std::vector<Line>& lines, Flags flags) {
+  // What OpenCRVS has revoked is mended there, so nobody expects a table to correct it or to bring it back.
+  for (const Line& line : lines) {
+    if (town.events.contains(line.entry->id) && town.events[line.entry->id].is_revoked)
+      flags.corrects = flags.again = false;
+  }
+  Job job{.source = source.title,
+          .dropped = source.layout.Limit() ? "" : source.layout.dropped,
+          .edition = EditionOfMapping(source),
+          .is_table = true,
+          .corrects = flags.corrects,
+          .again = flags.again,
+          .decides_valid = flags.decides_valid,
+          .only_statuses = source.layout.only_statuses,
+          .is_spoilt = flags.is_spoilt};
+  town.stage.Trace(
+      fmt::format("{} sends a table: version={} limit={} only_statuses={:d} name='{}' extra_word={:d} "
+                  "dropped='{}' omitted={} correct={:d} "
+                  "skip_bad={:d} again={:d} decide={:d}",
+                  source.title, source.layout.version, source.layout.Limit().value_or(-1), job.only_statuses,
+                  source.layout.name, source.layout.has_extra_word, source.layout.dropped, source.omitted,
+                  flags.corrects, flags.skips_bad, flags.again, flags.decides_valid));
+  std::vector<TableRow> rows;
+  for (const auto& [entry, values, status] : lines) {
+    rows.push_back({values, NameOf(status)});
+    Row& row = job.rows[entry->id] = {rows.back().values, status, CellsOf(rows.back())};
+    row.values.erase(source.layout.dropped);
+    // A number that has only lost its leading zero says what the record says.
+    const std::string number = town.SeenOf(*entry).ValueOf("personal_number");
+    if (row.values.contains("personal_number") && "0" + row.values["personal_number"] == number)
+      row.values["personal_number"] = number;
+    town.stage.Trace(fmt::format("  {}: {} {}", entry->Title(), NameOf(status), Summary(rows.back().values)));
+  }
+  const bool ends_some = std::ranges::any_of(rows, [](const TableRow& row) { return row.status != "valid"; });
+  job.ground = ends_some ? source.ground : !source.is_register && town.OneIn(4) ? "lost" : "";
+
+  app::PublishTable table = town.stage.Table(source.type, rows, source.layout);
+  table.correct = flags.corrects;
+  table.skip_bad = flags.skips_bad;
+  table.again = flags.again;
+  table.decide = flags.decides_valid ? "valid" : "";
+  RunTable(town, source, lines[0].entry->office, table, job);
+  town.judge->SeeAfterJob(job, town.Look());
+  return job;
 }
 
 void SendNightly(Town& town, Source& source, const Entry& entry) {

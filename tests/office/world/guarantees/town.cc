@@ -1,6 +1,6 @@
 #include "tests/office/world/guarantees/town.h"
 
-#include <absl/strings/ascii.h>
+#include <absl/strings/match.h>
 #include <fmt/ranges.h>
 
 #include "tests/office/world/guarantees/history.h"
@@ -16,7 +16,7 @@ Values ValuesOf(const app::Attributes& attributes) {
   std::erase_if(
       values, [](const auto& one) { return one.first.ends_with("_latin") || one.first == "parents_known"; });
   if (values.contains("mrz")) std::erase(values["mrz"], '\n');
-  return InLowerCase(std::move(values));
+  return values;
 }
 
 Status StatusNamed(const std::string& name) {
@@ -49,12 +49,16 @@ std::set<int> RecordsIn(const app::ShownCase& shown) {
   return records;
 }
 
-}  // namespace
-
-Values InLowerCase(Values values) {
-  for (auto& [name, value] : values) absl::AsciiStrToLower(&value);
-  return values;
+// A clerk must be able to tell which source a question is about.
+std::string SourceOf(const app::ShownCase& shown, const std::vector<Source>& sources) {
+  const auto source = std::ranges::find_if(sources, [&](const Source& one) {
+    return absl::StrContains(shown.sentence + shown.evidence + shown.origin, one.title);
+  });
+  Demand(source != sources.end(), "limit: a question names no source; " + shown.evidence);
+  return source->title;
 }
+
+}  // namespace
 
 std::string Summary(const Values& row) {
   std::vector<std::string> words;
@@ -63,7 +67,7 @@ std::string Summary(const Values& row) {
   return fmt::to_string(fmt::join(words, " "));
 }
 
-Town::Town(Stage& place, uint64_t seed) : stage(place), random_(seed) {
+Town::Town(Stage& place, uint64_t seed, Reached& counts) : stage(place), reached(counts), random_(seed) {
   entries = {{kBirth, kChild, Kind::kBirth},       {kSecondBirth, kChild, Kind::kSecondBirth},
              {kPassport, kChild, Kind::kPassport}, {kCard, kChild, Kind::kLatePassport},
              {kMothersBirth, kWife, Kind::kBirth}, {kMothersPassport, kWife, Kind::kPassport}};
@@ -79,9 +83,11 @@ Town::Town(Stage& place, uint64_t seed) : stage(place), random_(seed) {
   has_differing_lists = !OneIn(3);
   has_seals = OneIn(3);
   has_silence = OneIn(3);
+  has_limits = !OneIn(3);
   AddSources();
+  if (has_limits) AddLimits();
   stage.OpenOffices();
-  judge.emplace(Look());
+  judge.emplace(Look(), reached);
 }
 
 void Town::AddSources() {
@@ -94,8 +100,11 @@ void Town::AddSources() {
   for (Source& source : sources) {
     if (OneIn(source.is_register ? 4 : 2)) source.layout.name = source.title;
     source.layout.has_extra_word = OneIn(2);
+    source.layout.version = OneIn(2) ? 1 : 3;
     if (source.is_register) continue;
     source.layout.only_statuses = OneIn(4);
+    if (source.layout.only_statuses && OneIn(2))
+      source.omitted = {"mrz", "mrz_format", "expiry_date", "issue_date", "nationality"};
     if (!OneIn(4))
       source.ground = source.title == "Police" ? "lost" : OneOf(std::array{"court_order", "fraud"});
     if (has_silence) source.omitted.insert("personal_number");
@@ -105,10 +114,36 @@ void Town::AddSources() {
   }
 }
 
+// A small limit needs few neighbours, which keeps most histories quick.
+void Town::AddLimits() {
+  const std::optional<int> limit = OneIn(4) ? std::nullopt : std::optional(OneOf(std::array{0, 1, 2, 2}));
+  for (Source& source : sources) {
+    source.layout.change_limit = limit;
+    if (OneIn(source.is_register ? 8 : 3)) continue;
+    source.layout.name = source.title;
+    source.layout.version = 4;
+  }
+  for (int neighbour = 1; neighbour <= limit.value_or(kDefaultLimit) + 4; ++neighbour) {
+    Entry entry{static_cast<int>(entries.size()), kStranger, entries[focus_].kind};
+    entry.office = north;
+    entry.neighbour = neighbour;
+    if (!entry.IsDocument()) entry.adopted = {{"birth_place", NewName()}, {"father_family_name", NewName()}};
+    entries.push_back(entry);
+  }
+}
+
+void Town::LetHoursPass(int hours) {
+  stage.LetHoursPass(hours);
+  judge->limits().NoteHours(hours);
+  if (hours < 2 * 24) return;
+  reached.Note(Reached::kQuestionLasts, hours > 30 * 24 && !judge->view().questions.empty());
+  judge->SeeAfterClerk(Look());
+}
+
 Entry* Town::Draw(const Filter& fits) {
   std::vector<Entry*> urn;
   for (Entry& entry : entries) {
-    const int weight = entry.id == focus_ ? 16 : entry.id == focus_ + 1 ? 8 : 1;
+    const int weight = entry.id == focus_ ? 16 : entry.id == focus_ + 1 ? 8 : entry.neighbour > 0 ? 3 : 1;
     if (fits(SeenOf(entry))) urn.insert(urn.end(), weight, &entry);
   }
   return urn.empty() ? nullptr : OneOf(urn);
@@ -142,8 +177,12 @@ Seen Town::LookAt(const Entry& entry) {
   seen.values = ValuesOf(shown->attributes);
   seen.is_restricted = shown->restricted;
   const app::AttestationNumber attestation = shown->attestation_number.value();
-  const auto [known, is_first] = collected_.try_emplace(entry.id, attestation);
-  const bool is_new = is_first || std::exchange(known->second, attestation) != attestation;
+  seen.attestation = attestation.value();
+  for (const app::CauseSource& one : shown->sources.value_or(std::vector<app::CauseSource>()))
+    seen.causes.insert(one.cause + " " +
+                       (titles.contains(one.reference) ? titles.at(one.reference) : one.reference));
+  const bool is_new =
+      SeenOf(entry).status == Status::kAbsent || seen.attestation != SeenOf(entry).attestation;
   // The border is asked only after a change, because that takes most of the time.
   if (!is_new && seen.status == SeenOf(entry).status) {
     seen.paper = SeenOf(entry).paper;
@@ -158,8 +197,8 @@ Seen Town::LookAt(const Entry& entry) {
   const Verdict lookup = stage.border.LookUp(entry, kHome, paper->values);
   seen.is_found = lookup != Verdict::kAmber;
   seen.is_found_green = lookup == Verdict::kGreen;
-  stage.Trace(
-      fmt::format("    {} is {}, as attestation {}", seen.title, NameOf(seen.status), attestation.value()));
+  stage.Trace(fmt::format("    {} is {}, as attestation {} {}", seen.title, NameOf(seen.status),
+                          attestation.value(), seen.causes));
   return seen;
 }
 
@@ -168,17 +207,21 @@ View Town::Look() {
   for (const Entry& entry : entries) view.records.push_back(LookAt(entry));
   for (const std::string& office : std::set{north, entries[kSecondBirth].office}) {
     for (const app::ShownCase& shown : stage.Cases(office)) {
-      view.cases.emplace(shown.id, Describe(shown));
+      if (shown.reason == "past_limit") {
+        view.questions.emplace(shown.id, SourceOf(shown, sources));
+      } else {
+        view.cases.emplace(shown.id, Describe(shown));
+      }
       view.scopes.emplace(shown.id, CaseScope{office, RecordsIn(shown)});
-      if (!judge->view().cases.contains(shown.id))
+      if (!judge->view().scopes.contains(shown.id))
         stage.Trace(fmt::format("    case {} at {}: {}, {}", shown.id, office, shown.reason, shown.evidence));
     }
   }
   return view;
 }
 
-void Live(Stage& stage, uint64_t seed) {
-  Town town(stage, seed);
+void Live(Stage& stage, uint64_t seed, Reached& reached) {
+  Town town(stage, seed, reached);
   // Each history leaves some kinds of steps out, so that the others meet more often. The first kind is always there.
   std::vector<Step> urn;
   for (const auto& steps : {TableSteps(), SingleSteps(), DeskSteps(), DoubtSteps()}) {
@@ -186,7 +229,12 @@ void Live(Stage& stage, uint64_t seed) {
       urn.insert(urn.end(), !urn.empty() && town.OneIn(3) ? 0 : step.weight, step);
   }
   for (const Entry& entry : town.entries) {
-    if (town.OneIn(entry.id == Town::kSecondBirth ? 3 : 2)) ExportPlainly(town, entry);
+    if (entry.neighbour == 0 && town.OneIn(entry.id == Town::kSecondBirth ? 3 : 2))
+      ExportPlainly(town, entry);
+  }
+  if (town.has_limits) {
+    ExportNeighbours(town);
+    for (const Step& step : NightSteps()) urn.insert(urn.end(), step.weight, step);
   }
   for (int i = 0; i < kSteps; ++i) town.OneOf(urn).take(town);
 }

@@ -8,6 +8,20 @@
 
 namespace symbolon::world::guarantees {
 
+// A row of a table.
+struct Line {
+  const Entry* entry = nullptr;
+  Values values;
+  Status status = Status::kValid;
+};
+
+// The options of a job.
+struct Flags {
+  bool corrects = false, skips_bad = false, again = false, decides_valid = false;
+  bool is_spoilt = false;  // Its rows may have mistakes.
+};
+inline constexpr Flags kNightly{.corrects = true, .skips_bad = true};
+
 // A register or a list that sends tables.
 struct Source {
   std::string title, type;
@@ -17,7 +31,9 @@ struct Source {
   std::string ground{};                           // Its suspending and revoking tables give this.
   std::map<int, std::vector<Values>> editions{};  // Each entry's present row is the last.
   std::map<int, Status> statuses{};
-  bool was_renamed = false;
+  std::vector<std::vector<Line>> exports{};  // of its sound nights
+  std::string unnamed_as{};  // The office knows its unnamed mapping by this name, once that has published.
+  bool was_edited = false, was_renamed = false;
 };
 
 // A birth in OpenCRVS.
@@ -30,10 +46,11 @@ struct Event {
 class Town {
  public:
   using Filter = std::function<bool(const Seen&)>;
-  // These are the entries. The child's second birth may belong to the office S.
+  // These are the entries. The child's second birth may belong to the office S. If sources have limits, the births or the
+  // passports of some neighbours follow.
   enum Id : uint8_t { kBirth, kSecondBirth, kPassport, kCard, kMothersBirth, kMothersPassport };
 
-  Town(Stage& place, uint64_t seed);
+  Town(Stage& place, uint64_t seed, Reached& counts);
 
   int Below(size_t count) { return static_cast<int>(random_() % count); }
   bool OneIn(int count) { return Below(count) == 0; }
@@ -44,32 +61,35 @@ class Town {
   // Returns an attribute that sources and clerks disagree about, and a value that nobody has used yet.
   std::pair<std::string, std::string> DrawChange(const Entry& entry);
   std::string NewName();
+  void LetHoursPass(int hours);
 
   const Seen& SeenOf(const Entry& entry) const { return judge->view().records[entry.id]; }
   // Asks the offices and the border post about all records.
   View Look();
 
   Stage& stage;
+  Reached& reached;
   std::vector<Entry> entries;
   std::vector<Source> sources;
-  std::map<int, Event> events;  // by entry
+  std::map<int, Event> events;                // by entry
+  std::map<std::string, std::string> titles;  // of the sources, by the names of their unnamed mappings
   std::optional<Judge> judge;
   std::string north = "N";  // This office keeps all records but those of S.
   // Each history leaves some hazards out, so that the others get their turn.
   bool has_statuses = true, has_differing_lists = true, has_seals = true;
+  bool has_limits = true;   // Some mappings have version 4.
   bool has_silence = true;  // Some sources lack attributes.
 
  private:
   void AddSources();
+  void AddLimits();
   Seen LookAt(const Entry& entry);
 
   std::mt19937_64 random_;
   Id focus_ = kBirth;  // The entry after it is in focus too.
   int names_ = 0;
-  std::map<int, app::AttestationNumber> collected_;  // by entry
 };
 
-Values InLowerCase(Values values);
 // Returns the values that people change, for the trace.
 std::string Summary(const Values& row);
 
@@ -81,13 +101,23 @@ std::vector<Step> TableSteps();
 std::vector<Step> SingleSteps();
 std::vector<Step> DeskSteps();
 std::vector<Step> DoubtSteps();
+std::vector<Step> NightSteps();
 
+bool Covers(const Source& source, const Entry& entry);
 Source& RegisterOf(Town& town, const Entry& entry);
 Source& DrawList(Town& town, const Entry& entry);
 // Returns the rows that the source has had for this entry. It has at least one.
 std::vector<Values>& EditionsOf(Source& source, const Entry& entry);
 std::string EditionOfMapping(const Source& source);
 std::string CellsOf(const TableRow& row);
+Line PresentLine(Source& source, const Entry& entry);
+// Runs the table, and adds the source's limit and the reply to the job.
+void RunTable(Town& town, Source& source, const std::string& office, const app::PublishTable& table,
+              Job& job);
+// The source sends these rows, of which there is at least one. Returns what the judge was told.
+Job SendLines(Town& town, Source& source, const std::vector<Line>& lines, Flags flags);
+// The neighbours' register sends its first export.
+void ExportNeighbours(Town& town);
 // The source sends its present row, with --correct and --skip-bad.
 void SendNightly(Town& town, Source& source, const Entry& entry);
 

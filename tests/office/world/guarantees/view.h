@@ -1,6 +1,7 @@
 #pragma once
 // All that the judge of the guarantees is told: what a job has asked for, and what users see afterwards.
 
+#include <algorithm>
 #include <optional>
 #include <set>
 
@@ -15,12 +16,14 @@ inline const char* NameOf(Status status) {
   return kStatusNames[static_cast<int>(status)];
 }
 
-// A record as `records show` and a border post report it. All values here are in lower case.
+// A record as `records show` and a border post report it.
 struct Seen {
   std::string title{}, office{};
   bool is_birth = false;
   Status status = Status::kAbsent;
   Values values{};
+  uint64_t attestation = 0;
+  std::multiset<std::string> causes{};  // of its suspension, each as "CAUSE SOURCE"
   bool is_restricted = false;
   Status paper = Status::kAbsent;                 // the verdict of its newest code
   bool is_found = false, is_found_green = false;  // by a look-up
@@ -28,7 +31,21 @@ struct Seen {
   bool IsLive() const { return status == Status::kValid || status == Status::kSuspended; }
   // Returns an empty text if the record lacks the attribute.
   std::string ValueOf(const std::string& name) const { return values.contains(name) ? values.at(name) : ""; }
+  bool IsSuspendedBy(const std::string& source) const {
+    return std::ranges::any_of(
+        causes, [&](const std::string& cause) { return cause.find(" " + source) != std::string::npos; });
+  }
 };
+
+inline std::set<std::string> ChangedAttributes(const Seen& before, const Seen& now) {
+  std::set<std::string> names;
+  for (const Seen* const one : {&before, &now}) {
+    for (const auto& [name, value] : one->values) {
+      if (before.ValueOf(name) != now.ValueOf(name)) names.insert(name);
+    }
+  }
+  return names;
+}
 
 struct OpenCase {
   std::string reason, evidence;
@@ -46,14 +63,18 @@ struct CaseScope {
 struct View {
   std::vector<Seen> records{};  // by entry
   std::map<uint64_t, OpenCase> cases{};
-  std::map<uint64_t, CaseScope> scopes{};  // by case
+  std::map<uint64_t, CaseScope> scopes{};       // by case
+  std::map<uint64_t, std::string> questions{};  // The cases `past_limit` are only here, with their sources.
 };
 
 struct Row {
   Values values;  // The source states these attributes. An empty one asks for removal.
   std::optional<Status> status{};
-  std::string cells{};  // of a table's row, read or unread
-  bool operator==(const Row&) const = default;
+  std::string cells{};      // of a table's row, read or unread
+  bool is_refused = false;  // The reply has found a mistake in this row of a spoilt export.
+  bool operator==(const Row& other) const {
+    return values == other.values && status == other.status && cells == other.cells;
+  }
 };
 
 // A table, an event, a call of the service, or a form.
@@ -61,13 +82,20 @@ struct Job {
   std::string source;         // who really sends it, whatever its mapping says
   std::map<int, Row> rows{};  // by entry
   std::string ground{};
-  std::string dropped{};  // A mended mapping no longer reads this attribute.
+  std::string dropped{};  // A mended mapping before version 4 withdraws this attribute.
   std::string edition{};  // An unnamed mapping lifts only the suspensions of the same edition.
   bool is_table = false, corrects = false, again = false, decides_valid = false, restricts = false;
   bool only_statuses = false;   // Its mapping says that it carries no values.
   bool is_clerks_word = false;  // A clerk has accepted this very row, or has given it with --decide valid.
   // The reply says whether the job's good rows have taken effect, and whether a single record has got a warning.
   bool is_applied = true, was_warned = false;
+
+  std::optional<int> limit{};  // An older mapping has none.
+  std::string table{};         // It is equal for equal files.
+  bool is_spoilt = false;
+  // The reply says whether the run is past its limit, whether it exits with 0, and which publication it has made.
+  bool is_past_limit = false, has_succeeded = false;
+  uint64_t publication = 0;
 
   // Returns the name under which its suspensions and its repeated rows count.
   std::string Lister() const { return source + edition; }
