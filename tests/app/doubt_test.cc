@@ -54,6 +54,13 @@ TEST_F(Doubt, ARowThatHasOnlyItsPersonalNumberStopsAStrictTableUntilItsCaseIsAns
   EXPECT_TRUE(IsPublished(other));
 }
 
+TEST_F(Doubt, ACancellationWithAMistakeReachesItsRecordWithoutALeadingZero) {
+  const std::string number = NewNumber();
+  Do(Nightly({birth_.With({{"personal_number", "0" + number}})}, "valid"));
+  Do(Nightly({birth_.With({{"personal_number", number}, {"sex", "?!"}})}, "revoked"));
+  EXPECT_EQ(Status(birth_), "revoked");
+}
+
 TEST_F(Doubt, ARepeatedRowStopsNoSuspension) {
   const Paper other = Add(Paper());
   const PublishTable table = Nightly({Add(birth_)}, "valid");

@@ -51,7 +51,8 @@ TEST_F(NamedSource, TakesNothingOfAnUnnamedSourceThatLooksTheSameAndAsksNothing)
   const Paper changed = birth_.With({{"family_name", "Changed"}});
   Export(birth_, "valid", heading_);
   Export(changed, "suspended", heading_);
-  Run(birth_);
+  EXPECT_THAT(ReasonsOf(Run(birth_).warnings), HasSubstr("former_source"));
+  EXPECT_THAT(ReasonsOf(Run(birth_).warnings), testing::Not(HasSubstr("former_source")));
   EXPECT_EQ(Status(birth_) + Value(birth_, "family_name"), "suspendedChanged");
   OnlyCase("conflict");
 }

@@ -101,6 +101,16 @@ TEST_F(RunLimit, ConfirmedRevocationsAreMadeByTheNextRun) {
   EXPECT_TRUE(HasNoCase());
 }
 
+TEST_F(RunLimit, ARestoreAsksAgainAboutWhatWasConfirmed) {
+  const Papers spoilt = Each(register_, {{"father_family_name", "Wrong"}});
+  Do(DecideCase{Do(Night(spoilt)).past_limit_case, "apply"});
+  const std::string backup = BackUp();
+  Do(Night(register_));
+  Restore(backup);
+  OnlyCase("past_limit");
+  EXPECT_EQ(Do(Night(spoilt)).corrected, 0U);
+}
+
 TEST_F(RunLimit, ARefusedTableHasTheLimitToo) {
   PublishTable night = Night(Each(register_, {{"birth_date", "the day before"}}), "revoked");
   night.skip_bad = false;

@@ -83,6 +83,7 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   RETURN_IF_ERROR(ReportSurvey(vault, survey, mapping, lookups, summary));
   if (limit) {
     RETURN_IF_ERROR(limit->EndSurvey(survey, run->checksum(), survey.unreadable).status());
+    if (limit->HasSeenRecords()) RETURN_IF_ERROR(source->WarnOfUnnamedSources(mapping, summary.warnings));
     limit->Forecast(summary);
   }
   if (statuses) statuses->WarnOfOtherCauses(summary);

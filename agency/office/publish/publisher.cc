@@ -587,6 +587,7 @@ absl::StatusOr<std::optional<PublishSummary>> PublishWithinLimit(Registrar& regi
   PublishSummary& summary = publisher.summary();
   RETURN_IF_ERROR(ReportSurvey(&vault, survey, mapping,
                                LookupRulesOf(registrar.trust(), registrar.profile().agency), summary));
+  if (limit.HasSeenRecords()) RETURN_IF_ERROR(source.WarnOfUnnamedSources(mapping, summary.warnings));
   if (is_refused) {
     const bool only_differs = !survey.unreadable && survey.bad == waiting + survey.differing;
     RETURN_IF_ERROR(publisher.PublishOnlyEndings(survey, only_differs));

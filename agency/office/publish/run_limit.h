@@ -37,6 +37,8 @@ class RunLimit {
   void NoteStatus(const ImportedRow& row);
   // Tells whether an earlier run has withheld the revocation of this row's record.
   bool HasWithheldRevoking(const ImportedRow& row) const;
+  // Tells whether the table has listed a record that is valid or suspended.
+  bool HasSeenRecords() const { return found_.records > 0; }
   bool Withholds(Act act) const { return past_.contains(act); }
 
   // Call it after each reading. Returns true if the table must be read again, because a further kind of change is past the

@@ -179,6 +179,22 @@ absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const PublishOptions
   return found;
 }
 
+absl::Status TableSource::WarnOfUnnamedSources(const Mapping& mapping,
+                                               std::vector<ReasonSum>& warnings) const {
+  if (!mapping.HasLimit() || mapping.only_statuses || !mapping.former_sources.empty() ||
+      known_.have_run.contains(IdOfSource(mapping.source)))
+    return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<OfficeSource> all, SourcesOfOffice(vault_, type_));
+  if (std::ranges::any_of(all, IsUnnamed, &OfficeSource::name))
+    warnings.push_back(
+        {"", "former_source",
+         "This source is new, but its records are published, and the office has a source without a name. If "
+         "both are one "
+         "register, add the line former_source that `symbolon doctor` prints. Otherwise this source cannot "
+         "lift the earlier suspensions."});
+  return absl::OkStatus();
+}
+
 absl::Status TableSource::Note() const {
   return RowSources(vault_).Note(type_, source_, known_);
 }

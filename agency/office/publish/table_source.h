@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "office/model/case.h"
+#include "office/model/table_outcome.h"
 #include "office/older_mappings/mapping_name.h"
 #include "office/rules/known_sources.h"
 #include "office/vault/vault.h"
@@ -56,6 +57,8 @@ class TableSource {
 
   const Source& source() const { return source_; }
   const std::vector<std::string>& headings() const { return headings_; }
+  // Call it if the table lists published records. At a source's first run, it warns if `former_source` may have been forgotten.
+  absl::Status WarnOfUnnamedSources(const Mapping& mapping, std::vector<ReasonSum>& warnings) const;
   // Stores that this source is about to supply rows with this mapping.
   absl::Status Note() const;
 

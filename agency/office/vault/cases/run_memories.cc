@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstdlib>
 #include <set>
 
 #include "base/encoding.h"
@@ -13,8 +14,12 @@
 namespace symbolon::office {
 namespace {
 
+std::string StartOfRunMemories(const identity::RecordType& type) {
+  return fmt::format("runs of {}", type.name);
+}
+
 std::string StartOfRunMemories(const identity::RecordType& type, OfficeId office) {
-  return fmt::format("runs of {} {}", type.name, office);
+  return fmt::format("{} {}", StartOfRunMemories(type), office);
 }
 
 Bytes EncodeRunMemory(const RunMemory& memory) {
@@ -154,6 +159,25 @@ absl::StatusOr<const identity::RecordType*> TypeOfQuestion(const Case& question)
       identity::FindRecordType(question.evidence.substr(0, question.evidence.find(' ')));
   if (type == nullptr) return NoOpenCase(question.id);
   return type;
+}
+
+absl::Status WithdrawConfirmations(VaultWithSearch& vault) {
+  const auto withdraw = [](RunMemory& memory) {
+    for (WithheldChange& one : memory.withheld) {
+      if (one.state == WithheldChange::kConfirmed) one.state = WithheldChange::kWaiting;
+    }
+    return absl::OkStatus();
+  };
+  for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
+    const std::string start = StartOfRunMemories(*type);
+    ASSIGN_OR_RETURN(const std::vector<std::string> names, Settings(vault.storage().database()).Names(start));
+    for (const std::string& name : names) {
+      ASSIGN_OR_RETURN(const RunMemory memory, ReadRunMemory(vault, fmt::format("{} {}", start, name)));
+      const OfficeId office(std::strtoull(name.c_str(), nullptr, 10));
+      RETURN_IF_ERROR(RunMemories(vault, *type, office).Change(memory.source, withdraw).status());
+    }
+  }
+  return absl::OkStatus();
 }
 
 absl::Status TakeOverRunMemories(VaultWithSearch& vault, VaultWithSearch& source, OfficeId from,

@@ -36,6 +36,9 @@ class RunMemories {
 // Returns the record type that a case `past_limit` is about.
 absl::StatusOr<const identity::RecordType*> TypeOfQuestion(const Case& question);
 
+// Asks again about the confirmed changes of all offices, because a restored vault may lack the table that has replaced them.
+absl::Status WithdrawConfirmations(VaultWithSearch& vault);
+
 // Gives the office `to` what the office `from` remembers in `source`, which may be `vault` itself. It needs a transaction.
 absl::Status TakeOverRunMemories(VaultWithSearch& vault, VaultWithSearch& source, OfficeId from, OfficeId to);
 

@@ -11,6 +11,7 @@
 #include "office/vault/approvals/request_endings.h"
 #include "office/vault/base/unlock.h"
 #include "office/vault/base/vault_storage.h"
+#include "office/vault/cases/run_memories.h"
 #include "office/vault/notices/notice_store.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/recovery_notes.h"
@@ -86,6 +87,7 @@ absl::Status VaultBackups::NoteRestored() {
   RETURN_IF_ERROR(NoticeStore(vault_).NoteRestored());
   RETURN_IF_ERROR(vault_.log().Add({Act::kRestore}));
   RETURN_IF_ERROR(RequestEndings(vault_).EndAll("vault_restored"));
+  RETURN_IF_ERROR(WithdrawConfirmations(vault_));
   return transaction.Commit();
 }
 
