@@ -56,7 +56,7 @@ class ProposedSource : public Life {
     return all;
   }
   std::string Advice() {
-    for (const auto& warning : Do(RunCheckup{.reads_whole_vault = true}).warnings) {
+    for (const auto& warning : Do(RunCheckup{.reads_whole_vault = true}).advice) {
       if (warning.reason == "older_mapping") return warning.remedy;
     }
     return "";

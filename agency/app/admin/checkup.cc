@@ -46,6 +46,7 @@ constexpr uint64_t kBackupDays = 7, kMsOfOneDay = 86'400'000;
 constexpr int64_t kListWarningS = int64_t{2} * 86400;
 // All lists of one run say when it began, and the vault notes when each was handed over.
 constexpr int64_t kSigningS = 120;
+constexpr char kOlderMapping[] = "older_mapping";
 constexpr std::string_view kProbe = "symbolon/doctor/v1";  // no transaction and no token begins like this
 
 std::string Said(const absl::Status& status) {
@@ -236,7 +237,7 @@ absl::Status CheckOlderMappings(office::Vault& vault, const Principal& caller, C
       remedy += "\n  " + line;
   }
   checkup.Warn(
-      "database", "older_mapping",
+      "database", kOlderMapping,
       "Some tables are published with a mapping before version 4, so one spoilt export can replace or revoke "
       "all their records.",
       remedy);
@@ -427,9 +428,11 @@ absl::StatusOr<RunCheckup::Reply> RunCheckup::Run(Context& context) const {
     if (profile.batch_key_id != 0)
       RETURN_IF_ERROR(CheckOffice(profile, members, context, reads_whole_vault, checkup));
   }
-  Reply reply{checkup.faults().empty(), checkup.topics(), {}, {}, MetricsOfCheckup(checkup, profile)};
+  Reply reply{checkup.faults().empty(), checkup.topics(), {}, {}, {}, MetricsOfCheckup(checkup, profile)};
   for (const auto& [topic, warning] : checkup.faults()) reply.faults.push_back({warning, topic});
-  for (const auto& [topic, warning] : checkup.warnings()) reply.warnings.push_back({warning, topic});
+  // A job may raise an alarm for any warning, and an upgrade alone must not cause one.
+  for (const auto& [topic, warning] : checkup.warnings())
+    (warning.reason == kOlderMapping ? reply.advice : reply.warnings).push_back({warning, topic});
   return reply;
 }
 

@@ -37,7 +37,11 @@ void Print(const Console& console, const app::RunCheckup::Reply& checkup) {
   }
   for (const auto& warning : checkup.warnings) {
     console.Doubtful("warning: " + warning.what);
-    for (const std::string& line : std::vector<std::string>(absl::StrSplit(warning.remedy, '\n')))
+    console.Line("    " + warning.remedy);
+  }
+  for (const auto& advice : checkup.advice) {
+    console.Doubtful("advice: " + advice.what);
+    for (const std::string& line : std::vector<std::string>(absl::StrSplit(advice.remedy, '\n')))
       console.Line("    " + line);
   }
   const size_t count = checkup.faults.size();

@@ -59,7 +59,7 @@ export interface Operations {
   'clerk reject': { request: { request: number | null }; reply: { request: number } };
   'clerk request': { request: { request: number }; reply: RequestView & { check: FormCheck | null; survivor: RecordView | null; operation: string; options: unknown; lacks_approver?: boolean } };
   'clerk requests': { request: { after: number; page_size: number }; reply: { requests: Array<RequestView>; next?: number; lapsed: Array<LapsedView> } };
-  'doctor': { request: Record<string, never>; reply: { ok: boolean; topics: Array<string>; faults: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }>; warnings: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }> } };
+  'doctor': { request: Record<string, never>; reply: { ok: boolean; topics: Array<string>; faults: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }>; warnings: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }>; advice: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }> } };
   'estimate rotation': { request: Record<string, never>; reply: RotationPrice & { has_other_offices: boolean } };
   'log check': { request: { file: string; since: string }; reply: LogExport };
   'log export': { request: { out: string; head: string; id: number | null; actor: string; act: string; from: string; to: string; by_office: string; number: string }; reply: LogExport };
