@@ -2,6 +2,7 @@
 
 #include <gmock/gmock.h>
 
+#include "office/connectors/watched_folder.h"
 #include "tests/app/small_office.h"
 
 namespace symbolon::app::walk {
@@ -151,7 +152,9 @@ TEST_F(RunLimit, ALaterTableReplacesTheQuestionOnlyForItsRecords) {
 TEST_F(RunLimit, AnEarlierTableReversesNothing) {
   Do(Night(Some(0, 1), "suspended"));
   Do(Night(Each(Some(1, 2), {{"father_family_name", "Anan"}})));
-  EXPECT_FALSE(Do(Night(register_)).ok);
+  const PublishTable saved_again = Night(register_);
+  Edit(saved_again.file, "\n", "\r\n");
+  EXPECT_FALSE(Do(saved_again).ok);
   EXPECT_EQ(Status(register_[0]), "suspended");
   EXPECT_EQ(Value(register_[1], "father_family_name"), "Anan");
   EXPECT_TRUE(OnlyCase("past_limit").changes->is_earlier_table);
@@ -184,6 +187,7 @@ TEST_F(RunLimit, OneConfirmationBringsRevokedRecordsBackWithoutTheirSuspension) 
   const uint64_t question = Do(again).past_limit_case;
   EXPECT_EQ(Statuses(register_), "rrrrrrr");
   Do(DecideCase{question, "apply"});
+  Do(Night({register_.rbegin(), register_.rend()}));
   EXPECT_TRUE(Do(again).ok);
   EXPECT_EQ(Statuses(register_), "vvvvvvv");
 }
@@ -209,6 +213,15 @@ TEST_F(RunLimit, AFirstTableMayHaveManyCancelledRows) {
   PublishTable first = Night(Papers(7), "revoked");
   Edit(first.mapping, source_, "Archive");
   EXPECT_TRUE(Do(first).ok);
+}
+
+TEST_F(RunLimit, AWatchedFolderAsksAboutARevocation) {
+  const PublishTable table = Night(Some(0, 1), "revoked");
+  const auto folder = office::WatchedFolder::Open({vault_->PathOf("watched"), table.mapping}).value();
+  const std::string file = vault_->PathOf("watched/publishing/table.csv");
+  std::filesystem::rename(vault_->PathOf("status.csv"), file);
+  Do(PublishWatchedFile{*folder, file});
+  EXPECT_EQ(OnlyCase("ended_in_other_register").record->number, register_[0].number());
 }
 
 TEST_F(RunLimit, ACheckForetellsTheQuestion) {

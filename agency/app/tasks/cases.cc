@@ -57,8 +57,7 @@ constexpr AnswerOfKind kCaseAnswers[] = {
     {CaseKind::kPastLimit, "apply", kAccept,
      "Confirm these changes. Then publish their table again, which makes them."},
     {CaseKind::kPastLimit, "discard", kDismiss,
-     "Close this case, because the table was wrong. Then publish the right one, which lifts its "
-     "suspensions."},
+     "Close this case, because the table was wrong. Then publish the right one."},
     {CaseKind::kDuplicate, "one-person", kAccept, "Keep one record, and revoke the other."},
     {CaseKind::kDuplicate, "two-people", kDismiss, "Keep both records."},
     {CaseKind::kSurvivor, "keep-status", kDismiss, "Leave the record's status as it is."},
@@ -235,6 +234,8 @@ absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {
   ASSIGN_OR_RETURN(const auto attested,
                    office::AnswerCase(context.registrar(), context.vault(), id,
                                       accepts ? office::Case::kAccepted : office::Case::kDismissed));
+  if (answer == "apply")
+    context.options().note("The changes are confirmed. Publish their table again to make them.");
   return Reply{id, attested};
 }
 

@@ -61,8 +61,9 @@ std::vector<std::string> WaitingChanges::Sentences() const {
           ? fmt::format(
                 "The source \"{}\" has sent an earlier table again, which would reverse later changes.",
                 source)
-          : fmt::format("The source \"{}\" would make more than {} {} of one kind in 24 hours.", source,
-                        limit, limit == 1 ? "change" : "changes")};
+          : fmt::format("The source \"{}\" would make more than {} {} of one kind in 24 hours, with its "
+                        "earlier runs.",
+                        source, limit, limit == 1 ? "change" : "changes")};
   if (corrections > 0)
     all.push_back(
         fmt::format("{} would be corrected, which ends their printed certificates.", share(corrections)));

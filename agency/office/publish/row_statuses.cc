@@ -205,6 +205,9 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
   if (admission.attests() && ((found.newest && found.known == Known::kEnded) || (demand && found.returning)))
     returning_.insert(id);
   listed_.NoteValues(row, found, admission.attests());
+  if (admission.reason == kStatusChanged && source_.source().is_declared && demand &&
+      demand->act != Act::kReinstate)
+    unapplied_.Add(id, demand->act, {row.line, NotApplied::kUnconfirmed, listed_.MarkOfRow(row, row.cells)});
   if (!admission.applies_status) return;
   if (row.status && row.status != RowStatus::kLeaveOut && (demand || IsAboutItsRecord(found, admission)))
     limit_.NoteStatus(row);

@@ -96,7 +96,10 @@ bool RunLimit::Allows(const WithheldChange& change, const ImportedRow& row, Reco
 bool RunLimit::AllowsDecision(const ImportedRow& row, const Comparison& found, const Admission& decision) {
   if (!mapping_.HasLimit()) return true;
   if (found.known == Known::kUnchanged || found.known == Known::kChanged) ++found_.records;
-  if (!before_.withheld.empty() && !row.has_only_status && decision.action != RowDecision::kRefuse) {
+  // A run without `--again` says nothing about a record's return.
+  const bool stays_ended = found.known == Known::kEnded && !decision.attests() && !row.IsLeftOut();
+  if (!before_.withheld.empty() && !row.has_only_status && decision.action != RowDecision::kRefuse &&
+      !stays_ended) {
     if (const uint64_t number = MarkOfNumber(row); !WithheldFor(number).empty())
       found_.with_values.insert(number);
   }
@@ -205,7 +208,7 @@ absl::StatusOr<bool> RunLimit::ReversesLaterRun(const RunMemory::Table& earlier,
 
 absl::StatusOr<bool> RunLimit::EndSurvey(const Survey& survey, uint64_t checksum, bool is_refused) {
   if (!mapping_.HasLimit()) return false;
-  checksum_ = static_cast<uint32_t>(MarkOfValue(survey.digest));
+  checksum_ = survey.checksum_of_cells;
   is_refused_ = is_refused;
   if (is_refused) {
     std::erase_if(found_.counted, [](const auto& kind) { return kind.first != Act::kRevoke; });

@@ -5,6 +5,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 #include <sodium.h>
+#include <zlib.h>
 
 #include <ctime>
 
@@ -62,6 +63,14 @@ void Note(const RecordReader& records, const RowInWork* row, Refused refused, st
   if (sum->rows > kMaxShown) return;
   if (row != nullptr) refused.row = records.AsItStands(*row, refused.column);
   shown.push_back(std::move(refused));
+}
+
+// The terminating zero of each cell separates it from the next.
+uint32_t ExtendChecksum(uint32_t checksum, const TableRow& cells) {
+  for (const std::string& cell : cells.fields)
+    checksum = static_cast<uint32_t>(
+        crc32_z(checksum, reinterpret_cast<const Bytef*>(cell.c_str()), cell.size() + 1));
+  return checksum;
 }
 
 // A quotation mark that is never closed swallows the following rows.
@@ -295,6 +304,7 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
     for (SurveyedRow& row : rows) {
       const WipeOnExit wipe(row.stored);
       if (&row != &rows.back()) records->Expect((&row)[1]);
+      if (mapping.HasLimit()) survey.checksum_of_cells = ExtendChecksum(survey.checksum_of_cells, row.cells);
       const bool counts_as_valid = row.ok() && row.status <= RowStatus::kValid;
       RETURN_IF_ERROR(records->FindRepeated(row));
       std::string other;
