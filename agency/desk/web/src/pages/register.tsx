@@ -223,7 +223,7 @@ function Published({ result, onFile }: { result: Json; onFile: OnFile }) {
         </>
       )}
       <div class="choices">
-        {result.refused > 0 && (
+        {result.refused_file && (
           <button type="button" onClick={save}>
             {t('register.refused_save')}
           </button>
@@ -266,7 +266,7 @@ export function Register(_: { about: About }) {
   };
   const show = ({ job: number, objects, about }: { job: number; objects: Json[]; about: Json }) => {
     const published = objects[objects.length - 1];
-    if (!published.ok && !(published.applied && published.past_limit_case)) throw new DeskError(t('register.meanwhile'));
+    if (!published.ok && !published.applied) throw new DeskError(t('register.meanwhile'));
     void discardDraft(TABLE_DRAFT);
     keep({ result: { ...published, name: about.name, mended: about.mended, job: number } });
   };
