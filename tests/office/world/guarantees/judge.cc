@@ -142,6 +142,7 @@ void Judge::CheckReturn(const Job& job, int record, const View& now) {
            "2: a job brings back what a clerk has kept revoked; " + seen.title);
   }
   decided.revokers.clear();
+  decided.limited.clear();
   decided.refused_returns.clear();
   decided.survivor.reset();
 }
