@@ -379,11 +379,11 @@ test('a table past its limit waits for a confirmation', async () => {
   };
   night('Dacca');
   assert.throws(() => night('Dhaka'), { status: 2 });
-  const [{ id }] = JSON.parse(symbolon('--json', 'records', 'cases', ...own)).cases;
+  const [{ id, changes }] = JSON.parse(symbolon('--json', 'records', 'cases', ...own)).cases;
   const page = await open((await startDesk(own[1])).address);
   await page.getByRole('heading', { name: 'Work queue' }).waitFor();
   await page.evaluate((task) => (location.hash = task), `#start/task/case/${id}`);
-  await page.getByText('Place of birth would change in 6 of 6.').waitFor();
+  await page.getByText(`Place of birth would change in 6 of ${changes.records}.`).waitFor();
   assert.match(await shown(page), /Amina Rahman[^]*Dacca[^]*Dhaka/);
   await wellMade(page);
   await button(page, 'The changes are right').click();
