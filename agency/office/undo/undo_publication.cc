@@ -17,6 +17,7 @@
 #include "office/vault/cases/cases.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/records/recovery_notes.h"
+#include "office/vault/sources/lifted_grounds.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/survivors.h"
 
@@ -205,8 +206,11 @@ absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& s
     if (decision.table_cause && stored.version.standing != Standing::kValid)
       RETURN_IF_ERROR(UpdateCasesOfSurvivor(vault_, stored, *decision.table_cause, publication_.source_name));
     if (decision.revokes) plan.statuses.to_revoke.push_back(stored.version.id);
-    if (decision.table_cause == true)
-      plan.statuses.to_suspend.push_back({stored.version.id, {Cause::OfTable(publication_.source_name)}});
+    if (decision.table_cause == true) {
+      ASSIGN_OR_RETURN(const Cause::Kind ground, LiftedGround(vault_, publication_.number, id));
+      plan.statuses.to_suspend.push_back(
+          {stored.version.id, {Cause::OfTable(publication_.source_name, ground)}});
+    }
     if (decision.suspends_in_doubt)
       plan.statuses.to_suspend.push_back({stored.version.id, {Cause{Cause::kUnknown}}});
     if (!decision.other_tables.empty())

@@ -35,6 +35,7 @@
 #include "office/vault/records/retention.h"
 #include "office/vault/search/people_index.h"
 #include "office/vault/search/postgres_index.h"
+#include "office/vault/sources/lifted_grounds.h"
 #include "office/vault/sources/mapping_store.h"
 #include "office/vault/sources/row_sources.h"
 #include "office/vault/sources/survivors.h"
@@ -203,6 +204,7 @@ class Merger {
                      Settings(source_->storage().database()).Has(kKnowsCategories));
     if (has_categories) RETURN_IF_ERROR(RefuseProgramsWithoutCategories(into_));
     RETURN_IF_ERROR(TakeOverCauseSources(target_, *source_, merged.offset));
+    RETURN_IF_ERROR(TakeOverLiftedGrounds(into_, source_->storage().database(), merged));
     ASSIGN_OR_RETURN(const std::vector<SurvivorLink> links, AllSurvivorLinks(*source_));
     for (const SurvivorLink link : links)
       RETURN_IF_ERROR(

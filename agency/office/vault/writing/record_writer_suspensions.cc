@@ -16,6 +16,7 @@
 #include "office/vault/outbox/tag_limits.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/recovery_notes.h"
+#include "office/vault/sources/lifted_grounds.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/register_notes.h"
 #include "office/vault/writing/record_writer.h"
@@ -167,10 +168,14 @@ absl::StatusOr<Causes> RecordWriter::UpdateCauses(Act act, const CauseChange& ch
   }
   if (causes != change.causes || !IsToldByLog(causes, log_.why(), act))
     RETURN_IF_ERROR(RetireFormerCauses(database_));
-  for (const Cause& cause : change.causes) {
-    if (act == Act::kReinstate) lifted.insert(causes.extract(cause));
-  }
   ASSIGN_OR_RETURN(const RecordIdentity record, records_.IdentityOf(change.id));
+  const uint64_t publication = log_.author().publication;
+  for (const Cause& cause : change.causes) {
+    if (act != Act::kReinstate || !causes.contains(cause)) continue;
+    if (publication != 0 && publication != Author::kUndoing)
+      RETURN_IF_ERROR(NoteLiftedGround(database_, publication, record, causes.find(cause)->ground));
+    lifted.insert(causes.extract(cause));
+  }
   RETURN_IF_ERROR(StoreCauses(vault_, record, suspension));
   if (act == Act::kReinstate) RETURN_IF_ERROR(ReopenDeaths(vault_, database_, change));
   ASSIGN_OR_RETURN(const Version last, LastAttestedVersion(vault_, change.id));
