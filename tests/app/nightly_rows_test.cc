@@ -109,7 +109,7 @@ TEST_F(NightlyRows, AMarkOfRelease070StillMatches) {
   Do(ReinstateRecord{The(birth_)});
   uint64_t of_cells = office::MarkOfValue(Sha256(heading_ + '\0' + "suspended"));
   for (const auto& [name, value] : birth_.values)
-    of_cells += office::MarkOfValue(Sha256(name + '\0' + value));
+    of_cells += office::MarkOfValue(Sha256({name, std::string_view("\0", 1), value}));
   {
     const auto vault = vault_->Open();
     office::RowMemory memory(*vault, *identity::FindRecordType("birth"));
@@ -162,6 +162,20 @@ TEST_F(NightlyRows, AnEmptyCellOfANewMappingOpensACaseUntilTheSimilarOneRunsAgai
   night({other}, "void");
   night({other.With(emptied)}, "annulled");
   EXPECT_TRUE(HasNoCase());
+}
+
+TEST_F(NightlyRows, AnEmptyCellRemovesNoValueOnWhichAClerkAndAnotherSourceAgree) {
+  const auto court = [&](const std::string& father) {
+    Do(PublishTable{Table({birth_.With({{"father_family_name", father}})}, "valid", "ruling", "Court")});
+  };
+  const Paper emptied = birth_.With({{"father_family_name", ""}});
+  court("Tendai");
+  Night(emptied);
+  court("Farai");
+  Do(CorrectRecord{The(birth_), {"father_family_name=Chipo"}});
+  court("Chipo");
+  Night(emptied);
+  EXPECT_EQ(Value(birth_, "father_family_name"), "Chipo");
 }
 
 TEST_F(NightlyRows, AnEmptyCellOpensOneCaseForARecordFromBeforeTheListings) {

@@ -79,6 +79,8 @@ void CompareChangedValues(const HeldRecord& held, const Source& source, const id
     }
     Changed changed = is_corrected ? WhoHasChanged(held, source, at, value) : Changed::kByBoth;
     if (is_behind && behind[at] == value) changed = Changed::kByOthers;
+    // A source that has missed a change has never had the present value, so its empty cell does not withdraw that.
+    if (is_behind && !row.values[at] && changed == Changed::kBySource) changed = Changed::kByBoth;
     merge.kept[at] = changed == Changed::kByOthers;
     if (!merge.kept[at]) merge.taken.push_back(at);
     if (changed == Changed::kByBoth) merge.conflicts.insert(at);
