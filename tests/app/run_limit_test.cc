@@ -149,10 +149,24 @@ TEST_F(RunLimit, ALaterTableReplacesTheQuestionOnlyForItsRecords) {
   EXPECT_EQ(Statuses(register_), "vvvssss");
 }
 
+TEST_F(RunLimit, ALaterTableEndsTheQuestionAlsoAboutARecordThatWasRevokedSince) {
+  EXPECT_FALSE(Do(Night(Each(register_, {{"father_family_name", "Wrong"}}))).ok);
+  Do(Night(Some(0, 1), "revoked"));
+  Do(Night(register_));
+  EXPECT_TRUE(HasNoCase());
+}
+
+TEST_F(RunLimit, AnUndoPutsASuspensionBackWithItsGround) {
+  Do(Night(Some(0, 1), "suspended"), "court_order");
+  Do(UndoPublication{.publication = Do(Night(Some(0, 2))).publication.value(), .yes = true});
+  Do(Night(Some(0, 3)), "lost");
+  EXPECT_EQ(Status(register_[0]), "suspended");
+}
+
 TEST_F(RunLimit, AnEarlierTableReversesNothing) {
   Do(Night(Some(0, 1), "suspended"));
   Do(Night(Each(Some(1, 2), {{"father_family_name", "Anan"}})));
-  const PublishTable saved_again = Night(register_);
+  const PublishTable saved_again = Night({register_.rbegin(), register_.rend()});
   Edit(saved_again.file, "\n", "\r\n");
   EXPECT_FALSE(Do(saved_again).ok);
   EXPECT_EQ(Status(register_[0]), "suspended");

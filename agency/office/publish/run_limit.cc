@@ -30,7 +30,10 @@ constexpr uint64_t kShortChecksumLastsMs = 366 * kApprovalWindowMs;
 // A revocation has one of these in place of a hash of values.
 constexpr uint64_t kOfRecord = 0, kOfNumberAlone = 1;
 
-WithheldChange NewVersionBy(const ImportedRow& row, Act act, const identity::Record* before) {
+// As for approvals, continuing an expired record is a correction, and bringing back a revoked one a reinstatement.
+WithheldChange NewVersionBy(const ImportedRow& row, const Comparison& found) {
+  const Act act = found.known == Known::kChanged || found.is_expired ? Act::kCorrect : Act::kReinstate;
+  const identity::Record* const before = found.before ? &found.before->record : nullptr;
   WithheldChange change{.number = MarkOfNumber(row), .act = act};
   Writer values;
   for (const identity::Slot& slot : row.record->type->slots) {
@@ -96,22 +99,22 @@ bool RunLimit::Allows(const WithheldChange& change, const ImportedRow& row, Reco
 bool RunLimit::AllowsDecision(const ImportedRow& row, const Comparison& found, const Admission& decision) {
   if (!mapping_.HasLimit()) return true;
   if (found.known == Known::kUnchanged || found.known == Known::kChanged) ++found_.records;
-  // A run without `--again` says nothing about a record's return.
-  const bool stays_ended = found.known == Known::kEnded && !decision.attests() && !row.IsLeftOut();
   if (!before_.withheld.empty() && !row.has_only_status && decision.action != RowDecision::kRefuse &&
-      !stays_ended) {
-    if (const uint64_t number = MarkOfNumber(row); !WithheldFor(number).empty())
-      found_.with_values.insert(number);
+      !WithheldFor(MarkOfNumber(row)).empty()) {
+    found_.with_values.insert(MarkOfNumber(row));
+    // A run without `--again` does not make a return that its row still asks for, and so leaves it waiting.
+    if (found.known == Known::kEnded && !decision.attests() && row.status != RowStatus::kRevoked)
+      found_.still_wanted.insert(NewVersionBy(row, found).Key());
   }
   if (decision.action == RowDecision::kEnd)
     return Allows({MarkOfNumber(row), Act::kRevoke, decision.version ? kOfRecord : kOfNumberAlone}, row,
                   decision.version.value_or(kNoRecord));
   if (!decision.attests() || (found.known != Known::kChanged && found.known != Known::kEnded)) return true;
-  // As for approvals, continuing an expired record is a correction, and bringing back a revoked one a reinstatement.
-  const Act act = found.known == Known::kChanged || found.is_expired ? Act::kCorrect : Act::kReinstate;
-  const WithheldChange change = NewVersionBy(row, act, found.before ? &found.before->record : nullptr);
+  const WithheldChange change = NewVersionBy(row, found);
   const bool is_allowed = Allows(change, row, found.newest.value_or(kNoRecord));
-  if (is_allowed && act == Act::kReinstate) found_.last_return = change;
+  if (is_allowed && change.act == Act::kReinstate) found_.last_return = change;
+  if (change.act == Act::kReinstate && row.status == RowStatus::kSuspended && found.newest)
+    found_.return_suspended.insert(*found.newest);
   return is_allowed;
 }
 
@@ -184,6 +187,7 @@ std::optional<RunMemory::Table> RunLimit::FindEarlierTable() const {
 absl::StatusOr<bool> RunLimit::ReversesLaterRun(const RunMemory::Table& earlier, Act act) {
   Publications publications(vault_);
   for (const auto& [id, slots] : found_.counted.at(act)) {
+    if (id == kNoRecord || found_.return_suspended.contains(id)) continue;
     const auto is_changed_again = [&changed = slots](const auto& value) { return changed[value.first]; };
     ASSIGN_OR_RETURN(const RecordHistory history, publications.HistoryOf(id));
     for (const RecordEvent& event : history) {
@@ -227,7 +231,7 @@ absl::StatusOr<bool> RunLimit::EndSurvey(const Survey& survey, uint64_t checksum
     ASSIGN_OR_RETURN(const bool is_too_many, IsTooMany(ids.size() + before_.Counted(act, now_ms_)));
     ASSIGN_OR_RETURN(const bool reverses,
                      earlier&& act != Act::kRevoke ? ReversesLaterRun(*earlier, act) : false);
-    is_earlier_table_ |= reverses;
+    is_earlier_table_ |= reverses && !is_too_many;
     if (is_too_many || reverses) past_.insert(act);
   }
   if (past_.size() == kinds_before) return false;
@@ -286,6 +290,7 @@ bool RunLimit::IsReplaced(const WithheldChange& earlier) const {
   if (is_refused_)
     return earlier.act != Act::kCorrect && earlier.values == kOfRecord &&
            status != found_.with_status.end() && status->second != RowStatus::kValid;
+  if (found_.still_wanted.contains(earlier.Key())) return false;
   const bool is_of_status = earlier.act == Act::kRevoke || earlier.values == kOfRecord;
   return is_of_status ? status != found_.with_status.end() : found_.with_values.contains(earlier.number);
 }

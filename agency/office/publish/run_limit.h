@@ -67,8 +67,10 @@ class RunLimit {
     // Of the numbers with a withheld change in the vault, the table states the values of these, and the status of those.
     absl::flat_hash_set<uint64_t> with_values{};
     absl::flat_hash_map<uint64_t, RowStatus> with_status{};
-    WithheldChange last_return{};  // of a revoked record, among the allowed ones
-    uint64_t records = 0;          // The table lists so many published records.
+    absl::flat_hash_set<std::tuple<uint64_t, Act, uint64_t>> still_wanted{};  // returns that need `--again`
+    std::set<RecordId> return_suspended{};  // These revoked records return, and no suspension is lifted.
+    WithheldChange last_return{};           // of a revoked record, among the allowed ones
+    uint64_t records = 0;                   // The table lists so many published records.
   };
 
   RunLimit(Vault& vault, const Mapping& mapping, uint64_t now_ms)

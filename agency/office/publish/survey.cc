@@ -66,7 +66,8 @@ void Note(const RecordReader& records, const RowInWork* row, Refused refused, st
 }
 
 // The terminating zero of each cell separates it from the next.
-uint32_t ExtendChecksum(uint32_t checksum, const TableRow& cells) {
+uint32_t ChecksumOfRow(const TableRow& cells) {
+  uint32_t checksum = 0;
   for (const std::string& cell : cells.fields)
     checksum = static_cast<uint32_t>(
         crc32_z(checksum, reinterpret_cast<const Bytef*>(cell.c_str()), cell.size() + 1));
@@ -304,7 +305,7 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
     for (SurveyedRow& row : rows) {
       const WipeOnExit wipe(row.stored);
       if (&row != &rows.back()) records->Expect((&row)[1]);
-      if (mapping.HasLimit()) survey.checksum_of_cells = ExtendChecksum(survey.checksum_of_cells, row.cells);
+      if (mapping.HasLimit()) survey.checksum_of_cells += ChecksumOfRow(row.cells);
       const bool counts_as_valid = row.ok() && row.status <= RowStatus::kValid;
       RETURN_IF_ERROR(records->FindRepeated(row));
       std::string other;

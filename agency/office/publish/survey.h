@@ -52,7 +52,7 @@ struct Survey {
   // The file as a whole has a problem (IsOfWholeFile): there are no good rows to go on with.
   bool unreadable = false;
   Digest digest{};
-  // It stays the same if the file is only saved in another way. Only a mapping with a limit gets it.
+  // It stays the same if the file is only sorted, or saved in another way. Only a mapping with a limit gets it.
   uint32_t checksum_of_cells = 0;
   std::vector<uint64_t> trail;  // for FileSource::Follow
 };
