@@ -202,8 +202,9 @@ void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) {
     row[job.dropped] = "";
   const auto last = decided.listed.find(job.source);
   for (const auto& [name, value] : row) {
-    const bool was_stated = last != decided.listed.end() && last->second.contains(name) &&
-                            last->second.at(name) == seen.ValueOf(name);
+    // A row that was held before its record existed has supplied no value.
+    const bool was_stated = decided.stated.contains(job.source) && last != decided.listed.end() &&
+                            last->second.contains(name) && last->second.at(name) == seen.ValueOf(name);
     if (seen.ValueOf(name) == value || (value.empty() && name != job.dropped && !was_stated)) continue;
     const std::string what =
         fmt::format("; {}, {} is '{}', and not '{}'", seen.title, name, seen.ValueOf(name), value);
@@ -357,9 +358,9 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
   }
   const bool is_limited = row.status == Status::kRevoked && job.is_past_limit && seen.IsLive();
   // A spoilt row may no longer be clearly about its record.
-  if (row.is_refused && !has_acted && HasCaseAbout(now, record) && !holds &&
-      !(is_limited && seen.IsSuspendedBy(job.source)))
-    return;
+  const bool shows_suspension =
+      (is_limited || (row.status == Status::kSuspended && job.limit)) && seen.IsSuspendedBy(job.source);
+  if (row.is_refused && !has_acted && HasCaseAbout(now, record) && !holds && !shows_suspension) return;
   if (is_limited) {
     if (!decided.suspensions.contains(job.source + kPastLimit))
       decided.put_back.erase(job.source + kPastLimit);

@@ -271,7 +271,9 @@ void LimitJudge::Run::EnterWaiting(Item item) {
 
 void LimitJudge::Run::EnterChanges(int record) {
   const Seen &before = before_.records[record], &now = now_.records[record];
-  if (now.attestation != before.attestation || now.causes != before.causes)
+  // An old file also reverses a later run that has only repeated a suspension.
+  const bool suspends = job_.rows.at(record).status == Status::kSuspended && now.IsSuspendedBy(job_.source);
+  if (now.attestation != before.attestation || now.causes != before.causes || suspends)
     account_.last_touched[record] = account_.runs;
   if (IsMade({record, Change::kCorrection})) {
     for (const std::string& name : ChangedAttributes(before, now))
