@@ -29,6 +29,22 @@
 namespace symbolon::cli {
 namespace {
 
+bool AsksForSource(const office::Proposal& proposal) {
+  return std::ranges::any_of(proposal.questions, [](const office::Question& one) {
+    return one.open && one.kind == office::Question::Kind::kSource;
+  });
+}
+
+// With these options, a further proposal has the same source.
+std::string OptionsOfSource(const office::Proposal& proposal) {
+  const auto quoted = [](const std::string& text) {
+    return "'" + absl::StrReplaceAll(text, {{"'", "'\\''"}}) + "'";
+  };
+  const std::string source = "--source " + quoted(proposal.source);
+  if (proposal.former_sources.empty()) return source;
+  return source + " --answer " + quoted("source=same:" + proposal.former_sources.front());
+}
+
 void PrintQuestions(const Console& console, const office::Proposal& proposal,
                     const office::Answers& answers) {
   for (const auto& [id, answer] : answers) {
@@ -43,13 +59,8 @@ void PrintQuestions(const Console& console, const office::Proposal& proposal,
     if (!question.open) continue;
     for (const std::string& line : QuestionLines(console, question)) console.Line(line);
   }
-  const auto is_open_source = [](const office::Question& one) {
-    return one.open && one.kind == office::Question::Kind::kSource;
-  };
-  if (proposal.version > office::kLastUnlimitedVersion &&
-      std::ranges::none_of(proposal.questions, is_open_source))
-    console.Line(fmt::format("  Beside those answers, give --source '{}'.",
-                             absl::StrReplaceAll(proposal.source, {{"'", "'\\''"}})));
+  if (proposal.version > office::kLastUnlimitedVersion && !AsksForSource(proposal))
+    console.Line(fmt::format("  Beside those answers, give {}.", OptionsOfSource(proposal)));
 }
 
 // Names of columns only, never what is in them.
@@ -198,6 +209,13 @@ absl::Status ProposeMappingFile(const Console& console, const OfficeOptions& cal
   ASSIGN_OR_RETURN(const auto reply, ProposeInDialogue(console, session, {options}, questioner));
   console.Object(app::ReplyJson(reply));
   PrintProposal(console, options, reply, questioner);
+  const bool is_job = !options.answer.empty() || !MayAskAboutMapping(console, options);
+  if (is_job && options.source.empty() && reply.proposal.version > office::kLastUnlimitedVersion &&
+      !AsksForSource(reply.proposal))
+    console.Doubtful(
+        fmt::format("Add {} to a job that proposes every night. Otherwise it loses its limit when the export "
+                    "loses a column",
+                    OptionsOfSource(reply.proposal)));
   console.Line(fmt::format("Then: symbolon publish {} --mapping {} --check", options.file.c_str(),
                            options.propose.c_str()));
   return absl::OkStatus();
@@ -241,6 +259,11 @@ absl::Status MappingDialogue::Propose(bool asks_everything) {
   };
   if (request_.answer.empty()) proposing.assign = std::bind_front(&Questioner::Assign, &questioner);
   ASSIGN_OR_RETURN(const auto reply, ProposeInDialogue(console_, session_, proposing, questioner));
+  if (std::error_code ignored; request_.source.empty() && AsksForSource(reply.proposal)) {
+    std::filesystem::remove(file, ignored);  // The next run would take the table for a new source.
+    return absl::FailedPreconditionError(
+        "nothing was published. Run the command again when you know where the table comes from");
+  }
   if (!reply.mapping.ok() || !reply.mapping->open_lines.empty()) {
     PrintProposal(console_, proposing, reply, questioner);
     return absl::FailedPreconditionError(

@@ -180,6 +180,8 @@ TEST_F(ProposedSource, TheLinesThatDoctorRecommendsContinueTheSourceAndEndTheAdv
   EXPECT_TRUE(Do(PublishTable{table}).ok);
   EXPECT_EQ(Status(born_), "valid");
   EXPECT_EQ(Advice(), "");
+  Export(born_, "suspended");
+  EXPECT_THAT(Advice(), HasSubstr("version = 4")) << "The older mapping still runs.";
 }
 
 }  // namespace

@@ -80,7 +80,7 @@ absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::s
     return office::ProposeForFile(file, known, in_folder);
   if (!context.caller().office_code().empty() || !office::HasWholeVault(context.caller().actor()))
     in_folder.clear();
-  if (const absl::Status opened = context.OpenVault({.any_network = true}); !opened.ok()) {
+  if (absl::Status opened = context.OpenVault({.any_network = true}); !opened.ok()) {
     // The desk then asks for the passphrase. Otherwise a known table would become another source.
     const std::string reason(ReasonOf(opened));
     if (known.is_for_person && (reason == "passphrase_needed" || reason == "wrong_passphrase")) return opened;

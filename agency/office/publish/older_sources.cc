@@ -48,7 +48,8 @@ absl::StatusOr<std::vector<OlderSource>> OlderSourcesInUse(Vault& vault, uint64_
     for_office.office = one.office;
     const OfficeLog::As as(vault.log(), {for_office});
     ASSIGN_OR_RETURN(const KnownSources known, KnownSourcesOf(vault, *one.type));
-    if (BelongsToDeclared(one.source_name, known)) continue;
+    const auto declared = known.declared.find(SourceNamed(one.source_name, known).name);
+    if (declared != known.declared.end() && !declared->second.has_lost_limit) continue;
     ASSIGN_OR_RETURN(const OfficeEntry owner, Offices(vault).Get(one.office));
     ASSIGN_OR_RETURN(Version4Lines lines, LinesForSourceOf(vault, one, known));
     for (const std::string& former : lines.former_sources) seen.emplace(one.office, one.type->type, former);

@@ -176,6 +176,8 @@ absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const PublishOptions
   ASSIGN_OR_RETURN(found.source_, mapping.HasLimit()
                                       ? DeclareSource(vault, mapping, found.known_)
                                       : GuessSource(vault, options, mapping, found.headings_, found.known_));
+  if (const auto own = found.known_.declared.find(found.source_.name); own != found.known_.declared.end())
+    own->second.has_lost_limit = !mapping.HasLimit();
   return found;
 }
 

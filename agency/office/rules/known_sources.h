@@ -15,6 +15,7 @@ namespace symbolon::office {
 struct DeclaredSource {
   std::set<std::string> former_names{};  // It has taken over these unnamed sources.
   SlotSet slots{};                       // One of its mappings has read these attributes.
+  bool has_lost_limit = false;           // Its last run had an older mapping.
 
   bool operator==(const DeclaredSource&) const = default;
 };

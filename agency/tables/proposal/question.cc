@@ -127,9 +127,11 @@ std::string Question::Sentence(bool with_values) const {
     case Kind::kUnit:
       return fmt::format("In which unit does \"{}\" give the stay?", column);
     case Kind::kSource:
-      return "Does this table come from the same register or list as an earlier one, or from a new source? "
-             "Only the "
-             "same source can change that table's values and lift its suspensions.";
+      return "Does this table come from the same register or list as an earlier one (same), from another "
+             "register (new), or from "
+             "another list that only reports statuses, such as the police's (statuses)? Only the same source "
+             "can lift the earlier "
+             "table's suspensions.";
     case Kind::kColumn:
       if (text == "expiry") return fmt::format("Which column of {} has the passports' expiry dates?", column);
       return text == "number"

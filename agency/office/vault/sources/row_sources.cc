@@ -82,7 +82,7 @@ absl::StatusOr<DeclaredSources> ReadDeclared(VaultWithRecords& vault, const std:
   DeclaredSources all;
   for (const Json& one : text.empty() ? Json::array() : ParseJson(text))
     all[TextField(one, "name")] = {one.value("former_names", std::set<std::string>()),
-                                   one.value("slots", uint64_t{0})};
+                                   one.value("slots", uint64_t{0}), one.value("has_lost_limit", false)};
   return all;
 }
 
@@ -94,11 +94,15 @@ absl::Status AddDeclared(VaultWithRecords& vault, const std::string& setting, co
   for (const auto& [name, one] : more) {
     all[name].former_names.insert(one.former_names.begin(), one.former_names.end());
     all[name].slots |= one.slots;
+    all[name].has_lost_limit = one.has_lost_limit;
   }
   if (all == before) return transaction.Commit();
   Json json = Json::array();
   for (const auto& [name, one] : all)
-    json.push_back({{"name", name}, {"former_names", one.former_names}, {"slots", one.slots.to_ullong()}});
+    json.push_back({{"name", name},
+                    {"former_names", one.former_names},
+                    {"slots", one.slots.to_ullong()},
+                    {"has_lost_limit", one.has_lost_limit}});
   RETURN_IF_ERROR(vault.storage().SetSealedSetting(
       setting, VaultKey::Sealed::kMappings, json.dump(-1, ' ', false, Json::error_handler_t::replace)));
   return transaction.Commit();
