@@ -156,6 +156,21 @@ TEST_F(RunLimit, ALaterTableEndsTheQuestionAlsoAboutARecordThatWasRevokedSince) 
   EXPECT_TRUE(HasNoCase());
 }
 
+TEST_F(RunLimit, ASourceStillOwnsAValueWhoseChangeHasWaited) {
+  EXPECT_FALSE(Do(Night(Each(register_, {{"father_family_name", "Wrong"}}))).ok);
+  EXPECT_EQ(Do(Night(Each(Some(0, 1), {{"father_family_name", ""}}))).corrected, 1U);
+}
+
+TEST_F(RunLimit, AReissueOverrulesARevocationThatHasWaited) {
+  Do(Night(register_, "revoked"));
+  Do(RevokeRecords{The(register_[0])}, "error");
+  ReissueRecord back{The(register_[0])};
+  back.decide = "valid";
+  Do(back, "court_order");
+  Do(Night(Some(0, 1), "revoked"));
+  EXPECT_EQ(Status(register_[0]), "suspended");
+}
+
 TEST_F(RunLimit, AnUndoPutsASuspensionBackWithItsGround) {
   Do(Night(Some(0, 1), "suspended"), "court_order");
   Do(UndoPublication{.publication = Do(Night(Some(0, 2))).publication.value(), .yes = true});

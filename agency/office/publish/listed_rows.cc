@@ -115,6 +115,9 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
   const bool is_ending = found.returning || row.status == RowStatus::kRevoked;
   for (uint8_t slot = 0; !is_attested && slot < identity::kSlotCount; ++slot) {
     const bool differs = found.known != Known::kUnchanged && stated.values[slot] != held->record.values[slot];
+    // A row that waits for its confirmation does not take back what the source has stated before.
+    if (differs && source_.is_declared && found.merge.conflicts.empty() && !held->tables.never_listed[slot])
+      continue;
     if (stated.values[slot] ? differs : is_ending) unstated.set(slot);
   }
   unstated &= ~source_.unmapped;

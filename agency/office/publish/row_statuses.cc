@@ -107,7 +107,7 @@ absl::StatusOr<std::optional<RowStatuses::Demand>> RowStatuses::DemandOfCause(co
   StatusDecisions unused;
   Causes remaining = AdmitLifting(stored, own, unused, Standing::kValid);
   const auto kind = remaining.empty() && !stays_red ? Demand::kChangesStatus : Demand::kBesideOtherCause;
-  return Demand{lifts ? Act::kReinstate : Act::kSuspend, kind, std::move(remaining)};
+  return Demand{lifts ? Act::kReinstate : Act::kSuspend, kind, std::move(remaining), own};
 }
 
 absl::StatusOr<std::optional<RowStatuses::Demand>> RowStatuses::DemandOf(const ImportedRow& row,
@@ -165,7 +165,8 @@ absl::StatusOr<bool> RowStatuses::IsOverruled(const std::optional<Demand>& deman
                                               const TableRow& cells, RecordId id) {
   if (!demand || demand->act == Act::kReinstate || demand->kind == Demand::kOnlyNoted) return false;
   // The row has only suspended the record so far, and no clerk has taken that back.
-  if (!demand->own.empty() && limit_.HasWithheldRevoking(row)) return false;
+  ASSIGN_OR_RETURN(const bool still_waits, demand->own.empty() ? false : limit_.HasWithheldRevoking(row, id));
+  if (still_waits) return false;
   ASSIGN_OR_RETURN(const bool is_repeated, listed_.IsRepeated(row, cells, id));
   if (is_repeated) limit_.NoteStatus(row);
   if (is_repeated)
@@ -269,7 +270,10 @@ Cause RowStatuses::CauseInPlaceOfRevoking() const {
 
 void RowStatuses::Queue(Demand demand, const ImportedRow& row, RecordId id, bool is_certain,
                         PublishSummary& summary) {
-  if (demand.act == Act::kReinstate && !limit_.AllowsLifting(row, id)) return;
+  const auto is_inherited = [](const Cause& cause) { return cause.duplicate.has_value(); };
+  if (demand.act == Act::kReinstate &&
+      !limit_.AllowsLifting(row, id, std::ranges::any_of(demand.own, is_inherited)))
+    return;
   if (demand.act == Act::kRevoke && !limit_.AllowsRevoking(row, id, !demand.own.empty())) {
     if (!AddsTo(CauseInPlaceOfRevoking(), demand.own)) return;
     in_place_of_revoking_.insert(id);

@@ -106,9 +106,11 @@ bool RunLimit::AllowsDecision(const ImportedRow& row, const Comparison& found, c
     if (found.known == Known::kEnded && !decision.attests() && row.status != RowStatus::kRevoked)
       found_.still_wanted.insert(NewVersionBy(row, found).Key());
   }
-  if (decision.action == RowDecision::kEnd)
-    return Allows({MarkOfNumber(row), Act::kRevoke, decision.version ? kOfRecord : kOfNumberAlone}, row,
-                  decision.version.value_or(kNoRecord));
+  if (decision.action == RowDecision::kEnd) {
+    WithheldChange ending{MarkOfNumber(row), Act::kRevoke, decision.version ? kOfRecord : kOfNumberAlone};
+    ending.version = decision.version.value_or(kNoRecord).value();
+    return Allows(ending, row, decision.version.value_or(kNoRecord));
+  }
   if (!decision.attests() || (found.known != Known::kChanged && found.known != Known::kEnded)) return true;
   const WithheldChange change = NewVersionBy(row, found);
   const bool is_allowed = Allows(change, row, found.newest.value_or(kNoRecord));
@@ -121,12 +123,13 @@ bool RunLimit::AllowsDecision(const ImportedRow& row, const Comparison& found, c
 bool RunLimit::AllowsRevoking(const ImportedRow& row, RecordId id, bool is_suspended) {
   if (!mapping_.HasLimit()) return true;
   WithheldChange change{MarkOfNumber(row), Act::kRevoke, kOfRecord};
+  change.version = id.value();
   change.has_suspended =
       !is_suspended || std::ranges::any_of(WithheldFor(change.number), &WithheldChange::has_suspended);
   return Allows(change, row, id);
 }
 
-bool RunLimit::AllowsLifting(const ImportedRow& row, RecordId id) {
+bool RunLimit::AllowsLifting(const ImportedRow& row, RecordId id, bool has_inherited) {
   if (!mapping_.HasLimit()) return true;
   const WithheldChange change{MarkOfNumber(row), Act::kReinstate, kOfRecord};
   // A record that returns and loses its suspension is one change.
@@ -134,7 +137,7 @@ bool RunLimit::AllowsLifting(const ImportedRow& row, RecordId id) {
     if (IsConfirmed(found_.last_return)) ++found_.exempt[Act::kReinstate];
     return true;
   }
-  if (std::ranges::none_of(WithheldFor(change.number), &WithheldChange::has_suspended))
+  if (has_inherited || std::ranges::none_of(WithheldFor(change.number), &WithheldChange::has_suspended))
     return Allows(change, row, id);
   if (found_.seen.insert(change.Key()).second) ++found_.exempt[Act::kReinstate];
   return true;
@@ -146,9 +149,17 @@ void RunLimit::NoteStatus(const ImportedRow& row) {
     found_.with_status[number] = std::max(found_.with_status[number], *row.status);
 }
 
-bool RunLimit::HasWithheldRevoking(const ImportedRow& row) const {
-  return !before_.withheld.empty() &&
-         std::ranges::count(WithheldFor(MarkOfNumber(row)), Act::kRevoke, &WithheldChange::act) > 0;
+absl::StatusOr<bool> RunLimit::HasWithheldRevoking(const ImportedRow& row, RecordId id) const {
+  if (before_.withheld.empty()) return false;
+  const std::span<const WithheldChange> all = WithheldFor(MarkOfNumber(row));
+  const auto withheld = std::ranges::find(all, Act::kRevoke, &WithheldChange::act);
+  if (withheld == all.end()) return false;
+  if (withheld->version == id.value()) return true;
+  ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
+  return std::ranges::none_of(history, [&](const RecordEvent& event) {
+    return event.kind == RecordEvent::kReturned && !event.is_undone &&
+           event.version.value() > withheld->version;
+  });
 }
 
 absl::Status RunLimit::CountRecords() {

@@ -32,11 +32,11 @@ class RunLimit {
   // Returns false if the row must not revoke the record `id`. `is_suspended` says that this source has suspended it before.
   bool AllowsRevoking(const ImportedRow& row, RecordId id, bool is_suspended);
   // Returns false if the row must not lift its source's suspension of the record `id`.
-  bool AllowsLifting(const ImportedRow& row, RecordId id);
+  bool AllowsLifting(const ImportedRow& row, RecordId id, bool has_inherited);
   // Call it if the row's status holds or is carried out. The row then replaces what earlier tables have said about that.
   void NoteStatus(const ImportedRow& row);
-  // Tells whether an earlier run has withheld the revocation of this row's record.
-  bool HasWithheldRevoking(const ImportedRow& row) const;
+  // Tells whether an earlier run has withheld the revocation of the record `id`, and nobody has brought it back since.
+  absl::StatusOr<bool> HasWithheldRevoking(const ImportedRow& row, RecordId id) const;
   // Tells whether the table has listed a record that is valid or suspended.
   bool HasSeenRecords() const { return found_.records > 0; }
   bool Withholds(Act act) const { return past_.contains(act); }

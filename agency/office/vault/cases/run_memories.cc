@@ -34,7 +34,7 @@ Bytes EncodeRunMemory(const RunMemory& memory) {
   for (const WithheldChange& one : memory.withheld) {
     out.U64(one.number).U8(static_cast<uint8_t>(one.act)).U64(one.values);
     out.U32(static_cast<uint32_t>(one.changed.to_ulong())).U32(static_cast<uint32_t>(one.removed.to_ulong()));
-    out.U8(one.state).U8(one.has_suspended ? 1 : 0).U64(one.example);
+    out.U8(one.state).U8(one.has_suspended ? 1 : 0).U64(one.example).U64(one.version);
   }
   return out.Take();
 }
@@ -57,7 +57,7 @@ absl::StatusOr<RunMemory> ReadRunMemory(VaultWithSearch& vault, const std::strin
     memory.withheld.push_back({in.U64("number"), static_cast<Act>(in.U8("act")), in.U64("values"),
                                in.U32("changed"), in.U32("removed"),
                                static_cast<WithheldChange::State>(in.U8("state")), in.U8("flag") != 0,
-                               in.U64("example")});
+                               in.U64("example"), in.U64("version")});
   RETURN_IF_ERROR(in.ExpectEnd());
   return memory;
 }

@@ -71,6 +71,7 @@ void Judge::NoteDuplicate(int duplicate, int survivor) {
   kept.is_restricted |= ended.is_restricted;
   for (const auto& suspension : ended.suspensions) {
     if (suspension.first != kOpenCrvs) kept.suspensions.insert(suspension);
+    if (suspension.first.ends_with(kPastLimit)) kept.put_back.insert(suspension.first);
   }
 }
 

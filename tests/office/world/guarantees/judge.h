@@ -24,7 +24,7 @@ struct Decisions {
   std::map<std::string, std::string> ending_rows;
   // By source, a run has lacked that row, which suspends. The value says whether that run has surely counted as one.
   std::map<std::string, bool> absences;
-  // An undoing has put these suspensions of the limit back, or their record has been revoked. Lifting them may count.
+  // These suspensions of the limit were put back or inherited, or their record has been revoked. Lifting them may count.
   std::set<std::string> put_back;
   std::set<std::string>
       limited;  // The limit has turned the last revoked row of these sources into a suspension.
