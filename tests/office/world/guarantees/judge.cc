@@ -239,8 +239,11 @@ bool Judge::RepeatsRowsAbout(const Job& job, const std::set<int>& records) const
     const Decisions& decided = decisions_[row.first];
     const bool is_about_them =
         records.contains(row.first) || (decided.survivor && records.contains(*decided.survivor));
-    return !is_about_them ||
-           (decided.last_rows.contains(job.source) && decided.last_rows.at(job.source) == row.second);
+    // A suspending row that returns to its list is a new act, if a clerk has lifted its suspension.
+    const bool returns =
+        decided.absences.contains(job.Lister()) && !decided.suspensions.contains(job.Lister());
+    return !is_about_them || (!returns && decided.last_rows.contains(job.source) &&
+                              decided.last_rows.at(job.source) == row.second);
   });
 }
 
