@@ -39,7 +39,8 @@ std::string Why(const PresentationResult& result) {
 
 std::string_view DoubtInWords(PaperReason reason) {
   if (reason == PaperReason::kPassportDiffers) return "NOT AS IN THE PASSPORT";
-  return reason == PaperReason::kRecordExpired ? "EXPIRED" : "NOT KNOWN TO BE VALID NOW";
+  const bool has_expired = reason == PaperReason::kRecordExpired || reason == PaperReason::kExpired;
+  return has_expired ? "EXPIRED" : "NOT KNOWN TO BE VALID NOW";
 }
 
 // The label of a disclosed attribute. Nothing for the absent given names of somebody who has a whole name.

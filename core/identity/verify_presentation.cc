@@ -106,6 +106,7 @@ Answer PresentationResult::answer() const {
     case PaperReason::kTooOld:
     case PaperReason::kIssuerSuspended:
     case PaperReason::kPassportExpired:
+    case PaperReason::kExpired:
     case PaperReason::kRecordExpired:
     case PaperReason::kOfficesDisagree:
     case PaperReason::kFormerNetwork:
@@ -140,10 +141,21 @@ PresentationResult VerifyPresentation(const Presentation& p, const ledger::Trust
   if (said != nullptr && said->signatures.empty())
     return {PaperReason::kNeedsNode, "statement", std::nullopt};
   Checked<PresentationFacts> proved = Prove(p, trust, {.signatures = options.signatures});
+  // A smaller head than the trust's seems signed later if the voters' clocks were wrong, so that proves no forgery.
+  const bool may_be_misdated = !proved.ok() && proved.reason() == Verdict::kVotersOutdated && trust.date();
+  if (may_be_misdated) {
+    ledger::Trust undated = trust;
+    undated.ForgetDate();
+    proved = Prove(p, undated, {.signatures = options.signatures});
+    if (proved.ok()) AddIssuer(trust, *proved);
+  }
   if (!proved.ok()) return {proved.reason(), proved.refusal().part, std::nullopt};
   PresentationFacts& facts = *proved;
   if (facts.head.time_ms < options.now_ms) facts.age_ms = options.now_ms - facts.head.time_ms;
-  return {JudgeStatus(facts, options), "", std::move(facts)};
+  const PaperReason reason = JudgeStatus(facts, options);
+  if (!may_be_misdated) return {reason, "", std::move(facts)};
+  return {facts.status == ledger::Status::kValid ? PaperReason::kStatusUnknown : reason,
+          "it is dated later than a newer state of the ledger", std::move(facts)};
 }
 
 }  // namespace symbolon::identity

@@ -11,6 +11,7 @@
 #include <functional>
 #include <regex>
 
+#include "base/text_encoding.h"
 #include "client/documents/chip/csca_files.h"
 #include "client/documents/sd_jwt_vc.h"
 #include "client/documents/vds_nc.h"
@@ -356,6 +357,44 @@ TEST_F(Judging, ACodeByTheSnapshot) {
   Piece code = Code(births_);
   code[1].reason = "bad_head_signature";  // Offline, the voters' signatures show the change.
   ExpectAllCombinations(Offline(births_), {code, Snapshot("too_old"), Clock()});
+}
+
+// One slow voter dates a new paper half an hour before the snapshot of a connected service.
+TEST_F(Judging, OnlySizesProveThatASnapshotShouldHaveTheNumber) {
+  const auto lacks = [](uint64_t size, uint64_t time_ms) {
+    return [=](Scene& scene) {
+      scene.evidence.stored_status =
+          Present(StoredStatus{{{{size, time_ms, {}}, std::optional<Status>(), /*has_number=*/false}}});
+    };
+  };
+  Scene scene = Online(births_);
+  scene.evidence.post.has_bundle = true;
+  const State code = Code(births_)[0];
+  const Piece proof = Proof(births_);
+  const State later{"smaller and later snapshot", "accepted", lacks(kValidSize - 1, kNowMs + kHourMs / 2)};
+  ExpectAllCombinations(scene, {{code}, {proof[0], proof[1]}, {later}});
+  const State as_large{"snapshot of the same size", "unknown_attestation",
+                       lacks(kValidSize, kNowMs - kHourMs)};
+  ExpectVerdict(scene, {&code, proof.data(), &as_large});
+}
+
+TEST_F(Judging, ADocumentIsNotRedOnlyBecauseTheClockIsPastItsEnd) {
+  const auto is = [](std::string text) {
+    return [text = std::move(text)](Scene& scene) { scene.text = text; };
+  };
+  const std::string credential =
+      Must(IssueSdJwtVc(DocumentOffice::Passport(), signer_, {.now_s = kOfficeNow, .status = reference_}));
+  const Piece document = {
+      {"credential", "expired", is(credential)},
+      {"seal", "expired", is(Must(IssueVdsNc(DocumentOffice::Passport(), signer_, reference_)))},
+      {"added claim", "not_this_record", is(credential + ToBase64Url(R"(["salt","sex","M"])") + "~")}};
+  const Piece policy = {{"usual policy", "accepted"}, {"expired codes count", "accepted", [](Scene& on) {
+                                                         on.options.accepts_expired = true;
+                                                       }}};
+  const Piece list = List(visas_), signer = Signer(false);
+  Scene scene = Offline(visas_);
+  scene.evidence.now_ms += 5 * 365 * 24 * kHourMs;
+  ExpectAllCombinations(scene, {document, policy, {signer[0], signer[1]}, {list[0], list[1]}});
 }
 
 TEST_F(Judging, ACredentialOrASealByItsList) {

@@ -67,7 +67,7 @@ TEST_F(OfflinePost, AnOldPaperHasTheStatusOfTheSnapshot) {
   EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
   EXPECT_EQ(Reason(OldPaper(2)), PaperReason::kSuspended);
   EXPECT_EQ(Reason(OldPaper(1005)), Verdict::kAttestationVoid);
-  EXPECT_EQ(Reason(OldPaper(2000)), Verdict::kUnknownAttestation);
+  EXPECT_EQ(Reason(OldPaper(2000)), PaperReason::kStatusUnknown) << "a slow voter may have dated it";
   EXPECT_EQ(Reason(world_.Paper(0, NowMs() - kOneHourMs, Status::kSuspended)), PaperReason::kAccepted)
       << "it was reinstated";
 }

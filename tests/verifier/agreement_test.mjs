@@ -5,7 +5,7 @@ import { readSnapshot, readTrust, SymbolonError, verify } from '../../agency/ver
 import { VERDICTS } from '../../agency/verifier/build/verdicts.js';
 import { CHANGES } from './changes.mjs';
 import { askOracle } from './oracle.mjs';
-import { scenesOf } from './scenes.mjs';
+import { scenesOf, scenesWithWrongClocks } from './scenes.mjs';
 
 const FULL = 12; // seeds that reach every reason
 const [FIRST, END] = (process.env.SYMBOLON_SEEDS ?? `0..${process.env.SYMBOLON_LONG_TESTS ? FULL : 1}`).split('..').map(Number);
@@ -58,6 +58,14 @@ function compare(scene, expected, where, count) {
     ['inputs', ...marks.filter(Boolean)].forEach(count);
   });
 }
+
+test('in both verifiers, no comparison of times makes a paper red', () => {
+  const scenes = scenesWithWrongClocks();
+  askOracle(scenes).forEach((answer, i) => {
+    assert.deepEqual(answer.results.map(({ reason }) => reason), scenes[i].reasons, scenes[i].name);
+    compare(scenes[i], answer, scenes[i].name, () => undefined);
+  });
+});
 
 test('both verifiers agree on genuine and altered inputs', (t) => {
   const counts = {};

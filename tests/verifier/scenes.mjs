@@ -39,6 +39,13 @@ function everyBatch(moment) {
   return { bundle: JSON.stringify(moment.bundle()), now: moment.time, texts };
 }
 
+/** The voters sign the statuses of an earlier moment for today's size, so the snapshot lacks numbers that it must have. */
+function lackingNumbers(earlier, moment) {
+  const { statusRoot, statusCount } = earlier.head;
+  const snapshot = earlier.snapshot({ head: moment.signedHead({ change: { statusRoot, statusCount } }) });
+  return { ...everyBatch(moment), snapshot };
+}
+
 /** Tries a member header. The scene has a bundle that ends in it, and a paper by the voters after it. */
 function offer(world, header) {
   const bundle = { ...world.now().bundle(Buffer.alloc(0)), head: undefined };
@@ -251,6 +258,35 @@ function oddGenesis(random) {
   return { bundle: JSON.stringify({ format: 'symbolon-trust/v1', genesis }), now: good.created, texts: [] };
 }
 
+/** Each scene has the `reasons` for a valid, a suspended and a revoked paper. */
+export function scenesWithWrongClocks() {
+  const world = new World(new Random('clocks'), newGenesis('clocks.example', 2));
+  const attest = () => world.publish('AAA-REG', newBatchKey('AAA-REG', 1));
+  world.time += DAY;
+  attest();
+  const before = world.now();
+  const records = [attest(), attest(), attest()];
+  world.setStatus(records[1].number, SUSPENDED);
+  world.setStatus(records[2].number, REVOKED);
+  const printed = world.now();
+  world.setStatus(records[1].number, VALID);
+  const after = world.now();
+  const [slow, fast] = [world.time - HOUR / 2, world.time + HOUR / 2];
+  const scene = (name, trusted, snapshot, signing, reasons) => {
+    const texts = records.map((record) => asCode(write.presentation(printed.paper(record, [0], signing))));
+    return { name, bundle: JSON.stringify(trusted.bundle()), snapshot, now: fast, texts, reasons };
+  };
+  const asLarge = before.snapshot({ head: before.signedHead({ change: { size: printed.head.size } }) });
+  const amber = ['status_unknown', 'suspended', 'revoked'];
+  return [
+    scene('a slow voter signs a statement', before, before.snapshot(), { time: slow }, amber),
+    scene('a slow voter signs a larger head', before, before.snapshot(), { full: true, time: slow }, ['accepted', 'suspended', 'revoked']),
+    scene('a snapshot of the same size lacks them', before, asLarge, { full: true }, Array(3).fill('unknown_attestation')),
+    scene('fast voters sign a smaller head', after, undefined, { full: true, time: fast }, amber),
+    scene('a snapshot does not settle that', after, after.snapshot(), { full: true, time: fast }, ['status_unknown', 'status_unknown', 'revoked']),
+  ];
+}
+
 /** The scenes of one network. All networks have the same keys, so only the network id tells them apart. */
 export function scenesOf(seed) {
   const random = new Random(seed);
@@ -261,7 +297,7 @@ export function scenesOf(seed) {
   const stranger = new World(random, newGenesis('foreign.example', 3));
   for (const fault of [{}, ...batchFaults(stranger)]) stranger.publish('AAA-REG', newBatchKey('AAA-REG', 1), fault);
   const foreign = stranger.now();
-  scenes.push(everyBatch(foreign), everyBatch(moments.at(-1)));
+  scenes.push(everyBatch(foreign), everyBatch(moments.at(-1)), lackingNumbers(moments[0], moments.at(-1)));
   const papersAt = new Map(moments.map((moment) => [moment, [newPaper(random, moment), newPaper(random, moment)]]));
   for (let i = 0; i < POSTS; i++) {
     const { at, trusted, synced, post } = newPost(random, moments, foreign);

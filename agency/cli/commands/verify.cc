@@ -81,7 +81,8 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
     return "this does not show a forgery: ask for what is missing, or inspect the passport itself";
   if (result.reason == PaperReason::kChallengeFailed)
     return "make sure that this is the challenge that the chip got, and inspect the passport itself";
-  if (result.reason == PaperReason::kRecordExpired) return "ask for a current document";
+  if (result.reason == PaperReason::kRecordExpired || result.reason == PaperReason::kExpired)
+    return "ask for a current document";
   if (result.reason == PaperReason::kOfficesDisagree) return "ask the issuing state before you accept it";
   if (result.reason == PaperReason::kFormerNetwork || (result.reason == PaperReason::kNeedsNode && !offline))
     return "ask the holder for a certificate of today's network";

@@ -109,13 +109,22 @@ SignedDocument ReadDocument(ByteView text, const ledger::Trust& trust, uint64_t 
   SignerNotes notes;
   const Issuers issuers = Issuers(trust).Noting(notes);
   PresentationFacts facts;
-  const absl::StatusOr<StatusReference> reference =
-      binding == nullptr && LooksLikeSeal(text) ? ReadSeal(text, issuers, now_s, trust.network(), facts)
-                                                : ReadCredential(text, issuers, now_s, binding, facts);
+  const auto read_at = [&](int64_t time_s) {
+    return binding == nullptr && LooksLikeSeal(text) ? ReadSeal(text, issuers, time_s, trust.network(), facts)
+                                                     : ReadCredential(text, issuers, time_s, binding, facts);
+  };
+  absl::StatusOr<StatusReference> reference = read_at(now_s);
+  // Only this machine's clock says that it has expired. It may also be altered or revoked, so the other checks must run.
+  const bool has_expired = absl::IsFailedPrecondition(reference.status());
+  if (has_expired) {
+    reference = read_at(0);
+    notes.doubt.reset();
+  }
   if (!reference.ok()) return {Refusal(text, reference.status(), trust.registry()), {}, std::move(notes)};
   facts.expiry_is_checked = true;
   identity::AddIssuer(trust, facts);
-  return {{PaperReason::kStatusUnknown, "", std::move(facts)}, *reference, std::move(notes)};
+  const PaperReason reason = has_expired ? PaperReason::kExpired : PaperReason::kStatusUnknown;
+  return {{reason, "", std::move(facts)}, *reference, std::move(notes)};
 }
 
 }  // namespace symbolon::documents

@@ -99,6 +99,10 @@ absl::Status VerifySignature(StepContext& step) {
   documents::SignedDocument read = documents::ReadDocument(text, step.trust(), step.limits.now_ms,
                                                            answer != nullptr ? &answer->binding : nullptr);
   step.record() = std::move(read.result);
+  if (step.record().reason == PaperReason::kExpired) {
+    step.Add({PaperReason::kExpired});
+    step.found.details.validity = kHasExpired;
+  }
   step.found.list = std::move(read.status);
   step.found.notes = std::move(read.notes);
   step.found.details.fell_back = step.evidence.post.has_profile && !step.evidence.post.is_connected;

@@ -213,7 +213,8 @@ absl::Status CheckValidity(StepContext& step) {
   if (step.ShowsEvisa()) return absl::OkStatus();  // Its terms go by the day of arrival.
   if (passport && passport->expired) details.validity = kHasExpired;
   const bool zone_lacks_its_end = passport && passport->zone_matches && passport->expiry_date.empty();
-  if ((!is_zone || zone_lacks_its_end) && facts) details.validity = ValidityOf(*facts, step.limits.now_ms);
+  if ((!is_zone || zone_lacks_its_end) && facts && details.validity.empty())
+    details.validity = ValidityOf(*facts, step.limits.now_ms);
   if (details.validity == kHasExpired && !step.options.accepts_expired)
     step.Add({PaperReason::kRecordExpired, "", VerdictPart::kMissing});
   return absl::OkStatus();

@@ -110,6 +110,9 @@ absl::Status ProveCode(StepContext& step) {
     step.record() = identity::VerifyPresentation(shown, step.trust(), step.limits);
     step.found.details.fell_back = post.has_profile && !post.is_connected;
   }
+  // A genuine code has a `part` only if its date is in doubt. A valid status in the snapshot does not settle that.
+  if (const PresentationResult& record = step.record(); record.facts && !record.part.empty())
+    step.Add({PaperReason::kStatusUnknown, record.part});
   return absl::OkStatus();
 }
 

@@ -15,6 +15,8 @@ namespace {
 using identity::PresentationResult;
 using ledger::Verdict;
 
+constexpr char kSnapshotPart[] = "status snapshot";
+
 // A statement has no size, so only its time can be compared.
 bool Overrules(const StatusAsOf& known, const identity::PresentationFacts& facts) {
   using enum ledger::Status;
@@ -36,21 +38,36 @@ bool Overrule(const StatusAsOf& known, const identity::VerifyOptions& limits, Pr
   return true;
 }
 
+// Returns whether it has changed the verdict. Only sizes prove that the snapshot should have the number, because one slow
+// voter dates a new paper back.
+bool JudgeMissingNumber(const ledger::HeadFacts& snapshot, PresentationResult& record) {
+  const identity::PresentationFacts& facts = *record.facts;
+  if (IsEvisa(*facts.record_type)) return false;  // No voter has signed its number.
+  if (facts.head.size != 0) {
+    if (snapshot.size < facts.head.size) return false;
+    record = {Verdict::kUnknownAttestation, kSnapshotPart, {}};
+    return true;
+  }
+  const bool seems_older = facts.head.time_ms + ledger::kClocksDifferMs < snapshot.time_ms;
+  if (!seems_older || facts.status != ledger::Status::kValid) return false;
+  record.reason = PaperReason::kStatusUnknown;
+  record.part = "the status snapshot lacks it, although that is dated later";
+  return true;
+}
+
 absl::StatusOr<bool> ApplySnapshot(const StoredStatus::InSnapshot& snapshot,
                                    const identity::VerifyOptions& limits, PresentationResult& record) {
   const identity::PresentationFacts& facts = *record.facts;
   // A damaged segment does not matter if the paper's status is proved by a head that is no older.
   if (!snapshot.status.ok() && snapshot.is_in_segments && facts.head.size >= snapshot.head.size) return false;
   ASSIGN_OR_RETURN(const std::optional<ledger::Status> status, snapshot.status);
-  // Only dishonest voters sign for a number that is void, or that a later head does not have. An eVisa has no such
-  // signatures.
-  const bool is_unknown = !status && !IsEvisa(*facts.record_type) &&
-                          facts.head.time_ms + ledger::kClocksDifferMs < snapshot.head.time_ms;
-  if (status == ledger::Status::kVoid || is_unknown) {
-    record = {status ? Verdict::kAttestationVoid : Verdict::kUnknownAttestation, "status snapshot", {}};
+  if (!status) return JudgeMissingNumber(snapshot.head, record);
+  // Only dishonest voters sign for a number that is void.
+  if (status == ledger::Status::kVoid) {
+    record = {Verdict::kAttestationVoid, kSnapshotPart, {}};
     return true;
   }
-  return status && !snapshot.lacks_signatures && Overrule({*status, snapshot.head}, limits, record);
+  return !snapshot.lacks_signatures && Overrule({*status, snapshot.head}, limits, record);
 }
 
 // A head of the same size has the same statuses, however much later it was signed.

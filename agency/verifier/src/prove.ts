@@ -22,6 +22,8 @@ export interface Proved {
   status: Status;
   /** As of which the status holds. */
   vouched: Vouched;
+  /** Why the dates are in doubt. The record is then never verified. */
+  doubt?: string;
 }
 
 function check(condition: unknown, reason: Reason, part: string): asserts condition {
@@ -62,7 +64,7 @@ function judgeBatch(batch: Batch, entry: Entry, trust: Members): Reason {
   return batch.issueTime > entry.time / 1000n ? 'issue_time_in_future' : 'accepted';
 }
 
-function checkReceipt(proof: AttestationProof, entry: Entry, batch: Batch, trust: Members, signatures: number): Vouched {
+function checkReceipt(proof: AttestationProof, entry: Entry, batch: Batch, trust: Members, signatures: number): Vouched & { isMisdated: boolean } {
   const statusPart = 'path from the chunk to the status root';
   const perChunk = BigInt(CHUNK_NUMBERS);
   check(proof.number < proof.head.statusCount, 'not_in_head', statusPart);
@@ -72,7 +74,7 @@ function checkReceipt(proof: AttestationProof, entry: Entry, batch: Batch, trust
   check(entry.index > 0n, 'malformed_entry', 'entry header');
   const ledgerPart = 'path from the entry to the ledger root';
   const ledgerRoot = rootOfPath(leafHash(proof.entryHeader), entry.index - 1n, proof.head.size, proof.ledgerPath, ledgerPart);
-  const head = trust.checkHead({ ...proof.head, ledgerRoot, statusRoot, signatures: proof.signatures }, signatures);
+  const head = trust.checkPaperHead({ ...proof.head, ledgerRoot, statusRoot, signatures: proof.signatures }, signatures);
 
   // The payload is a batch, so it is none of another kind.
   check(entry.kind === BATCH, 'malformed_entry', 'payload of the entry');
@@ -99,7 +101,8 @@ function byAttestationProof(proof: AttestationProof, disclosed: Disclosed, trust
   check(equal(rootOfPath(leaf, position, BigInt(batch.count), proof.commitmentPath, part), batch.commitmentRoot), 'not_this_record', part);
   const status = statusIn(proof.chunk, Number(proof.number % BigInt(CHUNK_NUMBERS)));
   check(status !== 'void', 'attestation_void', 'status');
-  return { type, issuer: batch.issuer, number: proof.number, attestedAt: entry.time, status, vouched };
+  const doubt = vouched.isMisdated ? 'it is dated later than a newer state of the ledger' : undefined;
+  return { type, issuer: batch.issuer, number: proof.number, attestedAt: entry.time, status, vouched, doubt };
 }
 
 export function prove({ proof, ...disclosed }: Presentation, trust: Members, signatures: number): Proved {

@@ -87,6 +87,13 @@ export class Members implements Trust {
   }
 
   checkHead(head: SignedHead, signatures = 0): Vouched & { hasNewerRegistry: boolean } {
+    const checked = this.checkPaperHead(head, signatures);
+    if (checked.isMisdated) throw refusal('voters_outdated');
+    return checked;
+  }
+
+  /** Like `checkHead`, but only reports a head that is smaller than the trust's and dated later, because clocks may have been wrong. */
+  checkPaperHead(head: SignedHead, signatures: number): Vouched & { hasNewerRegistry: boolean; isMisdated: boolean } {
     const voters = this.votersAt(head.votersIndex);
     if (voters.replaced && voters.replaced.index <= head.size) throw refusal('voters_outdated');
     const time = this.timeOf(voters, encodeHead(this.network, head, voters.digest), head.signatures, signatures);
@@ -97,8 +104,8 @@ export class Members implements Trust {
     if (hasNewerRegistry && head.size <= this.history[this.history.length - 1].index) throw refusal('registry_differs');
     // Honest voters sign no smaller size after a larger one.
     const dated = this.date?.head;
-    if (dated && head.size < dated.size && dated.signatures.every((signature) => signature.time < time)) throw refusal('voters_outdated');
-    return { size: head.size, time: whileVoting(time, voters), hasNewerRegistry };
+    const isMisdated = !!dated && head.size < dated.size && dated.signatures.every((signature) => signature.time < time);
+    return { size: head.size, time: whileVoting(time, voters), hasNewerRegistry, isMisdated };
   }
 
   private votersAt(index: bigint): Voters {

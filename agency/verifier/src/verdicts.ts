@@ -4,6 +4,7 @@ import type { Answer } from './types.js';
 export const VERDICTS = {
   accepted: ['verified', 'Every rule is kept.'],
   head_from_future: ['status_unknown', "The proof is from the future: the clock here is behind, or the nodes' clocks are ahead."],
+  status_unknown: ['status_unknown', 'The record is genuine, but nothing proves its status.'],
   trust_too_old: ['status_unknown', 'The record is genuine and was valid, but the trust bundle is too old: get a newer one.'],
   too_old: ['status_unknown', 'The record is genuine and was valid, but that knowledge is too old.'],
   issuer_suspended: ['status_unknown', 'The record is genuine, but the members of the network have suspended its issuer: ask for another proof.'],

@@ -68,22 +68,31 @@ function overrules(status: Status, { size, time }: Vouched, paper: Proved): bool
   return time > paper.vouched.time || (time === paper.vouched.time && status !== 'valid');
 }
 
+// Only sizes prove that the snapshot should have the number, because one slow voter dates a new paper back.
+function judgeMissingNumber(paper: Proved, snapshot: Vouched): Proved | undefined {
+  const { size, time } = paper.vouched;
+  if (size !== 0n && snapshot.size >= size) throw new Refusal('unknown_attestation', SNAPSHOT);
+  const seemsOlder = size === 0n && time + CLOCKS_DIFFER_MS < snapshot.time;
+  return seemsOlder && paper.status === 'valid' ? { ...paper, doubt: 'the status snapshot lacks it, although that is dated later' } : undefined;
+}
+
 /** The record with the snapshot's status, if that counts. */
 function amend(paper: Proved, { snapshot, trust, signatures }: Post): Proved | undefined {
   if (!snapshot) return undefined;
   let vouched: Vouched | undefined = snapshot.vouchedUnder(trust);
   const status = snapshot.statusOf(paper.number);
-  // Only dishonest voters sign for a number that is void, or that a later head does not have.
+  if (!status) return judgeMissingNumber(paper, vouched);
+  // Only dishonest voters sign for a number that is void.
   if (status === 'void') throw new Refusal('attestation_void', SNAPSHOT);
-  if (!status && paper.vouched.time + CLOCKS_DIFFER_MS < vouched.time) throw new Refusal('unknown_attestation', SNAPSHOT);
   if (status === 'valid' && signatures > 0) vouched = unlessRefused(() => trust.checkHead(snapshot.statuses.head, signatures));
-  return status && vouched && overrules(status, vouched, paper) ? { ...paper, status, vouched } : undefined;
+  return vouched && overrules(status, vouched, paper) ? { ...paper, status, vouched } : undefined;
 }
 
 const issuerOf = ({ issuer }: Proved, trust: Members) => trust.agencies.find(({ id }) => id === issuer);
 
 function judgeStatus(record: Proved, { trust, now, maxAge, maxTrustAge }: Post): Reason {
   if (record.status !== 'valid') return record.status;
+  if (record.doubt) return 'status_unknown';
   if (issuerOf(record, trust)?.standing === 'suspended') return 'issuer_suspended';
   const dated = trust.date?.time ?? now;
   if (dated + maxTrustAge < now) return 'trust_too_old';
@@ -136,7 +145,7 @@ function judge(shown: Presentation, post: Post): Result {
   const byStatus = judgeStatus(record, post);
   const reason = byStatus === 'accepted' && facts.validity === 'expired' && !post.acceptExpired ? 'record_expired' : byStatus;
   const names = record.status === 'valid' ? neededDistrusted(shown, post) : [];
-  const result = names.length > 0 ? verdict('signer_distrusted', names.join(', ')) : { ...verdict(reason), ...facts };
+  const result = names.length > 0 ? verdict('signer_distrusted', names.join(', ')) : { ...verdict(reason, record.doubt), ...facts };
   return amended ? { ...result, by_snapshot: true } : result;
 }
 

@@ -47,7 +47,7 @@ function reasonOf({ reason, part, seal, holder }: Json): string {
 
 /** The answer in a few words. Green also says what the paper shows of its end. */
 export function headline(result: Json): string {
-  if (['record_expired', 'passport_expired'].includes(result.reason)) return t('answer.expired');
+  if (['expired', 'record_expired', 'passport_expired'].includes(result.reason)) return t('answer.expired');
   if (result.answer === 'verified' && result.seal?.not_for) return t('answer.other_state');
   if ((result.seal || result.holder) && result.reason !== result.answer && hasWords(`answer.${result.reason}`)) return word('answer', result.reason);
   return word('answer', (result.answer === 'verified' && result.validity) || result.answer);
