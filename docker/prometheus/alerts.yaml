@@ -136,7 +136,7 @@ groups:
 
       # The warnings of `symbolon node status` that no rule above covers.
       - alert: SymbolonWarning
-        expr: symbolon_warning{reason=~"witness_contradicts|witness_fails|old_copy|peer_old_copy|no_lookups|peer_certificate|certificate_refused|unknown_authority|former_authority|link_refused|disk_unreadable|disk_fails|no_source|no_head|behind|voter_behind|voter_unfit|cannot_answer_leader|last_error"} == 1
+        expr: symbolon_warning{reason=~"witness_contradicts|witness_fails|old_copy|peer_old_copy|no_lookups|journal_shortened|peer_certificate|certificate_refused|unknown_authority|former_authority|link_refused|disk_unreadable|disk_fails|no_source|no_head|behind|voter_behind|voter_unfit|cannot_answer_leader|last_error"} == 1
         for: 10m
         labels: {severity: '{{ if eq $labels.urgent "true" }}critical{{ else }}warning{{ end }}'}
         annotations:

@@ -129,6 +129,7 @@ absl::StatusOr<api::LookupAnswer> Lookups::Evaluate(const api::Caller& caller, c
   line.outcome = per_day == 0                                ? LookupOutcome::kNotPermitted
                  : registered == nullptr || !evaluation.ok() ? LookupOutcome::kNoSuchKey
                                                              : LookupOutcome::kEvaluated;
+  if (per_day != 0) CompareWithJournal(caller, question.journal_size);
   auto noted = journal_->Note(std::move(line), per_day, question.journal_size);
   if (!noted.ok()) return Failed(noted.status());
   Metrics& metrics = context_->metrics;
@@ -145,6 +146,28 @@ absl::StatusOr<api::LookupAnswer> Lookups::Evaluate(const api::Caller& caller, c
       break;
   }
   return Refused(issuer);
+}
+
+// A journal that was restored or lost is consistent, so only an asker can tell. Its word is no proof, and stops nothing.
+void Lookups::CompareWithJournal(const api::Caller& caller, uint64_t known_lines) {
+  const std::optional<uint64_t> lines = journal_->lines();
+  if (!lines || known_lines <= *lines) return;
+  std::call_once(first_shortfall_, [&] {
+    std::string what = fmt::format(
+        "A client of {} says that it has seen {} lines of this node's journal of look-ups, which had only "
+        "{}. If that "
+        "is true, lines are lost, and such clients refuse this node's answers.",
+        caller.agency, known_lines, *lines);
+    context_->log->Error("journal_shortened", {{"reason", what}});
+    shortfall_.Renew(std::move(what));
+  });
+}
+
+void Lookups::AddAdvice(api::NodeState& state) const {
+  const auto what = shortfall_.Get();
+  if (what->empty()) return;
+  state.advice.push_back(
+      {false, *what, "Read docs/operating/runbooks.md#a-lost-or-damaged-journal.", "journal_shortened"});
 }
 
 UntaggedBatches::IsEnded Lookups::IsEnded() const {

@@ -9,6 +9,7 @@
 #include <functional>
 #include <memory>
 #include <mutex>
+#include <string>
 #include <vector>
 
 #include "api/backend.h"
@@ -39,6 +40,8 @@ class Lookups {
   bool DoesLookups() const { return has_all_seeds_ && JournalFailure().ok(); }
   bool HasAllSeeds() const { return has_all_seeds_; }
   absl::Status JournalFailure() const { return journal_ ? journal_->failure() : absl::OkStatus(); }
+  // Adds advice if an asker has known more lines than the journal had, since this node was started.
+  void AddAdvice(api::NodeState& state) const;
   std::vector<uint16_t> UntaggedTypes() const { return *untagged_types_.Get(); }
 
   bool HasBackgroundWork() const { return IsBehind() || IsReopeningDue(); }
@@ -56,6 +59,7 @@ class Lookups {
                                    const std::function<void(UntaggedBatches&)>& ask)
       ABSL_EXCLUSIVE_LOCKS_REQUIRED(reading_);
   UntaggedBatches::IsEnded IsEnded() const;
+  void CompareWithJournal(const api::Caller& caller, uint64_t known_lines);
   // Whether the question's look-up may miss a record.
   bool IsIncomplete(const ledger::Agency& agency, const api::LookupQuestion& question);
   // What callers hear when only the operator can help.
@@ -66,6 +70,8 @@ class Lookups {
   std::unique_ptr<JournalKeeper> journal_;  // null: this node has no seed
   std::atomic<MonotonicTime> next_reopening_{};
   RateLimit log_limit_;
+  std::once_flag first_shortfall_;
+  Live<std::string> shortfall_;  // in words, or empty
 
   std::mutex reading_;
   std::vector<ledger::LookupKey> keys_with_seeds_ ABSL_GUARDED_BY(reading_);

@@ -111,6 +111,7 @@ api::NodeState Answering::State() {
   }
   out.advice = FindWrongPeerClocks(*context_, out);
   witnesses_.AddWarnings(out);
+  lookups_.AddAdvice(out);
   return out;
 }
 

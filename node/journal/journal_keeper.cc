@@ -16,6 +16,11 @@ absl::Status JournalKeeper::failure() const {
   return failure_;
 }
 
+std::optional<uint64_t> JournalKeeper::lines() const {
+  if (!failure().ok()) return std::nullopt;
+  return journal()->durable_lines();
+}
+
 uint32_t JournalKeeper::failed_day() const {
   const absl::MutexLock lock(&mutex_);
   return failed_day_;

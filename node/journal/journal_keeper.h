@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <utility>
 
@@ -26,6 +27,9 @@ class JournalKeeper {
   absl::Status Open();
   // Returns why no question can be noted now, or OK. It never waits for the disk.
   absl::Status failure() const;
+
+  // Returns how many lines are on the disk, or nothing while the journal does not work.
+  std::optional<uint64_t> lines() const;
 
   // Calls Open, and then Journal::Note.
   absl::StatusOr<Journal::Noted> Note(ledger::JournalLine line, uint32_t per_day, uint64_t known = 0);

@@ -63,6 +63,22 @@ TEST_F(JournalMemoryTest, ANodeThatRemovesOrChangesLinesIsFoundOut) {
   EXPECT_TRUE(Answer(Witness(), 10).ok());
 }
 
+TEST_F(JournalMemoryTest, BothHeadsOfARefusalAreKept) {
+  ASSERT_TRUE(Answer(Witness(), 7).ok());
+  EXPECT_FALSE(Witness().HasRefused());
+  for (const uint64_t lines : {2, 3}) ASSERT_FALSE(Answer(Witness(), lines).ok());
+  EXPECT_TRUE(Witness().HasRefused());
+  const std::string known = profile_.journals_folder + "/AAA-REG-1";
+  EXPECT_EQ(files::ReadWholeFile(known, 4096).value(), Head(7));
+  const std::string refused =
+      std::filesystem::directory_iterator(profile_.journals_folder + "/refused")->path();
+  EXPECT_EQ(files::ReadWholeFile(refused, 4096).value(), Head(2));
+
+  std::filesystem::remove(known);
+  ASSERT_TRUE(Answer(Witness(), 7, kDay, /*changed=*/2).ok());
+  EXPECT_FALSE(Witness().HasRefused()) << "the new journal only has the same size";
+}
+
 TEST_F(JournalMemoryTest, QuestionsAtTheSameTimeAccuseNobody) {
   ASSERT_TRUE(Answer(Witness(), 7).ok());
   const JournalWitness slow = Witness(), fast = Witness();

@@ -1,5 +1,6 @@
-"""An agency's second node answers look-ups while the first is away, and the auditor reads both journals."""
+"""An agency's second node answers look-ups while the first is away or unwell, and the auditor reads both journals."""
 import os
+import pathlib
 import shutil
 import signal
 import sys
@@ -77,6 +78,40 @@ class SecondNode(unittest.TestCase):
         self.net.kill(THA)
         assert_red_everywhere()
         self.assert_red(self.net.profile(THA, 'verifier'))
+
+    def test_a_post_turns_to_the_second_node_if_the_first_has_lost_lines_of_its_journal(self):
+        net, journal, kept = self.net, self.net.path / THA / 'node/data/journal', pathlib.Path(f'{self.post}.journals')
+
+        def put_journal_aside(name, in_its_place=None):
+            net.kill(THA)
+            journal.rename(net.folder / name)
+            if in_its_place:
+                (net.folder / in_its_place).rename(journal)
+            self.start_first_node()
+
+        def warnings():
+            said = symbolon('doctor', '--profile', self.post).json['warnings'] + net.status(THA, FIRST)['warnings']
+            return {one['reason'] for one in said} & {'journal_refused', 'journal_shortened'}
+
+        self.assert_red()
+        head = (kept / FIRST).read_bytes()
+        put_journal_aside('whole')
+        try:
+            self.assert_red()
+            self.assertEqual((kept / FIRST).read_bytes(), head)
+            self.assertEqual(len(list((kept / 'refused').iterdir())), 1)
+            self.assertEqual(warnings(), {'journal_refused', 'journal_shortened'})
+        finally:
+            put_journal_aside('shortened', in_its_place='whole')
+        self.assert_red()
+        self.assertEqual(warnings(), set())
+
+    def test_a_refusal_for_the_quota_is_final(self):
+        permit(self.net, THA, '--budget', f'{UNHCR}:travel_document:all:border:1')
+        self.net.settle()
+        post = self.net.profile(UNHCR, 'verifier')
+        self.assert_red(post)
+        self.assertEqual(symbolon('verify', self.lost, '--profile', post).json['reason'], 'office_not_asked')
 
     def test_the_auditor_reads_both_journals(self):
         def nodes_in(said):

@@ -16,6 +16,7 @@
 #include "client/files.h"
 #include "client/governance/client_book.h"
 #include "client/nodes/connect.h"
+#include "client/nodes/journal_memory.h"
 #include "client/nodes/ledger_clock.h"
 #include "client/offline/segment_folder.h"
 #include "client/offline/snapshot_file.h"
@@ -120,6 +121,25 @@ std::string TopicOf(const std::string& reason) {
   const bool is_about_tls = reason.find("certificate") != std::string::npos ||
                             reason.ends_with("_authority") || reason == "link_refused";
   return is_about_tls ? "certificates" : "nodes";
+}
+
+// A second node hides this fault from those who ask.
+void CheckRefusedJournals(const ClientProfile& profile, const ledger::Trust& trust, Checkup& checkup) {
+  std::vector<std::string> names;
+  for (const ledger::Agency& agency : trust.registry().agencies) {
+    for (const ledger::Node& node : agency.nodes) {
+      if (node.IsMember() && JournalWitness(profile, trust.genesis(), node).HasRefused())
+        names.push_back(node.name);
+    }
+  }
+  if (names.empty()) return;
+  checkup.Warn(
+      "lookups", "journal_refused",
+      fmt::format("Answers of {} are refused, because lines of the journal of look-ups are lost or changed.",
+                  fmt::join(names, ", ")),
+      fmt::format("Give the folder {} to that agency's auditors, and read "
+                  "docs/operating/runbooks.md#a-lost-or-damaged-journal.",
+                  profile.journals_folder));
 }
 
 // False: the agency's node does not answer.
@@ -357,6 +377,7 @@ absl::StatusOr<ledger::Trust> CheckClient(const ClientProfile& profile, const Ch
     CheckNodes(profile, heads, node_has_spoken, checkup);
     CheckLookups(profile, trust.registry(), heads, checkup);
   }
+  CheckRefusedJournals(profile, trust, checkup);
   CheckBundleSize(trust, checkup);
   CheckupOptions post = options;
   if (const std::string own = offline::PostOf(options.profile_file).bundle;

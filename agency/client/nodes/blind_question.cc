@@ -26,9 +26,25 @@ std::vector<const ledger::Node*> NodesOf(const ledger::Agency& agency, SilentNod
   return nodes;
 }
 
-// FailedPrecondition: it does no look-ups, or was removed.
-bool MayAnotherEvaluate(const absl::Status& status) {
-  return IsAway(status) || absl::IsFailedPrecondition(status);
+// Each node counts quotas by itself, so going on after a refusal would double them.
+bool IsFinal(const absl::Status& status) {
+  return absl::IsPermissionDenied(status) || absl::IsUnauthenticated(status);
+}
+
+// Of several failures, the caller hears the first of the highest rank. A busy node is worth asking again, and a false
+// answer says more than an absence. FailedPrecondition means that the node does no look-ups, or was removed.
+int RankOfFailure(const absl::Status& status) {
+  if (absl::IsResourceExhausted(status)) return 2;
+  return IsAway(status) || absl::IsFailedPrecondition(status) ? 0 : 1;
+}
+
+absl::StatusOr<LookupTags> Unblind(const lookup::Blinded& blinded, const api::LookupAnswer& answer,
+                                   const ledger::LookupKey& key) {
+  LookupTags found{{}, answer.left_today, answer.incomplete};
+  ASSIGN_OR_RETURN(const std::vector<Digest> tags,
+                   lookup::Finalize(blinded, {answer.evaluated, answer.proofs}, key.key, &found.trait_keys));
+  for (const Digest& tag : tags) found.tags.push_back({key.profile, tag});
+  return found;
 }
 
 }  // namespace
@@ -72,15 +88,9 @@ absl::StatusOr<LookupTags> TagAsker::Ask(const ledger::LookupKey& key, const std
   for (const ledger::Node* node : NodesOf(issuer_, watch_->silent())) {
     const absl::StatusOr<api::LookupAnswer> answer =
         watch_->silent().Ask(node->name, [&] { return AskNode(*node, question); });
-    if (!answer.ok() && !MayAnotherEvaluate(answer.status())) return answer.status();
-    why.Update(answer.status());
-    if (!answer.ok()) continue;
-    LookupTags found{{}, answer->left_today, answer->incomplete};
-    ASSIGN_OR_RETURN(
-        const std::vector<Digest> tags,
-        lookup::Finalize(blinded, {answer->evaluated, answer->proofs}, key.key, &found.trait_keys));
-    for (const Digest& tag : tags) found.tags.push_back({key.profile, tag});
-    return found;
+    absl::StatusOr<LookupTags> found = answer.ok() ? Unblind(blinded, *answer, key) : answer.status();
+    if (found.ok() || IsFinal(found.status())) return found;
+    if (why.ok() || RankOfFailure(found.status()) > RankOfFailure(why)) why = found.status();
   }
   why.Update(absl::UnavailableError(fmt::format("{} has no node that could answer", issuer_.id)));
   return why;

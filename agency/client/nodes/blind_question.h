@@ -36,9 +36,9 @@ class TagAsker {
   // Begins to connect, so that the first question waits less.
   void Connect();
 
-  // The tags of at most api::kMaxLookups inputs under one of the issuer's keys. Its nodes are asked in turn until one answers,
-  // except those that are known to be silent. One that may be silent is asked last.
-  // PermissionDenied: the issuer does not allow it, or not so often. DataLoss: the answer does not prove that this key was used, or
+  // The tags of at most api::kMaxLookups inputs under one of the issuer's keys. Its nodes are asked in turn until one gives a
+  // usable answer, except those that are known to be silent. One that may be silent is asked last.
+  // PermissionDenied: the issuer does not allow it, or not so often. That is final. DataLoss: the answer does not prove that this key was used, or
   // the node has removed something from its journal.
   absl::StatusOr<LookupTags> Ask(const ledger::LookupKey& key, const std::string& purpose,
                                  std::vector<Bytes> inputs);

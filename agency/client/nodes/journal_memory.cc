@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "base/status_macros.h"
+#include "base/text_encoding.h"
 #include "files/atomic_file.h"
 #include "ledger/journal/journal_line.h"
 
@@ -10,6 +11,8 @@ namespace symbolon {
 namespace {
 
 constexpr size_t kMaxJournalHeadBytes = 4096;
+// Auditors take each head in the folder itself for one that the journal must have.
+constexpr char kRefusedHeads[] = "/refused";
 
 uint32_t DayOf(const ledger::JournalHead& head) {
   return static_cast<uint32_t>(head.time_s * 1000 / ledger::kMsOfDay);
@@ -31,10 +34,22 @@ std::optional<ledger::JournalHead> JournalWitness::Remembered() const {
   return head.ok() ? std::optional(*head) : std::nullopt;
 }
 
+std::string JournalWitness::FileOfRefusedHead() const {
+  // A journal that begins anew passes through the same sizes, so the name also has a part of the root.
+  return fmt::format("{}{}/{}.after-{}-{}", folder_, kRefusedHeads, node_.name, before_->size,
+                     ToHex(before_->root).substr(0, 8));
+}
+
+bool JournalWitness::HasRefused() const {
+  return before_ && files::FileExists(FileOfRefusedHead());
+}
+
 absl::Status JournalWitness::Check(ByteView head, const ledger::Proof& proof) const {
   const auto now = ledger::VerifyJournalHead(head, genesis_, node_);
   if (!now.ok()) return Annotate(now.status(), fmt::format("the journal of {}", node_.name));
   if (before_ && !Continues(*now, proof)) {
+    if (!HasRefused() && files::CreateDirectories(folder_ + kRefusedHeads).ok())
+      files::WriteFileAtomically(FileOfRefusedHead(), head).IgnoreError();
     return absl::DataLossError(fmt::format(
         "{} has removed or changed something in its journal of look-ups. The file {} proves it: give it to "
         "the auditors of this "

@@ -24,11 +24,14 @@ class JournalWitness {
   // To be sent with the question. 0: no head of this node is known.
   uint64_t known_size() const { return before_ ? before_->size : 0; }
   // Takes what came with the answer, and remembers the head. DataLoss when lines that this desk knows were removed or changed. The
-  // file with the older head, which the message names, proves it, and stays.
+  // file with the older head, which the message names, proves it, and stays. The first refused head is kept too.
   absl::Status Check(ByteView head, const ledger::Proof& proof) const;
+  // Whether an answer was refused, and none was accepted since.
+  bool HasRefused() const;
 
  private:
   std::optional<ledger::JournalHead> Remembered() const;
+  std::string FileOfRefusedHead() const;  // It needs `before_`.
   bool Continues(const ledger::JournalHead& now, const ledger::Proof& proof) const;
 
   const ledger::Genesis& genesis_;
