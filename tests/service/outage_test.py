@@ -42,6 +42,17 @@ class Outage(unittest.TestCase):
         wait_until(lambda: not is_unsent(), 'the service has sent it')
         self.assertEqual(symbolon('verify', paper, '--profile', net.profile(THA, 'verifier')).json['reason'], 'revoked')
 
+    def test_a_post_verifies_although_it_cannot_store_replies(self):
+        permit(self.net, THA, '--budget', 'all:all:all:border:1000')
+        post = self.net.profile(THA, 'verifier')
+        post.with_name('client.toml.replies').mkdir()  # Even root cannot open it then, as on a read-only disk.
+        served = self.serve(post)
+        self.assertIn('idempotency keys have no effect', served.log.read_text())
+        self.assertEqual(served.call('verify', {'code': self.net.present(THA, BIRTH).read_text()})['reason'], 'accepted')
+        said = served.call('verify', {'code': zone('UNKNOWN1', state='THA')}, Idempotency_Key='a-key-for-one-passport')
+        self.assertEqual(said['reason'], 'not_registered')
+        self.assertIn('cannot store replies', json.dumps(said))
+
     def test_a_post_turns_from_its_mirror_to_its_node(self):
         net = self.net
         permit(net, THA, '--budget', 'all:all:all:border:1000')

@@ -25,7 +25,7 @@ Bytes CanonicalBytes(const Message& request) {
 
 }  // namespace
 
-Call::Call(app::Application& application, const Caller& caller, app::StoredReplies& replies)
+Call::Call(app::Application& application, const Caller& caller, app::StoredReplies* replies)
     : application_(application), token_(*caller.token), replies_(replies), actor_(token_.actor) {
   options_.warn = [this](const std::string& text) { warnings_.push_back(AsUtf8(text)); };
 }
@@ -47,6 +47,10 @@ absl::Status Call::Once(std::string_view method, const Message& request, Message
   const auto* const field = request.GetDescriptor()->FindFieldByName("idempotency_key");
   const std::string key = field == nullptr ? "" : request.GetReflection()->GetString(request, field);
   if (key.empty()) return work();
+  if (replies_ == nullptr) {
+    options_.warn("this service cannot store replies, so a repeated request would be carried out again");
+    return work();
+  }
   const auto answer = [&]() -> absl::StatusOr<Bytes> {
     RETURN_IF_ERROR(work());
     return reply.SerializeAsString();
@@ -57,8 +61,8 @@ absl::Status Call::Once(std::string_view method, const Message& request, Message
   };
   ASSIGN_OR_RETURN(
       const std::optional<Bytes> stored,
-      replies_.Once({key, shares_keys ? "" : actor_.stamp, std::string(method), CanonicalBytes(request)},
-                    answer, warn));
+      replies_->Once({key, shares_keys ? "" : actor_.stamp, std::string(method), CanonicalBytes(request)},
+                     answer, warn));
   if (stored && !reply.ParseFromString(*stored)) return absl::DataLossError("the stored reply is damaged");
   reply.GetReflection()->SetBool(&reply, reply.GetDescriptor()->FindFieldByName("repeated"),
                                  stored.has_value());

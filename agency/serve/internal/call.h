@@ -17,7 +17,8 @@ using google::protobuf::Message;
 // Not thread-safe.
 class Call {
  public:
-  Call(app::Application& application, const Caller& caller, app::StoredReplies& replies);
+  // `replies` is null if none can be stored. A request with an idempotency key then gets a warning.
+  Call(app::Application& application, const Caller& caller, app::StoredReplies* replies);
   Call(const Call&) = delete;
   Call& operator=(const Call&) = delete;
 
@@ -46,7 +47,7 @@ class Call {
 
   app::Application& application_;
   const app::ServiceToken& token_;
-  app::StoredReplies& replies_;
+  app::StoredReplies* const replies_;
   office::Actor actor_;
   app::CallOptions options_;
   std::vector<std::string> warnings_;

@@ -76,10 +76,17 @@ absl::StatusOr<std::unique_ptr<Methods>> Methods::Open(const ServiceOptions& opt
   fixed.set_role(profile.role);
   std::unique_ptr<Methods> methods(new Methods(options, std::move(fixed), application));
   methods->has_office_ = profile.batch_key_id != 0;
-  ASSIGN_OR_RETURN(methods->replies_,
-                   app::StoredReplies::InFile(application.options().profile_file + ".replies"));
+  auto replies = app::StoredReplies::InFile(application.options().profile_file + ".replies");
+  // A repeated check only costs quota, whereas a repeated act could undo a newer one.
+  if (methods->has_office_) RETURN_IF_ERROR(replies.status());
+  if (replies.ok()) {
+    methods->replies_ = *std::move(replies);
+  } else {
+    application.options().note("warning: idempotency keys have no effect until the next start: " +
+                               std::string(replies.status().message()));
+  }
   if (!methods->has_office_ || profile.vault_url.empty()) methods->office_replies_ = methods->replies_;
-  methods->OfficeReplies().IgnoreError();  // The first call tries again.
+  if (methods->has_office_) methods->OfficeReplies().IgnoreError();  // The first call tries again.
   methods->monitor_.emplace(application, profile, methods->verifier_.post_link(),
                             /*has_callers_in_vault=*/false);
   return methods;
@@ -211,12 +218,12 @@ void Methods::CountVerdicts(const Message& reply) {
 absl::Status Methods::Run(const Method& method, const Caller& caller, const Message& request,
                           Message& reply) {
   if (method.uses_office || method.right == app::Right::kLookUp) RETURN_IF_ERROR(caller.vault_error);
-  RETURN_IF_ERROR(Call(application_, caller, *replies_).Authorize(method.right));
+  RETURN_IF_ERROR(Call(application_, caller, replies_.get()).Authorize(method.right));
   if (method.uses_office && !has_office_)
     return absl::PermissionDeniedError("this service only verifies: its profile is not a registrar's");
   ASSIGN_OR_RETURN(const Turns::Turn seat, method.uses_office ? seats_.Take() : Turns::Turn());
   ASSIGN_OR_RETURN(app::StoredReplies* const replies, method.uses_office ? OfficeReplies() : replies_.get());
-  Call call(application_, caller, *replies);
+  Call call(application_, caller, replies);
   try {
     RETURN_IF_ERROR(method.run(call, request, reply));
   } catch (...) {
@@ -243,7 +250,7 @@ absl::Status Methods::Answer(const Method& method, const Caller& caller, Message
 }
 
 absl::Status Methods::AdmitStream(const Caller& caller) {
-  return Call(application_, caller, *replies_).Authorize(app::VerifyCodes::kPolicy.right);
+  return Call(application_, caller, replies_.get()).Authorize(app::VerifyCodes::kPolicy.right);
 }
 
 absl::Status Methods::VerifyStreamed(const Caller& caller, const pb::VerifyManyRequest& request,

@@ -85,7 +85,7 @@ class Methods {
   app::Application& application_;
   const size_t max_request_bytes_;
   bool has_office_ = false;
-  std::shared_ptr<app::StoredReplies> replies_;
+  std::shared_ptr<app::StoredReplies> replies_;  // It is null at a post that cannot write its file.
   absl::Mutex replies_mutex_;
   // Equals `replies_`, unless the office keeps its records on a database server.
   std::shared_ptr<app::StoredReplies> office_replies_;
