@@ -85,6 +85,13 @@ absl::StatusOr<std::string> SignJwt(const DocumentSigner& signer, std::string_vi
   return token + "." + ToBase64Url(signature);
 }
 
+// The day is enough, and does not tell which credentials were issued together. An export needs no node, so it cannot go by
+// the ledger's time.
+int64_t IssueTimeOf(int64_t now_s) {
+  constexpr int64_t kSecondsPerDay = 86400, kFastestClockS = int64_t{15} * 3600;
+  return (now_s - kFastestClockS) / kSecondsPerDay * kSecondsPerDay;
+}
+
 absl::StatusOr<VerifiedJwt> VerifyJwt(ByteView token, std::string_view typ, const Issuers& issuers,
                                       int64_t now_s) {
   ASSIGN_OR_RETURN(Jwt jwt, ParseJwt(token, typ));

@@ -30,6 +30,10 @@ absl::StatusOr<Bytes> CertificateIn(const Json& header);
 
 absl::StatusOr<std::string> SignJwt(const DocumentSigner& signer, std::string_view typ, const Json& payload);
 
+// Returns the `iat` of a credential that is signed at `now_s`. It is the start of a day that has begun, even if the office's
+// clock is as fast as publishing allows.
+int64_t IssueTimeOf(int64_t now_s);
+
 struct VerifiedJwt {
   Json payload;
   std::string agency;

@@ -21,7 +21,6 @@ namespace {
 constexpr char kKeyBindingTyp[] = "kb+jwt";
 // The nonce proves freshness, so a phone's clock may be as wrong as when it received the credential.
 constexpr int64_t kKeyBindingWithinS = 600;
-constexpr int64_t kSecondsPerDay = 86400;
 const std::vector<std::string_view> kAlwaysOpen = {"iss", "nbf",           "exp",      "cnf",
                                                    "vct", "vct#integrity", "aka_vcts", "status"};
 
@@ -117,8 +116,7 @@ absl::StatusOr<std::string> IssueSdJwtVc(const identity::Record& record, const D
   RETURN_IF_ERROR(CheckIsNoEvisa(*record.type));
   Hidden hidden;
   RETURN_IF_ERROR(hidden.Add(record));
-  Json payload = {// The day is enough, and does not tell which credentials were issued together.
-                  {"iat", issuance.now_s - issuance.now_s % kSecondsPerDay},
+  Json payload = {{"iat", IssueTimeOf(issuance.now_s)},
                   {"vct", CredentialType(*record.type)},
                   {"status", StatusClaim(issuance.status)},
                   {"_sd_alg", "sha-256"},

@@ -21,7 +21,6 @@ namespace symbolon::office {
 namespace {
 
 constexpr int kMaxWrongRequests = 10;
-constexpr int64_t kPaperDayS = int64_t{24} * 60 * 60;
 
 // Of the certificate, by their names in the request.
 constexpr std::pair<const char*, const char*> kShownOnPaper[] = {
@@ -62,7 +61,7 @@ absl::StatusOr<std::string> SignPrintedClaims(const identity::Record& record,
   ASSIGN_OR_RETURN(const std::string token,
                    documents::SignJwt(signer, documents::kCredentialTyp,
                                       {{"iss", signer.agency()},
-                                       {"iat", now_s - now_s % kPaperDayS},
+                                       {"iat", documents::IssueTimeOf(now_s)},
                                        {"vct", documents::CredentialType(*record.type)},
                                        {"status", documents::StatusClaim(status)},
                                        {"_sd_alg", "sha-256"},

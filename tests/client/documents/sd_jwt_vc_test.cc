@@ -68,7 +68,7 @@ TEST_F(SdJwtVcTest, SaysInTheWordsOfWalletsWhatTheRecordSays) {
   EXPECT_EQ(shown.type->name, "birth");
   EXPECT_EQ(shown.status.index, 5u);
   const Json expected = {{"iss", "THA-DOPA"},
-                         {"iat", kOfficeNow - kOfficeNow % 86400},
+                         {"iat", 1'799'884'800},  // 2027-01-14
                          {"vct", "urn:symbolon:birth:1"},
                          {"status", {{"status_list", {{"idx", 5}, {"uri", DocumentOffice::kListUri}}}}},
                          {"family_name", "ใจดี"},
@@ -168,6 +168,16 @@ TEST_F(SdJwtVcTest, ACertificateForConnectionsSignsNoDocuments) {
 TEST_F(SdJwtVcTest, TheSignersCertificateMustBeValidNow) {
   EXPECT_TRUE(Verify(birth_, kOfficeNow + 364 * 86400).ok());
   EXPECT_THAT(std::string(Verify(birth_, kOfficeNow + 366 * 86400).status().message()), HasSubstr("expired"));
+}
+
+TEST_F(SdJwtVcTest, AFastClockAtTheOfficeDatesNoCredentialAhead) {
+  for (int64_t now_s = kOfficeNow; now_s < kOfficeNow + 86400; now_s += 3600) {
+    for (const int64_t hours_fast : {5, 15}) {
+      const Issuance issuance{.now_s = now_s + hours_fast * 3600, .status = {DocumentOffice::kListUri, 5}};
+      EXPECT_EQ(Verify(Must(IssueSdJwtVc(DocumentOffice::Birth(), signer_, issuance)), now_s).status(),
+                absl::OkStatus());
+    }
+  }
 }
 
 TEST_F(SdJwtVcTest, EveryAlteredCharacterIsFound) {
