@@ -103,6 +103,11 @@ class DeliverStream final : public grpc::ServerBidiReactor<Bounded<v1::Consensus
     }
     for (v1::ForwardRequest& forward : *request_.message.mutable_forwards()) {
       const uint64_t id = forward.id();
+      // An empty request is a ping (api/peer.cc). Any answer will do for it, and a refusal would be counted.
+      if (forward.ByteSizeLong() == 0) {
+        AddAnswer({});
+        continue;
+      }
       TakeForward(*runtime_, caller, std::move(forward),
                   [self = self_, id](const grpc::Status& status, v1::ForwardReply answer) {
                     answer.set_id(id);

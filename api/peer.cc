@@ -219,7 +219,7 @@ class GrpcPeer final : public Peer {
             !internal::IsAppend(*message) && (!queue_.empty() || internal::IsOnlyProof(*message));
       }
       forwards = forwards_.TakeUnsent();
-      // The ping is an empty transaction, which every release that takes forwards refuses at once.
+      // The ping is an empty transaction, which every release that takes forwards answers at once.
       if (std::exchange(is_ping_due_, false)) {
         forwards.emplace_back();
         waits_for_next = false;

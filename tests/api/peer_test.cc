@@ -322,6 +322,38 @@ grpc::Status Deliver(const TestNetwork& network, v1::ConsensusMessage message) {
   return stream->Finish();
 }
 
+uint64_t CountRefusals() {
+  uint64_t count = 0;
+  for (const Refusals& refusals : RefusedCalls()) count += refusals.number;
+  return count;
+}
+
+TEST(PeerTest, APingIsAnsweredAndIsNoRefusal) {
+  TestNetwork network;
+  const auto stub = v1::ConsensusTransport::NewStub(network.Channel(TestCertificates::Get().peer));
+  grpc::ClientContext context;
+  const auto stream = stub->Deliver(&context);
+  v1::DeliverReply reply;
+  ASSERT_TRUE(stream->Read(&reply));
+  const auto refusals_for = [&](const v1::ConsensusMessage& message) {
+    const uint64_t before = CountRefusals();
+    EXPECT_TRUE(stream->Write(message) && stream->Read(&reply));
+    EXPECT_EQ(reply.answers_size(), 1);
+    return CountRefusals() - before;
+  };
+  // Since release 0.7.0, a ping travels alone or with a message.
+  v1::ConsensusMessage alone, with_vote = internal::ToProto(Vote(3), kNetwork);
+  alone.add_forwards();
+  with_vote.add_forwards();
+  EXPECT_EQ(refusals_for(alone), 0u);
+  EXPECT_EQ(refusals_for(with_vote), 0u);
+  EXPECT_EQ(network.backend().WaitForMessages(1)[0].term, Term(3));
+  alone.mutable_forwards(0)->set_id(1);
+  EXPECT_EQ(refusals_for(alone), 1u) << "with a number it is a transaction of no kind";
+  stream->WritesDone();
+  EXPECT_TRUE(stream->Finish().ok());
+}
+
 TEST(PeerTest, MessagesOfOthersNamesNetworksAndNodesAreRefused) {
   TestNetwork network;
   const v1::ConsensusMessage good = internal::ToProto(Vote(3), kNetwork);
