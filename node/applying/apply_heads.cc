@@ -69,13 +69,8 @@ void ApplyLoop::ReceiveNews(uint64_t from, const HeadNews& news, MonotonicTime n
 void ApplyLoop::TakeFinalHead(const ledger::SignedHead& head, MonotonicTime now) {
   const uint64_t size = head.head.size;
   if (final_ && (size < final_->head.size || head == *final_)) return;
+  if (size > applied()) return KeepHeadAhead(head);
   const Bytes bytes = ledger::EncodeHead(state_.network(), head.head);
-  if (size > applied()) {
-    const bool same_voters = head.head.voters_digest == state_.membership().voters_digest;
-    if (!KnowsHeadAhead() && same_voters && IsSignedByMajority(bytes, head.signatures, *voters_))
-      ahead_ = head;
-    return;
-  }
   std::optional<ledger::Head> own;
   std::shared_ptr<const HeadVoters> voters = voters_;
   for (const Range& range : pending_) {
@@ -105,6 +100,24 @@ void ApplyLoop::TakeFinalHead(const ledger::SignedHead& head, MonotonicTime now)
   if (same_size && state_.place().term < leadership_.term) return;
   time_used_.erase(leadership_.leader);
   follows_since_ = now;
+}
+
+// The signatures are checked at once. Otherwise a liar could crowd out the true heads.
+void ApplyLoop::KeepHeadAhead(const ledger::SignedHead& head) {
+  const uint64_t size = head.head.size;
+  if (KnowsHeadAhead() && (size <= ahead_->head.size || waypoints_.Has(size))) return;
+  if (head.head.voters_digest != state_.membership().voters_digest) return;
+  if (!IsSignedByMajority(ledger::EncodeHead(state_.network(), head.head), head.signatures, *voters_)) return;
+  if (KnowsHeadAhead()) return waypoints_.Add(head);
+  ahead_ = head;
+}
+
+void ApplyLoop::PassWaypoint(MonotonicTime now) {
+  if (!ahead_ || KnowsHeadAhead()) return;
+  TakeFinalHead(*std::exchange(ahead_, std::nullopt), now);
+  // Each stop costs a head. So a node that has the entries already stops only once in a range.
+  const uint64_t within_reach = std::min<uint64_t>(applicable_, applied() + options_.max_range_entries);
+  ahead_ = waypoints_.TakeNext(applied(), within_reach);
 }
 
 ledger::Head ApplyLoop::HeadNow() {

@@ -162,7 +162,7 @@ absl::Status ApplyLoop::Work(Inbox inbox) {
   }
   if (!inbox.stop_signing.empty()) RETURN_IF_ERROR(StopSigningNow(inbox.stop_signing));
   if (inbox.leadership) TakeLeadership(*inbox.leadership, now);
-  if (ahead_ && !KnowsHeadAhead()) TakeFinalHead(*std::exchange(ahead_, std::nullopt), now);
+  PassWaypoint(now);
   for (const auto& [from, waiting] : inbox.messages) {
     if (waiting.vote) ReceiveVote(from, *waiting.vote, now);
     if (waiting.news) ReceiveNews(from, *waiting.news, now);

@@ -33,6 +33,7 @@
 #include "node/applying/head_rounds.h"
 #include "node/applying/head_signer.h"
 #include "node/applying/shared_state.h"
+#include "node/applying/waypoints.h"
 #include "node/runtime.h"
 #include "storage/ledger/ledger_store.h"
 #include "storage/log/raft_log.h"
@@ -56,6 +57,8 @@ class ApplyLoop {
     // Readers keep the last proved state while the node is behind by at most so many entries. Much that is kept for each
     // entry goes only when readers see it.
     uint64_t max_reader_lag = 20000;
+    // A follower that is behind keeps so many final heads for its way. Each takes about a kilobyte.
+    size_t max_waypoints = 4096;
   };
 
   // Who leads, as Raft knows it.
@@ -180,6 +183,9 @@ class ApplyLoop {
   void ReceiveVote(uint64_t from, const HeadVote& vote, MonotonicTime now);
   void ReceiveNews(uint64_t from, const HeadNews& news, MonotonicTime now);
   void TakeFinalHead(const ledger::SignedHead& head, MonotonicTime now);
+  void KeepHeadAhead(const ledger::SignedHead& head);
+  // Takes the head that this node was going for, if it has come there, and chooses the next one.
+  void PassWaypoint(MonotonicTime now);
   // The head of what is applied now, and the same kept with the last range.
   ledger::Head HeadNow();
   absl::StatusOr<std::optional<ledger::HeadSignature>> SignHead(const ledger::Head& head,
@@ -194,7 +200,8 @@ class ApplyLoop {
   bool KnowsHeadAhead() const { return ahead_ && ahead_->head.size > applied(); }
   // Whether no size can be final for this node before it has applied more.
   bool MustCatchUp() const {
-    return KnowsHeadAhead() || (leadership_.leading && applied() < leadership_.first_own_entry);
+    return KnowsHeadAhead() || !waypoints_.empty() ||
+           (leadership_.leading && applied() < leadership_.first_own_entry);
   }
   // For the leader to name a size.
   MonotonicTime WaitsUntil() const { return waits_since_ + 2 * options_.election_timeout; }
@@ -226,6 +233,8 @@ class ApplyLoop {
   std::optional<ledger::SignedHead> final_;  // the newest over a state that this node has or had
   std::optional<ledger::SignedHead> ahead_;  // over a size that this node had not applied when it came
   ledger::SignedHead checked_;               // the signatures that this node has made or verified last
+  // Final heads beyond ahead_. There are none without it.
+  Waypoints waypoints_{options_.max_waypoints};
   bool other_history_ = false;
   MonotonicTime last_final_;  // when final_ became newer
   // How long each leader has led before without a new final head; 0: nobody has.

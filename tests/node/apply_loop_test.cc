@@ -406,6 +406,78 @@ TEST_F(ApplyLoopTest, ASlowFollowerComesToAFinalHeadAgainAndAgain) {
   EXPECT_THAT(Signed(), ElementsAre(12)) << "only the newest name counts";
 }
 
+// Heads are small, and overtake the entries. The network writes ten entries while this node's link carries one.
+class ApplyLoopBehindASlowLinkTest : public ApplyLoopTest {
+ protected:
+  // Returns the most entries that have arrived while readers saw nothing new.
+  uint64_t LongestPauseIn(uint64_t entries) {
+    StartFollowing();
+    uint64_t longest = 0;
+    for (uint64_t arrived = 1; arrived <= entries; ++arrived) {
+      for (uint64_t size = 10 * arrived - 8; size <= 10 * arrived; size += 2) {
+        Write(size);
+        HearName(size, Final(size));
+      }
+      Commit(arrived);
+      EXPECT_EQ(applied_, arrived);
+      longest = std::max(longest, arrived - Shown().head_size());
+    }
+    return longest;
+  }
+};
+
+TEST_F(ApplyLoopBehindASlowLinkTest, ReadersSeeEachFinalHeadWhoseEntriesHaveArrived) {
+  EXPECT_EQ(LongestPauseIn(20), 1u);
+  EXPECT_THAT(Proved(), ElementsAre(2, 4, 6, 8, 10, 12, 14, 16, 18, 20));
+}
+
+TEST_F(ApplyLoopBehindASlowLinkTest, HeadsThatDoNotFitAreDroppedEvenly) {
+  options_.max_waypoints = 50;
+  EXPECT_LE(LongestPauseIn(40), 2 * 400 / options_.max_waypoints);
+}
+
+TEST_F(ApplyLoopTest, AFollowerThatHasTheEntriesStopsOnlyOnceInARange) {
+  options_.max_range_entries = 4;
+  StartFollowing();
+  Write(10);
+  for (uint64_t size = 1; size <= 10; ++size) HearFinal(Final(size));
+  Commit(10);
+  EXPECT_THAT(Proved(), ElementsAre(1, 5, 9, 10));
+}
+
+TEST_F(ApplyLoopTest, AFollowerIsStillBehindWhenItPassesOneOfSeveralHeads) {
+  StartFollowing();
+  Store(9);
+  for (uint64_t size = 1; size <= 9; ++size) HearFinal(Final(size));
+  loop_->SetApplicable(Index(9));
+  runtime_.Turn(WorkerKind::kApply);
+  runtime_.Pass(milliseconds(1001));
+  runtime_.Turn(WorkerKind::kApply);
+  EXPECT_TRUE(loop_->is_behind()) << "it should not lead";
+  Run();
+  EXPECT_FALSE(loop_->is_behind());
+}
+
+TEST_F(ApplyLoopTest, ANewLeaderDoesNotWaitForHeadsThatItHasPassed) {
+  options_.max_range_entries = 8;
+  StartFollowing();
+  Write(6);
+  for (uint64_t size = 1; size <= 5; ++size) HearFinal(Final(size));
+  Lead(6);
+  Commit(6);
+  EXPECT_THAT(Named(), ElementsAre(6));
+}
+
+TEST_F(ApplyLoopTest, HeadsWithoutAMajorityCrowdOutNoTrueOnes) {
+  options_.max_waypoints = 2;
+  StartFollowing();
+  Write(9);
+  for (uint64_t size = 1; size <= 3; ++size) HearFinal(Final(size));
+  for (uint64_t size = 4; size <= 9; ++size) Hear(kOther, HeadNews{0, Final(size, {kOther})});
+  Commit(9);
+  EXPECT_THAT(Proved(), ElementsAre(1, 2, 3));
+}
+
 TEST_F(ApplyLoopTest, ANodeThatIsFarBehindCatchesUpWithoutHeads) {
   options_.max_pending_ranges = 4;
   StartFollowing();
