@@ -9,6 +9,7 @@
 #include <optional>
 #include <random>
 #include <thread>
+#include <utility>
 
 #include "base/status_macros.h"
 #include "client/nodes/patience.h"
@@ -74,6 +75,26 @@ void Describe(const std::string& who, const Waits& waits, Report& report) {
   report.Add(who + ": 99th percentile", waits.p99, "ms");
 }
 
+// How a node's readers saw its ledger grow.
+struct Growth {
+  uint64_t attestations = 0;
+  double longest_pause = 0;  // in seconds
+};
+
+absl::StatusOr<Growth> WatchGrowth(api::Client& node, double seconds) {
+  const auto begin = Clock::now();
+  ASSIGN_OR_RETURN(const api::NodeState first, node.State());
+  Growth growth;
+  for (auto grew = begin; SecondsSince(begin) < seconds && !Interrupted();) {
+    std::this_thread::sleep_for(std::chrono::milliseconds(100));
+    ASSIGN_OR_RETURN(const api::NodeState state, node.State());
+    growth.longest_pause = std::max(growth.longest_pause, SecondsSince(grew));
+    const uint64_t gained = state.attestation_count - first.attestation_count;
+    if (std::exchange(growth.attestations, gained) < gained) grew = Clock::now();
+  }
+  return growth;
+}
+
 // This project's side. Site i has the node and the client of agency i.
 class Countries {
  public:
@@ -83,6 +104,7 @@ class Countries {
         out.network_,
         SymbolonNetwork::Start(folder, kSites, {"BGD-ORG", "PHL-PSA", "THA-DOPA", "UNHCR-REG", "VNM-XNC"},
                                "birth", &sites));
+    RETURN_IF_ERROR(out.network_->DecideOnOneLiar());
     for (const std::string& agency : out.network_->agencies()) {
       ASSIGN_OR_RETURN(auto client, out.network_->Connect(agency, "registrar"));
       out.clients_.push_back(std::move(client));
@@ -91,15 +113,21 @@ class Countries {
     return out;
   }
 
+  // A slow site that does not lead stays the slow one, with all that it has fallen behind.
   absl::Status SlowDownAFollower(Sites& sites) {
     ASSIGN_OR_RETURN(const std::string leader, network_->Leader());
     const std::vector<std::string>& agencies = network_->agencies();
     leader_ = static_cast<size_t>(std::find(agencies.begin(), agencies.end(), leader) - agencies.begin());
-    sites.SetSlow(SlowSite(leader_));
+    if (slow_ == kSites || slow_ == leader_) slow_ = SlowSite(leader_);
+    sites.SetSlow(slow_);
     return absl::OkStatus();
   }
 
-  size_t leader() const { return leader_; }
+  void SlowDownTheLeader(Sites& sites) {
+    slow_ = leader_;
+    sites.SetSlow(leader_);
+  }
+
   size_t request_bytes() const { return request_bytes_; }
 
   absl::StatusOr<Waits> Receipts(const Options& options) {
@@ -117,8 +145,7 @@ class Countries {
   }
 
   // Every site publishes batches as fast as it gets receipts. Returns the number of elections meanwhile.
-  absl::StatusOr<uint64_t> Batches(const std::string& name, uint32_t count, double seconds, size_t slow,
-                                   Report& report) {
+  absl::StatusOr<uint64_t> Batches(const std::string& name, uint32_t count, double seconds, Report& report) {
     std::atomic<uint64_t> receipts{0}, again{0};
     std::vector<Client> clients;
     clients.reserve(kSites);
@@ -138,22 +165,23 @@ class Countries {
       });
     }
     ASSIGN_OR_RETURN(const uint64_t term, network_->Term());
-    ASSIGN_OR_RETURN(const uint64_t before, network_->Attestations(network_->agencies()[slow]));
+    ASSIGN_OR_RETURN(const auto slow_node, network_->Connect(network_->agencies()[slow_], "operator"));
     // The last requests may end much later.
     std::atomic<uint64_t> in_time{0};
-    absl::StatusOr<uint64_t> after;
-    std::thread look([&, end = Clock::now() + std::chrono::duration<double>(seconds)] {
-      while (Clock::now() < end && !Interrupted()) std::this_thread::sleep_for(std::chrono::milliseconds(20));
+    absl::StatusOr<Growth> growth;
+    std::thread look([&] {
+      growth = WatchGrowth(*slow_node, seconds);
       in_time = receipts.load();
-      after = network_->Attestations(network_->agencies()[slow]);
     });
     const absl::StatusOr<Load> load = RunSeconds(clients, seconds);
     look.join();
     RETURN_IF_ERROR(load.status());
-    RETURN_IF_ERROR(after.status());
+    RETURN_IF_ERROR(growth.status());
     ASSIGN_OR_RETURN(const uint64_t term_after, network_->Term());
     report.Add(name + ": attestations", static_cast<double>(in_time * count) / seconds, "/s");
-    report.Add(name + ": applied behind the slow link", static_cast<double>(*after - before) / seconds, "/s");
+    report.Add(name + ": applied behind the slow link", static_cast<double>(growth->attestations) / seconds,
+               "/s");
+    report.Add(name + ": longest pause behind the slow link", growth->longest_pause, "s");
     report.Add(name + ": median time of one", load->p50_ms, "ms");
     report.Add(name + ": sent again", static_cast<double>(again), "");
     return term_after - term;
@@ -168,6 +196,7 @@ class Countries {
   Connections clients_;
   std::vector<std::optional<ReadyBatch>> unanswered_{kSites};
   size_t leader_ = 0;
+  size_t slow_ = kSites;  // at first no site is
   size_t request_bytes_ = 0;
 };
 
@@ -187,17 +216,15 @@ absl::StatusOr<Ours> MeasureOurs(const Options& options, const std::string& fold
   if (!options.tiny) {
     Progress("across borders: batches, with the leader behind the slow link");
     const std::string name = "borders, slow leader at first";
-    sites->SetSlow(countries.leader());
-    ASSIGN_OR_RETURN(
-        const uint64_t elections,
-        countries.Batches(name, kBatch, std::min(options.borders_seconds, 60), countries.leader(), report));
+    countries.SlowDownTheLeader(*sites);
+    ASSIGN_OR_RETURN(const uint64_t elections,
+                     countries.Batches(name, kBatch, std::min(options.borders_seconds, 60), report));
     report.Add(name + ": elections", static_cast<double>(elections), "");
     RETURN_IF_ERROR(countries.SlowDownAFollower(*sites));  // another node may lead now
   }
   Progress("across borders: batches");
-  const size_t slow = SlowSite(countries.leader());
   ASSIGN_OR_RETURN(ours.elections, countries.Batches("borders, batches", options.tiny ? 16 : kBatch,
-                                                     options.borders_seconds, slow, report));
+                                                     options.borders_seconds, report));
   return ours;
 }
 
@@ -229,8 +256,9 @@ absl::Status MeasureBorders(const Options& options, const std::string& folder, R
   std::string congestion_control;
   std::ifstream("/proc/sys/net/ipv4/tcp_congestion_control") >> congestion_control;
   report.setup.emplace_back(
-      "borders", "five sites, 200 ms round trips, 1 % loss each way, one site behind 2 Mbit/s; TCP " +
-                     congestion_control);
+      "borders",
+      "five voters with f = 1, 200 ms round trips, 1 % loss each way, one site behind 2 Mbit/s; TCP " +
+          congestion_control);
   ASSIGN_OR_RETURN(const Ours ours, MeasureOurs(options, folder + "/symbolon", report));
   ASSIGN_OR_RETURN(const Waits etcd, MeasureEtcd(options, folder + "/etcd", ours.request_bytes));
   report.Add({.what = "across borders: latency of a receipt",

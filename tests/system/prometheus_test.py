@@ -1,4 +1,4 @@
-"""A real Prometheus with the packaged rules watches a healthy network of four, a service, an audit and `doctor`. No alert is pending."""
+"""A real Prometheus with the packaged rules watches a healthy network of four, a service, an audit and `doctor`."""
 import concurrent.futures
 import contextlib
 import functools
