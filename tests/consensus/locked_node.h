@@ -1,9 +1,11 @@
 #pragma once
-// Node 1 of a network in which one voter may lie. Roots are a chain of hashes, and a test can write anybody's signature.
+// Node 1 of a network in which one voter may lie. A test can write anybody's signature.
 
 #include <span>
 
 #include "base/sha256.h"
+#include "ledger/merkle/hash.h"
+#include "ledger/merkle/memory_tree.h"
 #include "tests/consensus/test_node.h"
 
 namespace symbolon::consensus {
@@ -12,23 +14,19 @@ inline Configuration OneMayLie(uint64_t voters) {
   return {Ids(1, voters), {}, 1};
 }
 
-inline Digest ChainRoot(Digest root, std::span<const Digest> leaves) {
-  for (const Digest& leaf : leaves) root = Sha256({View(root), View(leaf)});
-  return root;
-}
-
-inline std::vector<Digest> LeavesOf(std::span<const Entry> entries) {
-  std::vector<Digest> leaves;
-  for (const Entry& entry : entries) leaves.push_back(Sha256(entry.data->header));
-  return leaves;
+inline ledger::MemoryTree TreeOf(std::span<const Entry> entries, std::span<const Entry> more = {}) {
+  ledger::MemoryTree tree;
+  for (const std::span<const Entry> part : {entries, more}) {
+    for (const Entry& entry : part) tree.Append(ledger::LeafHash(entry.data->header));
+  }
+  return tree;
 }
 
 // Of a whole log; with `index`, of its beginning.
 inline Position EndOf(const std::vector<Entry>& log, size_t index = SIZE_MAX) {
   const std::span<const Entry> entries(log.data(), std::min(index, log.size()));
-  return entries.empty()
-             ? Position()
-             : Position{entries.back().index, entries.back().term, ChainRoot({}, LeavesOf(entries))};
+  return entries.empty() ? Position()
+                         : Position{entries.back().index, entries.back().term, TreeOf(entries).Root()};
 }
 
 inline Signature SignatureOf(NodeId voter, const Claim& claim) {
@@ -56,10 +54,10 @@ class LockedNode {
   static constexpr size_t kWindow = 1000;
 
   // In every configuration entry one voter may lie.
-  explicit LockedNode(const Configuration& genesis = OneMayLie(4))
+  explicit LockedNode(const Configuration& genesis = OneMayLie(4), TraceSink trace = nullptr)
       : node({.configuration = genesis,
               .tune = [this](Options& options) { Tune(options); },
-              .trace = [](std::string_view) {}}) {
+              .trace = std::move(trace)}) {
     node.complete = [this](const Effects& effects) {
       handed_.Write(effects.append);
       if (effects.locks) stored = *effects.locks;
@@ -118,14 +116,16 @@ class LockedNode {
         .configurations_ahead = [] { return std::vector<Configuration>(); },
         .root =
             [this](Index last, std::span<const Entry> more) {
-              return ChainRoot(EndOf(handed_.entries(), last.value()).root, LeavesOf(more));
+              const std::span<const Entry> handed(handed_.entries());
+              return TreeOf(handed.first(std::min<size_t>(last.value(), handed.size())), more).Root();
             },
-        .path =
-            [this](Index from, Index to) {
-              return LeavesOf(std::span(handed_.entries()).subspan(from.value(), to - from));
-            },
-        .is_path = [](const Position& from, const Position& to,
-                      std::span<const Digest> path) { return ChainRoot(from.root, path) == to.root; }};
+        .path = [this](Index from,
+                       Index to) { return TreeOf(handed_.entries()).Consistency(from.value(), to.value()); },
+        .is_path =
+            [](const Position& from, const Position& to, std::span<const Digest> path) {
+              return ledger::VerifyConsistency(from.index.value(), to.index.value(), from.root, to.root, path)
+                  .ok();
+            }};
   }
 
   MemoryLog handed_;

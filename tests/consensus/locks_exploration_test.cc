@@ -77,7 +77,7 @@ class LyingLeader {
   const std::vector<std::vector<Entry>> logs_ = {{MakeEntry(1, 1), MakeEntry(2, 1, "a")},
                                                  {MakeEntry(1, 1), MakeEntry(2, 1, "b")},
                                                  {MakeEntry(1, 1), MakeEntry(2, 2, "c")}};
-  LockedNode voter_;
+  LockedNode voter_{OneMayLie(4), [](std::string_view) {}};  // no trace file for each of so many orders
   std::optional<Digest> proved_;
   std::map<Term, Digest> signed_in_;
   size_t signatures_ = 0;

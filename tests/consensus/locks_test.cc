@@ -192,11 +192,11 @@ TEST_F(LockRules, R7_TheWindowMovesOnlyWithAPathToACommitProof) {
   ASSERT_EQ(held, 27U);
   one_.node.Restart();
   SignRequest request{
-      .proof = ProofOf(EndOf(log)), .held = I(held), .path = LeavesOf(std::span(log).subspan(held + 1))};
+      .proof = ProofOf(EndOf(log)), .held = I(held), .path = TreeOf(log).Consistency(held + 1, log.size())};
   EXPECT_OK(one_.Ask(1, request));
   EXPECT_OK(one_.Append(1, log, held));
   EXPECT_EQ(one_.end().index, I(held));
-  request.path = LeavesOf(std::span(log).subspan(held));
+  request.path = TreeOf(log).Consistency(held, log.size());
   EXPECT_OK(one_.Ask(1, request));
   EXPECT_EQ(one_.raft().commit(), I(held));
   EXPECT_OK(one_.Append(1, log, held));

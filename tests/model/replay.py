@@ -9,6 +9,7 @@ import json
 import os
 import sys
 
+from lock_model import Voter
 from raft_model import Node
 from raft_rules import Broken, expect
 from raft_world import World
@@ -16,7 +17,7 @@ from raft_world import World
 
 def replay(lines):
     """Judges the lines of one file. Returns (steps accepted, None) or (line number, Broken)."""
-    nodes, world, number = {}, None, 0
+    nodes, voters, history, world, number = {}, {}, set(), None, 0
     try:
         for number, text in enumerate(lines, 1):
             line = json.loads(text)
@@ -25,6 +26,11 @@ def replay(lines):
                 proven = line.get("proven", [])
                 world = World(proven) if line["closed"] else None
                 continue
+            if line["node"] not in voters:
+                voters[line["node"]] = Voter(line["node"], history)
+            voters[line["node"]].step(line)
+            if voters[line["node"]].has_met_locks:
+                continue  # plain Raft's rules end here (format 8)
             node = nodes.setdefault(line["node"], None) or Node(line["node"], world, proven)
             nodes[line["node"]] = node
             node.step(line)

@@ -76,14 +76,53 @@ std::string NonZero(std::string_view name, uint64_t value) {
   return value != 0 ? fmt::format(R"(,"{}":{})", name, value) : "";
 }
 
+// Enough of a root or a signature to tell it from others.
+std::string Abridged(ByteView bytes) {
+  return ToHex(bytes.substr(0, 8));
+}
+
+std::string ClaimFields(const Claim& claim) {
+  return fmt::format(R"("kind":"{}","position":{},"configuration":{})",
+                     claim.kind == Claim::Kind::kAck ? "ack" : "lock", TraceText(claim.position),
+                     TraceText(claim.voters));
+}
+
+// A field that is there only when there is a certificate.
+std::string CertificateField(std::string_view name, const CertificatePtr& certificate,
+                             const Certifying* verifier) {
+  if (certificate == nullptr) return "";
+  std::vector<NodeId> signers;
+  for (const SignedBallot& item : certificate->signatures) {
+    if (verifier == nullptr ||
+        verifier->check(item.voter, certificate->claim, item.signature) == Signing::Check::kGood)
+      signers.push_back(item.voter);
+  }
+  return fmt::format(R"(,"{}":{{{},"signers":{}}})", name, ClaimFields(certificate->claim),
+                     List(signers, [](NodeId node) { return Text(node); }));
+}
+
+std::string Certificates(const MessageBody& body, const Certifying* verifier) {
+  if (const auto* notice = std::get_if<ProofNotice>(&body))
+    return CertificateField("proof", notice->proof, verifier);
+  const auto* request = std::get_if<SignRequest>(&body);
+  if (request == nullptr) return "";
+  return CertificateField("certificate", request->certificate, verifier) +
+         CertificateField("proof", request->proof, verifier);
+}
+
+std::string LockField(LogPosition lock) {
+  return lock == LogPosition() ? "" : R"(,"lock":)" + TraceText(lock);
+}
+
 std::string Body(const PreVoteRequest& m) {
-  return fmt::format(R"("type":"pre_vote_request","last":{})", TraceText(m.last));
+  return fmt::format(R"("type":"pre_vote_request","last":{}{})", TraceText(m.last), LockField(m.lock));
 }
 std::string Body(const PreVoteReply& m) {
   return fmt::format(R"("type":"pre_vote_reply","granted":{})", m.granted);
 }
 std::string Body(const VoteRequest& m) {
-  return fmt::format(R"("type":"vote_request","last":{},"transfer":{})", TraceText(m.last), m.transfer);
+  return fmt::format(R"("type":"vote_request","last":{},"transfer":{}{})", TraceText(m.last), m.transfer,
+                     LockField(m.lock));
 }
 std::string Body(const VoteReply& m) {
   return fmt::format(R"("type":"vote_reply","granted":{})", m.granted);
@@ -125,11 +164,17 @@ std::string Body(const ProofRequest&) {
 std::string Body(const LogRoot& m) {
   return fmt::format(R"("type":"log_root","last":{})", m.last);
 }
-std::string Body(const SignRequest&) {
-  return R"("type":"sign_request")";
+std::string Body(const SignRequest& m) {
+  return fmt::format(R"("type":"sign_request","named":{},"held":{},"path":{})", TraceText(m.named), m.held,
+                     List(m.path, [](const Digest& hash) { return '"' + ToHex(hash) + '"'; }));
 }
-std::string Body(const SignReply&) {
-  return R"("type":"sign_reply")";
+std::string Body(const SignReply& m) {
+  std::vector<std::string> signatures;
+  for (const SignReply::Part& part : {m.ack, m.lock}) {
+    if (part.index != Index()) signatures.push_back('"' + Abridged(View(part.signature)) + '"');
+  }
+  return fmt::format(R"("type":"sign_reply","signatures":[{}]{})", absl::StrJoin(signatures, ","),
+                     LockField(m.locked_at));
 }
 std::string Body(const ProofNotice&) {
   return R"("type":"proof_notice")";
@@ -179,8 +224,30 @@ std::string TraceText(const Configuration& configuration) {
   auto ids = [](const std::vector<NodeId>& nodes) {
     return List(nodes, [](NodeId node) { return Text(node); });
   };
-  return fmt::format(R"({{"voters":{},"learners":{}}})", ids(configuration.voters()),
-                     ids(configuration.learners()));
+  return fmt::format(R"({{"voters":{},"learners":{}{}}})", ids(configuration.voters()),
+                     ids(configuration.learners()), NonZero("liars", configuration.liars()));
+}
+
+std::string TraceText(const Position& position) {
+  return fmt::format(R"([{},{},"{}"])", position.index, position.term,
+                     position.empty() ? "" : Abridged(View(position.root)));
+}
+
+std::string TraceText(const Claim& claim, const Signature& signature) {
+  return fmt::format(R"({{{},"signature":"{}"}})", ClaimFields(claim), Abridged(View(signature)));
+}
+
+std::string TraceText(const Locks& locks, const Certifying* verifier) {
+  return fmt::format(R"({{"lock":{}{}{}}})", TraceText(locks.lock),
+                     CertificateField("certificate", locks.certificate, verifier),
+                     CertificateField("proof", locks.proof, verifier));
+}
+
+std::string TraceLeaves(const std::vector<Entry>& entries) {
+  return List(entries, [](const Entry& entry) {
+    return fmt::format(R"(["{}",{}])", ToHex(Sha256({ByteView("\x00", 1), entry.data->header})),
+                       entry.bytes());
+  });
 }
 
 std::string TraceText(const VoteProof& proof) {
@@ -196,9 +263,13 @@ std::string TraceText(const HardState& hard_state) {
 }
 
 std::string TraceText(const Message& message) {
-  return fmt::format(R"({{"from":{},"to":{},"term":{},{}{}}})", message.from, message.to, message.term,
+  return TraceText(message, nullptr);
+}
+
+std::string TraceText(const Message& message, const Certifying* verifier) {
+  return fmt::format(R"({{"from":{},"to":{},"term":{},{}{}{}}})", message.from, message.to, message.term,
                      std::visit([](const auto& body) { return Body(body); }, message.body),
-                     NonZero("incarnation", message.incarnation));
+                     Certificates(message.body, verifier), NonZero("incarnation", message.incarnation));
 }
 
 std::string TraceText(const Options& options) {
@@ -208,6 +279,8 @@ std::string TraceText(const Options& options) {
       options.proposal_timeout_ticks);
   out += NonZero("election_delay_ticks", options.election_delay_ticks);
   out += NonZero("incarnation", options.incarnation);
+  if (options.certifying.sign) out += NonZero("window_bytes", options.window_bytes);
+  out += Flag("needs_proofs", options.needs_proofs);
   out += StandingText(options.standing);
   if (options.standing == Standing::kRecovering)
     out += fmt::format(R"(,"promised":{})", TraceText(options.promised));
@@ -221,6 +294,7 @@ std::string TraceText(const absl::Status& status) {
 std::string TraceText(const Effects& effects) {
   std::string out;
   if (effects.hard_state) out += fmt::format(R"("hard_state":{},)", TraceText(*effects.hard_state));
+  if (effects.locks) out += fmt::format(R"("store_lock":{},)", TraceText(effects.locks->lock));
   out += fmt::format(R"("append":{},"token":{},"messages_now":{},"messages_after_persist":{},)",
                      TraceText(effects.append), effects.token, Text(effects.messages_now),
                      Text(effects.messages_after_persist));

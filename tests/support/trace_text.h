@@ -27,4 +27,13 @@ std::string TraceText(const absl::Status& status);          // "ok", or the name
 std::string TraceText(const Effects& effects);              // what was handed out, as fields without braces
 std::string TraceState(const Raft& raft);                   // {"term":..,...}
 
+std::string TraceText(const Position& position);                        // [index,term,root]
+std::string TraceText(const Claim& claim, const Signature& signature);  // {"kind":..,...,"signature":..}
+std::string TraceLeaves(const std::vector<Entry>& entries);             // [[leaf hash,bytes],...]
+
+// With `verifier`, a certificate lists only those signers whose signatures it finds good.
+std::string TraceText(const Message& message, const Certifying* verifier);
+std::string TraceText(const Locks& locks,
+                      const Certifying* verifier);  // {"lock":..,"certificate":..,"proof":..}
+
 }  // namespace symbolon::consensus

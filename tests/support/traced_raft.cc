@@ -26,21 +26,44 @@ std::string ConfigurationsIn(const std::vector<Entry>& entries, const Configurat
   return items.empty() ? "" : fmt::format(R"(,"configurations":[{}])", fmt::join(items, ","));
 }
 
-// How far two states of one node's log agree. Where terms are equal, so is all before (Raft paper 5.3).
-Index CommonEnd(const TermMap& before, const TermMap& after) {
-  Index end = std::min(before.last().index, after.last().index);
-  while (before.At(end) != after.At(end)) end = Before(end);
-  return end;
+// How far `log` still has the entries that it had `before`. The bytes are compared, because a liar can make two entries
+// of one index and term. Whatever an input has appended is not durable yet.
+Index CommonEnd(const std::vector<Entry>& before, const Log& log) {
+  const Index shorter = std::min(Index(before.size()), log.last().index);
+  for (Index end = std::min(log.durable(), shorter); end < shorter; end = Next(end)) {
+    const Entry& old = before[end.value()];
+    const Entry& now = *log.InTail(Next(end));
+    if (old.term != now.term || *old.data != *now.data) return end;
+  }
+  return shorter;
+}
+
+// What a node has signed since its last line.
+using SignedClaims = std::shared_ptr<std::vector<std::string>>;
+
+SignedClaims WatchSigning(Certifying& certifying) {
+  auto claims = std::make_shared<std::vector<std::string>>();
+  if (!certifying.sign) return claims;
+  certifying.sign = [claims, sign = certifying.sign](const Claim& claim) {
+    const Signature signature = sign(claim);
+    claims->push_back(TraceText(claim, signature));
+    return signature;
+  };
+  return claims;
 }
 
 // Passes every input on, and writes down what became of it.
 class TracedRaft final : public Protocol {
  public:
-  TracedRaft(Protocol&& node, TraceSink sink, ConfigurationReader read)
+  TracedRaft(Protocol&& node, TraceSink sink, ConfigurationReader read, Certifying certifying,
+             SignedClaims claims, std::vector<Entry> entries)
       : Protocol(std::move(node)),
         sink_(std::move(sink)),
         read_configuration_(std::move(read)),
-        terms_(log().terms()) {}
+        certifying_(std::move(certifying)),
+        claims_(std::move(claims)),
+        entries_(std::move(entries)),
+        written_locks_(locks()) {}
 
   void Tick() override {
     Protocol::Tick();
@@ -48,7 +71,9 @@ class TracedRaft final : public Protocol {
   }
 
   absl::Status Step(Message message) override {
-    const std::string input = fmt::format(R"("input":"step","message":{})", TraceText(message));
+    const std::string input =
+        fmt::format(R"("input":"step","message":{}{})",
+                    TraceText(message, certifying_.check ? &certifying_ : nullptr), Context(message.body));
     absl::Status status = Protocol::Step(std::move(message));
     Write(input, status);
     return status;
@@ -128,30 +153,59 @@ class TracedRaft final : public Protocol {
   }
 
   void Write(std::string_view input, const absl::Status& status = absl::OkStatus()) {
-    sink_(fmt::format(R"({{"node":{},{},"result":"{}"{},"state":{}}})", id(), input, TraceText(status),
-                      LogChange(), TraceState(*this)));
+    sink_(fmt::format(R"({{"node":{},{},"result":"{}"{}{},"state":{}}})", id(), input, TraceText(status),
+                      LogChange(), LockChange(), TraceState(*this)));
   }
 
-  // What the input did to the log: where it was cut, and what was appended. Found by comparing terms: on one
-  // node, an entry is never replaced by another of its own term.
-  std::string LogChange() {
-    const TermMap& now = log().terms();
-    const Index common = CommonEnd(terms_, now);
+  // What the rules of locks need beside a message. The root is no part of the message's text, because a driver adds it.
+  std::string Context(const MessageBody& body) const {
+    if (!certifying_.sign) return "";
+    if (const auto* append = std::get_if<AppendRequest>(&body)) {
+      return fmt::format(R"(,"after":{})",
+                         TraceText(Position{append->prev.index, append->prev.term, append->root}));
+    }
+    if (!std::holds_alternative<SignRequest>(body) && !std::holds_alternative<ProofNotice>(body)) return "";
+    std::vector<std::string> ahead;
+    for (const Configuration& step : certifying_.configurations_ahead()) ahead.push_back(TraceText(step));
+    return fmt::format(R"(,"ahead":[{}])", fmt::join(ahead, ","));
+  }
+
+  // What the input did to the locks, and what it signed.
+  std::string LockChange() {
     std::string out;
-    if (common < terms_.last().index) out += fmt::format(R"(,"cut":{})", Next(common));
-    if (common < now.last().index) {
+    if (locks().lock != written_locks_.lock || locks().proof != written_locks_.proof) {
+      written_locks_ = locks();
+      out += fmt::format(R"(,"locks":{})", TraceText(locks(), &certifying_));
+    }
+    if (!claims_->empty()) out += fmt::format(R"(,"signed":[{}])", fmt::join(*claims_, ","));
+    claims_->clear();
+    return out;
+  }
+
+  // What the input did to the log: where it was cut, and what was appended.
+  std::string LogChange() {
+    const Index common = CommonEnd(entries_, log());
+    std::string out;
+    if (common.value() < entries_.size()) out += fmt::format(R"(,"cut":{})", Next(common));
+    entries_.resize(common.value());
+    if (common < last().index) {
       std::vector<Entry> appended;
-      for (Index i = Next(common); i <= now.last().index; i = Next(i)) appended.push_back(*log().InTail(i));
+      for (Index i = Next(common); i <= last().index; i = Next(i)) appended.push_back(*log().InTail(i));
       out += fmt::format(R"(,"appended":{})", TraceText(appended));
       out += ConfigurationsIn(appended, read_configuration_);
+      if (certifying_.sign) out += fmt::format(R"(,"leaves":{})", TraceLeaves(appended));
+      entries_.insert(entries_.end(), appended.begin(), appended.end());
     }
-    if (!out.empty()) terms_ = now;
     return out;
   }
 
   TraceSink sink_;
   ConfigurationReader read_configuration_;
-  TermMap terms_;  // of the log when the last line was written
+  Certifying certifying_;
+  SignedClaims claims_;
+  // The log and the locks when the last line was written.
+  std::vector<Entry> entries_;
+  Locks written_locks_;
 };
 
 // What the process found on its disk; nullopt if it cannot be read.
@@ -183,7 +237,9 @@ absl::StatusOr<std::unique_ptr<Raft>> CreateTraced(const TraceSink& sink, Option
   if (!sink) return Raft::Create(std::move(options), hard_state, view);
   const ConfigurationReader read = options.read_configuration;
   const std::optional<std::vector<Entry>> log = StoredLog(*view);
-  const std::string start = fmt::format(
+  const SignedClaims claims = WatchSigning(options.certifying);
+  const Certifying certifying = options.certifying;
+  std::string start = fmt::format(
       R"("node":{},"input":"start","options":{},"genesis":{},"hard_state":{},"applied":{},"committed":{},"log":{}{})",
       options.id, TraceText(options), TraceText(options.genesis), TraceText(hard_state), options.applied,
       std::max(options.applied, options.committed), log ? TraceText(*log) : "null",
@@ -193,8 +249,12 @@ absl::StatusOr<std::unique_ptr<Raft>> CreateTraced(const TraceSink& sink, Option
     sink(fmt::format(R"({{{},"result":"{}"}})", start, TraceText(raft.status())));
     return raft;
   }
+  if (certifying.sign && log)
+    start +=
+        fmt::format(R"(,"leaves":{},"locks":{})", TraceLeaves(*log), TraceText((*raft)->locks(), nullptr));
   sink(fmt::format(R"({{{},"result":"ok","state":{}}})", start, TraceState(**raft)));
-  return std::make_unique<TracedRaft>(static_cast<Protocol&&>(**raft), sink, read);
+  return std::make_unique<TracedRaft>(static_cast<Protocol&&>(**raft), sink, read, certifying, claims,
+                                      log.value_or(std::vector<Entry>()));
 }
 
 }  // namespace symbolon::consensus
