@@ -28,6 +28,13 @@ class ReplayTracesTest(unittest.TestCase):
     def test_every_step_of_whole_nodes_is_accepted(self):
         self.replay_all(["symbolon-sim", "--seeds", "0.." + SEEDS])
 
+    def test_every_step_beside_a_liar_is_accepted(self):
+        lines = self.replay_all(["symbolon-sim", "--liars", "1", "--seeds", "0.." + SEEDS])
+        self.assertTrue(any('"signed"' in line for line in lines), "nobody has signed anything")
+
+    def test_every_step_of_the_lock_tests_is_accepted(self):
+        self.replay_all(["consensus_test", "--gtest_filter=LockRules.*:LockSwitch.*"], fewest_files=20, fewest_steps=1)
+
     def replay_all(self, command, fewest_files=int(SEEDS), fewest_steps=1000):
         """Runs it with traces on; returns the lines of the last trace."""
         binary = os.path.join(os.environ["SYMBOLON_BIN"], command[0])

@@ -156,13 +156,20 @@ def traces(programs, bug):
             yield pathlib.Path(path).read_text(encoding="utf-8").splitlines()
 
 
-def traces_of_nodes(programs, bug):
+def traces_of_nodes(programs, bug, *arguments):
     with tempfile.TemporaryDirectory(prefix="symbolon-traces-") as folder:
         for seed in range(SIMULATOR_FIRST, SIMULATOR_FIRST + MODEL_HISTORIES):
-            run([programs / f"symbolon-sim-{bug}", "--seed", str(seed)], SIMULATOR_SECONDS, SYMBOLON_TRACE_DIR=folder)
+            run([programs / f"symbolon-sim-{bug}", "--seed", str(seed), *arguments], SIMULATOR_SECONDS, SYMBOLON_TRACE_DIR=folder)
             path = pathlib.Path(folder) / f"symbolon-sim-{seed}.jsonl"
             yield path.read_text(encoding="utf-8").splitlines()
             path.unlink()
+
+
+def traces_of_lock_tests(programs, bug):
+    with tempfile.TemporaryDirectory(prefix="symbolon-traces-") as folder:
+        core_run(programs, bug, 0, 0, "LockRules.*:LockSwitch.*", SYMBOLON_TRACE_DIR=folder)
+        for path in files_of([folder]):
+            yield pathlib.Path(path).read_text(encoding="utf-8").splitlines()
 
 
 def model(programs, bug):
@@ -171,6 +178,14 @@ def model(programs, bug):
 
 def model_of_nodes(programs, bug):
     return judge(traces_of_nodes(programs, bug))
+
+
+def model_with_a_liar(programs, bug):
+    return judge(traces_of_nodes(programs, bug, "--liars", "1"))
+
+
+def model_of_lock_tests(programs, bug):
+    return judge(traces_of_lock_tests(programs, bug))
 
 
 def judge(histories):

@@ -26,7 +26,7 @@ BEGIN, END = "<!-- table: scripts/mutants --table -->", "<!-- end of table -->"
 PRODUCT = "product"  # stands for no bug at all
 BUILT_TOGETHER = 16
 QUICKEST_FIRST = ["proof tests", "scenarios", "lock tests", "node tests", "simulator", "storage tests", "model", "model of nodes",
-                  "core simulation", "explorer"]
+                  "model of lock tests", "model with a liar", "core simulation", "explorer"]
 
 
 class Detector:
@@ -49,6 +49,8 @@ ALL = [
     Detector("node tests", detectors.nodes, "node_test", ["node"]),
     Detector("model", detectors.model, "consensus_test", ["consensus"]),
     Detector("model of nodes", detectors.model_of_nodes, "symbolon-sim", ["consensus/proofs", "node/agreement"]),
+    Detector("model with a liar", detectors.model_with_a_liar, "symbolon-sim", ["consensus/locks", "consensus/protocol"]),
+    Detector("model of lock tests", detectors.model_of_lock_tests, "consensus_test", ["consensus/locks", "consensus/protocol"]),
 ]
 
 
