@@ -29,19 +29,17 @@ class LockElections:
         self.begin_leading()
 
     def begin_leading(self):
-        self.led_since = self.committed_at = self.clock
+        self.led_since = self.waits_since = self.clock
+        self.elected_with = self.lock
         self.answered = {}       # by node: the tick of its last answer
         self.is_outranked = False
         self.staged = {}         # by voter: how far it says that it has received a certificate's entries
-        self.staged_at = None
 
     def may_elect(self, message):
         last = Position(*message["last"])
-        if last.index < self.commit:
-            return False
-        if self.lock == lock_in(message) == NO_POSITION:  # rule 11
+        if self.lock == lock_in(message) == NO_POSITION or not self.uses_locks():  # rule 11
             return last.rank >= max(self.log.last.rank, Position(*self.state.get("promised", (0, 0))).rank)
-        return lock_in(message).rank >= self.lock.rank
+        return lock_in(message).rank >= self.lock.rank and last.index >= self.commit
 
     def hear_of_election(self, line, before):
         message = line["message"]
@@ -61,7 +59,8 @@ class LockElections:
         may_grant = self.may_elect(message)
         is_free = before["leader"] in (None, message["from"]) and message["term"] > before["term"]
         reply = message["type"].replace("request", "reply")
-        self.requests.append(Request(message["from"], reply, may_grant, may_grant and is_free, self.proof))
+        proof = self.proof if message["type"] == "pre_vote_request" else NO_POSITION
+        self.requests.append(Request(message["from"], reply, may_grant, may_grant and is_free, proof))
 
     def hear_as_leader(self, message):
         kind, sender = message["type"], message["from"]
@@ -71,13 +70,16 @@ class LockElections:
             return
         if kind == "sign_reply" and lock_in(message).rank > self.lock.rank:
             self.is_outranked = True
-        if kind == "append_reply" and not message["accepted"] and message["hint"][0] > max(message["prev"], self.staged.get(sender, 0)):
-            self.staged[sender], self.staged_at = message["hint"][0], self.clock
+        if kind == "append_reply" and not message["accepted"]:
+            received = message["hint"][0]
+            if received > max(message["prev"], self.commit, self.staged.get(sender, 0)):
+                self.staged[sender], self.waits_since = received, self.clock
 
     def judge_election_messages(self, messages):
         for message in messages:
             if message["type"] in ("pre_vote_request", "vote_request"):
-                expect(lock_in(message).rank <= self.lock.rank, "rule 8: a candidate names no lock above its own", self.lock, message)
+                expect(lock_in(message).rank <= self.lock.rank, "rule 8: a candidate names no lock above its own",
+                       self.lock, message)
             if message["type"] not in ("pre_vote_reply", "vote_reply"):
                 continue
             asked = [request for request in self.requests if request[:2] == (message["to"], message["type"])]
@@ -104,13 +106,14 @@ class LockElections:
 
     def judge_leaders_tick(self, stays):
         now, timeout = self.clock + 1, self.options["election_ticks"]
-        waited = now - max(self.committed_at, self.staged_at or 0)
+        has_committed = self.log.at(self.commit).term == self.state["term"]
+        must_yield = self.is_outranked and not has_committed and now - self.waits_since >= 2 * timeout
         if stays:
-            is_stuck = self.is_outranked and self.commit < self.log.last.index and waited > 2 * timeout
-            expect(not is_stuck, "rule 8: a leader that cannot commit yields to a higher lock", "follower", "leader")
+            expect(not must_yield, "rule 8: a leader that cannot commit yields to a higher lock", "follower", "leader")
             return
-        voters = self.counted()
+        voters = self.log.steps[-1][1]  # check-quorum asks the newest ones, as in plain Raft
         heard = [node for node in voters.nodes if node == self.id or now - self.answered.get(node, self.led_since) < timeout]
         disk_hangs = self.writes and now - self.writes[0].tick >= timeout
-        expect(not voters.have_quorum(heard) or disk_hangs or (self.is_outranked and waited >= 2 * timeout),
-               "rule 8: a leader yields only to a voter's higher lock, and not while a voter receives entries", "leader", "follower")
+        expect(not voters.have_quorum(heard) or disk_hangs or must_yield,
+               "rule 8: a leader yields only to a voter's higher lock, and not while a voter receives entries",
+               "leader", "follower")

@@ -1,9 +1,11 @@
 """The eleven rules of certificates and locks, for one node (docs/specification/consensus.md; trace-format.md 8).
 
-They are written from the specification, and share no code with the core. Where both differ, one of them or the specification is wrong.
+They follow the specification, and share no code with the core. Where both differ, one of them or the specification is wrong.
 The model trusts no other node, so it can judge a history with a liar. Rule 8 is in lock_elections.py, and signatures are in
 lock_signing.py.
 """
+
+from itertools import takewhile
 
 from lock_elections import LockElections
 from lock_parts import NO_POSITION, Claim, Log, Position, Voters
@@ -11,6 +13,7 @@ from lock_signing import LockSigning
 from raft_rules import expect
 
 LOCK_MESSAGES = ("sign_request", "sign_reply", "proof_notice")
+NO_ROOT = "0" * 16
 
 
 class Voter(LockElections, LockSigning):
@@ -22,7 +25,7 @@ class Voter(LockElections, LockSigning):
         self.is_judged = False
         self.has_met_locks = False        # in this life, it has used locks or heard of them
         self.durable_lock = NO_POSITION
-        self.promised = NO_POSITION       # the highest position that its disk has held, or that it has signed for others
+        self.promised = NO_POSITION       # the highest position that its disk has held
 
     def uses_locks(self):
         """Rule 11."""
@@ -31,7 +34,8 @@ class Voter(LockElections, LockSigning):
     def counted(self):
         """Rule 9: the last step counts once it is proved. The switch counts at once, because only rule 5 can commit it."""
         (_, before), (index, newest) = (self.log.steps[:1] + self.log.steps)[-2:]
-        return newest if index <= self.commit or before.liars == 0 else before
+        proved = self.commit if self.proof == NO_POSITION else min(self.commit, self.proof.index)
+        return newest if index <= proved or before.liars == 0 else before
 
     # ---- one line
 
@@ -47,9 +51,12 @@ class Voter(LockElections, LockSigning):
         before, self.state = self.state, line["state"]
         if self.state["term"] != before["term"]:
             self.begin_term()
+        self.leads = before["role"] == "leader" and self.state["term"] == before["term"]  # when the input came
         if kind == "step":
             self.receive(line, before)
         lock = Position(*line["locks"]["lock"]) if "locks" in line else self.lock
+        counted_before = self.counted() if "signed" in line else None
+        self.exchanges = "cut" in line and line["cut"] <= self.lock.index and self.log.holds(self.lock) and lock in self.offered
         if "cut" in line:
             self.cut(line["cut"], lock)
         if "appended" in line:
@@ -58,7 +65,7 @@ class Voter(LockElections, LockSigning):
             self.change_locks(line["locks"], lock)
         if self.uses_locks():
             self.has_met_locks = True
-            self.judge_with_locks(line, before)
+            self.judge_with_locks(line, before, counted_before)
         else:
             expect("signed" not in line, "rule 11: nothing is signed before the switch", "nothing", line.get("signed"))
         self.commit_up_to(self.state["commit"])
@@ -94,18 +101,18 @@ class Voter(LockElections, LockSigning):
         self.matched = 0            # how far this term's requests have shown that the log equals the leader's
         self.votes = {self.id}
 
-    def judge_with_locks(self, line, before):
+    def judge_with_locks(self, line, before, counted_before):
         self.judge_commit()
         self.commit_up_to(self.state["commit"])
         if line["input"] == "step":
-            self.judge_message(line, before)
+            self.judge_message(line)
         for entry in line.get("appended", ()):
-            self.judge_room(entry)
+            self.judge_room(entry, line["cut"] - 1 if self.exchanges else self.commit)
         if self.due.rank > self.lock.rank:
             expect(not self.log.holds(self.due), "rule 4: a higher certificate whose entries are there becomes the lock",
                    self.due, self.lock)
         for claim in line.get("signed", ()):
-            self.judge_signing(claim)
+            self.judge_signing(claim, counted_before)
         if "locks" in line:
             self.judge_own_share(line["locks"])
         if self.state["role"] != before["role"] or line["input"] == "tick":
@@ -149,7 +156,7 @@ class Voter(LockElections, LockSigning):
         if self.shown and self.log.leads_to(message["held"], self.shown, message["path"]):
             self.proved.add(self.log.at(message["held"]))
 
-    def judge_message(self, line, before):
+    def judge_message(self, line):
         message = line["message"]
         if message["type"] == "append_request" and self.is_from_leader(message):
             self.judge_append(line)
@@ -159,12 +166,26 @@ class Voter(LockElections, LockSigning):
 
     def judge_append(self, line):
         after, entries = Position(*line["after"]), line["message"]["entries"]
-        if not self.log.holds(after):
+        if self.exchanges:  # rule 4 has compared the root of the certificate
+            self.matched = max(self.matched, self.lock.index)
+        elif self.is_in_log(after):
+            same = sum(1 for _ in takewhile(self.has_entry, entries))
+            self.matched = max(self.matched, after.index + same)
+        else:
             expect("appended" not in line, "rule 2: entries follow only a position whose root matches", after, self.log.last)
-            return
-        held = [stored.entry for stored in self.log.stored[after.index + 1:after.index + 1 + len(entries)]]
-        same = next((count for count, (own, sent) in enumerate(zip(held, entries)) if own != sent), len(held))
-        self.matched = max(self.matched, after.index + same)
+
+    def is_in_log(self, position):
+        """Rule 2. The term is enough where the entry is committed, or the request names no root."""
+        if position.index > self.log.last.index:
+            return False
+        own = self.log.at(position.index)
+        return own == position or (own.term == position.term and (own.index <= self.commit or position.root == NO_ROOT))
+
+    def has_entry(self, entry):
+        if entry[0] > self.log.last.index:
+            return False
+        own = self.log.stored[entry[0]].entry
+        return own == entry or (own[1] == entry[1] and entry[0] <= self.commit)
 
     # ---- the log
 
@@ -183,27 +204,29 @@ class Voter(LockElections, LockSigning):
         for entry, (leaf, size) in zip(entries, line["leaves"], strict=True):
             self.log.append(entry, leaf, size, configurations.get(entry[0]))
 
-    def judge_room(self, entry):
+    def judge_room(self, entry, window_begins):
         index, term, kind, _ = entry
         expect(term <= self.state["term"], "rule 1: no entry of a later term is taken", self.state["term"], entry)
-        unproved, window = self.log.bytes_between(self.commit, index), self.options["window_bytes"]
+        unproved, window = self.log.bytes_between(max(window_begins, self.log.switch()), index), self.options["window_bytes"]
         expect(unproved < window or self.log.at(index - 1).term < term,
                "rule 7: a full window takes only a term's first entry", f"< {window} bytes", unproved)
         if kind == "configuration":
             (earlier, before), (_, after) = [step for step in self.log.steps if step[0] <= index][-2:]
             apart = len(before.nodes ^ after.nodes) + abs(before.liars - after.liars)
             expect(apart <= 1, "rule 9: a step changes one voter, or f by one", before, after)
-            expect(earlier <= self.commit, "rule 9: a step is stored only when the one before is proved", earlier, self.commit)
+            expect(earlier <= self.commit or before.liars == 0 or self.exchanges,
+                   "rule 9: a step is stored only when the one before is proved", earlier, self.commit)
 
     # ---- locks and commits
 
     def change_locks(self, locks, lock):
-        if self.state["role"] == "leader":  # it makes certificates and proofs itself
+        if self.leads:  # it makes certificates and proofs itself
             self.offered.add(self.certified(locks.get("certificate"), "ack"))
             self.proved.add(self.certified(locks.get("proof"), "lock"))
         proof = Claim.read(locks["proof"]).position if "proof" in locks else NO_POSITION
         expect(proof in self.proved, "rule 5: a commit proof has a quorum's LOCK signatures", "a good proof", locks.get("proof"))
-        expect(max(lock.term, proof.term) <= self.state["term"], "rule 1: no lock of a later term is taken", self.state["term"], lock)
+        expect(max(lock.term, proof.term) <= self.state["term"], "rule 1: no lock of a later term is taken",
+               self.state["term"], lock)
         expect(lock == self.lock or lock.rank > self.lock.rank, "rule 6: locks only rise", self.lock, lock)
         expect(lock.rank >= proof.rank >= self.proof.rank, "rule 6: the lock is at least the highest proof", self.proof, locks)
         if lock not in (self.lock, proof):
@@ -216,7 +239,8 @@ class Voter(LockElections, LockSigning):
         expect(commit >= self.commit, "rule 5: what is committed stays so", self.commit, commit)
         if commit > self.commit:
             rule = "rule 5" if self.lock != NO_POSITION else "rule 11"
-            expect(self.log.at(commit) in self.proved, rule + ": only a commit proof, or a path to one, commits", self.commit, commit)
+            expect(self.log.at(commit) in self.proved, rule + ": only a commit proof, or a path to one, commits",
+                   self.commit, commit)
         if self.proof.index > commit:
             expect(not self.log.holds(self.proof), "rule 5: a commit proof commits its position", self.proof, commit)
         expect(self.state["applied"] <= commit, "rule 5: only committed entries are applied", commit, self.state["applied"])
@@ -224,7 +248,7 @@ class Voter(LockElections, LockSigning):
     def commit_up_to(self, commit):
         if commit > self.commit:
             self.history.update(self.log.at(index) for index in range(self.commit + 1, commit + 1))
-            self.commit, self.committed_at = commit, self.clock
+            self.commit = commit
 
     def judge_recovery(self, before):
         if "promised" in self.state:

@@ -117,6 +117,10 @@ class Log:
         """The size of the entries after `first` and before `end`."""
         return self.stored[max(first, end - 1)].total_bytes - self.stored[first].total_bytes
 
+    def switch(self):
+        """The index of the last configuration that follows one with f = 0."""
+        return max((index for (_, before), (index, _) in zip(self.steps, self.steps[1:]) if before.liars == 0), default=0)
+
     def steps_around(self, index):
         """The voters of the newest configuration up to `index`, and those of the one before."""
         return [voters for at, voters in self.steps if at <= index][-2:]
