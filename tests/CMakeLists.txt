@@ -231,8 +231,9 @@ symbolon_exhaustive(alerts.rules)
 
 # The second opinion: a model of Raft that shares no code with the core replays its traces.
 symbolon_test(model.rules ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/model_test.py)
+symbolon_test(model.lock_rules ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/lock_model_test.py)
 symbolon_test(model.replay_traces ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/model/replay_traces_test.py)
-set_tests_properties(model.rules model.replay_traces PROPERTIES LABELS unit COST 20 TIMEOUT 300
+set_tests_properties(model.rules model.lock_rules model.replay_traces PROPERTIES LABELS unit COST 20 TIMEOUT 300
   ENVIRONMENT "SYMBOLON_BIN=${CMAKE_RUNTIME_OUTPUT_DIRECTORY}")
 
 symbolon_test(model.agreement ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/agreement/check.py

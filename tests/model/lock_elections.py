@@ -71,8 +71,8 @@ class LockElections:
         if kind == "sign_reply" and lock_in(message).rank > self.lock.rank:
             self.is_outranked = True
         if kind == "append_reply" and not message["accepted"]:
-            received = message["hint"][0]
-            if received > max(message["prev"], self.commit, self.staged.get(sender, 0)):
+            received = min(message["hint"][0], self.log.last.index)  # or a liar could go on for ever
+            if message["hint"][0] > message["prev"] and received > max(self.commit, self.staged.get(sender, 0)):
                 self.staged[sender], self.waits_since = received, self.clock
 
     def judge_election_messages(self, messages):

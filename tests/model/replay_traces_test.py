@@ -1,6 +1,6 @@
 #!/usr/bin/env python3
 """The model accepts every step of the core in all scenarios and in a few simulated histories, of the core alone and of
-whole nodes, and refuses them once one line says something else.
+whole nodes, also beside a liar, and refuses them once one line says something else.
 
 SYMBOLON_BIN names the folder of the programs; SYMBOLON_SIM_SEEDS, how many histories of each simulation (1).
 """
