@@ -59,9 +59,9 @@ class History:
         self.lines.append(dict(fields, node=1, input=kind, result="ok", state=self.state))
         return self
 
-    def start(self, log, lock=()):
+    def start(self, log, lock=(), commit=0):
         self.state = {"term": 1, "vote": None, "role": "follower", "leader": None, "last": end_of(log)[:2], "durable": len(log),
-                      "commit": 0, "applied": 0, "configuration": self.genesis, "timer": 0}
+                      "commit": commit, "applied": 0, "configuration": self.genesis, "timer": 0}
         return self.add("start", options={"election_ticks": 2, "window_bytes": 3 * SIZE}, genesis=self.genesis, log=log,
                         hard_state={"term": 1, "vote": None}, applied=0, leaves=[[leaf(one), SIZE] for one in log],
                         locks={"lock": end_of(lock)})
@@ -153,6 +153,10 @@ class LockModelTest(unittest.TestCase):
         self.refuses(holding(A).prove(A, 2, "ack"), "rule 5: a commit proof has a quorum's LOCK")
         self.refuses(holding(A).prove(B, 2), "rule 5: only a commit proof")
         self.refuses(holding(A).prove(A, 0), "rule 5: a commit proof commits")
+
+    def test_rule_5_a_start_believes_only_what_was_committed(self):
+        self.accepts(holding(A).prove(A, 2).start(A, commit=2))
+        self.refuses(holding(A).prove(A, 2).start(B, commit=2), "rule 5: a start applies only")
 
     def test_rule_6_locked_entries_give_way_only_to_a_higher_lock(self):
         offered = locked_on(A).ask({"certificate": certificate("ack", C)}, {"term": 2})
