@@ -51,6 +51,8 @@ class Voter(LockElections, LockSigning):
         before, self.state = self.state, line["state"]
         if self.state["term"] != before["term"]:
             self.begin_term()
+        if self.state["leader"] is None:
+            self.due = NO_POSITION
         self.leads = before["role"] == "leader" and self.state["term"] == before["term"]  # when the input came
         if kind == "step":
             self.receive(line, before)
@@ -96,7 +98,8 @@ class Voter(LockElections, LockSigning):
 
     def begin_term(self):
         self.offered = set()        # positions of good certificates from this term's leader
-        self.due = NO_POSITION      # the highest of them that the node has not refused
+        self.highest = NO_POSITION  # the highest of them that the node has not refused
+        self.due = NO_POSITION      # the same, unless the node has given up its leader since it came
         self.named = set()
         self.matched = 0            # how far this term's requests have shown that the log equals the leader's
         self.votes = {self.id}
@@ -151,8 +154,8 @@ class Voter(LockElections, LockSigning):
         self.named.add(Position(*message["named"]))
         if position := self.certified(message.get("certificate"), "ack", line["ahead"]):
             self.offered.add(position)
-            if line["result"] == "ok" and self.due.rank < position.rank and position.term <= self.state["term"]:
-                self.due = position
+            if line["result"] == "ok" and self.highest.rank <= position.rank and position.term <= self.state["term"]:
+                self.highest = self.due = position
         if self.shown and self.log.leads_to(message["held"], self.shown, message["path"]):
             self.proved.add(self.log.at(message["held"]))
 

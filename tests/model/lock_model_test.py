@@ -148,6 +148,11 @@ class LockModelTest(unittest.TestCase):
         self.refuses(holding(A).ask({}, signed=[claim("lock", A)]), "rule 4: LOCK is signed only after")
         self.refuses(holding(A).lock(A).take(store_lock=end_of(A)), "rule 4: a voter that has locked signs")
 
+    def test_rule_4_a_node_that_gives_up_its_leader_may_forget_the_certificate(self):
+        offered = History().ask({"certificate": certificate("ack", A)}, {"leader": 2})
+        self.accepts(offered.fork().add("tick", {"leader": None}).append(A))
+        self.refuses(offered.append(A), "rule 4: a higher certificate")
+
     def test_rule_5_only_a_commit_proof_commits(self):
         self.accepts(holding(A).prove(A, 2))
         self.refuses(holding(A).prove(A, 2, "ack"), "rule 5: a commit proof has a quorum's LOCK")

@@ -88,7 +88,7 @@ class LockSigning:
     def judge_signing_is_done(self):
         """Rule 4: a voter whose leader's certificate has locked then signs LOCK."""
         lock = self.lock
-        if lock == self.due != self.proof and lock.term == self.state["term"] and self.state["leader"] is not None:
+        if lock == self.due != self.proof and lock.term == self.state["term"]:
             if self.id in self.counted().nodes and self.is_whole():
                 expect(any(claim[:2] == ("lock", lock) for claim in reversed(self.needs)),
                        "rule 4: a voter that has locked signs LOCK", lock, "no signature")
