@@ -393,7 +393,7 @@ TEST_F(Judging, ADocumentIsNotRedOnlyBecauseTheClockIsPastItsEnd) {
                                                        }}};
   const Piece list = List(visas_), signer = Signer(false);
   Scene scene = Offline(visas_);
-  scene.evidence.now_ms += 5 * 365 * 24 * kHourMs;
+  scene.evidence.now_ms += kHourMs * 24 * 365 * 5;
   ExpectAllCombinations(scene, {document, policy, {signer[0], signer[1]}, {list[0], list[1]}});
 }
 
