@@ -326,6 +326,12 @@ test('a Digital Travel Credential is checked with the state and the ledger, and 
   assert.equal((await colourAt(2))[3], 255); // drawn
 });
 
+test('the hints of a linearized PDF file hide no page', async () => {
+  const page = await open(officer.address);
+  await page.setInputFiles('input[type=file]', join(samples, '../tests/office/hidden_page.pdf'));
+  await page.getByText('hidden_page.pdf, page 2').waitFor();
+});
+
 longTest('a file that is empty or cut is not taken for a bad picture', async () => {
   const page = await open(officer.address);
   const whole = readFileSync(pdf);

@@ -247,6 +247,12 @@ TEST_F(Pictures, ASubtypeCannotHidePages) {
   EXPECT_EQ(Read(pdf), (Texts{"1: A", "2: B"}));
 }
 
+// `qpdf --linearize` has written the file. Then `/N 2` in its first object was changed to `/N 1`.
+TEST_F(Pictures, TheHintsOfALinearizedFileCannotHidePages) {
+  const Bytes pdf = FileContents(SYMBOLON_SOURCE_DIR "/tests/office/hidden_page.pdf");
+  EXPECT_EQ(Read(pdf), (Texts{"1: A", "2: B"}));
+}
+
 TEST_F(Pictures, AFileWithAllItsPagesAndPixelsIsRead) {
   EXPECT_EQ(Read(Pdf({{"A"}}) + Bytes(10'000, '\0') + "<p>1 object"), Texts{"1: A"});
   Bytes jpeg = Jpeg({"A"});

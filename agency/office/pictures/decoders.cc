@@ -1,8 +1,10 @@
 #include "office/pictures/decoders.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
+#include <cerrno>
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
@@ -79,6 +81,24 @@ absl::StatusOr<files::FileDescriptor> DecodePicture(ByteView file) {
   if (child.exit_code != 0 && !is_harmless)
     return FailureOf(child, UndecodablePicture(lacks_end ? "its end is missing" : child.complaint));
   return std::move(child.output);
+}
+
+// Hints count only in the first object of a file (ISO 32000-1, F.3.3). So a meaningless word replaces the version in the header, and
+// comes before that object. No offset moves, and the rest of the header's line stays a comment. The browser's reader does the same.
+absl::StatusOr<files::FileDescriptor> OpenPdf(ByteView file) {
+  constexpr ByteView kHeader = "%PDF-", kInsteadOfVersion = "\nx%";
+  // Poppler looks no further for the header, and reads a file without one from its first byte.
+  constexpr size_t kLastHeaderAt = 1000;
+  const size_t header = file.substr(0, kLastHeaderAt + kHeader.size()).find(kHeader);
+  if (header == ByteView::npos) return UnreadablePdf();
+  const size_t version_at = header + kHeader.size();
+  if (file.substr(version_at, kInsteadOfVersion.size()).find_first_of("\r\n") != ByteView::npos)
+    return UnreadablePdf();
+  ASSIGN_OR_RETURN(files::FileDescriptor pdf, MemoryFile(file));
+  if (pwrite(pdf.get(), kInsteadOfVersion.data(), kInsteadOfVersion.size(), static_cast<off_t>(version_at)) !=
+      std::ssize(kInsteadOfVersion))
+    return WithReason(files::ErrnoStatus(errno, "writing", "a file in memory"), kChildFailed);
+  return pdf;
 }
 
 // What pdfinfo prints would not do, because the file's own texts stand in it. The step doubles until a page is missing,

@@ -21,6 +21,10 @@ inline constexpr int kPdfPagePixels = 3508;
 // Takes the bytes of a PNG or JPEG file. Transparent parts become white.
 absl::StatusOr<files::FileDescriptor> DecodePicture(ByteView file);
 
+// Takes the bytes of a PDF file, and returns the file for the two functions below. They then follow its tree of pages, and ignore
+// the hints of a linearized file, which may name fewer or other pages.
+absl::StatusOr<files::FileDescriptor> OpenPdf(ByteView file);
+
 // The result is at least 1.
 absl::StatusOr<size_t> CountPdfPages(const files::FileDescriptor& pdf);
 

@@ -80,7 +80,7 @@ ByteView UpToEndOfPdf(ByteView pdf) {
 absl::StatusOr<CodesOnPages> ReadCodesInPdf(ByteView file, size_t max_pages, const Observer& observer) {
   const ByteView bytes = UpToEndOfPdf(file);
   if (bytes.empty()) return absl::InvalidArgumentError("the end of the PDF file is missing: copy it again");
-  ASSIGN_OR_RETURN(const files::FileDescriptor pdf, MemoryFile(bytes));
+  ASSIGN_OR_RETURN(const files::FileDescriptor pdf, OpenPdf(bytes));
   ASSIGN_OR_RETURN(const size_t pages, CountPdfPages(pdf));
   if (pages > max_pages) {
     return absl::InvalidArgumentError(

@@ -134,11 +134,20 @@ async function kindOf(file: File): Promise<'pdf' | 'picture' | 'text'> {
   return file.type === 'application/pdf' ? 'pdf' : file.type.startsWith('image/') ? 'picture' : 'text';
 }
 
+/** The hints of a linearized file may name fewer or other pages. OpenPdf in office/pictures/decoders.cc explains how this disables them. */
+async function withoutHints(file: Blob): Promise<Uint8Array> {
+  const bytes = new Uint8Array(await file.arrayBuffer());
+  const header = /%PDF-([^]{3})/.exec(String.fromCharCode(...bytes.subarray(0, 1008)));
+  if (!header || /[\r\n]/.test(header[1])) throw new BadFile('damaged_file');
+  bytes.set(new TextEncoder().encode('%PDF-\nx%'), header.index);
+  return bytes;
+}
+
 async function openPdf(file: Blob) {
   const [library, worker] = await Promise.all([host.addressOf('pdf.js'), host.addressOf('pdf.worker.js')]);
   const pdf: typeof import('pdfjs-dist') = await import(library);
   pdf.GlobalWorkerOptions.workerSrc = worker;
-  return pdf.getDocument({ data: await file.arrayBuffer(), isEvalSupported: false }).promise;
+  return pdf.getDocument({ data: await withoutHints(file), isEvalSupported: false }).promise;
 }
 
 /** A picture, a text, and a PDF file that cannot be read count as one page. */
