@@ -4,13 +4,17 @@
 
 #include "base/status_macros.h"
 #include "client/governance/admission.h"
+#include "client/governance/consequences.h"
+#include "client/governance/country_votes.h"
 #include "client/governance/founding.h"
 
 namespace symbolon::cli {
 
 absl::StatusOr<Json> AnnounceProposal(const Console& console, const MembersNow& now, ledger::Action action,
-                                      const std::string& out) {
-  ASSIGN_OR_RETURN(const Proposed proposed, Propose(now, std::move(action), out));
+                                      const std::string& out, bool node_has_seed) {
+  const std::string seed_reminder = WarningOfLookups(now.trust.registry(), action);
+  ASSIGN_OR_RETURN(Proposed proposed, Propose(now, std::move(action), out));
+  if (node_has_seed) std::erase(proposed.warnings, seed_reminder);
   for (const std::string& node : proposed.lose_vote) console.Note(node + " gives its vote to it");
   console.Good(fmt::format("proposal in {}: {}", out, proposed.says));
   for (const std::string& warning : proposed.warnings) console.Bad("warning: " + warning);
@@ -39,10 +43,9 @@ absl::StatusOr<Json> AnnounceAdmission(const Console& console, const std::string
   RETURN_IF_ERROR(WriteAdmissionFile(out, admission));
   console.Good(fmt::format("proposal in {}:", out));
   SayProposal(console, shown);
-  const size_t voters = now.trust.registry().voters().size() + (kind == ledger::NodeKind::kVoter ? 1 : 0);
-  const Tolerance tolerance = ToleranceOf(voters, now.trust.registry().liars);
-  console.Line(fmt::format("  afterwards {} voters withstand {} failed; {} of those may lie instead", voters,
-                           tolerance.failed, now.trust.registry().liars));
+  ASSIGN_OR_RETURN(const SimulatedAdmission course, SimulateAdmission(admission, now.trust.genesis()));
+  console.Line(fmt::format("  afterwards {} voters withstand {}", course.after().voters().size(),
+                           DescribeTolerance(course.after())));
   for (const Json& warning : shown["warnings"]) console.Bad("warning: " + warning.get<std::string>());
   if (!now.trust.membership().IsCarriedOut()) {
     console.Note("another change is under way: until it is carried out the node will be rejected");

@@ -12,8 +12,9 @@
 namespace symbolon::cli {
 
 // Writes the proposal to the file `out`, and prints what it does and who must sign. Returns these facts as JSON.
+// With `node_has_seed`, it leaves out the reminder that a new node needs its agency's lookup.seed.
 absl::StatusOr<Json> AnnounceProposal(const Console& console, const MembersNow& now, ledger::Action action,
-                                      const std::string& out);
+                                      const std::string& out, bool node_has_seed = false);
 
 // Like AnnounceProposal, for admitting the state that `founder_file` describes. `threshold` is the number of stewards
 // who must sign decisions afterwards. A value of 0 keeps the current threshold, but raises it to at least a majority.

@@ -8,6 +8,8 @@
 #include "api/tls.h"
 #include "base/sha256.h"
 #include "client/governance/admission.h"
+#include "client/governance/consequences.h"
+#include "client/governance/country_votes.h"
 #include "files/atomic_file.h"
 #include "ledger/entries/entry_header.h"
 #include "tests/ledger/fixtures.h"
@@ -143,6 +145,30 @@ TEST_F(FoundingTest, StatesAreToldWhatTheirNetworkWithstands) {
               ElementsAre(HasSubstr("2 of 4 stewards are no majority")));
   EXPECT_THAT(WarningsOfMembers(AssembleGenesis({a_}, {"x"})->registry),
               ElementsAre(HasSubstr("fewer than three voters"), HasSubstr("Every steward must sign")));
+}
+
+TEST_F(FoundingTest, AStateWithTwoOfFourVotesGetsAWarningAndNoPromise) {
+  const std::vector<Founder> founders = {a_, b_, c_, State("AAA-IMM")};
+  const ledger::Registry registry = AssembleGenesis(founders, {"x"})->registry;
+  const auto warning =
+      AllOf(HasSubstr("AAA holds 2 of the 4 votes (AAA-IMM, AAA-REG)"), HasSubstr("neutral"));
+  const auto promise = testing::ContainsRegex("may lie|neither halt nor fork");
+  EXPECT_THAT(WarningsOfMembers(registry), ElementsAre(warning));
+  EXPECT_THAT(CostsOfTolerance(registry, 1, /*is_new=*/true), Each(Not(promise)));
+  EXPECT_THAT(DescribeTolerance(registry), Not(promise));
+  ledger::Membership members = trust_.membership();
+  members.registry = std::make_shared<ledger::Registry>(registry);
+  EXPECT_THAT(WarningsOf(members, ledger::ChangeTolerance{1}), AllOf(Contains(warning), Each(Not(promise))));
+  EXPECT_FALSE(FindDominantCountry(registry, 2));
+
+  const auto warnings_of_admitting = [&](ledger::NodeKind kind) {
+    return (*DescribeAdmission(*ProposeAdmission(founders.back(), trust_, 0, kind), genesis_))["warnings"];
+  };
+  EXPECT_THAT(warnings_of_admitting(ledger::NodeKind::kVoter).dump(), warning);
+  EXPECT_TRUE(warnings_of_admitting(ledger::NodeKind::kLearner).empty());
+
+  const ledger::Registry four_states = AssembleGenesis({a_, b_, c_, later_}, {"x"})->registry;
+  EXPECT_THAT(CostsOfTolerance(four_states, 1, /*is_new=*/true), Contains(promise));
 }
 
 TEST_F(FoundingTest, FoundersChooseWhoVotes) {

@@ -203,6 +203,13 @@ class Servers(Doctor):
         server.do('again')
         self.well('registrar')
 
+    def test_two_votes_of_one_state_draw_a_warning_but_no_fault(self):
+        net = self.found(self.enterContext, RECOMMENDED.replace('KEN-CRS', 'THA-IMM'))
+        self.well('auditor')
+        warning, = net.must('doctor', '--profile', net.profile(THA, 'auditor'))['warnings']
+        self.assertEqual(warning['reason'], 'dominant_country')
+        self.assertIn('THA holds 2 of the 4 votes', warning['what'])
+
     def test_nodes(self):
         net = self.found(self.enterContext, RECOMMENDED)
         self.assertEqual(net.status(THA)['liars_tolerable'], 1)

@@ -13,6 +13,7 @@
 #include "cli/commands/command.h"
 #include "cli/confirm.h"
 #include "client/governance/consequences.h"
+#include "client/governance/country_votes.h"
 #include "files/atomic_file.h"
 #include "provision/join.h"
 #include "provision/prepare.h"
@@ -99,12 +100,11 @@ Json ShowNetwork(const Console& console, const ledger::Genesis& genesis, ByteVie
                            members.agencies_renew_keys ? "renews" : "cannot renew"));
   console.Line(fmt::format("issue times    multiples of {} seconds", members.issue_time_granularity_s));
   console.Line("agreement      " + (agreement.empty() ? "none" : "SHA-256 " + agreement));
-  console.Line(fmt::format("voters         {}, which withstand {} failed; {} of those may lie instead",
-                           voters, tolerance.failed, members.liars));
+  console.Line(fmt::format("voters         {}, which withstand {}", voters, DescribeTolerance(members)));
   const std::string advice =
       "Six voters are recommended: they withstand two failed nodes, and a state can leave. Four are the "
-      "fewest that withstand a "
-      "liar, and nobody can leave them";
+      "fewest that withstand a liar, and nobody can leave them. Each voter should be another state's, or a "
+      "neutral body that issues nothing";
   if (voters < 6) console.Line("               " + advice);
   const std::vector<std::string> costs =
       newcomer.empty() ? CostsOfTolerance(members, 1, /*is_new=*/true) : std::vector<std::string>();
@@ -124,7 +124,7 @@ Json ShowNetwork(const Console& console, const ledger::Genesis& genesis, ByteVie
           {"agreement", agreement},
           {"voters", voters},
           {"failures_tolerated", tolerance.failed},
-          {"liars_tolerated", tolerance.lying},
+          {"liars_tolerated", FindDominantCountry(members, members.liars) ? 0 : tolerance.lying},
           {"advice", advice},
           {"warnings", warnings}};
 }

@@ -88,7 +88,8 @@ absl::StatusOr<ExitCode> MakeNode(const Console& console, const std::string& fol
   if (now.ok()) {
     ASSIGN_OR_RETURN(ledger::AddNode request, ReadNodeRequest(made.request.string()));
     if (is_learner) request.node.kind = ledger::NodeKind::kLearner;
-    ASSIGN_OR_RETURN(const Json proposed, AnnounceProposal(console, *now, std::move(request), proposal));
+    ASSIGN_OR_RETURN(const Json proposed, AnnounceProposal(console, *now, std::move(request), proposal,
+                                                           /*node_has_seed=*/!wanted.seed.empty()));
     says.update(proposed);
   } else {
     console.Bad(fmt::format("no proposal yet: {}", std::string(now.status().message())));

@@ -15,6 +15,7 @@
 #include "client/checkup/checkup.h"
 #include "client/files.h"
 #include "client/governance/client_book.h"
+#include "client/governance/country_votes.h"
 #include "client/nodes/connect.h"
 #include "client/nodes/journal_memory.h"
 #include "client/nodes/ledger_clock.h"
@@ -277,6 +278,13 @@ void CheckBundleSize(const ledger::Trust& trust, Checkup& checkup) {
                "docs/operating/governance.md#the-size-of-the-trust-bundle");
 }
 
+void CheckVotes(const ledger::Registry& registry, Checkup& checkup) {
+  if (const auto dominant = FindDominantCountry(registry, registry.liars)) {
+    checkup.Warn("members", "dominant_country", dominant->Danger() + ".",
+                 dominant->Remedy() + ": docs/operating/founding.md#one-vote-for-each-state");
+  }
+}
+
 // A monitor may run as a user who must not write the post's files, so a missing right is only a warning.
 void CheckWrites(const offline::Post& post, Checkup& checkup) {
   const absl::Status writes = offline::CheckPostWrites(post);
@@ -379,6 +387,7 @@ absl::StatusOr<ledger::Trust> CheckClient(const ClientProfile& profile, const Ch
   }
   CheckRefusedJournals(profile, trust, checkup);
   CheckBundleSize(trust, checkup);
+  CheckVotes(trust.registry(), checkup);
   CheckupOptions post = options;
   if (const std::string own = offline::PostOf(options.profile_file).bundle;
       post.bundle.empty() && profile.role == "verifier" && files::FileExists(own))

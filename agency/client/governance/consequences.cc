@@ -6,6 +6,7 @@
 #include <iterator>
 #include <set>
 
+#include "client/governance/country_votes.h"
 #include "client/governance/founding.h"
 
 namespace symbolon {
@@ -54,26 +55,11 @@ std::string WarnOfTooFewVoters(const ledger::Registry& now, const ledger::Regist
   return "Three voters remain. One liar can then fork the ledger, and withstanding one needs four";
 }
 
-// The registry does not say which node has the seed. A further learner takes nothing from the agency's other node.
-std::string WarnOfLookups(const ledger::Registry& now, const Action& action) {
-  const auto* const add = std::get_if<ledger::AddNode>(&action);
-  const auto* const remove = std::get_if<ledger::RemoveNode>(&action);
-  const auto removed = remove == nullptr ? std::nullopt : now.FindNode(remove->number);
-  const ledger::Agency* const agency = add != nullptr ? now.FindAgency(add->agency)
-                                       : removed      ? removed->agency
-                                                      : nullptr;
-  const bool adds_learner = add != nullptr && add->node.kind == ledger::NodeKind::kLearner;
-  if (agency == nullptr || agency->lookup.keys.empty()) return "";
-  if (adds_learner && std::ranges::any_of(agency->nodes, &ledger::Node::IsMember)) {
-    return fmt::format(
-        "This learner answers look-ups and passport checks in the records of {0} only if it has the "
-        "lookup.seed of {0}. symbolon network add-node --learner --seed gives it one",
-        agency->id);
-  }
-  return fmt::format(
-      "Look-ups and passport checks in the records of {0} need a node of {0} that has its lookup.seed. "
-      "symbolon network replace-node carries it over",
-      agency->id);
+// A proposal that changes neither the votes nor f does not repeat what `doctor` says.
+std::string WarnOfDominantCountry(const ledger::Registry& now, const ledger::Registry& then) {
+  const auto before = FindDominantCountry(now, now.liars), after = FindDominantCountry(then, then.liars);
+  if (!after || (before && before->Warning() == after->Warning() && now.liars == then.liars)) return "";
+  return "Afterwards " + after->Warning();
 }
 
 // An agency's named clients count as long as the steward does who signed their list.
@@ -100,15 +86,39 @@ std::vector<std::string> AgenciesLosingTheirVote(const Membership& now, const Ac
   return {agencies.begin(), agencies.end()};
 }
 
+// The registry does not say which node has the seed. A further learner takes nothing from the agency's other node.
+std::string WarningOfLookups(const ledger::Registry& now, const Action& action) {
+  const auto* const add = std::get_if<ledger::AddNode>(&action);
+  const auto* const remove = std::get_if<ledger::RemoveNode>(&action);
+  const auto removed = remove == nullptr ? std::nullopt : now.FindNode(remove->number);
+  const ledger::Agency* const agency = add != nullptr ? now.FindAgency(add->agency)
+                                       : removed      ? removed->agency
+                                                      : nullptr;
+  const bool adds_learner = add != nullptr && add->node.kind == ledger::NodeKind::kLearner;
+  if (agency == nullptr || agency->lookup.keys.empty()) return "";
+  if (adds_learner && std::ranges::any_of(agency->nodes, &ledger::Node::IsMember)) {
+    return fmt::format(
+        "This learner answers look-ups and passport checks in the records of {0} only if it has the "
+        "lookup.seed of {0}. symbolon network add-node --learner --seed gives it one",
+        agency->id);
+  }
+  return fmt::format(
+      "Look-ups and passport checks in the records of {0} need a node of {0} that has its lookup.seed. "
+      "symbolon network replace-node carries it over",
+      agency->id);
+}
+
 std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars, bool is_new) {
   const size_t voters = now.voters().size();
   if (voters <= 3 * liars) return {};
   const auto may_fail = [voters](size_t f) { return ToleranceOf(voters, f).failed; };
-  std::vector<std::string> costs = {
-      fmt::format("Afterwards {} of the {} voters may be down (now {}), and {} of those may lie instead (now "
-                  "{}). The network must keep at "
-                  "least {} voters",
-                  may_fail(liars), voters, may_fail(now.liars), liars, now.liars, 3 * liars + 1)};
+  const bool withstands_each_state = !FindDominantCountry(now, liars);
+  const std::string lying = withstands_each_state
+                                ? fmt::format(", and {} of those may lie instead (now {})", liars, now.liars)
+                                : "";
+  std::vector<std::string> costs = {fmt::format(
+      "Afterwards {} of the {} voters may be down (now {}){}. The network must keep at least {} voters",
+      may_fail(liars), voters, may_fail(now.liars), lying, 3 * liars + 1)};
   if (voters == 3 * liars + 1) {
     costs.push_back(
         fmt::format("Nobody can leave a network of {} voters until another has joined, and a state that "
@@ -117,9 +127,9 @@ std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t li
                     voters, voters + 2));
   }
   if (now.liars > 0) return costs;
-  costs.emplace_back(
-      "One liar can then neither halt nor fork the network. This cannot be undone. Each receipt takes one "
-      "more round trip between the nodes");
+  costs.push_back(
+      fmt::format("{}This cannot be undone. Each receipt takes one more round trip between the nodes",
+                  withstands_each_state ? "One liar can then neither halt nor fork the network. " : ""));
   if (is_new) return costs;
   costs.emplace_back(
       "Version 0.1.0 then refuses all papers, also older ones, online and with any newer trust bundle. "
@@ -138,10 +148,11 @@ std::vector<std::string> WarningsOf(const Membership& now, const Action& action,
   warnings.push_back(WarnOfLostKeys(*now.registry, *then.registry, when));
   warnings.push_back(WarnOfMinority(*then.registry));
   warnings.push_back(WarnOfTooFewVoters(*now.registry, *then.registry));
+  warnings.push_back(WarnOfDominantCountry(*now.registry, *then.registry));
   if (const size_t voters = then.registry->voters().size(); voters > now.registry->voters().size())
     warnings.push_back(WarningOfManyVoters(voters));
   WarnOfNamedClients(*now.registry, action, warnings);
-  warnings.push_back(WarnOfLookups(*now.registry, action));
+  warnings.push_back(WarningOfLookups(*now.registry, action));
   if (const auto* const change = std::get_if<ledger::ChangeTolerance>(&action))
     std::ranges::move(CostsOfTolerance(*now.registry, change->liars, is_new), std::back_inserter(warnings));
   std::erase(warnings, "");

@@ -15,6 +15,9 @@ inline size_t MajorityOf(size_t all) {
 // Agencies that were to have a vote, and will have none if this is decided as things are now.
 std::vector<std::string> AgenciesLosingTheirVote(const ledger::Membership& now, const ledger::Action& action);
 
+// Returns a reminder of lookup.seed if the action adds or removes a node of an agency that answers look-ups, or else an empty string.
+std::string WarningOfLookups(const ledger::Registry& now, const ledger::Action& action);
+
 // What the network gains and loses if so many voters may lie, in sentences. Empty if it has too few voters for that.
 // `is_new`: the network is being founded.
 std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars, bool is_new);

@@ -11,6 +11,7 @@
 #include "base/status_macros.h"
 #include "client/governance/agency_change.h"
 #include "client/governance/consequences.h"
+#include "client/governance/country_votes.h"
 
 namespace symbolon {
 namespace {
@@ -30,6 +31,8 @@ void WarnOfVoters(const ledger::Registry& registry, std::vector<std::string>& wa
   }
   if (std::string many = WarningOfManyVoters(voters.size()); !many.empty())
     warnings.push_back(std::move(many));
+  if (const auto dominant = FindDominantCountry(registry, registry.liars))
+    warnings.push_back(dominant->Warning());
   const auto members = registry.members();
   if (std::ranges::all_of(members, IsOnLoopback)) return;
   for (const auto& member : members) {
