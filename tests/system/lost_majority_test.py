@@ -112,6 +112,8 @@ class LostMajority(unittest.TestCase):
         for command in (['publish', csv, '--mapping', mapping], ['records', 'export', number(1), '--out', folder / 'never']):
             self.assertEqual(symbolon(*command, *self.on_successor(THA, 'registrar')).json['error']['reason'], 'other_network')
         self.run_page(*rest, lookups, signer)
+        faults = symbolon('doctor', *self.on_successor(THA, 'registrar')).json['faults']
+        self.assertNotIn('status_lists', [fault['topic'] for fault in faults])
         self.assertEqual(self.verdicts(THA, range(1, 7)), ['accepted', None, 'suspended', None, 'accepted', 'accepted'])
         net.must('publish', csv, '--mapping', mapping, *self.on_successor(THA, 'registrar'))
         net.must('records', 'reinstate', number(3), '--yes', *self.on_successor(THA, 'registrar'))

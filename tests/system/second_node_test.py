@@ -40,6 +40,7 @@ class SecondNode(unittest.TestCase):
         cls.lost = lose_passport(net)
         made = net.must('network', 'add-node', net.path, '--agency', THA, '--learner',
                         '--seed', net.path / THA / 'registrar' / 'lookup.seed')
+        cls.made = made
         net.must('network', 'up', net.path)
         for agency in THA, PHL:
             net.must('member', 'sign', made['proposal'], '--yes', '--steward', net.path / agency / 'steward' / 'steward.toml')
@@ -47,6 +48,9 @@ class SecondNode(unittest.TestCase):
         net.settle()
         size = net.status(THA)['head_size']
         wait_until(lambda: net.status(THA, SECOND).get('head_size', 0) >= size, 'the second node has caught up')
+
+    def test_a_node_that_has_got_the_seed_draws_no_warning(self):
+        self.assertEqual(self.made['warnings'], [])
 
     def setUp(self):
         self.post = self.net.profile(PHL, 'verifier')
