@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <cstdlib>
 #include <map>
+#include <optional>
 #include <set>
 #include <string>
 
@@ -200,23 +201,35 @@ void CheckPeerCertificates(const Context& context, const api::NodeState& state, 
   }
 }
 
-std::string DescribeClock(const NetworkClock& clock, int64_t ahead_ms) {
+std::string NameOfNode(const api::NodeState& state, uint64_t number) {
+  const auto peer = std::ranges::find(state.peers, number, &api::PeerState::number);
+  if (peer != state.peers.end()) return peer->name;
+  return number == state.node_number ? state.node_name : fmt::format("node {}", number);
+}
+
+std::string DescribeClock(const api::NodeState& state, std::optional<uint64_t> disputed, int64_t ahead_ms) {
   const int64_t minutes = std::abs(ahead_ms) / 60'000;
   const std::string amount = minutes >= 48 * 60 ? fmt::format("{} days", (minutes + 12 * 60) / (24 * 60))
                              : minutes >= 120   ? fmt::format("{} hours", (minutes + 30) / 60)
                                               : fmt::format("{} minute{}", minutes, minutes == 1 ? "" : "s");
-  if (!clock.HasAgreed())
-    return amount + " away from the earliest voter's. No majority agrees, so either may be wrong";
-  return fmt::format("{} {} the network's time", amount, ahead_ms > 0 ? "ahead of" : "behind");
+  const char* const direction = ahead_ms > 0 ? "ahead of" : "behind";
+  if (!disputed) return fmt::format("{} {} the network's time", amount, direction);
+  return fmt::format("{} {} that of {}, which dates new entries. No majority agrees, so either may be wrong",
+                     amount, direction, NameOfNode(state, *disputed));
 }
+
+constexpr char kCheckBothClocks[] =
+    "Have both clocks checked now, because a wrong date stays for ever. Read "
+    "docs/operating/runbooks.md#wrong-clocks.";
 
 void CheckOwnClock(const Context& context, const api::NodeState& state, Warnings& out) {
   const std::map<uint64_t, int64_t> wrong = context.clock.WrongClocks();
   if (const auto own = wrong.find(state.node_number); own != wrong.end()) {
+    const std::optional<uint64_t> disputed = context.clock.DisputedClock();
     out.Later("clock_differs",
               fmt::format("The clock of this machine, {}, is {}.", state.node_name,
-                          DescribeClock(context.clock, own->second)),
-              "Set the clock, and let it follow a time server.");
+                          DescribeClock(state, disputed, own->second)),
+              disputed ? kCheckBothClocks : "Set the clock, and let it follow a time server.");
   } else if (context.clock_differs && !context.clock.FollowsVoters()) {
     out.Later("clock_differs", "A majority of the voters has another time than this machine.",
               "Set the clock, and let it follow a time server.");
@@ -326,13 +339,16 @@ std::vector<api::Warning> FindWarnings(const Context& context, const api::NodeSt
 
 std::vector<api::Warning> FindWrongPeerClocks(const Context& context, const api::NodeState& state) {
   const std::map<uint64_t, int64_t> wrong = context.clock.WrongClocks();
+  const std::optional<uint64_t> disputed = context.clock.DisputedClock();
   Warnings out;
   for (const api::PeerState& peer : state.peers) {
     if (!wrong.contains(peer.number)) continue;
-    out.Later(
-        "peer_clock",
-        fmt::format("The clock of {} is {}.", peer.name, DescribeClock(context.clock, wrong.at(peer.number))),
-        fmt::format("Ask {} to check it. Read docs/operating/runbooks.md#wrong-clocks.", peer.agency));
+    out.Later("peer_clock",
+              fmt::format("The clock of {} is {}.", peer.name,
+                          DescribeClock(state, disputed, wrong.at(peer.number))),
+              disputed ? kCheckBothClocks
+                       : fmt::format("Ask {} to check it. Read docs/operating/runbooks.md#wrong-clocks.",
+                                     peer.agency));
   }
   return out.Take();
 }

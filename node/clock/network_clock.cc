@@ -14,8 +14,8 @@ constexpr int64_t kLongestRoundMs = 20'000;
 constexpr int64_t kWaitForAllMs = 2000;
 // Offsets that differ by less are the same. Drift and the delays of links stay below it.
 constexpr int64_t kSameMs = 5000;
-// Clocks that have only drifted apart are a better guess than an earlier one that is hours off.
-constexpr int64_t kRoughlyAgreeMs = 600'000;
+// The middle one of so many clocks is right if only one is wrong.
+constexpr size_t kClocksToOutvoteOne = 3;
 // The year 10000. The limit keeps a liar's answer from overflowing a difference.
 constexpr uint64_t kLatestClockMs = 253'402'300'800'000;
 
@@ -25,10 +25,9 @@ bool IsSameOffset(int64_t a, int64_t b) {
 
 // Takes the majority whose clocks are closest together, as TigerBeetle does. Of two middle clocks it takes the earlier,
 // because the ledger's dates never go back.
-std::optional<int64_t> AgreedOffset(const std::vector<int64_t>& ascending, size_t majority,
-                                    int64_t widest_ms) {
+std::optional<int64_t> AgreedOffset(const std::vector<int64_t>& ascending, size_t majority) {
   std::optional<int64_t> agreed;
-  int64_t narrowest = widest_ms + 1;
+  int64_t narrowest = NetworkClock::kAgreeMs + 1;
   for (size_t first = 0; first + majority <= ascending.size(); ++first) {
     const int64_t span = ascending[first + majority - 1] - ascending[first];
     if (span >= narrowest) continue;
@@ -36,6 +35,15 @@ std::optional<int64_t> AgreedOffset(const std::vector<int64_t>& ascending, size_
     agreed = ascending[first + (majority - 1) / 2];
   }
   return agreed;
+}
+
+// Returns the voter whose clock has this offset, unless most of the clocks confirm it.
+std::optional<uint64_t> FindDisputed(const std::map<uint64_t, int64_t>& offsets, int64_t offset) {
+  const auto confirming = static_cast<size_t>(std::ranges::count_if(offsets, [offset](const auto& clock) {
+    return std::abs(clock.second - offset) <= NetworkClock::kDiffersMs;
+  }));
+  if (confirming > offsets.size() / 2) return std::nullopt;
+  return std::ranges::find_if(offsets, [offset](const auto& clock) { return clock.second == offset; })->first;
 }
 
 }  // namespace
@@ -66,9 +74,9 @@ bool NetworkClock::FollowsVoters() const {
   return offset_.has_value();
 }
 
-bool NetworkClock::HasAgreed() const {
+std::optional<uint64_t> NetworkClock::DisputedClock() const {
   const std::lock_guard lock(mutex_);
-  return has_agreed_;
+  return offset_ && !has_agreed_ ? disputed_ : std::nullopt;
 }
 
 std::map<uint64_t, int64_t> NetworkClock::WrongClocks() const {
@@ -98,7 +106,7 @@ std::optional<ClockMessage> NetworkClock::Tick(const Voters& voters) {
   const size_t connected = voters.askable.size() + voters.released + (voters.includes_self ? 1 : 0);
   if (connected < voters.majority || !IsRoundDue(voters)) return std::nullopt;
 
-  // The earliest clock is only a guess, which another voter may overrule.
+  // The middle clock is only a guess, which another voter may overrule.
   if (!has_agreed_ && !rounds_.empty() && rounds_.rbegin()->second.voters.askable != voters.askable)
     settled_offset_.reset();
   // The number is the monotonic time, so that no answer to an earlier process fits.
@@ -153,7 +161,7 @@ void NetworkClock::Decide(uint64_t number, const Round& round) {
   offsets.reserve(round.offsets.size());
   for (const auto& [node, offset] : round.offsets) offsets.push_back(offset);
   std::ranges::sort(offsets);
-  if (const std::optional<int64_t> agreed = AgreedOffset(offsets, voters.majority, kAgreeMs)) {
+  if (const std::optional<int64_t> agreed = AgreedOffset(offsets, voters.majority)) {
     offset_ = agreed;
     has_agreed_ = true;
     is_confirmed_ = number == rounds_.rbegin()->first;
@@ -165,8 +173,11 @@ void NetworkClock::Decide(uint64_t number, const Round& round) {
       is_confirmed_ = is_complete;       // Asking again would bring no more answers.
       if (is_complete) offset_.reset();  // Beside released voters, no round would ever correct it.
       has_agreed_ &= !is_complete;
-    } else if (!has_agreed_ && voters.released == 0) {  // A released voter's clock might overrule the guess.
-      offset_ = AgreedOffset(offsets, voters.majority, kRoughlyAgreeMs).value_or(offsets.front());
+    } else if (!has_agreed_ && (voters.released == 0 || offsets.size() >= kClocksToOutvoteOne)) {
+      // Between two clocks, a released voter's might overrule the guess.
+      const int64_t middle = offsets[(offsets.size() - 1) / 2];
+      offset_ = middle;
+      disputed_ = FindDisputed(round.offsets, middle);
     }
   }
   decided_round_ = number;

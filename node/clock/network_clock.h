@@ -35,15 +35,16 @@ class NetworkClock {
   NetworkClock(uint64_t self, Runtime* runtime, std::chrono::milliseconds retry)
       : self_(self), runtime_(runtime), retry_ms_(retry.count()) {}
 
-  // Returns milliseconds since 1970. Where the voters disagree, it is the last agreed time, or else the earliest clock's.
+  // Returns milliseconds since 1970. Where the voters disagree, it is the last agreed time, or else the middle clock's.
   // It is this machine's wall clock until a majority has answered, and always at a sole voter or a mirror.
   uint64_t NowMs() const;
   // Returns false after a start, and after this machine's clock has jumped, until the voters have been heard.
   bool IsSettled() const;
   // Returns false while NowMs is this machine's wall clock.
   bool FollowsVoters() const;
-  // Returns false until a majority has agreed. Until then, nobody knows which of two differing clocks is wrong.
-  bool HasAgreed() const;
+  // Returns the voter whose clock NowMs follows, although at least half of those that answer have another time, as
+  // where only two answer and disagree. Nobody knows then which clock is wrong.
+  std::optional<uint64_t> DisputedClock() const;
   // Returns by how many milliseconds each wrong clock is ahead, by node number. This node is included.
   std::map<uint64_t, int64_t> WrongClocks() const;
 
@@ -82,8 +83,9 @@ class NetworkClock {
   std::map<uint64_t, Round> rounds_ ABSL_GUARDED_BY(mutex_);      // by number; answers to these still count
   std::map<uint64_t, Reading> readings_ ABSL_GUARDED_BY(mutex_);  // the newest one of each other voter
   uint64_t decided_round_ ABSL_GUARDED_BY(mutex_) = 0;
-  std::optional<int64_t> offset_ ABSL_GUARDED_BY(mutex_);  // of the network's time
-  bool has_agreed_ ABSL_GUARDED_BY(mutex_) = false;        // A majority has agreed on offset_.
+  std::optional<int64_t> offset_ ABSL_GUARDED_BY(mutex_);     // of the network's time
+  bool has_agreed_ ABSL_GUARDED_BY(mutex_) = false;           // A majority has agreed on offset_.
+  std::optional<uint64_t> disputed_ ABSL_GUARDED_BY(mutex_);  // counts only while offset_ is a guess
   bool is_confirmed_ ABSL_GUARDED_BY(mutex_) = false;  // Nothing speaks against offset_ since the last round.
   std::optional<int64_t> settled_offset_ ABSL_GUARDED_BY(mutex_);  // this machine's, in the decided round
 };

@@ -10,7 +10,7 @@ namespace {
 using std::chrono::milliseconds;
 using std::chrono::seconds;
 
-// Node 1 of three voters.
+// Node 1 of three voters, unless a test raises `majority_`.
 class NetworkClockTest : public testing::Test {
  protected:
   static constexpr int64_t kHourMs = 3'600'000, kYearMs = kHourMs * 24 * 365;
@@ -24,7 +24,7 @@ class NetworkClockTest : public testing::Test {
     true_ms_ += time.count();
   }
   std::optional<ClockMessage> Tick(const Ahead& others, size_t released = 0) {
-    NetworkClock::Voters voters{.majority = 2, .includes_self = true, .released = released};
+    NetworkClock::Voters voters{.majority = majority_, .includes_self = true, .released = released};
     for (const auto& [node, ahead_ms] : others) voters.askable.insert(node);
     return clock_.Tick(voters);
   }
@@ -42,6 +42,7 @@ class NetworkClockTest : public testing::Test {
   }
   int64_t ErrorMs() const { return static_cast<int64_t>(clock_.NowMs() - true_ms_); }
 
+  size_t majority_ = 2;
   uint64_t true_ms_ = 1'800'000'000'000;
   HandRuntime runtime_;
   NetworkClock clock_{1, &runtime_, milliseconds(500)};
@@ -91,15 +92,49 @@ TEST_F(NetworkClockTest, AfterAStartItWaitsForTheVoterThatDecides) {
   EXPECT_EQ(ErrorMs(), 0);
 }
 
-TEST_F(NetworkClockTest, WhereVotersDisagreeItGoesByTheEarliestUntilTheyHaveAgreedOnce) {
+TEST_F(NetworkClockTest, WhereTwoVotersDisagreeItGoesByTheEarlierUntilTheyHaveAgreedOnce) {
   SetOwnClock(kYearMs);
   Run(seconds(1), {{2, kHourMs}});
   EXPECT_TRUE(clock_.IsSettled());
   EXPECT_EQ(ErrorMs(), kHourMs);
+  EXPECT_EQ(clock_.DisputedClock(), 2u);
   SetOwnClock(0);
   Run(seconds(1), {{2, 0}});
   Run(seconds(60), {{2, -kYearMs}});
   EXPECT_TRUE(clock_.IsSettled());
+  EXPECT_EQ(ErrorMs(), 0);
+  EXPECT_EQ(clock_.DisputedClock(), std::nullopt);
+}
+
+TEST_F(NetworkClockTest, TwoRightClocksOutvoteAWrongOneWhileTheFourthVoterIsAbsentOrTellsNoClock) {
+  majority_ = 3;
+  for (const size_t released : {0u, 1u}) {
+    for (const int64_t wrong_ms : {-72 * kHourMs, kYearMs}) {
+      SetOwnClock(0);
+      Run(seconds(1), {{2, 0}, {3, wrong_ms}}, released);
+      EXPECT_EQ(ErrorMs(), 0);
+      EXPECT_EQ(clock_.WrongClocks(), (Ahead{{3, wrong_ms}}));
+      SetOwnClock(wrong_ms);
+      Run(seconds(1), {{2, 0}, {3, 0}}, released);
+      EXPECT_TRUE(clock_.IsSettled());
+      EXPECT_EQ(ErrorMs(), 0);
+      EXPECT_EQ(clock_.WrongClocks(), (Ahead{{1, wrong_ms}}));
+      EXPECT_EQ(clock_.DisputedClock(), std::nullopt);
+    }
+  }
+}
+
+TEST_F(NetworkClockTest, OfTwoMiddleClocksItTakesTheEarlier) {
+  majority_ = 3;
+  Run(seconds(1), {{2, kHourMs}, {3, 2 * kHourMs}, {4, 3 * kHourMs}});
+  EXPECT_EQ(ErrorMs(), kHourMs);
+  EXPECT_EQ(clock_.DisputedClock(), 2u);
+}
+
+TEST_F(NetworkClockTest, TheLastAgreedTimePrecedesTheMiddleClock) {
+  majority_ = 3;
+  Run(seconds(1), {{2, 0}, {3, 0}});
+  Run(seconds(60), {{2, kHourMs}, {3, kHourMs}});
   EXPECT_EQ(ErrorMs(), 0);
 }
 

@@ -1,8 +1,10 @@
 #pragma once
-// I-17: while a reachable majority's clocks are right and nobody lies, each entry is dated within a minute of true time.
+// I-17: each entry is dated within a minute of true time while nobody lies, and either a reachable majority's clocks are
+// right, or only one clock of four voters or more is wrong.
 // It judges by what was done to clocks, machines and links, and never by what a node believes.
 
 #include <map>
+#include <set>
 #include <utility>
 
 #include "consensus/raft.h"
@@ -33,12 +35,16 @@ class DateChecker {
     Time started = 0, last_turn = 0;
     Time reaches_since = 0;   // a majority whose clocks are right
     bool was_misled = false;  // In this process's life, no majority of right clocks was left at some time.
+    // These three cover the time since its start, or since it has last recovered.
+    std::set<uint64_t> wrong_clocks{}, fast_clocks{};
+    size_t fewest_voters = SIZE_MAX;
   };
   // What was true when a leader made an entry.
   struct Made {
     uint64_t true_ms = 0;
     bool must_not_be_ahead = false, must_not_be_behind = false;
     bool own_clock_is_wrong = false, is_first_of_term = false, follows_start = false;
+    bool needs_slow_voter = false;  // Without a voter whose clock is slow, it reached no majority.
   };
 
   bool Reaches(uint64_t from, uint64_t to) const;

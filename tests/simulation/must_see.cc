@@ -40,6 +40,7 @@ std::vector<std::string> MustSee() {
       "dates checked of a leader with a wrong clock",
       "dates checked of its first entry",
       "dates checked of its first entry after a start",
+      "dates checked after a start with a slow clock and no reachable majority of right ones",
       // faults of links
       "messages lost",
       "messages doubled",

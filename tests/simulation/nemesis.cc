@@ -120,13 +120,22 @@ void Nemesis::PowerLossOf(size_t count, Random& dice) {
 }
 
 // The clock stays wrong long enough for an election.
-void Nemesis::SetClockWrong(Time duration, Random& dice) {
+void Nemesis::SetClockWrong(SimulatedNode& victim, Time duration, Random& dice) {
   constexpr int64_t kHourMs = 3'600'000, kYearMs = 8760 * kHourMs;
   const int64_t how_far = dice.Pick(std::array<int64_t, 3>{8 * kHourMs, kYearMs, 10 * kYearMs});
-  Machine& machine = Aim(dice).machine();
+  Machine& machine = victim.machine();
   machine.CorrectWallClock();
   machine.JumpWallClock(dice.Chance(0.6) ? how_far : -how_far);
   Later(duration + 4 * kSecond, [&machine] { machine.CorrectWallClock(); });
+}
+
+void Nemesis::RestartWithoutVoter(Time duration, Random& dice) {
+  const uint64_t wrong = dice.Between(1, plan_->voters);
+  SetClockWrong(node(wrong), duration, dice);
+  PowerLossOf(nodes_->size(), dice);
+  if (plan_->voters == 1) return;
+  const uint64_t absent = (wrong + dice.Below(plan_->voters - 1)) % plan_->voters + 1;
+  KeepDown(node(absent), duration + 4 * kSecond);
 }
 
 bool Nemesis::StrikeProcess(const Fault& fault, Random& dice) {
@@ -140,15 +149,18 @@ bool Nemesis::StrikeProcess(const Fault& fault, Random& dice) {
       return true;
     }
     case FaultKind::kWrongClockAtElection: {
-      SetClockWrong(fault.duration, dice);
+      SetClockWrong(Aim(dice), fault.duration, dice);
       for (const auto& each : *nodes_) {
         if (each->running() && each->parts()->raft().role() == consensus::Role::kLeader) each->Kill();
       }
       return true;
     }
     case FaultKind::kWrongClockAtRestart:
-      SetClockWrong(fault.duration, dice);
+      SetClockWrong(Aim(dice), fault.duration, dice);
       PowerLossOf(nodes_->size(), dice);
+      return true;
+    case FaultKind::kWrongClockInOutage:
+      RestartWithoutVoter(fault.duration, dice);
       return true;
     case FaultKind::kKill: {
       SimulatedNode& victim = Aim(dice);

@@ -30,7 +30,8 @@ class Nemesis {
   bool StrikeProcess(const Fault& fault, Random& dice);
   bool StrikeDisk(const Fault& fault, Random& dice);
   void Swizzle(Time duration, Random& dice);
-  void SetClockWrong(Time duration, Random& dice);
+  void SetClockWrong(SimulatedNode& victim, Time duration, Random& dice);
+  void RestartWithoutVoter(Time duration, Random& dice);
   void PowerLossOf(size_t count, Random& dice);
   void CutPowerInWrite(SimulatedNode& node, Time duration, Random& dice);
   void FillDisk(SimulatedNode& node, bool completely, Time duration, Random& dice);

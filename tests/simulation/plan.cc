@@ -15,7 +15,7 @@ namespace {
 constexpr size_t kPlenty = size_t{64} << 20;
 
 void DrawNetwork(Random& random, Plan& plan) {
-  plan.voters = random.Chance(0.12)   ? random.Pick(std::array<uint64_t, 3>{1, 2, 4})
+  plan.voters = random.Chance(0.24)   ? random.Pick(std::array<uint64_t, 6>{1, 2, 4, 4, 4, 4})
                 : random.Chance(0.65) ? 3
                                       : 5;
   plan.learners = random.Chance(0.2) ? 1 : 0;
@@ -281,7 +281,8 @@ const char* FaultName(FaultKind kind) {
       "rot of a mark",
       "lost writes",
       "wrong clock at an election",
-      "wrong clock at a restart"};
+      "wrong clock at a restart",
+      "wrong clock in an outage"};
   return kNames[static_cast<size_t>(kind)];
 }
 

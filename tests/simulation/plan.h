@@ -40,6 +40,7 @@ enum class FaultKind : uint8_t {
   kLostWrites,            // a disk that lied about its last syncs
   kWrongClockAtElection,  // One clock is off by hours or years for a while, and the leader is killed.
   kWrongClockAtRestart,   // The same, while all machines lose power.
+  kWrongClockInOutage,    // The same, and another voter does not come back meanwhile.
   kCount,
 };
 const char* FaultName(FaultKind kind);
