@@ -92,7 +92,10 @@ void ApplyLoop::TakeFinalHead(const ledger::SignedHead& head, MonotonicTime now)
   const bool same_size = final_ && final_->head.size == size;
   const uint64_t time_ms = TimeOfMajority(head.signatures, *voters);
   const uint64_t known_ms = same_size ? TimeOfMajority(final_->signatures, *voters) : 0;
-  if (time_ms < known_ms) return;
+  // After fast clocks are corrected, their head would stay the latest, and verifiers refuse it.
+  const uint64_t latest_ms = parts_.clock->NowMs() + NetworkClock::kAgreeMs;
+  const bool corrects_time = known_ms > latest_ms && time_ms <= latest_ms;
+  if (time_ms < known_ms && !corrects_time) return;
   final_ = head;
   if (time_ms <= known_ms) return;
   last_final_ = now;

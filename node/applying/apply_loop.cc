@@ -270,7 +270,8 @@ absl::Status ApplyLoop::StoreWhatIsFinal() {
   if (is_pending) return Store(static_cast<size_t>(last - pending_.begin()) + 1, head);
   // Only its date matters after a crash: so not each signature that comes late is a write.
   constexpr uint64_t kWorthAWriteMs = 5000;
-  if (view->head_size() != size || head->time_ms >= view->head->time_ms + kWorthAWriteMs) {
+  if (view->head_size() != size || head->time_ms >= view->head->time_ms + kWorthAWriteMs ||
+      head->time_ms + kWorthAWriteMs <= view->head->time_ms) {
     RETURN_IF_ERROR(parts_.store->RenewHead(*final_));
   }
   return Show(0, head);

@@ -34,6 +34,7 @@
 #include "node/applying/head_signer.h"
 #include "node/applying/shared_state.h"
 #include "node/applying/waypoints.h"
+#include "node/clock/network_clock.h"
 #include "node/runtime.h"
 #include "storage/ledger/ledger_store.h"
 #include "storage/log/raft_log.h"
@@ -98,6 +99,7 @@ class ApplyLoop {
     DecodedCache* decoded;
     ledger::SignatureMemo* memo;
     HeadSigner* signer;
+    const NetworkClock* clock;
   };
 
   ApplyLoop(Options options, Parts parts, Callbacks callbacks);

@@ -51,7 +51,8 @@ Applying::Applying(Context* context, storage::RaftLog* log, storage::LedgerStore
       signer_(context->self.value(), context->files.network, &context->files.log_key, ledger,
               context->options.disk, context->PathInData("SIGNING_STOPPED")),
       loop_(ApplyLoop::Options{.self = context->self.value(), .election_timeout = context->election_timeout},
-            ApplyLoop::Parts{context->runtime, &state_, ledger, log, &buffer_, &decoded_, &memo_, &signer_},
+            ApplyLoop::Parts{context->runtime, &state_, ledger, log, &buffer_, &decoded_, &memo_, &signer_,
+                             &context->clock},
             MakeCallbacks()) {}
 
 ApplyLoop::Callbacks Applying::MakeCallbacks() {

@@ -240,6 +240,26 @@ TEST_F(OfflinePost, AnIdleSyncStoresOnlySignaturesWhichDateNoOtherSnapshot) {
   EXPECT_EQ(Reason(OldPaper(1)), PaperReason::kRevoked);
 }
 
+TEST_F(OfflinePost, PapersVerifyAgainWithoutANewEntryOnceTheVotersFastClocksAreCorrected) {
+  CheckedSnapshot checked;
+  const std::vector<std::function<void()>> ways = {
+      [&] { Sync(post_); },
+      [&] { EXPECT_EQ(SyncFrom(world_.Source(), post_, {}, &checked).status(), absl::OkStatus()); },
+      [&] { EXPECT_EQ(ImportFrom(Stick("stick")), absl::OkStatus()); }};
+  for (const auto& learn_fast_time : ways) {
+    for (const auto& learn_right_time : ways) {
+      learn_fast_time();
+      world_.now_ms = NowMs() + kOneHourMs / 2;
+      learn_fast_time();
+      EXPECT_EQ(Reason(OldPaper(0)), Verdict::kHeadFromFuture);
+      world_.now_ms = NowMs();
+      learn_right_time();
+      EXPECT_EQ(Reason(OldPaper(0)), PaperReason::kAccepted);
+    }
+  }
+  EXPECT_EQ(notes_, "");
+}
+
 TEST_F(OfflinePost, ASourceThatHidesARevocationIsRefused) {
   Sync(post_);
   const Bytes before = Contents(SnapshotBeside(post_.bundle));

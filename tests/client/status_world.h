@@ -8,6 +8,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/offline/sync.h"
+#include "client/trust/head_order.h"
 #include "identity/present.h"
 #include "ledger/snapshot/status_snapshot.h"
 #include "tests/identity/issued.h"
@@ -55,7 +56,7 @@ class StatusWorld {
       for (const uint64_t index : members.state().membership().history) {
         RETURN_IF_ERROR(trust.FollowNew(members.entries()[index - 1].header));
       }
-      return trust.SetDate(Head()).ok() ? absl::OkStatus() : absl::InvalidArgumentError("another network");
+      return RenewDate(Head(), trust).ok() ? absl::OkStatus() : absl::InvalidArgumentError("another network");
     };
     const auto read = [this](api::SnapshotPart part) -> absl::StatusOr<Bytes> {
       if (part.kind == api::SnapshotPart::Kind::kUpdate)

@@ -266,6 +266,22 @@ test('a sync brings a revocation, and older, altered or foreign lists do not tak
   assert(foreign.reason === 'other_network' && foreign.message.startsWith(file('new', 'trust.json')), foreign.message);
 });
 
+longTest('a phone gives up lists from its future for earlier ones of the same state', async () => {
+  const timeOfSync = () => Date.parse(JSON.parse(symbolon('sync', '--out', file('fast'), ...verifier, '--json')).as_of);
+  const server = await publishSite('fast');
+  const earlier = timeOfSync();
+  cpSync(file('fast'), file('earlier'), { recursive: true });
+  // Idle voters sign the same state again.
+  while (timeOfSync() < earlier + 5000) await new Promise((resolve) => setTimeout(resolve, 1000));
+  const page = await visit(server);
+  await page.clock.setFixedTime(earlier + 2000 - 120_000);
+  await page.reload();
+  assert.doesNotMatch(await check(page, valid), /^Valid/);
+  for (const name of ['trust.json', 'status.snapshot']) copyFileSync(file('earlier', name), file('fast', name));
+  await page.reload();
+  assert.match(await check(page, valid), /^Valid/);
+});
+
 const segmentsAskedOf = (server) => server.asked.splice(0).filter(({ name }) => name.startsWith('status.snapshot.segments/'));
 
 test('with segments, a phone downloads a segment once and before any paper, and believes no wrong one', async () => {

@@ -57,7 +57,7 @@ class ApplyLoopTest : public testing::Test {
     loop_ = std::make_unique<ApplyLoop>(
         options_,
         ApplyLoop::Parts{&runtime_, state_.get(), rows_.get(), log_.get(), &buffer_, &decoded_, &memo_,
-                         signer_.get()},
+                         signer_.get(), &clock_},
         ApplyLoop::Callbacks{
             .applied = [this](Index index) { applied_ = index.value(); },
             .accepted = [](const std::string&, uint32_t, size_t) {},
@@ -209,6 +209,7 @@ class ApplyLoopTest : public testing::Test {
   ApplyLoop::Options options_{.self = 1, .election_timeout = seconds(1), .max_range_entries = 1};
   storage::SimulatedDisk disk_;
   HandRuntime runtime_;
+  NetworkClock clock_{1, &runtime_, seconds(1)};
   EntryBuffer buffer_{1 << 20};
   DecodedCache decoded_{1 << 20};
   ledger::BoundedSignatureMemo memo_{16};
@@ -340,6 +341,23 @@ TEST_F(ApplyLoopTest, ASizeIsSignedAgainOnlyWhileTheLogEndsThere) {
     EXPECT_THAT(Signed(), ElementsAre(3));
     Pass(seconds(10));
   }
+}
+
+TEST_F(ApplyLoopTest, AnEarlierHeadOfTheSameSizeReplacesOnlyOneFromTheFuture) {
+  constexpr uint64_t kNowMs = 1'800'000'000'000, kDayMs = 86'400'000;
+  runtime_.wall_ms = kNowMs;
+  StartFollowing();
+  Commit(2);
+  const auto time_after_hearing = [&](uint64_t time_ms) {
+    HearFinal(ledger_.SignedBy({kLeader, kOther}, heads_.at(2), time_ms));
+    return Shown().head->time_ms;
+  };
+  EXPECT_EQ(time_after_hearing(kNowMs + 2 * kDayMs), kNowMs + 2 * kDayMs);
+  EXPECT_EQ(time_after_hearing(kNowMs + kDayMs), kNowMs + 2 * kDayMs);
+  EXPECT_EQ(time_after_hearing(kNowMs), kNowMs);
+  EXPECT_EQ(time_after_hearing(kNowMs - 1000), kNowMs);
+  Restart();
+  EXPECT_EQ(Shown().head->time_ms, kNowMs);
 }
 
 TEST_F(ApplyLoopTest, ANodeThatStartsAloneProvesWhatItHasProvedBefore) {

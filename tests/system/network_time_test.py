@@ -7,18 +7,21 @@ import unittest
 from unittest import mock
 
 from lookup_test import PASSPORT_MAPPING, permit, zone
-from network import THREE_NODES, Clock, Network, symbolon, wait_until, write_births
+from network import FOUR_NODES, ONE_NODE, THREE_NODES, Clock, Network, symbolon, wait_until, write_births
 
 AGENCIES = THA, PHL, UNHCR = 'THA-DOPA', 'PHL-PSA', 'UNHCR-REG'
 DAY = 86_400
+WITH_LEARNER = ONE_NODE + f'[[agency]]\nid = "{PHL}"\nissues = ["birth"]\nvotes = false\nclients = ["verifier", "operator"]\n'
 
 
-class NetworkTime(unittest.TestCase):
-    def setUp(self):
-        self.net = self.enterContext(Network(THREE_NODES.replace('["birth"]', '["birth", "travel_document"]'), up=False))
+class OwnClocks(unittest.TestCase):
+    """Each node has a clock of its own."""
+
+    def found(self, plan, *agencies):
+        self.net = self.enterContext(Network(plan, up=False))
         self.own = self.enterContext(Clock(self.net.folder / 'clock'))  # of the commands
-        self.clocks = {agency: Clock(self.net.folder / f'clock-{agency}') for agency in AGENCIES}
-        self.start(*AGENCIES)
+        self.clocks = {agency: Clock(self.net.folder / f'clock-{agency}') for agency in agencies}
+        self.start(*agencies)
 
     def start(self, *agencies):
         for agency in agencies:
@@ -44,6 +47,11 @@ class NetworkTime(unittest.TestCase):
     def days_ahead_of_ledger(self):
         last = datetime.datetime.fromisoformat(self.net.audit().json['last_time'].replace(' UTC', 'Z'))
         return round((last.timestamp() - time.time()) / DAY, 2)
+
+
+class NetworkTime(OwnClocks):
+    def setUp(self):
+        self.found(THREE_NODES.replace('["birth"]', '["birth", "travel_document"]'), *AGENCIES)
 
     def test_a_fast_leader_dates_no_entry_ahead_and_is_named(self):
         net = self.net
@@ -75,6 +83,9 @@ class NetworkTime(unittest.TestCase):
         self.start(THA, PHL)
         self.publish(1)
         self.assertEqual(self.days_ahead_of_ledger(), 0)
+        dispute = 'is 30 days ahead of that of THA-DOPA-1, which dates new entries. No majority agrees, so either may be wrong.'
+        self.assertEqual(self.warnings(THA)['peer_clock'], f'The clock of PHL-PSA-1 {dispute}')
+        self.assertEqual(self.warnings(PHL)['clock_differs'], f'The clock of this machine, PHL-PSA-1, {dispute}')
 
     def test_a_quota_returns_each_day_after_the_issuers_node_was_fast(self):
         net, folder = self.net, self.net.folder
@@ -109,6 +120,50 @@ class NetworkTime(unittest.TestCase):
         self.assertNotIn('keepalive', problem[0])
         os.kill(frozen, signal.SIGCONT)
         wait_until(lambda: reachable() == 3, 'the link to come back')
+
+
+class FewVoters(OwnClocks):
+    def test_a_slow_voter_backdates_nothing_while_another_of_four_is_absent(self):
+        self.found(FOUR_NODES, *AGENCIES, 'KEN-CRS')
+        net, record = self.net, f'98{1:010}'
+        self.publish(1)
+        net.must('records', 'suspend', record, '--yes', '--profile', net.profile(THA, 'registrar'))
+        net.settle()
+        for agency in self.clocks:
+            net.kill(agency)
+        self.pass_days(5)
+        self.clocks[PHL].set(2)
+        self.start(*AGENCIES)
+        net.must('records', 'reinstate', record, '--yes', '--profile', net.profile(THA, 'registrar'))
+        for agency in THA, UNHCR:
+            self.assertEqual(self.warnings(agency)['peer_clock'], "The clock of PHL-PSA-1 is 3 days behind the network's time.")
+            self.assertNotIn('clock_differs', self.warnings(agency))
+        self.assertIn('clock_differs', self.warnings(PHL))
+
+        self.pass_days(5)
+        self.publish(2)
+        then = datetime.datetime.now(datetime.timezone.utc) + datetime.timedelta(days=3)
+        past = symbolon('audit', '--profile', net.profile(THA, 'auditor'), '--number', 0, '--at', f'{then:%Y-%m-%dT%H:%MZ}')
+        self.assertEqual(past.json['statuses'][0]['status_then'], 'suspended')
+
+    def test_a_learners_post_verifies_again_once_the_sole_voters_clock_is_corrected(self):
+        self.found(WITH_LEARNER, THA, PHL)
+        net = self.net
+        self.publish(1)
+        net.settle()
+        paper, post = net.present(THA, f'98{1:010}', 'birth_date', '--offline'), ['--profile', net.profile(PHL, 'verifier')]
+
+        def reasons():
+            symbolon('sync', *post)
+            offline = ['--offline', '--trust', f'{post[1]}.trust.json']
+            return {symbolon('verify', paper, *how).json['reason'] for how in (post, offline)}
+        size = net.status(THA)['head_size']
+        self.clocks[THA].set(1)
+        wait_until(lambda: reasons() == {'head_from_future'}, 'a head of the fast clock')
+        self.clocks[THA].set(0)
+        wait_until(lambda: reasons() == {'accepted'}, 'a head of the corrected clock')
+        self.assertNotIn('wrong_clock', symbolon('doctor', *post).out)
+        self.assertEqual(net.status(THA)['head_size'], size)
 
 
 if __name__ == '__main__':

@@ -21,6 +21,7 @@
 #include "client/nodes/receipt_check.h"
 #include "client/nodes/revocation.h"
 #include "client/profile/own_certificate.h"
+#include "client/trust/head_order.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 #include "ledger/proofs/attestation_proof.h"
@@ -275,7 +276,7 @@ absl::StatusOr<ledger::Trust> ReachAgain(const ClientProfile& profile, api::Clie
   const std::optional<ledger::TrustDate> shown = HeadWatch::Of(profile)->ShownBy(client.NodeName());
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile));
   if (shown) {
-    if (const auto facts = trust.SetDate(shown->head); facts.ok() && !facts->newer_registry) return trust;
+    if (const auto facts = RenewDate(shown->head, trust); facts.ok() && !facts->newer_registry) return trust;
   }
   return LoadTrust(profile, client);  // The check could not store the members, or has seen no head.
 }

@@ -7,6 +7,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/nodes/patience.h"
+#include "client/trust/head_order.h"
 #include "files/atomic_file.h"
 #include "ledger/entries/entry_header.h"
 #include "ledger/merkle/proof.h"
@@ -56,7 +57,8 @@ absl::Status HeadMemory::Check(api::Client& node) {
   // refuse the truth from then on. So a majority must have signed a head over these members.
   const auto& history = trust.membership().history;
   if (!history.empty() && history.back() > head.head.size) return absl::OkStatus();
-  const bool is_new = !trust_.date() || trust_.date()->head.head != trust.date()->head.head;
+  const bool is_new =
+      !trust_.date() || trust_.date()->head.head != trust.date()->head.head || CorrectsDate(trust, trust_);
   trust_ = std::move(trust);
   // Who may not write here learns it again each time.
   if (is_new) RenewTrustFile(members_file_, trust_).IgnoreError();

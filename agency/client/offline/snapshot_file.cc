@@ -1,6 +1,7 @@
 #include "client/offline/snapshot_file.h"
 
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <filesystem>
 #include <memory>
@@ -13,6 +14,7 @@
 #include "client/file_stamp.h"
 #include "client/files.h"
 #include "client/offline/segment_folder.h"
+#include "client/trust/head_order.h"
 #include "files/atomic_file.h"
 
 namespace symbolon::offline {
@@ -144,7 +146,8 @@ absl::Status MayReplace(const ProvedSnapshot& kept, const ProvedSnapshot& next) 
                     "the operator of your node (docs/operating/disputes.md)",
                     kept.head.size));
   }
-  if (std::pair(next.head.size, next.head.time_ms) >= std::pair(kept.head.size, kept.head.time_ms)) {
+  if (std::pair(next.head.size, next.head.time_ms) >= std::pair(kept.head.size, kept.head.time_ms) ||
+      (next.head.size == kept.head.size && CorrectsHeadTime(next.head.time_ms, kept.head.time_ms))) {
     return absl::OkStatus();
   }
   return WithReason(absl::FailedPreconditionError(
@@ -183,6 +186,8 @@ absl::Status KeepSnapshot(const std::string& file, const ledger::StatusSnapshot&
   RETURN_IF_ERROR(before_file());
   RETURN_IF_ERROR(files::WriteFileAtomically(file, bytes));
   RETURN_IF_ERROR(files::WriteFileAtomically(LastGoodOf(file), bytes));
+  // Signatures of a fast clock would hide those that have just corrected them.
+  ::unlink(RenewedHeadOf(file).c_str());
   std::error_code error;
   if (!in_segments) std::filesystem::remove_all(folder.path(), error);
   return error ? files::ErrnoStatus(error.value(), "removing", folder.path()) : absl::OkStatus();

@@ -20,6 +20,7 @@
 #include "client/offline/known_statuses.h"
 #include "client/offline/segment_folder.h"
 #include "client/offline/snapshot_file.h"
+#include "client/trust/head_order.h"
 #include "files/atomic_file.h"
 #include "files/lock.h"
 #include "http/client.h"
@@ -67,7 +68,7 @@ absl::Status Merge(const ledger::Trust& other, ledger::Trust& trust) {
     for (const Bytes& header : other.followed()) RETURN_IF_ERROR(trust.FollowNew(header));
   }
   // A head that the newer members do not bear out gives no date, and does no harm.
-  if (other.date()) static_cast<void>(trust.SetDate(other.date()->head));
+  if (other.date()) static_cast<void>(RenewDate(other.date()->head, trust));
   return absl::OkStatus();
 }
 
@@ -283,7 +284,7 @@ absl::StatusOr<Synced> TakeOver(
   if (next.head.newer_registry) {
     return absl::InvalidArgumentError(bundle + ": lacks changes of the members that the snapshot covers");
   }
-  static_cast<void>(trust.SetDate(next.statuses.head()));  // it is verified
+  static_cast<void>(RenewDate(next.statuses.head(), trust));  // it is verified
   ASSIGN_OR_RETURN(Synced synced, KeepAll(post, trust, /*is_trust_kept=*/false, kept, next));
   synced.is_first = !own;
   return synced;

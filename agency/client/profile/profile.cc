@@ -12,6 +12,7 @@
 #include "client/files.h"
 #include "client/profile/check_address.h"
 #include "client/profile/ownership.h"
+#include "client/trust/head_order.h"
 #include "files/atomic_file.h"
 #include "files/key_file.h"
 #include "http/form.h"
@@ -154,7 +155,7 @@ absl::StatusOr<ledger::Trust> LoadTrust(const ClientProfile& profile, api::Clien
 
 absl::Status SetDate(ByteView head, const std::string& node, ledger::Trust& trust) {
   ASSIGN_OR_RETURN(const ledger::SignedHead read, ReadHead(head, trust, "the newest head of " + node));
-  if (!trust.SetDate(read)->newer_registry) return absl::OkStatus();
+  if (!RenewDate(read, trust)->newer_registry) return absl::OkStatus();
   return absl::DataLossError(
       fmt::format("{} hides changes of the members that the voters have signed: ask another node", node));
 }

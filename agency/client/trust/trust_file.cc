@@ -13,6 +13,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/trust/bundle_text.h"
+#include "client/trust/head_order.h"
 #include "client/trust/verified_members.h"
 #include "files/atomic_file.h"
 
@@ -96,7 +97,7 @@ absl::StatusOr<ledger::Trust> Dated(ledger::Trust trust, const std::optional<Byt
                                     const std::string& name) {
   if (!head) return trust;
   ASSIGN_OR_RETURN(const ledger::SignedHead read, ReadHead(*head, trust, name + ": field head"));
-  if (trust.SetDate(read)->newer_registry)
+  if (RenewDate(read, trust)->newer_registry)
     return absl::InvalidArgumentError(name + ": field membership: lacks changes that the head covers");
   return trust;
 }
@@ -187,7 +188,8 @@ absl::StatusOr<ledger::Trust> ReadNewestTrustFile(const std::string& file, const
   RETURN_IF_ERROR(read.status());
   ledger::Trust trust = std::move(read->trust);
   const bool is_known = known.ok() && known->trust.network() == trust.network();
-  if (is_known && IsNewer(known->trust, trust)) {
+  const bool corrects = is_known && CorrectsDate(trust, known->trust);
+  if (is_known && !corrects && IsNewer(known->trust, trust)) {
     note(fmt::format("{} is older than what was there before: using {}", file, memory));
     return std::move(known->trust);
   }
@@ -196,7 +198,7 @@ absl::StatusOr<ledger::Trust> ReadNewestTrustFile(const std::string& file, const
   const bool is_signed = trust.date() && (history.empty() || history.back() <= trust.date()->head.head.size);
   // A release that refuses the bundle falls back on the copy, so that must need segments too.
   const bool differs =
-      !is_known || IsNewer(trust, known->trust) || known->needs_segments != read->needs_segments;
+      !is_known || corrects || IsNewer(trust, known->trust) || known->needs_segments != read->needs_segments;
   // Who may not write here goes by the file alone.
   if (is_signed && differs) RenewTrustFile(memory, trust, read->needs_segments).IgnoreError();
   return trust;

@@ -28,6 +28,8 @@ export interface Knowledge {
   progress?: { done: number; all: number };
 }
 
+const CLOCKS_DIFFER_MS = 120_000;
+
 interface Files {
   trust: string;
   snapshot: Uint8Array;
@@ -39,11 +41,18 @@ function read(files: Files): Lists {
   return { trust, snapshot, membership: JSON.parse(files.trust).membership ?? [] };
 }
 
+/** Once the voters' fast clocks are corrected, a time from the future gives way to one that is not. */
+function isEarlier(next: Date | null, kept: Date | null): boolean {
+  const latest = Date.now() + CLOCKS_DIFFER_MS;
+  return Number(next) < Number(kept) && !(next && Number(next) <= latest && Number(kept) > latest);
+}
+
 /** A bundle that leaves out a change of members would bring ended keys back, whatever its date. */
 function isOlder(next: Lists, kept: Lists): boolean {
-  const order = next.snapshot.headSize - kept.snapshot.headSize || +next.snapshot.asOf - +kept.snapshot.asOf;
+  const growth = next.snapshot.headSize - kept.snapshot.headSize;
+  const hasOlderSnapshot = growth < 0 || (growth === 0 && isEarlier(next.snapshot.asOf, kept.snapshot.asOf));
   const forgets = kept.membership.some((header, i) => header !== next.membership[i]);
-  return order < 0 || forgets || Number(next.trust.asOf) < Number(kept.trust.asOf);
+  return hasOlderSnapshot || forgets || isEarlier(next.trust.asOf, kept.trust.asOf);
 }
 
 /** The newer of what the device has kept, and `known`. */
