@@ -415,8 +415,36 @@ TEST_F(PassportQuestions, ALedgerThatFailsItsAuditAnswersNothing) {
   EXPECT_EQ(ReasonOf(List({}, UINT64_MAX, 1000, /*audits=*/true).status()), "not_sound");
 }
 
+class WrongClockQuestions : public AuditQuestions {
+ protected:
+  fixtures::TestTransaction Revocation() { return ChangeTo(ledger::Status::kRevoked); }
+  fixtures::TestTransaction ChangeTo(ledger::Status status) {
+    return MakeStatus(ledger_.network(), 0, ledger_.state().ExpectedSequence(TestNetwork::AgencyId(0), 1),
+                      {{0, status, std::nullopt}});
+  }
+  void ExportADayLater() {
+    ledger_.Wait(kDayOfLedgerMs);
+    ledger::EntryHeader header = ledger_.Next({ledger::Kind::kNoOp, "", "", 0});
+    header.term = ledger_.state().place().term;
+    ledger_.AppendBytes(EncodeEntryHeader(header), "");
+    Export(ledger_);
+  }
+  // Returns the cause of the doubt if there is one, and otherwise the status.
+  std::string Then(const std::string& time, uint64_t number = 0) {
+    const Json status = StatusAt(time, number);
+    if (!status.contains("doubtful_date")) return status.at("status_then");
+    EXPECT_EQ(status.at("status_then"), "unknown");
+    EXPECT_EQ(ExitCodeOfPastStatuses(Json::array({status})), kStatusUnknown);
+    EXPECT_THAT(PastStatusLines(Audit(), Json::array({status})).front(),
+                HasSubstr("dates cannot be trusted"));
+    return status.at("doubtful_date").at("cause");
+  }
+
+  fixtures::TestLedger ledger_{3, /*issue_all=*/true};
+};
+
 // Attestations 0 and 1 are made on 4 October 2024. At noon on the 6th, the leader's clock is 8 hours fast for entries 2 and 3.
-class FastClockQuestions : public AuditQuestions {
+class FastClockQuestions : public WrongClockQuestions {
  protected:
   void SetUp() override {
     ledger_.AppendBatch(0, 2);
@@ -433,27 +461,6 @@ class FastClockQuestions : public AuditQuestions {
     header.time_ms = ledger_.now_ms() + 8 * kHourOfLedgerMs;
     ledger_.AppendBytes(EncodeEntryHeader(header), transaction.body);
   }
-  fixtures::TestTransaction Revocation() {
-    return MakeStatus(ledger_.network(), 0, ledger_.state().ExpectedSequence(TestNetwork::AgencyId(0), 1),
-                      {{0, ledger::Status::kRevoked, std::nullopt}});
-  }
-  void ExportADayLater() {
-    ledger_.Wait(kDayOfLedgerMs);
-    ledger_.AppendNoOp();
-    Export(ledger_);
-  }
-  // Returns the cause of the doubt if there is one, and otherwise the status.
-  std::string Then(const std::string& time, uint64_t number = 0) {
-    const Json status = StatusAt(time, number);
-    if (!status.contains("doubtful_date")) return status.at("status_then");
-    EXPECT_EQ(status.at("status_then"), "unknown");
-    EXPECT_EQ(ExitCodeOfPastStatuses(Json::array({status})), kStatusUnknown);
-    EXPECT_THAT(PastStatusLines(Audit(), Json::array({status})).front(),
-                HasSubstr("dates cannot be trusted"));
-    return status.at("doubtful_date").at("cause");
-  }
-
-  fixtures::TestLedger ledger_{3, /*issue_all=*/true};
 };
 
 TEST_F(FastClockQuestions, TheAuditNamesEntriesThatAreDatedAfterTheirHead) {
@@ -536,6 +543,81 @@ TEST_F(FastClockQuestions, AllEntriesBetweenTheGapAndARepeatedDateAreDoubted) {
   EXPECT_EQ(Then("2024-10-06T16:00"), "repeated_date");
   EXPECT_EQ(Then("2024-10-06T16:00", after_correction), "repeated_date");
   EXPECT_EQ(Then("2024-10-06T16:00", 1), "valid");
+}
+
+// Attestations 0 and 1 are made on 4 October 2024, and 0 is suspended. On the 9th it is reinstated under a slow clock.
+class SlowClockQuestions : public WrongClockQuestions {
+ protected:
+  void SetUp() override {
+    ledger_.AppendBatch(0, 2);
+    ledger_.Append(ChangeTo(ledger::Status::kSuspended));
+    ledger_.Wait(4 * kDayOfLedgerMs);
+    Export(ledger_);
+  }
+  void ReinstateADayLater(uint64_t days_slow) {
+    ledger_.Wait(kDayOfLedgerMs);
+    for (const fixtures::TestTransaction& transaction :
+         {fixtures::TestTransaction{ledger::Kind::kNoOp, "", "", 0}, ChangeTo(ledger::Status::kValid)}) {
+      ledger::EntryHeader header = ledger_.Next(transaction);
+      header.term = 2;
+      const uint64_t clock_ms = ledger_.now_ms() - days_slow * kDayOfLedgerMs;
+      header.time_ms = std::max(clock_ms, ledger_.state().place().time_ms);
+      ledger_.AppendBytes(EncodeEntryHeader(header), transaction.body);
+    }
+    ExportADayLater();
+  }
+};
+
+TEST_F(SlowClockQuestions, TheLastAuditsHeadShowsEntriesThatAreDatedBehindAndTheStateKeepsThem) {
+  EXPECT_TRUE(Audit().dated_behind.empty());
+  ReinstateADayLater(/*days_slow=*/3);
+  const Audited audit = Audit();
+  EXPECT_TRUE(audit.Agrees());
+  EXPECT_EQ(AuditJson(audit)["dated_behind"], ParseJson(R"([{"first_entry": 3, "last_entry": 4,
+      "head_time": "2024-10-08 00:00:07 UTC", "until": "2024-10-10 00:00:10 UTC"}])"));
+  EXPECT_THAT(AuditText(audit), HasSubstr("Entries 3 to 4 are dated before"));
+  ExportADayLater();
+  for (const bool full : {false, true}) {
+    request_.full = full;
+    EXPECT_EQ(Then("2024-10-05"), "suspended");
+    EXPECT_EQ(Then("2024-10-07"), "dated_behind");
+    EXPECT_EQ(Then("2024-10-08T12:00"), "dated_behind");
+    EXPECT_EQ(Then("2024-10-07", 1), "valid");
+    EXPECT_EQ(Then("2024-10-10T12:00"), "valid");
+  }
+  EXPECT_TRUE(List({.first = "2024-10-09", .kind = "reinstatement"})->contains("dated_behind"));
+  EXPECT_FALSE(List({.last = "2024-10-05"})->contains("dated_behind"));
+
+  ASSERT_TRUE(files::WriteFileAtomically(request_.state + "/dated-behind", "damaged").ok());
+  EXPECT_TRUE(absl::IsDataLoss(List({}, UINT64_MAX, 1000, /*audits=*/true).status()));
+}
+
+TEST_F(SlowClockQuestions, AnEarlierReportOrTrustBundleShowsThemToo) {
+  request_.state.clear();
+  const Bytes earlier = Audit().head;
+  ReinstateADayLater(/*days_slow=*/3);
+  EXPECT_TRUE(Audit().dated_behind.empty());
+  request_.since = request_.bundle + "/earlier";
+  ASSERT_TRUE(files::WriteFileAtomically(request_.since, earlier).ok());
+  EXPECT_EQ(Audit().dated_behind.size(), 1u);
+  request_.since.clear();
+  ASSERT_TRUE(WriteTrustFile(request_.trust, ledger_.network().genesis_bytes(), {}, earlier).ok());
+  EXPECT_EQ(Audit().dated_behind.size(), 1u);
+}
+
+TEST_F(SlowClockQuestions, ADateThatANewLeaderRepeatsIsDoubtedWithoutAnEarlierHead) {
+  ReinstateADayLater(/*days_slow=*/30);
+  EXPECT_EQ(Then("2024-10-07"), "stopped_time");
+  EXPECT_EQ(Then("2024-10-07", 1), "valid");
+  ExportADayLater();
+  EXPECT_EQ(Then("2024-10-10T12:00"), "valid");
+}
+
+TEST_F(SlowClockQuestions, RightClocksRaiseNoDoubt) {
+  Audit();
+  ReinstateADayLater(/*days_slow=*/0);
+  EXPECT_EQ(Then("2024-10-07"), "suspended");
+  EXPECT_EQ(Then("2024-10-09T12:00"), "valid");
 }
 
 }  // namespace

@@ -54,6 +54,7 @@ void Print(const Console& console, const Audited& audit) {
     console.Line(fmt::format("  not compared: {} gave no head, or no proof", node));
   for (const Witnessed& witnessed : audit.witnessed) console.Line("  " + Describe(witnessed));
   for (const Json& run : DatedAheadJson(audit.dated_ahead)) console.Doubtful(DescribeDatedAhead(run));
+  for (const Json& run : DatedBehindJson(audit.dated_behind)) console.Doubtful(DescribeDatedBehind(run));
   for (const WrongFile& wrong : audit.wrong_files) console.Bad(Describe(wrong));
   if (!audit.wrong_files.empty() && audit.head_time_ms != 0) {
     const auto head = ledger::DecodeSignedHead(audit.head, audit.trust->network());

@@ -52,9 +52,11 @@ ExitCode SayAudited(const Console& console, const Json& result) {
                            head.at("entries").dump(), TextField(head, "head_time")));
   if (!head.at("missing").is_null())
     console.Doubtful(head.at("missing").at("entries").dump() + " later entries exist, and were not audited.");
+  constexpr char kAdvice[] = " A search by days may miss them: search without --first and --last.";
   for (const Json& run : result.value("dated_ahead", Json::array()))
-    console.Doubtful(DescribeDatedAhead(run) +
-                     " A search by days may miss them: search without --first and --last.");
+    console.Doubtful(DescribeDatedAhead(run) + kAdvice);
+  for (const Json& run : result.value("dated_behind", Json::array()))
+    console.Doubtful(DescribeDatedBehind(run) + kAdvice);
   console.Object(result);
   return kOk;
 }
@@ -88,7 +90,7 @@ absl::StatusOr<ExitCode> SaveLedger(const Console& console, const LedgerArgument
   const auto save = [&](const AuditedLedger& ledger) -> absl::StatusOr<Json> {
     ASSIGN_OR_RETURN(const uint64_t count, app::ExportEntries(ledger, o.filter, o.out));
     Json answer = {{"matches", count}, {"out", o.out}};
-    RETURN_IF_ERROR(NoteDatedAhead(ledger, o.filter, answer));
+    RETURN_IF_ERROR(NoteWrongDates(ledger, o.filter, answer));
     return answer;
   };
   ASSIGN_OR_RETURN(const Json saved, AskLedger(console, o, save));

@@ -223,14 +223,31 @@ absl::StatusOr<uint64_t> DateInExport(ExportReader& reader, const ledger::Head& 
 
 }  // namespace
 
-absl::Status CompareDatesWithHeads(Audited& audit, const DateOfEntry& date_of) {
+absl::Status CompareDatesWithHeads(Audited& audit, const DateOfEntry& date_of,
+                                   const std::optional<ledger::SignedHead>& last_head) {
   const ledger::AuditReport& report = audit.report;
   const auto date = [&](uint64_t index) {
     return index == report.entries ? report.last_time_ms : date_of(index);
   };
-  RETURN_IF_ERROR(AddDatedAhead(report.entries, audit.head_time_ms, date, audit.dated_ahead));
-  if (!audit.earlier) return absl::OkStatus();
-  return AddDatedAhead(audit.earlier->size, audit.earlier_time_ms, date, audit.dated_ahead);
+  const auto compare = [&](uint64_t size, uint64_t time_ms) -> absl::Status {
+    if (size < report.entries) RETURN_IF_ERROR(AddDatedBehind(size, time_ms, date, audit.dated_behind));
+    return size <= report.entries ? AddDatedAhead(size, time_ms, date, audit.dated_ahead) : absl::OkStatus();
+  };
+  RETURN_IF_ERROR(compare(report.entries, audit.head_time_ms));
+  if (audit.earlier) RETURN_IF_ERROR(compare(audit.earlier->size, audit.earlier_time_ms));
+  if (const auto& known = audit.trust->date())
+    RETURN_IF_ERROR(compare(known->head.head.size, known->time_ms));
+  if (last_head) {
+    const auto last = audit.trust->VerifyHead(*last_head);
+    if (last.ok()) RETURN_IF_ERROR(compare(last->size, last->time_ms));
+  }
+  // The head's own time is that of its slowest signer if only a bare quorum has signed.
+  ASSIGN_OR_RETURN(const ledger::SignedHead head,
+                   ledger::DecodeSignedHead(audit.head, audit.trust->network()));
+  uint64_t signed_ms = 0;
+  for (const ledger::HeadSignature& signature : head.signatures)
+    signed_ms = std::max(signed_ms, signature.time_ms);
+  return ExtendDatedBehind(report.entries, signed_ms, date, audit.dated_behind);
 }
 
 absl::StatusOr<Bytes> HeadIn(const std::string& file) {

@@ -10,6 +10,7 @@
 
 #include "client/audit/chronicle.h"
 #include "client/audit/dated_ahead.h"
+#include "client/audit/dated_behind.h"
 #include "client/audit/export_check.h"
 #include "client/audit/forks.h"
 #include "client/observer.h"
@@ -58,14 +59,17 @@ struct Audited {
   std::optional<Fork> fork;               // Then it is the finding, and no entry was replayed.
   std::vector<std::string> not_compared;  // nodes whose heads could not be compared with the others
   std::vector<DatedAhead> dated_ahead;    // of a sound ledger; they are no finding
+  std::vector<DatedBehind> dated_behind;  // likewise
   std::vector<Witnessed> witnessed;
   // Whether earlier audits, and not an interrupted run of this one, have verified the first entries.
   bool IsIncremental() const { return verified_before > 0 && !resumed; }
   bool Agrees() const { return !report.finding && wrong_files.empty(); }
 };
 
-// Compares the dates of a sound ledger with the times of the audited and the earlier head, and adds to `dated_ahead`.
-absl::Status CompareDatesWithHeads(Audited& audit, const DateOfEntry& date_of);
+// Compares the dates of a sound ledger with the times of the audited head, the earlier one, the trust's date and
+// `last_head`, which is that of the last audit. Adds to `dated_ahead` and `dated_behind`.
+absl::Status CompareDatesWithHeads(Audited& audit, const DateOfEntry& date_of,
+                                   const std::optional<ledger::SignedHead>& last_head = std::nullopt);
 
 // A head's bytes, as they are or in the field `head` of a JSON text.
 absl::StatusOr<Bytes> HeadIn(const std::string& file);

@@ -118,6 +118,7 @@ Json AuditJson(const Audited& audit) {
   }
   if (!audit.not_compared.empty()) json["not_compared"] = audit.not_compared;
   if (!audit.dated_ahead.empty()) json["dated_ahead"] = DatedAheadJson(audit.dated_ahead);
+  if (!audit.dated_behind.empty()) json["dated_behind"] = DatedBehindJson(audit.dated_behind);
   for (const Witnessed& witnessed : audit.witnessed) {
     json["witnesses"].push_back({{"name", witnessed.witness},
                                  {"entries", witnessed.size},

@@ -64,9 +64,10 @@ absl::Status AuditState::ReadLast(const std::string& folder,
   }
   const Json& json = (*saved)->chronicle;
   ASSIGN_OR_RETURN(const std::vector<DatedAhead> dated_ahead, LoadDatedAhead(folder));
+  ASSIGN_OR_RETURN(const std::vector<DatedBehind> dated_behind, LoadDatedBehind(folder));
   EntryArchive archive;
   absl::Status status = archive.Open(folder, json.at("salt"), json.at("archive"), AuditFile::Access::kRead);
-  if (status.ok()) status = read({archive, json.at("head"), dated_ahead});
+  if (status.ok()) status = read({archive, json.at("head"), dated_ahead, dated_behind});
   if (archive.damage().ok()) return status;
   return absl::DataLossError(std::string(archive.damage().message()) +
                              ". Add --profile or --bundle to rebuild it");
@@ -104,22 +105,20 @@ absl::StatusOr<Audited> AuditState::Attempt(Chronicle& chronicle, const Run& run
 
 absl::Status AuditState::Conclude(Audited& audit) {
   audit.full_replay_ms = index_.started_ms();
-  RETURN_IF_ERROR(KeepDatedAhead(audit));  // before the last head is replaced
+  RETURN_IF_ERROR(KeepWrongDates(audit));  // before the last head is replaced
   if (!auditor_.empty()) RETURN_IF_ERROR(Keep(audit.head));
   return archive_ ? PublishArchive(audit) : absl::OkStatus();
 }
 
-absl::Status AuditState::KeepDatedAhead(Audited& audit) const {
-  ASSIGN_OR_RETURN(const std::vector<DatedAhead> known, LoadDatedAhead(folder_));
-  audit.dated_ahead = known;
-  const auto date_of = [&](uint64_t index) { return index_.DateOf(index); };
-  RETURN_IF_ERROR(CompareDatesWithHeads(audit, date_of));
-  // Releases up to 0.6.0 kept their head without comparing it.
-  if (last_head_) {
-    const auto last = audit.trust->VerifyHead(*last_head_);
-    if (last.ok()) RETURN_IF_ERROR(AddDatedAhead(last->size, last->time_ms, date_of, audit.dated_ahead));
-  }
-  return audit.dated_ahead == known ? absl::OkStatus() : SaveDatedAhead(folder_, audit.dated_ahead);
+absl::Status AuditState::KeepWrongDates(Audited& audit) const {
+  ASSIGN_OR_RETURN(const std::vector<DatedAhead> ahead, LoadDatedAhead(folder_));
+  ASSIGN_OR_RETURN(const std::vector<DatedBehind> behind, LoadDatedBehind(folder_));
+  audit.dated_ahead = ahead;
+  audit.dated_behind = behind;
+  RETURN_IF_ERROR(CompareDatesWithHeads(
+      audit, [&](uint64_t index) { return index_.DateOf(index); }, last_head_));
+  if (audit.dated_ahead != ahead) RETURN_IF_ERROR(SaveDatedAhead(folder_, audit.dated_ahead));
+  return audit.dated_behind == behind ? absl::OkStatus() : SaveDatedBehind(folder_, audit.dated_behind);
 }
 
 absl::StatusOr<ledger::Auditor> AuditState::Begin(const ledger::Trust& trust,
@@ -223,7 +222,8 @@ absl::Status AuditState::PublishArchive(const Audited& audit) {
   ASSIGN_OR_RETURN(const Json archive, archive_->Sync());
   const Json json = {{"head", head}, {"salt", index_.started_ms()}, {"archive", archive}};
   RETURN_IF_ERROR(SaveAudit(folder_ + kArchiveFile, {{}, {}, json, {}}));
-  return ask_ ? ask_(audit, index_, {*archive_, head, audit.dated_ahead}) : absl::OkStatus();
+  return ask_ ? ask_(audit, index_, {*archive_, head, audit.dated_ahead, audit.dated_behind})
+              : absl::OkStatus();
 }
 
 absl::Status AuditState::Remove(const std::string& file) const {

@@ -2,7 +2,7 @@
 // A folder that stores what audits have verified, so that the next audit replays only the new ledger entries.
 //
 // The folder holds the last audited head (ledger size and Merkle root), which the ledger must extend in every later
-// audit, and the entries that were found to be dated ahead.
+// audit, and the entries that were found to be dated ahead or behind.
 // The other files are a cache. All entries are replayed if the cache is damaged, or if an incremental audit
 // finds a problem other than a fork or a missing file. Such problems are therefore reported only from a full replay.
 //
@@ -68,8 +68,8 @@ class AuditState {
   absl::Status Remove(const std::string& file) const;
   // Saves all that a sound audit has verified.
   absl::Status Conclude(Audited& audit);
-  // Fills in the entries that this audit or an earlier one has found to be dated ahead, and saves them.
-  absl::Status KeepDatedAhead(Audited& audit) const;
+  // Fills in the entries that this audit or an earlier one has found to be dated ahead or behind, and saves them.
+  absl::Status KeepWrongDates(Audited& audit) const;
   // Saves the head and the cache.
   absl::Status Keep(const Bytes& head);
   // Makes the index and the archive durable, and adds their states to `saved`.

@@ -39,7 +39,7 @@ void TellResult(const Audited& audit, ReportPage& page) {
     page.Paragraph(audit.IsIncremental() ? "The new entries are unchanged and allowed, and continue "
                                            "those of the last audit, which were not read again."
                                          : "Nothing was changed, and every entry was allowed.");
-    if (!audit.dated_ahead.empty())
+    if (!audit.dated_ahead.empty() || !audit.dated_behind.empty())
       page.Paragraph("But some entries have wrong dates. Section 4 names them.");
     return;
   }
@@ -158,6 +158,8 @@ void TellFindings(const Audited& audit, ReportPage& page) {
   for (const Witnessed& witnessed : audit.witnessed) page.Item(Describe(witnessed));
   for (const Json& run : DatedAheadJson(audit.dated_ahead))
     page.Item("WRONG DATES: " + DescribeDatedAhead(run));
+  for (const Json& run : DatedBehindJson(audit.dated_behind))
+    page.Item("WRONG DATES: " + DescribeDatedBehind(run));
   page.Item(Count(r.accepted, "entry was accepted.", "entries were accepted."));
   for (const auto& [verdict, count] : r.rejected) {
     page.Item(fmt::format(

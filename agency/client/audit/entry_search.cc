@@ -118,16 +118,21 @@ absl::StatusOr<Json> ListEntries(const AuditedLedger& ledger, const EntryFilter&
   }
   page["entries"] = std::move(entries);
   page["agencies"] = NamesIn(archive.history().agencies());
-  RETURN_IF_ERROR(NoteDatedAhead(ledger, filter, page));
+  RETURN_IF_ERROR(NoteWrongDates(ledger, filter, page));
   return page;
 }
 
-absl::Status NoteDatedAhead(const AuditedLedger& ledger, const EntryFilter& filter, Json& answer) {
+absl::Status NoteWrongDates(const AuditedLedger& ledger, const EntryFilter& filter, Json& answer) {
   if (filter.first.empty() && filter.last.empty()) return absl::OkStatus();
   ASSIGN_OR_RETURN(const Period period, PeriodOfFilter(filter));
-  std::vector<DatedAhead> runs = ledger.dated_ahead;
-  std::erase_if(runs, [&](const DatedAhead& run) { return !run.Overlaps(period); });
-  if (!runs.empty()) answer["dated_ahead"] = DatedAheadJson(runs);
+  const auto overlapping = [&](auto runs) {
+    std::erase_if(runs, [&](const auto& run) { return !run.Overlaps(period); });
+    return runs;
+  };
+  if (const auto runs = overlapping(ledger.dated_ahead); !runs.empty())
+    answer["dated_ahead"] = DatedAheadJson(runs);
+  if (const auto runs = overlapping(ledger.dated_behind); !runs.empty())
+    answer["dated_behind"] = DatedBehindJson(runs);
   return absl::OkStatus();
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "client/audit/dated_ahead.h"
+#include "client/audit/dated_behind.h"
 #include "client/audit/entry_archive.h"
 #include "client/json.h"
 
@@ -19,6 +20,7 @@ struct AuditedLedger {
   // This names the signed head: "network", "entries", "root", "head", "head_time" and "signed_by", as in AuditJson.
   Json head;
   std::vector<DatedAhead> dated_ahead;
+  std::vector<DatedBehind> dated_behind;
 };
 
 // An empty field matches all entries.
@@ -39,8 +41,8 @@ absl::StatusOr<Json> ListEntries(const AuditedLedger& ledger, const EntryFilter&
 absl::StatusOr<uint64_t> ForEachEntry(const AuditedLedger& ledger, const EntryFilter& filter,
                                       const std::function<absl::Status(const Json&)>& take);
 
-// Sets `dated_ahead` in `answer` if the filter has days, and wrong dates may hide matches or give false ones.
-absl::Status NoteDatedAhead(const AuditedLedger& ledger, const EntryFilter& filter, Json& answer);
+// Sets `dated_ahead` and `dated_behind` in `answer` if the filter has days, and wrong dates may hide matches or give false ones.
+absl::Status NoteWrongDates(const AuditedLedger& ledger, const EntryFilter& filter, Json& answer);
 
 // Returns any entry, also one of Raft's own, with all its changes, its bytes, and its inclusion proof for the signed
 // head. Fails with NotFound (`no_such_entry`) if the audited ledger does not have it.

@@ -147,6 +147,13 @@ bool MayBeVisa(const identity::RecordType& type, const Json& attributes) {
          (code.empty() || identity::TravelKindOf(code) == identity::kVisaKind);
 }
 
+Json DoubtfulDate(const Event& event, std::string_view cause, uint64_t from_ms) {
+  return {{"entry", event.entry},
+          {"time", TimeText(event.time_ms)},
+          {"cause", cause},
+          {"from", TimeText(from_ms)}};
+}
+
 struct LinkedVersion {
   uint64_t number = 0;
   bool is_earlier = false;
@@ -184,23 +191,32 @@ Json PastStatus::Answer(uint64_t number, std::string_view status, bool is_comple
           {"versions", Json::array()}};
 }
 
-absl::StatusOr<Json> PastStatus::DoubtAboutDate(const Event& event) const {
-  const auto doubt = [&](std::string_view cause, uint64_t from_ms) {
-    return Json{{"entry", event.entry},
-                {"time", TimeText(event.time_ms)},
-                {"cause", cause},
-                {"from", TimeText(from_ms)}};
-  };
+absl::StatusOr<Json> PastStatus::DoubtAboutLateDate(const Event& event) const {
   // While an entry is still dated after the audited head, it may belong before any period.
   const bool is_still_ahead = event.time_ms > head_time_ms_ + ledger::kClocksDifferMs;
   if (event.time_ms <= period_.first_ms && !is_still_ahead) return Json();
   for (const DatedAhead& run : dated_ahead_) {
     if (run.MayInclude(event.entry, event.time_ms) && (is_still_ahead || run.from_ms <= period_.last_ms))
-      return doubt("dated_ahead", run.from_ms);
+      return DoubtfulDate(event, "dated_ahead", run.from_ms);
   }
   if (event.what == "rejected") return Json();
   ASSIGN_OR_RETURN(const std::optional<uint64_t> gap_ms, GapBeforeRepeatedDate(archive_, event.time_ms));
-  return gap_ms && *gap_ms <= period_.last_ms ? doubt("repeated_date", *gap_ms) : Json();
+  return gap_ms && *gap_ms <= period_.last_ms ? DoubtfulDate(event, "repeated_date", *gap_ms) : Json();
+}
+
+absl::StatusOr<Json> PastStatus::DoubtAboutEarlyDate(const Event& event) const {
+  if (event.time_ms > period_.last_ms || event.what == "rejected") return Json();
+  for (const DatedBehind& run : dated_behind_) {
+    if (run.first_entry <= event.entry && event.entry <= run.last_entry && period_.first_ms < run.until_ms)
+      return DoubtfulDate(event, "dated_behind", run.head_time_ms);
+  }
+  // A head has shown that a fast clock stopped the time, so the entry was made before its date.
+  const auto is_ahead = [&](const DatedAhead& run) { return run.MayInclude(event.entry, event.time_ms); };
+  if (std::ranges::any_of(dated_ahead_, is_ahead)) return Json();
+  ASSIGN_OR_RETURN(const std::optional<uint64_t> until_ms,
+                   EndOfStoppedTime(archive_, event.entry, head_time_ms_));
+  return until_ms && period_.first_ms < *until_ms ? DoubtfulDate(event, "stopped_time", event.time_ms)
+                                                  : Json();
 }
 
 absl::StatusOr<Json> PastStatus::Of(uint64_t number, const identity::PresentationFacts* paper) const {
@@ -239,7 +255,10 @@ absl::StatusOr<Json> PastStatus::OfVersion(uint64_t number, const identity::Pres
   ASSIGN_OR_RETURN(const std::vector<Event> events, EventsOf(number, index_, archive_));
   Json answer = Answer(number, "unknown", /*is_complete=*/false);
   for (const Event& event : events) {
-    ASSIGN_OR_RETURN(const Json doubt, DoubtAboutDate(event));
+    ASSIGN_OR_RETURN(Json doubt, DoubtAboutLateDate(event));
+    if (doubt.is_null()) {
+      ASSIGN_OR_RETURN(doubt, DoubtAboutEarlyDate(event));
+    }
     if (doubt.is_null()) continue;
     answer["doubtful_date"] = doubt;
     break;

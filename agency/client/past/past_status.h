@@ -28,6 +28,7 @@ class PastStatus {
   PastStatus(const Audited& audit, const AuditIndex& index, const EntryArchive& archive, Period period)
       : head_time_ms_(audit.head_time_ms),
         dated_ahead_(audit.dated_ahead),
+        dated_behind_(audit.dated_behind),
         index_(index),
         archive_(archive),
         period_(std::move(period)) {}
@@ -46,12 +47,15 @@ class PastStatus {
   absl::StatusOr<Json> CompareWithLedger(const identity::Presentation& paper, const BodySource& bodies) const;
   // Returns the answer's field `doubtful_date` if the event may have happened before the end of the period, although it
   // is dated after its start. Otherwise returns null.
-  absl::StatusOr<Json> DoubtAboutDate(const Event& event) const;
+  absl::StatusOr<Json> DoubtAboutLateDate(const Event& event) const;
+  // The same if the event may have happened after the start of the period, although it is dated before its end.
+  absl::StatusOr<Json> DoubtAboutEarlyDate(const Event& event) const;
   // Returns the fields that every answer has.
   Json Answer(uint64_t number, std::string_view status, bool is_complete) const;
 
   const uint64_t head_time_ms_;
   const std::vector<DatedAhead>& dated_ahead_;
+  const std::vector<DatedBehind>& dated_behind_;
   const AuditIndex& index_;
   const EntryArchive& archive_;
   const Period period_;

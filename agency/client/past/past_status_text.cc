@@ -76,17 +76,23 @@ std::string PaperName(const Json& status) {
   return status.value("paper", "The paper");
 }
 
+std::string_view DescribeCauseOfDoubt(const std::string& cause) {
+  if (cause == "dated_ahead")
+    return "A clock was wrong: the nodes had signed it, or an entry before it, well before that entry's "
+           "date.";
+  if (cause == "dated_behind")
+    return "A clock was wrong: well after that date, the nodes signed a ledger that did not have it yet.";
+  if (cause == "stopped_time")
+    return "It repeats the date of an earlier leader's entry to the millisecond. A slow clock causes this.";
+  return "It shares that date with another entry to the millisecond, after a gap. A leader's clock that was "
+         "fast and was set back causes this.";
+}
+
 std::string DescribeDoubtfulDate(const Json& status) {
   const Json& doubt = status.at("doubtful_date");
   return fmt::format("Entry {} is dated {}, but may have been made at any time since {}. {}",
                      doubt.at("entry").dump(), InZoneOf(status, doubt.at("time")),
-                     InZoneOf(status, doubt.at("from")),
-                     doubt.at("cause") == "dated_ahead"
-                         ? "A clock was wrong: the nodes had signed it, or an entry before it, well before "
-                           "that entry's date."
-                         : "It shares that date with another entry to the millisecond, after a gap. A "
-                           "leader's clock that was fast "
-                           "and was set back causes this.");
+                     InZoneOf(status, doubt.at("from")), DescribeCauseOfDoubt(doubt.at("cause")));
 }
 
 bool HadEnded(const Json& status) {
@@ -341,6 +347,7 @@ void TellPastLimits(const Audited& audit, ReportPage& page) {
 std::vector<std::string> RemarksOfAudit(const Audited& audit) {
   std::vector<std::string> remarks;
   for (const Json& run : DatedAheadJson(audit.dated_ahead)) remarks.push_back(DescribeDatedAhead(run));
+  for (const Json& run : DatedBehindJson(audit.dated_behind)) remarks.push_back(DescribeDatedBehind(run));
   for (const Witnessed& witnessed : audit.witnessed) remarks.push_back(Describe(witnessed));
   return remarks;
 }

@@ -61,4 +61,21 @@ absl::StatusOr<std::optional<uint64_t>> GapBeforeRepeatedDate(const EntryArchive
   return std::nullopt;
 }
 
+// One leader's entries share a millisecond by chance, but an election takes longer than that.
+absl::StatusOr<std::optional<uint64_t>> EndOfStoppedTime(const EntryArchive& archive, uint64_t index,
+                                                         uint64_t head_time_ms) {
+  ASSIGN_OR_RETURN(const ArchivedEntry entry, archive.Read(index));
+  const uint64_t date_ms = entry.header.time_ms;
+  ASSIGN_OR_RETURN(const uint64_t start, archive.FirstEntryFrom(date_ms));
+  ASSIGN_OR_RETURN(const ArchivedEntry first, archive.Read(start));
+  if (first.header.term == entry.header.term) return std::nullopt;
+  uint64_t until_ms = head_time_ms;
+  ASSIGN_OR_RETURN(const uint64_t end, archive.FirstEntryFrom(date_ms + 1));
+  if (end <= archive.size()) {
+    ASSIGN_OR_RETURN(const ArchivedEntry next, archive.Read(end));
+    until_ms = next.header.time_ms;
+  }
+  return until_ms > date_ms + ledger::kClocksDifferMs ? std::optional(until_ms) : std::nullopt;
+}
+
 }  // namespace symbolon

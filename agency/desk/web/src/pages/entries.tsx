@@ -4,7 +4,7 @@ import { type Command, type Job, type Json, newFile, read, run, saveAs } from '.
 import { Action } from '../parts/actions';
 import { agencyWithState, knownAgencies } from '../parts/agencies';
 import { useAttempt } from '../parts/attempt';
-import { datedAhead } from '../parts/audit_report';
+import { wrongDates } from '../parts/audit_report';
 import { CheckedSoFar } from '../parts/checked_so_far';
 import { entriesAddress, type EntryFilter, filterInAddress } from '../parts/ledger_addresses';
 import { AuditedUpTo, EntryLink, EntryPage, EntrySentence } from '../parts/ledger_entry';
@@ -80,7 +80,7 @@ function EntryList({ filter }: { filter: EntryFilter }) {
         {page && <strong>{entries.length === 0 ? t('entries.none') : t('entries.shown', { first: number(page.skipped + 1), last: number(page.skipped + entries.length), count: number(page.matches) })}</strong>}
       </p>
       {page &&
-        datedAhead(page).map((sentence) => (
+        wrongDates(page).map((sentence) => (
           <p key={sentence} class="odd">
             {sentence} {t('entries.dated_ahead')}
           </p>

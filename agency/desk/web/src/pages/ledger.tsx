@@ -1,6 +1,6 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type About, finish, type Json, type Job, jobs, newFile, read, run, saveAs, send } from '../desk';
-import { AuditReport, datedAhead, verdictOf } from '../parts/audit_report';
+import { AuditReport, wrongDates, verdictOf } from '../parts/audit_report';
 import { CheckedSoFar } from '../parts/checked_so_far';
 import { LedgerCharts, UnusualInLedger } from '../parts/ledger_charts';
 import { agencyInSentence } from '../parts/ledger_words';
@@ -17,7 +17,7 @@ function Verdict({ audit, since }: { audit: Json; since: boolean }) {
         <h1>{verdictOf(audit)}</h1>
         {audit.missing && <p>{t('ledger.missing', { count: number(audit.missing.entries) })}</p>}
         {audit.ok && <p>{t('ledger.signed', { time: time(audit.head_time) })}</p>}
-        {datedAhead(audit).map((sentence) => <p key={sentence}>{sentence}</p>)}
+        {wrongDates(audit).map((sentence) => <p key={sentence}>{sentence}</p>)}
         {audit.last_full_replay && <p>{t('ledger.replayed', { count: number(audit.replayed.entries) })} {t('ledger.replayed_all', { time: time(audit.last_full_replay) })}</p>}
         {audit.ok && since && <p>{t('ledger.since_agrees')}</p>}
         {audit.finding && !audit.fork && <p>{t('ledger.finding', { entry: number(audit.finding.entry_index), agency: agencyInSentence(audit.finding.agency || '—') })}</p>}

@@ -11,9 +11,13 @@ export const verdictOf = ({ ok, missing, entries }: Json) => (missing ? t('ledge
 
 export const signersOf = (audit: Json): string => audit.signed_by.map((one: Json) => `\u2068${agencyWithState(one.agency)}\u2069`).join(t('register.comma'));
 
-/** A sentence for each run of entries in `dated_ahead`. */
-export const datedAhead = ({ dated_ahead = [] }: Json): string[] =>
-  dated_ahead.map((run: Json) => t('ledger.dated_ahead', { first: number(run.first_entry), last: number(run.last_entry), time: zonedTime(run.until) }));
+const entriesOf = (run: Json) => ({ first: number(run.first_entry), last: number(run.last_entry) });
+
+/** A sentence for each run of entries in `dated_ahead` and `dated_behind`. */
+export const wrongDates = ({ dated_ahead = [], dated_behind = [] }: Json): string[] => [
+  ...dated_ahead.map((run: Json) => t('ledger.dated_ahead', { ...entriesOf(run), time: zonedTime(run.until) })),
+  ...dated_behind.map((run: Json) => t('ledger.dated_behind', { ...entriesOf(run), time: zonedTime(run.head_time) })),
+];
 
 function Facts({ rows, areCodes }: { rows: [Key, string | undefined][]; areCodes?: boolean }) {
   return (
@@ -39,7 +43,7 @@ function Findings({ audit, since }: { audit: Json; since: boolean }) {
         {audit.ok && <li>{t('ledger.signed', { time: zonedTime(audit.head_time) })}</li>}
         {audit.ok && since && <li>{t('ledger.since_agrees')}</li>}
         {audit.missing && <li>{t('ledger.missing', { count: number(audit.missing.entries) })}</li>}
-        {datedAhead(audit).map((sentence) => (
+        {wrongDates(audit).map((sentence) => (
           <li key={sentence} class="odd">
             {sentence}
           </li>
