@@ -264,9 +264,13 @@ void Judge::CheckNewCases(const Job& job, const View& now) {
     const bool is_named = job.rows.contains(open.record);
     // A held row states all its facts. Any other case may have new ones if the job has news about its records.
     if (open.reason == "ended_in_other_register" && decisions_[open.record].is_overruled_anew) continue;
+    const std::set<int>& about = now.scopes.at(id).records;
+    const bool ends_one = std::ranges::any_of(about, [&](int one) {
+      return view_.records[one].status == Status::kValid && now.records[one].status != Status::kValid;
+    });
     const bool has_same_facts =
         seen.status == Status::kAbsent ||
-        (RepeatsRowsAbout(job, now.scopes.at(id).records) &&
+        (!ends_one && RepeatsRowsAbout(job, about) &&
          (open.row.empty() || decisions_[open.record].refused_values.contains(job.source)));
     Demand(!has_same_facts || !decisions_[open.record].dismissed.contains(open),
            fmt::format("3: a dismissed case is asked again; {}, {}", seen.title, open.reason));
@@ -347,6 +351,11 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
   if (row.status == Status::kValid) return NoteValidRow(job, record, now.records[record]);
   const Seen &before = view_.records[record], &seen = now.records[record];
   const bool has_acted = seen.status != before.status || seen.causes != before.causes;
+  // A bad row with somebody else's name does not replace what the source has said of a revoked record.
+  if (row.is_refused && !before.IsLive() && row.values.contains("family_name") &&
+      row.values.at("family_name") != seen.ValueOf("family_name") &&
+      decided.ending_rows.contains(job.Lister()))
+    return;
   const bool is_repeated =
       job.is_table && std::exchange(decided.ending_rows[job.Lister()], row.cells) == row.cells;
   const bool holds = row.status == Status::kRevoked
@@ -444,7 +453,7 @@ void Judge::SeeAfterUndoing(const Job& job, const Memory& before, const View& no
     Demand(now.records[record].values == before.view.records[record].values,
            "an undoing does not restore a value; " + now.records[record].title);
     Decisions& decided = decisions_[record] = before.decisions[record];
-    if (row.status == Status::kValid || !view_.records[record].IsLive())
+    if (row.status != Status::kRevoked || !view_.records[record].IsLive())
       decided.put_back.insert(job.source + kPastLimit);
     // The source has still sent that row.
     std::erase_if(decided.ending_rows,
