@@ -156,7 +156,8 @@ class Voter(LockElections, LockSigning):
             self.offered.add(position)
             if line["result"] == "ok" and self.highest.rank <= position.rank and position.term <= self.state["term"]:
                 self.highest = self.due = position
-        if self.shown and self.log.leads_to(message["held"], self.shown, message["path"]):
+        # A node that has started again may have a proof whose voters it no longer knows.
+        if self.log.leads_to(message["held"], self.shown or self.proof, message["path"]):
             self.proved.add(self.log.at(message["held"]))
 
     def judge_message(self, line):

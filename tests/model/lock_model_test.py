@@ -182,6 +182,7 @@ class LockModelTest(unittest.TestCase):
                                       locks={"lock": end_of(A), "proof": proof})
 
         self.accepts(shown([leaf(A[1])]))
+        self.accepts(holding(A[:1]).prove(A, 0).ask({"held": 1, "path": [leaf(A[1])]}, {"commit": 1}))
         for path in ([], [leaf(B[1])], [leaf(A[1])] * 2):
             self.refuses(shown(path), "rule 5: only a commit proof, or a path to one")
 
