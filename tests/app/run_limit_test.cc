@@ -171,6 +171,17 @@ TEST_F(RunLimit, AReissueOverrulesARevocationThatHasWaited) {
   EXPECT_EQ(Status(register_[0]), "suspended");
 }
 
+TEST_F(RunLimit, ABadRowOfAnotherSourceKeepsARevokedRecordFromReturning) {
+  Do(Night(Some(0, 1), "revoked"));
+  PublishTable court{Table(Each(Some(0, 1), {{"sex", "?!"}}), "revoked", "ruling", "Court")};
+  court.skip_bad = true;
+  Do(court);
+  PublishTable again = Night(Some(0, 1));
+  again.again = true;
+  Do(again);
+  EXPECT_EQ(Status(register_[0]), "revoked");
+}
+
 TEST_F(RunLimit, AnUndoPutsASuspensionBackWithItsGround) {
   Do(Night(Some(0, 1), "suspended"), "court_order");
   Do(UndoPublication{.publication = Do(Night(Some(0, 2))).publication.value(), .yes = true});

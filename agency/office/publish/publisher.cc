@@ -151,6 +151,7 @@ class Publisher {
     for (const auto& [place, line] : survey.unanswered) is_planned_[place] = false;
     planned_ -= survey.unanswered.size();
     numbering.Finish(survey, summary_);
+    for (const RecordId id : statuses_.revoked_again()) run_.AddRevoked(id);
     RETURN_IF_ERROR(run_.EndSurvey(mapping, survey));
     RETURN_IF_ERROR(notes_.TellOfOtherRecords());
     return survey;

@@ -21,6 +21,11 @@ absl::StatusOr<RecordsOfRefusedRow> FindRecordsOfRefusedRow(Vault& vault, const 
     if (!is_close) continue;
     if (stored.version.id == kNoRecord || stored.version.standing != Standing::kValid) {
       meant.has_ended |= !stored.held || MayNameHolder(*row.record, stored.held->record);
+      if (!stored.held || is_misread || IsOfOtherSeries(*stored.held, *row.record) ||
+          !NamesHolder(*row.record, stored.held->record))
+        continue;
+      ASSIGN_OR_RETURN(const Access access, vault.records().AccessTo(stored.version.id));
+      if (access == Access::kChange) meant.revoked.push_back(stored.version.id);
       continue;
     }
     if (!stored.held) continue;

@@ -209,6 +209,10 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
   if (admission.reason == kStatusChanged && source_.source().is_declared && demand &&
       demand->act != Act::kReinstate)
     unapplied_.Add(id, demand->act, {row.line, NotApplied::kUnconfirmed, listed_.MarkOfRow(row, row.cells)});
+  // A revoked record whose return waits for a clerk is listed all the same.
+  if (found.returning && admission.reason == kNeedsDecision && row.status &&
+      row.status <= RowStatus::kSuspended)
+    limit_.NoteStatus(row);
   if (!admission.applies_status) return;
   if (row.status && row.status != RowStatus::kLeaveOut && (demand || IsAboutItsRecord(found, admission)))
     limit_.NoteStatus(row);
@@ -242,6 +246,8 @@ absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const Table
   ASSIGN_OR_RETURN(const RecordsOfRefusedRow meant, FindRecordsOfRefusedRow(vault_, row, cells));
   const bool is_reached = meant.is_certain && changes_statuses;
   bool holds = meant.has_ended || !meant.ids.empty();
+  if (row.status == RowStatus::kRevoked && changes_statuses && meant.ids.empty() && meant.revoked.size() == 1)
+    revoked_again_.push_back(meant.revoked[0]);
   for (const RecordId id : meant.ids) {
     ASSIGN_OR_RETURN(std::optional<Demand> demand, DemandOfCause(row, id, /*stays_red=*/false));
     ASSIGN_OR_RETURN(const bool is_overruled, IsOverruled(demand, row, cells, id));

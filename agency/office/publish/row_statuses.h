@@ -59,6 +59,8 @@ class RowStatuses {
   // its record all the same, or holds already. Otherwise the records that it may mean are noted as unapplied.
   absl::StatusOr<bool> AddRefused(const ImportedRow& row, const TableRow& cells, bool changes_statuses,
                                   PublishSummary& summary);
+  // Returns the revoked records that such rows revoke too.
+  const std::vector<RecordId>& revoked_again() const { return revoked_again_; }
   // Tells whether a clerk has taken back what this very row has done before. The row then only gets a case.
   absl::StatusOr<bool> IsOverruled(const std::optional<Demand>& demand, const ImportedRow& row,
                                    const TableRow& cells, RecordId id);
@@ -143,6 +145,7 @@ class RowStatuses {
   std::map<Act, Changes> with_other_causes_;  // changes to records that stay suspended for other causes
   Causes remaining_;                          // the other causes of the records whose rows are valid
   std::set<RecordId> returning_;              // revoked or erased records that the table publishes again
+  std::vector<RecordId> revoked_again_;
   // Descriptions of PublishSummary::status_changes, for the approver.
   std::vector<std::string> shown_;
 };

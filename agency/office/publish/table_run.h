@@ -19,6 +19,8 @@ class TableRun {
 
   // Call this for each good row, during the first pass over the table.
   absl::Status Add(const ImportedRow& row, const Comparison& found, const Admission& decision);
+  // Call this for a bad row that revokes a revoked record, so that no other source brings the record back.
+  void AddRevoked(RecordId id) { revoked_.push_back(id); }
   // Call this after the first pass, to choose the rows to publish again. Rows of revoked or erased records are grouped
   // by what revoked them (the enum Ending), such as an undo, a table or a clerk. Only the group that is easiest to
   // reverse is chosen. The other groups get a warning in `survey`.
