@@ -65,9 +65,18 @@ function hasEnded(pid) {
   }
 }
 
+function isFrozen(pid) {
+  const hasStopped = (thread) => /State:\t[TZ]/.test(readFileSync(`/proc/${pid}/task/${thread}/status`, 'utf8'));
+  try {
+    return readdirSync(`/proc/${pid}/task`).every(hasStopped);
+  } catch {
+    return hasEnded(pid);
+  }
+}
+
 const sleepSync = (ms) => Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
 
-/** Signals the nodes whose configuration is in this folder. After SIGKILL, it waits until they have ended. */
+/** Signals the nodes whose configuration is in this folder. After SIGKILL or SIGSTOP, it waits for the effect. */
 function killIn(folder, signal = 'SIGKILL') {
   const isNode = (pid) => commandOf(pid).some((word) => word.startsWith(folder + '/') && word.endsWith('/node.toml'));
   const pids = readdirSync('/proc').filter((name) => /^\d+$/.test(name) && isNode(name));
@@ -79,6 +88,7 @@ function killIn(folder, signal = 'SIGKILL') {
     }
   }
   while (signal === 'SIGKILL' && !pids.every(hasEnded)) sleepSync(10);
+  while (signal === 'SIGSTOP' && !pids.every(isFrozen)) sleepSync(10);
 }
 
 /** Writes the training network's plan with only these agencies, and returns its file. */

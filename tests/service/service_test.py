@@ -15,7 +15,7 @@ import unittest
 
 import buf
 from lookup_test import permit, zone
-from network import SAMPLES, THREE_NODES, WAIT, Network, contents, long_test, symbolon, wait_until, write_births
+from network import SAMPLES, THREE_NODES, WAIT, Network, contents, freeze, long_test, symbolon, wait_until, write_births
 from readme_test import blocks
 from served import AUTH, OTHER_TOKEN, TOKEN, WITH_TOKEN, Served, read_until
 
@@ -252,8 +252,7 @@ class Service(unittest.TestCase):
         wait_until(lambda: 'snapshotAsOf' in self.border.call('state'), 'the snapshot')
         nodes = [pid for agency in ('THA-DOPA', 'PHL-PSA', 'UNHCR-REG') for pid in self.net.pids(agency)]
         try:
-            for pid in nodes:
-                os.kill(pid, signal.SIGSTOP)
+            freeze(nodes)
             verdicts = self.border.call('verify-many', {'papers': [{'code': self.code}, {'code': gone['code']}]})['verdicts']
             self.assertEqual([(one['reason'], one['offline']) for one in verdicts], [('accepted', True), ('revoked', True)])
             self.assertEqual(self.border.ask('/health')[0], 200)

@@ -12,7 +12,7 @@ import urllib.error
 import urllib.request
 
 from national_test import AGENCY, State, birth, registration
-from network import WAIT, long_test, start, wait_until
+from network import WAIT, freeze, long_test, start, wait_until
 from postgres import Postgres
 
 TURN, WRITING = 0x73796d62_00000002, 0x73796d62_00000001
@@ -22,7 +22,7 @@ FIRST = {'recordType': 'birth', 'number': 'B-1'}
 @contextlib.contextmanager
 def frozen(pid):
     """Stops a process and its children."""
-    os.kill(pid, signal.SIGSTOP)
+    freeze([pid])
     children = subprocess.run(['pgrep', '-P', str(pid)], stdout=subprocess.PIPE).stdout.split()
 
     def signal_children(number):

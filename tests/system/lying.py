@@ -4,7 +4,7 @@ import os
 import signal
 import subprocess
 
-from network import BIN, symbolon, wait_until
+from network import BIN, freeze, symbolon, wait_until
 
 
 def start_lying(config, *arguments, prefix=()):
@@ -14,8 +14,7 @@ def start_lying(config, *arguments, prefix=()):
 
 @contextlib.contextmanager
 def silence(pids):
-    for pid in pids:
-        os.kill(pid, signal.SIGSTOP)
+    freeze(pids)
     try:
         yield
     finally:

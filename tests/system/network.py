@@ -3,6 +3,7 @@ import contextlib
 import json
 import os
 import pathlib
+import re
 import shutil
 import signal
 import struct
@@ -107,6 +108,21 @@ def kill(pids):
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGKILL)
     wait_until(lambda: all(map(has_ended, pids)), f'the processes {pids} to end')
+
+
+def is_frozen(pid):
+    try:
+        return all(re.search(r'State:\t[TZ]', (thread / 'status').read_text())
+                   for thread in pathlib.Path('/proc', str(pid), 'task').iterdir())
+    except OSError:  # A thread has ended since the listing.
+        return has_ended(pid)
+
+
+def freeze(pids):
+    """Returns once all their threads have stopped. A node answers on while the thread that got the signal waits for the disk."""
+    for pid in pids:
+        os.kill(pid, signal.SIGSTOP)
+    wait_until(lambda: all(map(is_frozen, pids)), f'the processes {pids} to stop')
 
 
 def preloading(library):

@@ -7,7 +7,7 @@ import unittest
 from unittest import mock
 
 from lookup_test import PASSPORT_MAPPING, permit, zone
-from network import FOUR_NODES, ONE_NODE, THREE_NODES, Clock, Network, symbolon, wait_until, write_births
+from network import FOUR_NODES, ONE_NODE, THREE_NODES, Clock, Network, freeze, symbolon, wait_until, write_births
 
 AGENCIES = THA, PHL, UNHCR = 'THA-DOPA', 'PHL-PSA', 'UNHCR-REG'
 DAY = 86_400
@@ -114,7 +114,7 @@ class NetworkTime(OwnClocks):
             return self.net.status(THA)['voters_reachable']
         wait_until(lambda: reachable() == 3, 'all links')
         frozen, = self.net.pids(PHL)
-        os.kill(frozen, signal.SIGSTOP)
+        freeze([frozen])
         problem = wait_until(lambda: [peer['problem'] for peer in self.net.status(THA)['peers'] if not peer['reachable']],
                              'the link to be given up')
         self.assertNotIn('keepalive', problem[0])

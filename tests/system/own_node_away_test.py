@@ -9,7 +9,7 @@ import unittest
 import urllib.request
 
 from lookup_test import PASSPORT_MAPPING, permit, zone
-from network import ROOT, THREE_NODES, Network, symbolon, wait_until, write_births
+from network import ROOT, THREE_NODES, Network, freeze, symbolon, wait_until, write_births
 from unwell_test import Nat
 from web_test import free_port
 
@@ -100,7 +100,7 @@ class Silence(unittest.TestCase):
             return json.loads(served.ask('/v1/verify', {'code': text})[1])
         self.assertEqual([verify(abroad, passport)['reason'], verify(at_home, code)['reason']], ['accepted'] * 2)
         frozen, = net.pids(THA)
-        os.kill(frozen, signal.SIGSTOP)
+        freeze([frozen])
         wait_until(lambda: verify(at_home, code)['reason'] == 'accepted', 'the other nodes answer about a short code')
         wait_until(lambda: 'has stopped answering' in verify(abroad, passport)['part'], 'the silence is known')
         # A service refreshes every ten seconds, and must not turn to the silent node again.

@@ -13,7 +13,7 @@ import time
 import unittest
 import urllib.parse
 
-from network import BIN, ONE_NODE, ROOT, WAIT, Network, long_test, start, symbolon, wait_for_text, wait_until, write_births
+from network import BIN, ONE_NODE, ROOT, WAIT, Network, freeze, long_test, start, symbolon, wait_for_text, wait_until, write_births
 from postgres import Postgres
 
 sys.path.append(str(ROOT / 'tests/service'))
@@ -130,8 +130,8 @@ class Faults(unittest.TestCase):
         self.primary.sql('SELECT pg_reload_conf()')
 
     def freeze(self, *pids):
+        freeze(pids)
         for pid in pids:
-            os.kill(pid, signal.SIGSTOP)
             self.addCleanup(os.kill, pid, signal.SIGCONT)
 
     def test_a_failover_to_a_standby_that_lags(self):

@@ -1,13 +1,11 @@
 """An agency's second node answers look-ups while the first is away or unwell, and the auditor reads both journals."""
-import os
 import pathlib
 import shutil
-import signal
 import sys
 import unittest
 
 from lookup_test import PASSPORT_MAPPING, permit, zone
-from network import ROOT, THREE_NODES, Network, symbolon, wait_until
+from network import ROOT, THREE_NODES, Network, freeze, symbolon, wait_until
 
 sys.path.append(str(ROOT / 'tests' / 'service'))
 from served import Served  # noqa: E402
@@ -77,7 +75,7 @@ class SecondNode(unittest.TestCase):
         assert_red_everywhere()
         self.addCleanup(self.start_first_node)
         self.addCleanup(self.net.kill, THA)
-        os.kill(self.net.pids(THA)[0], signal.SIGSTOP)
+        freeze(self.net.pids(THA)[:1])
         assert_red_everywhere()
         self.net.kill(THA)
         assert_red_everywhere()
