@@ -107,6 +107,24 @@ TEST_F(ReceiptCheckTest, AReceiptNeedsTheSignaturesOfAMajority) {
   EXPECT_FALSE(Check({}, sent).ok());
 }
 
+TEST_F(ReceiptCheckTest, WithFiveVotersAndOneLiarAReceiptNeedsFourSignatures) {
+  for (const uint64_t number : {4, 5}) {
+    node_.ledger.AppendDecision(
+        ledger::AddNode{TestNetwork::AgencyId(number - 4),
+                        ledger::fixtures::MakeNode(number, ledger::NodeKind::kVoter,
+                                                   TestNetwork::AgencyId(number - 4) + "-2")});
+    node_.ledger.CarryOut();
+  }
+  node_.ledger.AppendDecision(ledger::ChangeTolerance{1});
+  node_.ledger.CarryOut();
+  const Bytes sent = ledger::DecodeEntryHeader(node_.ledger.entries()[1].header)->payload;
+  ledger::Receipt receipt = node_.ledger.MakeReceipt(2);
+  receipt.head.signatures.resize(4);
+  EXPECT_EQ(Check({.receipt = EncodeReceipt(receipt)}, sent), absl::OkStatus());
+  receipt.head.signatures.resize(3);
+  EXPECT_THAT(Check({.receipt = EncodeReceipt(receipt)}, sent).ToString(), HasSubstr("quorum"));
+}
+
 TEST_F(ReceiptCheckTest, ReceiptsOfLaterVotersAreBelievedWhenTheMembersProveThem) {
   node_.ledger.AppendDecision(ledger::AddNode{
       TestNetwork::AgencyId(0), ledger::fixtures::MakeNode(4, ledger::NodeKind::kVoter, "AAA-REG-2")});

@@ -27,6 +27,14 @@ bool IsOf(const ledger::EntryHeader& entry, ByteView sent) {
   return there.ok() && decision.ok() && there->proposal_bytes == decision->proposal_bytes;
 }
 
+// An honest node gives a receipt only under a head that a quorum has signed. With a bare majority, one liar could later
+// get an older state signed by the remaining voters, and show it as new.
+bool LacksQuorum(const ledger::HeadFacts& head, const ledger::Trust& trust) {
+  const ledger::Membership& members = trust.membership();
+  const bool has_present_members = members.history.empty() || members.history.back() <= head.size;
+  return has_present_members && 2 * head.signers.size() <= trust.VotersNow().size() + members.in_force.liars;
+}
+
 }  // namespace
 
 absl::StatusOr<ledger::EntryHeader> CheckReceipt(const api::Submitted& answer, ByteView sent,
@@ -51,6 +59,7 @@ absl::StatusOr<ledger::EntryHeader> CheckReceipt(const api::Submitted& answer, B
     facts = ledger::VerifyReceipt(*receipt, trust);
   }
   if (!facts.ok()) return refuse("does not verify: " + facts.message());
+  if (LacksQuorum(facts->head, trust)) return refuse("is not signed by a quorum of the voters");
   if (!IsOf(facts->entry, sent)) return refuse("is of another entry");
   const std::vector<uint64_t>& decided = trust.membership().history;
   if (facts->entry.kind == ledger::Kind::kGovernance &&
