@@ -28,11 +28,15 @@ using Clock = std::chrono::steady_clock;
 using Connections = std::vector<std::unique_ptr<api::Client>>;
 
 constexpr size_t kSites = 5;
-constexpr Sites::Conditions kConditions = {.round_trip = std::chrono::milliseconds(200),
-                                           .loss = 0.01,
-                                           .slow_bits_per_s = 2e6,
-                                           .slow_queue = std::chrono::milliseconds(250)};
+constexpr std::chrono::milliseconds kRoundTrip(200);
 constexpr uint32_t kBatch = ledger::kMaxBatchCount;
+
+Sites::Conditions ConditionsOf(const Options& options) {
+  return {.round_trip = kRoundTrip,
+          .loss = 0.01,
+          .slow_bits_per_s = 1e3 * options.borders_kbit,
+          .slow_queue = std::chrono::milliseconds(250)};
+}
 
 // The slow link is a follower's, as the manual asks.
 size_t SlowSite(size_t leader) {
@@ -54,7 +58,7 @@ absl::StatusOr<Waits> MeasureWaits(const Options& options, const std::vector<Cli
   timed.reserve(kSites);
   for (size_t site = 0; site < kSites; ++site) {
     timed.emplace_back([&, site](uint64_t n) {
-      std::this_thread::sleep_for(kConditions.round_trip * (std::random_device()() % 100) / 100);
+      std::this_thread::sleep_for(kRoundTrip * (std::random_device()() % 100) / 100);
       const auto begin = Clock::now();
       absl::Status status = clients[site](n);
       if (n > 0)
@@ -160,7 +164,7 @@ class Countries {
         if (!status.ok() && !MayPass(status)) return status;
         ++(status.ok() ? receipts : again);
         if (status.ok()) batch.reset();
-        if (!status.ok()) std::this_thread::sleep_for(kConditions.round_trip);
+        if (!status.ok()) std::this_thread::sleep_for(kRoundTrip);
         return absl::OkStatus();
       });
     }
@@ -207,7 +211,7 @@ struct Ours {
 };
 
 absl::StatusOr<Ours> MeasureOurs(const Options& options, const std::string& folder, Report& report) {
-  ASSIGN_OR_RETURN(const auto sites, Sites::Make(kSites, kConditions));
+  ASSIGN_OR_RETURN(const auto sites, Sites::Make(kSites, ConditionsOf(options)));
   Progress("across borders: receipts");
   ASSIGN_OR_RETURN(Countries countries, Countries::Start(folder, *sites));
   Ours ours;
@@ -229,7 +233,7 @@ absl::StatusOr<Ours> MeasureOurs(const Options& options, const std::string& fold
 }
 
 absl::StatusOr<Waits> MeasureEtcd(const Options& options, const std::string& folder, size_t bytes) {
-  ASSIGN_OR_RETURN(const auto sites, Sites::Make(kSites, kConditions));
+  ASSIGN_OR_RETURN(const auto sites, Sites::Make(kSites, ConditionsOf(options)));
   Progress("across borders: etcd");
   ASSIGN_OR_RETURN(const auto cluster, EtcdCluster::Start(folder, sites.get()));
   const auto leader = static_cast<size_t>(cluster->leader());
@@ -248,7 +252,7 @@ absl::StatusOr<Waits> MeasureEtcd(const Options& options, const std::string& fol
 }  // namespace
 
 absl::Status MeasureBorders(const Options& options, const std::string& folder, Report& report) {
-  if (absl::Status can = Sites::Make(1, kConditions).status(); !can.ok()) {
+  if (absl::Status can = Sites::Make(1, ConditionsOf(options)).status(); !can.ok()) {
     if (!options.tiny) return can;
     report.setup.emplace_back("skipped", "borders: " + std::string(can.message()));
     return absl::OkStatus();
@@ -257,8 +261,9 @@ absl::Status MeasureBorders(const Options& options, const std::string& folder, R
   std::ifstream("/proc/sys/net/ipv4/tcp_congestion_control") >> congestion_control;
   report.setup.emplace_back(
       "borders",
-      "five voters with f = 1, 200 ms round trips, 1 % loss each way, one site behind 2 Mbit/s; TCP " +
-          congestion_control);
+      fmt::format(
+          "five voters with f = 1, 200 ms round trips, 1 % loss each way, one site behind {} kbit/s; TCP {}",
+          options.borders_kbit, congestion_control));
   ASSIGN_OR_RETURN(const Ours ours, MeasureOurs(options, folder + "/symbolon", report));
   ASSIGN_OR_RETURN(const Waits etcd, MeasureEtcd(options, folder + "/etcd", ours.request_bytes));
   report.Add({.what = "across borders: latency of a receipt",

@@ -55,6 +55,7 @@ const char kUsage[] =
     "N]\n"
     "                      [--single-requests N] [--attestations N] [--read-seconds N] [--failovers N]\n"
     "                      [--sustained-seconds N] [--grow-to N] [--rows N] [--borders-seconds N]\n"
+    "                      [--borders-kbit N]\n"
     "                      [--released-0.2 DIR] [--before DIR] [--turns N] [--turn-seconds N]\n"
     "                      [--age N] [--own-percent N] [--aged DIR] [--aged-vault sqlite|postgres]\n"
     "  Measures nodes of this project, members of etcd and a gRPC echo, one after the other.\n"
@@ -114,6 +115,9 @@ absl::StatusOr<Options> ParseOptions(int argc, char** argv) {
       ASSIGN_OR_RETURN(options.grow_to, Number(name, value, 100'000, 10'000'000'000));
     } else if (name == "--rows") {
       ASSIGN_OR_RETURN(options.rows, Number(name, value, 100, 100'000'000));
+    } else if (name == "--borders-kbit") {
+      ASSIGN_OR_RETURN(const uint64_t n, Number(name, value, 32, 1'000'000));
+      options.borders_kbit = static_cast<int>(n);
     } else if (name == "--borders-seconds") {
       ASSIGN_OR_RETURN(const uint64_t n, Number(name, value, 1, 86400));
       options.borders_seconds = static_cast<int>(n);
