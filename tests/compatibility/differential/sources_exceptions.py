@@ -49,16 +49,29 @@ def empty_cell(moment, number):
 
 
 def withdrawn_value(moment, number):
-    """Somebody else has supplied a value that the row now lacks, and a case asks about it.
+    """The row lacks a value that its source has stated before, and a case asks about it.
 
-    The row's source has repeated the value, but only under the release or with other columns.
+    The source has had other columns then. Or somebody else has supplied the value, and the source has repeated it under the release.
     """
     kept = moment.kept_despite_empty_cell(number)
     places = [place for name in kept for place in moment.statements(number, name)]
     is_foreign = all(moment.last_author(number, name) != author_of(moment.step) for name in kept)
     later = [moment.earlier[place][0].source.fields for place in places if place >= moment.steps_before_upgrade]
-    is_in_doubt = is_foreign and places and moment.step.source.fields not in later
+    had_other_columns = all(has_other_fields(moment.earlier[place][0].source, moment) for place in places)
+    is_in_doubt = places and (had_other_columns or (is_foreign and moment.step.source.fields not in later))
     return 'withdrawn_value' if is_in_doubt and number in moment.new.asked_about and follows_row(moment, number) else None
+
+
+def beside_withdrawn_values(moment, number):
+    """The release has refused the table only for such rows. They now get their cases, so the other rows take effect."""
+    def is_withdrawn(one):
+        places = moment.statements(one, 'birth_place')
+        return (moment.changed_attributes(one) == ['birth_place'] and not row_in(moment.step, one).place and places
+                and all(has_other_fields(moment.earlier[place][0].source, moment) for place in places)
+                and one in moment.new.asked_about and moment.is_unchanged(one))
+
+    was_refused = moment.old.outcome == 'refused' and moment.old.refusals and all(map(is_withdrawn, moment.old.refusals))
+    return 'withdrawn_value' if was_refused and follows_row(moment, number) else None
 
 
 def accepted_withdrawal(moment, number):
@@ -329,7 +342,7 @@ def explanation_from_0_6_0(moment, number):
     if not row_in(moment.step, number):
         return None
     recognisers = (reached_record, repeated_row, empty_cell, refused_lifting, kept_suspension, continued_proposal,
-                   dropped_column, freed_number, own_correction, withdrawn_value)
+                   dropped_column, freed_number, own_correction, withdrawn_value, beside_withdrawn_values)
     return next(filter(None, (recognise(moment, number) for recognise in recognisers)), None)
 
 
