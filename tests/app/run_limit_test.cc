@@ -182,6 +182,66 @@ TEST_F(RunLimit, ABadRowOfAnotherSourceKeepsARevokedRecordFromReturning) {
   EXPECT_EQ(Status(register_[0]), "revoked");
 }
 
+TEST_F(RunLimit, ARowThatWaitsForAClerkEndsTheQuestionAboutItsValues) {
+  EXPECT_FALSE(
+      Do(Night(Each(Some(0, 1), {{"father_family_name", "Wrong"}}), "valid", "change_limit = 0")).ok);
+  Do(PublishTable{Table(Some(0, 1), "revoked", "ruling", "Court")});
+  PublishTable again = Night(Some(0, 1));
+  again.again = true;
+  Do(again);
+  OnlyCase("revoked_by_other");
+}
+
+TEST_F(RunLimit, AReissueOverrulesARevocationAlsoAfterAValidRowInBetween) {
+  Do(Night(Some(0, 1), "revoked", "change_limit = 0"));
+  for (const char* const status : {"revoked", "valid", "revoked"}) Do(Night(Some(0, 1), status));
+  ReissueRecord back{The(register_[0])};
+  back.decide = "valid";
+  Do(back, "court_order");
+  Do(Night(Some(0, 1), "revoked"));
+  EXPECT_EQ(Status(register_[0]), "valid");
+}
+
+TEST_F(RunLimit, ARecordThatStaysRevokedDoesNotCountAsReturned) {
+  Do(Night(Some(0, 1), "revoked"));
+  Do(RevokeRecords{The(register_[1])}, "error");
+  PublishTable again = Night(Some(0, 2), "valid", "change_limit = 1");
+  again.again = true;
+  EXPECT_TRUE(Do(again).ok);
+  EXPECT_EQ(Statuses(Some(0, 2)), "vr");
+}
+
+TEST_F(RunLimit, AValueThatIsRefusedWhileItsRecordIsRevokedStaysRefused) {
+  const Papers differing = Each(Some(0, 1), {{"father_family_name", "Refused"}});
+  Do(CorrectRecord{The(register_[0]), {"father_family_name=Anan"}});
+  PublishTable court{Table(differing, "valid", "ruling", "Court")};
+  court.skip_bad = true;
+  Do(court);
+  const uint64_t conflict = OnlyCase("conflict").id;
+  Do(Night(Each(Some(0, 1), {{"father_family_name", "Anan"}})));
+  Do(RevokeRecords{The(register_[0])}, "error");
+  Do(DecideCase{conflict, "dismiss"});
+  court = {Table(differing, "valid", "ruling", "Court")};
+  court.again = true;
+  Do(court);
+  EXPECT_EQ(Status(register_[0]), "valid");
+  EXPECT_EQ(Value(register_[0], "father_family_name"), "Anan");
+}
+
+TEST_F(RunLimit, AnUndoneValueGivesItsSourceNoRightToEmptyIt) {
+  const auto of_hospital = [&](const char* name) {
+    PublishTable table = Night(Each(Some(0, 1), {{"father_family_name", name}}));
+    Edit(table.mapping, source_, "Hospital");
+    return Do(table);
+  };
+  const uint64_t wrong = of_hospital("Wrong").publication.value();
+  const PublishTable earlier = Night(Some(0, 1));
+  Do(UndoPublication{.publication = wrong, .earlier = earlier.file, .mapping = earlier.mapping, .yes = true});
+  EXPECT_EQ(Value(register_[0], "father_family_name"), "Somchai");
+  EXPECT_EQ(of_hospital("").corrected, 0U);
+  EXPECT_EQ(Value(register_[0], "father_family_name"), "Somchai");
+}
+
 TEST_F(RunLimit, AnUndoPutsASuspensionBackWithItsGround) {
   Do(Night(Some(0, 1), "suspended"), "court_order");
   Do(UndoPublication{.publication = Do(Night(Some(0, 2))).publication.value(), .yes = true});

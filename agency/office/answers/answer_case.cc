@@ -123,10 +123,11 @@ std::set<uint8_t> SlotsInConflict(const Case& one, const identity::Record& kept,
   return now;
 }
 
-// What only the source has changed must still count as changed at its next run.
+// What only the source has changed must still count as changed at its next run. A revoked record may return, so it keeps
+// the refusal too.
 absl::Status KeepRecordOfCase(Vault& vault, const Case& one) {
   ASSIGN_OR_RETURN(const StoredVersion stored, ReadStored(vault, one.record));
-  if (!stored.held || stored.version.standing != Standing::kValid) return absl::OkStatus();
+  if (!stored.held) return absl::OkStatus();
   identity::Record row = one.row->record;
   Comparison found;
   RETURN_IF_ERROR(CompareWithRecord(vault, one.record, row, found));

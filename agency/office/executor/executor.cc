@@ -76,7 +76,7 @@ absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const RenumberPlan& 
 
 absl::Status StoreLocal(Vault& vault, RecordWriter& writer, const HandOverPlan& plan) {
   RETURN_IF_ERROR(Refiler(vault, writer).HandOver(plan));
-  if (plan.is_whole) RETURN_IF_ERROR(TakeOverRunMemories(vault, vault, plan.from, plan.to));
+  if (plan.is_whole) RETURN_IF_ERROR(HandOverRunMemories(vault, plan.from, plan.to));
   return RowSources(vault).TakeOver(vault, plan.from, plan.to);
 }
 

@@ -12,6 +12,18 @@
 #include "office/vault/sources/row_sources.h"
 
 namespace symbolon::office {
+namespace {
+
+// A valid row lifts its source's suspension also from a revoked record, but that takes no revocation back.
+bool LiftsCauseOfRevoked(const RecordEvent& event, const RecordHistory& history) {
+  return event.kind == RecordEvent::kReinstated &&
+         std::any_of(history.data(), &event, [&](const RecordEvent& earlier) {
+           return earlier.kind == RecordEvent::kRevoked && !earlier.is_undone &&
+                  earlier.version == event.version;
+         });
+}
+
+}  // namespace
 
 uint64_t MarkOfNumber(const ImportedRow& row) {
   return MarkOfValue(Sha256(WithoutSpelling(row.key) + "\n" + identity::SeriesOf(*row.record)));
@@ -73,6 +85,7 @@ absl::StatusOr<bool> ListedRows::IsRepeated(const ImportedRow& row, const TableR
   NoteEnding(row, cells, std::nullopt);
   ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
   const auto last = std::find_if(history.rbegin(), history.rend(), [&](const RecordEvent& event) {
+    if (row.status == RowStatus::kRevoked && LiftsCauseOfRevoked(event, history)) return false;
     return event.kind != RecordEvent::kCorrected && source_.HasName(event.source_name);
   });
   if (last == history.rend()) return history.empty() || !history.front().is_undone;
@@ -119,6 +132,11 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
     if (differs && source_.is_declared && found.merge.conflicts.empty() && !held->tables.never_listed[slot])
       continue;
     if (stated.values[slot] ? differs : is_ending) unstated.set(slot);
+  }
+  // The record's history shows what a row has changed, and forgets it if the run is undone.
+  for (uint8_t slot = 0; is_attested && source_.is_declared && slot < identity::kSlotCount; ++slot) {
+    if (held->tables.never_listed[slot] && stated.values[slot] != held->record.values[slot])
+      unstated.set(slot);
   }
   unstated &= ~source_.unmapped;
   for (const auto& [slot, versions] : source_.listings->present.with_empty_cell) {

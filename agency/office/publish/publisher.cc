@@ -153,6 +153,7 @@ class Publisher {
     numbering.Finish(survey, summary_);
     for (const RecordId id : statuses_.revoked_again()) run_.AddRevoked(id);
     RETURN_IF_ERROR(run_.EndSurvey(mapping, survey));
+    limit_.ForgetReturns(run_.LeftEnded());
     RETURN_IF_ERROR(notes_.TellOfOtherRecords());
     return survey;
   }

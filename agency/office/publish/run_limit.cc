@@ -99,7 +99,10 @@ bool RunLimit::Allows(const WithheldChange& change, const ImportedRow& row, Reco
 bool RunLimit::AllowsDecision(const ImportedRow& row, const Comparison& found, const Admission& decision) {
   if (!mapping_.HasLimit()) return true;
   if (found.known == Known::kUnchanged || found.known == Known::kChanged) ++found_.records;
-  if (!before_.withheld.empty() && !row.has_only_status && decision.action != RowDecision::kRefuse &&
+  // A row that waits for a clerk still shows that its source no longer asks for a correction.
+  const bool states_values = decision.action != RowDecision::kRefuse || found.known == Known::kUnchanged ||
+                             found.known == Known::kEnded;
+  if (!before_.withheld.empty() && !row.has_only_status && states_values &&
       !WithheldFor(MarkOfNumber(row)).empty()) {
     found_.with_values.insert(MarkOfNumber(row));
     // A run without `--again` does not make a return that its row still asks for, and so leaves it waiting.
@@ -141,6 +144,13 @@ bool RunLimit::AllowsLifting(const ImportedRow& row, RecordId id, bool has_inher
     return Allows(change, row, id);
   if (found_.seen.insert(change.Key()).second) ++found_.exempt[Act::kReinstate];
   return true;
+}
+
+void RunLimit::ForgetReturns(std::multiset<RecordId> ids) {
+  for (auto& [act, changes] : found_.counted) {
+    if (act != Act::kRevoke)
+      std::erase_if(changes, [&](const auto& one) { return !ids.extract(one.first).empty(); });
+  }
 }
 
 void RunLimit::NoteStatus(const ImportedRow& row) {

@@ -33,6 +33,8 @@ class RunLimit {
   bool AllowsRevoking(const ImportedRow& row, RecordId id, bool is_suspended);
   // Returns false if the row must not lift its source's suspension of the record `id`.
   bool AllowsLifting(const ImportedRow& row, RecordId id, bool has_inherited);
+  // Call it for the revoked or erased records that the run leaves as they are, although AllowsDecision has counted them.
+  void ForgetReturns(std::multiset<RecordId> ids);
   // Call it if the row's status holds or is carried out. The row then replaces what earlier tables have said about that.
   void NoteStatus(const ImportedRow& row);
   // Tells whether an earlier run has withheld the revocation of the record `id`, and nobody has brought it back since.

@@ -69,6 +69,14 @@ absl::Status TableRun::EndSurvey(const Mapping& mapping, Survey& survey) {
   return absl::OkStatus();
 }
 
+std::multiset<RecordId> TableRun::LeftEnded() const {
+  std::multiset<RecordId> ids;
+  for (const EndedRow& row : ended_) {
+    if (row.ending != chosen_group_) ids.insert(row.version);
+  }
+  return ids;
+}
+
 std::string TableRun::Question() const {
   std::string question = fmt::format("{} of the records will be attested again: {}.", brought_back_.size(),
                                      LinesText(brought_back_));

@@ -5,6 +5,7 @@
 #include <absl/status/statusor.h>
 
 #include <map>
+#include <set>
 #include <string>
 #include <vector>
 
@@ -27,6 +28,8 @@ class TableRun {
   absl::Status EndSurvey(const Mapping& mapping, Survey& survey);
   // Returns the lines of the rows that are published again, in ascending order.
   const std::vector<uint64_t>& brought_back() const { return brought_back_; }
+  // Returns the records of the groups that were not chosen.
+  std::multiset<RecordId> LeftEnded() const;
   // Returns how many of the republished rows replace a record whose retention period is over.
   uint64_t superseded() const { return superseded_; }
   const std::string& name() const { return publication_.name; }

@@ -85,6 +85,29 @@ void AddRunMemory(RunMemory more, RunMemory& memory) {
   memory.withheld.insert(memory.withheld.end(), more.withheld.begin(), more.withheld.end());
 }
 
+absl::Status AddToOffice(VaultWithSearch& vault, const identity::RecordType& type, OfficeId office,
+                         const RunMemory& more) {
+  const auto add = [&](RunMemory& memory) {
+    AddRunMemory(more, memory);
+    return absl::OkStatus();
+  };
+  return RunMemories(vault, type, office).Change(more.source, add).status();
+}
+
+absl::Status ForEachRunMemory(
+    VaultWithSearch& vault, OfficeId office,
+    const std::function<absl::Status(const identity::RecordType&, RunMemory)>& take) {
+  for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
+    const std::string start = StartOfRunMemories(*type, office);
+    ASSIGN_OR_RETURN(const std::vector<std::string> names, Settings(vault.storage().database()).Names(start));
+    for (const std::string& name : names) {
+      ASSIGN_OR_RETURN(RunMemory memory, ReadRunMemory(vault, fmt::format("{} {}", start, name)));
+      RETURN_IF_ERROR(take(*type, std::move(memory)));
+    }
+  }
+  return absl::OkStatus();
+}
+
 }  // namespace
 
 std::string RunMemories::SettingOf(const std::string& source) const {
@@ -180,30 +203,27 @@ absl::Status WithdrawConfirmations(VaultWithSearch& vault) {
   return absl::OkStatus();
 }
 
-absl::Status TakeOverRunMemories(VaultWithSearch& vault, VaultWithSearch& source, OfficeId from,
-                                 OfficeId to) {
-  const auto change = [&](OfficeId office, const identity::RecordType& type, const std::string& name,
-                          const std::function<void(RunMemory&)>& edit) {
-    return RunMemories(vault, type, office)
-        .Change(name,
-                [&](RunMemory& memory) {
-                  edit(memory);
-                  return absl::OkStatus();
-                })
-        .status();
-  };
-  for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
-    const std::string start = StartOfRunMemories(*type, from);
-    ASSIGN_OR_RETURN(const std::vector<std::string> names,
-                     Settings(source.storage().database()).Names(start));
-    for (const std::string& name : names) {
-      ASSIGN_OR_RETURN(const RunMemory more, ReadRunMemory(source, fmt::format("{} {}", start, name)));
-      RETURN_IF_ERROR(change(to, *type, more.source, [&](RunMemory& memory) { AddRunMemory(more, memory); }));
-      if (&source != &vault) continue;
-      RETURN_IF_ERROR(change(from, *type, more.source, [&](RunMemory& memory) { memory = {more.source}; }));
+absl::Status HandOverRunMemories(VaultWithSearch& vault, OfficeId from, OfficeId to) {
+  return ForEachRunMemory(vault, from, [&](const identity::RecordType& type, const RunMemory& more) {
+    RETURN_IF_ERROR(AddToOffice(vault, type, to, more));
+    const auto forget = [](RunMemory& memory) {
+      memory = {memory.source};
+      return absl::OkStatus();
+    };
+    return RunMemories(vault, type, from).Change(more.source, forget).status();
+  });
+}
+
+absl::Status TakeOverRunMemories(VaultWithSearch& vault, VaultWithSearch& source, const MergedVault& merged) {
+  return ForEachRunMemory(source, kWholeAgency, [&](const identity::RecordType& type, RunMemory more) {
+    for (WithheldChange& one : more.withheld) {
+      if (one.version != 0) one.version += merged.offset;
     }
-  }
-  return absl::OkStatus();
+    for (RunMemory::Table& table : more.tables) {
+      if (table.publication != 0) table.publication += merged.number << kMergedShift;
+    }
+    return AddToOffice(vault, type, merged.office, more);
+  });
 }
 
 }  // namespace symbolon::office

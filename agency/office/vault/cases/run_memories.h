@@ -5,6 +5,7 @@
 
 #include "office/model/case.h"
 #include "office/model/run_memory.h"
+#include "office/vault/base/merged_vault.h"
 #include "office/vault/search/vault_with_search.h"
 
 namespace symbolon::office {
@@ -39,7 +40,8 @@ absl::StatusOr<const identity::RecordType*> TypeOfQuestion(const Case& question)
 // Asks again about the confirmed changes of all offices, because a restored vault may lack the table that has replaced them.
 absl::Status WithdrawConfirmations(VaultWithSearch& vault);
 
-// Gives the office `to` what the office `from` remembers in `source`, which may be `vault` itself. It needs a transaction.
-absl::Status TakeOverRunMemories(VaultWithSearch& vault, VaultWithSearch& source, OfficeId from, OfficeId to);
+// These give an office what another office, or a merged vault, remembers. They need a transaction.
+absl::Status HandOverRunMemories(VaultWithSearch& vault, OfficeId from, OfficeId to);
+absl::Status TakeOverRunMemories(VaultWithSearch& vault, VaultWithSearch& source, const MergedVault& merged);
 
 }  // namespace symbolon::office

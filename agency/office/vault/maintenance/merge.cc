@@ -211,7 +211,7 @@ class Merger {
           StoreSurvivorLink(target_, {link.duplicate + merged.offset, link.survivor + merged.offset}));
     RETURN_IF_ERROR(Cases(target_).TakeOver(*source_, merged));
     RETURN_IF_ERROR(IndexLog(merged));
-    RETURN_IF_ERROR(TakeOverRunMemories(target_, *source_, kWholeAgency, merged.office));
+    RETURN_IF_ERROR(TakeOverRunMemories(target_, *source_, merged));
     RETURN_IF_ERROR(TakeStaff(merged, result));
     RETURN_IF_ERROR(MappingStore(target_).TakeOver(*source_, merged.office));
     for (uint64_t list = 0; !merged.lists_url.empty() && list * documents::kRecordsPerList <= merged.count;

@@ -203,8 +203,8 @@ absl::Status RecordWriter::NoteLastRow(const LastRowPlan& plan) {
   const auto& [id, source, row, behind, refused] = plan;
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   ASSIGN_OR_RETURN(const Version version, records_.Get(id));
-  if (version.standing != Standing::kValid || version.erased || version.undecided)
-    return transaction.Commit();
+  const bool is_revoked = version.standing != Standing::kValid;
+  if ((is_revoked && refused.empty()) || version.erased || version.undecided) return transaction.Commit();
   ASSIGN_OR_RETURN(HeldRecord held, records_.Record(id));
   if (row) held.by_hand.value().last_rows[LineageOf(source)] = *row;
   SetBehind(held, behind);
@@ -217,6 +217,7 @@ absl::Status RecordWriter::NoteLastRow(const LastRowPlan& plan) {
   RETURN_IF_ERROR(
       database_.Run("INSERT INTO written_numbers VALUES (?, ?)", id,
                     vault_.key().Seal(VaultKey::Sealed::kWrittenNumber, id.value(), held.AsRegistered())));
+  if (is_revoked) return transaction.Commit();  // The cases about its return stay open.
   ASSIGN_OR_RETURN(const Bytes filed, Filings(vault_).FiledNumber(id, held.number));
   RETURN_IF_ERROR(Cases(vault_).DeleteSupersededRows(
       vault_.hashes().NumberKey(*held.record.type, filed, held.office), source, held));

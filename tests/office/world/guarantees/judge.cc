@@ -348,6 +348,7 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
   const Row& row = job.rows.at(record);
   if (now.records[record].status == Status::kAbsent || !row.status) return;
   const auto absence = decided.absences.extract(job.Lister());
+  decided.doubtful_revokers.erase(job.source);
   if (row.status == Status::kValid) return NoteValidRow(job, record, now.records[record]);
   const Seen &before = view_.records[record], &seen = now.records[record];
   const bool has_acted = seen.status != before.status || seen.causes != before.causes;
@@ -374,6 +375,14 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
   const bool shows_suspension =
       (is_limited || (row.status == Status::kSuspended && job.limit)) && seen.IsSuspendedBy(job.source);
   if (row.is_refused && !has_acted && HasCaseAbout(now, record) && !holds && !shows_suspension) return;
+  // The queue shows the case of such a row only while its record is valid.
+  const bool names_another =
+      row.values.contains("family_name") && row.values.at("family_name") != seen.ValueOf("family_name");
+  if (row.is_refused && names_another && row.status == Status::kRevoked && !has_acted && !holds &&
+      !is_limited && seen.status == Status::kSuspended) {
+    decided.doubtful_revokers.insert(job.source);
+    return;
+  }
   if (is_limited) {
     if (!decided.suspensions.contains(job.source + kPastLimit))
       decided.put_back.erase(job.source + kPastLimit);
@@ -421,6 +430,9 @@ void Judge::CheckStatuses(const View& now) const {
     Demand(seen.status == expected,
            fmt::format("{}; {} is {}, with the suspensions {} and revocations {}", fault, seen.title,
                        NameOf(seen.status), decided.suspensions, decided.revokers));
+    Demand(seen.status != Status::kValid || decided.doubtful_revokers.empty() || !decided.dismissed.empty() ||
+               HasCaseAbout(now, static_cast<int>(record)),
+           "1: a revoking row leaves its record green without a case; " + seen.title);
     Demand(seen.paper == expected && (expected == Status::kValid || !seen.is_found_green),
            "a paper differs from its record; " + seen.title);
     Demand(seen.is_restricted || !decided.is_restricted,

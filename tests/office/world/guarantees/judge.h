@@ -17,6 +17,8 @@ struct Decisions {
   // Each key is a source, a source and kPastLimit, or kClerk and a ground. The value is the ground.
   std::map<std::string, std::string> suspensions;
   std::set<std::string> revokers;
+  // The last row of these sources may have revoked the record, which was suspended then. It needs a case once it is valid.
+  std::set<std::string> doubtful_revokers;
   std::optional<int> survivor;
   bool is_adopted = false;
   std::set<std::string> followers;  // These sources have had a row with the adopted child's family name.
