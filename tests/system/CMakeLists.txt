@@ -31,7 +31,8 @@ symbolon_exhaustive_targets(next-symbolon next-symbolond symbolon-attacker symbo
 set(environment SYMBOLON_TLS_TAP_LIBRARY=$<TARGET_FILE:tls_tap>)
 set(python ${CMAKE_CURRENT_SOURCE_DIR}/own_ports ${Python3_EXECUTABLE})
 file(GLOB scripts CONFIGURE_DEPENDS *_test.py)
-set(only_long growth_test machines_test nemesis_test patroni_test processors_test prometheus_test twenty_states_test workbook_test years_test)
+set(only_long growth_test machines_test nemesis_test patroni_test pilot_test processors_test prometheus_test twenty_states_test
+    workbook_test years_test)
 foreach(script ${scripts})
   get_filename_component(name ${script} NAME_WE)
   if(NOT name IN_LIST only_long)
