@@ -42,8 +42,9 @@ class Pages(unittest.TestCase):
 
 @long_test
 class Guides(Pages):
-    test_certificates = test_check_page = test_clerks = test_desk = test_lookups = test_mapping = test_nightly = Pages.follow
-    test_notices = test_offices = test_offline = test_passports = test_recovery = test_stolen_computer = test_visas = Pages.follow
+    test_certificates = test_check_page = test_clerks = test_desk = test_events = test_lookups = test_mapping = Pages.follow
+    test_nightly = test_notices = test_offices = test_offline = test_passports = test_recovery = Pages.follow
+    test_stolen_computer = test_visas = Pages.follow
 
     def test_opencrvs(self):
         """The reader has an OpenCRVS with one birth, and has written office.toml for it."""
