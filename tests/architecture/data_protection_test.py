@@ -1,4 +1,4 @@
-"""docs/design/data-protection.md lists everything that a program can send to a node, and no message has a field for an attribute."""
+"""docs/specification/calls.md lists everything that a program can send to a node, and no message has a field for an attribute."""
 import json
 import pathlib
 import re
@@ -23,7 +23,7 @@ class DataProtection(unittest.TestCase):
             for call, request in re.findall(r'rpc (\w+)\((?:stream )?(\w+)\)', body):
                 calls[f'{service}.{call}'] = {name for kind, name in fields(request)
                                               if kind in ('bytes', 'string') or name.startswith('attestation')}
-        text = (ROOT / 'docs/design/data-protection.md').read_text(encoding='utf-8')
+        text = (ROOT / 'docs/specification/calls.md').read_text(encoding='utf-8')
         rows = re.findall(r'^\| `(\w+\.\w+)` \|[^|]*\|([^|]*)\|', text, re.M)
         self.assertEqual({call: set(re.findall(r'`(\w+)`', carries)) for call, carries in rows}, calls)
 
