@@ -53,7 +53,7 @@ struct Config {
     int64_t election_ticks = 20;
     int64_t election_delay_ticks = 0;  // of this node alone: waited besides (election priority)
     int64_t heartbeat_ticks = 2;
-    size_t max_append_bytes = size_t{1} << 20;
+    size_t max_append_bytes = size_t{256} << 10;
     size_t max_inflight_bytes = size_t{8} << 20;
     size_t max_uncommitted_bytes = size_t{64} << 20;
     int64_t learner_bytes_per_s = int64_t{4} << 20;  // 0: as fast as it takes them

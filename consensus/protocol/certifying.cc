@@ -22,7 +22,9 @@ void Protocol::LeadRounds() {
   if (configuration().liars() == 0) return;
   SignOwn();
   if (AdvanceRounds()) {
-    for (const auto& [node, progress] : AsLeader()->progress) AskToSign(node, progress, /*again=*/false);
+    for (const auto& [node, progress] : AsLeader()->progress) {
+      if (!IsFarBehind(progress)) AskToSign(node, progress, /*again=*/false);
+    }
   }
   TellTransferTarget();
 }

@@ -137,6 +137,7 @@ class Protocol : public Raft {
   absl::Status AppendOwn(EntryKind kind, const EntryFactory& make);
   void TickLeader();
   bool IsPaced(NodeId node) const;
+  bool IsFarBehind(const Progress& progress) const;
   void SendHeartbeats();
   absl::Status TellFollowers();
   absl::Status ReplicateTo(NodeId node, Progress& progress);

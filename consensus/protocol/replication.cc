@@ -10,6 +10,12 @@
 #include "consensus/protocol/protocol.h"
 
 namespace symbolon::consensus {
+namespace {
+
+// A probe is sent again until it is answered. Large ones would pile up on a slow link.
+constexpr size_t kMaxProbeBytes = size_t{64} << 10;
+
+}  // namespace
 
 absl::Status Protocol::AppendOwn(EntryKind kind, const EntryFactory& make) {
   Entry entry{Next(log_.last().index), term(), kind, make(Next(log_.last().index), term())};
@@ -51,7 +57,10 @@ void Protocol::TickLeader() {
   if (++leader.ticks_since_heartbeat >= options_.heartbeat_ticks) {
     leader.ticks_since_heartbeat = 0;
     for (auto& [node, progress] : leader.progress) progress.HeartbeatTick();
-    for (const auto& [node, progress] : leader.progress) AskToSign(node, progress, /*again=*/true);
+    const bool asks_all = ticks_ % options_.election_ticks < options_.heartbeat_ticks;
+    for (const auto& [node, progress] : leader.progress) {
+      if (asks_all || !IsFarBehind(progress)) AskToSign(node, progress, /*again=*/true);
+    }
     SendHeartbeats();
   }
 }
@@ -59,6 +68,12 @@ void Protocol::TickLeader() {
 // Thesis 4.2.1: no commit waits for a learner, so the leader need not send it everything at once (LV-21).
 bool Protocol::IsPaced(NodeId node) const {
   return options_.learner_bytes_per_tick != 0 && configuration().IsLearner(node);
+}
+
+// Such a follower can sign nothing, and requests for signatures would take the room of its entries on a slow link.
+bool Protocol::IsFarBehind(const Progress& progress) const {
+  return progress.state() == Progress::State::kReplicate && progress.match() < Proved() &&
+         !progress.MaySend(options_.max_inflight_bytes / 2, SIZE_MAX);
 }
 
 // Learners get them too: they must know the leader.
@@ -112,8 +127,6 @@ absl::Status Protocol::SendAppend(NodeId node, Progress& progress, Index last) {
   request.prev = {prev, *prev_term};
   if (last > prev) {
     size_t max_bytes = progress.is_full() ? 1 : options_.max_append_bytes;
-    // A probe is sent again until it is answered. Large ones would pile up on a slow link.
-    constexpr size_t kMaxProbeBytes = size_t{64} << 10;
     const bool stages = AsLeader()->rounds.staged.contains(node);  // the entries must all arrive in this term
     if (progress.state() == Progress::State::kProbe && !stages)
       max_bytes = std::min(max_bytes, kMaxProbeBytes);
@@ -203,7 +216,12 @@ absl::Status Protocol::OnHeartbeatReply(NodeId from, const HeartbeatReply& reply
   HeardFrom(progress, reply.round);
   if (!progress.NeedsNudge()) return absl::OkStatus();
   leader->has_news = true;  // to send a lost probe again
-  if (progress.state() == Progress::State::kProbe) return absl::OkStatus();
+  if (progress.state() == Progress::State::kProbe) {
+    if (progress.next() > log_.last().index || leader->rounds.staged.contains(from)) return absl::OkStatus();
+    // A single entry can exceed the size of a probe, and its first copy may still be on its way.
+    ASSIGN_OR_RETURN(const std::vector<Entry> first, log_.Read(progress.next(), progress.next(), 1));
+    if (progress.is_full() || first.front().bytes() <= kMaxProbeBytes) return absl::OkStatus();
+  }
   return SendAppend(from, progress, Before(progress.next()));
 }
 

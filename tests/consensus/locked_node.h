@@ -103,6 +103,7 @@ class LockedNode {
     if (lost != LogPosition()) options.standing = Standing::kRecovering;
     options.promised = lost;
     options.window_bytes = kWindow;
+    if (inflight_bytes != 0) options.max_append_bytes = options.max_inflight_bytes = inflight_bytes;
     options.announces_commit = false;
     options.read_configuration = [](const EntryData& data) -> absl::StatusOr<Configuration> {
       return Configuration(ReadConfigurationData(data).value().voters(), {}, 1);
@@ -131,8 +132,9 @@ class LockedNode {
   MemoryLog handed_;
 
  public:
-  Locks stored;      // as the Effects have left them
-  LogPosition lost;  // if set, it starts as recovering up to there
+  Locks stored;               // as the Effects have left them
+  LogPosition lost;           // if set, it starts as recovering up to there
+  size_t inflight_bytes = 0;  // if set, it sends no more to a follower that does not answer
   TestNode node;
 };
 

@@ -203,6 +203,33 @@ TEST_F(LockRules, R7_TheWindowMovesOnlyWithAPathToACommitProof) {
   EXPECT_EQ(one_.raft().commit(), I(40));
 }
 
+TEST_F(LockRules, R7_AFollowerThatIsFarBehindIsAskedOnlyOnceInAnElectionTimeout) {
+  one_.inflight_bytes = 400;
+  one_.node.Restart();
+  one_.node.Lead();
+  const auto commit = [&] {
+    for (const Claim::Kind kind : {Claim::Kind::kAck, Claim::Kind::kLock}) {
+      for (const uint64_t voter : {2, 3}) Sign(voter, kind);
+    }
+  };
+  const auto requests_to_4 = [&] {
+    one_.node.Sent();
+    for (uint64_t tick = 0; tick < TestNode::kElectionTicks; ++tick) {
+      for (const uint64_t voter : {2, 3}) EXPECT_OK(one_.node.Acknowledge(voter, one_.end().index));
+      one_.node.Tick();
+    }
+    return Bodies<SignRequest>(one_.node.Sent(), N(4)).size();
+  };
+  one_.node.Settle();
+  commit();
+  ASSERT_TRUE(one_.node.Propose(std::string(300, 'x')).ok());
+  EXPECT_EQ(requests_to_4(), TestNode::kElectionTicks) << "its signature may be needed";
+  commit();
+  EXPECT_EQ(requests_to_4(), 1U);
+  EXPECT_OK(one_.node.Acknowledge(4, one_.end().index));
+  EXPECT_EQ(requests_to_4(), TestNode::kElectionTicks);
+}
+
 TEST_F(LockRules, R7_AFullWindowTakesTheFirstEntryOfATerm) {
   std::vector<Entry> log = {MakeEntry(1, 1, std::string(LockedNode::kWindow, 'x')), MakeEntry(2, 2),
                             MakeEntry(3, 2)};

@@ -157,6 +157,28 @@ TEST(Replication, AProbeIsSmallBecauseItIsRepeated) {
   EXPECT_GT(probes, 0u);
 }
 
+TEST(Replication, ARepeatedProbeLeavesOutALargeEntry) {
+  TestNode node;
+  node.Lead();
+  ASSERT_TRUE(node.Acknowledge(2, I(1)).ok());
+  ASSERT_TRUE(node.Propose(std::string(100'000, 'x')).ok());
+  node.Sent();
+  const AppendReply had_no_room{.accepted = true, .last = I(1), .partial = true};
+  ASSERT_TRUE(node.Step({N(2), node.id(), node.raft().term(), had_no_room}).ok());
+  std::vector<size_t> sizes;
+  for (uint64_t tick = 1; tick < TestNode::kElectionTicks; ++tick) {
+    for (const AppendRequest& probe : Bodies<AppendRequest>(node.Sent(), N(2)))
+      sizes.push_back(probe.entries.size());
+    node.Tick();
+    ASSERT_TRUE(node.Step({N(2), node.id(), node.raft().term(), HeartbeatReply{}}).ok());
+  }
+  EXPECT_GT(sizes.size(), 1u);
+  EXPECT_EQ(std::ranges::count(sizes, 1), 1);
+  ASSERT_TRUE(node.Acknowledge(2, I(1)).ok());
+  EXPECT_THAT(Bodies<AppendRequest>(node.Sent(), N(2)),
+              testing::Contains(testing::Field(&AppendRequest::entries, SizeIs(1))));
+}
+
 TEST(Replication, I14_BytesInFlightAreBounded) {
   NodeSetup setup;
   setup.tune = [](Options& options) {
