@@ -174,12 +174,20 @@ TEST_F(RunLimit, AReissueOverrulesARevocationThatHasWaited) {
 TEST_F(RunLimit, ABadRowOfAnotherSourceKeepsARevokedRecordFromReturning) {
   Do(Night(Some(0, 1), "revoked"));
   PublishTable court{Table(Each(Some(0, 1), {{"sex", "?!"}}), "revoked", "ruling", "Court")};
-  court.skip_bad = true;
-  Do(court);
+  EXPECT_FALSE(Do(court).applied);
   PublishTable again = Night(Some(0, 1));
   again.again = true;
   Do(again);
   EXPECT_EQ(Status(register_[0]), "revoked");
+}
+
+TEST_F(RunLimit, ARevokedRecordReturnsWithTheSuspensionOfABadRow) {
+  Do(Night(Some(0, 1), "revoked"));
+  Do(PublishTable{Table(Each(Some(0, 1), {{"sex", "?!"}}), "suspended", "ruling", "Court")});
+  PublishTable again = Night(Some(0, 1));
+  again.again = true;
+  Do(again);
+  EXPECT_EQ(Status(register_[0]), "suspended");
 }
 
 TEST_F(RunLimit, ARowThatWaitsForAClerkEndsTheQuestionAboutItsValues) {
@@ -258,6 +266,20 @@ TEST_F(RunLimit, AnEarlierTableReversesNothing) {
   EXPECT_EQ(Status(register_[0]), "suspended");
   EXPECT_EQ(Value(register_[1], "father_family_name"), "Anan");
   EXPECT_TRUE(OnlyCase("past_limit").changes->is_earlier_table);
+}
+
+TEST_F(RunLimit, NorDoesATableThatWasRefusedAndHasOnlySuspended) {
+  const auto mixed = [&] {
+    PublishTable table = Night({register_[0], register_[1].With({{"sex", "?!"}}), register_[2]});
+    Edit(table.file, "valid," + Row(register_[0]), "suspended," + Row(register_[0]));
+    return table;
+  };
+  PublishTable refused = mixed();
+  refused.skip_bad = false;
+  EXPECT_FALSE(Do(refused).applied);
+  Do(Night(Some(2, 3), "suspended"));
+  Do(mixed());
+  EXPECT_EQ(Statuses(Some(0, 3)), "svs");
 }
 
 TEST_F(RunLimit, AMendedMappingMayReadAnEarlierTableAgain) {

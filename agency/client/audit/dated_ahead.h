@@ -38,7 +38,7 @@ using DateOfEntry = std::function<absl::StatusOr<uint64_t>(uint64_t index)>;
 absl::Status AddDatedAhead(uint64_t size, uint64_t head_time_ms, const DateOfEntry& date_of,
                            std::vector<DatedAhead>& runs);
 
-// Returns the field `dated_ahead` of docs/reference/json-output.md.
+// Returns the field `dated_ahead` of docs/specification/json.md.
 Json DatedAheadJson(const std::vector<DatedAhead>& runs);
 // Returns a sentence about one item of that field.
 std::string DescribeDatedAhead(const Json& run);

@@ -39,7 +39,7 @@ absl::Status AddDatedBehind(uint64_t size, uint64_t head_time_ms, const DateOfEn
 absl::Status ExtendDatedBehind(uint64_t size, uint64_t signed_ms, const DateOfEntry& date_of,
                                std::vector<DatedBehind>& runs);
 
-// Returns the field `dated_behind` of docs/reference/json-output.md.
+// Returns the field `dated_behind` of docs/specification/json.md.
 Json DatedBehindJson(const std::vector<DatedBehind>& runs);
 // Returns a sentence about one item of that field.
 std::string DescribeDatedBehind(const Json& run);

@@ -1,5 +1,5 @@
 #pragma once
-// Says what an entry of the ledger does, as JSON (docs/reference/json-output.md).
+// Says what an entry of the ledger does, as JSON (docs/specification/json.md).
 
 #include <cstdint>
 #include <string>

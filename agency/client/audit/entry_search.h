@@ -1,5 +1,5 @@
 #pragma once
-// Lists and shows the entries of an audited ledger. docs/reference/json-output.md has the fields of the results.
+// Lists and shows the entries of an audited ledger. docs/specification/json.md has the fields of the results.
 
 #include <absl/status/statusor.h>
 

@@ -19,7 +19,7 @@
 
 namespace symbolon {
 
-// The results are the `statuses` of docs/reference/json-output.md. The arguments of the constructor must outlive it.
+// The results are the `statuses` of docs/specification/json.md. The arguments of the constructor must outlive it.
 class PastStatus {
  public:
   // Returns the body of an entry from any source. It is compared with the audited header.

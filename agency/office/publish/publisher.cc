@@ -244,7 +244,8 @@ class Publisher {
     statuses_.KeepOnlyEndings(/*only_certain=*/!only_differs, summary_);
     // The table lifts nothing, but it shows that its source still runs. So no later list is an edit of it.
     if (only_differs && had_changes && !statuses_.HasChanges()) RETURN_IF_ERROR(source_.Note());
-    ASSIGN_OR_RETURN(const bool is_confirmed, statuses_.HasChanges() ? AreStatusesConfirmed() : false);
+    ASSIGN_OR_RETURN(const bool is_confirmed,
+                     statuses_.HasChanges() ? AreStatusesConfirmed() : run_.JoinsRevocation());
     absl::Status applied;
     if (is_confirmed) {
       Intent intent = intent_ ? TableIntent().Finish(survey.digest, 0, 0) : Intent();

@@ -237,6 +237,16 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
   Queue(*std::move(demand), row, id, act != Act::kReinstate && NamesItsHolder(row, found), summary);
 }
 
+// As for a good row, the record must return with its source's last status.
+absl::Status RowStatuses::AddRefusedOfRevoked(const ImportedRow& row, const TableRow& cells, RecordId id) {
+  ASSIGN_OR_RETURN(const StoredVersion revoked, ReadStored(vault_, id));
+  const std::optional<Demand> demand = DemandWhileRevoked(*row.status, revoked);
+  if (demand) unasked_[demand->act].push_back(id);
+  listed_.NoteEnding(row, cells, std::nullopt);
+  if (row.status == RowStatus::kRevoked) revoked_again_.push_back(id);
+  return absl::OkStatus();
+}
+
 absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const TableRow& cells,
                                              bool changes_statuses, PublishSummary& summary) {
   if (row.status == RowStatus::kValid) {
@@ -246,8 +256,8 @@ absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const Table
   ASSIGN_OR_RETURN(const RecordsOfRefusedRow meant, FindRecordsOfRefusedRow(vault_, row, cells));
   const bool is_reached = meant.is_certain && changes_statuses;
   bool holds = meant.has_ended || !meant.ids.empty();
-  if (row.status == RowStatus::kRevoked && changes_statuses && meant.ids.empty() && meant.revoked.size() == 1)
-    revoked_again_.push_back(meant.revoked[0]);
+  if (changes_statuses && meant.ids.empty() && meant.revoked.size() == 1)
+    RETURN_IF_ERROR(AddRefusedOfRevoked(row, cells, meant.revoked[0]));
   for (const RecordId id : meant.ids) {
     ASSIGN_OR_RETURN(std::optional<Demand> demand, DemandOfCause(row, id, /*stays_red=*/false));
     ASSIGN_OR_RETURN(const bool is_overruled, IsOverruled(demand, row, cells, id));

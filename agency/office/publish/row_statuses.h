@@ -109,6 +109,7 @@ class RowStatuses {
   // These work like DemandOf, for a record that stays revoked, and for any other.
   std::optional<Demand> DemandWhileRevoked(RowStatus status, const StoredVersion& revoked);
   absl::StatusOr<std::optional<Demand>> DemandOfCause(const ImportedRow& row, RecordId id, bool stays_red);
+  absl::Status AddRefusedOfRevoked(const ImportedRow& row, const TableRow& cells, RecordId id);
   // Past the limit, it queues a suspension in place of a revocation, and no reinstatement.
   void Queue(Demand demand, const ImportedRow& row, RecordId id, bool is_certain, PublishSummary& summary);
   // Drops the queued changes for which `is_dropped` is true. With `why`, each gets a case.

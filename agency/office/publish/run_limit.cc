@@ -325,7 +325,8 @@ absl::Status RunLimit::Finish(const std::string& table, PublishSummary& summary)
     std::erase_if(memory.withheld, [&](const WithheldChange& one) {
       return !withheld.contains(one.Key()) && IsReplaced(one);
     });
-    if (!is_refused_ && std::ranges::count(memory.tables, checksum_, &RunMemory::Table::checksum) == 0)
+    const bool has_acted = !is_refused_ || summary.publication != 0;
+    if (has_acted && std::ranges::count(memory.tables, checksum_, &RunMemory::Table::checksum) == 0)
       memory.tables.push_back({checksum_, now_ms_, summary.publication});
     if (memory.tables.size() > kMostRememberedTables) memory.tables.erase(memory.tables.begin());
     return absl::OkStatus();

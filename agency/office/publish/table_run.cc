@@ -69,6 +69,20 @@ absl::Status TableRun::EndSurvey(const Mapping& mapping, Survey& survey) {
   return absl::OkStatus();
 }
 
+absl::StatusOr<bool> TableRun::JoinsRevocation() const {
+  for (const RecordId id : revoked_) {
+    ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
+    std::set<std::string> revokers;
+    for (const RecordEvent& event : history) {
+      if (event.kind == RecordEvent::kRevoked && !event.is_undone && event.version == id)
+        revokers.insert(event.source_name);
+    }
+    const auto is_own = [&](const std::string& name) { return vault_.log().author().source.HasName(name); };
+    if (!revokers.empty() && std::ranges::none_of(revokers, is_own)) return true;
+  }
+  return false;
+}
+
 std::multiset<RecordId> TableRun::LeftEnded() const {
   std::multiset<RecordId> ids;
   for (const EndedRow& row : ended_) {

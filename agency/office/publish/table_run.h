@@ -28,6 +28,8 @@ class TableRun {
   absl::Status EndSurvey(const Mapping& mapping, Survey& survey);
   // Returns the lines of the rows that are published again, in ascending order.
   const std::vector<uint64_t>& brought_back() const { return brought_back_; }
+  // Tells whether a row revokes a record that only others have revoked so far.
+  absl::StatusOr<bool> JoinsRevocation() const;
   // Returns the records of the groups that were not chosen.
   std::multiset<RecordId> LeftEnded() const;
   // Returns how many of the republished rows replace a record whose retention period is over.

@@ -467,7 +467,10 @@ void Judge::SeeAfterUndoing(const Job& job, const Memory& before, const View& no
     Decisions& decided = decisions_[record] = before.decisions[record];
     if (row.status != Status::kRevoked || !view_.records[record].IsLive())
       decided.put_back.insert(job.source + kPastLimit);
-    // The source has still sent that row.
+    // The source has still sent that row, and has stated those of its values that the record had anyway.
+    for (const auto& [name, value] : FilledIn(row.values)) {
+      if (now.records[record].ValueOf(name) == value) decided.stated[job.source].insert(name);
+    }
     std::erase_if(decided.ending_rows,
                   [&](const auto& one) { return one.first == job.Lister() && one.second != row.cells; });
   }

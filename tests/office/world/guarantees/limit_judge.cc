@@ -184,12 +184,12 @@ void LimitJudge::Run::CheckOldFile(int record) const {
   }
 }
 
-// Only neighbours arrive revoked, and nothing else holds their rows back.
+// Only neighbours arrive revoked, and nothing else holds their rows back. A list of statuses publishes no valid row.
 void LimitJudge::Run::CheckNumber(int record) const {
   const auto ended = judge_.ended_numbers_.find(record);
   if (ended == judge_.ended_numbers_.end() || ended->second ||
       before_.records[record].status != Status::kAbsent || job_.rows.at(record).status != Status::kValid ||
-      !job_.is_applied || job_.is_spoilt)
+      !job_.is_applied || job_.is_spoilt || job_.only_statuses)
     return;
   Demand(now_.records[record].status == Status::kValid,
          "limit: a revoked row past the limit has ended a number; " + now_.records[record].title);
@@ -326,7 +326,7 @@ void LimitJudge::NoteConfirmation(const std::string& source, const Question& rea
     if (confirmed.is_sure) confirmed.rows.clear();
     confirmed.rows.insert(waiting.rows.begin(), waiting.rows.end());
     // The answer to a question that has changed may count for what was read, or not at all.
-    if (item.second != Change::kCorrection || asked->second.rows == waiting.rows)
+    if (item.second != Change::kCorrection || std::ranges::includes(waiting.rows, asked->second.rows))
       asked->second.is_sure = false;
   }
   if (!is_late) account.asked.clear();
