@@ -193,9 +193,10 @@ void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) {
   if (ending != decided.ending_rows.end() && ending->second == job.rows.at(record).cells &&
       !(job.rows.at(record).status == Status::kSuspended && decided.suspensions.contains(job.Lister())))
     return;  // A clerk has overruled this row.
-  // A correction that links the record to an ended one is held, and the guarantees say nothing about holds.
+  // A correction that links the record to an ended or forged one is held, and the guarantees say nothing about holds.
   const auto is_hold = [&](const auto& one) {
-    return one.second.record == record && one.second.reason == "repeats_ended" && !one.second.row.empty();
+    return one.second.record == record && !one.second.row.empty() &&
+           (one.second.reason == "repeats_ended" || one.second.reason == "rests_on_fraud");
   };
   if (std::ranges::any_of(now.cases, is_hold)) return;
   Values row = job.rows.at(record).values;
