@@ -74,7 +74,8 @@ struct LinkOptions {
   std::shared_ptr<internal::LinkBackoff> backoff;             // shared by both connections to a peer
   bool may_dial = true;                                       // until MayDial says otherwise
   std::function<void(bool is_open)> on_change = [](bool) {};  // the stream has opened or ended
-  std::function<void()> on_lost = [] {};                      // the connection of an open stream broke
+  // The connection of an open stream broke. `is_slow` says that an earlier one had missed a ping.
+  std::function<void(bool is_slow)> on_lost = [](bool) {};
 };
 
 class GrpcPeer final : public Peer {
@@ -98,10 +99,11 @@ class GrpcPeer final : public Peer {
       idle_.wait(mutex_);
   }
 
-  // Ends all calls, and goes on with a new connection.
-  void GiveUpConnection() {
+  // Ends all calls, and goes on with a new connection. But a slow link misses pings again and again, and would never
+  // finish a large message. It is left to gRPC's keepalive while it writes one.
+  void GiveUpConnection(bool is_slow) {
     const std::lock_guard lock(mutex_);
-    if (open_) CancelCalls();
+    if (open_ && !(is_slow && writing_)) CancelCalls();
   }
 
   // While this is false, an ended stream is not opened again.
@@ -391,6 +393,7 @@ void GrpcPeer::EndForwards(std::chrono::steady_clock::time_point due, std::strin
 }
 
 void GrpcPeer::Ended(grpc::Status status) {
+  const bool is_slow = link_.backoff->factors().ping > 1;
   bool was_open = false;
   {
     const std::lock_guard lock(mutex_);
@@ -404,7 +407,7 @@ void GrpcPeer::Ended(grpc::Status status) {
     if (link_status_.ok()) link_status_ = absl::UnavailableError("the other node ended the stream");
   }
   if (was_open) link_.on_change(false);
-  if (was_open && status.error_code() == grpc::StatusCode::UNAVAILABLE) link_.on_lost();
+  if (was_open && status.error_code() == grpc::StatusCode::UNAVAILABLE) link_.on_lost(is_slow);
   EndForwards(std::chrono::steady_clock::time_point::max(), "is no longer connected");
   const std::lock_guard lock(mutex_);
   queue_.clear();
@@ -582,7 +585,7 @@ absl::StatusOr<std::unique_ptr<Peer>> Peer::Create(PeerOptions options) {
   ASSIGN_OR_RETURN(auto bulk, CreateLink(options, {/*pings=*/false, backoff, /*may_dial=*/false}));
   const LinkOptions watchful{/*pings=*/true, backoff, /*may_dial=*/true,
                              [link = bulk.get()](bool is_open) { link->MayDial(is_open); },
-                             [link = bulk.get()] { link->GiveUpConnection(); }};
+                             [link = bulk.get()](bool is_slow) { link->GiveUpConnection(is_slow); }};
   ASSIGN_OR_RETURN(auto urgent, CreateLink(std::move(options), watchful));
   return std::make_unique<TwoLinks>(std::move(urgent), std::move(bulk));
 }

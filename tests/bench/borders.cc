@@ -79,22 +79,37 @@ void Describe(const std::string& who, const Waits& waits, Report& report) {
   report.Add(who + ": 99th percentile", waits.p99, "ms");
 }
 
-// How a node's readers saw its ledger grow.
+// The longest time in which a number has not grown.
+class LongestPause {
+ public:
+  void See(uint64_t number) {
+    seconds_ = std::max(seconds_, SecondsSince(grew_));
+    if (std::exchange(last_, number) < number) grew_ = Clock::now();
+  }
+  double seconds() const { return seconds_; }
+
+ private:
+  Clock::time_point grew_ = Clock::now();
+  uint64_t last_ = 0;
+  double seconds_ = 0;
+};
+
+// How a node's ledger grew. Readers see committed entries only under a head.
 struct Growth {
   uint64_t attestations = 0;
-  double longest_pause = 0;  // in seconds
+  LongestPause shown, committed;
 };
 
 absl::StatusOr<Growth> WatchGrowth(api::Client& node, double seconds) {
   const auto begin = Clock::now();
   ASSIGN_OR_RETURN(const api::NodeState first, node.State());
   Growth growth;
-  for (auto grew = begin; SecondsSince(begin) < seconds && !Interrupted();) {
+  while (SecondsSince(begin) < seconds && !Interrupted()) {
     std::this_thread::sleep_for(std::chrono::milliseconds(100));
     ASSIGN_OR_RETURN(const api::NodeState state, node.State());
-    growth.longest_pause = std::max(growth.longest_pause, SecondsSince(grew));
-    const uint64_t gained = state.attestation_count - first.attestation_count;
-    if (std::exchange(growth.attestations, gained) < gained) grew = Clock::now();
+    growth.attestations = state.attestation_count - first.attestation_count;
+    growth.shown.See(growth.attestations);
+    growth.committed.See(state.commit_index - first.commit_index);
   }
   return growth;
 }
@@ -185,7 +200,8 @@ class Countries {
     report.Add(name + ": attestations", static_cast<double>(in_time * count) / seconds, "/s");
     report.Add(name + ": applied behind the slow link", static_cast<double>(growth->attestations) / seconds,
                "/s");
-    report.Add(name + ": longest pause behind the slow link", growth->longest_pause, "s");
+    report.Add(name + ": longest pause behind the slow link", growth->shown.seconds(), "s");
+    report.Add(name + ": longest pause of commits behind the slow link", growth->committed.seconds(), "s");
     report.Add(name + ": median time of one", load->p50_ms, "ms");
     report.Add(name + ": sent again", static_cast<double>(again), "");
     return term_after - term;
