@@ -83,9 +83,9 @@ class NetworkClock {
   std::map<uint64_t, Round> rounds_ ABSL_GUARDED_BY(mutex_);      // by number; answers to these still count
   std::map<uint64_t, Reading> readings_ ABSL_GUARDED_BY(mutex_);  // the newest one of each other voter
   uint64_t decided_round_ ABSL_GUARDED_BY(mutex_) = 0;
-  std::optional<int64_t> offset_ ABSL_GUARDED_BY(mutex_);     // of the network's time
+  std::optional<int64_t> offset_ ABSL_GUARDED_BY(mutex_);     // The network's time differs so much.
   bool has_agreed_ ABSL_GUARDED_BY(mutex_) = false;           // A majority has agreed on offset_.
-  std::optional<uint64_t> disputed_ ABSL_GUARDED_BY(mutex_);  // counts only while offset_ is a guess
+  std::optional<uint64_t> disputed_ ABSL_GUARDED_BY(mutex_);  // It counts until they agree.
   bool is_confirmed_ ABSL_GUARDED_BY(mutex_) = false;  // Nothing speaks against offset_ since the last round.
   std::optional<int64_t> settled_offset_ ABSL_GUARDED_BY(mutex_);  // this machine's, in the decided round
 };

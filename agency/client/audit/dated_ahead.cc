@@ -94,18 +94,10 @@ absl::Status SaveDatedAhead(const std::string& folder, const std::vector<DatedAh
 }
 
 absl::StatusOr<std::vector<DatedAhead>> LoadDatedAhead(const std::string& folder) {
-  const absl::StatusOr<std::optional<SavedAudit>> saved = LoadSavedAudit(folder + kDatedAheadFile);
-  if (absl::IsDataLoss(saved.status())) {
-    return absl::DataLossError(
-        folder + kDatedAheadFile +
-        ": is damaged: restore it, or remove it and audit with --since and a report that "
-        "names the entries which are dated ahead");
-  }
-  RETURN_IF_ERROR(saved.status());
+  ASSIGN_OR_RETURN(const Json rows, LoadSavedRows(folder + kDatedAheadFile,
+                                                  "a report that names the entries which are dated ahead"));
   std::vector<DatedAhead> runs;
-  if (!saved->has_value()) return runs;
-  for (const Json& row : (*saved)->chronicle)
-    runs.push_back({row.at(0), row.at(1), row.at(2), row.at(3), row.at(4)});
+  for (const Json& row : rows) runs.push_back({row.at(0), row.at(1), row.at(2), row.at(3), row.at(4)});
   return runs;
 }
 

@@ -83,17 +83,11 @@ absl::Status SaveDatedBehind(const std::string& folder, const std::vector<DatedB
 }
 
 absl::StatusOr<std::vector<DatedBehind>> LoadDatedBehind(const std::string& folder) {
-  const absl::StatusOr<std::optional<SavedAudit>> saved = LoadSavedAudit(folder + kDatedBehindFile);
-  if (absl::IsDataLoss(saved.status())) {
-    return absl::DataLossError(folder + kDatedBehindFile +
-                               ": is damaged: restore it, or remove it and audit with --since and the last "
-                               "report from before the entries which are dated behind");
-  }
-  RETURN_IF_ERROR(saved.status());
+  ASSIGN_OR_RETURN(const Json rows,
+                   LoadSavedRows(folder + kDatedBehindFile,
+                                 "the last report from before the entries which are dated behind"));
   std::vector<DatedBehind> runs;
-  if (!saved->has_value()) return runs;
-  for (const Json& row : (*saved)->chronicle)
-    runs.push_back({row.at(0), row.at(1), row.at(2), row.at(3), row.at(4)});
+  for (const Json& row : rows) runs.push_back({row.at(0), row.at(1), row.at(2), row.at(3), row.at(4)});
   return runs;
 }
 

@@ -45,4 +45,13 @@ absl::StatusOr<std::optional<SavedAudit>> LoadSavedAudit(const std::string& file
   return audit;
 }
 
+absl::StatusOr<Json> LoadSavedRows(const std::string& file, const std::string& report) {
+  const absl::StatusOr<std::optional<SavedAudit>> saved = LoadSavedAudit(file);
+  if (absl::IsDataLoss(saved.status()))
+    return absl::DataLossError(file + ": is damaged: restore it, or remove it and audit with --since and " +
+                               report);
+  RETURN_IF_ERROR(saved.status());
+  return saved->has_value() ? (*saved)->chronicle : Json::array();
+}
+
 }  // namespace symbolon

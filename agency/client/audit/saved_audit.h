@@ -22,5 +22,8 @@ struct SavedAudit {
 absl::Status SaveAudit(const std::string& file, const SavedAudit& audit);
 // nullopt when there is no such file. DataLoss when it is damaged.
 absl::StatusOr<std::optional<SavedAudit>> LoadSavedAudit(const std::string& file);
+// Returns the rows that a file keeps in place of a chronicle, or none if it is missing. If it is damaged, the error says that
+// `report` can replace it.
+absl::StatusOr<Json> LoadSavedRows(const std::string& file, const std::string& report);
 
 }  // namespace symbolon
