@@ -61,6 +61,14 @@ TEST_F(PoliceLists, ARowThatSharesOnlyTheNumberChangesNothing) {
   EXPECT_EQ(Status(passport_), "valid");
 }
 
+TEST_F(PoliceLists, AnotherNameWithAnUnreadableBirthdayOpensACase) {
+  Add(passport_);
+  Do(PoliceList({report_.With({{"family_name", "Okafor"}, {"given_name", "Chidi"}, {"birth_date", "Lim"}})},
+                "s"));
+  EXPECT_EQ(Status(passport_), "valid");
+  EXPECT_EQ(OnlyCase("ended_in_other_register").record->number, passport_.number());
+}
+
 TEST_F(PoliceLists, OneNameAloneIsNotEnough) {
   Add(passport_);
   Do(PoliceList({report_}, "s"));

@@ -11,6 +11,7 @@ namespace {
 
 using testing::ElementsAre;
 using testing::HasSubstr;
+using testing::Not;
 
 class ProposedSource : public Life {
  protected:
@@ -70,6 +71,18 @@ TEST_F(ProposedSource, TheFirstSourceGetsANameWithoutAQuestionAndKeepsIt) {
   EXPECT_EQ(first.version, 4);
   EXPECT_EQ(Publish(ByPerson(born_, "valid")).source, first.source);
   EXPECT_EQ(Status(born_), "valid");
+}
+
+TEST_F(ProposedSource, AJobsStandingAnswerDoesNotCoverAFirstCancellation) {
+  const auto night = [&](const std::string& remark) {
+    ProposeMapping request = Named("Register", ByJob(born_, remark, "Remarks"));
+    request.answer = {"unused=none"};
+    Do(request);
+    return Do(PublishTable{{.file = request.file, .mapping = request.propose, .correct = true, .yes = true}});
+  };
+  EXPECT_THAT(ReasonsOf(night("").warnings), Not(HasSubstr("status_not_read")));
+  for (int i = 0; i < 2; ++i)
+    EXPECT_THAT(ReasonsOf(night("Cancelled").warnings), HasSubstr("status_not_read"));
 }
 
 TEST_F(ProposedSource, AFurtherMappingIsAskedOnceAndLiftsASuspensionOnlyAsTheSameSource) {

@@ -236,6 +236,17 @@ TEST_F(RunLimit, AValueThatIsRefusedWhileItsRecordIsRevokedStaysRefused) {
   EXPECT_EQ(Value(register_[0], "father_family_name"), "Anan");
 }
 
+TEST_F(RunLimit, AClerkOverrulesARowAlsoAfterARevocationWasUndone) {
+  for (const auto& [paper, status] : {std::pair(Some(0, 1), "suspended"), {Some(1, 2), "revoked"}}) {
+    Do(Night(paper, status, "change_limit = 0"));
+    Do(UndoPublication{.publication = Do(Night(paper, "revoked")).publication.value(), .yes = true});
+    Do(Night(paper, status, "change_limit = 0"));
+    Do(ReinstateRecord{The(paper[0])});
+    Do(Night(paper, status));
+    EXPECT_EQ(Statuses(paper), "v") << status;
+  }
+}
+
 TEST_F(RunLimit, AnUndoneValueGivesItsSourceNoRightToEmptyIt) {
   const auto of_hospital = [&](const char* name) {
     PublishTable table = Night(Each(Some(0, 1), {{"father_family_name", name}}));
@@ -266,6 +277,21 @@ TEST_F(RunLimit, AnEarlierTableReversesNothing) {
   EXPECT_EQ(Status(register_[0]), "suspended");
   EXPECT_EQ(Value(register_[1], "father_family_name"), "Anan");
   EXPECT_TRUE(OnlyCase("past_limit").changes->is_earlier_table);
+}
+
+TEST_F(RunLimit, AClerksReissueOutlastsAnEarlierTable) {
+  const auto sound = [&] {
+    PublishTable table = Night({register_[0], register_[1].With({{"father_family_name", "Anan"}})});
+    Edit(table.file, "valid," + Row(register_[0]), "revoked," + Row(register_[0]));
+    return Do(table);
+  };
+  sound();
+  ReissueRecord back{The(register_[0])};
+  back.decide = "valid";
+  Do(back, "court_order");
+  EXPECT_FALSE(Do(Night(register_)).ok);
+  sound();
+  EXPECT_EQ(Status(register_[0]), "valid");
 }
 
 TEST_F(RunLimit, NorDoesATableThatWasRefusedAndHasOnlySuspended) {

@@ -26,7 +26,7 @@ struct WithheldChange {
   // The source has suspended the record only in place of this revocation.
   bool has_suspended = false;
   uint64_t example = 0;  // the id under which Cases keeps the row to show it, or 0
-  uint64_t version = 0;  // of the record that would have been revoked
+  uint64_t version = 0;  // This version of the record would have been revoked.
 
   auto Key() const { return std::tuple(number, act, values); }
   bool operator==(const WithheldChange&) const = default;

@@ -80,12 +80,17 @@ uint32_t ListedRows::MarkOfRow(const ImportedRow& row, const TableRow& cells) co
 }
 
 // If an undo or the source itself has taken the status back, no clerk has decided against the row.
-absl::StatusOr<bool> ListedRows::IsRepeated(const ImportedRow& row, const TableRow& cells, RecordId id) {
+absl::StatusOr<bool> ListedRows::IsRepeated(const ImportedRow& row, const TableRow& cells, RecordId id,
+                                            bool is_withheld) {
   if (!marks_.contains(MarkOfNumber(row)) || !FindStored(row, marker_.Of(row, cells))) return false;
   NoteEnding(row, cells, std::nullopt);
   ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
   const auto last = std::find_if(history.rbegin(), history.rend(), [&](const RecordEvent& event) {
     if (row.status == RowStatus::kRevoked && LiftsCauseOfRevoked(event, history)) return false;
+    // Undoing a revocation leaves the suspension that the source had made before, and has asked for since.
+    if (event.kind == RecordEvent::kRevoked && event.is_undone &&
+        (row.status == RowStatus::kSuspended || is_withheld))
+      return false;
     return event.kind != RecordEvent::kCorrected && source_.HasName(event.source_name);
   });
   if (last == history.rend()) return history.empty() || !history.front().is_undone;
@@ -101,6 +106,11 @@ bool ListedRows::IsUnconfirmed(const ImportedRow& row) const {
 
 void ListedRows::NoteValid(const ImportedRow& row) {
   if (!marks_.empty() && marks_.contains(MarkOfNumber(row))) present_marks_.try_emplace(MarkOfNumber(row));
+}
+
+void ListedRows::DoubtValid(const ImportedRow& row) {
+  const auto present = present_marks_.find(MarkOfNumber(row));
+  if (present != present_marks_.end() && present->second.empty()) present->second = marks_.at(present->first);
 }
 
 void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, bool is_attested) {

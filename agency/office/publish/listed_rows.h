@@ -25,8 +25,9 @@ class ListedRows {
   // Returns the source with its listing.
   const Source& source() const { return source_; }
   // Tells whether this suspended or revoked row has taken effect on the record before, and is no new act. A suspending
-  // row is a new act if its source has run without it since.
-  absl::StatusOr<bool> IsRepeated(const ImportedRow& row, const TableRow& cells, RecordId id);
+  // row is a new act if its source has run without it since. `is_withheld` says that a revocation of the record waits.
+  absl::StatusOr<bool> IsRepeated(const ImportedRow& row, const TableRow& cells, RecordId id,
+                                  bool is_withheld);
   // Tells whether a list of statuses has sent this number before any record had it, and no register has called it valid since.
   bool IsUnconfirmed(const ImportedRow& row) const;
   // Returns a short hash of the row's status and cells. It stays the same when values are only written in another way.
@@ -36,6 +37,8 @@ class ListedRows {
   void NoteValues(const ImportedRow& row, const Comparison& found, bool is_attested);
   // Notes that the source calls a record valid, also by a row with a mistake.
   void NoteValid(const ImportedRow& row);
+  // Takes that back, so that the source's last suspending or revoking row stays known.
+  void DoubtValid(const ImportedRow& row);
   // Notes a suspended or revoked row whose status holds already, or else will hold once the table has changed `waits_for`.
   // That is kNoRecord for a row without a record.
   void NoteEnding(const ImportedRow& row, const TableRow& cells, std::optional<RecordId> waits_for);

@@ -15,6 +15,8 @@ absl::StatusOr<RecordsOfRefusedRow> FindRecordsOfRefusedRow(Vault& vault, const 
   const bool is_misread = row.is_shifted || cells.doubt == identity::RejectCode::kCutLine;
   // Without its zone, a row does not show whether it is about a passport, a card or a visa.
   const bool shows_series = (row.ok() && !row.is_short) || !row.record->Get("mrz").empty();
+  // Another name alone does not make it somebody else's row, because the holder may have married.
+  const bool lacks_birthday = !row.ok() && row.record->Get("birth_date").empty();
   RecordsOfRefusedRow meant{.ids = {}, .is_misread = is_misread};
   std::vector<RecordId> named;
   for (const auto& [stored, is_close] : candidates) {
@@ -34,7 +36,8 @@ absl::StatusOr<RecordsOfRefusedRow> FindRecordsOfRefusedRow(Vault& vault, const 
     if (access != Access::kChange || (is_other_series && shows_series && !is_misread)) continue;
     identity::Record corrected = *row.record;
     if (stored.held->by_hand) KeepByHand(*stored.held, corrected);
-    if (is_misread || MayNameHolder(corrected, stored.held->record)) meant.ids.push_back(stored.version.id);
+    if (is_misread || lacks_birthday || MayNameHolder(corrected, stored.held->record))
+      meant.ids.push_back(stored.version.id);
     if (!is_misread && !is_other_series && NamesHolder(corrected, stored.held->record))
       named.push_back(stored.version.id);
   }

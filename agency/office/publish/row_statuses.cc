@@ -165,9 +165,9 @@ absl::StatusOr<bool> RowStatuses::IsOverruled(const std::optional<Demand>& deman
                                               const TableRow& cells, RecordId id) {
   if (!demand || demand->act == Act::kReinstate || demand->kind == Demand::kOnlyNoted) return false;
   // The row has only suspended the record so far, and no clerk has taken that back.
-  ASSIGN_OR_RETURN(const bool still_waits, demand->own.empty() ? false : limit_.HasWithheldRevoking(row, id));
-  if (still_waits) return false;
-  ASSIGN_OR_RETURN(const bool is_repeated, listed_.IsRepeated(row, cells, id));
+  ASSIGN_OR_RETURN(const bool is_withheld, limit_.HasWithheldRevoking(row, id));
+  if (is_withheld && !demand->own.empty()) return false;
+  ASSIGN_OR_RETURN(const bool is_repeated, listed_.IsRepeated(row, cells, id, is_withheld));
   if (is_repeated) limit_.NoteStatus(row);
   if (is_repeated)
     unapplied_.AddRepeated(id, demand->act,
@@ -206,6 +206,11 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
   if (admission.attests() && ((found.newest && found.known == Known::kEnded) || (demand && found.returning)))
     returning_.insert(id);
   listed_.NoteValues(row, found, admission.attests());
+  // Otherwise the night after an old file would repeat what a clerk has overruled, as if it were new.
+  if (limit_.IsPast() && row.status == RowStatus::kValid && !row.has_only_status && !demand &&
+      (found.known == Known::kUnchanged || found.known == Known::kChanged) &&
+      (admission.action != RowDecision::kRefuse || admission.reason == kPastLimit))
+    listed_.DoubtValid(row);
   if (admission.reason == kStatusChanged && source_.source().is_declared && demand &&
       demand->act != Act::kReinstate)
     unapplied_.Add(id, demand->act, {row.line, NotApplied::kUnconfirmed, listed_.MarkOfRow(row, row.cells)});

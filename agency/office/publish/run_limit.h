@@ -31,7 +31,8 @@ class RunLimit {
   bool AllowsDecision(const ImportedRow& row, const Comparison& found, const Admission& decision);
   // Returns false if the row must not revoke the record `id`. `is_suspended` says that this source has suspended it before.
   bool AllowsRevoking(const ImportedRow& row, RecordId id, bool is_suspended);
-  // Returns false if the row must not lift its source's suspension of the record `id`.
+  // Returns false if the row must not lift its source's suspension of the record `id`. `has_inherited` says that the record
+  // has taken that suspension over from a duplicate, so that it is an ordinary one.
   bool AllowsLifting(const ImportedRow& row, RecordId id, bool has_inherited);
   // Call it for the revoked or erased records that the run leaves as they are, although AllowsDecision has counted them.
   void ForgetReturns(std::multiset<RecordId> ids);
@@ -41,6 +42,7 @@ class RunLimit {
   absl::StatusOr<bool> HasWithheldRevoking(const ImportedRow& row, RecordId id) const;
   // Tells whether the table has listed a record that is valid or suspended.
   bool HasSeenRecords() const { return found_.records > 0; }
+  bool IsPast() const { return !past_.empty(); }
   bool Withholds(Act act) const { return past_.contains(act); }
 
   // Call it after each reading. Returns true if the table must be read again, because a further kind of change is past the
@@ -63,15 +65,16 @@ class RunLimit {
     std::map<Act, uint64_t> exempt{};  // These are confirmed, or lift a suspension for a revocation.
     absl::flat_hash_set<std::tuple<uint64_t, Act, uint64_t>> seen{};
     std::vector<WithheldChange> withheld{};
-    std::vector<uint64_t> lines{};      // of the first withheld changes
-    std::map<size_t, Case> examples{};  // by their places in `withheld`
+    std::vector<uint64_t> lines{};      // The first withheld changes are on these lines.
+    std::map<size_t, Case> examples{};  // Each key is a place in `withheld`.
     std::map<Act, size_t> example_count{};
     // Of the numbers with a withheld change in the vault, the table states the values of these, and the status of those.
     absl::flat_hash_set<uint64_t> with_values{};
     absl::flat_hash_map<uint64_t, RowStatus> with_status{};
-    absl::flat_hash_set<std::tuple<uint64_t, Act, uint64_t>> still_wanted{};  // returns that need `--again`
+    // Rows still ask for these returns of revoked records, which need `--again` or a clerk.
+    absl::flat_hash_set<std::tuple<uint64_t, Act, uint64_t>> still_wanted{};
     std::set<RecordId> return_suspended{};  // These revoked records return, and no suspension is lifted.
-    WithheldChange last_return{};           // of a revoked record, among the allowed ones
+    WithheldChange last_return{};           // It is the last allowed return of a revoked record.
     uint64_t records = 0;                   // The table lists so many published records.
   };
 
@@ -99,7 +102,7 @@ class RunLimit {
   std::set<Act> past_;  // the kinds that are withheld
   std::optional<uint64_t> records_;
   uint32_t checksum_ = 0;
-  std::vector<Publication> of_same_table_;  // by their short checksums
+  std::vector<Publication> of_same_table_;  // These have this table's short checksum.
   bool is_earlier_table_ = false, is_refused_ = false;
 };
 

@@ -308,7 +308,13 @@ void Judge::NoteRow(const Job& job, int record, const Seen& now) {
 // A refused table lifts nothing. A row with a mistake need not.
 void Judge::NoteValidRow(const Job& job, int record, const Seen& now) {
   Decisions& decided = decisions_[record];
-  decided.ending_rows.erase(job.Lister());
+  const Seen& before = view_.records[record];
+  // A table that is past the limit may be an old one, so a clerk's decision against a later row outlasts it.
+  if (!job.is_past_limit || job.only_statuses || job.rows.at(record).is_refused || !before.IsLive() ||
+      before.IsSuspendedBy(job.source)) {
+    decided.ending_rows.erase(job.Lister());
+    decided.absences.erase(job.Lister());
+  }
   decided.limited.erase(job.source);
   const bool is_in_doubt = job.rows.at(record).is_refused && now.causes == view_.records[record].causes;
   if (!job.is_applied || is_in_doubt) return;
@@ -348,9 +354,9 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
   Decisions& decided = decisions_[record];
   const Row& row = job.rows.at(record);
   if (now.records[record].status == Status::kAbsent || !row.status) return;
-  const auto absence = decided.absences.extract(job.Lister());
   decided.doubtful_revokers.erase(job.source);
   if (row.status == Status::kValid) return NoteValidRow(job, record, now.records[record]);
+  const auto absence = decided.absences.extract(job.Lister());
   const Seen &before = view_.records[record], &seen = now.records[record];
   const bool has_acted = seen.status != before.status || seen.causes != before.causes;
   // A bad row with somebody else's name does not replace what the source has said of a revoked record.
