@@ -1,5 +1,6 @@
 // Reading the codes in PDF, PNG and JPEG files.
 
+#include <absl/strings/str_replace.h>
 #include <cairo-pdf.h>
 #include <endian.h>
 #include <gmock/gmock.h>
@@ -251,6 +252,13 @@ TEST_F(Pictures, ASubtypeCannotHidePages) {
 TEST_F(Pictures, TheHintsOfALinearizedFileCannotHidePages) {
   const Bytes pdf = FileContents(SYMBOLON_SOURCE_DIR "/tests/office/hidden_page.pdf");
   EXPECT_EQ(Read(pdf), (Texts{"1: A", "2: B"}));
+}
+
+TEST_F(Pictures, NorCanItsTreeHideAPageThatTheHintsName) {
+  const Bytes pdf = FileContents(SYMBOLON_SOURCE_DIR "/tests/office/hidden_page.pdf");
+  EXPECT_EQ(Read(absl::StrReplaceAll(pdf, {{"/N 1", "/N 2"}})), (Texts{"1: A", "2: B"}));
+  ExpectRefused(absl::StrReplaceAll(pdf, {{"/N 1", "/N 2"}, {"/Count 2", "/Count 1"}}),
+                "the PDF file is damaged");
 }
 
 TEST_F(Pictures, AFileWithAllItsPagesAndPixelsIsRead) {

@@ -14,6 +14,9 @@
 namespace symbolon::office {
 namespace {
 
+// Poppler exits with this code for a page that is missing. A page is drawn so small to see only whether it exists.
+constexpr int kNoSuchPage = 99, kTinySide = 32;
+
 // By this name each child opens the file anew, and so has a position of its own in it.
 constexpr char kPdfOfChild[] = "/dev/fd/0";
 
@@ -101,10 +104,15 @@ absl::StatusOr<files::FileDescriptor> OpenPdf(ByteView file) {
   return pdf;
 }
 
+absl::Status CheckPdfHints(ByteView file, size_t pages) {
+  ASSIGN_OR_RETURN(const files::FileDescriptor pdf, MemoryFile(file));
+  ASSIGN_OR_RETURN(const ChildResult child, RunPageDrawer(pdf, pages + 1, /*side=*/kTinySide));
+  return child.exit_code == kNoSuchPage ? absl::OkStatus() : FailureOf(child, UnreadablePdf());
+}
+
 // What pdfinfo prints would not do, because the file's own texts stand in it. The step doubles until a page is missing,
 // and is then halved.
 absl::StatusOr<size_t> CountPdfPages(const files::FileDescriptor& pdf) {
-  constexpr int kNoSuchPage = 99, kTinySide = 32;
   constexpr size_t kMorePagesThanAnyFile = 1 << 30;
   size_t known = 1, missing = kMorePagesThanAnyFile;
   while (known + 1 < missing) {

@@ -28,6 +28,9 @@ absl::StatusOr<files::FileDescriptor> OpenPdf(ByteView file);
 // The result is at least 1.
 absl::StatusOr<size_t> CountPdfPages(const files::FileDescriptor& pdf);
 
+// Takes the bytes of a PDF file. Fails if a viewer that trusts its hints would show more than `pages`.
+absl::Status CheckPdfHints(ByteView file, size_t pages);
+
 // The first page has the number 1.
 absl::StatusOr<files::FileDescriptor> DrawPdfPage(const files::FileDescriptor& pdf, size_t page);
 

@@ -82,6 +82,7 @@ absl::StatusOr<CodesOnPages> ReadCodesInPdf(ByteView file, size_t max_pages, con
   if (bytes.empty()) return absl::InvalidArgumentError("the end of the PDF file is missing: copy it again");
   ASSIGN_OR_RETURN(const files::FileDescriptor pdf, OpenPdf(bytes));
   ASSIGN_OR_RETURN(const size_t pages, CountPdfPages(pdf));
+  RETURN_IF_ERROR(CheckPdfHints(bytes, pages));
   if (pages > max_pages) {
     return absl::InvalidArgumentError(
         fmt::format("the PDF file has {} pages, and the limit is {}: split it", pages, max_pages));

@@ -147,7 +147,15 @@ async function openPdf(file: Blob) {
   const [library, worker] = await Promise.all([host.addressOf('pdf.js'), host.addressOf('pdf.worker.js')]);
   const pdf: typeof import('pdfjs-dist') = await import(library);
   pdf.GlobalWorkerOptions.workerSrc = worker;
-  return pdf.getDocument({ data: await withoutHints(file), isEvalSupported: false }).promise;
+  const open = (data: Uint8Array | ArrayBuffer) => pdf.getDocument({ data, isEvalSupported: false }).promise;
+  // A viewer that trusts the hints must show no further page.
+  const hinted = await open(await file.arrayBuffer());
+  const mostShown = hinted.numPages;
+  await hinted.destroy();
+  const pages = await open(await withoutHints(file));
+  if (mostShown <= pages.numPages) return pages;
+  await pages.destroy();
+  throw new BadFile('damaged_file');
 }
 
 /** A picture, a text, and a PDF file that cannot be read count as one page. */
