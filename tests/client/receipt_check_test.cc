@@ -108,21 +108,19 @@ TEST_F(ReceiptCheckTest, AReceiptNeedsTheSignaturesOfAMajority) {
 }
 
 TEST_F(ReceiptCheckTest, WithFiveVotersAndOneLiarAReceiptNeedsFourSignatures) {
-  for (const uint64_t number : {4, 5}) {
-    node_.ledger.AppendDecision(
-        ledger::AddNode{TestNetwork::AgencyId(number - 4),
-                        ledger::fixtures::MakeNode(number, ledger::NodeKind::kVoter,
-                                                   TestNetwork::AgencyId(number - 4) + "-2")});
-    node_.ledger.CarryOut();
-  }
-  node_.ledger.AppendDecision(ledger::ChangeTolerance{1});
-  node_.ledger.CarryOut();
-  const Bytes sent = ledger::DecodeEntryHeader(node_.ledger.entries()[1].header)->payload;
-  ledger::Receipt receipt = node_.ledger.MakeReceipt(2);
-  receipt.head.signatures.resize(4);
-  EXPECT_EQ(Check({.receipt = EncodeReceipt(receipt)}, sent), absl::OkStatus());
-  receipt.head.signatures.resize(3);
-  EXPECT_THAT(Check({.receipt = EncodeReceipt(receipt)}, sent).ToString(), HasSubstr("quorum"));
+  TestNode node(/*agencies=*/5);
+  ledger::Trust trust = *ledger::Trust::FromGenesis(node.ledger.network().genesis_bytes());
+  node.ledger.AppendBatch(0, 3);
+  node.ledger.AppendDecision(ledger::ChangeTolerance{1});
+  ASSERT_EQ(node.ledger.CarryOut(), 1);
+  const auto check = [&](size_t signatures) {
+    ledger::Receipt receipt = node.ledger.MakeReceipt(1);
+    receipt.head.signatures.resize(signatures);
+    const Bytes sent = ledger::DecodeEntryHeader(receipt.entry_header)->payload;
+    return CheckReceipt({.receipt = EncodeReceipt(receipt)}, sent, node, trust).status();
+  };
+  EXPECT_EQ(check(4), absl::OkStatus());
+  EXPECT_THAT(check(3).ToString(), HasSubstr("quorum"));
 }
 
 TEST_F(ReceiptCheckTest, ReceiptsOfLaterVotersAreBelievedWhenTheMembersProveThem) {

@@ -54,6 +54,8 @@ class SilentNode : public api::Client {
 // Keeps a ledger, and answers submissions with the truth or with a lie.
 class TestNode : public SilentNode {
  public:
+  explicit TestNode(size_t agencies = 3) : ledger(agencies) {}
+
   ledger::fixtures::TestLedger ledger;
   // A submission is dropped, and acknowledged with the receipt of this entry.
   std::optional<uint64_t> lies_with;

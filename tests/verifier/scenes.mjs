@@ -8,6 +8,7 @@ import { DAY, HOUR, newBatchKey, newGenesis, newNode, REVOKED, SECOND, SEGMENT, 
 import * as write from './write.mjs';
 import { u8, vec8 } from './write.mjs';
 
+const MINUTE = 60 * SECOND;
 const STEPS = 45;
 const POSTS = 30;
 const TEXTS = 53;
@@ -258,7 +259,20 @@ function oddGenesis(random) {
   return { bundle: JSON.stringify({ format: 'symbolon-trust/v1', genesis }), now: good.created, texts: [] };
 }
 
-/** Each scene has the `reasons` for a valid, a suspended and a revoked paper. */
+/** A paper is printed, and its record suspended. Three of four voters sign the snapshot, at these times after the printing. */
+function suspendedAfterPrinting(name, delays, reason) {
+  const world = new World(new Random('clocks'), newGenesis('clocks.example', 4));
+  world.time += DAY;
+  const record = world.publish('AAA-REG', newBatchKey('AAA-REG', 1));
+  const printed = world.now();
+  const texts = [asCode(write.presentation(printed.paper(record, [0], { time: printed.time })))];
+  world.setStatus(record.number, SUSPENDED);
+  const head = world.now().signedHead({ times: delays.map((delay) => printed.time + delay) });
+  const bundle = JSON.stringify(printed.bundle());
+  return { name, bundle, snapshot: world.now().snapshot({ head }), now: printed.time + HOUR, texts, reasons: [reason] };
+}
+
+/** Each scene has the `reasons` for its papers, which are usually a valid, a suspended and a revoked paper. */
 export function scenesWithWrongClocks() {
   const world = new World(new Random('clocks'), newGenesis('clocks.example', 2));
   const attest = () => world.publish('AAA-REG', newBatchKey('AAA-REG', 1));
@@ -284,6 +298,9 @@ export function scenesWithWrongClocks() {
     scene('a snapshot of the same size lacks them', before, asLarge, { full: true }, Array(3).fill('unknown_attestation')),
     scene('fast voters sign a smaller head', after, undefined, { full: true, time: fast }, amber),
     scene('a snapshot does not settle that', after, after.snapshot(), { full: true, time: fast }, ['status_unknown', 'status_unknown', 'revoked']),
+    suspendedAfterPrinting('a slow voter dates a suspension back', [MINUTE, MINUTE, -HOUR / 2], 'suspended'),
+    suspendedAfterPrinting('only one clock says that it is newer', [MINUTE, -MINUTE, -MINUTE], 'status_unknown'),
+    suspendedAfterPrinting('by all clocks the paper is newer', [-MINUTE, -MINUTE, -MINUTE], 'accepted'),
   ];
 }
 

@@ -80,8 +80,8 @@ class Moment {
   }
 
   /** Each signer's clock is a little behind that of the one before. */
-  sign(message, { signers = this.majority, time = this.time, signer = signBy } = {}) {
-    return signers.map((node, i) => ({ node, time: time - 700 * i, signature: signer(keyOf(`log ${node}`), [message, u64(time - 700 * i)]) }));
+  sign(message, { signers = this.majority, time = this.time, times = signers.map((_, i) => time - 700 * i), signer = signBy } = {}) {
+    return signers.map((node, i) => ({ node, time: times[i], signature: signer(keyOf(`log ${node}`), [message, u64(times[i])]) }));
   }
 
   signedHead({ change = {}, ...signing } = {}) {

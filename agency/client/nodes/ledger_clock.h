@@ -11,7 +11,7 @@
 namespace symbolon {
 
 struct LedgerClock {
-  uint64_t head_ms = 0;  // a time that the voters have signed just now
+  uint64_t head_ms = 0;  // The middle one of the voters' clocks has signed this just now.
   // How far this computer's clock is ahead. A difference of up to ledger::kClocksDifferMs is reported as 0.
   int64_t error_ms = 0;
 };

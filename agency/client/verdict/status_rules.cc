@@ -17,13 +17,24 @@ using ledger::Verdict;
 
 constexpr char kSnapshotPart[] = "status snapshot";
 
+// One slow voter of a bare majority dates a suspension back, so that an earlier statement seems to lift it. But the other
+// signers' times show that.
+ptrdiff_t CountLaterSigners(const StatusAsOf& known, const identity::PresentationFacts& facts) {
+  if (known.status != ledger::Status::kSuspended || facts.status != ledger::Status::kValid ||
+      facts.head.size != 0)
+    return 0;
+  return std::ranges::count_if(known.head.signers,
+                               [&](const ledger::Signer& one) { return one.time_ms >= facts.head.time_ms; });
+}
+
 // A statement has no size, so only its time can be compared.
 bool Overrules(const StatusAsOf& known, const identity::PresentationFacts& facts) {
   using enum ledger::Status;
   if ((known.status == kRevoked) != (facts.status == kRevoked)) return known.status == kRevoked;
   if (facts.head.size != 0 && facts.head.size != known.head.size) return known.head.size > facts.head.size;
   return !facts.status || known.head.time_ms > facts.head.time_ms ||
-         (known.head.time_ms == facts.head.time_ms && known.status != kValid);
+         (known.head.time_ms == facts.head.time_ms && known.status != kValid) ||
+         CountLaterSigners(known, facts) > 1;
 }
 
 bool Overrule(const StatusAsOf& known, const identity::VerifyOptions& limits, PresentationResult& record) {
@@ -67,7 +78,13 @@ absl::StatusOr<bool> ApplySnapshot(const StoredStatus::InSnapshot& snapshot,
     record = {Verdict::kAttestationVoid, kSnapshotPart, {}};
     return true;
   }
-  return !snapshot.lacks_signatures && Overrule({*status, snapshot.head}, limits, record);
+  if (snapshot.lacks_signatures) return false;
+  const StatusAsOf known{*status, snapshot.head};
+  if (Overrule(known, limits, record)) return true;
+  if (CountLaterSigners(known, facts) == 0) return false;
+  record.reason = PaperReason::kStatusUnknown;
+  record.part = "the status snapshot calls it suspended, and the voters' clocks do not show which is newer";
+  return true;
 }
 
 // A head of the same size has the same statuses, however much later it was signed.
@@ -97,7 +114,11 @@ absl::StatusOr<bool> ApplyStoredStatus(const StoredStatus& stored, const identit
 bool ApplyNewerStatus(const NewerStatus& newer, const identity::VerifyOptions& limits,
                       PresentationResult& record) {
   const auto& snapshot = newer.stored.snapshot;
-  if (!snapshot || snapshot->head.time_ms <= record.facts->head.time_ms) return false;
+  if (!snapshot) return false;
+  // A slow voter can date a snapshot back, but what it ends must still count.
+  const bool ends =
+      snapshot->status.ok() && snapshot->status->value_or(ledger::Status::kValid) != ledger::Status::kValid;
+  if (!ends && snapshot->head.time_ms <= record.facts->head.time_ms) return false;
   // The members may have suspended the issuer since.
   if (const auto& date = newer.trust->date(); date && date->time_ms > record.facts->trust_time_ms)
     identity::AddIssuer(*newer.trust, *record.facts);

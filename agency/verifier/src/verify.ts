@@ -85,7 +85,13 @@ function amend(paper: Proved, { snapshot, trust, signatures }: Post): Proved | u
   // Only dishonest voters sign for a number that is void.
   if (status === 'void') throw new Refusal('attestation_void', SNAPSHOT);
   if (status === 'valid' && signatures > 0) vouched = unlessRefused(() => trust.checkHead(snapshot.statuses.head, signatures));
-  return vouched && overrules(status, vouched, paper) ? { ...paper, status, vouched } : undefined;
+  if (!vouched) return undefined;
+  // One slow voter of a bare majority dates a suspension back, so that an earlier statement seems to lift it.
+  const mayBeLifted = status === 'suspended' && paper.status === 'valid' && paper.vouched.size === 0n;
+  const laterSigners = mayBeLifted ? snapshot.statuses.head.signatures.filter(({ time }) => time >= paper.vouched.time).length : 0;
+  if (overrules(status, vouched, paper) || laterSigners > 1) return { ...paper, status, vouched };
+  const doubt = "the status snapshot calls it suspended, and the voters' clocks do not show which is newer";
+  return laterSigners === 1 ? { ...paper, doubt } : undefined;
 }
 
 const issuerOf = ({ issuer }: Proved, trust: Members) => trust.agencies.find(({ id }) => id === issuer);
