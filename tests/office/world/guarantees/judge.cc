@@ -319,7 +319,9 @@ void Judge::NoteValidRow(const Job& job, int record, const Seen& now) {
   const bool is_in_doubt = job.rows.at(record).is_refused && now.causes == view_.records[record].causes;
   if (!job.is_applied || is_in_doubt) return;
   const std::string stand_in = job.source + kPastLimit;
-  const bool waits = job.is_past_limit && now.IsSuspendedBy(job.source);
+  const auto own = decided.suspensions.find(job.Lister());
+  const bool is_too_grave = own != decided.suspensions.end() && job.ground == "lost" && IsGrave(own->second);
+  const bool waits = job.is_past_limit && now.IsSuspendedBy(job.source) && !is_too_grave;
   if (decided.put_back.contains(stand_in) && decided.suspensions.contains(stand_in)) {
     findings_.may_count.insert(record);
     if (waits && now.IsLive()) findings_.left_out.emplace(record, Change::kLifting);
@@ -327,8 +329,7 @@ void Judge::NoteValidRow(const Job& job, int record, const Seen& now) {
   }
   decided.put_back.erase(stand_in);
   reached_.Note(Reached::kValidRowRestores, decided.suspensions.erase(stand_in) > 0);
-  const auto own = decided.suspensions.find(job.Lister());
-  if (own == decided.suspensions.end() || (job.ground == "lost" && IsGrave(own->second))) return;
+  if (own == decided.suspensions.end() || is_too_grave) return;
   if (waits) {
     if (now.IsLive()) findings_.left_out.emplace(record, Change::kLifting);
     return;
