@@ -208,6 +208,7 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
   listed_.NoteValues(row, found, admission.attests());
   // Otherwise the night after an old file would repeat what a clerk has overruled, as if it were new.
   if (limit_.IsPast() && row.status == RowStatus::kValid && !row.has_only_status && !demand &&
+      !with_graver_ground_.contains(row.line) &&
       (found.known == Known::kUnchanged || found.known == Known::kChanged) &&
       (admission.action != RowDecision::kRefuse || admission.reason == kPastLimit))
     listed_.DoubtValid(row);
