@@ -247,6 +247,19 @@ TEST_F(RunLimit, AClerkOverrulesARowAlsoAfterARevocationWasUndone) {
   }
 }
 
+TEST_F(RunLimit, AnEmptyCellThatHasWaitedGivesItsSourceNoRightToEmptyTheValue) {
+  const auto of_hospital = [&] {
+    PublishTable table = Night(Each(Some(0, 1), {{"father_family_name", ""}}));
+    Edit(table.mapping, source_, "Hospital");
+    Do(table);
+  };
+  Do(CorrectRecord{The(register_[0]), {"father_family_name=Anan"}});
+  of_hospital();
+  Do(Night(Each(Some(0, 1), {{"father_family_name", "Anan"}})));
+  of_hospital();
+  EXPECT_EQ(Value(register_[0], "father_family_name"), "Anan");
+}
+
 TEST_F(RunLimit, AnUndoneValueGivesItsSourceNoRightToEmptyIt) {
   const auto of_hospital = [&](const char* name) {
     PublishTable table = Night(Each(Some(0, 1), {{"father_family_name", name}}));

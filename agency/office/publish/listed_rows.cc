@@ -141,7 +141,9 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
     // A row that waits for its confirmation does not take back what the source has stated before.
     if (differs && source_.is_declared && found.merge.conflicts.empty() && !held->tables.never_listed[slot])
       continue;
-    if (stated.values[slot] ? differs : is_ending) unstated.set(slot);
+    // An empty cell is not silent either while it waits as a conflict with a clerk's correction.
+    if (stated.values[slot] ? differs : is_ending || (differs && held->tables.never_listed[slot]))
+      unstated.set(slot);
   }
   // The record's history shows what a row has changed, and forgets it if the run is undone.
   for (uint8_t slot = 0; is_attested && source_.is_declared && slot < identity::kSlotCount; ++slot) {
