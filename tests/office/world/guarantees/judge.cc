@@ -479,6 +479,7 @@ void Judge::SeeAfterUndoing(const Job& job, const Memory& before, const View& no
     for (const auto& [name, value] : FilledIn(row.values)) {
       if (now.records[record].ValueOf(name) == value) decided.stated[job.source].insert(name);
     }
+    if (row.status == Status::kSuspended) decided.absences.erase(job.Lister());
     std::erase_if(decided.ending_rows,
                   [&](const auto& one) { return one.first == job.Lister() && one.second != row.cells; });
   }
