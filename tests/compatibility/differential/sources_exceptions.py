@@ -128,8 +128,9 @@ def inherited_fraud(moment, number):
     forged = {step.row.person for step, _ in moment.earlier if not isinstance(step, Export)
               and (step.verb, step.ground) == ('revoke', 'fraud')}
     inherits = any(not act.ground and act.row.person in forged for _, act in moment.acts('dismiss', number))
-    is_refused = moment.new.refusals.get(number) == 'needs_decision' and number not in moment.new.records
-    return 'inherited_fraud' if inherits and is_refused else None
+    is_refused = (moment.new.refusals.get(number) == 'needs_decision' if isinstance(moment.step, Export)
+                  else moment.step.verb == 'add' and moment.new.outcome == 'refused')
+    return 'inherited_fraud' if inherits and is_refused and number not in moment.new.records else None
 
 
 def refused_lifting(moment, number):
@@ -349,7 +350,7 @@ def explanation_from_0_6_0(moment, number):
 def explanation_from_0_7_0(moment, number):
     if not isinstance(moment.step, Export):
         number = number or moment.step.row.number
-        return accepted_withdrawal(moment, number) or returned_row(moment, number)
+        return accepted_withdrawal(moment, number) or returned_row(moment, number) or inherited_fraud(moment, number)
     if number is None:
         # The approver of 0.7.0 has seen corrections that remove the values of the column that a proposal has lost.
         source = moment.step.source
