@@ -13,7 +13,8 @@ import time
 import unittest
 import urllib.parse
 
-from network import BIN, ONE_NODE, ROOT, WAIT, Network, freeze, long_test, start, symbolon, wait_for_text, wait_until, write_births
+from network import (BIN, ONE_NODE, ROOT, WAIT, Network, freeze, long_test, start, symbolon, wait_for_text, wait_until,
+                     write_births)
 from postgres import Postgres
 
 sys.path.append(str(ROOT / 'tests/service'))

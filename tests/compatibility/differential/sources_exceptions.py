@@ -51,7 +51,7 @@ def empty_cell(moment, number):
 def withdrawn_value(moment, number):
     """The row lacks a value that its source has stated before, and a case asks about it.
 
-    The source has had other columns then. Or somebody else has supplied the value, and the source has repeated it under the release.
+    The source has had other columns then. Or the value is another's, and the source has repeated it under the release.
     """
     kept = moment.kept_despite_empty_cell(number)
     places = [place for name in kept for place in moment.statements(number, name)]
