@@ -125,11 +125,12 @@ void DescribeColumns(const std::vector<SampleColumn>& as_read, const ProposalOpt
     if (column.name.empty() || column.name.starts_with(kReasonsSign)) continue;
     const bool is_read = proposal.FieldOf(column.name) != nullptr || column.name == proposal.ef_sod;
     ColumnCodes codes = is_read ? ColumnCodes() : CodesOfSample(column, rows);
-    // A job gives the same answers every night, so they say nothing about a first "Cancelled". Publishing asks about it.
-    if (options.before != nullptr && options.before->HasLimit() && !options.is_for_person &&
-        !proposal.HasStatusIn(column.name))
-      std::erase_if(codes, IsWordCode);
-    if (options.HasAccountedFor()) codes.merge(options.before->Known(column.name).codes);
+    if (const Mapping* const before = options.before) {
+      // A job gives the same answers every night, so they say nothing about a first "Cancelled". Publishing asks about it.
+      if (before->HasLimit() && !options.is_for_person && !proposal.HasStatusIn(column.name))
+        std::erase_if(codes, IsWordCode);
+      if (options.HasAccountedFor()) codes.merge(before->Known(column.name).codes);
+    }
     const auto is_none = [](const auto& value) { return IsNone(value.first); };
     KnownColumn& known = proposal.known_columns[ColumnKey(column.name)];
     known.name = column.name;
