@@ -8,6 +8,7 @@
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
+#include "files/atomic_file.h"
 #include "office/pictures/limited_child.h"
 #include "office/pictures/picture_header.h"
 
