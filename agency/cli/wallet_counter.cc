@@ -5,6 +5,7 @@
 #include <chrono>
 #include <cstdio>
 #include <thread>
+#include <variant>
 
 #include "base/error_reason.h"
 #include "base/status_macros.h"
@@ -37,6 +38,16 @@ absl::Status ShowInvitation(const Console& console, const CounterOptions& option
   return absl::OkStatus();
 }
 
+void SayThatItWaits(const Console& console, const wallet::Problem& problem) {
+  if (problem.reason.empty()) {
+    console.Doubtful("no wallet has finished yet");
+    console.Object({{"waits", true}});
+    return;
+  }
+  console.Doubtful(problem.text);
+  console.Object({{"waits", true}, {"problem", problem.reason}, {"problem_text", problem.text}});
+}
+
 }  // namespace
 
 void AddCounterOptions(CLI::App& command, CounterOptions& options, CLI::Option* needed) {
@@ -52,7 +63,7 @@ void AddCounterOptions(CLI::App& command, CounterOptions& options, CLI::Option* 
 absl::StatusOr<ExitCode> ServeWallet(
     const Console& console, const CounterOptions& options,
     const std::function<absl::StatusOr<wallet::Invitation>()>& invite,
-    const std::function<absl::StatusOr<std::optional<ExitCode>>(const std::string& ticket)>& step) {
+    const std::function<absl::StatusOr<WalletStep>(const std::string& ticket)>& step) {
   const bool waits = !options.returns_at_once;
   std::string ticket = options.ticket;
   if (!options.qr_file.empty() && !options.qr_file.ends_with(".svg"))
@@ -64,15 +75,21 @@ absl::StatusOr<ExitCode> ServeWallet(
     ticket = invitation.ticket;
   }
   const auto end = std::chrono::steady_clock::now() + std::chrono::milliseconds(wallet::kSessionLastsMs);
+  std::string told;
   for (;; std::this_thread::sleep_for(std::chrono::milliseconds(500))) {
-    const absl::StatusOr<std::optional<ExitCode>> code = step(ticket);
-    if (waits && ReasonOf(code.status()) == "front_away" && std::chrono::steady_clock::now() < end) continue;
-    RETURN_IF_ERROR(code.status());
-    if (*code) return **code;
-    if (waits) continue;
-    console.Doubtful("no wallet has come yet");
-    console.Object({{"waits", true}});
-    return kNotChecked;
+    const absl::StatusOr<WalletStep> news = step(ticket);
+    if (waits && ReasonOf(news.status()) == "front_away" && std::chrono::steady_clock::now() < end) continue;
+    RETURN_IF_ERROR(news.status());
+    if (const auto* const code = std::get_if<ExitCode>(&*news)) return *code;
+    const auto& problem = std::get<wallet::Problem>(*news);
+    if (!waits) {
+      SayThatItWaits(console, problem);
+      return kNotChecked;
+    }
+    // This goes to standard error, because a job takes the object after the invitation for the result.
+    if (!problem.text.empty() && problem.text != told)
+      Remark("warning: " + problem.text + ". Still waiting; press Ctrl-C to give up.");
+    told = problem.text;
   }
 }
 

@@ -6,8 +6,8 @@
 
 #include <CLI/CLI.hpp>
 #include <functional>
-#include <optional>
 #include <string>
+#include <variant>
 
 #include "cli/console.h"
 #include "client/exit_codes.h"
@@ -23,11 +23,15 @@ struct CounterOptions {
 // Adds --qr, --no-wait and --ticket. If `needed` is not null, each of them requires that option.
 void AddCounterOptions(CLI::App& command, CounterOptions& options, CLI::Option* needed = nullptr);
 
+// The exit code of a session that is over, or else the problem of one that still waits, which may be empty.
+using WalletStep = std::variant<ExitCode, wallet::Problem>;
+
 // Calls `invite` and shows the invitation, unless `options.ticket` resumes a session. Then polls `step` until it
-// returns an exit code. Returns kNotChecked if `options.returns_at_once` is set and the wallet has not responded yet.
+// returns an exit code, and tells each new problem meanwhile. Returns kNotChecked if `options.returns_at_once` is set
+// and the session still waits.
 absl::StatusOr<ExitCode> ServeWallet(
     const Console& console, const CounterOptions& options,
     const std::function<absl::StatusOr<wallet::Invitation>()>& invite,
-    const std::function<absl::StatusOr<std::optional<ExitCode>>(const std::string& ticket)>& step);
+    const std::function<absl::StatusOr<WalletStep>(const std::string& ticket)>& step);
 
 }  // namespace symbolon::cli

@@ -10,6 +10,7 @@
 #include <chrono>
 #include <map>
 #include <optional>
+#include <string_view>
 #include <utility>
 
 #include "base/sha256.h"
@@ -44,9 +45,14 @@ http::Response SayError(int status, const std::string& error, const std::string&
   return Say({{"error", error.empty() ? "invalid_request" : error}, {"error_description", why}}, status);
 }
 
+int HttpStatusOf(const absl::Status& error) {
+  if (absl::IsResourceExhausted(error)) return 429;
+  if (absl::IsUnauthenticated(error)) return 401;
+  return absl::IsNotFound(error) ? 404 : 400;
+}
+
 http::Response SayError(const absl::Status& error) {
-  const int status = absl::IsResourceExhausted(error) ? 429 : absl::IsUnauthenticated(error) ? 401 : 400;
-  return SayError(status, ReasonOf(error), std::string(error.message()));
+  return SayError(HttpStatusOf(error), ReasonOf(error), std::string(error.message()));
 }
 
 absl::StatusOr<Json> Done(const absl::Status& status) {
@@ -58,6 +64,32 @@ std::string BearerOf(const http::Incoming& request) {
   constexpr char kScheme[] = "Bearer ";
   const std::string said(request.authorization);
   return absl::StartsWithIgnoreCase(said, kScheme) ? said.substr(sizeof(kScheme) - 1) : "";
+}
+
+// Returns the id of the session that a wallet's request names outside its body, or an empty string. An access token
+// begins with that id, and it counts here under any scheme, such as DPoP.
+std::string SessionOf(const http::Incoming& request) {
+  const std::string_view path = request.path;
+  if (path.starts_with("/request/") || path.starts_with("/response/"))
+    return std::string(path.substr(path.rfind('/') + 1));
+  if (path != "/credential") return "";
+  const std::string_view token = request.authorization.substr(request.authorization.rfind(' ') + 1);
+  return std::string(token.substr(0, token.find('.')));
+}
+
+// Returns the one key proof of a credential request. Draft 15 has it in `proof` or in `proofs`. OpenID4VCI 1.0 has only
+// `proofs` and ignores unknown members, so that one counts if a wallet sends both.
+absl::StatusOr<std::string> ProofIn(const Json& asked) {
+  if (const Json* const proofs = documents::FindObject(asked, "proofs")) {
+    const Json tokens = proofs->value("jwt", Json());
+    if (tokens.is_array() && tokens.size() == 1 && tokens[0].is_string()) return tokens[0].get<std::string>();
+    return Refused("invalid_proof", "proofs.jwt must have exactly one proof");
+  }
+  const Json* const proof = documents::FindObject(asked, "proof");
+  if (proof == nullptr) return Refused("invalid_proof", "it has neither proofs nor proof");
+  if (TextIn(*proof, "proof_type") != "jwt" || TextIn(*proof, "jwt").empty())
+    return Refused("invalid_proof", "proof must have the proof_type jwt, and the member jwt");
+  return TextIn(*proof, "jwt");
 }
 
 // How often an address may ask. Addresses share a fixed number of places by a keyed hash, so that no crowd costs memory.
@@ -127,13 +159,19 @@ class RunningFront final : public Front {
     return found == owners_.end() ? std::nullopt : std::optional(found->second);
   }
 
+  // Answers with an error, and lets the office or post of the request's session know.
+  http::Response Refuse(const http::Incoming& request, const absl::Status& refusal) {
+    sessions_.NoteRefusal(SessionOf(request), refusal);
+    return SayError(refusal);
+  }
+
   // On the server's one thread.
   std::optional<http::Response> Admit(const http::Incoming& request) {
     if (!is_ready_) return SayError(TooMany("the front is starting"));
     if (OwnerOf(request)) return std::nullopt;
     if (!rates_.Admit(request.peer))
-      return SayError(
-          TooMany(fmt::format("an address may make {} requests a second", options_.requests_per_second)));
+      return Refuse(request, TooMany(fmt::format("an address may make {} requests a second",
+                                                 options_.requests_per_second)));
     if (!request.path.starts_with("/counter/")) return std::nullopt;
     return SayError(401, "invalid_token", "it does not know this token");
   }
@@ -158,16 +196,20 @@ class RunningFront final : public Front {
     } else if (const auto owner = OwnerOf(request); owner && is_post && path == "/counter/" + last) {
       answer = ForCounter(*owner, last, request.body);
     } else {
-      return SayError(404, "", "this is a server for wallets, and it has no such route");
+      answer = Refused("invalid_request", "this is a server for wallets, and it has no such route",
+                       absl::StatusCode::kNotFound);
     }
-    return answer.ok() ? Say(*answer) : SayError(answer.status());
+    return answer.ok() ? Say(*answer) : Refuse(request, answer.status());
   }
 
   absl::StatusOr<Json> Token(ByteView body) {
     auto form = http::ReadForm(body);
     if (!form) return Refused("invalid_request", "the body is no form");
-    if ((*form)["grant_type"] != wallet::kPreAuthorizedGrant)
-      return Refused("unsupported_grant_type", "only pre-authorized codes are taken");
+    if ((*form)["grant_type"] != wallet::kPreAuthorizedGrant) {
+      absl::Status refusal = Refused("unsupported_grant_type", "only pre-authorized codes are taken");
+      sessions_.NoteRefusal((*form)["pre-authorized_code"], refusal);
+      return refusal;
+    }
     ASSIGN_OR_RETURN(const Sessions::AccessToken token,
                      sessions_.Redeem((*form)["pre-authorized_code"], (*form)["tx_code"]));
     return Json{{"access_token", token.text}, {"token_type", "Bearer"}, {"expires_in", token.lasts_s}};
@@ -176,16 +218,17 @@ class RunningFront final : public Front {
   absl::StatusOr<Json> Credential(const std::string& access_token, ByteView body) {
     ASSIGN_OR_RETURN(const std::string type, sessions_.TypeOf(access_token));
     const Json asked = documents::ReadJson(body, "request").value_or(Json());
-    if (documents::FindString(asked, "credential_configuration_id") == nullptr)
+    if (documents::FindString(asked, "credential_configuration_id") == nullptr) {
       return Refused("invalid_credential_request",
-                     "the body is no JSON object with credential_configuration_id");
+                     asked.contains("format")
+                         ? "it has format in place of credential_configuration_id, so the wallet is too old: "
+                           "it needs OpenID4VCI 1.0 or draft 15"
+                         : "the body is no JSON object with credential_configuration_id");
+    }
     if (TextIn(asked, "credential_configuration_id") != type)
       return Refused("unknown_credential_configuration", "the offer is for the configuration " + type);
-    const Json* const proofs = documents::FindObject(asked, "proofs");
-    const Json tokens = proofs == nullptr ? Json() : proofs->value("jwt", Json());
-    if (!tokens.is_array() || tokens.size() != 1 || !tokens[0].is_string())
-      return Refused("invalid_proof", "it needs one proof in proofs.jwt, as OpenID4VCI 1.0 has it");
-    ASSIGN_OR_RETURN(std::string key, proofs_.KeyIn(tokens[0], url_));
+    ASSIGN_OR_RETURN(const std::string proof, ProofIn(asked));
+    ASSIGN_OR_RETURN(std::string key, proofs_.KeyIn(proof, url_));
     ASSIGN_OR_RETURN(const std::string credential, sessions_.AwaitCredential(access_token, std::move(key)));
     return Json{{"credentials", Json::array({Json{{"credential", credential}}})}};
   }
@@ -211,7 +254,9 @@ class RunningFront final : public Front {
     if (call == "close") return Done(sessions_.Close(owner, id));
     if (call != "poll") return Refused("invalid_request", "it does not know this call, or this record type");
     ASSIGN_OR_RETURN(const Sessions::News news, sessions_.Poll(owner, id));
-    return news.name == nullptr ? Json::object() : Json{{news.name, news.text}};
+    if (news.name != nullptr) return Json{{news.name, news.text}};
+    if (news.problem.reason.empty()) return Json::object();
+    return Json{{"problem", news.problem.reason}, {"problem_text", news.problem.text}};
   }
 
   const FrontOptions options_;

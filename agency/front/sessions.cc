@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "client/wallet/front_link.h"
@@ -15,6 +16,10 @@ namespace symbolon::front {
 namespace {
 
 constexpr int kMostWrongCodes = 3;
+// A wallet may wait for its holder's consent, so a short silence is no problem.
+constexpr uint64_t kSilentAfterMs = 20'000;
+// An office or post asks for the last time just after the end, and should still learn the problem then.
+constexpr uint64_t kProblemIsKeptMs = 60'000;
 constexpr char kExpired[] = "it has expired after five minutes, or the front was restarted";
 constexpr char kWrongCodesEnd[] = "three wrong codes have ended this offer";
 
@@ -24,10 +29,21 @@ bool IsSecret(const std::string& secret, const std::string& given) {
 
 }  // namespace
 
-void Sessions::Sweep() {
+void Sessions::Session::Note(const char* reason, std::string text, uint64_t after_ms) {
+  problem = {reason, std::move(text)};
+  problem_from_ms = NowMs() + after_ms;
+}
+
+absl::Status Sessions::Session::Refuse(absl::Status refusal) {
+  Note("wallet_refused", fmt::format("the wallet's request was refused ({}): {}", ReasonOf(refusal),
+                                     std::string(refusal.message())));
+  return refusal;
+}
+
+void Sessions::Sweep(uint64_t grace_ms) {
   const uint64_t now_ms = NowMs();
   for (auto one = all_.begin(); one != all_.end();) {
-    const bool has_expired = one->second->until_ms <= now_ms;
+    const bool has_expired = one->second->until_ms + (one->second->HasProblem() ? grace_ms : 0) <= now_ms;
     if (has_expired) --counts_[one->second->owner];
     one = has_expired ? all_.erase(one) : std::next(one);
   }
@@ -35,7 +51,7 @@ void Sessions::Sweep() {
 
 void Sessions::ForgetExpired() {
   const absl::MutexLock lock(&mutex_);
-  Sweep();
+  Sweep(kProblemIsKeptMs);
 }
 
 void Sessions::Stop() {
@@ -50,7 +66,7 @@ absl::Status Sessions::Open(const std::string& id, Session session) {
     return Refused("invalid_request", "an id has 22 to 64 characters of base64url");
   const absl::MutexLock lock(&mutex_);
   size_t& count = counts_[session.owner];
-  if (all_.size() >= kMostSessions || count >= most_of_owner_) Sweep();
+  if (all_.size() >= kMostSessions || count >= most_of_owner_) Sweep(/*grace_ms=*/0);
   if (all_.size() >= kMostSessions || count >= most_of_owner_) {
     return TooMany(
         fmt::format("too many sessions are open: a token may begin {} in five minutes, and all together {}",
@@ -76,10 +92,21 @@ std::shared_ptr<Sessions::Session> Sessions::Find(const std::string& id) {
   return found != all_.end() && NowMs() < found->second->until_ms ? found->second : nullptr;
 }
 
+absl::Status Sessions::Expired(size_t owner, const std::string& id) {
+  const auto found = all_.find(id);
+  if (found == all_.end() || found->second->owner != owner || !found->second->AwaitsWallet())
+    return Refused("wallet_expired", fmt::format("the code is no longer valid: {}", kExpired));
+  const Session& session = *found->second;
+  if (session.HasProblem())
+    return Refused("wallet_expired", "the code has expired. Before that, " + session.problem.text);
+  return Refused("wallet_expired",
+                 "no wallet has come within five minutes. If one has scanned the code, it has given up by "
+                 "itself: read the message on the phone");
+}
+
 absl::StatusOr<std::shared_ptr<Sessions::Session>> Sessions::FindOwn(size_t owner, const std::string& id) {
   std::shared_ptr<Session> session = Find(id);
-  if (!session || session->owner != owner)
-    return Refused("wallet_expired", fmt::format("no wallet has come: {}", kExpired));
+  if (!session || session->owner != owner) return Expired(owner, id);
   if (session->state == Session::kWrongCodes) return Refused("wrong_codes", kWrongCodesEnd);
   if (session->state == Session::kLeft)
     return Refused("wallet_left", "the wallet has waited too long for the office: offer it again");
@@ -92,7 +119,13 @@ absl::StatusOr<Sessions::News> Sessions::Poll(size_t owner, const std::string& i
   const absl::MutexLock lock(&mutex_);
   ASSIGN_OR_RETURN(const auto session, FindOwn(owner, id));
   if (session->state == Session::kHasKey) return News{"holder_key", session->data};
-  return session->state == Session::kAnswered ? News{"response", session->data} : News();
+  if (session->state == Session::kAnswered) return News{"response", session->data};
+  return NowMs() < session->problem_from_ms ? News() : News{.problem = session->problem};
+}
+
+void Sessions::NoteRefusal(const std::string& id, const absl::Status& refusal) {
+  const absl::MutexLock lock(&mutex_);
+  if (const std::shared_ptr<Session> session = Find(id)) session->Refuse(refusal).IgnoreError();
 }
 
 absl::Status Sessions::Give(size_t owner, const std::string& id, std::string credential) {
@@ -118,14 +151,22 @@ absl::StatusOr<Sessions::AccessToken> Sessions::Redeem(const std::string& id, co
   if (!session || session->type.empty())
     return Refused("invalid_grant", fmt::format("there is no such offer: {}", kExpired));
   if (session->state == Session::kWrongCodes) return Refused("invalid_grant", kWrongCodesEnd);
-  if (session->state != Session::kOffered) return Refused("invalid_grant", "this offer was used before");
-  if (tx_code.empty()) return Refused("invalid_request", "the six digits are missing (tx_code)");
+  if (session->state != Session::kOffered)
+    return session->Refuse(Refused("invalid_grant", "this offer was used before"));
+  if (tx_code.empty())
+    return session->Refuse(Refused("invalid_request", "the six digits are missing (tx_code)"));
   if (!IsSecret(session->secret, tx_code)) {
-    if (++session->wrong_codes < kMostWrongCodes) return Refused("invalid_grant", "the six digits are wrong");
+    if (++session->wrong_codes < kMostWrongCodes) {
+      session->Note("wrong_code", fmt::format("the wallet has sent wrong digits (attempt {} of {})",
+                                              session->wrong_codes, kMostWrongCodes));
+      return Refused("invalid_grant", "the six digits are wrong");
+    }
     session->End(Session::kWrongCodes);
     return Refused("invalid_grant", kWrongCodesEnd);
   }
   session->state = Session::kRedeemed;
+  session->Note("wallet_silent", "a wallet has sent the right digits, but has not asked for the credential",
+                kSilentAfterMs);
   session->secret = id + '.' + wallet::RandomId();
   return AccessToken{session->secret, (session->until_ms - std::min(session->until_ms, NowMs())) / 1000};
 }
@@ -178,6 +219,7 @@ absl::StatusOr<std::string> Sessions::RequestOf(const std::string& id) {
   ASSIGN_OR_RETURN(const auto session, FindAsked(id));
   if (session->data.empty())
     return Refused("invalid_request", "this request is not signed: its QR code has all of it");
+  session->Note("wallet_silent", "a wallet has fetched the request, but has not answered it", kSilentAfterMs);
   return session->data;
 }
 

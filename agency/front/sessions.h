@@ -12,6 +12,8 @@
 #include <memory>
 #include <string>
 
+#include "client/wallet/front_link.h"
+
 namespace symbolon::front {
 
 inline constexpr size_t kMostSessions = 10'000;
@@ -32,6 +34,7 @@ class Sessions {
   struct News {
     const char* name = nullptr;  // "holder_key" or "response", or null if the wallet has sent nothing yet
     std::string text{};
+    wallet::Problem problem{};  // why it has sent nothing, if that is known
   };
   absl::StatusOr<News> Poll(size_t owner, const std::string& id);
   // Passes the credential to the wallet that waits in AwaitCredential.
@@ -52,6 +55,9 @@ class Sessions {
   // Returns the signed presentation request of the session `id`.
   absl::StatusOr<std::string> RequestOf(const std::string& id);
   absl::Status Respond(const std::string& id, std::string response);
+  // Lets the office or post know that a wallet's request was refused, if the session `id` still waits for its wallet.
+  // The session stays open, because the wallet may try again. Redeem notes its own refusals.
+  void NoteRefusal(const std::string& id, const absl::Status& refusal);
 
   void ForgetExpired();
   // Ends all sessions, so that no wallet waits any more.
@@ -78,7 +84,14 @@ class Sessions {
     std::string data{};    // the message that the other side will fetch; may be personal data
     uint64_t until_ms = 0;
     int wrong_codes = 0;
+    wallet::Problem problem{};     // the latest one; it counts only while AwaitsWallet
+    uint64_t problem_from_ms = 0;  // Poll tells it from this time on.
 
+    bool AwaitsWallet() const { return state == kOffered || state == kRedeemed || state == kAsked; }
+    bool HasProblem() const { return AwaitsWallet() && !problem.reason.empty(); }
+    void Note(const char* reason, std::string text, uint64_t after_ms = 0);
+    // Notes the refusal as the problem, and returns it.
+    absl::Status Refuse(absl::Status refusal);
     void End(State how) {
       state = how;
       std::string().swap(data);
@@ -86,9 +99,11 @@ class Sessions {
   };
 
   absl::Status Open(const std::string& id, Session session);
-  // Removes the expired sessions.
-  void Sweep() ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  // Removes the expired sessions, but keeps those with a problem for `grace_ms` longer.
+  void Sweep(uint64_t grace_ms) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   std::shared_ptr<Session> Find(const std::string& id) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
+  // Returns the error for an office or post whose session is not open any more.
+  absl::Status Expired(size_t owner, const std::string& id) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   absl::StatusOr<std::shared_ptr<Session>> FindOwn(size_t owner, const std::string& id)
       ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   absl::StatusOr<std::shared_ptr<Session>> FindRedeemed(const std::string& access_token)

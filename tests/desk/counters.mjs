@@ -11,9 +11,9 @@ import { firstLine, startProcess } from './processes.mjs';
 export const [THA, PHL] = ['THA-DOPA', 'PHL-PSA'];
 const programs = process.env.SYMBOLON_BIN;
 
-/** The first object that the command prints, with `process`. `end` gives its last one, with `exit`. */
-export async function start(args, env = {}) {
-  const child = startProcess(join(programs, 'symbolon'), ['--json', ...args], { stdio: ['ignore', 'pipe', 'inherit'], env: { ...process.env, ...env } });
+/** The first object that the command prints, with `process`. `end` gives its last one, with `exit`. `stderr` may be "pipe". */
+export async function start(args, env = {}, stderr = 'inherit') {
+  const child = startProcess(join(programs, 'symbolon'), ['--json', ...args], { stdio: ['ignore', 'pipe', stderr], env: { ...process.env, ...env } });
   const lines = createInterface(child.stdout);
   let last;
   lines.on('line', (line) => (last = JSON.parse(line)));

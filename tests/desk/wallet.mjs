@@ -50,13 +50,25 @@ export class Wallet {
 
   /** `proof` has what it does otherwise than it should. */
   async receive(offer, txCode, proof = {}) {
+    await this.redeem(offer, txCode);
+    return this.fetchCredential(proof);
+  }
+
+  async redeem(offer, txCode) {
     const credentialOffer = await this.issuing.resolveCredentialOffer(offer);
     const issuerMetadata = await this.issuing.resolveIssuerMetadata(credentialOffer.credential_issuer);
-    const about = { issuerMetadata, credentialConfigurationId: credentialOffer.credential_configuration_ids[0] };
     const { accessTokenResponse } = await this.issuing.retrievePreAuthorizedCodeAccessTokenFromOffer({ credentialOffer, issuerMetadata, txCode });
-    this.nonce = (await this.issuing.requestNonce({ issuerMetadata })).c_nonce;
+    this.about = { issuerMetadata, credentialConfigurationId: credentialOffer.credential_configuration_ids[0] };
+    this.accessToken = accessTokenResponse.access_token;
+  }
+
+  /** It may be called again after a refusal. With `isDraft15`, it sends `proof` in place of `proofs`. */
+  async fetchCredential({ isDraft15, ...proof } = {}) {
+    const { about, accessToken } = this;
+    this.nonce = (await this.issuing.requestNonce(about)).c_nonce;
     const { jwt } = await this.issuing.createCredentialRequestJwtProof({ ...about, signer: this.signer, nonce: this.nonce, ...proof });
-    const { credentialResponse } = await this.issuing.retrieveCredentials({ ...about, accessToken: accessTokenResponse.access_token, proofs: { jwt: [jwt] } });
+    const proved = isDraft15 ? { proof: { proof_type: 'jwt', jwt } } : { proofs: { jwt: [jwt] } };
+    const { credentialResponse } = await this.issuing.retrieveCredentials({ ...about, accessToken, ...proved });
     this.credential = credentialResponse.credentials[0].credential;
     return this.documents.getClaims(this.credential);
   }

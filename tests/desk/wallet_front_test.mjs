@@ -79,6 +79,72 @@ test('wallets get the optional fields of OAuth that some of them demand', async 
   assert(expires_in > 240 && expires_in <= 300);
 });
 
+test('a counter learns of each refusal and of a silent wallet, in words that are not the wallet’s', async () => {
+  const ownClock = join(folder, 'problems-clock');
+  const setClock = (seconds, flag = 'r+') => writeFileSync(ownClock, BigInt64Array.of(BigInt(seconds) * 10n ** 9n), { flag });
+  setClock(0, 'w');
+  const front = (await startFront(tokens, ['--rate', '1000'], { ...env, SYMBOLON_TEST_WALL_CLOCK: ownClock })).url;
+  const post = async (path, body, authorization = '') => (await fetch(front + path, { method: 'POST', body, headers: { authorization } })).json();
+  const ask = (name, body, token = OFFICE) => post(`/counter/${name}`, JSON.stringify({ front, ...body }), `Bearer ${token}`);
+  const tells = async (id, problem, cause) => {
+    const news = await ask('poll', { id });
+    assert.equal(news.problem, problem);
+    assert.match(news.problem_text, cause);
+    assert.doesNotMatch(news.problem_text, /Jaidee/);
+  };
+  const [id, silent, untouched, asked] = [newId(), newId(), newId(), newId()];
+  for (const one of [id, silent, untouched]) await ask('offer', { id: one, type: 'birth', tx_code: '123456' });
+  const redeem = (code, digits, grant = 'urn:ietf:params:oauth:grant-type:pre-authorized_code') => post('/token', `grant_type=${grant}&pre-authorized_code=${code}&tx_code=${digits}`);
+
+  await redeem(id, '123456', 'Jaidee');
+  await tells(id, 'wallet_refused', /unsupported_grant_type/);
+  await redeem(id, '');
+  await tells(id, 'wallet_refused', /digits are missing/);
+  await redeem(id, 'Jaidee');
+  await tells(id, 'wrong_code', /attempt 1 of 3/);
+  const { access_token } = await redeem(id, '123456');
+  assert.deepEqual(await ask('poll', { id }), {});
+  await redeem(id, '123456');
+  await tells(id, 'wallet_refused', /used before/);
+  await post('/credential', '{}', `DPoP ${access_token}`);
+  await tells(id, 'wallet_refused', /invalid_token/);
+  const birth = { credential_configuration_id: 'birth' };
+  for (const [body, cause] of [
+    ['Jaidee', /no JSON object/],
+    [{ format: 'vc+sd-jwt', vct: 'Jaidee' }, /too old/],
+    [{ credential_configuration_id: 'Jaidee' }, /configuration birth/],
+    [birth, /neither proofs nor proof/],
+    [{ ...birth, proof: { proof_type: 'Jaidee', jwt: 'a.b.c' } }, /proof_type jwt/],
+    [{ ...birth, proof: { proof_type: 'jwt', jwt: 'Jaidee' } }, /three parts/],
+    [{ ...birth, proofs: { jwt: ['a', 'b'] }, proof: { proof_type: 'jwt', jwt: 'Jaidee' } }, /exactly one proof/],
+  ]) {
+    await post('/credential', JSON.stringify(body), `Bearer ${access_token}`);
+    await tells(id, 'wallet_refused', cause);
+  }
+
+  await ask('request', { id: asked, request: 'signed' });
+  await post(`/response/${asked}`, '{"vp_token":"Jaidee"}');
+  await tells(asked, 'wallet_refused', /no form with vp_token/);
+  await post(`/request/${asked}`, '');
+  await tells(asked, 'wallet_refused', /no such route/);
+  await (await fetch(`${front}/request/${asked}`)).text();
+  await redeem(silent, '123456');
+  setClock(20);
+  await tells(silent, 'wallet_silent', /has not asked for the credential/);
+  await tells(asked, 'wallet_silent', /has not answered/);
+  assert.deepEqual(await ask('poll', { id: untouched }), {});
+  await post(`/response/${asked}`, 'vp_token=shown');
+  assert.deepEqual(await ask('poll', { id: asked }), { response: 'vp_token=shown' });
+
+  setClock(300);
+  for (const [one, token, cause] of [[id, OFFICE, /expired.*exactly one proof/], [silent, OFFICE, /expired.*right digits/], [id, POST, /^the code is no longer valid/]]) {
+    const { error, error_description } = await ask('poll', { id: one }, token);
+    assert.equal(error, 'wallet_expired');
+    assert.match(error_description, cause);
+  }
+  assert.equal((await post('/credential', JSON.stringify(birth), `Bearer ${access_token}`)).error, 'invalid_token');
+});
+
 test('wallets get the labels of the printed certificate', async () => {
   const { claims, display } = (await call('/.well-known/openid-credential-issuer', { from: 5 })).credential_configurations_supported.birth.credential_metadata;
   assert.deepEqual(display.map(({ locale }) => locale), ['en', 'th']);

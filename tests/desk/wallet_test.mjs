@@ -3,9 +3,10 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { createInterface } from 'node:readline';
 import { test } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { PHL, start, startCounters, THA } from './counters.mjs';
+import { PHL, start, startCounters, startFront, THA } from './counters.mjs';
 import { checkAccess, open, startDesk, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
 import { Wallet } from './wallet.mjs';
@@ -14,6 +15,7 @@ const { network, registrar, verifier, fronts, file, office, web, offer, ask, sig
 const KAN = '910-2567-00002';
 const TWO = 'family_name_latin,birth_date';
 const last = async (...args) => (await start(args)).end;
+const respond = async (request, body) => (await fetch(new URL(request).searchParams.get('response_uri'), { method: 'POST', body })).text();
 
 async function walletWith(record, options) {
   const wallet = new Wallet(options);
@@ -99,6 +101,37 @@ test('an offer works once, for one record that is still valid, and three wrong c
   await refused;
 });
 
+test('a clerk is told each refusal while the offer stays open, and the single proof of draft 15 is taken', async () => {
+  const offered = await start(['records', 'offer', KAN, '--profile', registrar], {}, 'pipe');
+  const remarks = createInterface(offered.process.stderr)[Symbol.asyncIterator]();
+  const wallet = new Wallet();
+  await assert.rejects(wallet.redeem(offered.url, '1234567'));
+  assert.match((await remarks.next()).value, /wrong digits \(attempt 1 of 3\)\. Still waiting/);
+  await wallet.redeem(offered.url, offered.tx_code);
+  await assert.rejects(wallet.fetchCredential({ nonce: 'stale' }));
+  assert.match((await remarks.next()).value, /refused \(invalid_nonce\)/);
+  const { problem_text, ...job } = await last('records', 'offer', '--no-wait', '--ticket', offered.ticket, '--profile', registrar);
+  assert.deepEqual(job, { waits: true, problem: 'wallet_refused', exit: 3 });
+  assert.match(problem_text, /nonce is not this front's/);
+  assert.equal((await wallet.fetchCredential({ isDraft15: true })).cnf.jwk.x, wallet.key.x);
+  assert.deepEqual(await offered.end, { ok: true, issued: true, exit: 0 });
+});
+
+test('an officer is told why a wallet shows nothing, but never in the words of the wallet', async () => {
+  for (const [error, cause] of [['vp_formats_not_supported', /does not support SD-JWT/], ['access_denied', /holder has declined/], ['Jaidee', /unknown here$/]]) {
+    const { url, ticket } = await ask(TWO, { more: ['--no-wait'] });
+    const goOn = () => last('verify', '--wallet', '--no-wait', '--ticket', ticket, '--profile', verifier);
+    await respond(url, '{}');
+    const { problem, exit } = await goOn();
+    assert.deepEqual([problem, exit], ['wallet_refused', 3]);
+    await respond(url, `error=${error}&error_description=Jaidee`);
+    const { reason, message } = (await goOn()).error;
+    assert.equal(reason, 'wallet_declined');
+    assert.match(message, cause);
+    assert.doesNotMatch(message, /Jaidee/);
+  }
+});
+
 test('a person with one name and no known father can do both, with a key in a did:jwk URL', async () => {
   const wallet = await walletWith(addMononym(), { usesDid: true });
   assert.deepEqual(Object.keys(wallet.claims.cnf), ['kid']);
@@ -181,6 +214,8 @@ test('the service offers and checks', async () => {
   const { attestationNumber } = await home.call('find', { record_type: 'birth', number: KAN });
   const offered = await home.call('offer', { attestationNumber });
   const wallet = new Wallet();
+  await assert.rejects(wallet.redeem(offered.url, '1234567'));
+  assert.match((await home.call('finish-offer', { ticket: offered.ticket })).callWarnings.join(), /wrong digits/);
   const [, finished] = await Promise.all([wallet.receive(offered.url, offered.txCode), home.finish('finish-offer', offered.ticket)]);
   assert.equal(finished.issued, true);
   const { url, ticket } = await abroad.call('ask-wallet', { record_type: 'birth', attributes: ['birth_date'] });
@@ -205,7 +240,14 @@ test('both counters in a browser', async () => {
   await desk.getByRole('searchbox').press('Enter');
   await press(desk, 'Send to a wallet');
   const wallet = new Wallet();
-  await wallet.receive(await scan(desk), await desk.locator('.digits').innerText());
+  const code = await scan(desk);
+  await assert.rejects(wallet.redeem(code, '1234567'));
+  await desk.getByRole('alert').getByText('The digits were wrong.').waitFor();
+  await assert.rejects(wallet.receive(code, await desk.locator('.digits').innerText(), { issuedAt: new Date(0) }));
+  await desk.getByRole('alert').getByText("is the phone's clock right?").waitFor();
+  await checkAccess(desk);
+  await checkLayout(desk);
+  await wallet.fetchCredential();
   await desk.getByText('The document was sent to the wallet.').waitFor();
 
   const post = await open((await startDesk(verifier)).address);
@@ -232,6 +274,33 @@ test('both counters in a browser', async () => {
   await press(post, 'Show the code');
   await new Wallet({ credential: wallet.credential }).show(await scan(post));
   await post.locator('section.result.not_verified').getByText('It may be a copy.').waitFor();
+
+  await press(post, 'Next person');
+  await press(post, 'Show the code');
+  const request = await post.locator('.code > a').getAttribute('href');
+  await respond(request, '{}');
+  await post.getByRole('alert').getByText('no form with vp_token').waitFor();
+  await respond(request, 'error=invalid_client');
+  await post.getByRole('alert').getByText('how this post identifies itself').waitFor();
+  await checkAccess(post);
+});
+
+test('a desk does not say that no wallet came, after one has taken the offer and left', async () => {
+  const front = await startFront(join(dirname(registrar), 'wallet.token'), [], clockAhead(0));
+  const profile = join(dirname(registrar), 'other-front.toml');
+  writeFileSync(profile, readFileSync(registrar, 'utf8').replace(fronts[THA].url, front.url));
+  const desk = await open((await startDesk(profile)).address);
+  await desk.goto(desk.url() + '#records');
+  await desk.getByRole('searchbox').fill(KAN);
+  await desk.getByRole('searchbox').press('Enter');
+  await desk.getByRole('button', { name: 'Send to a wallet' }).click();
+  await new Wallet().redeem(await desk.locator('.code > a').getAttribute('href'), await desk.locator('.digits').innerText());
+  clockAhead(20);
+  await desk.getByRole('alert').getByText('has not continued').waitFor();
+  clockAhead(300);
+  await desk.getByRole('alert').getByText('has not asked for the credential').waitFor();
+  assert.match(await desk.getByRole('alert').innerText(), /^The wallet did not finish in time/);
+  await checkAccess(desk);
 });
 
 test('a desk signs status lists anew before verifiers find them too old', async () => {

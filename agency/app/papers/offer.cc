@@ -24,11 +24,15 @@ absl::StatusOr<OfferRecord::Reply> OfferRecord::Run(Context& context) const {
 absl::StatusOr<FinishOffer::Reply> FinishOffer::Run(Context& context) const {
   // A page asks every second, so the vault stays closed until there is work for it.
   RETURN_IF_ERROR(context.OpenProfile());
-  ASSIGN_OR_RETURN(const std::string holder_key, office::KeyOfWallet(context.profile(), ticket));
-  if (holder_key.empty()) return Reply{.waits = true};
+  ASSIGN_OR_RETURN(const office::OfferNews news, office::PollOffer(context.profile(), ticket));
+  if (news.holder_key.empty()) {
+    if (news.problem.reason.empty()) return Reply{.waits = true};
+    return Reply{.waits = true, .problem = news.problem.reason, .problem_text = news.problem.text};
+  }
   RETURN_IF_ERROR(context.OpenVault());
   RETURN_IF_ERROR(office::IssueToWallet(context.profile(), context.vault(),
-                                        std::bind_front(&Context::WithTurn, &context), ticket, holder_key));
+                                        std::bind_front(&Context::WithTurn, &context), ticket,
+                                        news.holder_key));
   return Reply{.issued = true};
 }
 

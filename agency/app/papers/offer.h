@@ -35,7 +35,8 @@ struct FinishOffer {
   SYMBOLON_FIELDS(ticket, attestation);
   struct Reply {
     Omittable<bool> waits{}, issued{};  // Exactly one of the two flags is present, and it is true.
-    SYMBOLON_FIELDS(waits, issued);
+    Omittable<std::string> problem{}, problem_text{};  // a wallet::Problem, if the offer waits and has one
+    SYMBOLON_FIELDS(waits, issued, problem, problem_text);
     ExitCode exit_code() const { return issued ? kOk : kNotChecked; }
   };
   absl::StatusOr<Reply> Run(Context& context) const;

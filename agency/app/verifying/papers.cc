@@ -97,6 +97,8 @@ absl::StatusOr<VerifyCodes::Reply> VerifyCodes::Run(Context& context) const {
 
 Json VerifyWallet::Reply::json() const {
   if (paper) return PaperJson(*paper);
+  if (!problem.reason.empty())
+    return {{"waits", true}, {"problem", problem.reason}, {"problem_text", problem.text}};
   if (!invitation) return {{"waits", true}};
   return {{"waits", true},
           {"url", invitation->url},
@@ -113,7 +115,7 @@ absl::StatusOr<VerifyWallet::Reply> VerifyWallet::Run(Context& context) const {
       ASSIGN_OR_RETURN(reply.paper, checker->CheckWallet(answer, CheckOptionsOf(context, *this)));
       return absl::OkStatus();
     };
-    RETURN_IF_ERROR(wallet::CollectAnswer(context.profile().wallets, *ticket, judge).status());
+    ASSIGN_OR_RETURN(reply.problem, wallet::CollectAnswer(context.profile().wallets, *ticket, judge));
     return reply;
   }
   if (type.empty() || ask.empty())

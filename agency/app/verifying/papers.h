@@ -104,6 +104,7 @@ struct VerifyWallet : CheckRequest {
   struct Reply : OwnJson {
     std::optional<wallet::Invitation> invitation{};
     std::optional<CheckedPaper> paper{};
+    wallet::Problem problem{};  // why the answer has not arrived, if that is known
     Json json() const;
     ExitCode exit_code() const { return paper ? ExitCodeOf(paper->result->answer()) : kNotChecked; }
   };

@@ -22,12 +22,13 @@ absl::StatusOr<ExitCode> OfferAndWait(const Console& console, const OfferArgumen
   // Otherwise a person would be asked for the passphrase while the wallet waits.
   if (!o.counter.returns_at_once)
     RETURN_IF_ERROR(session.application().Unlock(session.TerminalCallOptions().ask_passphrase));
-  const auto step = [&](const std::string& ticket) -> absl::StatusOr<std::optional<ExitCode>> {
+  const auto step = [&](const std::string& ticket) -> absl::StatusOr<WalletStep> {
     ASSIGN_OR_RETURN(const auto reply, session.Call(app::FinishOffer{ticket}));
-    if (reply.waits) return std::nullopt;
+    if (reply.waits)
+      return WalletStep(wallet::Problem{reply.problem.value_or(""), reply.problem_text.value_or("")});
     console.Good("the credential was sent to the wallet");
     console.Object(app::ReplyJson(reply));
-    return kOk;
+    return WalletStep(kOk);
   };
   return ServeWallet(
       console, o.counter, [&] { return session.Call(o.request); }, step);

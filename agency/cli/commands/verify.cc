@@ -303,9 +303,9 @@ absl::StatusOr<ExitCode> VerifyWallet(const Console& console, const VerifyArgume
     ASSIGN_OR_RETURN(const auto reply, session.Call(app::VerifyWallet{o.check, o.type, o.asked}));
     return *reply.invitation;
   };
-  const auto step = [&](const std::string& ticket) -> absl::StatusOr<std::optional<ExitCode>> {
+  const auto step = [&](const std::string& ticket) -> absl::StatusOr<WalletStep> {
     ASSIGN_OR_RETURN(const auto reply, session.Call(app::VerifyWallet{o.check, o.type, o.asked, ticket}));
-    return reply.paper ? std::optional(SayPaper(console, o, *reply.paper)) : std::nullopt;
+    return reply.paper ? WalletStep(SayPaper(console, o, *reply.paper)) : WalletStep(reply.problem);
   };
   return ServeWallet(console, o.counter, invite, step);
 }

@@ -1,6 +1,9 @@
 #include "client/wallet/front_link.h"
 
+#include <absl/strings/ascii.h>
 #include <fmt/format.h>
+
+#include <string>
 
 #include "base/error_reason.h"
 #include "base/secret.h"
@@ -11,6 +14,17 @@
 #include "http/client.h"
 
 namespace symbolon::wallet {
+namespace {
+
+// The front is a public server, so its words reach a clerk only as a short line of ASCII.
+std::string QuoteOf(const Json& reply, std::string_view name) {
+  constexpr size_t kLongestQuote = 300;
+  std::string text = TextIn(reply, name).substr(0, kLongestQuote);
+  std::erase_if(text, [](unsigned char letter) { return !absl::ascii_isprint(letter); });
+  return text;
+}
+
+}  // namespace
 
 std::string RandomId() {
   return ToBase64Url(Secret<16>::Random().view());
@@ -22,7 +36,6 @@ std::string TextIn(const Json& object, std::string_view name) {
 }
 
 absl::StatusOr<Json> CallFront(const WalletSettings& settings, const char* call, Json body) {
-  constexpr size_t kLongestQuote = 300;
   if (settings.front.empty()) {
     return WithReason(
         absl::FailedPreconditionError("the profile has no table [wallets] (docs/guides/wallets.md)"),
@@ -39,8 +52,7 @@ absl::StatusOr<Json> CallFront(const WalletSettings& settings, const char* call,
   if (!answer.ok()) return WithReason(Annotate(answer.status(), "the wallet front"), "front_away");
   Json reply = documents::ReadJson(answer->body, "answer").value_or(Json());
   if (answer->status == 200 && reply.is_object()) return reply;
-  const std::string error = TextIn(reply, "error"),
-                    why = TextIn(reply, "error_description").substr(0, kLongestQuote);
+  const std::string error = TextIn(reply, "error"), why = QuoteOf(reply, "error_description");
   if (error == "wallet_expired" || error == "wallet_left")
     return WithReason(absl::DeadlineExceededError(why), error);
   if (error == "wrong_codes" || error == "session_used")
@@ -50,6 +62,10 @@ absl::StatusOr<Json> CallFront(const WalletSettings& settings, const char* call,
   if (answer->status == 429 || answer->status >= 500)
     return WithReason(absl::UnavailableError(said), "front_away");
   return absl::FailedPreconditionError(said);
+}
+
+Problem ProblemIn(const Json& news) {
+  return {QuoteOf(news, "problem"), QuoteOf(news, "problem_text")};
 }
 
 }  // namespace symbolon::wallet

@@ -27,6 +27,13 @@ struct Invitation {
   uint64_t until_ms = 0;
 };
 
+// Why a session that is still open makes no progress (docs/specification/wallets.md#problems). The wallet may yet
+// succeed. Both texts are empty if no problem is known, and neither quotes what a wallet has sent.
+struct Problem {
+  std::string reason{};  // `wrong_code`, `wallet_refused` or `wallet_silent`
+  std::string text{};    // an English sentence for the clerk
+};
+
 // Returns 128 random bits in base64url.
 std::string RandomId();
 // Returns the member `name`, or an empty string unless that is a string.
@@ -35,5 +42,7 @@ std::string TextIn(const Json& object, std::string_view name);
 // Sends one request to the front. Unavailable means that a retry may succeed. If the session is over, the error has the
 // reason `wallet_expired`, `wrong_codes`, `wallet_left` or `session_used`.
 absl::StatusOr<Json> CallFront(const WalletSettings& settings, const char* call, Json body);
+// Returns the problem in the front's answer to "poll". A front of release 0.7.0 or older names none.
+Problem ProblemIn(const Json& news);
 
 }  // namespace symbolon::wallet

@@ -1,6 +1,8 @@
 #include "client/wallet/request.h"
 
+#include <array>
 #include <map>
+#include <string_view>
 
 #include "api/tls.h"
 #include "base/error_reason.h"
@@ -85,7 +87,7 @@ std::string FitIntoCode(const std::string& start, const Query& query, Json metad
 absl::StatusOr<Json> ReadResponse(ByteView body, const std::string& key_pem) {
   std::map<std::string, std::string> form =
       http::ReadForm(body).value_or(std::map<std::string, std::string>());
-  if (form.contains("error")) return Json{{"error", ""}};
+  if (form.contains("error")) return Json{{"error", form["error"]}};
   if (key_pem.empty()) {
     ASSIGN_OR_RETURN(const Json token, documents::ReadJson(form["vp_token"], "vp_token"));
     return Json{{"vp_token", token}};
@@ -102,6 +104,26 @@ absl::StatusOr<std::string> PresentationIn(const absl::StatusOr<Json>& response)
   if (shown.is_array() && shown.size() == 1 && shown[0].is_string()) return shown[0].get<std::string>();
   return absl::InvalidArgumentError(
       "the wallet's answer has not one presentation (vp_token of OpenID4VP 1.0)");
+}
+
+// Only a code that OAuth or OpenID4VP defines is repeated, because a wallet's own words may name its holder.
+std::string WhyNothingIsShown(const std::string& error) {
+  struct Known {
+    std::string_view code, meaning;
+  };
+  static constexpr std::array<Known, 7> kKnown{{
+      {"access_denied", "its holder has declined, or it has no credential with all that was asked for"},
+      {"invalid_request", "it does not understand the request, which needs OpenID4VP 1.0 and DCQL"},
+      {"invalid_client", "it does not accept how this post identifies itself"},
+      {"invalid_request_uri", "it could not fetch the signed request"},
+      {"invalid_request_object", "it does not accept the signed request"},
+      {"vp_formats_not_supported", "it does not support SD-JWT credentials with ES256"},
+      {"wallet_unavailable", "it could not be opened on the phone"},
+  }};
+  for (const Known& known : kKnown) {
+    if (known.code == error) return std::string(known.meaning) + " (" + error + ")";
+  }
+  return "it has answered with an error that is unknown here";
 }
 
 }  // namespace
@@ -145,8 +167,8 @@ absl::StatusOr<Invitation> AskWallet(const WalletSettings& settings, const Query
   return Invitation{"openid4vp://?" + parameters, "", ToBase64Url(ticket.dump()), NowMs() + kSessionLastsMs};
 }
 
-absl::StatusOr<bool> CollectAnswer(const WalletSettings& settings, const std::string& ticket,
-                                   const std::function<absl::Status(const Answer&)>& judge) {
+absl::StatusOr<Problem> CollectAnswer(const WalletSettings& settings, const std::string& ticket,
+                                      const std::function<absl::Status(const Answer&)>& judge) {
   const Json known = documents::ReadJson(FromBase64Url(ticket).value_or(""), "ticket").value_or(Json());
   const documents::KeyBinding binding{TextIn(known, "audience"), TextIn(known, "nonce")};
   if (binding.audience.empty() || binding.nonce.empty())
@@ -157,16 +179,14 @@ absl::StatusOr<bool> CollectAnswer(const WalletSettings& settings, const std::st
   ASSIGN_OR_RETURN(const Query query, Query::Of(TextIn(known, "type"), attributes));
   const Json session = {{"id", TextIn(known, "id")}};
   ASSIGN_OR_RETURN(const Json news, CallFront(settings, "poll", session));
-  if (!news.contains("response")) return false;
+  if (!news.contains("response")) return ProblemIn(news);
   const absl::StatusOr<Json> response = ReadResponse(TextIn(news, "response"), TextIn(known, "key"));
   const bool has_declined = response.ok() && response->contains("error");
   if (!has_declined) RETURN_IF_ERROR(judge({query, binding, PresentationIn(response)}));
   CallFront(settings, "close", session).IgnoreError();  // its time ends soon anyway
-  if (!has_declined) return true;
-  return WithReason(
-      absl::PermissionDeniedError("the wallet shows nothing: its holder has declined, or it has no "
-                                  "credential with all that was asked for"),
-      "wallet_declined");
+  if (!has_declined) return Problem();
+  const std::string why = WhyNothingIsShown(TextIn(*response, "error"));
+  return WithReason(absl::PermissionDeniedError("the wallet shows nothing: " + why), "wallet_declined");
 }
 
 }  // namespace symbolon::wallet

@@ -18,9 +18,10 @@ namespace symbolon::wallet {
 absl::StatusOr<Invitation> AskWallet(const WalletSettings& settings, const Query& query,
                                      const std::string& asker);
 
-// Returns false if the wallet has not answered yet. Otherwise it passes the answer to `judge`, and if `judge` succeeds,
-// deletes the answer from the front. Fails with an error of CallFront, or with the reason `wallet_declined`.
-absl::StatusOr<bool> CollectAnswer(const WalletSettings& settings, const std::string& ticket,
-                                   const std::function<absl::Status(const Answer&)>& judge);
+// If the wallet has answered, passes the answer to `judge`, and if `judge` succeeds, deletes the answer from the front.
+// Otherwise it returns the problem that the front knows of, if any. Fails with an error of CallFront, or with the reason
+// `wallet_declined`.
+absl::StatusOr<Problem> CollectAnswer(const WalletSettings& settings, const std::string& ticket,
+                                      const std::function<absl::Status(const Answer&)>& judge);
 
 }  // namespace symbolon::wallet

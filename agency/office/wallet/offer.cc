@@ -122,11 +122,11 @@ absl::StatusOr<wallet::Invitation> OfferToWallet(const ClientProfile& profile, V
                             digits, TicketOf(vault, session, id, until_ms), until_ms};
 }
 
-absl::StatusOr<std::string> KeyOfWallet(const ClientProfile& profile, const std::string& ticket) {
+absl::StatusOr<OfferNews> PollOffer(const ClientProfile& profile, const std::string& ticket) {
   ASSIGN_OR_RETURN(const OfferTicket read, ReadOfferTicket(ticket));
   ASSIGN_OR_RETURN(const wallet::Json news,
                    wallet::CallFront(profile.wallets, "poll", {{"id", read.session}}));
-  return wallet::TextIn(news, "holder_key");
+  return OfferNews{wallet::TextIn(news, "holder_key"), wallet::ProblemIn(news)};
 }
 
 absl::Status IssueToWallet(const ClientProfile& profile, Vault& vault, const TakeTurn& take_turn,

@@ -24,9 +24,13 @@ using TakeTurn = std::function<absl::Status(const TurnWork&)>;
 absl::StatusOr<wallet::Invitation> OfferToWallet(const ClientProfile& profile, Vault& vault,
                                                  const TakeTurn& take_turn, RecordId id);
 
-// Returns the public key of the wallet that has taken the offer, or an empty text if none has yet. Errors from
-// calling the front (wallet::CallFront) are passed on.
-absl::StatusOr<std::string> KeyOfWallet(const ClientProfile& profile, const std::string& ticket);
+struct OfferNews {
+  std::string
+      holder_key{};  // the public key of the wallet that waits for the credential; empty if none does yet
+  wallet::Problem problem{};  // why none does, if that is known
+};
+// Asks the front what has become of an offer. Errors from calling it (wallet::CallFront) are passed on.
+absl::StatusOr<OfferNews> PollOffer(const ClientProfile& profile, const std::string& ticket);
 
 // Checks the record again, and sends its credential to the wallet with `holder_key`. The vault's current user must be
 // the user who made the offer.

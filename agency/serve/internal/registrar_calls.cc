@@ -218,7 +218,9 @@ absl::Status RegistrarCalls::FinishOffer(Call& call, const pb::WalletTicket& req
                                          pb::FinishOfferReply& reply) {
   ASSIGN_OR_RETURN(const Turns::Turn turn, offers_.Take());
   ASSIGN_OR_RETURN(const auto finished, call.Run(app::FinishOffer{request.ticket()}));
-  return FillFromJson(app::Encode(finished), reply);
+  RETURN_IF_ERROR(FillFromJson(app::Encode(finished), reply));
+  if (finished.problem_text) reply.add_call_warnings(*finished.problem_text);
+  return absl::OkStatus();
 }
 
 absl::Status RegistrarCalls::DeliverNotice(Call& call, const pb::DeliverNoticeRequest& request,

@@ -91,7 +91,7 @@ export interface Operations {
   'records erase': { request: RecordSelector & { yes: boolean }; reply: ChangeReply };
   'records export': { request: RecordSelector & { out: string; as: string; holder_key: string; with_iss: boolean; without_iss: boolean }; reply: { as: string; file: string; text?: string } };
   'records find': { request: RecordSelector & { born: string; parent: string; in_office: string; similar: boolean; after: number; by_birth: boolean }; reply: { records: Array<RecordView>; more: boolean; next?: number; total?: number } };
-  'records finish-offer': { request: { ticket: string; attestation: Array<number> }; reply: { waits?: boolean; issued?: boolean } };
+  'records finish-offer': { request: { ticket: string; attestation: Array<number> }; reply: { waits?: boolean; issued?: boolean; problem?: string; problem_text?: string } };
   'records keep': { request: RecordSelector & { years: number; all: boolean; yes: boolean }; reply: { extended: number } };
   'records letterhead': { request: { state: string | null; state_english: string | null; officer: string | null; officer_title: string | null; emblem: string | null; remove: Array<string>; check: boolean; preview: string; language: string; emblem_out: string }; reply: { saved: boolean; specimen: boolean; state: string; state_english: string; officer: string; officer_title: string; emblem: boolean } };
   'records offer': { request: { attestation: Array<number> }; reply: { waits: boolean; url: string; ticket: string; until: string; tx_code: string } };

@@ -6,9 +6,9 @@ import { useAttempt } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
 import { allSlotsOf, CREDENTIAL_TYPES, labelOf } from '../parts/catalogue';
 import { SelectField } from '../parts/select_field';
-import { InEnglish, Trouble } from '../parts/trouble';
+import { InEnglish } from '../parts/trouble';
 import { Origin, Verdict } from '../parts/verdict';
-import { type Invitation, WalletCode } from '../parts/wallet_code';
+import { type Invitation, WalletCode, WalletTrouble } from '../parts/wallet_code';
 import { t, word } from '../words';
 
 const MOST_ASKED = 12;
@@ -81,7 +81,7 @@ export function Wallet() {
     <section aria-busy={busy}>
       <h1>{t('wallet.title')}</h1>
       <p>{t('wallet.how')}</p>
-      {error && <Trouble error={error} />}
+      {error && <WalletTrouble error={error} />}
       <form
         onSubmit={(event) => {
           event.preventDefault();

@@ -39,13 +39,16 @@ export function explain(error: Error): { sentence: string; detail?: string } {
   return { sentence: t(hasWords(general) ? general : 'failure.other'), detail: message };
 }
 
-/** What went wrong, in a sentence. `withDetail`: the program's own sentence says more than its reason, such as the line of a file. */
-export function Trouble({ error, withDetail }: { error: Error; withDetail?: boolean }) {
+/**
+ * What went wrong, in a sentence. `withDetail`: the program's own sentence says more than its reason, such as the line of a file.
+ * `mayPass`: the work goes on, and may still succeed.
+ */
+export function Trouble({ error, withDetail, mayPass }: { error: Error; withDetail?: boolean; mayPass?: boolean }) {
   const { sentence, detail = withDetail && (error as DeskError).reason ? error.message : undefined } = explain(error);
   const box = useRef<HTMLDivElement>(null);
   useEffect(() => box.current?.scrollIntoView({ block: 'nearest' }), [sentence]); // The pressed button may be far from here.
   return (
-    <div ref={box} class={(error as DeskError).reason === 'approval_needed' ? 'trouble later' : 'trouble'} role="alert">
+    <div ref={box} class={mayPass || (error as DeskError).reason === 'approval_needed' ? 'trouble later' : 'trouble'} role="alert">
       {sentence} {detail && <InEnglish text={detail} folded={!withDetail || language !== 'en'} />}
     </div>
   );

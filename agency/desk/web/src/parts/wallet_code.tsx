@@ -1,10 +1,11 @@
-// The QR code that a wallet scans, while the page asks every second whether it has come.
+// The QR code that a wallet scans, while the page asks every second whether it has come, and shows what has gone wrong so far.
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo } from 'preact/hooks';
+import { useEffect, useMemo, useState } from 'preact/hooks';
 import { renderSVG } from 'uqr';
-import type { DeskError, Json } from '../desk';
+import { DeskError, type Json } from '../desk';
 import { t } from '../words';
 import { Heading } from './heading';
+import { Trouble } from './trouble';
 
 /** As `records offer` and `verify --wallet` give it. */
 export interface Invitation {
@@ -15,6 +16,15 @@ export interface Invitation {
 }
 
 const ASK_EVERY_MS = 1000;
+
+/** A code that has expired after a problem must not say that no wallet came, and keeps the cause. */
+const endOf = (error: DeskError, problem?: DeskError) => (error.reason === 'wallet_expired' && problem ? new DeskError(error.message, error.code, 'wallet_unfinished') : error);
+
+/** Why a wallet has failed, with the cause in English where the page's own sentence leaves that open. */
+export function WalletTrouble({ error, mayPass }: { error: Error; mayPass?: boolean }) {
+  const withDetail = ['wallet_refused', 'wallet_declined', 'wallet_expired', 'wallet_unfinished'].includes((error as DeskError).reason);
+  return <Trouble error={error} withDetail={withDetail} mayPass={mayPass} />;
+}
 
 interface Props {
   invitation: Invitation;
@@ -29,16 +39,21 @@ interface Props {
 
 export function WalletCode({ invitation, title, children, step, onDone, onFail, onCancel }: Props) {
   const picture = useMemo(() => 'data:image/svg+xml,' + encodeURIComponent(renderSVG(invitation.url, { ecc: 'L', border: 4 })), [invitation]);
+  const [problem, setProblem] = useState<DeskError>();
   useEffect(() => {
     let over = false;
+    let latest: DeskError | undefined;
     const ask = async () => {
       if (over) return;
       try {
         const answer = await step(invitation.ticket);
         if (!answer.waits) return over || onDone(answer);
+        const now = answer.problem ? new DeskError(answer.problem_text, 'FAILED_PRECONDITION', answer.problem) : undefined;
+        latest = now ?? latest;
+        setProblem(now);
       } catch (error) {
         const mayPass = ['front_away', 'desk_busy'].includes((error as DeskError).reason) && Date.now() < Date.parse(invitation.until);
-        if (!mayPass) return over || onFail(error as Error);
+        if (!mayPass) return over || onFail(endOf(error as DeskError, latest));
       }
       setTimeout(ask, ASK_EVERY_MS);
     };
@@ -48,6 +63,7 @@ export function WalletCode({ invitation, title, children, step, onDone, onFail, 
   return (
     <section class="code">
       <Heading>{title}</Heading>
+      {problem && <WalletTrouble error={problem} mayPass />}
       <a href={invitation.url}>
         <img src={picture} alt={t('wallet.picture')} />
       </a>

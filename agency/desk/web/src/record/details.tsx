@@ -10,9 +10,8 @@ import { finishAt, goTo, sendTo } from '../parts/page_request';
 import { Print } from '../parts/print';
 import { Retention } from '../parts/retention';
 import { Table } from '../parts/table';
-import { Trouble } from '../parts/trouble';
 import { callWithVault } from '../parts/vault';
-import { type Invitation, WalletCode } from '../parts/wallet_code';
+import { type Invitation, WalletCode, WalletTrouble } from '../parts/wallet_code';
 import { causeName, sourceName } from '../parts/why';
 import { day, t, word } from '../words';
 import { addressOfDraft } from './draft';
@@ -145,7 +144,7 @@ export function RecordDetails({ about, record, drafts, reload }: Props) {
       <section aria-busy={busy}>
         <RecordHeading record={record} />
         {record.ground && <p>{`${t('act.revoke')} · ${t('log.ground')}: ${word('ground', record.ground)}`}</p>}
-        {error && <Trouble error={error} />}
+        {error && <WalletTrouble error={error} />}
         <Caveats record={record} />
         {attestation !== null && <Actions about={about} record={record} onSave={(as) => attempt(() => saveCredential(record, as))} onOffer={() => attempt(makeOffer)} />}
         <Remarks record={record} drafts={drafts} reload={reload} />
