@@ -242,6 +242,10 @@ absl::StatusOr<std::vector<Refusal>> RecordReader::Warnings() {
   if (!warnings_) return std::vector<Refusal>();
   ASSIGN_OR_RETURN(const std::vector<ColumnGroup> groups, table_->Groups());
   std::vector<Refusal> warnings = warnings_->OfTable(*table_, groups);
+  for (const FieldMapping& field : mapping_.fields) {
+    if (field.is_guessed_by_cells)
+      warnings.push_back({table_->header().line, field.ReportedColumn(), identity::RejectCode::kGuessedDate});
+  }
   for (const ColumnCheck& check : checks_) {
     if (check.HasTwoCodesForOneSex())
       warnings.push_back(
@@ -298,7 +302,7 @@ void RecordReader::ReadRow(RowInWork& row) const {
 
 void RecordReader::NoteDamage(RowInWork& row) const {
   for (const Refusal& warning : row.warnings) {
-    if (std::ranges::count(kWarningsOfDamage, warning.reason) == 0) continue;
+    if (warning.is_only_advice || std::ranges::count(kWarningsOfDamage, warning.reason) == 0) continue;
     const auto is_its_column = [&](const std::string& column) {
       return warning.reason == identity::RejectCode::kCutLine
                  ? positions_.at(column) + 1 == table_->header().fields.size()

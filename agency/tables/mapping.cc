@@ -13,6 +13,7 @@
 #include "tables/short_row.h"
 #include "tables/source_names.h"
 #include "tables/text/cell_guess.h"
+#include "tables/text/column_meaning.h"
 #include "tables/text/text_decoder.h"
 #include "tables/text/time_of_day.h"
 #include "tables/text/visa_words.h"
@@ -205,10 +206,12 @@ absl::Status ReadDateSettings(const TomlTable& table, FieldMapping& field) {
 
 absl::Status ReadTypeSettings(const TomlTable& table, FieldMapping& field) {
   const identity::ValueType type = field.slot->type;
-  if (table.Has("remove_titles")) {
+  for (const auto& [name, setting] :
+       {std::pair("remove_titles", &field.remove_titles), {"refuse_signs", &field.refuse_signs}}) {
+    if (!table.Has(name)) continue;
     if (type != identity::ValueType::kLatinName && type != identity::ValueType::kName)
-      return table.Error("remove_titles", "is only for names");
-    ASSIGN_OR_RETURN(field.remove_titles, table.BooleanOr("remove_titles", false));
+      return table.Error(name, "is only for names");
+    ASSIGN_OR_RETURN(*setting, table.BooleanOr(name, false));
   }
   if (table.Has("unit")) {
     if (field.slot->name != "stay_days" || field.constant || table.Has("values"))
@@ -273,7 +276,7 @@ absl::StatusOr<FieldMapping> ReadField(const TomlTable& fields, const identity::
   ASSIGN_OR_RETURN(const TomlTable table, fields.Table(slot_name));
   RETURN_IF_ERROR(table.OnlyThese({"column", "columns", "join", "const", "from", "values", "format",
                                    "calendar", "lang", "drop_below_year_if", "encoding", "placeholders",
-                                   "utc_offset", "keep_day_if", "remove_titles", "unit"}));
+                                   "utc_offset", "keep_day_if", "remove_titles", "refuse_signs", "unit"}));
   if (table.Has("placeholders")) {
     ASSIGN_OR_RETURN(field.placeholders, ComparableList(table, "placeholders"));
   }
@@ -304,6 +307,21 @@ absl::Status ReadChip(const TomlTable& file, Mapping& mapping) {
       return file.Error("ef_sod", fmt::format("gives {} already: delete its line", field.slot->name));
   }
   return absl::OkStatus();
+}
+
+// Proposals of 0.7.0 and earlier ended the line of any unsure field with the same comment, so the heading counts too.
+void FindGuessedDate(const std::string& toml, Mapping& mapping) {
+  constexpr std::string_view kName = "registration_date";
+  const auto field =
+      std::ranges::find(mapping.fields, kName, [](const FieldMapping& one) { return one.slot->name; });
+  const size_t start = toml.find(fmt::format("\n{} = ", kName));
+  if (field == mapping.fields.end() || field->columns.size() != 1 || start == std::string::npos) return;
+  std::string line = toml.substr(start, toml.find('\n', start + 1) - start);
+  if (line.ends_with('\r')) line.pop_back();
+  const bool is_marked = line.find(kGuessedColumn) != std::string::npos || line.ends_with("# please check");
+  // A person has said that the column serves for two dates.
+  const bool is_shared = std::ranges::count(mapping.fields, field->columns, &FieldMapping::columns) > 1;
+  field->is_guessed_by_cells = is_marked && !is_shared && !SuggestsRegistration(field->columns.front());
 }
 
 // A missing field is one error here, and not one in every row.
@@ -519,6 +537,7 @@ absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string&
   if (mapping.only_statuses && mapping.statuses.empty())
     return file.Error("only_statuses", "needs a column of statuses under [status]");
   RETURN_IF_ERROR(ReadKnownColumns(file, mapping));
+  FindGuessedDate(toml, mapping);
   mapping.open_lines = LinesWith(toml, kRequiredQuestion);
   return mapping;
 }

@@ -38,6 +38,8 @@ identity::Canonical<Bytes> ValueOfSlot(const identity::Slot& slot, ByteView raw,
 inline constexpr std::string_view kOpenQuestion = "# please check: ";
 // The same, if nothing may be published before the answer.
 inline constexpr std::string_view kRequiredQuestion = "# please check: (required) ";
+// Begins the comment about a column that only its cells suggest. It is no question, so it stops no job.
+inline constexpr std::string_view kGuessedColumn = "# please check the column";
 
 // What a table says of a row. Of several columns, the last in this order counts.
 enum class RowStatus : uint8_t { kValid, kSuspended, kLeaveOut, kRevoked };
@@ -89,6 +91,10 @@ struct FieldMapping {
   std::optional<EstimateColumn> drop_below_year_if;
   std::optional<bool> remove_titles;  // Without this setting, a title in a name gets a warning.
   std::optional<TimeUnit> unit;       // What the numbers of a visa's stay count; the default is days.
+  // Whether a name with a sign that no name has is refused, or only gets a warning. Without it, a person is asked.
+  std::optional<bool> refuse_signs;
+  bool is_guessed_by_cells =
+      false;  // A proposal chose this date of registration, and its comment is still there.
 
   // The field's name in reports: its column, several columns joined by '+', or for a constant the
   // slot's name.
@@ -129,6 +135,8 @@ struct Mapping {
   bool HasLimit() const { return version > kLastUnlimitedVersion; }
   // Whether a row is refused for a cell that versions 1 and 2 publish with a warning.
   bool RefusesDoubtfulCells() const { return version >= 3; }
+  // Whether the removal of titles keeps a legal surname such as "Valdrin dit Lacombe".
+  bool KeepsLegalSurnames() const { return version >= 4; }
   KnownColumn Known(const std::string& column) const;
   // InvalidArgument (`open_questions`) if it has open lines.
   absl::Status CheckAnswered(const std::string& file_name) const;

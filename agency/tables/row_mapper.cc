@@ -21,6 +21,7 @@
 #include "tables/spoilt_cell.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/damaged_letters.h"
+#include "tables/text/odd_names.h"
 #include "tables/text/time_of_day.h"
 #include "tables/text/vocabulary.h"
 #include "tables/text/written_date.h"
@@ -57,6 +58,15 @@ bool HoldsName(const identity::Slot& slot) {
 bool IsCountedStay(const FieldMapping& field) {
   return field.slot->type == identity::ValueType::kInteger && field.slot->name == "stay_days" &&
          !field.constant && !field.values;
+}
+
+// A spreadsheet shows the days with the numbers 1900 to 2030 as these dates. But it does not write 19050613, nor divide a
+// date among three columns, whose parts RawValue() ends with slashes.
+bool MayBeYearAsDay(ByteView date, ByteView raw) {
+  constexpr size_t kDigitsOfDate = 8;
+  if (date < "1905-03-14" || date > "1905-07-22") return false;
+  return !raw.ends_with('/') &&
+         (raw.size() != kDigitsOfDate || !std::ranges::all_of(raw, absl::ascii_isdigit));
 }
 
 }  // namespace
@@ -153,6 +163,7 @@ class RowMapper::Row {
         if (name && std::ranges::any_of(*name, absl::ascii_isdigit))
           Warn(Reported(*original), identity::RejectCode::kDigitInName);
       }
+      CheckDividedRemark(person);
     }
     for (const identity::Finding& warning : findings.warnings) {
       if (!refused_[warning.slot->number]) Warn(Reported(*warning.slot), warning.reason);
@@ -180,6 +191,33 @@ class RowMapper::Row {
   void Warn(std::string column, identity::RejectCode reason) {
     Refusal warning{0, std::move(column), reason};
     if (std::ranges::find(warnings_, warning) == warnings_.end()) warnings_.push_back(std::move(warning));
+  }
+
+  // Jobs with older mappings have always published such a row, also as a correction.
+  void WarnOfUnknownRelative(const std::string& column) {
+    const auto is_given = [&](const Refusal& one) {
+      return one.column == column && one.reason == identity::RejectCode::kLooksLikeNone;
+    };
+    if (std::ranges::any_of(warnings_, is_given)) return;
+    warnings_.push_back({.column = column,
+                         .reason = identity::RejectCode::kLooksLikeNone,
+                         .is_only_advice = !mapper_.mapping_.HasLimit()});
+  }
+
+  // An export may divide "Père inconnu" like a name. The word for "unknown" is then a placeholder, and the other one stays.
+  void CheckDividedRemark(const NameSlots& person) {
+    if (person.family == nullptr || person.given == nullptr ||
+        ValueOf(*person.family).empty() == ValueOf(*person.given).empty())
+      return;
+    const FieldMapping* kept = mapper_.mapping_.Find(*person.family);
+    const FieldMapping* emptied = mapper_.mapping_.Find(*person.given);
+    if (ValueOf(*person.family).empty()) std::swap(kept, emptied);
+    if (kept == nullptr || emptied == nullptr || kept->columns.size() != 1 || emptied->columns.size() != 1)
+      return;
+    const identity::Canonical<Bytes> rest = identity::CanonicalText(Cell(emptied->columns.front()));
+    if (rest.ok() && !rest->empty() && !SaysUnknownRelative(*rest) &&
+        SaysUnknownRelative(Bytes(ValueOf(*kept->slot)) + " " + *rest))
+      WarnOfUnknownRelative(kept->columns.front());
   }
 
   // Without a zone, its own refusal says enough.
@@ -340,14 +378,27 @@ class RowMapper::Row {
     if (type != identity::ValueType::kName && type != identity::ValueType::kLatinName &&
         type != identity::ValueType::kText)
       return;
-    if (type != identity::ValueType::kText && !field.remove_titles.has_value() &&
-        identity::WithoutTitles(text) != text)
+    const bool is_name = HoldsName(*field.slot);
+    if (is_name && !field.remove_titles.has_value() &&
+        identity::WithoutTitles(text, mapper_.mapping_.KeepsLegalSurnames()) != text)
       Warn(column, identity::RejectCode::kTitleInName);
     if (HasDamagedLetters(text)) {
       Warn(column, identity::RejectCode::kDamagedLetters);
     } else if (IsProgramsNone(text) || mapper_.like_none_.contains(absl::AsciiStrToUpper(text))) {
       Warn(column, identity::RejectCode::kLooksLikeNone);
+    } else if (is_name && SaysUnknownRelative(text)) {
+      WarnOfUnknownRelative(column);
+    } else if (is_name && HasSignOfNoName(text)) {
+      Warn(column, identity::RejectCode::kSignInName);
     }
+  }
+
+  Bytes WithTitlesRemoved(const FieldMapping& field, const std::string& column, const Bytes& text) {
+    const ByteView whole = identity::WithoutTitles(text, /*keeps_dit=*/true);
+    const ByteView name = mapper_.mapping_.KeepsLegalSurnames() ? whole : identity::WithoutTitles(text);
+    if (name != whole) Warn(column, identity::RejectCode::kSurnameCut);
+    if (name != text) reading_.may_be_new.set(field.slot->number);
+    return Bytes(name);
   }
 
   // The text of one cell: empty for a placeholder, and nothing when it is refused.
@@ -367,10 +418,7 @@ class RowMapper::Row {
       if (text->starts_with("###")) Warn(column, identity::RejectCode::kSpreadsheetError);
       return Bytes();
     }
-    if (field.remove_titles == true && identity::WithoutTitles(*text) != *text) {
-      text = Bytes(identity::WithoutTitles(*text));
-      reading_.may_be_new.set(field.slot->number);
-    }
+    if (field.remove_titles == true) text = WithTitlesRemoved(field, column, *text);
     if (is_checked_) return *std::move(text);
     const CellContent content =
         is_value && !HoldsDate(*field.slot) ? CellContent::kText : ContentOf(*field.slot);
@@ -378,6 +426,8 @@ class RowMapper::Row {
     if (!field.values && mapper_.mapping_.RefusesDoubtfulCells() && HoldsName(*field.slot) &&
         IsStructuredData(*text))
       return refuse(identity::RejectCode::kBadCharacter);
+    if (field.refuse_signs == true && HasSignOfNoName(*text))
+      return refuse(identity::RejectCode::kSignInName);
     if (!field.values) WarnOfText(field, column, *text);
     return *std::move(text);
   }
@@ -456,8 +506,7 @@ class RowMapper::Row {
     }
     if (is_written_date && IsStandInDate(bytes))
       Warn(field.ReportedColumn(), identity::RejectCode::kStandInDate);
-    // The days with the numbers 1900 to 2030.
-    if (is_written_date && bytes.starts_with("1905") && bytes >= "1905-03-14" && bytes <= "1905-07-22")
+    if (is_written_date && MayBeYearAsDay(bytes, raw))
       Warn(field.ReportedColumn(), identity::RejectCode::kYearAsDay);
     if (field.slot->number == record_.type->key_slot) {
       key_ = *identity::RegisterNumberInParts(raw);

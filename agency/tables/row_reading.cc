@@ -32,7 +32,8 @@ std::vector<ChangedSlot> ChangedSlots(const identity::Record& published, const i
 bool LosesOnlyTitles(ChangedSlot name) {
   std::ranges::replace(name.before, '<', ' ');
   std::ranges::replace(name.now, '<', ' ');
-  return identity::WithoutTitles(name.before) == name.now;
+  return identity::WithoutTitles(name.before) == name.now ||
+         identity::WithoutTitles(name.before, /*keeps_dit=*/true) == name.now;
 }
 
 }  // namespace

@@ -54,6 +54,7 @@ std::vector<std::string> SettingsOf(const ProposedField& field) {
     if (!marks->exact.empty()) all.push_back("keep_day_if = " + TomlList(marks->exact));
   }
   if (field.remove_titles) all.push_back(fmt::format("remove_titles = {}", *field.remove_titles));
+  if (field.refuse_signs) all.push_back(fmt::format("refuse_signs = {}", *field.refuse_signs));
   if (field.unit) all.push_back("unit = " + TomlString(NameOf(*field.unit)));
   if (field.slot->type == identity::ValueType::kBytes) all.emplace_back("encoding = \"hex\"");
   return all;
@@ -81,6 +82,8 @@ std::string CommentFor(const Proposal& proposal, const ProposedField& field) {
   std::vector<const Question*> questions;
   for (const size_t at : field.questions) questions.push_back(&proposal.questions[at]);
   const std::string comment = CommentFor(questions);
+  if (field.is_guessed_by_cells)
+    return fmt::format("{}   {}: only its cells suggest it", comment, kGuessedColumn);
   return comment.empty() && !field.sure ? "   # please check" : comment;
 }
 

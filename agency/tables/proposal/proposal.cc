@@ -107,7 +107,13 @@ class Proposer {
       const ColumnFacts* const happened = ColumnOf(event.c_str(), columns_, result_);
       if (happened != nullptr && !AreInOrder(*happened, *found, columns_, result_.table)) return;
     }
-    result_.Add(CandidateFrom(*found, {missing, false}).field);
+    // The column is free again once a person has said that the wedding's day counts.
+    const auto said = options_.answers.find("attribute:" + std::string(missing->name));
+    if (options_.is_for_person && said != options_.answers.end() && said->second.starts_with("same:")) return;
+    ProposedField field = CandidateFrom(*found, {missing, false}).field;
+    field.is_guessed_by_cells =
+        missing->name == "registration_date" && !SuggestsRegistration(found->column->name);
+    result_.Add(std::move(field));
   }
 
   // The office's country, or else that of most cells.
@@ -310,6 +316,7 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   if (is_visa) RequireOrderOfVisaDates(result);
   RETURN_IF_ERROR(MarkEstimatedDates(columns, as_read, options, result));
   RETURN_IF_ERROR(AskAboutTitles(options, result));
+  RETURN_IF_ERROR(AskAboutOddities(options, result));
   RETURN_IF_ERROR(AskAboutPlaceholders(nones, options, result));
   RETURN_IF_ERROR(AskAboutRecords(columns, as_read, options, result));
   if (options.keep_years > 0) result.keep_years = options.keep_years;

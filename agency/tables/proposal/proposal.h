@@ -36,7 +36,9 @@ struct ProposedField {
   std::optional<int> utc_offset{};
   std::optional<bool> remove_titles{};
   std::optional<TimeUnit> unit{};
-  bool column_is_guess = false;  // A person is asked to confirm the column.
+  bool column_is_guess = false;      // A person is asked to confirm the column.
+  bool is_guessed_by_cells = false;  // It is the date of registration, although its heading does not say so.
+  std::optional<bool> refuse_signs{};
 };
 
 struct Proposal {

@@ -39,6 +39,9 @@ bool AreRegisteredAsInfants(const Proposal& proposal);
 void AddNames(const std::vector<ColumnFacts>& columns, Proposal& proposal);
 // Asks whether to remove the titles and remarks that a column of names has.
 absl::Status AskAboutTitles(const ProposalOptions& options, Proposal& proposal);
+// Asks a person about what only gives a job a warning: signs that no name has, texts such as "Father unknown", and a date
+// of registration that only its cells suggest. A job's answers to these questions count too.
+absl::Status AskAboutOddities(const ProposalOptions& options, Proposal& proposal);
 // Whether two columns are alternatives: the same names in two spellings, or a name and a former one.
 bool AreTwoSpellings(const ColumnFacts& one, const ColumnFacts& other, const TableSample& table);
 

@@ -81,6 +81,9 @@ std::string Question::Sentence(bool with_values) const {
     case Kind::kAttribute:
       if (text == "expiry_date")
         return "Which column has expiry_date? For a visa, that is its own last day, and not its passport's.";
+      if (text == "registration_date" && open && !answer.empty())
+        return fmt::format(
+            "Which column has registration_date? \"{}\" has dates, but its heading does not say so.", answer);
       return fmt::format("Which column has {}?", text) +
              (text.ends_with("country") || text.ends_with("state") || text.ends_with("code")
                   ? " If all rows have the same code, answer all:CODE."
@@ -122,6 +125,11 @@ std::string Question::Sentence(bool with_values) const {
     case Kind::kEstimated:
       return fmt::format("Does \"{}\" in \"{}\" mean that the date is estimated?", text, column);
     case Kind::kTitles:
+      if (Offers("refuse"))
+        return fmt::format(
+            "Some names in {} have a sign that no name has, such as * or /. Shall their rows be refused, or "
+            "the names be kept as they are written?",
+            column);
       return fmt::format(
           "Some names in {} have a title or a remark, such as Miss or Late. Shall those be removed?", column);
     case Kind::kUnit:

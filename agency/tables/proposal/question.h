@@ -57,6 +57,7 @@ struct Question {
     // "estimated:TEXT": does the text mark an estimated date? "yes" or "no"
     kEstimated,
     // "titles": "remove" the titles and remarks in names, or "keep" them
+    // "titles:signs": "refuse" the names with a sign that no name has, or "keep" them
     kTitles,
     // "unit": what do the numbers of a visa's stay count? "hours", "days", "weeks", "months" or "years"
     kUnit,

@@ -141,6 +141,13 @@ ColumnMeaning MeaningOf(std::string_view column_name) {
   return meaning;
 }
 
+bool SuggestsRegistration(std::string_view column_name) {
+  const ColumnMeaning meaning = MeaningOf(column_name);
+  // One known word among others proves nothing: "Certificate printed on".
+  return (meaning.sure || meaning.parts > 1) &&
+         (meaning.what == "date" || meaning.what.find("registration") != std::string::npos);
+}
+
 // Without merged cells, the last heading seems to reach over all further columns.
 std::string WhoseColumn(const ColumnGroup& group) {
   if (group.heading.empty()) return "";

@@ -18,6 +18,9 @@ struct ColumnMeaning {
 
 ColumnMeaning MeaningOf(std::string_view column_name);
 
+// Whether the name of a column of dates suggests the date of registration, as "Registered on" and a bare "Date" do.
+bool SuggestsRegistration(std::string_view column_name);
+
 struct ColumnGroup {
   std::string heading{};    // empty: the column is in no group
   std::string own{};        // the column's name without it

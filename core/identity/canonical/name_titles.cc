@@ -28,9 +28,9 @@ constexpr std::string_view kWithoutName[] = {"baby of ",      "baby boy",       
                                              "sans prénom",   "hijo de ",        "hija de ",     "sin nombre",
                                              "rn de ",        "sem nome",        "bayi ny",      "mtoto wa ",
                                              "chưa đặt tên",  "ยังไม่ตั้งชื่อ"};
-constexpr std::string_view kRemarkStarts[] = {" alias ",   " aka ",  " a.k.a", " @ ",   " née ",
-                                              " dit ",     " dite ", " s/o ",  " d/o ", " w/o ",
-                                              " deceased", " ওরফে ", "(",      "["};
+constexpr std::string_view kRemarkStarts[] = {" alias ", " aka ", " a.k.a",    " @ ",    " née ", " s/o ",
+                                              " d/o ",   " w/o ", " deceased", " ওরফে ", "(",     "["};
+constexpr std::string_view kDitWords[] = {" dit ", " dite "};
 
 // A vowel that follows the last letter of a title shows that this letter is the name's: นายิกา.
 bool BeginsThaiSyllable(ByteView text) {
@@ -50,7 +50,7 @@ size_t SizeOfTitle(ByteView lower) {
 
 }  // namespace
 
-ByteView WithoutTitles(ByteView name) {
+ByteView WithoutTitles(ByteView name, bool keeps_dit) {
   const auto divides = [](char c) { return c == ' ' || c == '.' || c == '<' || c == '('; };
   if (!name.starts_with('\xE0') && std::ranges::none_of(name, divides)) return name;
   const std::string lower = absl::AsciiStrToLower(std::string(name));
@@ -63,6 +63,9 @@ ByteView WithoutTitles(ByteView name) {
     begin = next;
   }
   for (const std::string_view remark : kRemarkStarts) end = std::min(end, lower.find(remark, begin + 1));
+  if (!keeps_dit) {
+    for (const std::string_view dit : kDitWords) end = std::min(end, lower.find(dit, begin + 1));
+  }
   while (end < name.size() && end > begin + 1 && (name[end - 1] == ' ' || name[end - 1] == ',')) --end;
   return name.substr(begin, end - begin);
 }

@@ -123,6 +123,15 @@ constexpr std::array kReasons = std::to_array<Reason>({
     {RejectCode::kTitleInName, "title_in_name",
      "This name seems to have a title or a remark, such as Miss, Late or Baby of. Look-ups without it will "
      "not find the person. Remove it, or set remove_titles = true in the mapping."},
+    {RejectCode::kSignInName, "sign_in_name",
+     "This name has a sign that no name has, such as *, / or [. Its Latin form drops the sign and joins the "
+     "words beside it, so look-ups may not find the person. Correct the name, or give each part a column."},
+    {RejectCode::kSurnameCut, "surname_cut",
+     "remove_titles has cut this name at \"dit\", although what follows may belong to the legal surname. A "
+     "mapping of version 4 keeps it."},
+    {RejectCode::kGuessedDate, "guessed_date",
+     "This column is read as the date of registration only because it has dates. If that is right, delete "
+     "the comment \"please check\" from that line of the mapping. Otherwise name the right column there."},
     {RejectCode::kLegacyFont, "legacy_font",
      "This cell has a font from before Unicode, such as VNI-Times or SutonnyMJ, which draws other letters "
      "than the cell holds. Convert the workbook to Unicode before you publish it."},

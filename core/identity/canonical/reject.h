@@ -97,6 +97,9 @@ enum class RejectCode : uint8_t {
   kStatusNotApplied,  // of a refused row
   kDescribingRow,     // It stands below the header, and only describes the columns.
   kTitleInName,
+  kSignInName,    // The name has a sign such as * or /.
+  kSurnameCut,    // An older mapping has removed "dit Lacombe" as a remark.
+  kGuessedDate,   // Only its cells suggest that the column has the date of registration.
   kLegacyFont,    // The font draws other letters than the cell has.
   kNotForeseen,   // The row states something that the mapping does not expect.
   kOtherCentury,  // Verifiers read the zone's expiry date in another century.
