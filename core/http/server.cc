@@ -28,6 +28,7 @@
 
 #include "base/status_macros.h"
 #include "http/internal/read_request.h"
+#include "http/internal/reply_writer.h"
 
 namespace symbolon::http {
 namespace {
@@ -138,7 +139,8 @@ Incoming IncomingOf(const Asked& asked, ByteView client_certificate, ByteView pe
           ViewOf(asked["Idempotency-Key"]),
           client_certificate,
           asked.body(),
-          peer};
+          peer,
+          ViewOf(asked[wire::field::content_encoding])};
 }
 
 class BeastServer final : public Server {
@@ -293,8 +295,10 @@ class BeastServer final : public Server {
         place->work = {};
       }
       const auto before = WorkOfThisThread();
-      Wire response =
-          ToWire(request, co_await AnswerOnItsThread(IncomingOf(request, client, peer)), page_policy_);
+      internal::ReplyWriter writer(stream);
+      Incoming incoming = IncomingOf(request, client, peer);
+      incoming.has_gone = [&writer] { return writer.ClientHasGone(); };
+      Wire response = ToWire(request, co_await AnswerOnItsThread(incoming), page_policy_);
       goes_on = response.keep_alive();
       const size_t bytes = response.body().size();
       if (!place->is_answered) {
@@ -303,7 +307,7 @@ class BeastServer final : public Server {
       }
       connection.expires_after(kPatience + std::chrono::seconds(bytes / kLeastBytesPerSecond));
       place->work += WorkOfThisThread() - before;
-      co_await wire::async_write(stream, response, use_awaitable);
+      co_await writer.Write(std::move(response));
       place->answer_bytes = 0;
       place->is_answered = false;
     }

@@ -47,7 +47,10 @@ struct Incoming {
   std::string_view idempotency_key;  // likewise
   ByteView client_certificate;       // DER, as TLS has verified it; empty: none
   ByteView body;
-  ByteView peer = {};  // its IPv4 address, or the first half of its IPv6 address
+  ByteView peer = {};                      // its IPv4 address, or the first half of its IPv6 address
+  std::string_view content_encoding = {};  // the header's value; the server unpacks nothing
+  // Tells whether the client has closed the connection. Only Api::answer may call it, on its own thread.
+  std::function<bool()> has_gone = {};
 };
 
 // For a server that programs call: it decides on each request itself.

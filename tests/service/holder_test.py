@@ -1,14 +1,16 @@
 """The service and the command compare a certificate with its holder's passport."""
 import base64
 import json
+import os
 import subprocess
 import unittest
 from typing import Any
 
 from chip_test import ChipMaker, data_group_1
 from lookup_test import permit, zone
-from network import BIN, ONE_NODE, Network, symbolon
-from served import Served
+from network import BIN, ONE_NODE, WAIT, Network, symbolon
+from readme_test import blocks
+from served import TOKEN, Served
 
 VNM = 'VNM-XNC'
 PLAN = ONE_NODE.replace('THA-DOPA', VNM).replace('"birth"', '"birth", "marriage", "travel_document"')
@@ -83,6 +85,18 @@ class Holder(ChipMaker, unittest.TestCase):
         self.assertTrue(verdicts[0]['holder']['matches'] and verdicts[0]['holder']['namesakes_pass'])
         self.net.must('records', 'revoke', 'B1', '--yes', '--profile', self.office)
         self.assertEqual(self.compare(self.birth, STRANGER, linearizable=True), 'revoked')
+
+    def test_the_manual_checks_a_passport_and_only_a_confirmed_zone_gives_names(self) -> None:
+        self.assertEqual(self.net.publish_sample(VNM, 'travel_documents_vnm').code, 0)
+        page = 'docs/reference/service.md'
+        post, = (line for block in blocks(page, 'sh') for line in block.splitlines() if line.startswith('post()'))
+        example, = (block.replace('8080', str(self.served.port)) for block in blocks(page, 'sh') if 'P<VNM' in block)
+        printed = subprocess.check_output(['bash', '-euo', 'pipefail', '-c', f'{post}\n{example}'], text=True, timeout=WAIT,
+                                          env={**os.environ, 'AUTH': f'Bearer {TOKEN}'})
+        self.assertEqual(printed, blocks(page, 'text')[1])
+        for lines, reason in (UNKNOWN, 'not_registered'), (zone('X9014002'), 'number_only'):
+            verdict = self.served.call('verify', {'code': lines})
+            self.assertEqual((verdict['reason'], verdict['displayNames']), (reason, {}))
 
     def test_each_form_discloses_enough_and_the_command_judges_each_paper(self) -> None:
         spouses = {f'party_2_{name}': value for name, value in JANE.items()} | {'party_1_family_name': 'Roe', 'party_1_sex': 'M'}

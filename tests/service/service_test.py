@@ -70,7 +70,8 @@ class Service(unittest.TestCase):
         for name, target in (('net', self.net.path), ('samples', SAMPLES), ('node_modules', HERE / 'node_modules')):
             (folder / name).symlink_to(target)
         pages = ('docs/reference/service.md', 'samples/examples/service.md')
-        lines = ''.join(block for page in pages for block in blocks(page, 'sh'))
+        # holder_test.py runs the example with a passport.
+        lines = ''.join(block for page in pages for block in blocks(page, 'sh') if 'P<VNM' not in block)
         self.assertLessEqual(len(lines.splitlines()), 20)
         done = subprocess.run(['bash', '-euo', 'pipefail', '-c', f"trap 'kill $(jobs -p)' EXIT\n{lines}"], cwd=folder, text=True,
                               env={**os.environ, 'PATH': buf.PATH}, capture_output=True, timeout=WAIT, check=False)
@@ -275,7 +276,8 @@ class Service(unittest.TestCase):
         for route in ('verify', 'state', 'openapi.json', '../metrics'):
             for token in (None, 'not-a-token-of-this-service'):
                 self.assertEqual(border.error(route, token=token)[:2], (401, 'UNAUTHENTICATED'))
-        for body, status, words in (({'code': 'A' * (17 << 20)}, 413, '16777216'), (b'[' * 3_000_000, 400, 'nested'),
+        for body, status, words in (({'code': 'A' * (17 << 20)}, 413, '16777216'), (b'[' * 3_000_000, 400, 'no JSON'),
+                                    (b'[' * 1_500_000 + b']' * 1_500_000, 400, 'nested'),
                                     (b'{"code": "a', 400, 'no JSON'), ({'kode': 'a'}, 400, 'kode'), ({}, 400, 'code is missing')):
             said = border.error('verify', body)
             self.assertEqual(said[0], status)

@@ -1,6 +1,9 @@
 """A partner's stock gRPC library verifies PDF files and pictures, keeps a stream alive, and receives many certificates."""
 import base64
 import concurrent.futures
+import fcntl
+import gzip
+import http.client
 import importlib
 import io
 import json
@@ -8,17 +11,22 @@ import os
 import pathlib
 import queue
 import random
+import re
 import runpy
+import shutil
+import socket
 import subprocess
 import sys
 import time
 import unittest
 import unittest.mock
+import zlib
 from typing import Any
 
 import grpc
-from network import ONE_NODE, ROOT, SAMPLES, WAIT, Network, symbolon
-from served import TOKEN, Served
+from lookup_test import zone
+from network import ONE_NODE, ROOT, SAMPLES, WAIT, Network, symbolon, wait_until
+from served import AUTH, TOKEN, Served
 
 BIRTH = {'registration_date': '2024-05-06', 'family_name': 'Kouassi', 'given_name': 'Aya Marie-Ange', 'sex': 'F'}
 METADATA = [('authorization', f'Bearer {TOKEN}')]
@@ -117,6 +125,82 @@ class StockClient(unittest.TestCase):
         self.assertEqual((status, reason), (400, 'files_not_accepted'))
         self.assertIn('--accept-files', message)
         self.assertEqual(self.office.error('verify', {'code': 'A' * (5 << 20)})[0], 413)
+
+    def test_a_first_mistake_is_named(self) -> None:
+        pdf, request = self.file('valid').read_bytes(), json.dumps({'code': self.valid['code']}).encode()
+        form = b'--x\r\nContent-Disposition: form-data; name="file"\r\n\r\n' + pdf + b'\r\n--x--\r\n'
+        for body, words in [(pdf, 'raw PDF file'), (png(9, bytes(243)), 'raw PNG file'), (form, 'multipart'),
+                            (gzip.compress(request), 'compressed'), (b'', 'is empty'), (b'code=a', 'begins with {'),
+                            ({'file': 'data:application/pdf;base64,' + self.valid['pdf']}, 'file begins with "data:"'),
+                            ({'chip': {'sod': 'EF.SOD'}}, 'sod is no base64'), ({'file': 'QUJD\n', 'kode': 1}, 'kode'),
+                            ({'passport': zone('P1')}, 'zone in code. The field passport'),
+                            ({'printedZone': zone('P1')}, 'zone in code. The field printed_zone'),
+                            *(({name: zone('P1')}, f'zone in code, not in {name}') for name in ('mrz', 'chip', 'file', 'seal'))]:
+            with self.subTest(words):
+                status, code, message = self.border.error('verify', body)
+                self.assertEqual((status, code), (400, 'INVALID_ARGUMENT'))
+                self.assertIn(words, message)
+        self.assertIn('compressed', self.border.error('verify', zlib.compress(request), Content_Encoding='deflate')[2])
+        # JSON is taken whatever the headers call it.
+        for kind in 'application/x-www-form-urlencoded', 'multipart/form-data', 'application/pdf':
+            self.assertTrue(self.border.call('verify', request, Content_Type=kind, Content_Encoding='gzip')['verified'])
+
+    def test_base64_may_have_line_breaks(self) -> None:
+        wrapped = base64.encodebytes(self.file('valid').read_bytes()).decode()
+        verdict = self.border.call('verify', {'file': wrapped, 'id': 'two\nlines'})
+        self.assertEqual((verdict['verified'], verdict['id']), (True, 'two\nlines'))
+        papers = [{'file': wrapped.replace('\n', '\r\n')}, {'file': self.valid['pdf'] + '\n'}]
+        self.assertEqual([one['verified'] for one in self.border.call('verify-many', {'papers': papers})['verdicts']], [True] * 2)
+
+    def test_a_cancelled_call_leaves_the_queue_of_files_unread(self) -> None:
+        # Each start of the reader adds a line to `starts`, and then waits while that file is locked.
+        programs = self.net.folder / 'gated'
+        programs.mkdir()
+        starts = programs / 'starts'
+        (programs / 'node').write_text(f'#!/bin/sh\necho >> {starts}\nflock -s {starts} true\nexec {shutil.which("node")} "$@"\n')
+        (programs / 'node').chmod(0o755)
+        with unittest.mock.patch.dict(os.environ, PATH=f'{programs}:{os.environ["PATH"]}'):
+            served = Served(self.net.profile('THA-DOPA', 'auditor'), '--accept-files')
+        self.addCleanup(served.end)
+        gate = self.enterContext(starts.open('w'))
+        fcntl.flock(gate, fcntl.LOCK_EX)
+        request = self.pb.VerifyRequest(file=png(9, bytes(243)))
+        send = self.enterContext(grpc.insecure_channel(served.grpc)).unary_unary(
+            '/symbolon.service.v1.Verifier/Verify', self.pb.VerifyRequest.SerializeToString, self.pb.Verdict.FromString)
+
+        def post() -> socket.socket:
+            body = json.dumps({'file': base64.b64encode(request.file).decode()})
+            connection = self.enterContext(socket.create_connection(('127.0.0.1', served.port), WAIT))
+            connection.sendall(f'POST /v1/verify HTTP/1.1\r\n{AUTH}\r\nContent-Length: {len(body)}\r\n\r\n{body}'.encode())
+            return connection
+
+        def wait_for(count: int, code: str) -> None:
+            wait_until(lambda: re.search(f'calls_total{{code="{code}",method="Verify"}} {count}\n', served.ask('/metrics')[1]),
+                       f'{count} calls with {code}')
+        running = [send.future(request, metadata=METADATA) for _ in range(2)]
+        wait_until(lambda: starts.read_text() == '\n' * 2, 'two readers')
+        # One refusal shows that the other 16 are in the queue. The second round finds their places free again.
+        calls = [send.future(request, metadata=METADATA) for _ in range(17)]
+        wait_for(1, 'RESOURCE_EXHAUSTED')
+        for call in calls:
+            call.cancel()
+        wait_for(16, 'CANCELLED')
+        connections = [post() for _ in range(17)]
+        wait_for(2, 'RESOURCE_EXHAUSTED')
+        for connection in connections:
+            connection.close()
+        wait_for(32, 'CANCELLED')
+
+        # A client that has only finished sending still gets its answer.
+        patient = post()
+        patient.shutdown(socket.SHUT_WR)
+        self.assertEqual(patient.recv(1, socket.MSG_PEEK), b'H')
+        gate.close()
+        response = self.enterContext(http.client.HTTPResponse(patient))
+        response.begin()
+        self.assertEqual((response.status, json.load(response)['answer']), (200, 'ANSWER_UNREADABLE'))
+        self.assertEqual([one.result(WAIT).answer for one in running], [self.pb.ANSWER_UNREADABLE] * 2)
+        self.assertEqual(starts.read_text(), '\n' * 3)
 
     def test_too_many_files_are_refused_while_codes_are_checked(self) -> None:
         def outcome(file: bytes) -> Any:

@@ -26,7 +26,11 @@ Bytes CanonicalBytes(const Message& request) {
 }  // namespace
 
 Call::Call(app::Application& application, const Caller& caller, app::StoredReplies* replies)
-    : application_(application), token_(*caller.token), replies_(replies), actor_(token_.actor) {
+    : application_(application),
+      token_(*caller.token),
+      has_gone_(caller.has_gone),
+      replies_(replies),
+      actor_(token_.actor) {
   options_.warn = [this](const std::string& text) { warnings_.push_back(AsUtf8(text)); };
 }
 

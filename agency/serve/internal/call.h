@@ -4,6 +4,7 @@
 #include <absl/functional/function_ref.h>
 #include <google/protobuf/message.h>
 
+#include <functional>
 #include <string>
 #include <vector>
 
@@ -28,6 +29,8 @@ class Call {
     return application_.Call(principal(), request, options_);
   }
   absl::Status Authorize(app::Right right) { return application_.Authorize(principal(), right); }
+  // Tells whether the caller has stopped waiting for the reply.
+  bool CallerHasGone() const { return has_gone_(); }
   // Later operations act for the office with this code, unless it is empty.
   absl::Status ActFor(const std::string& office_code);
   // Sets the ground (a category such as fraud) and the free-text reason that later operations write to the audit log.
@@ -47,6 +50,7 @@ class Call {
 
   app::Application& application_;
   const app::ServiceToken& token_;
+  const std::function<bool()>& has_gone_;
   app::StoredReplies* const replies_;
   office::Actor actor_;
   app::CallOptions options_;

@@ -9,6 +9,7 @@
 
 #include <chrono>
 #include <cstdint>
+#include <functional>
 #include <map>
 #include <memory>
 #include <set>
@@ -37,6 +38,8 @@ struct Caller {
   // The error, if the vault could not be read. The caller's office and rights are then unknown, and it may only
   // verify.
   absl::Status vault_error{};
+  // Tells whether the caller has cancelled the call, or closed its connection. Only the call's thread may ask.
+  std::function<bool()> has_gone = [] { return false; };
 };
 
 // Thread-safe.

@@ -31,6 +31,7 @@ GrpcCall::~GrpcCall() {
 }
 
 bool GrpcCall::Accept(grpc::AsyncGenericService& service, grpc::ServerCompletionQueue& arrivals) {
+  context_.AsyncNotifyWhenDone(Begin(ending_));
   service.RequestCall(&context_, &stream_, &queue_, &arrivals, this);
   void* tag = nullptr;
   arrivals.Next(&tag, &is_open_);
@@ -48,6 +49,10 @@ std::string GrpcCall::ClientCertificate() const {
   if (!security) return {};
   const auto values = security->FindPropertyValues(GRPC_X509_PEM_CERT_PROPERTY_NAME);
   return values.size() == 1 ? std::string(values[0].data(), values[0].size()) : "";
+}
+
+bool GrpcCall::HasGone() {
+  return Await(ending_, std::chrono::milliseconds(0));
 }
 
 void* GrpcCall::Begin(Operation& operation) {

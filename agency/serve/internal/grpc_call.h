@@ -29,6 +29,8 @@ class GrpcCall {
   std::string_view Header(const char* name) const;
   // Returns the client certificate that TLS has verified, in PEM, or an empty string.
   std::string ClientCertificate() const;
+  // Whether the caller has cancelled the call, or its deadline has passed. It does not wait. Ask only before Finish.
+  bool HasGone();
 
   Next Read(google::protobuf::Message& request, std::chrono::milliseconds within);
   // Sends a reply. With `more`, it may be buffered until the next reply. Fails if the caller has gone or does not
@@ -51,7 +53,7 @@ class GrpcCall {
   grpc::GenericServerContext context_;
   grpc::GenericServerAsyncReaderWriter stream_{&context_};
   grpc::ByteBuffer incoming_;
-  Operation reading_, writing_;
+  Operation reading_, writing_, ending_;
   bool has_asked_ = false;  // a read was started, and its request was not taken yet
   bool has_replied_ = false;
   bool is_open_ = false;

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "base/retry_after.h"
-#include "base/status_macros.h"
+#include "serve/internal/json_body.h"
 #include "serve/internal/limits.h"
 
 namespace symbolon::serve::internal {
@@ -50,35 +50,6 @@ http::Response ErrorResponse(const absl::Status& status, int http_status = 0) {
   return response;
 }
 
-bool IsNestedTooDeeply(std::string_view json) {
-  int depth = 0;
-  bool in_string = false;
-  for (size_t i = 0; i < json.size() && depth <= kMaxJsonDepth; ++i) {
-    const char c = json[i];
-    if (c == '\\') ++i;
-    if (c == '"') in_string = !in_string;
-    if (!in_string && (c == '{' || c == '[')) ++depth;
-    if (!in_string && (c == '}' || c == ']')) --depth;
-  }
-  return depth > kMaxJsonDepth;
-}
-
-// The parser of Protocol Buffers takes some texts that are no JSON, and has no limit for arrays in arrays.
-absl::Status ReadJsonBody(std::string_view body, Message& request) {
-  constexpr size_t kLongestQuote = 200;
-  if (constexpr std::string_view kMark = "\xef\xbb\xbf"; body.starts_with(kMark))
-    body.remove_prefix(kMark.size());
-  if (IsNestedTooDeeply(body))
-    return absl::InvalidArgumentError(fmt::format("the body is nested deeper than {} levels", kMaxJsonDepth));
-  if (!Json::accept(body))
-    return absl::InvalidArgumentError(
-        "the body is no JSON in UTF-8: is it cut off, or a line end not written as \\n?");
-  const auto read = google::protobuf::util::JsonStringToMessage({body.data(), body.size()}, &request);
-  if (read.ok()) return absl::OkStatus();
-  return absl::InvalidArgumentError(fmt::format("the body is no {}: {}", request.GetDescriptor()->name(),
-                                                std::string(read.message()).substr(0, kLongestQuote)));
-}
-
 class HttpRoutes {
  public:
   HttpRoutes(Callers& callers, Methods& methods, std::string openapi)
@@ -112,11 +83,12 @@ class HttpRoutes {
     }
     const Method& method = *methods_.Find(request.path);
     const std::unique_ptr<Message> asked(method.request->New()), reply(method.reply->New());
-    if (const absl::Status read = ReadJsonBody(method.is_post ? request.body : "{}", *asked); !read.ok())
-      return Refuse(read);
-    const absl::StatusOr<Caller> caller =
-        callers_.Identify(request.authorization, request.client_certificate);
+    const absl::Status read =
+        ReadJsonBody(method.is_post ? request.body : "{}", request.content_encoding, *asked);
+    if (!read.ok()) return Refuse(read);
+    absl::StatusOr<Caller> caller = callers_.Identify(request.authorization, request.client_certificate);
     if (!caller.ok()) return Refuse(caller.status());
+    caller->has_gone = request.has_gone;
     const absl::Status status = methods_.Answer(method, *caller, *asked, request.idempotency_key, *reply);
     return status.ok() ? JsonResponse(200, *reply) : ErrorResponse(status);
   }

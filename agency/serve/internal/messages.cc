@@ -12,6 +12,7 @@
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/utf8.h"
+#include "client/scans/zone.h"
 #include "client/verify/result_json.h"
 #include "identity/catalogue/catalogue.h"
 #include "identity/paper_reason.h"
@@ -66,6 +67,13 @@ void FillFacts(const identity::PresentationFacts& facts, pb::Verdict& out) {
   out.set_status(StatusFor(*facts.status));
   Fill(facts.head.time_ms, *out.mutable_status_as_of());
   out.set_status_age_seconds(static_cast<uint32_t>(std::min<uint64_t>(facts.age_ms / 1000, UINT32_MAX)));
+}
+
+// The issuer confirms a zone as a whole, so its names are no attributes of their own.
+void FillNamesOfZone(const passports::Zone& zone, pb::Verdict& out) {
+  auto& names = *out.mutable_display_names();
+  if (!zone.family_name.empty()) names.insert({"family_name_latin", zone.family_name});
+  if (!zone.given_name.empty()) names.insert({"given_name_latin", zone.given_name});
 }
 
 }  // namespace
@@ -153,7 +161,9 @@ absl::Status Fill(const CheckedPaper& paper, pb::Verdict& out) {
   out.set_holder_signed(paper.holder_signed);
   for (const std::string& name : paper.not_shown) out.add_not_shown(name);
   out.set_by_snapshot(paper.by_snapshot);
-  if (result.facts) FillFacts(*result.facts, out);
+  if (!result.facts) return absl::OkStatus();
+  FillFacts(*result.facts, out);
+  if (paper.zone && paper.passport && paper.passport->zone_matches) FillNamesOfZone(*paper.zone, out);
   return absl::OkStatus();
 }
 

@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "serve/internal/call.h"
+#include "serve/internal/limits.h"
 #include "serve/internal/messages.h"
 #include "serve/internal/turns.h"
 

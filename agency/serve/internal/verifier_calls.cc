@@ -60,6 +60,20 @@ bool AsksAnOffice(const pb::VerifyRequest& request) {
   return ShownIn(request).empty() || passports::LooksLikeZone(ReadScan(request.code()));
 }
 
+// A check changes nothing, so it is pointless once nobody waits for its verdict.
+absl::StatusOr<Turns::Turn> WaitForTurn(Turns& turns, const Call& call) {
+  return turns.TakeUnless([&call] { return call.CallerHasGone(); });
+}
+
+absl::Status CodeIsMissing(const pb::VerifyRequest& request) {
+  if (request.passport().empty() && request.printed_zone().empty())
+    return absl::InvalidArgumentError("code is missing: give the text that the scanner has read");
+  return absl::InvalidArgumentError(
+      fmt::format("code is missing: to check a passport by itself, give its zone in code. The field {} only "
+                  "accompanies another paper",
+                  request.passport().empty() ? "printed_zone" : "passport"));
+}
+
 // With only one of the two papers, the verdict could be green although nothing was compared.
 absl::Status CheckHolderRequest(const pb::VerifyRequest& request) {
   if (!request.compare_holder()) return absl::OkStatus();
@@ -179,7 +193,7 @@ VerifierCalls::VerifierCalls(ServiceOptions options, pb::State fixed, app::Appli
 template <typename Operation>
 absl::StatusOr<typename Operation::Reply> VerifierCalls::Check(Call& call, Turns& turns,
                                                                const Operation& request) {
-  ASSIGN_OR_RETURN(const Turns::Turn turn, turns.Take());
+  ASSIGN_OR_RETURN(const Turns::Turn turn, WaitForTurn(turns, call));
   if (link().offline && !files::FileExists(trust_file_)) return NoTrustDataError();
   absl::StatusOr<typename Operation::Reply> reply = call.Run(request);
   if (absl::IsNotFound(reply.status()) && !files::FileExists(trust_file_)) return NoTrustDataError();
@@ -227,7 +241,7 @@ absl::Status VerifierCalls::VerifyFile(Call& call, const pb::VerifyRequest& requ
     RETURN_IF_ERROR(CheckHolderRequest(of_code));
     return CheckPaper(call, of_code);
   };
-  ASSIGN_OR_RETURN(const Turns::Turn turn, for_files_.Take());
+  ASSIGN_OR_RETURN(const Turns::Turn turn, WaitForTurn(for_files_, call));
   ASSIGN_OR_RETURN(const app::FileVerdict verdict, app::JudgeFile(ReadGivenFile(request.file()), check));
   for (const app::PaperInFile& found : verdict.papers)
     RETURN_IF_ERROR(FillPaperInFile(found, *reply.add_papers()));
@@ -241,8 +255,7 @@ absl::Status VerifierCalls::Verify(Call& call, const pb::VerifyRequest& request,
   if (request.has_file()) return VerifyFile(call, request, reply);
   if (!request.code().empty() && !request.seal().empty())
     return absl::InvalidArgumentError("give code or seal, not both");
-  if (ShownIn(request).empty() && !request.has_chip())
-    return absl::InvalidArgumentError("code is missing: give the text that the scanner has read");
+  if (ShownIn(request).empty() && !request.has_chip()) return CodeIsMissing(request);
   RETURN_IF_ERROR(CheckHolderRequest(request));
   const auto check = [&]() -> absl::Status {
     RETURN_IF_ERROR(FillChecked(CheckPaper(call, request), reply));
@@ -283,7 +296,8 @@ absl::Status VerifierCalls::VerifyMany(Call& call, const pb::VerifyManyRequest& 
       finish(group[k], checked.ok() ? FillChecked(checked->papers[k], *reply.mutable_verdicts(group[k]))
                                     : checked.status());
   }
-  return absl::OkStatus();
+  // Otherwise the metrics would count the papers that were given up as "not checked".
+  return call.CallerHasGone() ? CallerHasGoneError() : absl::OkStatus();
 }
 
 absl::Status VerifierCalls::CheckList(Call& call, const pb::CheckListRequest& request,
@@ -316,7 +330,7 @@ absl::Status VerifierCalls::AskWallet(Call& call, const pb::AskWalletRequest& re
                                       pb::WalletInvitation& reply) {
   const app::VerifyWallet ask{
       CheckOf("", false), request.record_type(), {request.attributes().begin(), request.attributes().end()}};
-  ASSIGN_OR_RETURN(const Turns::Turn turn, for_wallets_.Take());
+  ASSIGN_OR_RETURN(const Turns::Turn turn, WaitForTurn(for_wallets_, call));
   ASSIGN_OR_RETURN(const auto asked, call.Run(ask));
   Fill(*asked.invitation, reply);
   return absl::OkStatus();
