@@ -4,6 +4,7 @@
 #include <pthread.h>
 #include <sys/resource.h>
 
+#include <cstddef>
 #include <cstdio>
 #include <cstdlib>
 #include <exception>
@@ -28,13 +29,27 @@ bool LacksMemoryOrThreads() {
   }
 }
 
+// With the usual 8 MiB each, the stacks of the service's threads would leave it no room to work in 2 GiB.
+void ShortenStacksOfThreads() {
+  constexpr size_t kStackBytes = 4 << 20;
+  pthread_attr_t defaults;
+  if (pthread_getattr_default_np(&defaults) != 0) return;
+  if (size_t bytes = 0; pthread_attr_getstacksize(&defaults, &bytes) == 0 && bytes > kStackBytes) {
+    pthread_attr_setstacksize(&defaults, kStackBytes);
+    pthread_setattr_default_np(&defaults);
+  }
+  pthread_attr_destroy(&defaults);
+}
+
 }  // namespace
 
 void PrepareForMemoryLimit() {
   // glibc reserves 64 MiB of addresses for each thread's heap. They cost no memory, but count against this limit.
   constexpr int kHeapsUnderLimit = 2;
-  if (rlimit limit{}; getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY)
+  if (rlimit limit{}; getrlimit(RLIMIT_AS, &limit) == 0 && limit.rlim_cur != RLIM_INFINITY) {
     mallopt(M_ARENA_MAX, kHeapsUnderLimit);
+    ShortenStacksOfThreads();
+  }
   static const std::terminate_handler usual = std::get_terminate();
   std::set_terminate([] {
     if (!LacksMemoryOrThreads()) usual();

@@ -115,7 +115,8 @@ class Backups(unittest.TestCase):
                     service.terminate()
                 return first, service.stderr.read(), service.wait()
 
-        self.assertIn('HTTP at', serve(2048 + 32 * os.cpu_count())[0])  # Each core adds threads, and their stacks.
+        # Of the 2 GiB that the manual names, some must remain for its calls. Each core adds threads, and their stacks.
+        self.assertIn('HTTP at', serve(1536 + 32 * os.cpu_count())[0])
         _, said, code = serve(400)
         self.assertIn('out of memory', said)
         self.assertEqual(code, 3)
