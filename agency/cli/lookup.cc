@@ -21,8 +21,9 @@ std::string DescribeRecord(const PresentationResult& record) {
   const std::string replaced =
       record.reason == PaperReason::kReplaced ? ", and replaced by a newer certificate" : "";
   return fmt::format("attestation {}: {}{}, as {} nodes signed {} ago. Taken into the ledger {}",
-                     *f.attestation_number, ledger::StatusName(*f.status), replaced, f.head.signers.size(),
-                     AgeText(f.age_ms), TimeText(f.attested_at_ms));
+                     *f.attestation_number,
+                     StatusInWords(*f.status, record.reason == PaperReason::kRecordExpired), replaced,
+                     f.head.signers.size(), AgeText(f.age_ms), TimeText(f.attested_at_ms));
 }
 
 void SayOfPerson(const Console& console, Found found, bool is_incomplete) {

@@ -7,8 +7,8 @@
 #include <optional>
 
 #include "cli/office.h"
+#include "cli/verify_pair.h"
 #include "client/files.h"
-#include "client/judge/check_seal.h"
 #include "client/verdict/validity.h"
 #include "office/certificate/whole_name.h"
 
@@ -23,8 +23,6 @@ constexpr uint64_t kFreshMs = 20'000;
 
 // A revoked record may have been a fraud, so the terminal does not call it genuine.
 std::string_view ReasonInWords(const PresentationResult& result) {
-  if (result.part == seals::kAboutPassport)
-    return "The paper is genuine, but its passport is not confirmed as valid.";
   if (result.reason != PaperReason::kRevoked) return result.reason.sentence();
   // Only a node can tell whether there is a successor.
   return result.facts && !result.facts->revoked_at_ms ? "The record's issuer has revoked or replaced it."
@@ -32,9 +30,22 @@ std::string_view ReasonInWords(const PresentationResult& result) {
 }
 
 // "The sentence. (reason: what it is about)"
-std::string Why(const PresentationResult& result) {
-  return fmt::format("{} ({}{}{})", ReasonInWords(result), result.reason.name(),
-                     result.part.empty() ? "" : ": ", result.part);
+std::string Why(const PresentationResult& result, const PaperDetails& details) {
+  const std::string_view sentence = ReasonInWords(result);
+  return fmt::format("{} ({}{}{})",
+                     details.pair ? PairInWords(result, details, sentence) : std::string(sentence),
+                     result.reason.name(), result.part.empty() ? "" : ": ", result.part);
+}
+
+std::string GreenHeadline(const identity::PresentationFacts& facts, const PaperDetails& details) {
+  const std::string_view end = ValidityWords(details.validity);
+  std::string headline = fmt::format(
+      "VERIFIED{}{}{}", details.holder ? ", with the same name and date of birth as this passport" : "",
+      end.empty() ? "" : ", but ", end);
+  if (facts.age_ms < kFreshMs || details.is_list_current) return headline;
+  return fmt::format("{}: it was {} {} ago. A later revocation is not known here", headline,
+                     StatusInWords(ledger::Status::kValid, details.validity == kHasExpired),
+                     AgeText(facts.age_ms));
 }
 
 std::string_view DoubtInWords(PaperReason reason) {
@@ -52,12 +63,12 @@ std::optional<std::string> LabelOf(const identity::PresentationFacts& facts, std
   return name.whole + std::string(attribute.substr(name.family.size()));
 }
 
-void PrintWhatToCompare(const Console& console, const identity::PresentationFacts& facts, bool is_paper) {
+void PrintWhatToCompare(const Console& console, const identity::PresentationFacts& facts) {
   const bool shows_number = std::ranges::any_of(
       facts.attributes, [](const auto& a) { return a.value && a.slot->name.ends_with("_number"); });
   console.Line("  Only the lines above are confirmed. Compare them with the paper and the person.");
   if (shows_number) console.Line("  Ignore spaces and punctuation within a number.");
-  if (is_paper) console.Line("  A paper does not prove who holds it, nor that the person is alive.");
+  console.Line("  A paper does not prove who holds it, nor that the person is alive.");
 }
 
 // Whether the attribute says who the record is about. A marriage is about both parties.
@@ -70,34 +81,36 @@ bool NamesThePerson(const identity::DisclosedAttribute& attribute) {
 
 }  // namespace
 
-void Print(const Console& console, const PresentationResult& result, bool is_paper, bool is_printed,
-           bool fits_passport) {
+std::string_view StatusInWords(ledger::Status status, bool has_expired) {
+  return has_expired && status == ledger::Status::kValid ? "not revoked" : ledger::StatusName(status);
+}
+
+void PrintHeadline(const Console& console, const PresentationResult& result, const PaperDetails& details) {
+  const std::string why = Why(result, details);
+  const bool blames_passport = details.pair && details.pair->at_fault == VerdictPart::kPassport;
+  if (blames_passport && result.answer() != Answer::kNotVerified)
+    return console.Doubtful("CHECK THE PASSPORT: " + why);
   switch (result.answer()) {
-    case Answer::kVerified: {
-      const uint64_t age_ms = result.facts->age_ms;
-      const std::string_view end = is_paper ? ValidityWords(ValidityOf(*result.facts, NowMs())) : "";
-      const std::string headline = fmt::format(
-          "VERIFIED{}{}{}", fits_passport ? ", with the same name and date of birth as this passport" : "",
-          end.empty() ? "" : ", but ", end);
-      console.Good(age_ms < kFreshMs
-                       ? headline
-                       : fmt::format("{}: it was valid {} ago. A later revocation is not known here",
-                                     headline, AgeText(age_ms)));
+    case Answer::kVerified:
+      console.Good(GreenHeadline(*result.facts, details));
       break;
-    }
     case Answer::kStatusUnknown:
-      console.Doubtful(fmt::format("GENUINE, BUT {}: {}", DoubtInWords(result.reason), Why(result)));
+      console.Doubtful(fmt::format("GENUINE, BUT {}: {}", DoubtInWords(result.reason), why));
       break;
     case Answer::kNotChecked:
-      console.Doubtful("CANNOT BE CHECKED HERE: " + Why(result));
+      console.Doubtful("CANNOT BE CHECKED HERE: " + why);
       break;
     case Answer::kUnreadable:
-      console.Doubtful("UNREADABLE: " + Why(result));
+      console.Doubtful("UNREADABLE: " + why);
       break;
     case Answer::kNotVerified:
-      console.Bad("NOT VERIFIED: " + Why(result));
+      console.Bad("NOT VERIFIED: " + why);
       break;
   }
+}
+
+void Print(const Console& console, const PresentationResult& result, const PaperDetails& details) {
+  PrintHeadline(console, result, details);
   if (!result.liars.empty()) {
     console.Bad(fmt::format(
         "These nodes have signed that it was valid after it was revoked: {}. Keep this code, it is "
@@ -132,13 +145,15 @@ void Print(const Console& console, const PresentationResult& result, bool is_pap
   const std::string who = !f.attestation_number    ? "the issuer"
                           : f.head.signers.empty() ? "the voters"
                                                    : fmt::format("{} nodes", f.head.signers.size());
-  line("status", f.status ? fmt::format("{}, as {} signed {} ago", ledger::StatusName(*f.status), who,
-                                        AgeText(f.age_ms))
+  line("status", f.status ? fmt::format("{}, {}", StatusInWords(*f.status, details.validity == kHasExpired),
+                                        details.is_list_current
+                                            ? "as a node has just confirmed"
+                                            : fmt::format("as {} signed {} ago", who, AgeText(f.age_ms)))
                           : "not known");
   if (f.revoked_at_ms) line("revoked", TimeText(*f.revoked_at_ms));
   if (result.answer() != Answer::kNotVerified) {
-    if (is_printed) {
-      PrintWhatToCompare(console, f, is_paper);
+    if (!details.holder_signed) {
+      PrintWhatToCompare(console, f);
     } else {
       console.Line("  Only the lines above are confirmed. Compare them with the person.");
     }

@@ -27,8 +27,9 @@ void PrintPassportVerdict(const Console& console, const identity::PresentationRe
   };
   switch (result.reason.code()) {
     case PaperReason::kAccepted:
-      return console.Good(fmt::format("VERIFIED{}: the whole zone matches a valid record",
-                                      finding.expired ? ", but EXPIRED" : ""));
+      return console.Good(finding.expired
+                              ? "VERIFIED, but EXPIRED: the whole zone matches the record of its issuer"
+                              : "VERIFIED: the whole zone matches a valid record");
     case PaperReason::kRevoked:
     case PaperReason::kSuspended:
       return console.Bad(fmt::format("NOT VERIFIED: the office has {0} the document with this {1} ({0})",
@@ -44,7 +45,7 @@ void PrintPassportVerdict(const Console& console, const identity::PresentationRe
     case PaperReason::kOfficeNotAsked:
       return doubtful("COULD NOT ASK");
     default:
-      return Print(console, identity::PresentationResult{result.reason, result.part, std::nullopt});
+      return PrintHeadline(console, identity::PresentationResult{result.reason, result.part, std::nullopt});
   }
 }
 
@@ -52,12 +53,13 @@ void PrintPassportLine(const Console& console, std::string_view name, const std:
   if (!text.empty()) console.Line(fmt::format("  {:<24} {}", name, text));
 }
 
-std::string PassportCheckInWords(const std::optional<identity::PresentationResult>& check) {
+std::string PassportCheckInWords(const std::optional<identity::PresentationResult>& check, bool has_expired) {
   if (!check) return "not checked: it may be lost or forged. --check-passport asks its state";
-  if (check->answer() == identity::Answer::kVerified) return "its state has a valid record of it";
-  return fmt::format("{}: {}",
-                     check->answer() == identity::Answer::kNotVerified ? "NOT VALID" : "not checked",
-                     check->reason.sentence());
+  if (check->answer() == identity::Answer::kVerified)
+    return has_expired ? "EXPIRED, but its state has not revoked it" : "its state has a valid record of it";
+  return fmt::format("{}: {}{}",
+                     check->answer() == identity::Answer::kNotVerified ? "NOT VALID" : "not confirmed",
+                     check->reason.sentence(), check->part.empty() ? "" : fmt::format(" ({})", check->part));
 }
 
 struct ComparedLine {
@@ -65,10 +67,10 @@ struct ComparedLine {
   std::string on_paper, in_passport;
 };
 
-// `check` is the passport's own verdict, if one was asked for.
+// `own_verdict` is what PassportCheckInWords says of the passport.
 void PrintColumns(const Console& console, std::string_view paper, const std::vector<ComparedLine>& lines,
                   const std::vector<std::string_view>& differences, const passports::Zone& passport,
-                  const std::optional<identity::PresentationResult>& check) {
+                  const std::string& own_verdict) {
   size_t width = paper.size();
   for (const ComparedLine& line : lines) width = std::max(width, line.on_paper.size());
   console.Line(fmt::format("  {:<24} {:<{}}   {}", "", paper, width, passport.kind));
@@ -81,7 +83,7 @@ void PrintColumns(const Console& console, std::string_view paper, const std::vec
   PrintPassportLine(console, "passport shown",
                     fmt::format("{} of {}{}", passport.number, passport.issuing_state,
                                 passport.kind == identity::kPassportKind ? "" : ", which is NO PASSPORT"));
-  PrintPassportLine(console, "the passport itself", PassportCheckInWords(check));
+  PrintPassportLine(console, "the passport itself", own_verdict);
 }
 
 std::string JoinedName(const std::string& family, const std::string& given) {
@@ -143,7 +145,7 @@ void PrintPassport(const Console& console, const identity::PresentationResult& r
     line("record",
          fmt::format("attestation {}: {}, as {} nodes signed {} ago",
                      facts.attestation_number ? std::to_string(*facts.attestation_number) : "not known",
-                     facts.status ? ledger::StatusName(*facts.status) : "not known",
+                     facts.status ? StatusInWords(*facts.status, finding.expired) : "not known",
                      facts.head.signers.size(), AgeText(facts.age_ms)));
     if (facts.revoked_at_ms) line("revoked", TimeText(*facts.revoked_at_ms));
   }
@@ -176,14 +178,13 @@ void PrintVisaBesidePassport(const Console& console, const seals::CheckedSeal& s
                 {"passport_number", terms->passport_number, passport.number},
                 {"passport_state", terms->passport_state.empty() ? "(not shown)" : terms->passport_state,
                  passport.issuing_state}},
-               differences, passport, seal.passport_check);
+               differences, passport,
+               PassportCheckInWords(seal.passport_check, passport.expiry_date < seal.day));
 }
 
 void PrintHolder(const Console& console, const identity::PresentationResult& result,
                  const CheckedHolder& holder) {
   const auto line = std::bind_front(PrintPassportLine, std::cref(console));
-  if (holder.record_reason != PaperReason::kAccepted && holder.record_reason != result.reason)
-    line("without the passport", std::string(holder.record_reason.sentence()));
   if (!holder.passport) return;
   const HolderMatch& match = holder.match;
   console.Line(match.matches
@@ -194,7 +195,8 @@ void PrintHolder(const Console& console, const identity::PresentationResult& res
   line("not disclosed", fmt::to_string(fmt::join(match.not_disclosed, ", ")));
   if (result.facts) {
     PrintColumns(console, "certificate", HolderLines(*result.facts, match.party, *holder.passport),
-                 match.differences, *holder.passport, holder.passport_check);
+                 match.differences, *holder.passport,
+                 PassportCheckInWords(holder.passport_check, holder.passport_has_expired));
   }
   if (holder.passport_has_expired) line("passport's last day", holder.passport->expiry_date + " (EXPIRED)");
 }

@@ -6,6 +6,7 @@
 #include "cli/verify.h"
 #include "cli/verify_passport.h"
 #include "client/files.h"
+#include "client/verdict/validity.h"
 #include "identity/travel_documents.h"
 
 namespace symbolon::cli {
@@ -61,14 +62,15 @@ void PrintSealedDocument(const Console& console, const seals::CheckedSeal& seal,
 }  // namespace
 
 void PrintSeal(const Console& console, const identity::PresentationResult& result,
-               const seals::CheckedSeal& seal) {
+               const PaperDetails& details) {
+  const seals::CheckedSeal& seal = *details.seal;
   if (result.answer() == identity::Answer::kVerified) {
     console.Good(fmt::format("VERIFIED: {} of {}{}{}",
                              seal.document->visa ? "a visa" : "an emergency document",
                              seal.document->zone.issuing_state, seal.passport ? ", for this passport" : "",
                              seal.not_for.empty() ? "" : ". IT IS NO VISA FOR " + seal.not_for));
   } else {
-    Print(console, {result.reason, result.part, std::nullopt});
+    PrintHeadline(console, {result.reason, result.part, std::nullopt}, details);
   }
   if (!seal.document) return;
   if (seal.kind == "evisa")
@@ -90,7 +92,9 @@ void PrintSeal(const Console& console, const identity::PresentationResult& resul
   PrintSealLine(
       console, "status",
       facts && facts->status
-          ? fmt::format("{}, as signed {} ago", ledger::StatusName(*facts->status), AgeText(facts->age_ms))
+          ? fmt::format("{}, {}", StatusInWords(*facts->status, details.validity == kHasExpired),
+                        details.is_list_current ? "as a node has just confirmed"
+                                                : fmt::format("as signed {} ago", AgeText(facts->age_ms)))
           : "not known");
 }
 

@@ -32,7 +32,7 @@ constexpr std::array kPaperReasons = std::to_array<PaperReasonInfo>({
     {PaperReason::kNumberOnly, "number_only",
      "A valid record has this number, but nothing confirms the rest of the zone."},
     {PaperReason::kPassportExpired, "passport_expired",
-     "The zone matches a valid record, but the document has expired."},
+     "The zone matches the record of its issuer, but the document has expired."},
     {PaperReason::kNotRegistered, "not_registered",
      "The issuing state has no record of this document. It may not have published it."},
     {PaperReason::kStateNoMember, "state_no_member", "The issuing state is no member of the network."},

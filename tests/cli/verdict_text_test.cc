@@ -1,6 +1,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include <cstdint>
 #include <map>
 #include <optional>
 #include <string>
@@ -29,7 +30,7 @@ identity::PresentationResult BirthShowing(const DisclosedValues& shown) {
 
 std::string VerdictTextOf(const DisclosedValues& shown) {
   CaptureStdout();
-  Print(Console(/*json=*/false), BirthShowing(shown), /*is_paper=*/true);
+  Print(Console(/*json=*/false), BirthShowing(shown));
   return GetCapturedStdout();
 }
 
@@ -51,6 +52,52 @@ std::string TextBesidePassport(const DisclosedValues& shown) {
   PrintHolder(Console(/*json=*/false), birth,
               {.passport = passport, .match = MatchHolder(*birth.facts, passport)});
   return GetCapturedStdout();
+}
+
+std::string TextOfBirth(PaperReason reason, const PaperDetails& details, uint64_t age_ms = 0) {
+  identity::PresentationResult birth = BirthShowing({});
+  birth.reason = reason;
+  birth.facts->status = ledger::Status::kValid;
+  birth.facts->age_ms = age_ms;
+  CaptureStdout();
+  Print(Console(/*json=*/false), birth, details);
+  return GetCapturedStdout();
+}
+
+TEST(VerdictText, TheHeadlineNamesTheDocumentAtFault) {
+  const auto of_passport = [](PaperReason reason) {
+    return TextOfBirth(reason, {.pair = CheckedPair{VerdictPart::kPassport, PaperReason::kAccepted, reason}});
+  };
+  EXPECT_THAT(of_passport(PaperReason::kSuspended),
+              HasSubstr("NOT VERIFIED: The passport is suspended. The birth certificate is valid."));
+  EXPECT_THAT(of_passport(PaperReason::kPassportExpired),
+              HasSubstr("CHECK THE PASSPORT: The passport has expired. The birth certificate is valid."));
+  EXPECT_THAT(of_passport(PaperReason::kDg1Mismatch), HasSubstr("The passport is not valid. This chip"));
+  const CheckedPair old_status{VerdictPart::kPaper, PaperReason::kTooOld, PaperReason::kAccepted};
+  EXPECT_THAT(TextOfBirth(PaperReason::kTooOld, {.pair = old_status}),
+              ContainsRegex(": The birth certificate is not confirmed.*too old. The passport is valid."));
+}
+
+TEST(VerdictText, AnExpiredPaperIsNotCalledValid) {
+  for (const PaperReason reason : {PaperReason::kRecordExpired, PaperReason::kAccepted}) {
+    EXPECT_THAT(TextOfBirth(reason, {.validity = "expired"}, 720'000),
+                AllOf(HasSubstr("EXPIRED"), HasSubstr("not revoked"), Not(HasSubstr("valid"))));
+  }
+  passports::Finding finding{.zone_matches = true, .expired = true, .record = BirthShowing({})};
+  finding.record->facts->status = ledger::Status::kValid;
+  for (const PaperReason reason : {PaperReason::kPassportExpired, PaperReason::kAccepted}) {
+    CaptureStdout();
+    PrintPassport(Console(/*json=*/false), {reason, "", std::nullopt}, PassportOfAmina(), finding,
+                  /*chip_accepted=*/false);
+    EXPECT_THAT(GetCapturedStdout(), AllOf(HasSubstr("not revoked"), Not(HasSubstr("valid"))));
+  }
+}
+
+TEST(VerdictText, AListThatANodeHasConfirmedIsNotDoubted) {
+  EXPECT_THAT(TextOfBirth(PaperReason::kAccepted, {}, 720'000), HasSubstr("12 min ago. A later revocation"));
+  EXPECT_THAT(TextOfBirth(PaperReason::kAccepted, {.is_list_current = true}, 720'000),
+              AllOf(HasSubstr("VERIFIED\n"), HasSubstr("valid, as a node has just confirmed"),
+                    Not(HasSubstr("ago"))));
 }
 
 TEST(VerdictText, OneSentenceStandsForTheLinesThatAreNotConfirmed) {

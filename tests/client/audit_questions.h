@@ -2,6 +2,7 @@
 // A fixture that audits an exported ledger, and asks it questions.
 
 #include <absl/strings/str_join.h>
+#include <absl/strings/str_replace.h>
 #include <absl/strings/str_split.h>
 #include <gtest/gtest.h>
 #include <unistd.h>
@@ -60,12 +61,15 @@ class AuditQuestions : public ::testing::Test {
     });
     return status;
   }
-  // Returns the answer for a terminal and for a printer, each without its line breaks.
+  static std::string InOneLine(const std::string& text) {
+    return absl::StrJoin(absl::StrSplit(text, absl::ByAnyChar(" \n"), absl::SkipEmpty()), " ");
+  }
+  // Returns the answer for a terminal and for a printer, each without its line breaks and bullets.
   std::vector<std::string> TextsOf(const Json& status) {
     const Audited audit = Audit();
     const std::string printed = PastStatusText(audit, Json::array({status}));
-    return {absl::StrJoin(PastStatusLines(audit, Json::array({status})), " "),
-            absl::StrJoin(absl::StrSplit(printed, absl::ByAnyChar(" \n"), absl::SkipEmpty()), " ")};
+    return {InOneLine(absl::StrJoin(PastStatusLines(audit, Json::array({status})), " ")),
+            InOneLine(absl::StrReplaceAll(printed, {{"\n- ", "\n"}}))};
   }
 
   std::optional<ExportedLedger> exported_;

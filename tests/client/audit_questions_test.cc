@@ -26,6 +26,7 @@ namespace {
 
 namespace fixtures = ledger::fixtures;
 using fixtures::TestNetwork;
+using ::testing::ContainsRegex;
 using ::testing::Each;
 using ::testing::HasSubstr;
 
@@ -354,7 +355,7 @@ TEST_F(PassportQuestions, TheReportNamesTheHeadAndTheLaterRevocation) {
   const Audited audit = Audit();
   const std::string text = PastStatusText(audit, Json::array({status}));
   EXPECT_THAT(text, HasSubstr("NO CHECK OF TODAY'S STATUS"));
-  EXPECT_THAT(text, HasSubstr("LATER, 2024-10-09 12:00:07 UTC: revoked (entry 3)"));
+  EXPECT_THAT(text, HasSubstr("Later, 9 October 2024 at 12:00:07 UTC: revoked (entry 3)"));
   EXPECT_THAT(text, HasSubstr("Person          MARIA NINA DELA CRUZ, born 1994-09-17\n"));
   EXPECT_THAT(PastStatusText(audit, Json::array({status, status})), HasSubstr("has 2 answers"));
   EXPECT_THAT(text, HasSubstr(ToHex(Sha256(audit.head))));
@@ -362,10 +363,21 @@ TEST_F(PassportQuestions, TheReportNamesTheHeadAndTheLaterRevocation) {
 }
 
 TEST_F(PassportQuestions, WithoutAPaperTheReportCallsNothingValid) {
-  EXPECT_THAT(TextsOf(StatusAt("2024-10-05", paper_)), Each(HasSubstr("attestation 0 was valid.")));
-  EXPECT_THAT(
-      TextsOf(StatusAt("2024-10-05", uint64_t{0})),
-      Each(HasSubstr("was not revoked or suspended. \"Not revoked or suspended\" does not mean valid.")));
+  EXPECT_THAT(TextsOf(StatusAt("2024-10-05", paper_)), Each(HasSubstr("Status at that time: It was valid.")));
+  EXPECT_THAT(TextsOf(StatusAt("2024-10-05", uint64_t{0})),
+              Each(ContainsRegex(
+                  "It was not revoked or suspended.*\"Not revoked or suspended\" does not mean valid.")));
+}
+
+TEST_F(PassportQuestions, ALaterRevocationLeavesOpenWhetherItWasEverRight) {
+  constexpr char kLeftOpen[] =
+      "It was valid. THE ISSUER LATER WITHDREW IT. The ledger does not say why, or whether it was wrong from "
+      "the start. Ask the issuer. Before: attested, ";
+  EXPECT_THAT(TextsOf(StatusAt("2024-10-05", paper_)), Each(HasSubstr(kLeftOpen)));
+  EXPECT_EQ(StatusAt("2024-10-09", uint64_t{0}).at("withdrawn_later"), true)
+      << "on the day of the revocation";
+  EXPECT_EQ(StatusAt("2024-10-01", uint64_t{0}).at("withdrawn_later"), false) << "nothing is called valid";
+  EXPECT_THAT(TextsOf(StatusAt("2024-10-05", uint64_t{1})), Each(::testing::Not(HasSubstr("WITHDREW"))));
 }
 
 TEST_F(PassportQuestions, TheDayTheTimesAndTheExpiryAreThoseOfTheZone) {
@@ -373,8 +385,9 @@ TEST_F(PassportQuestions, TheDayTheTimesAndTheExpiryAreThoseOfTheZone) {
   const Json status = StatusAt("2024-10-07", paper_, "Asia/Bangkok");
   EXPECT_EQ(status["status_then"], "expired");
   EXPECT_EQ(status["from"], "2024-10-06 17:00:00 UTC");
-  EXPECT_THAT(TextsOf(status), Each(HasSubstr("Asia/Bangkok (from 2024-10-07 00:00:00+07:00 to")));
-  EXPECT_THAT(TextsOf(status), Each(HasSubstr("LATER, 2024-10-09 19:00:07+07:00: revoked")));
+  EXPECT_THAT(TextsOf(status),
+              Each(ContainsRegex("7 October 2024, the whole day .?[Tt]ime zone Asia/Bangkok")));
+  EXPECT_THAT(TextsOf(status), Each(HasSubstr("Later: revoked, 9 October 2024 at 19:00:07 UTC+07:00")));
 }
 
 class VisaQuestions : public PassportQuestions {
@@ -384,7 +397,7 @@ class VisaQuestions : public PassportQuestions {
 
 TEST_F(VisaQuestions, AVisaIsNotCalledValidBecauseItsFirstDayIsUnknown) {
   EXPECT_THAT(TextsOf(StatusAt("2024-10-05", paper_)),
-              Each(HasSubstr("not revoked or suspended. The paper's code does not show when")));
+              Each(ContainsRegex("It was not revoked or suspended.*The paper's code does not show when")));
 }
 
 TEST_F(PassportQuestions, AMistypedFilterIsNoEmptyResult) {
@@ -435,8 +448,8 @@ class WrongClockQuestions : public AuditQuestions {
     if (!status.contains("doubtful_date")) return status.at("status_then");
     EXPECT_EQ(status.at("status_then"), "unknown");
     EXPECT_EQ(ExitCodeOfPastStatuses(Json::array({status})), kStatusUnknown);
-    EXPECT_THAT(PastStatusLines(Audit(), Json::array({status})).front(),
-                HasSubstr("dates cannot be trusted"));
+    EXPECT_THAT(PastStatusLines(Audit(), Json::array({status})),
+                ::testing::Contains(HasSubstr("dates cannot be trusted")));
     return status.at("doubtful_date").at("cause");
   }
 

@@ -82,14 +82,17 @@ TEST_F(VersionQuestions, TheWholeChainIsFollowedAndTheVersionOfThatTimeComesFirs
                           "later 5 not_attested", "earlier 2 not_attested", "earlier 0 replaced"));
   EXPECT_EQ(Versions("2024-10-11", 0).front(), "later 6 valid");
   EXPECT_THAT(TextsOf(StatusAt("2024-10-05T12:00", kNewest)),
-              Each(HasSubstr("attestation 6 was not yet attested. It has an earlier version, "
-                             "attestation 1, which at that time was not revoked or suspended.")));
+              Each(ContainsRegex(
+                  "At that time, the ledger held another version of this document. The version asked about "
+                  ".attestation 6, the newest.: It was not yet attested.*Earlier version .attestation 1.: It "
+                  "was not revoked "
+                  "or suspended. THE ISSUER LATER WITHDREW IT. The ledger does not say why")));
 }
 
 TEST_F(VersionQuestions, TheChosenVersionsAreInOrderAndTheNewestIsNamed) {
   EXPECT_THAT(TextsOf(StatusAt("2024-10-05T12:00", uint64_t{0})),
-              Each(ContainsRegex("0 had been replaced since 2024-10-05 00:00.*version, attestation 1, "
-                                 ".*version, attestation 2, .*version, attestation 6 .the newest., ")));
+              Each(ContainsRegex("It had been replaced. Before: replaced by 1, 5 October 2024 at 00:00.*"
+                                 "version .attestation 1.: .*version .attestation 6, the newest.: ")));
 }
 
 TEST_F(VersionQuestions, TheCautionNeedsAStatusThatUsesItsPhrase) {
@@ -115,7 +118,8 @@ TEST_F(VersionQuestions, TheAnswerFitsOnePageAndTheEvidenceFollows) {
   const std::string first_page = text.substr(0, text.find('\f'));
   EXPECT_LE(std::ranges::count(first_page, '\n'), 60);
   EXPECT_THAT(first_page, Not(ContainsRegex("head|hash|symbolon audit")));
-  EXPECT_THAT(TextsOf(status), Each(ContainsRegex("at times suspended, and from [-0-9 :+]+ replaced")));
+  EXPECT_THAT(TextsOf(status),
+              Each(ContainsRegex("at times: It was [^.]*suspended. From [^.]*: It had been replaced")));
   EXPECT_THAT(text, HasSubstr("all changes of attestation 6:"));
 }
 
@@ -162,9 +166,9 @@ TEST_F(SuspendedVersionQuestions, ARecordThatIsKeptForADuplicateKeepsItsPast) {
 
 TEST_F(SuspendedVersionQuestions, TheAnswerNamesTheChangesAroundThePeriod) {
   const std::string text = PastStatusText(Audit(), Json::array({StatusAt("2024-10-07T12:00", uint64_t{3})}));
-  EXPECT_THAT(text, ContainsRegex("Change before +2024-10-07[^\n]*suspended[^\n]*\n"
-                                  "Change after +LATER, 2024-10-09[^\n]*reinstated[^\n]*\n"
-                                  "Change after +LATER, 2024-10-13[^\n]*revoked"));
+  EXPECT_THAT(text, ContainsRegex("- Before: suspended, 7 October 2024[^\n]*\n"
+                                  "- Later: reinstated, 9 October 2024[^\n]*\n"
+                                  "- Later: revoked, 13 October 2024"));
 }
 
 }  // namespace

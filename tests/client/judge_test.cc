@@ -17,6 +17,7 @@
 #include "client/documents/vds_nc.h"
 #include "client/scans/scan.h"
 #include "client/time_text.h"
+#include "client/verify/paper_checker.h"
 #include "client/verify/result_json.h"
 #include "client/wallet/request.h"
 #include "files/atomic_file.h"
@@ -438,6 +439,62 @@ TEST_F(Judging, AnEvisaWithItsPassport) {
   asking.options.seal.checks_passport = true;
   ExpectAllCombinations(
       asking, {visa, {Signer(true)[0]}, Proof(visas_), {passport[0]}, Office(Sample("passport-other.txt"))});
+}
+
+// Returns the JSON of the verdict on a scene in these states.
+Json VerdictOn(Scene scene, const std::vector<State>& states) {
+  for (const State& state : states) state.apply(scene);
+  PaperJudge judge(DecodePaper(ReadScan(scene.text), /*has_chip=*/false), scene.options);
+  EXPECT_FALSE(judge.Continue(scene.evidence));
+  return PaperJson(Must(judge.TakeVerdict()));
+}
+
+// Returns what is at fault, the paper's own reason, and the passport's.
+std::string PairOn(const Scene& scene, const std::vector<State>& states) {
+  const Json pair = VerdictOn(scene, states).at("pair");
+  return TextField(pair, "at_fault") + ": " + TextField(pair, "paper_reason") + ", " +
+         TextField(pair, "passport_reason");
+}
+
+TEST_F(Judging, AVisaAndItsPassportEachKeepTheirOwnVerdict) {
+  Scene scene = Online(visas_);
+  scene.text = Evisa(signer_);
+  const Piece passport = Passport(Sample("passport-other.txt"), Sample("passport.txt"));
+  const Piece proof = Proof(visas_), office = Office(Sample("passport-other.txt"));
+  Signer(true)[0].apply(scene);
+  EXPECT_EQ(PairOn(scene, {proof[0], passport[0]}), ": accepted, unchecked");
+  EXPECT_EQ(PairOn(scene, {proof[0], passport[1]}), "comparison: passport_needed, unchecked");
+  EXPECT_EQ(PairOn(scene, {proof[0], passport[3]}), "passport: passport_needed, bad_zone");
+  EXPECT_FALSE(VerdictOn(scene, {proof[0], passport[2]}).contains("pair"));
+  passport[0].apply(scene);
+  scene.options.seal.checks_passport = true;
+  EXPECT_EQ(PairOn(scene, {proof[0], office[1]}), "passport: accepted, revoked");
+  EXPECT_EQ(PairOn(scene, {proof[0], office[2]}), "passport: accepted, not_registered");
+  EXPECT_EQ(PairOn(scene, {proof[2], office[1]}), "passport: too_old, revoked");
+  EXPECT_EQ(PairOn(scene, {proof[1], office[0]}), "paper: revoked, accepted");
+  EXPECT_EQ(PairOn(scene, {proof[1], office[1]}), "paper: revoked, revoked");
+  scene.options.seal.day = "2999-01-01";
+  EXPECT_EQ(PairOn(scene, {proof[0], office[0]}), "paper: record_expired, passport_expired");
+}
+
+TEST_F(Judging, ACertificateKeepsItsVerdictBesideABadPassport) {
+  Scene scene = Online(births_);
+  scene.options.compares_holder = scene.options.seal.checks_passport = true;
+  Code(births_)[0].apply(scene);
+  Proof(births_)[0].apply(scene);
+  const Piece passport = Passport(Sample("passport.txt"), ""), office = Office(Sample("passport.txt"));
+  EXPECT_EQ(PairOn(scene, {passport[0], office[1]}), "passport: accepted, revoked");
+  EXPECT_EQ(PairOn(scene, {passport[0], office[0]}), "comparison: accepted, accepted");
+  EXPECT_EQ(PairOn(scene, {passport[3]}), "passport: accepted, bad_zone");
+}
+
+TEST_F(Judging, AListIsCurrentOnlyIfANodeHasJustSaidSo) {
+  Scene online = Online(births_), offline = Offline(births_);
+  online.text = offline.text = Must(IssueVdsNc(DocumentOffice::Birth(), signer_, reference_));
+  const State signer = Signer(true)[0], current = List(births_)[0], within_grace = List(births_)[5];
+  EXPECT_TRUE(VerdictOn(online, {signer, current}).contains("list_is_current"));
+  EXPECT_FALSE(VerdictOn(online, {signer, within_grace}).contains("list_is_current"));
+  EXPECT_FALSE(VerdictOn(offline, {signer, current}).contains("list_is_current"));
 }
 
 TEST_F(Judging, AVisaIsJudgedByTheDayThatTheJudgeIsGiven) {

@@ -45,6 +45,9 @@ test('an officer checks a certificate as PDF, and hears when it was revoked', as
     await page.locator('main').innerText(),
     /Training network[^]*Birth certificate[^]*Provincial Administration[^]*JAIDEE[^]*12 January 2024[^]*Mother[^]*SOMYING[^]*Father[^]*SOMCHAI/,
   );
+  await page.setViewportSize({ width: 1280, height: 800 });
+  const button = await page.getByRole('button', { name: 'Next person' }).boundingBox();
+  assert(button.y + button.height + (await page.evaluate(() => scrollY)) <= 800, 'the button needs no scrolling');
   const limits = () => page.locator('.attributes ~ .limits').innerText();
   assert.match(await limits(), /^Only the lines shown here are confirmed\.\s+A paper does not prove who holds it, nor that the person is alive\.$/);
   await unfold(page, 'Only the lines shown');
@@ -121,7 +124,8 @@ test('a passport is compared with a certificate only if the officer asks for tha
   assert.equal(await page.locator('.comparison .mark').count(), 0);
   await checkAccess(page);
   await page.getByRole('button', { name: 'Check the passport too' }).click();
-  await page.locator('.result.not_checked').getByText('does not confirm the passport').waitFor();
+  assert.match(await page.locator('.result.not_checked .verdict').innerText(), /^The passport is not confirmed[^]*The birth certificate is valid\.[^]*Inspect the passport/);
+  await checkAccess(page);
 
   await page.getByRole('button', { name: 'Next person' }).click();
   await page.setInputFiles('input[type=file]', paper);

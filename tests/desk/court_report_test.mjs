@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, longTest, open, rest, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { intercept } from './handlers.mjs';
 import { checkLayout } from './layout.mjs';
 import { wordsIn } from './words.mjs';
 
@@ -53,10 +54,31 @@ test('the answer for all versions fits the first page, and the evidence follows'
   await checkLayout(page);
   const [first, second, ...others] = await printedPages(page);
   assert.match(first, /Date of birth.*the whole day.*The version asked about.*It was valid.*In between, at times: It was suspended.*Earlier version.*Later version: attestation \d+ \(the newest\).*Further versions/);
+  assert.match(first, /It had been replaced The ledger does not say why, or whether it was wrong from the start\. Ask the issuer\./);
   assert(first.includes(wordsIn('en')['past.times']), 'the last sentence of the answer');
   assert.doesNotMatch(first, /signed head|symbolon audit|Hash|Entry \d/);
   assert.match(second, /^ ?Evidence for attestation/);
   assert([second, ...others].join(' ').includes('symbolon audit --profile'));
+});
+
+test('a certificate that was valid, and was revoked later, may have been wrong from the start', async () => {
+  const paper = join(network.folder, 'fraud.png');
+  symbolon('records', 'certificate', '910-2567-00003', '--out', paper, '--profile', registrar);
+  // The form asks about whole minutes, and the ledger is not yet a minute old. So the question names this second.
+  const second = `${new Date().toISOString().slice(0, 19)}Z`;
+  const page = await open(desk.address);
+  await page.getByRole('heading', { name: 'The history is sound' }).waitFor();
+  await page.waitForFunction((until) => Date.now() > until, Date.parse(second) + 1000);
+  symbolon('records', 'revoke', '910-2567-00003', '--ground', 'fraud', '--yes', '--profile', registrar);
+  symbolon('status', '0', '--linearizable', '--profile', auditor);
+  await intercept(page, '**/api/run', (route) => route.continue({ postData: route.request().postData().replace('2001-01-01', second) }));
+  await page.locator('a[href="#attestation"]').click();
+  await page.fill('#day', '2001-01-01');
+  await page.setInputFiles('input[type=file]', paper);
+  await page.locator('.answer').waitFor();
+  await checkAccess(page);
+  const [first] = await printedPages(page);
+  assert.match(first, /It was valid The issuer later withdrew it\. The ledger does not say why, or whether it was wrong from the start\. Ask the issuer\./);
 });
 
 longTest('the answer fits the first page in every language', async () => {

@@ -167,9 +167,9 @@ longTest('somebody whose birthday nobody knows is found where that is permitted'
 });
 
 /** The two lines of a Vietnamese passport. */
-function zone(number, name = 'TRAN<<LE<MINH<ANH') {
+function zone(number, name = 'TRAN<<LE<MINH<ANH', expiry = '700210') {
   const checked = (field) => field + ([...field].reduce((sum, c, i) => sum + (parseInt(c, 36) || 0) * [7, 3, 1][i % 3], 0) % 10);
-  const [front, born, rest] = [checked(number + '<'), checked('921002'), checked('700210') + checked('<'.repeat(14))];
+  const [front, born, rest] = [checked(number + '<'), checked('921002'), checked(expiry) + checked('<'.repeat(14))];
   return [`P<VNM${name}`.padEnd(44, '<'), `${front}VNM${born}F${rest}${checked(front + born + rest).at(-1)}`];
 }
 
@@ -208,9 +208,36 @@ test('a reader types passports, with Enter after each line', async () => {
   await read(['I<UTOD231458907<<<<<<<<<<<<<<<', '7408122F1204159UTO<<<<<<<<<<<6', 'ERIKSSON<<ANNA<MARIA<<<<<<<<<<']);
   assert.match(await verdict('not_checked'), /The state is not a member[^]*Card[^]*It was valid until 15 April 2012/);
 
+  const expired = zone('X9014003', undefined, '240210');
+  writeFileSync(table, [header, [...expired, ...row.replaceAll('X9014002', 'X9014003').replace('10/02/2033', '10/02/2024').split(',').slice(2)].join(',')].join('\n'));
+  symbolon('publish', table, '--mapping', join(samples, 'travel_documents_vnm.mapping.toml'), '--yes', '--profile', registrar);
+  await read(expired);
+  assert.match(await verdict('status_unknown'), /^Expired/);
+  assert.match(await page.locator('.origin').innerText(), /Status\s+not revoked/);
+  await checkAccess(page);
+
   symbolon('records', 'revoke', 'X9014002', '--yes', '--profile', registrar);
   await read(zone('X9014002'));
   assert.match(await verdict('not_verified'), /Revoked/);
+
+  // Beside a certificate, the banner names the passport as the document at fault.
+  const [record, paper] = ['holder.json', 'holder.png'].map((name) => join(network.folder, name));
+  const birth = { registration_number: '77-9', registration_date: '1992-10-20', sex: 'F', family_name: 'Tran', given_name: 'Le Minh Anh', birth_date: '1992-10-02' };
+  const civil = ['--profile', network.profile('THA-DOPA', 'registrar')];
+  writeFileSync(record, JSON.stringify(birth));
+  symbolon('records', 'add', record, '--type', 'birth', '--keep-years', '100', '--yes', ...civil);
+  symbolon('records', 'certificate', '77-9', '--out', paper, ...civil);
+  await page.getByRole('button', { name: 'Next person' }).click();
+  await page.setInputFiles('.ask input[type=file]', paper);
+  await page.getByRole('button', { name: 'Compare with a passport' }).click();
+  await read(expired);
+  await page.getByRole('button', { name: 'Check the passport too' }).click();
+  assert.match(await verdict('status_unknown'), /^The passport has expired\s+The passport expired on 10 February 2024\.\s+The birth certificate is valid\.[^]*a current passport/);
+  await checkAccess(page);
+  await read(zone('X9014002'));
+  assert.match(await verdict('not_verified'), /^The passport is revoked\s+The birth certificate is valid\.[^]*Do not accept the passport/);
+  assert.match(await page.locator('.result').innerText(), /Only the lines shown here are confirmed[^]*Birth certificate: Status\s+valid/);
+  await checkAccess(page);
 });
 
 test('the desk that asked most stands out, and nobody can remove that', async () => {

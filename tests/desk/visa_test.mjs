@@ -68,6 +68,11 @@ test('an eVisa is valid with its passport alone, until it is revoked', async () 
     await checkAccess(officer);
     await officer.locator('.result button').first().click();
   }
+  await choose(officer, sheet);
+  await sees(officer, 'Genuine: now read the passport');
+  await officer.keyboard.type(readFileSync(sample('passport-other.txt'), 'utf8').replace('800304', '800305'));
+  await sees(officer, 'The passport is not readable');
+  await checkAccess(officer);
   assert.match(await checkList(clerk), /The eVisa is valid. Visa category: Du lịch <DL>. Arrival: 17 May 2039/);
 
   const abroad = await open((await startDesk(network.profile('THA-DOPA', 'verifier'))).address);

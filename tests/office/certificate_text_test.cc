@@ -272,6 +272,20 @@ TEST(CertificateText, AProvinceWithoutAKnownNameIsExplained) {
   EXPECT_EQ(InWords(record, "en")[0].rows[0].value, "Province code 00, Thailand");
 }
 
+TEST(CertificateText, TheLabelNamesOnlyWhatTheRecordHasOfKindAndOrder) {
+  const auto expect = [](std::optional<Bytes> kind, std::optional<Bytes> order, const std::string& line) {
+    identity::Record birth = SampleRecords("births_tha")[1];
+    birth.values[identity::FindSlot(*birth.type, "birth_type")->number] = std::move(kind);
+    birth.values[identity::FindSlot(*birth.type, "birth_order")->number] = std::move(order);
+    EXPECT_THAT(PrintedText(PageOf(birth, "en")), HasSubstr(line + " Mother"));
+    const WordedRow row = InWords(birth, "en")[0].rows.back();
+    EXPECT_EQ(row.label + " " + row.value, line);
+  };
+  expect(std::nullopt, "2", "Order of birth 2");
+  expect("twin", std::nullopt, "Kind of birth Twin");
+  expect("twin", "2", "Kind and order of birth Twin, 2");
+}
+
 TEST(CertificateText, EachColumnHasTheCommaOfItsLanguage) {
   const auto record = identity::RecordWith("birth", {{"birth_type", "twin"}, {"birth_order", "1"}});
   const WordedRow row = InWords(record, "ar")[0].rows[0];

@@ -11,6 +11,7 @@
 #include "client/files.h"
 #include "client/nodes/connect.h"
 #include "client/nodes/statements.h"
+#include "client/verdict/validity.h"
 #include "client/verify/online.h"
 #include "office/certificate/code_path.h"
 
@@ -139,7 +140,8 @@ absl::StatusOr<ExitCode> Report(const Console& console, const PresentOptions& o)
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile, *client));
   ASSIGN_OR_RETURN(const JoinedVerdict verdict,
                    VerifyOnline(std::move(everything), trust, *client, false, {.now_ms = NowMs()}));
-  Print(console, *verdict);
+  const bool has_expired = verdict->facts && ValidityOf(*verdict->facts, NowMs()) == kHasExpired;
+  Print(console, *verdict, {.validity = has_expired ? kHasExpired : ""});
   console.Object(VerdictJson(*verdict));
   return ExitCodeOf(verdict->answer());
 }

@@ -47,7 +47,11 @@ struct VerifyArguments {
 
 // Returns nothing where the advice for other papers holds.
 std::optional<std::string> NextStepWithPassport(const CheckedPaper& paper) {
-  if (paper.result->part == seals::kAboutPassport) return "check the passport by itself to see why";
+  if (paper.pair && paper.pair->at_fault == VerdictPart::kPassport) {
+    if (paper.result->answer() == identity::Answer::kNotVerified) return "do not accept the passport";
+    if (paper.result->reason == PaperReason::kPassportExpired) return "ask for a current passport";
+    if (paper.result->part == seals::kAboutPassport) return "inspect the passport itself";
+  }
   switch (paper.result->reason.code()) {
     case PaperReason::kPassportNeeded:
       return "read the passport, and give its zone with --passport";
@@ -126,12 +130,11 @@ ExitCode SayPaper(const Console& console, const VerifyArguments& o, const Checke
                   size_t page = 0) {
   const identity::PresentationResult& result = *paper.result;
   if (paper.seal) {
-    PrintSeal(console, result, *paper.seal);
+    PrintSeal(console, result, paper);
   } else if (paper.zone && paper.passport) {
     PrintPassport(console, result, *paper.zone, *paper.passport, paper.chip && paper.chip->accepted);
   } else if (!console.json()) {
-    Print(console, result, /*is_paper=*/true, /*is_printed=*/!paper.holder_signed,
-          /*fits_passport=*/paper.holder != nullptr);
+    Print(console, result, paper);
   }
   if (paper.holder) PrintHolder(console, result, *paper.holder);
   if (paper.holder_signed)

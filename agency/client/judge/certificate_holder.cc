@@ -94,7 +94,8 @@ VerdictPart HolderMatch::Part() const {
   if (matches) return {};
   std::vector<std::string> lines(differences.begin(), differences.end());
   for (const std::string_view line : not_disclosed) lines.push_back(fmt::format("{} not disclosed", line));
-  return {PaperReason::kPassportDiffers, fmt::to_string(fmt::join(lines, ", "))};
+  return {PaperReason::kPassportDiffers, fmt::to_string(fmt::join(lines, ", ")), VerdictPart::kLeading,
+          VerdictPart::kComparison};
 }
 
 HolderMatch MatchHolder(const identity::PresentationFacts& facts, const passports::Zone& passport) {

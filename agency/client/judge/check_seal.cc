@@ -100,9 +100,11 @@ VerdictPart JudgeVisa(const SealOptions& options, const CheckedSeal& seal) {
     return {PaperReason::kNotYetValid, "it was issued on " + issued};
   if (!seal.passport) return {PaperReason::kPassportNeeded};
   if (seal.passport->expiry_date < seal.day)
-    return {PaperReason::kVisaPassportExpired, "its last day was " + seal.passport->expiry_date};
+    return {PaperReason::kVisaPassportExpired, "its last day was " + seal.passport->expiry_date,
+            VerdictPart::kLeading, VerdictPart::kPassport};
   if (seal.differences.doubtful.empty()) return {PaperReason::kAccepted};
-  return {PaperReason::kPassportDiffers, fmt::to_string(fmt::join(seal.differences.doubtful, ", "))};
+  return {PaperReason::kPassportDiffers, fmt::to_string(fmt::join(seal.differences.doubtful, ", ")),
+          VerdictPart::kLeading, VerdictPart::kComparison};
 }
 
 }  // namespace
@@ -162,13 +164,16 @@ VerdictPart JudgeTerms(const SealOptions& options, uint64_t now_ms, const std::s
   seal.day = options.day.empty() ? today : options.day;
   if (const absl::Status read = SortZones(options.zones, std::stoi(TimeText(now_ms)), seal); !read.ok()) {
     seal.passport = seal.printed = std::nullopt;
-    return {PaperReason::kBadZone, std::string(read.message())};
+    // A sticker has a zone of its own, which may be the misread one.
+    return {PaperReason::kBadZone, std::string(read.message()), VerdictPart::kLeading,
+            seal.kind == "evisa" ? VerdictPart::kPassport : VerdictPart::kComparison};
   }
   if (seal.passport) seal.differences = CompareWithPassport(document, *seal.passport);
   if (seal.printed && !HasPrintedZone(document, *seal.printed)) seal.differences.decisive.emplace_back("mrz");
   if (!seal.differences.decisive.empty())
     return {PaperReason::kOtherDocument,
-            fmt::format("it has another {}", fmt::join(seal.differences.decisive, ", "))};
+            fmt::format("it has another {}", fmt::join(seal.differences.decisive, ", ")),
+            VerdictPart::kLeading, VerdictPart::kComparison};
   if (document.zone.expiry_date < seal.day)
     return {PaperReason::kRecordExpired, "its last day was " + document.zone.expiry_date};
   return document.visa ? JudgeVisa(options, seal) : VerdictPart{PaperReason::kAccepted};

@@ -17,11 +17,23 @@
 
 namespace symbolon {
 
+// What holds for each of two documents by itself, if a certificate or a visa comes with its holder's passport.
+struct CheckedPair {
+  std::optional<VerdictPart::Subject> at_fault =
+      {};  // what the verdict's reason is about, unless it is green
+  PaperReason paper_reason = PaperReason::kAccepted;
+  // This is empty if no state has confirmed the passport, and nothing speaks against it.
+  std::optional<PaperReason> passport_reason = {};
+  std::optional<passports::Finding> passport_finding = {};  // This is set if its state was to be asked.
+};
+
 struct PaperDetails {
   std::optional<ChipReport> chip = {};
   bool issuer_has_left = false;  // The issuer has left the network, so nobody can revoke the paper.
   bool fell_back = false;        // Too few nodes have answered, so the offline rules have decided.
   bool by_snapshot = false;      // The status was taken from the snapshot.
+  // The status is that of a list, and a node has just confirmed that the list lacks no change, however old it is.
+  bool is_list_current = false;
   // `zone` and `passport` are set if the text is a readable machine-readable zone.
   std::optional<passports::Zone> zone = {};
   std::optional<passports::Finding> passport = {};
@@ -36,6 +48,7 @@ struct PaperDetails {
   std::shared_ptr<const seals::CheckedSeal> seal = {};
   // This is set if a genuine certificate was compared with a passport.
   std::shared_ptr<const CheckedHolder> holder = {};
+  std::optional<CheckedPair> pair = {};
 };
 
 struct CheckedPaper : PaperDetails {

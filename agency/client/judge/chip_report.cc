@@ -253,7 +253,7 @@ ChipReport PassportChip::AddTo(VerdictParts& parts) const {
   ChipReport joined = report;
   joined.json["reason"] = verdict.name();
   joined.json["record_reason"] = of_record.name();
-  parts.others.push_back({verdict, part, VerdictPart::kFollowing});
+  parts.others.push_back({verdict, part, VerdictPart::kFollowing, VerdictPart::kPassport});
   if (parts.reason() != of_record) joined.lines.push_back(ChipLine("without the chip", of_record.name()));
   return joined;
 }

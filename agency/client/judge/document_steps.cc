@@ -190,6 +190,8 @@ absl::Status CheckListFreshness(StepContext& step) {
   ASSIGN_OR_RETURN(const uint64_t lag_ms, LagOfList(step, is_cut_off));
   step.Add(JudgeLag(lag_ms));
   step.found.details.fell_back |= is_cut_off;
+  step.found.details.is_list_current =
+      list.kind == ListStanding::kCurrent && !is_cut_off && lag_ms <= kMaxLagMs;
   if (step.options.linearizable && (is_outdated || list.kind == ListStanding::kNoAnswer))
     step.Add({PaperReason::kTooOld, "its status list may lack the newest changes", VerdictPart::kMissing});
   return absl::OkStatus();

@@ -28,6 +28,7 @@ constexpr auto kOfCode = std::to_array<Step>({
     CompareHolder,
     LookUpPassport,
     AddChip,
+    TellPairApart,
 });
 
 constexpr auto kOfDocument = std::to_array<Step>({
@@ -55,6 +56,7 @@ constexpr auto kOfDocument = std::to_array<Step>({
     CompareHolder,
     LookUpPassport,
     AddChip,
+    TellPairApart,
 });
 
 constexpr auto kOfWallet =
@@ -63,7 +65,7 @@ constexpr auto kOfWallet =
 
 constexpr auto kOfIcaoSeal =
     std::to_array<Step>({AuthenticateIcaoSeal, CheckSealTerms, AuthenticateChipOfSeal, LookUpSealedZone,
-                         LookUpPassport, AddChip});
+                         LookUpPassport, AddChip, TellPairApart});
 
 // The chip comes first, so that a wrong file costs no query.
 constexpr auto kOfZone =

@@ -232,7 +232,8 @@ absl::Status CompareHolder(StepContext& step) {
   const absl::StatusOr<passports::Zone> zone =
       ReadZoneNow(step, step.found.chip ? step.found.chip->zone : lines);
   if (!zone.ok()) {
-    step.Add({PaperReason::kBadZone, std::string(zone.status().message())});
+    step.Add({PaperReason::kBadZone, std::string(zone.status().message()), VerdictPart::kLeading,
+              VerdictPart::kPassport});
     return absl::OkStatus();
   }
   holder->passport = *zone;
@@ -251,16 +252,48 @@ absl::Status LookUpPassport(StepContext& step) {
   ASSIGN_OR_RETURN(const LookedUpZone found, AskOffice(step, passport->mrz));
   (seal != nullptr ? seal->passport_check : holder->passport_check) = found.record;
   step.found.details.fell_back |= found.fell_back();
+  if (found.answer != nullptr)
+    step.found.details.pair = CheckedPair{.passport_finding = found.answer->finding};
   // Nobody can be asked about the passport of a state that is no member, so the visa alone decides.
   if (found.record.reason == PaperReason::kAccepted || (seal != nullptr && found.IsOfNoMember()))
     return absl::OkStatus();
   step.Add({found.record.reason, seals::kAboutPassport,
-            found.SpeaksAgainst() ? VerdictPart::kLeading : VerdictPart::kMissing});
+            found.SpeaksAgainst() ? VerdictPart::kLeading : VerdictPart::kMissing, VerdictPart::kPassport});
   return absl::OkStatus();
 }
 
 absl::Status AddChip(StepContext& step) {
   if (step.found.chip) step.found.details.chip = step.found.chip->AddTo(step.found.parts);
+  return absl::OkStatus();
+}
+
+absl::Status TellPairApart(StepContext& step) {
+  const VerdictParts& parts = step.found.parts;
+  const seals::CheckedSeal* const seal = step.found.seal.get();
+  const CheckedHolder* const holder = step.found.holder.get();
+  const PaperReason of_passport = parts.ReasonAbout(VerdictPart::kPassport);
+  const bool is_misread = of_passport == PaperReason::kBadZone;
+  if (holder == nullptr && (seal == nullptr || (!seal->passport && !is_misread))) return absl::OkStatus();
+
+  CheckedPair pair = step.found.details.pair.value_or(CheckedPair());
+  if (parts.answer() != Answer::kVerified) pair.at_fault = parts.subject();
+  pair.paper_reason = parts.ReasonAbout(VerdictPart::kPaper);
+  // A visa's days are judged only once its passport is readable, and is the right one.
+  const bool has_open_terms = seal != nullptr && (is_misread || !seal->differences.decisive.empty());
+  if (has_open_terms && pair.paper_reason == PaperReason::kAccepted)
+    pair.paper_reason = PaperReason::kPassportNeeded;
+
+  const auto& check = seal != nullptr ? seal->passport_check : holder->passport_check;
+  const bool has_expired = seal != nullptr ? seal->passport && seal->passport->expiry_date < seal->day
+                                           : holder->passport_has_expired;
+  if (of_passport != PaperReason::kAccepted) {
+    pair.passport_reason = of_passport;
+  } else if (has_expired) {
+    pair.passport_reason = PaperReason::kPassportExpired;
+  } else if (check && check->reason == PaperReason::kAccepted) {
+    pair.passport_reason = PaperReason::kAccepted;
+  }
+  step.found.details.pair = std::move(pair);
   return absl::OkStatus();
 }
 

@@ -92,5 +92,7 @@ absl::Status CheckValidity(StepContext& step);
 absl::Status CompareHolder(StepContext& step);
 absl::Status LookUpPassport(StepContext& step);
 absl::Status AddChip(StepContext& step);
+// Says what holds for a paper and for its passport, each by itself. It adds nothing to the verdict.
+absl::Status TellPairApart(StepContext& step);
 
 }  // namespace symbolon::steps

@@ -154,6 +154,11 @@ Json DoubtfulDate(const Event& event, std::string_view cause, uint64_t from_ms) 
           {"from", TimeText(from_ms)}};
 }
 
+// Whether a version with this status was not yet, or no longer, the one that counted for its document.
+bool IsOutOfUse(const std::string& status) {
+  return status == "not_attested" || status == kReplacementPending || status == "replaced";
+}
+
 struct LinkedVersion {
   uint64_t number = 0;
   bool is_earlier = false;
@@ -223,6 +228,10 @@ absl::StatusOr<Json> PastStatus::Of(uint64_t number, const identity::Presentatio
   ASSIGN_OR_RETURN(Json answer, OfVersion(number, paper));
   if (answer.contains("issuer")) {
     ASSIGN_OR_RETURN(answer["versions"], OtherVersionsOf(number));
+    const Json& versions = answer.at("versions");
+    const bool has_yielded =
+        IsOutOfUse(answer.at("status_then")) && !versions.empty() && versions[0].at("applied") == true;
+    answer["other_version_applied"] = has_yielded;
   }
   return answer;
 }
@@ -235,18 +244,13 @@ absl::StatusOr<Json> PastStatus::OtherVersionsOf(uint64_t number) const {
     ASSIGN_OR_RETURN(Json version, OfVersion(one.number, nullptr));
     version.erase("versions");
     version["is_earlier"] = one.is_earlier;
-    version["applied"] = std::ranges::any_of(version.at("spans"), [](const Json& span) {
-      const std::string status = span.at("status");
-      return status != "not_attested" && status != kReplacementPending && status != "replaced";
-    });
+    version["applied"] = std::ranges::any_of(version.at("spans"),
+                                             [](const Json& span) { return !IsOutOfUse(span.at("status")); });
     versions.push_back(std::move(version));
   }
   // The newest version says what has become of the document.
   std::ranges::stable_sort(versions, {}, [](const Json& version) {
-    const bool is_newest = std::ranges::none_of(version.at("history"), [](const Json& event) {
-      return TextField(event, "what").starts_with("replaced");
-    });
-    return version.at("applied") == true ? 0 : is_newest ? 1 : 2;
+    return version.at("applied") == true ? 0 : version.at("is_newest") == true ? 1 : 2;
   });
   return Json(versions);
 }
@@ -291,6 +295,15 @@ absl::StatusOr<Json> PastStatus::OfVersion(uint64_t number, const identity::Pres
     answer["issuer_name"] = archive_.history().agencies().at(event.agency).name;
     answer["record_type"] = EntryJson(entry.header, entry.verdict, {}).at("record_type");
   }
+  if (!answer.contains("issuer")) return answer;
+  const bool is_replaced =
+      std::ranges::any_of(events, [](const Event& event) { return event.what.starts_with("replaced"); });
+  const bool is_revoked = std::ranges::count(events, "revoked", &Event::what) > 0;
+  const bool was_valid =
+      std::ranges::any_of(answer.at("spans"), [](const Json& span) { return span.at("status") == "valid"; });
+  answer["is_newest"] = !is_replaced;
+  // Both are final, so they come after every span in which it was valid.
+  answer["withdrawn_later"] = was_valid && (is_replaced || is_revoked);
   return answer;
 }
 

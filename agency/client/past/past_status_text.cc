@@ -2,6 +2,7 @@
 
 #include <absl/strings/str_join.h>
 #include <absl/strings/str_split.h>
+#include <absl/time/civil_time.h>
 #include <absl/time/time.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -10,6 +11,8 @@
 #include <map>
 #include <set>
 #include <string>
+#include <string_view>
+#include <utility>
 #include <vector>
 
 #include "base/sha256.h"
@@ -25,7 +28,7 @@ namespace symbolon {
 namespace {
 
 // With these limits, an answer fits one page. The evidence has the rest.
-constexpr size_t kSpansInAnswer = 4, kVersionsInAnswer = 3;
+constexpr size_t kSpansInAnswer = 4, kVersionsInAnswer = 2;
 
 // Below, `status` is one of the `statuses`, or one of its `versions`.
 bool IsAboutPaper(const Json& status) {
@@ -37,21 +40,40 @@ bool MayBeCalledValid(const Json& status) {
   return IsAboutPaper(status) && !status.contains("validity") && !status.contains("first_day_unknown");
 }
 
-// `time` is in UTC, like all times in the JSON.
+// The months are spelt out here, because strftime would follow the process's locale.
+std::string DayInWords(absl::CivilDay day) {
+  constexpr const char* kMonths[] = {"January", "February", "March",     "April",   "May",      "June",
+                                     "July",    "August",   "September", "October", "November", "December"};
+  return fmt::format("{} {} {}", day.day(), kMonths[day.month() - 1], day.year());
+}
+
+// Returns "5 January 2027 at 02:47:05 UTC+07:00". `time` is in UTC, like all times in the JSON.
 std::string InZoneOf(const Json& status, const std::string& time) {
   const absl::StatusOr<absl::TimeZone> zone = ParseTimeZone(status.at("time_zone"));
   const absl::StatusOr<Period> second = ParsePeriod(time);
-  if (!zone.ok() || !second.ok() || *zone == absl::UTCTimeZone()) return time;
-  return absl::FormatTime("%Y-%m-%d %H:%M:%S%Ez",
-                          absl::FromUnixMillis(static_cast<int64_t>(second->first_ms)), *zone);
+  if (!zone.ok() || !second.ok()) return time;
+  const absl::Time moment = absl::FromUnixMillis(static_cast<int64_t>(second->first_ms));
+  return fmt::format(
+      "{} at {}", DayInWords(absl::ToCivilDay(moment, *zone)),
+      absl::FormatTime(zone->At(moment).offset == 0 ? "%H:%M:%S UTC" : "%H:%M:%S UTC%Ez", moment, *zone));
 }
 
 std::string PastStatusWords(const Json& status, const std::string& code) {
-  if (code == "valid" && !MayBeCalledValid(status)) return "not revoked or suspended";
-  if (code == "not_attested") return status.contains("issuer") ? "not yet attested" : "not attested";
-  if (code == "issuer_suspended") return "attested by an issuer whom the members had suspended";
-  if (code == "replacement_pending") return "attested, but had not yet replaced a suspended version";
-  return code == "expired" ? "attested, but expired" : code;
+  static const std::map<std::string, std::string> words = {
+      {"changed", "Its status changed during this time"},
+      {"expired", "It had expired"},
+      {"issuer_suspended", "Its issuer was suspended"},
+      {"replaced", "It had been replaced"},
+      {"replacement_pending", "It was attested, but had not yet replaced a suspended version"},
+      {"revoked", "It had been revoked"},
+      {"unknown", "Its status is not known"},
+      {"not_this_record", "The paper is not this record. It is altered, or of another network"},
+      {"beyond_ledger", "This ledger does not have it. The paper is newer, altered, or of another network"}};
+  if (code == "valid" && !MayBeCalledValid(status)) return "It was not revoked or suspended";
+  if (code == "not_attested")
+    return status.contains("issuer") ? "It was not yet attested" : "It was not attested";
+  const auto found = words.find(code);
+  return found == words.end() ? "It was " + code : found->second;
 }
 
 std::string PastEventWords(const std::string& what) {
@@ -65,11 +87,10 @@ std::string PastEventWords(const std::string& what) {
 }
 
 std::string AskedTime(const Json& status) {
-  const std::string from = InZoneOf(status, status.at("from")), until = InZoneOf(status, status.at("until")),
-                    asked = status.at("asked"), zone = status.at("time_zone");
-  const std::string where = zone == "UTC" ? "" : " in the time zone " + zone;
-  if (from == until) return fmt::format("At {}{}{}", asked, where, asked == from ? "" : " (" + from + ")");
-  return fmt::format("During {}{} (from {} to {})", asked, where, from, until);
+  const std::string asked = status.at("asked");
+  if (absl::CivilDay day; absl::ParseCivilTime(asked, &day)) return DayInWords(day) + ", the whole day";
+  const std::string from = InZoneOf(status, status.at("from")), until = InZoneOf(status, status.at("until"));
+  return from == until ? from : fmt::format("{} to {}", from, until);
 }
 
 std::string PaperName(const Json& status) {
@@ -95,10 +116,6 @@ std::string DescribeDoubtfulDate(const Json& status) {
                      InZoneOf(status, doubt.at("from")), DescribeCauseOfDoubt(doubt.at("cause")));
 }
 
-bool HadEnded(const Json& status) {
-  return status.at("status_then") == "revoked" || status.at("status_then") == "replaced";
-}
-
 // Returns the last event before the period, the first after it, and the final one if that is later still.
 std::vector<Json> EventsAround(const Json& status) {
   const Json& history = status.at("history");
@@ -115,86 +132,60 @@ std::vector<Json> EventsAround(const Json& status) {
   return around;
 }
 
-// Returns what follows "the attestation".
-std::string DescribeSpans(const Json& status) {
+// The last span is always dated, because it says how the period ended.
+void AddSpans(const Json& status, std::vector<std::string>& lines) {
   const Json& spans = status.at("spans");
-  if (spans.empty()) return "was of a status that is not known";
-  for (const Json& event : status.at("history")) {
-    const std::string then = status.at("status_then");
-    if (HadEnded(status) && TextField(event, "what").starts_with(then))
-      return fmt::format("had been {} since {}", then, InZoneOf(status, event.at("time")));
-  }
-  std::string text =
-      (spans.size() > 1 ? "was at first " : "was ") + PastStatusWords(status, spans[0].at("status"));
   std::set<std::string> left_out;
-  for (size_t i = 1; i < spans.size(); ++i) {
+  for (size_t i = 0; i < spans.size(); ++i) {
     const std::string words = PastStatusWords(status, spans[i].at("status"));
-    // The last span is always dated, because it says how the period ended.
     if (spans.size() > kSpansInAnswer && i > 1 && i + 1 < spans.size()) {
       left_out.insert(words);
       continue;
     }
-    if (!left_out.empty()) text += fmt::format(", then at times {}", fmt::join(left_out, ", at times "));
-    text += fmt::format(", and from {} {}", InZoneOf(status, spans[i].at("from")), words);
+    if (!left_out.empty())
+      lines.push_back(fmt::format("In between, at times: {}.", fmt::join(left_out, " / ")));
+    lines.push_back(fmt::format("From {}: {}.", InZoneOf(status, spans[i].at("from")), words));
   }
-  return text;
 }
 
-std::string DescribePastStatus(const Json& status) {
-  const std::string then = status.at("status_then"), known_until = InZoneOf(status, status.at("known_until"));
-  const uint64_t number = status.at("attestation");
-  if (then == "not_this_record") {
-    return fmt::format(
-        "{} names attestation {}, but is not its record. It is altered, or of another network.",
-        PaperName(status), number);
-  }
-  if (then == "beyond_ledger") {
-    return fmt::format(
-        "{} names attestation {}, which this ledger did not have by {}. It is newer, altered, or of another "
-        "network.",
-        PaperName(status), number, known_until);
-  }
-  if (status.contains("doubtful_date")) {
-    return fmt::format(
-        "{}, the status of attestation {} is not known, because the ledger's dates cannot be trusted. {} Ask "
-        "the issuer when it acted.",
-        AskedTime(status), number, DescribeDoubtfulDate(status));
-  }
-  if (then == "unknown") {
-    return fmt::format(
-        "{}, the status of attestation {} is not known. The audited ledger reaches only to {}.",
-        AskedTime(status), number, known_until);
-  }
-  std::string text = fmt::format("{}, attestation {} {}.", AskedTime(status), number, DescribeSpans(status));
-  if (status.at("history").empty()) text += " The ledger has no attestation with this number at all.";
-  if (status.at("complete") == false) {
-    text += fmt::format(
-        " This is provisional, because the audited ledger reaches only to {}. Ask again two minutes or more "
-        "after the time in question.",
-        known_until);
-  }
+// A part of the answer: a sentence, and the short lines that belong to it.
+struct AnswerPart {
+  std::string sentence;
+  std::vector<std::string> lines = {};
+};
+
+// What a withdrawal leaves open is said once, with the first version that has one.
+void AddWithdrawal(const Json& status, bool is_first, std::vector<std::string>& lines) {
+  const std::string last = status.at("spans").back().at("status");
+  std::vector<std::string> sentences;
+  // A withdrawal within the period is the last of its spans already.
+  if (last != "revoked" && last != "replaced") sentences.emplace_back("THE ISSUER LATER WITHDREW IT.");
+  if (is_first)
+    sentences.emplace_back(
+        "The ledger does not say why, or whether it was wrong from the start. Ask the issuer.");
+  if (!sentences.empty()) lines.push_back(absl::StrJoin(sentences, " "));
+}
+
+AnswerPart DescribeVersion(const Json& status, const std::string& name, bool& has_told_withdrawal) {
+  AnswerPart part{fmt::format("{}: {}.", name, PastStatusWords(status, status.at("status_then")))};
+  if (status.at("status_then") == "changed") AddSpans(status, part.lines);
+  if (status.value("withdrawn_later", false))
+    AddWithdrawal(status, /*is_first=*/!std::exchange(has_told_withdrawal, true), part.lines);
   if (status.contains("validity"))
-    text += fmt::format(" Note about the paper: {}.", ValidityWords(TextField(status, "validity")));
+    part.lines.push_back(
+        fmt::format("Note about the paper: {}.", ValidityWords(TextField(status, "validity"))));
   if (status.contains("first_day_unknown"))
-    text += " The paper's code does not show when the document begins.";
-  return text;
+    part.lines.emplace_back("The paper's code does not show when the document begins.");
+  for (const Json& event : EventsAround(status)) {
+    part.lines.push_back(fmt::format("{}: {}, {}", event.at("is_later") == true ? "Later" : "Before",
+                                     PastEventWords(event.at("what")), InZoneOf(status, event.at("time"))));
+  }
+  return part;
 }
 
-std::string DescribeVersion(const Json& version) {
-  const bool is_newest = std::ranges::none_of(version.at("history"), [](const Json& event) {
-    return TextField(event, "what").starts_with("replaced");
-  });
-  std::string text =
-      fmt::format("It has {} version, attestation {}{}, which at that time {}.",
-                  version.at("is_earlier") == true ? "an earlier" : "a later",
-                  version.at("attestation").dump(), is_newest ? " (the newest)" : "", DescribeSpans(version));
-  for (const Json& event : EventsAround(version)) {
-    const bool is_later = event.at("is_later");
-    if (!is_later && HadEnded(version)) continue;  // The sentence has that date already.
-    text += fmt::format(" {}, {}: {}.", is_later ? "LATER" : "Before", InZoneOf(version, event.at("time")),
-                        PastEventWords(event.at("what")));
-  }
-  return text;
+std::string NameOfVersion(const Json& version, std::string_view which) {
+  return fmt::format("{} (attestation {}{})", which, version.at("attestation").dump(),
+                     version.at("is_newest") == true ? ", the newest" : "");
 }
 
 uint64_t AttestationNumberIn(const Json* status) {
@@ -207,32 +198,60 @@ bool IsInForceByNumberAlone(const Json* status) {
   });
 }
 
+// Returns what limits the answer. `shown` are the other versions that it names.
+std::vector<std::string> CautionsOf(const Json& status, const std::vector<const Json*>& shown) {
+  std::vector<std::string> cautions;
+  if (status.contains("doubtful_date")) {
+    cautions.push_back(fmt::format("The ledger's dates cannot be trusted. {} Ask the issuer when it acted.",
+                                   DescribeDoubtfulDate(status)));
+  } else if (status.at("complete") == false) {
+    const bool is_provisional = !status.at("spans").empty();
+    cautions.push_back(fmt::format(
+        "The audited ledger reaches only to {}.{}", InZoneOf(status, status.at("known_until")),
+        is_provisional ? " So this is provisional. Ask again two minutes or more after the time in question."
+                       : ""));
+  }
+  if (status.at("status_then") == "not_attested" && status.at("history").empty())
+    cautions.emplace_back("The ledger has no attestation with this number at all.");
+  if (!status.contains("issuer")) return cautions;
+  if (IsInForceByNumberAlone(&status) || std::ranges::any_of(shown, IsInForceByNumberAlone)) {
+    cautions.emplace_back(
+        "\"Not revoked or suspended\" does not mean valid. A number alone does not tell whose record it is, "
+        "or whether the document had begun or expired.");
+  }
+  if (!status.at("spans").empty() && status.at("spans")[0].at("status") == "not_attested") {
+    cautions.emplace_back(
+        "\"Not yet attested\" does not mean invalid. A document may be older than its attestation, or have "
+        "an earlier version that the ledger does not link to it.");
+  }
+  if (!shown.empty()) cautions.emplace_back("The ledger does not show how the versions differ.");
+  return cautions;
+}
+
 // Returns the answer for the attestation and its other versions, and what stays unknown.
-std::vector<std::string> AnswerParagraphs(const Json& status) {
-  std::vector<std::string> paragraphs = {DescribePastStatus(status)};
-  if (!status.contains("issuer")) return paragraphs;
+std::vector<AnswerPart> PartsOfAnswer(const Json& status) {
   const Json& versions = status.at("versions");
   std::vector<const Json*> shown;
   for (size_t i = 0; i < std::min(versions.size(), kVersionsInAnswer); ++i) shown.push_back(&versions[i]);
   std::ranges::sort(shown, {}, AttestationNumberIn);
-  for (const Json* const version : shown) paragraphs.push_back(DescribeVersion(*version));
-  if (versions.size() > kVersionsInAnswer)
-    paragraphs.push_back(
-        fmt::format("Further versions, which are listed below: {}.", versions.size() - kVersionsInAnswer));
-  if (IsInForceByNumberAlone(&status) || std::ranges::any_of(shown, IsInForceByNumberAlone)) {
-    paragraphs.emplace_back(
-        "\"Not revoked or suspended\" does not mean valid. A number alone does not tell whose record it is, "
-        "or "
-        "whether the document had begun or expired.");
+
+  std::vector<AnswerPart> parts;
+  if (status.value("other_version_applied", false))
+    parts.push_back({"At that time, the ledger held another version of this document."});
+  bool has_told_withdrawal = false;
+  const std::string name =
+      versions.empty() ? "Status at that time" : NameOfVersion(status, "The version asked about");
+  parts.push_back(DescribeVersion(status, name, has_told_withdrawal));
+  for (const Json* const version : shown) {
+    const std::string_view which = version->at("is_earlier") == true ? "Earlier version" : "Later version";
+    parts.push_back(DescribeVersion(*version, NameOfVersion(*version, which), has_told_withdrawal));
   }
-  if (!versions.empty()) paragraphs.emplace_back("The ledger does not show how the versions differ.");
-  if (!status.at("spans").empty() && status.at("spans")[0].at("status") == "not_attested") {
-    paragraphs.emplace_back(
-        "\"Not yet attested\" does not mean invalid. A document may be older than its attestation, or have "
-        "an "
-        "earlier version that the ledger does not link to it.");
-  }
-  return paragraphs;
+  if (versions.size() > shown.size())
+    parts.push_back(
+        {fmt::format("Further versions, which are listed below: {}.", versions.size() - shown.size())});
+  if (std::vector<std::string> cautions = CautionsOf(status, shown); !cautions.empty())
+    parts.push_back({"This answer has limits:", std::move(cautions)});
+  return parts;
 }
 
 // Returns the status and its other versions, in the order of their numbers.
@@ -244,7 +263,7 @@ std::vector<const Json*> AllVersionsOf(const Json& status) {
 }
 
 std::string DescribePastEvent(const Json& status, const Json& event) {
-  return fmt::format("{}{}: {} (entry {})", event.at("is_later") == true ? "LATER, " : "",
+  return fmt::format("{}{}: {} (entry {})", event.at("is_later") == true ? "Later, " : "",
                      InZoneOf(status, event.at("time")), PastEventWords(event.at("what")),
                      event.at("entry").dump());
 }
@@ -297,13 +316,12 @@ void TellPastAnswer(const Json& status, ReportPage& page) {
     const std::string who = NameAndBirthOf(status.value("attributes", Json::object()), person);
     if (!who.empty()) page.Row("Person", who);
   }
+  page.Row("Time asked", AskedTime(status));
   page.Row("Time zone", status.at("time_zone"));
-  for (const Json& event : EventsAround(status))
-    page.Row(event.at("is_later") == true ? "Change after" : "Change before",
-             DescribePastEvent(status, event));
-  for (const std::string& paragraph : AnswerParagraphs(status)) {
+  for (const AnswerPart& part : PartsOfAnswer(status)) {
     page.Blank();
-    page.Paragraph(paragraph);
+    page.Paragraph(part.sentence);
+    for (const std::string& line : part.lines) page.Item(line);
   }
   page.Raw("\f");
 }
@@ -389,13 +407,20 @@ void TellPastHead(const Audited& audit, const Json& statuses, ReportPage& page) 
 std::vector<std::string> PastStatusLines(const Audited& audit, const Json& statuses) {
   std::vector<std::string> lines;
   for (const Json& status : statuses) {
-    if (status.contains("attributes"))
-      lines.push_back(fmt::format("{} is the record of attestation {}.", PaperName(status),
-                                  status.at("attestation").dump()));
-    for (const std::string& paragraph : AnswerParagraphs(status)) lines.push_back(paragraph);
+    const std::string number = status.at("attestation").dump();
+    if (IsAboutPaper(status)) {
+      lines.push_back(fmt::format("{} {} attestation {}.", PaperName(status),
+                                  status.contains("attributes") ? "is the record of" : "names", number));
+    }
+    lines.push_back(fmt::format("Asked about attestation {}: {} (time zone {})", number, AskedTime(status),
+                                TextField(status, "time_zone")));
+    for (const AnswerPart& part : PartsOfAnswer(status)) {
+      lines.push_back(part.sentence);
+      for (const std::string& line : part.lines) lines.push_back("  " + line);
+    }
     for (const Json* const version : AllVersionsOf(status)) {
-      if (!status.at("versions").empty())
-        lines.push_back(fmt::format("Attestation {}:", version->at("attestation").dump()));
+      if (!version->at("history").empty())
+        lines.push_back(fmt::format("All changes of attestation {}:", version->at("attestation").dump()));
       for (const Json& event : version->at("history"))
         lines.push_back("  " + DescribePastEvent(status, event));
     }

@@ -38,6 +38,20 @@ identity::Answer VerdictParts::answer() const {
   return AnswerOfReason(reason());
 }
 
+VerdictPart::Subject VerdictParts::subject() const {
+  const VerdictPart* const named = WorstOf(*this).part;
+  return named != nullptr ? named->subject : VerdictPart::kPaper;
+}
+
+PaperReason VerdictParts::ReasonAbout(VerdictPart::Subject subject) const {
+  VerdictParts own;
+  own.record.reason = subject == VerdictPart::kPaper ? record.reason : PaperReason(PaperReason::kAccepted);
+  for (const VerdictPart& part : others) {
+    if (part.subject == subject) own.others.push_back(part);
+  }
+  return own.reason();
+}
+
 JoinedVerdict Join(VerdictParts parts) {
   if (const NamedPart worst = WorstOf(parts); worst.part != nullptr) {
     parts.record.reason = worst.reason;

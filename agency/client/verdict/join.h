@@ -19,9 +19,13 @@ struct VerdictPart {
     kMissing,    // The check was asked for, but not answered. Any finding says more.
   };
 
+  // Says which document the part is about, if a paper comes with its holder's passport.
+  enum Subject : uint8_t { kPaper, kPassport, kComparison };
+
   PaperReason reason = PaperReason::kAccepted;
   std::string detail{};
   Kind kind = kLeading;
+  Subject subject = kPaper;
 };
 
 identity::Answer AnswerOfReason(PaperReason reason);
@@ -34,6 +38,10 @@ struct VerdictParts {
   // These two tell what Join would say now.
   PaperReason reason() const;
   identity::Answer answer() const;
+  // Returns the subject of the part whose reason Join would name. The record is kPaper.
+  VerdictPart::Subject subject() const;
+  // Returns the reason that the parts about one subject would get by themselves.
+  PaperReason ReasonAbout(VerdictPart::Subject subject) const;
 };
 
 // A verdict can be read, but neither changed nor made by hand. The default one says "unreadable".

@@ -148,6 +148,16 @@ class PaperBatch {
   decltype(BasisOf({})) basis_;
 };
 
+Json PairJson(const CheckedPair& pair) {
+  constexpr const char* kSubjects[] = {"paper", "passport", "comparison"};
+  Json json = {{"at_fault", pair.at_fault ? Json(kSubjects[*pair.at_fault]) : Json()},
+               {"paper_answer", VerdictJson({pair.paper_reason, "", std::nullopt}).at("answer")},
+               {"paper_reason", pair.paper_reason.name()},
+               {"passport_reason", pair.passport_reason ? pair.passport_reason->name() : "unchecked"}};
+  if (pair.passport_finding) json["passport"] = passports::FindingJson(*pair.passport_finding);
+  return json;
+}
+
 }  // namespace
 
 CheckedPaper UnreadablePaper(const absl::Status& why) {
@@ -162,6 +172,7 @@ Json PaperJson(const CheckedPaper& paper) {
     json.update({{"holder_signed", true}, {"proves_holder", false}, {"not_shown", paper.not_shown}});
   if (paper.seal) json["seal"] = SealJson(*paper.seal);
   if (paper.holder) json["holder"] = HolderJson(*paper.holder);
+  if (paper.pair) json["pair"] = PairJson(*paper.pair);
   if (paper.chip) json["chip"] = paper.chip->json;
   if (paper.passport) json["passport"] = passports::FindingJson(*paper.passport);
   if (paper.zone) json["passport"]["zone"] = passports::ZoneJson(*paper.zone);
@@ -174,6 +185,7 @@ Json PaperJson(const CheckedPaper& paper) {
   if (paper.issuer_has_left) json["issuer_has_left"] = true;
   if (paper.fell_back) json["offline"] = true;
   if (paper.by_snapshot) json["by_snapshot"] = true;
+  if (paper.is_list_current) json["list_is_current"] = true;
   if (paper.is_stale_online) json["clock_may_be_wrong"] = true;
   return json;
 }

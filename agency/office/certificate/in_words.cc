@@ -29,6 +29,8 @@ std::vector<WordedSection> InWords(const identity::Record& record, std::string_v
       for (const identity::Slot* const slot : slots) {
         if (record.values[slot->number]) last.attributes.emplace_back(slot->name);
       }
+      if (row.label == "birth_type" && last.attributes.size() == 1)
+        last.label = WordFor(last.attributes[0] + "_alone", words);
     }
     if (!worded.rows.empty()) sections.push_back(std::move(worded));
   }

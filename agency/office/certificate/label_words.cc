@@ -6,7 +6,7 @@ namespace symbolon::office {
 namespace {
 
 // In the order of kLanguages: English, Thai, Bengali, Arabic, Vietnamese, Filipino, French, Spanish, Portuguese.
-constexpr std::array<Meaning, 85> kAllLabel = {{
+constexpr std::array<Meaning, 87> kAllLabel = {{
     // Titles, by record type.
     {"birth",
      {{"Certificate of Birth", "สูติบัตร", "জন্ম সনদ", "شهادة ميلاد", "Giấy khai sinh",
@@ -128,6 +128,13 @@ constexpr std::array<Meaning, 85> kAllLabel = {{
      {{"Kind and order of birth", "ลักษณะและลำดับการเกิด", "জন্মের ধরন ও ক্রম", "نوع الولادة وترتيبها",
        "Loại và thứ tự sinh", "Uri at ayos ng kapanganakan", "Type et rang de naissance",
        "Tipo y orden del parto", "Tipo e ordem do parto"}}},
+    // These two take its place if a record has only one of the two values.
+    {"birth_type_alone",
+     {{"Kind of birth", "ลักษณะการเกิด", "জন্মের ধরন", "نوع الولادة", "Loại sinh", "Uri ng kapanganakan",
+       "Type de naissance", "Tipo de parto", "Tipo de parto"}}},
+    {"birth_order_alone",
+     {{"Order of birth", "ลำดับการเกิด", "জন্মের ক্রম", "ترتيب الولادة", "Thứ tự sinh", "Ayos ng kapanganakan",
+       "Rang de naissance", "Orden de nacimiento", "Ordem de nascimento"}}},
     {"registration_number",
      {{"Registration number", "เลขทะเบียน", "নিবন্ধন নম্বর", "رقم القيد", "Số đăng ký", "Numero ng rehistro",
        "Numéro d’acte", "Número de inscripción", "Número do registro"}}},

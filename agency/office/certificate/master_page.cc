@@ -180,9 +180,24 @@ class MasterPageWriter {
          fmt::format(" font-family=\"{}\" font-size=\"2.1\"", kSans));
   }
 
+  // The label names only what the record has of the two.
+  void BirthTypeLabel(double width) {
+    for (const auto& [conditions, label] :
+         {std::pair(R"(data-if="{birth_type}" data-unless="{birth_order}")", "birth_type_alone"),
+          {R"(data-if="{birth_order}" data-unless="{birth_type}")", "birth_order_alone"}}) {
+      out_ += fmt::format("<g {}>\n", conditions);
+      Label(kLeft, width, label);
+      out_ += "</g>\n";
+    }
+    out_ += "<g data-if=\"{birth_type}\">\n<g data-if=\"{birth_order}\">\n";
+    Label(kLeft, width, "birth_type");
+    out_ += "</g>\n</g>\n";
+  }
+
   // A template serves all records, so it has both labels of a name.
   void RowLabel(const identity::CertificateRow& row) {
     constexpr double kWidth = kValueColumn - kLeft - kGap;
+    if (row.label == "birth_type") return BirthTypeLabel(kWidth);
     if (row.label != "family_name") return Label(kLeft, kWidth, row.label);
     const std::string given = NameAttributesOf(row.value.substr(1, row.value.find(row.label) - 1)).given;
     for (const auto& [condition, label] : {std::pair("if", "family_name"), {"unless", "name"}}) {

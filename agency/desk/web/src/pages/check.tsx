@@ -1,6 +1,6 @@
 import { useRef, useState } from 'preact/hooks';
 import { isIcaoSeal, looksLikeZone } from '../../../../verifier/src/other_documents';
-import { UNREADABLE } from '../parts/answer';
+import { ofPaperAlone, UNREADABLE } from '../parts/answer';
 import { Attributes } from '../parts/attributes';
 import { BadFile } from '../parts/bad_file';
 import { comparedAttributes } from '../parts/beside_passport';
@@ -9,6 +9,7 @@ import { check, type Checked, checkPapers, type DeskPaper } from '../parts/check
 import { Chip, type ChipFiles, chipFilesIn, ChipPortrait, takeFiles } from '../parts/chip';
 import { papersInFile } from '../parts/codes';
 import { hasHolderStep, HolderSentences, HolderStep, isComparing, OfferPassport } from '../parts/holder';
+import { PassportSentences } from '../parts/pair';
 import { OneOfPapers, Papers } from '../parts/papers';
 import { PassportResult } from '../parts/passport';
 import { Scanned } from '../parts/scanned';
@@ -16,7 +17,7 @@ import { awaitsZone, isEvisa, type PassportOptions, SealResult } from '../parts/
 import { isTravellerList } from '../parts/traveller_list';
 import { Trouble } from '../parts/trouble';
 import { Unconfirmed } from '../parts/unconfirmed';
-import { Origin, Verdict } from '../parts/verdict';
+import { NextPerson, Origin, Verdict } from '../parts/verdict';
 import { t } from '../words';
 
 const asChecked = ({ result, ...paper }: DeskPaper): Checked => ({ ...paper, result, answer: result.answer, offline: result.offline === true });
@@ -61,11 +62,8 @@ function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
   const chip = <Chip result={result} checked={checked.chip} onFiles={onChip} onAgain={onAgain} />;
   if (result.passport) {
     return (
-      <PassportResult result={result} onPurpose={onPurpose} portrait={portrait}>
+      <PassportResult result={result} onPurpose={onPurpose} onNext={onNext} portrait={portrait}>
         {chip}
-        <button type="button" onClick={onNext}>
-          {t('check.next')}
-        </button>
       </PassportResult>
     );
   }
@@ -73,25 +71,22 @@ function Result({ checked, onNext, onChip, onAgain, onPurpose }: ResultProps) {
   const compared = result.holder?.passport && comparedAttributes(result.holder);
   return (
     <section class={`result ${answer}`} aria-live="assertive">
-      <Verdict result={result} of={checked}>
+      <Verdict result={result} of={checked} ofPassport={<PassportSentences result={result} />}>
         {offline && <p>{t('check.offline')}</p>}
         {result.holder && <HolderSentences result={result} />}
         {result.chip?.attributes && answer === 'verified' && <p>{t('chip.fits')}</p>}
         {result.chip?.attributes && ![result.reason, 'accepted'].includes(result.chip.record_reason) && <p>{t('answer.status_unknown')}</p>}
       </Verdict>
+      <NextPerson onNext={onNext}>
+        <OfferPassport checked={checked} onAgain={onAgain} />
+      </NextPerson>
       {portrait}
       <HolderStep checked={checked} />
       {!isTravelDocument && (result.chip || hasHolderStep(checked)) && chip}
       {result.attributes && <Attributes type={result.record_type} of={result.attributes} isDisclosure without={compared} />}
-      {result.not_confirmed && answer !== 'not_verified' && <Unconfirmed lines={result.not_confirmed} attributes={result.attributes} />}
+      {result.not_confirmed && ofPaperAlone(result).answer !== 'not_verified' && <Unconfirmed lines={result.not_confirmed} attributes={result.attributes} />}
       {isTravelDocument && chip}
       {result.issuer && <Origin result={result} />}
-      <div class="choices last">
-        <button type="button" onClick={onNext}>
-          {t('check.next')}
-        </button>
-        <OfferPassport checked={checked} onAgain={onAgain} />
-      </div>
     </section>
   );
 }

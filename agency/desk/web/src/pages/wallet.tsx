@@ -7,7 +7,7 @@ import { Attributes } from '../parts/attributes';
 import { allSlotsOf, CREDENTIAL_TYPES, labelOf } from '../parts/catalogue';
 import { SelectField } from '../parts/select_field';
 import { InEnglish } from '../parts/trouble';
-import { Origin, Verdict } from '../parts/verdict';
+import { NextPerson, Origin, Verdict } from '../parts/verdict';
 import { type Invitation, WalletCode, WalletTrouble } from '../parts/wallet_code';
 import { t, word } from '../words';
 
@@ -24,6 +24,7 @@ function Result({ result, onNext }: { result: Json; onNext: () => void }) {
         {result.answer === 'verified' && <p>{t('wallet.signed')}</p>}
         {!result.attributes && result.part && <InEnglish text={result.part} />}
       </Verdict>
+      <NextPerson onNext={onNext} />
       {result.attributes && <Attributes type={result.record_type} of={result.attributes} isDisclosure />}
       {result.not_shown?.length > 0 && (
         <div class="folds limits">
@@ -35,9 +36,6 @@ function Result({ result, onNext }: { result: Json; onNext: () => void }) {
         </div>
       )}
       {result.issuer && <Origin result={result} />}
-      <button type="button" onClick={onNext}>
-        {t('check.next')}
-      </button>
     </section>
   );
 }

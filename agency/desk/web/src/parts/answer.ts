@@ -35,7 +35,6 @@ const BY_PART: Record<string, string> = {
   [OTHER_LAYOUT]: 'keyboard_layout',
   eVisa: 'is_evisa',
   'ICAO seal': 'is_icao_seal',
-  'the passport': 'passport_of_paper',
 };
 
 function reasonOf({ reason, part, seal, holder }: Json): string {
@@ -45,8 +44,49 @@ function reasonOf({ reason, part, seal, holder }: Json): string {
   return BY_PART[part] ?? SAME[reason] ?? reason;
 }
 
+/** Whether the verdict's reason is about the passport, and not about the certificate or visa beside it. */
+export const blamesPassport = ({ pair }: Json): boolean => pair?.at_fault === 'passport';
+
+/** The verdict on the paper without the passport that is at fault. */
+export const ofPaperAlone = (result: Json): Json =>
+  blamesPassport(result) ? { ...result, answer: result.pair.paper_answer, reason: result.pair.paper_reason, part: '', pair: undefined } : result;
+
+/** "The passport is suspended", for a passport beside another paper. */
+export function passportHeadline({ pair, answer }: Json): string {
+  const key = `pair.passport.${pair.passport_reason === 'visa_passport_expired' ? 'passport_expired' : pair.passport_reason}`;
+  if (hasWords(key)) return t(key);
+  return t(pair.at_fault === 'passport' && answer === 'not_verified' ? 'pair.passport.not_valid' : 'pair.passport.not_confirmed');
+}
+
+/** "The birth certificate is valid.", beside a passport that is at fault. */
+export function paperSentence(result: Json): string {
+  const own = ofPaperAlone(result);
+  const key = `pair.valid.${result.seal ? 'visa' : result.record_type}`;
+  if (own.answer === 'verified' && !own.validity && !own.seal?.not_for && hasWords(key)) return t(key);
+  // The headline for a visa that waits for its passport is an instruction, which the banner gives already.
+  return own.reason === 'passport_needed' ? documentOf(result) : `${documentOf(result)}: ${headline(own)}`;
+}
+
+// The headline says all about these reasons of a passport.
+const PLAIN_REASONS = ['revoked', 'suspended', 'passport_expired', 'visa_passport_expired'];
+// The advice for these names the passport or its state.
+const OWN_ADVICE = ['visa_passport_expired', 'chip_not_checked', 'offices_disagree'];
+
+function nextForPassport({ reason, answer }: Json): string {
+  if (answer === 'not_verified') return t('pair.next.refuse');
+  const key = `${OWN_ADVICE.includes(reason) ? 'next' : 'pair.next'}.${reason}`;
+  return t(hasWords(key) ? key : 'pair.next.inspect');
+}
+
+/** The ledger's status of a record. Only that of a paper which may be accepted is called valid. */
+export function statusInWords(result: Json, status: string): string {
+  const { answer, validity } = ofPaperAlone(result);
+  return word('status', status === 'valid' && (answer !== 'verified' || validity === 'expired') ? 'not_revoked' : status);
+}
+
 /** The answer in a few words. Green also says what the paper shows of its end. */
 export function headline(result: Json): string {
+  if (blamesPassport(result)) return passportHeadline(result);
   if (['expired', 'record_expired', 'passport_expired'].includes(result.reason)) return t('answer.expired');
   if (result.answer === 'verified' && result.seal?.not_for) return t('answer.other_state');
   if ((result.seal || result.holder) && result.reason !== result.answer && hasWords(`answer.${result.reason}`)) return word('answer', result.reason);
@@ -56,6 +96,7 @@ export function headline(result: Json): string {
 /** Why it is not valid: a sentence, or nothing. */
 export function why(result: Json): string {
   if (result.answer === 'verified') return '';
+  if (blamesPassport(result) && PLAIN_REASONS.includes(result.reason)) return '';
   if (result.traveller_list) return t('travellers.is_list');
   if (result.trouble) return result.trouble;
   // Only a node can tell whether there is a successor.
@@ -69,6 +110,7 @@ export function why(result: Json): string {
 export function next(result: Json): string {
   if (result.traveller_list) return t('travellers.elsewhere', { page: t('menu.list') });
   if (result.trouble) return '';
+  if (blamesPassport(result)) return nextForPassport(result);
   if (result.successor && result.successor.status !== 'valid') return t(`next.successor_${result.successor.status}` as Key);
   const died = result.answer === 'verified' && result.record_type === 'death';
   const key = `next.${died ? 'death' : result.answer === 'verified' && result.holder_signed ? 'wallet' : reasonOf(result)}`;

@@ -1,7 +1,7 @@
 // A certificate beside its holder's passport (docs/guides/certificates.md).
 import type { Json } from '../desk';
-import { day, t } from '../words';
-import { why } from './answer';
+import { t } from '../words';
+import { blamesPassport, why } from './answer';
 import { CertificateBesidePassport } from './beside_passport';
 import { labelOf, whose } from './catalogue';
 import type { Checked } from './check_codes';
@@ -29,17 +29,13 @@ function partyOf({ holder, attributes }: Json): string {
 export function HolderSentences({ result }: { result: Json }) {
   const { holder } = result;
   const listed = (label: string, lines?: string[]) => lines?.length && `${label}: ${lines.map(labelOf).join(t('register.comma'))}`;
-  const isNamed = result.part === 'the passport';
-  const ofPassport = { accepted: t('seal.passport_valid'), unchecked: t('seal.passport_unchecked') }[holder.passport_reason as string];
   const sentences = [
     holder.matches && t('holder.matches'),
     holder.party && partyOf(result) && t('holder.party', { name: partyOf(result) }),
     listed(t('seal.differences'), holder.differences),
     !holder.matches && listed(t('holder.not_disclosed'), holder.not_disclosed),
-    ![result.reason, 'accepted'].includes(holder.record_reason) && why({ reason: holder.record_reason }),
+    !blamesPassport(result) && ![result.reason, 'accepted'].includes(holder.record_reason) && why({ reason: holder.record_reason }),
     result.chip?.reason === 'accepted' && !result.chip.attributes && t('chip.signed'),
-    holder.passport && !isNamed && (ofPassport ?? t('reason.passport_of_paper')),
-    holder.passport_expired && t('holder.passport_expired', { day: day(holder.passport.expiry_date) }),
   ];
   return <>{sentences.map((sentence) => sentence ? <p key={sentence}>{sentence}</p> : null)}</>;
 }

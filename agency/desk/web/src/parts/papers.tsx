@@ -1,7 +1,7 @@
 // The verdicts of several pages, codes or files, as the desk and the public page show them.
 import type { ComponentChildren } from 'preact';
 import { number, t } from '../words';
-import { documentOf, headline, why } from './answer';
+import { blamesPassport, documentOf, headline, paperSentence, why } from './answer';
 import { whose } from './catalogue';
 import type { Paper } from './codes';
 import { Heading } from './heading';
@@ -35,7 +35,7 @@ export function Papers({ papers, onOpen, children }: { papers: Paper[]; onOpen?:
             {joined.worstFirst.map((paper) => (
               <tr key={paper.at} class={paper.result.answer}>
                 <td>
-                  <strong>{headline(paper.result)}</strong> {why(paper.result) || documentOf(paper.result)}
+                  <strong>{headline(paper.result)}</strong> {blamesPassport(paper.result) ? paperSentence(paper.result) : why(paper.result) || documentOf(paper.result)}
                 </td>
                 <td dir="auto">{holderOf(paper)}</td>
                 <td dir="auto" class="hint breakable">

@@ -1,11 +1,12 @@
 import type { ComponentChildren } from 'preact';
 import type { Json } from '../desk';
-import { day, duration, hasWords, type Key, number, readableName, t, time, word } from '../words';
+import { day, hasWords, type Key, number, readableName, t, time, word } from '../words';
 import { agencyName } from './agencies';
-import { next, why } from './answer';
+import { next, statusInWords, why } from './answer';
 import { useCountryOf } from './attributes';
 import { labelOf } from './catalogue';
 import { Heading } from './heading';
+import { NextPerson, statusWithAge } from './verdict';
 
 export interface Zone {
   kind: 'passport' | 'card' | 'visa';
@@ -36,15 +37,20 @@ export interface Passport {
 
 const FEW_LEFT = 50; // queries: then it is worth a line
 
+/** Why the state's office has not confirmed a passport: a sentence, or nothing. */
+export function whyOfOffice({ why: cause, office }: Passport): string {
+  const key = `passport.why.${cause}`;
+  return hasWords(key) ? t(key, { office: agencyName(office) }) : '';
+}
+
 /** A chip, or a doubt about the issuer, has a reason of its own. */
 function wordsOf(result: Json, passport: Passport): { heading: string; says: string[]; step: string } {
   const key = `passport.${result.reason as string}`;
   if (!hasWords(key)) return { heading: t(`answer.${result.answer as string}` as Key), says: [why(result)], step: next(result) };
   const isRed = result.answer === 'not_verified';
-  const because = `passport.why.${passport.why}`;
   const says = [
-    isRed ? t(passport.zone_matches ? 'passport.by_zone' : 'passport.by_number') : word('passport.means', result.reason),
-    hasWords(because) ? t(because, { office: agencyName(passport.office) }) : '',
+    isRed ? t(passport.zone_matches ? 'passport.by_zone' : 'passport.by_number') : word('passport.means', result.verified && passport.expired ? 'passport_expired' : result.reason),
+    whyOfOffice(passport),
   ];
   const amber = result.reason === 'number_only' ? 'passport.next.number' : 'passport.next.amber';
   const step = isRed ? 'passport.next.red' : result.answer === 'verified' ? 'passport.next.green' : amber;
@@ -85,11 +91,12 @@ interface Props {
   result: Json;
   /** The officer says that another purpose is the true one. */
   onPurpose: (purpose: string) => void;
+  onNext: () => void;
   portrait?: ComponentChildren;
   children?: ComponentChildren;
 }
 
-export function PassportResult({ result, onPurpose, portrait, children }: Props) {
+export function PassportResult({ result, onPurpose, onNext, portrait, children }: Props) {
   const passport = result.passport as Passport;
   const { zone, office, left_today: left } = passport;
   const state = useCountryOf(zone.issuing_state);
@@ -122,6 +129,7 @@ export function PassportResult({ result, onPurpose, portrait, children }: Props)
           ))}
         </div>
       )}
+      <NextPerson onNext={onNext} />
       {portrait}
       <ZoneLines zone={zone} source={passport.zone_matches ? 'passport.confirmed' : isSigned ? 'passport.as_signed' : 'passport.as_read'} />
       {office && (
@@ -130,14 +138,10 @@ export function PassportResult({ result, onPurpose, portrait, children }: Props)
           {result.attestation_number != null && !passport.records && <Line label={t('attestation')}>{String(result.attestation_number)}</Line>}
           {passport.records?.map((one) => (
             <Line key={one.attestation_number} label={`${t('attestation')} ${one.attestation_number}`}>
-              {word('status', one.status)} · {agencyName(one.issuer)} · {t('passport.office')} {one.office}
+              {statusInWords(result, one.status)} · {agencyName(one.issuer)} · {t('passport.office')} {one.office}
             </Line>
           ))}
-          {result.status && !result.revoked_at && !passport.records && (
-            <Line label={t('status')}>
-              {t('status.known', { status: word('status', result.status.value), age: duration(result.status.age_seconds) })}
-            </Line>
-          )}
+          {result.status && !result.revoked_at && !passport.records && <Line label={t('status')}>{statusWithAge(result)}</Line>}
           {result.revoked_at && <Line label={t('status.revoked')}>{time(result.revoked_at)}</Line>}
           {left !== undefined && left < FEW_LEFT && <Line label={t('passport.left')}>{number(left)}</Line>}
         </dl>

@@ -46,8 +46,23 @@ function Spans({ status }: { status: Json }) {
   );
 }
 
+function Withdrawal({ status, explains }: { status: Json; explains: boolean }) {
+  // A withdrawal within the period is the last of its spans already.
+  const isShown = ['revoked', 'replaced'].includes(status.spans.at(-1).status);
+  const text = [!isShown && t('past.withdrawn'), explains && t('past.withdrawn_open')].filter(Boolean).join(' ');
+  return text ? <p><strong>{text}</strong></p> : null;
+}
+
+interface VersionProps {
+  status: Json;
+  name: string;
+  stands: boolean;
+  /** What a withdrawal leaves open is said once, with the first version that has one. */
+  explains: boolean;
+}
+
 /** Shows one version's status. The changes around that time say when the status began and ended, and what became of the version. */
-function Version({ status, name, stands }: { status: Json; name: string; stands: boolean }) {
+function Version({ status, name, stands, explains }: VersionProps) {
   const { status_then: then, history } = status;
   const before = history.filter((event: Json) => !event.is_later && event.time < status.from);
   const later = history.filter((event: Json) => event.is_later);
@@ -57,6 +72,7 @@ function Version({ status, name, stands }: { status: Json; name: string; stands:
       <h3>{name}</h3>
       <p class="then">{statusInWords(status, then)}</p>
       {then === 'changed' && <Spans status={status} />}
+      {status.withdrawn_later && <Withdrawal status={status} explains={explains} />}
       {status.validity && <p class="odd">{word('past.validity', status.validity)}</p>}
       {status.first_day_unknown && <p class="odd">{t('past.first_day_unknown')}</p>}
       {outside.map((event) => (
@@ -118,10 +134,11 @@ export function PastAnswer({ status }: { status: Json }) {
   const shown = versions.slice(0, MOST_VERSIONS).sort((a: Json, b: Json) => a.attestation - b.attestation);
   const nameOf = (version: Json, key: Key) => {
     const name = t(key, { number: number(version.attestation) });
-    return version.history.some((event: Json) => event.what.startsWith('replaced')) ? name : `${name} ${t('past.newest')}`;
+    return version.is_newest ? `${name} ${t('past.newest')}` : name;
   };
   // A version that did not exist yet, or had been replaced, must not outshine the one that applied.
-  const yields = ['not_attested', 'replacement_pending', 'replaced'].includes(status.status_then) && versions[0]?.applied;
+  const yields = status.other_version_applied;
+  const firstWithdrawn = [status, ...shown].find((version) => version.withdrawn_later);
   return (
     <section class="answer">
       <h2>{attestationName(status)}</h2>
@@ -136,9 +153,15 @@ export function PastAnswer({ status }: { status: Json }) {
         </Fact>
       </dl>
       {yields && <p class="other-version">{t('past.other_version')}</p>}
-      <Version status={status} name={versions.length > 0 ? nameOf(status, 'past.this_version') : t('past.then')} stands={!yields} />
+      <Version status={status} name={versions.length > 0 ? nameOf(status, 'past.this_version') : t('past.then')} stands={!yields} explains={status === firstWithdrawn} />
       {shown.map((version: Json) => (
-        <Version key={version.attestation} status={version} name={nameOf(version, version.is_earlier ? 'past.earlier_version' : 'past.later_version')} stands={version.applied} />
+        <Version
+          key={version.attestation}
+          status={version}
+          name={nameOf(version, version.is_earlier ? 'past.earlier_version' : 'past.later_version')}
+          stands={version.applied}
+          explains={version === firstWithdrawn}
+        />
       ))}
       {versions.length > MOST_VERSIONS && <p>{t('past.more_versions', { count: number(versions.length - MOST_VERSIONS) })}</p>}
       <ul class="unknowns">

@@ -5,8 +5,9 @@ import { useCountryOf } from './attributes';
 import { VisaBesidePassport } from './beside_passport';
 import { labelOf } from './catalogue';
 import { ChooseCertificates } from './chip';
+import { PassportSentences } from './pair';
 import { expiryOf, Line, ZoneLines } from './passport';
-import { Origin, Verdict } from './verdict';
+import { NextPerson, Origin, Verdict } from './verdict';
 
 /** What `verify` compares a seal or a certificate with. */
 export interface PassportOptions {
@@ -108,7 +109,7 @@ export function SealResult({ result, onAgain, onNext }: Props) {
   const hasPassport = seal.passport && answer !== 'not_verified';
   return (
     <section class={`result ${answer}`} aria-live="assertive">
-      <Verdict result={result} of={result}>
+      <Verdict result={result} of={result} ofPassport={<PassportSentences result={result} />}>
         {!result.issuer && country && <p>{`${labelOf('issuing_state')}: ${country}`}</p>}
         {seal.kind === 'evisa' && <p class="document">{t('seal.only_for', { state: country })}</p>}
         {seal.terms?.category && (
@@ -117,19 +118,15 @@ export function SealResult({ result, onAgain, onNext }: Props) {
           </p>
         )}
         {seal.differences?.length > 0 && <p>{`${t('seal.differences')}: ${seal.differences.map(labelOf).join(t('register.comma'))}`}</p>}
-        {hasPassport && <p>{t(seal.passport_reason === 'accepted' ? 'seal.passport_valid' : 'seal.passport_unchecked')}</p>}
         {result.offline && <p>{t('check.offline')}</p>}
       </Verdict>
-      <div class="choices">
-        <button type="button" onClick={onNext}>
-          {t('check.next')}
-        </button>
+      <NextPerson onNext={onNext}>
         {hasPassport && seal.passport_reason === 'unchecked' && (
           <button type="button" class="quiet" onClick={() => onAgain({ check_passport: true })}>
             {t('seal.check_passport')}
           </button>
         )}
-      </div>
+      </NextPerson>
       {seal.not_for && <OwnVisasOnly state={seal.not_for} onChange={() => onAgain()} />}
       {seal.genuine && <SealFindings result={result} />}
       {seal.signer && seal.kind !== 'other' && <Signer of={seal} onChosen={() => onAgain()} />}

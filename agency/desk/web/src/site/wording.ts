@@ -65,7 +65,9 @@ export function inWords(tables: Tables, type: string, values: Record<string, str
       if (!(value + english).trim()) return [];
       // "Thailand", and in English "Ranong, Thailand".
       const texts = english.endsWith(value) ? { value: english, in_english: '' } : { value, in_english: english };
-      return [{ label: tables.labels[row.label], ...texts, attributes: row.attributes.filter((name) => values[name]) }];
+      const attributes = row.attributes.filter((name) => values[name]);
+      const label = row.label === 'birth_type' && attributes.length === 1 ? `${attributes[0]}_alone` : row.label;
+      return [{ label: tables.labels[label], ...texts, attributes }];
     }),
   }));
   const printed = layout.sections.flatMap(({ rows }) => rows.flatMap(({ attributes }) => attributes));
