@@ -21,6 +21,15 @@ std::span<const symbolon::cli::SampleFile> symbolon::cli::SampleFiles() {
 ]])
 target_sources(symbolon_cli PRIVATE ${CMAKE_CURRENT_BINARY_DIR}/samples.cc)
 
+# A terminal calls attributes, their values and the record types what the desk calls them (plain_words.h).
+set(desk_words ${CMAKE_SOURCE_DIR}/agency/desk/web/src/languages/common/en.json)
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS ${desk_words})
+file(STRINGS ${desk_words} words ENCODING UTF-8 REGEX "^ *\"(attribute|value|type)\\.")
+list(TRANSFORM words REPLACE "^ *(\"[^\"]*\"): (\".*\"),?$" "{\\1, \\2},\n")
+list(JOIN words "" words)
+file(CONFIGURE OUTPUT desk_words.inc @ONLY CONTENT "@words@")
+target_include_directories(symbolon_cli PRIVATE ${CMAKE_CURRENT_BINARY_DIR})
+
 add_executable(symbolon commands/main.cc)
 target_link_libraries(symbolon PRIVATE symbolon_cli symbolon_version)
 target_precompile_headers(symbolon REUSE_FROM symbolon_headers)

@@ -1,5 +1,6 @@
 #include "cli/propose.h"
 
+#include <absl/strings/ascii.h>
 #include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -8,7 +9,7 @@
 #include <algorithm>
 #include <filesystem>
 #include <functional>
-#include <iostream>
+#include <iterator>
 #include <optional>
 #include <string_view>
 #include <system_error>
@@ -16,15 +17,19 @@
 
 #include "cli/call.h"
 #include "cli/confirm.h"
+#include "cli/menu.h"
 #include "cli/office.h"
+#include "cli/plain_words.h"
 #include "cli/questioner.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
 #include "office/certificate/in_words.h"
 #include "office/certificate/placeholder.h"
 #include "office/certificate/whole_name.h"
+#include "tables/proposal/column_choices.h"
 #include "tables/proposal/evident_answers.h"
 #include "tables/text/column_meaning.h"
+#include "tables/text/country_names.h"
 
 namespace symbolon::cli {
 namespace {
@@ -95,6 +100,7 @@ absl::StatusOr<app::ProposeMapping::Reply> ProposeInDialogue(const Console& cons
   // A command that brings its own answers may be part of a script.
   if (MayAskAboutMapping(console, request) && request.answer.empty()) {
     request.for_person = true;
+    request.by_columns = true;
     request.ask = std::bind_front(&Questioner::Ask, &questioner);
   }
   return session.Call(request);
@@ -118,6 +124,12 @@ std::vector<std::string> GuessedFields(const office::Proposal& proposal) {
         field.columns.empty()
             ? fmt::format("The {} is {} in all rows.", attribute, field.constant)
             : fmt::format("The {} comes from \"{}\".", attribute, fmt::join(field.columns, "\" and \"")));
+    for (const auto& [text, code] : field.values) {
+      bool sure = true;
+      if (office::HoldsCountry(*field.slot) && code && office::CountryCell(text, sure) == code && !sure)
+        guesses.back() +=
+            fmt::format(" \"{}\" means {}.", text, ValueInWords(*proposal.type, field.slot->name, *code));
+    }
   }
   return guesses;
 }
@@ -134,8 +146,8 @@ std::string PreviewLabel(const office::WordedRow& row, const identity::Record& r
 }
 
 void PrintProposal(const Console& console, const app::TableRequest& options,
-                   const app::ProposeMapping::Reply& reply, const Questioner& questioner) {
-  const auto& [proposal, answers, mapping, records] = reply;
+                   const app::ProposeMapping::Reply& reply) {
+  const auto& [proposal, answers, mapping, records, review] = reply;
   const std::string written =
       fmt::format("{} is written, for records of type {}", options.propose.c_str(), proposal.type->name);
   if (mapping.ok()) {
@@ -149,7 +161,7 @@ void PrintProposal(const Console& console, const app::TableRequest& options,
   if (proposal.table.header_line > 1)
     console.Line(fmt::format("The names of the columns are in line {}", proposal.table.header_line));
   PrintFirstRecord(console, records);
-  PrintGuesses(console, questioner.guesses());
+  PrintGuesses(console, EvidentGuesses(proposal, review));
   // An answer at the terminal may have settled its own question.
   PrintQuestions(
       console, proposal,
@@ -208,7 +220,7 @@ absl::Status ProposeMappingFile(const Console& console, const OfficeOptions& cal
   Questioner questioner(console, Questioner::Mode::kPropose);
   ASSIGN_OR_RETURN(const auto reply, ProposeInDialogue(console, session, {options}, questioner));
   console.Object(app::ReplyJson(reply));
-  PrintProposal(console, options, reply, questioner);
+  PrintProposal(console, options, reply);
   const bool is_job = !options.answer.empty() || !MayAskAboutMapping(console, options);
   if (is_job && options.source.empty() && reply.proposal.version > office::kLastUnlimitedVersion &&
       !AsksForSource(reply.proposal))
@@ -236,42 +248,47 @@ absl::Status MappingDialogue::Choose() {
   while (files::FileExists(FileNumber(earlier_files_ + 1))) ++earlier_files_;
   const bool has_choices = !request_.type.empty() || !request_.column.empty() || !request_.value.empty() ||
                            !request_.answer.empty() || !request_.source.empty() || request_.keep_years;
-  if (earlier_files_ == 0 || has_choices) return Propose(/*asks_everything=*/false);
+  if (earlier_files_ == 0 || has_choices) return Propose();
   request_.mapping = FileNumber(earlier_files_);
   console_.Note(fmt::format("The mapping {} is used. Without that file, you get a new proposal.",
                             request_.mapping.c_str()));
   return absl::OkStatus();
 }
 
-absl::Status MappingDialogue::Propose(bool asks_everything) {
+absl::Status MappingDialogue::Propose() {
   const std::string file = FileNumber(earlier_files_ + 1);
   if (std::error_code ignored; std::exchange(has_proposed_, true)) std::filesystem::remove(file, ignored);
-  Questioner questioner(console_,
-                        asks_everything ? Questioner::Mode::kEverything : Questioner::Mode::kPublish);
   app::ProposeMapping proposing{request_};
   proposing.mapping = {};
   proposing.propose = file;
   proposing.for_person = true;
+  proposing.said = questioner_.said();
   // Whoever brings their own answers is asked for no others, but may not know that there is another source.
-  proposing.ask = [&](const office::Proposal& proposal, const office::Question& question) {
-    return question.kind == office::Question::Kind::kSource ? questioner.Ask(proposal, question)
-                                                            : std::vector<std::string>();
-  };
-  if (request_.answer.empty()) proposing.assign = std::bind_front(&Questioner::Assign, &questioner);
-  ASSIGN_OR_RETURN(const auto reply, ProposeInDialogue(console_, session_, proposing, questioner));
+  Questioner about_source(console_, Questioner::Mode::kOnlySource);
+  proposing.ask = std::bind_front(&Questioner::Ask, &about_source);
+  ASSIGN_OR_RETURN(const auto reply, ProposeInDialogue(console_, session_, proposing, questioner_));
   if (std::error_code ignored; request_.source.empty() && AsksForSource(reply.proposal)) {
     std::filesystem::remove(file, ignored);  // The next run would take the table for a new source.
     return absl::FailedPreconditionError(
         "nothing was published. Run the command again when you know where the table comes from");
   }
   if (!reply.mapping.ok() || !reply.mapping->open_lines.empty()) {
-    PrintProposal(console_, proposing, reply, questioner);
+    if (std::error_code ignored; !reply.review.columns.empty() &&
+                                 std::ranges::any_of(reply.proposal.questions, &office::Question::open)) {
+      std::filesystem::remove(file, ignored);  // The next run would use it, and ask nothing.
+      return absl::FailedPreconditionError(
+          "nothing was published, because a question is still open. Run the command again when you know the "
+          "answer");
+    }
+    PrintProposal(console_, proposing, reply);
     return absl::FailedPreconditionError(
         fmt::format("nothing was published. Complete {0}, and add --mapping {0}", file));
   }
   PrintQuestions(console_, reply.proposal, request_.answer.empty() ? office::Answers() : reply.answers);
   guesses_ = GuessedFields(reply.proposal);
-  guesses_.insert(guesses_.end(), questioner.guesses().begin(), questioner.guesses().end());
+  std::ranges::copy(EvidentGuesses(reply.proposal, reply.review), std::back_inserter(guesses_));
+  overview_.clear();
+  if (!questioner_.said().columns.empty()) overview_ = OverviewOf(reply.proposal, reply.review);
   if (!request_.keep_years)
     guesses_.push_back(
         fmt::format("Your law lets you keep the records for {} years (keep_years in the mapping file).",
@@ -294,25 +311,43 @@ absl::Status MappingDialogue::Propose(bool asks_everything) {
 }
 
 void MappingDialogue::PrintReading() const {
-  if (!unused_.empty()) console_.Line(fmt::format("Not used: {}", fmt::join(unused_, ", ")));
+  for (const std::string& line : overview_) console_.Note(line);
+  if (!unused_.empty() && overview_.empty())
+    console_.Line(fmt::format("Not used: {}", fmt::join(unused_, ", ")));
   PrintGuesses(console_, guesses_);
   if (has_proposed_)
     console_.Line(fmt::format("The mapping file {} keeps this reading.", request_.mapping.c_str()));
   for (const std::string& doubt : doubts_) console_.Doubtful(doubt);
 }
 
+absl::StatusOr<bool> MappingDialogue::ChangeIfAsked(const std::string& answer) {
+  const bool names_line = !overview_.empty() && !answer.empty() && absl::ascii_isdigit(answer.front());
+  if (answer != "change" && !names_line) return false;
+  questioner_.BeginWithChange(names_line ? answer : "");
+  RETURN_IF_ERROR(Propose());
+  return true;
+}
+
 absl::StatusOr<bool> MappingDialogue::ConfirmOrChange(const std::string& question) {
-  console_.Note(question + " Type yes to go on, or change to read the columns in another way:");
-  std::string answer;
-  std::getline(std::cin, answer);
+  console_.Note(fmt::format("{} Type yes to go on, or {}:", question, HowToChange()));
+  const std::string answer = ReadTypedLine().value_or("");
   if (answer == "yes") return true;
-  if (answer != "change") {
-    // The next run would take the refused guesses for answers.
-    if (std::error_code ignored; has_proposed_) std::filesystem::remove(request_.mapping.c_str(), ignored);
-    return absl::FailedPreconditionError("not done: the answer was not yes");
-  }
-  RETURN_IF_ERROR(Propose(/*asks_everything=*/true));
-  return false;
+  ASSIGN_OR_RETURN(const bool has_changed, ChangeIfAsked(answer));
+  if (has_changed) return false;
+  // The next run would take the refused guesses for answers.
+  if (std::error_code ignored; has_proposed_) std::filesystem::remove(request_.mapping.c_str(), ignored);
+  return absl::FailedPreconditionError("not done: the answer was not yes");
+}
+
+absl::StatusOr<bool> MappingDialogue::OfferChange() {
+  console_.Note(
+      fmt::format("Nothing can be published like this. Press Enter to stop, or type {}:", HowToChange()));
+  return ChangeIfAsked(ReadTypedLine().value_or(""));
+}
+
+std::string_view MappingDialogue::HowToChange() const {
+  return overview_.empty() ? "change to read a column in another way"
+                           : "a line's number to change it, as in \"2\" or \"2 date of birth\"";
 }
 
 }  // namespace symbolon::cli

@@ -4,11 +4,13 @@
 #include <absl/status/statusor.h>
 
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "app/publishing/tables.h"
 #include "cli/call.h"
 #include "cli/console.h"
+#include "cli/questioner.h"
 #include "identity/record.h"
 #include "tables/proposal/column_reader.h"
 
@@ -24,27 +26,35 @@ bool MayAskAboutMapping(const Console& console, const app::TableRequest& options
 class MappingDialogue {
  public:
   MappingDialogue(const Console& console, Session& session, app::TableRequest& request)
-      : console_(console), session_(session), request_(request) {}
+      : console_(console),
+        session_(session),
+        request_(request),
+        questioner_(console, Questioner::Mode::kPublish) {}
 
   // Takes the newest mapping file beside the table. Without one, or if the request has options for a proposal, it
   // proposes a new file there.
   absl::Status Choose();
-  // Prints the unused columns and the guesses of a new proposal. The person must see them before confirming.
+  // Prints how a new proposal reads the columns, and its guesses. The person must see them before confirming.
   void PrintReading() const;
-  // Returns true after "yes". After "change" it proposes anew, skips no question, and returns false. Any other answer is
-  // an error, and deletes a new proposal.
+  // Returns true after "yes". After a change it proposes anew, keeps all other answers, and returns false. Any other
+  // answer is an error, and deletes a new proposal.
   absl::StatusOr<bool> ConfirmOrChange(const std::string& question);
+  // Use it instead if no row can be published. Returns whether it has proposed anew.
+  absl::StatusOr<bool> OfferChange();
 
  private:
   std::string FileNumber(int number) const;
-  absl::Status Propose(bool asks_everything);
+  absl::Status Propose();
+  absl::StatusOr<bool> ChangeIfAsked(const std::string& answer);
+  std::string_view HowToChange() const;
 
   const Console& console_;
   Session& session_;
   app::TableRequest& request_;
+  Questioner questioner_;
   int earlier_files_ = 0;  // They are never replaced.
   bool has_proposed_ = false;
-  std::vector<std::string> unused_, guesses_, doubts_;
+  std::vector<std::string> overview_, unused_, guesses_, doubts_;
 };
 
 // Shows a person at a terminal how the first of the records was read, in the words of its certificate.

@@ -144,7 +144,12 @@ void RecordReader::Convert(RowInWork& row) const {
 }
 
 void RecordReader::NoticeSum(RowInWork& row) const {
-  const bool is_sum = !row.ok() && IsSumRow(row.cells.fields, table_->header().fields.size());
+  constexpr size_t kFewColumns = 4;  // Two cells may be a whole row of so narrow a list.
+  const TableRow& header = table_->header();
+  const bool is_sum =
+      !row.ok() &&
+      (IsSumRow(row.cells.fields, header.fields.size()) ||
+       (header.fields.size() > kFewColumns && IsLabelledCount(row.cells.fields, row.line - header.line - 1)));
   if (is_sum && !identity::IsOfWholeFile(row.refusals.front().reason))
     row.refusals = {{row.line, "", identity::RejectCode::kSumRow}};
 }

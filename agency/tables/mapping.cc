@@ -227,8 +227,9 @@ absl::Status ReadTypeSettings(const TomlTable& table, FieldMapping& field) {
         field.lang.size() == 2 &&
         std::all_of(field.lang.begin(), field.lang.end(), [](char c) { return c >= 'a' && c <= 'z'; });
     if (!two_letters) return table.Error("lang", "must be two lower-case letters of ISO 639-1");
-    if (type != identity::ValueType::kLatinName && type != identity::ValueType::kName)
-      return table.Error("lang", "is only for names");
+    if (type != identity::ValueType::kLatinName && type != identity::ValueType::kName &&
+        !HoldsDate(*field.slot))
+      return table.Error("lang", "is only for names and dates");
   }
   ASSIGN_OR_RETURN(const std::string encoding, table.StringOr("encoding", ""));
   if ((encoding == "hex") != (type == identity::ValueType::kBytes) ||

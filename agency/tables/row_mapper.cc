@@ -21,6 +21,7 @@
 #include "tables/spoilt_cell.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/damaged_letters.h"
+#include "tables/text/foreign_words.h"
 #include "tables/text/odd_names.h"
 #include "tables/text/time_of_day.h"
 #include "tables/text/vocabulary.h"
@@ -470,7 +471,8 @@ class RowMapper::Row {
   identity::Canonical<Bytes> DateOf(const FieldMapping& field, const Bytes& raw) {
     const bool is_typed = field.columns.size() == 1 && KindOf(field.columns.front()) == CellKind::kDate;
     identity::Canonical<Bytes> date =
-        ReadDate(raw, is_typed ? identity::DateFormat() : field.date_format, field.calendar);
+        ReadDate(field.lang.empty() ? raw : WithEnglishMonth(raw, field.lang),
+                 is_typed ? identity::DateFormat() : field.date_format, field.calendar);
     if (!date.ok()) return date;
     if (field.utc_offset) date = LocalDate(*std::move(date), raw, *field.utc_offset);
     for (const std::string& none : field.placeholders) {

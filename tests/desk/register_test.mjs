@@ -4,6 +4,7 @@ import { execFileSync } from 'node:child_process';
 import { readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
+import { fileURLToPath } from 'node:url';
 import { checkAccess, longTest, open, rest, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { intercept, listen } from './handlers.mjs';
 import { checkLayout } from './layout.mjs';
@@ -41,6 +42,7 @@ async function start(address = desk.address) {
   if (await button(page, 'Choose another file').isVisible()) await button(page, 'Choose another file').click();
   return page;
 }
+const say = (page, column, label) => page.locator('.column', { has: page.getByText(column, { exact: true }).and(page.locator('strong')) }).locator('select').first().selectOption({ label });
 const shown = (page) => page.locator('main').innerText();
 
 async function download(page, press) {
@@ -107,14 +109,14 @@ test('nothing is published before each question is answered', async () => {
   const answers = [
     ['Which spelling is right?', 'Dvořák (windows-1250)'],
     ['“03/04/2024” means', '4 March 2024 (month first)'],
-    ['“05/04/2024” means', '4 May 2024 (month first)'],
     ['“M” means', 'Male'],
     ['“V” means', 'Female'],
     ['“Null” means', 'A real value: publish it as it is'],
     ['“Martian” means', 'A mistake: leave these rows out'],
   ];
   for (const [i, [question, label]] of answers.entries()) {
-    await page.getByText(new RegExp(`^Answer ${answers.length - i} question`)).waitFor();
+    // The answer about one column of dates settles the other.
+    await page.getByText(new RegExp(`^Answer ${answers.length - i + Number(i < 2)} question`)).waitFor();
     assert.ok(await button(page, 'Publish the 1 good row').isDisabled());
     await page.getByLabel(question).selectOption({ label });
   }
@@ -283,8 +285,7 @@ test('a clerk says what the statuses mean, and confirms what a later table does'
     buffer: Buffer.from(`${HEADER};Obs.\n0801/24;03.02.2024;Roa;Eva;Mujer;14.01.2024;Ibarra;V\n0802/24;03.02.2024;Paz;Leo;Varón;15.01.2024;Ibarra;${second}\n`),
   });
   await choose(page, withStatus('V'));
-  await page.getByLabel('Does one of these columns').selectOption({ label: 'Obs. is the status (V)' });
-  await page.getByLabel('“V” means').selectOption({ label: 'The record is valid' });
+  await say(page, 'Obs.', 'Status of the record (“V” = The record is valid)');
   await button(page, 'Publish 2 records').click();
   await button(page, 'Choose another file').click();
   await choose(page, withStatus('A'));
@@ -561,7 +562,7 @@ longTest('a column that may have become a status waits on the start page until t
   await button(page, 'Refresh').click();
   await asked.getByRole('button', { name: 'Publish a table' }).click();
   await choose(page, file);
-  await page.getByLabel(/Does one of these columns/).selectOption('status:Tila');
+  await say(page, 'Tila', 'Status of the record');
   await page.getByLabel(/“poistettu”/).selectOption('revoked');
   await page.getByLabel(/empty cell/).selectOption('valid');
   await page.locator('button.danger').click();
@@ -625,16 +626,56 @@ test('a clerk names the columns of both names, and two columns with a status', a
   const rows = ['Roa;Ida;Mujer;14.01.2024;V;0', 'Paz;Ugo;Varón;15.01.2024;A;0', 'Luz;Pia;Mujer;16.01.2024;V;1'];
   const header = 'N.º de acta;Fecha de inscripción;Sukunimi;Nome;Sexo;Fecha de nacimiento;Fase;Tolto\n';
   await choose(page, { name: 'atti.csv', mimeType: 'text/csv', buffer: Buffer.from(header + rows.map((row, i) => `097${i}/24;03.02.2024;${row}\n`).join('')) });
-  await page.locator('#missing-given_name').selectOption('Nome');
-  await page.locator('#missing-family_name').selectOption('Sukunimi');
-  await page.getByLabel('Does one of these columns').selectOption('status:Fase');
-  await page.getByLabel('Does any other column').selectOption('status:Tolto');
+  await say(page, 'Nome', 'Given names');
+  await say(page, 'Sukunimi', 'Family name, or the whole name');
+  await say(page, 'Fase', 'Status of the record');
+  await say(page, 'Tolto', 'Status of the record');
   for (const [text, status] of Object.entries({ V: 'valid', A: 'leave_out', 0: 'valid', 1: 'leave_out' }))
     await page.getByLabel(`“${text}” means`).selectOption(status);
   await button(page, 'Publish 1 record').click();
   await button(page, 'Choose another file').click();
   const { attributes } = JSON.parse(symbolon('--json', 'records', 'show', '0970/24', '--profile', profile));
   assert.deepEqual([attributes.given_name, attributes.family_name], ['Ida', 'Roa']);
+});
+
+test('a workbook of marriages is asked for its type alone, and then about each column once', async () => {
+  const page = await start();
+  const lines = readFileSync(new URL('../system/first_tables/matrimonios.csv', import.meta.url), 'utf8').trim().split('\n');
+  await choose(page, workbook(lines.map((line) => line.split(';'))));
+  await page.getByLabel('What type of records').waitFor();
+  assert.equal(await page.locator('main select').count(), 1);
+  await page.getByLabel('What type of records').selectOption('Marriage');
+  await say(page, 'Apellidos del contrayente', 'First spouse: family name, or the whole name');
+  await say(page, 'Nombres del contrayente', 'Second spouse: given names');
+  await say(page, 'Apellidos de la contrayente', 'Second spouse: family name, or the whole name');
+  await wellMade(page);
+  await say(page, 'Nombres del contrayente', 'First spouse: given names'); // This mends a slip.
+  await say(page, 'Nombres de la contrayente', 'Second spouse: given names');
+  assert.equal(await page.getByRole('button', { name: /^Publish/ }).count(), 0, 'guesses wait for their confirmation');
+  await button(page, 'The columns are right').click();
+  await button(page, 'Publish 4 records').click();
+  await button(page, 'Choose another file').click();
+  const { attributes: has } = JSON.parse(symbolon('--json', 'records', 'show', '07712302', '--profile', profile));
+  assert.deepEqual([has.party_1_given_name, has.party_2_given_name, has.party_1_birth_date, has.party_2_birth_date], ['Andrés', 'Luisa Fernanda', '1988-01-15', '1985-11-30']);
+});
+
+test('one choice settles a column and its words', async () => {
+  const page = await start();
+  await choose(page, fileURLToPath(new URL('../system/first_tables/zgony.csv', import.meta.url)));
+  await page.getByLabel('What type of records').selectOption('Death');
+  await say(page, 'Nazwisko', 'Family name, or the whole name');
+  await say(page, 'Imiona', 'Given names');
+  await say(page, 'Płeć', 'Sex (“M” = Male, “K” = Female)');
+  await say(page, 'Obywatelstwo', 'Nationality (“polskie” = Thailand, “Niemcy” = Germany)');
+  await say(page, 'Stan aktu', 'Status of the record (“aktualny” = The record is valid, “projekt” = Leave the row out)');
+  await page.getByLabel('“polskie” means').selectOption('Poland');
+  await wellMade(page);
+  await button(page, 'The columns are right').click();
+  await page.getByText('This row is a total, not a record.').waitFor();
+  await button(page, 'Publish the 4 good rows').click();
+  await button(page, 'Choose another file').click();
+  const { attributes: has } = JSON.parse(symbolon('--json', 'records', 'show', '1465/103/2024', '--profile', profile));
+  assert.deepEqual([has.sex, has.nationality, has.death_date], ['F', 'POL', '2024-10-30']);
 });
 
 test('a clerk says once that a further table is a list of statuses', async () => {
@@ -652,7 +693,7 @@ test('a clerk says once that a further table is a list of statuses', async () =>
   assert.match(await sourceQuestion(page).innerText(), /The same as nacimientos\.csv\s+Another register\s+Another list/);
   await wellMade(page);
   await sourceQuestion(page).selectOption('statuses');
-  await page.getByLabel('Does one of these columns').selectOption('status:Status');
+  await say(page, 'Status', 'Status of the record');
   await page.getByLabel('“Lost” means').selectOption('suspended');
   await button(page, 'Change the statuses').click();
   await page.getByText('Records with a new status: 1.').waitFor();

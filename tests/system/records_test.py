@@ -85,10 +85,10 @@ class Records(unittest.TestCase):
         table = self.net.folder / 'other.csv'
         table.write_text('Registration number,Registration date,Surname,Given name,Sex,Date of birth,Miejsce\n'
                          '7/24,2024-05-26,Nowak,Jan,Male,2024-05-20,Radom\n')
-        code, seen = at_terminal(f'{NEW_SOURCE}1\nchange\n{NEW_SOURCE}1\n1 place\n1 birth_place\n\nyes',
+        code, seen = at_terminal(f'{NEW_SOURCE}not published\nchange\n7 cradle\nplace of birth\nyes',
                                  'publish', table, '--profile', self.registrar)
         self.assertEqual(code, 0, seen)
-        self.assertIn('with an attribute from the list', seen)
+        self.assertIn('What does the column "Miejsce" hold?   Radom', seen)
         self.assertEqual(self.do('show', '7/24')['attributes']['birth_place'], 'Radom')
 
     def test_a_person_sees_the_bad_rows_and_then_publishes_the_good_ones(self):
@@ -169,8 +169,8 @@ class Records(unittest.TestCase):
 
     def test_a_proposal_asks_a_person_and_no_script(self):
         propose = ('publish', SAMPLES / 'exports/births_per.csv', '--profile', self.registrar, '--propose')
-        code, seen = at_terminal(NEW_SOURCE + '99\n1\n\x04', *propose, self.net.folder / 'asked.toml')
-        self.assertEqual((code, seen.count('Type each number')), (0, 2), seen)
+        code, seen = at_terminal(NEW_SOURCE + '99\nnot published\n\x04', *propose, self.net.folder / 'asked.toml')
+        self.assertEqual((code, seen.count('not one of the answers')), (0, 1), seen)
         source = re.search(r'version = 4\n.*\nsource = "(.*)"', (self.net.folder / 'asked.toml').read_text())[1]
         symbolon(*propose, self.net.folder / 'answered.toml', '--answer', 'unused=none', '--source', source)
         self.assertEqual(*((self.net.folder / name).read_text() for name in ('asked.toml', 'answered.toml')))

@@ -4,7 +4,7 @@
 #include <fmt/ranges.h>
 
 #include <filesystem>
-#include <set>
+#include <optional>
 #include <utility>
 
 #include "app/core/context.h"
@@ -312,32 +312,18 @@ absl::Status KeepBadRows(Context& context, const TableRequest& request,
                            request.mapping, summary);
 }
 
-// The source tells which attributes are needed, and which columns stay unused is known only after the other answers.
-int TurnOf(office::Question::Kind kind) {
-  using enum office::Question::Kind;
-  if (kind == kUnused || kind == kStatus) return 2;
-  return kind == kAttribute || kind == kValue ? 1 : 0;
-}
-
-// The table is read again after each answer, because an answer can settle other questions or raise new ones.
-absl::Status AskOpenQuestions(Context& context, const ProposeMapping& request, office::ProposalOptions& known,
-                              office::Proposal& proposal) {
-  std::set<std::string> asked;
-  for (;;) {
-    const auto is_due = [&](const office::Question& question) {
-      return question.open && !question.choices.empty() && !asked.contains(question.id);
-    };
-    const auto next = std::ranges::min_element(proposal.questions, {}, [&](const office::Question& question) {
-      return std::pair(!is_due(question), TurnOf(question.kind));
-    });
-    if (next == proposal.questions.end() || !is_due(*next)) return absl::OkStatus();
-    asked.insert(next->id);
-    const std::vector<std::string> answers = request.ask(proposal, *next);
-    if (answers.empty()) continue;
-    for (const std::string& answer : answers)
-      RETURN_IF_ERROR(office::AddAnswer(next->id + "=" + answer, known.answers));
-    ASSIGN_OR_RETURN(proposal, ProposeForOffice(context, request.file, known));
-  }
+absl::StatusOr<office::ReviewedProposal> ProposeWithAnswers(Context& context, const ProposeMapping& request,
+                                                            office::ProposalOptions known,
+                                                            office::PersonsAnswers said) {
+  const auto propose = [&](const office::ProposalOptions& options) {
+    return ProposeForOffice(context, request.file, options);
+  };
+  said.columns.insert(said.columns.end(), request.reading.begin(), request.reading.end());
+  said.answers.insert(known.answers.begin(), known.answers.end());
+  if (request.by_columns) return office::ProposeToPerson(std::move(known), said, propose);
+  known.answers = std::move(said.answers);
+  ASSIGN_OR_RETURN(office::Proposal proposal, propose(known));
+  return office::ReviewedProposal{std::move(proposal), {}};
 }
 
 }  // namespace
@@ -355,21 +341,20 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
   known.is_for_person = for_person;
   known.finds_source = for_person || known.answers.contains("source");
   known.issued_types = IssuedTypesOf(context, /*asks_node=*/false);
-  ASSIGN_OR_RETURN(office::Proposal proposal, ProposeForOffice(context, file, known));
+  ASSIGN_OR_RETURN(office::ReviewedProposal table, ProposeWithAnswers(context, *this, known, said));
   // The members may have allowed the type since this computer last asked.
-  if (proposal.forbidden_type != nullptr) {
+  if (table.proposal.forbidden_type != nullptr) {
     known.issued_types = IssuedTypesOf(context, /*asks_node=*/true);
-    ASSIGN_OR_RETURN(proposal, ProposeForOffice(context, file, known));
+    ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, said));
   }
-  if (ask) RETURN_IF_ERROR(AskOpenQuestions(context, *this, known, proposal));
-  if (auto chosen = ask && assign ? assign(proposal) : decltype(known.chosen)(); !chosen.empty()) {
-    known.chosen.merge(chosen);
-    ASSIGN_OR_RETURN(proposal, ProposeForOffice(context, file, known));
-    RETURN_IF_ERROR(AskOpenQuestions(context, *this, known, proposal));
+  // The table is read again after each answer, because an answer can settle other questions or raise new ones.
+  while (const std::optional<office::PersonsAnswers> more = ask ? ask(table) : std::nullopt) {
+    ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, *more));
   }
-  const std::string text = office::MappingText(proposal);
+  const std::string text = office::MappingText(table.proposal);
   RETURN_IF_ERROR(files::WriteFileAtomically(propose, text));
-  Reply reply{std::move(proposal), known.answers, office::ParseMapping(text, propose)};
+  Reply reply{std::move(table.proposal), known.answers, office::ParseMapping(text, propose)};
+  reply.review = std::move(table.review);
   if (!reply.mapping.ok()) return reply;
   ASSIGN_OR_RETURN(reply.examples, office::FirstRecords(file, *reply.mapping));
   return reply;
@@ -378,6 +363,7 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
 void to_json(Json& json, const ProposeMapping::Reply& reply) {
   json = office::ToJson(reply.proposal);
   json["problem"] = reply.mapping.ok() ? Json() : Json(std::string(reply.mapping.status().message()));
+  if (!reply.review.columns.empty()) json["review"] = office::ToJson(reply.review);
   json["examples"] = Json::array();
   for (const auto& [number, record] : reply.examples) json["examples"].push_back(AttributesOf(record));
 }

@@ -3,7 +3,6 @@
 // attributes.
 
 #include <functional>
-#include <map>
 #include <optional>
 #include <string>
 #include <vector>
@@ -11,6 +10,7 @@
 #include "app/core/record_view.h"
 #include "client/observer.h"
 #include "office/model/table_outcome.h"
+#include "tables/proposal/column_review.h"
 #include "tables/proposal/proposal.h"
 
 namespace symbolon::app {
@@ -104,16 +104,19 @@ struct ProposeMapping : TableRequest {
   bool check = false;  // accepted, but ignored
   // A person sees the proposal and answers its questions, so a new source gets version 4. A job leaves it unset.
   bool for_person = false;
-  SYMBOLON_MORE_FIELDS(TableRequest, check, for_person);
-  // If set, it is called with each open question. It returns the chosen answers, or none to leave the question open.
-  std::function<std::vector<std::string>(const office::Proposal&, const office::Question&)> ask{};
-  // If set, it is called after those questions. It returns attributes for columns that the proposal does not use.
-  std::function<std::map<std::string, std::string>(const office::Proposal&)> assign{};
+  // The person is asked about columns (tables/proposal/column_review.h), and has given the answers in `reading`.
+  bool by_columns = false;
+  std::vector<std::string> reading{};
+  SYMBOLON_MORE_FIELDS(TableRequest, check, for_person, by_columns, reading);
+  // If set, it is called with each proposal, until it returns nothing. What it returns replaces `said`.
+  std::function<std::optional<office::PersonsAnswers>(const office::ReviewedProposal&)> ask{};
+  office::PersonsAnswers said{};  // in an earlier dialogue about the table
   struct Reply {
     office::Proposal proposal;
     office::Answers answers;
     absl::StatusOr<office::Mapping> mapping;  // the parsed mapping, or the reason why it is not usable yet
     std::vector<office::NumberedRecord> examples{};
+    office::ColumnReview review{};  // empty without `by_columns`
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

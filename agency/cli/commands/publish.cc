@@ -212,14 +212,20 @@ std::string LastQuestion(const app::TableReport& s) {
 }
 
 // Checks the table and shows the result, until the person accepts it. A report that cannot be published is returned
-// without a question.
+// if the person changes nothing.
 absl::StatusOr<app::TableReport> ReviewTable(const Console& console, Session& session,
                                              const app::TableRequest& request, MappingDialogue& dialogue) {
   for (;;) {
     ASSIGN_OR_RETURN(auto s, session.Call(app::CheckTable{request}));
     PrintFirstRecord(console, s.first_records);
     dialogue.PrintReading();
-    if (IsHopeless(s)) return s;
+    if (IsHopeless(s)) {
+      PrintSums(console, s.sums);
+      ASSIGN_OR_RETURN(const bool has_changed, dialogue.OfferChange());
+      if (has_changed) continue;
+      s.sums.clear();  // They have been shown.
+      return s;
+    }
     PrintStatuses(console, s);
     PrintWarnings(console, s);
     if (s.refused > 0) {

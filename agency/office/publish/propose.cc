@@ -49,6 +49,16 @@ Json ColumnJson(const SampleColumn& column, const Proposal& proposal) {
   return one;
 }
 
+Json ColumnChoiceJson(const ColumnChoice& choice) {
+  Json words = Json::array();
+  for (const auto& [text, value] : choice.words) words.push_back({{"text", text}, {"value", value}});
+  return {{"reading", choice.reading},
+          {"is_also_registration", choice.is_also_registration},
+          {"words", words},
+          {"fits", choice.fits},
+          {"answer", choice.answer}};
+}
+
 // A mapping without a list of columns gets the codes that were seen since the upgrade, if any.
 absl::StatusOr<bool> CoversAllCodes(Vault* vault, Mapping& before, const TableSample& table) {
   if (before.lists_columns || vault == nullptr) return !before.lists_columns;
@@ -136,6 +146,25 @@ Json ToJson(const Question& question) {
           {"open", question.open},
           {"sentence", question.Sentence(true)},
           {"required", question.is_required}};
+}
+
+Json ToJson(const ColumnReview& review) {
+  constexpr std::string_view kStates[] = {"settled", "guessed", "unknown"};
+  Json columns = Json::array();
+  for (const ReviewedColumn& column : review.columns) {
+    Json choices = Json::array();
+    for (const ColumnChoice& choice : column.choices) choices.push_back(ColumnChoiceJson(choice));
+    columns.push_back({{"name", column.name},
+                       {"samples", column.samples},
+                       {"state", kStates[static_cast<size_t>(column.state)]},
+                       {"reading", column.reading.answer},
+                       {"choices", choices}});
+  }
+  return {{"asks_type", review.asks_type},
+          {"types", review.types},
+          {"columns", columns},
+          {"confirmation", review.confirmation},
+          {"country", review.country}};
 }
 
 Json ToJson(const Proposal& proposal) {

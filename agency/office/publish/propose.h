@@ -8,6 +8,7 @@
 #include "client/json.h"
 #include "office/model/stored_mapping.h"
 #include "office/model/table_outcome.h"
+#include "tables/proposal/column_review.h"
 #include "tables/proposal/proposal.h"
 
 namespace symbolon::office {
@@ -24,5 +25,6 @@ Json ToJson(const Question& question);
 // All that a page needs to show the proposal. It has cells of the table, which are personal data: only for the person who has
 // the table.
 Json ToJson(const Proposal& proposal);
+Json ToJson(const ColumnReview& review);
 
 }  // namespace symbolon::office

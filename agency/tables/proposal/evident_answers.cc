@@ -3,6 +3,7 @@
 #include <absl/strings/str_split.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <iterator>
 #include <optional>
 #include <string>
@@ -12,6 +13,7 @@
 
 #include "identity/catalogue/catalogue.h"
 #include "tables/mapping.h"
+#include "tables/proposal/column_choices.h"
 #include "tables/proposal/column_slots.h"
 #include "tables/proposal/proposal.h"
 #include "tables/proposal/proposal_steps.h"
@@ -20,6 +22,7 @@
 #include "tables/proposal/table_sample.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/column_meaning.h"
+#include "tables/text/foreign_words.h"
 #include "tables/text/vocabulary.h"
 
 namespace symbolon::office {
@@ -159,7 +162,26 @@ std::optional<std::string> AnswerFromAnother(const Proposal& proposal, const Que
   return std::nullopt;
 }
 
+// The parents' nationalities have the same words as the child's.
+std::optional<std::string> EvidentCountry(const Proposal& proposal, const Question& question) {
+  const auto is_country = [&](const Question& one) {
+    return one.kind == Question::Kind::kValue &&
+           HoldsCountry(*identity::FindSlot(*proposal.type, AttributeOfWord(one)));
+  };
+  if (!is_country(question)) return std::nullopt;
+  for (const Question& said : proposal.questions) {
+    if (is_country(said) && !said.open && said.text == question.text) return said.answer;
+  }
+  // A visa's state must be that of the passport, so it is never guessed.
+  return IsEvisa(*proposal.type) ? std::nullopt : CountryInAnyLanguage(question.text);
+}
+
 }  // namespace
+
+std::string AttributeOfWord(const Question& question) {
+  const size_t start = question.id.find(':') + 1;
+  return question.id.substr(start, question.id.find(':', start) - start);
+}
 
 std::optional<std::string> TextThatCancels(const SampleColumn& column) {
   const auto cancels = [](const std::string& text) {
@@ -225,6 +247,8 @@ std::optional<std::string> EvidentAnswer(const Proposal& proposal, const Questio
       return answer_if(question.answer == "yes" && IsProgramsNone(question.text), "yes");
     case Question::Kind::kAttribute:
       return answer_if(question.Offers("none") && LacksGivenNames(proposal, question), "none");
+    case Question::Kind::kValue:
+      return EvidentCountry(proposal, question);
     case Question::Kind::kDate:
     case Question::Kind::kSex:
       return AnswerFromAnother(proposal, question);

@@ -23,6 +23,9 @@ Question WithPlausibleChoices(const Proposal& proposal, Question question);
 // have no code, so nearly every row would be refused.
 std::vector<std::string> ColumnsWithoutProvinces(const Proposal& proposal);
 
+// Returns the attribute that a question of the kind "value" is about.
+std::string AttributeOfWord(const Question& question);
+
 // Returns the answer to an open question of `proposal`, or nothing if a person has to give it.
 std::optional<std::string> EvidentAnswer(const Proposal& proposal, const Question& question);
 

@@ -17,6 +17,7 @@
 #include "tables/proposal/question.h"
 #include "tables/proposal/table_sample.h"
 #include "tables/text/cell_guess.h"
+#include "tables/text/damaged_letters.h"
 #include "tables/text/odd_names.h"
 
 namespace symbolon::office {
@@ -72,7 +73,9 @@ absl::Status AskAboutSigns(const ProposalOptions& options, Proposal& proposal) {
     for (const std::string& column : field.columns) {
       const std::vector<std::string> names = NamesIn(column, field, proposal);
       const auto odd = std::ranges::find_if(names, [&](const std::string& name) {
-        return HasSignOfNoName(field.remove_titles == true ? identity::WithoutTitles(name) : ByteView(name));
+        // The "?" of a lost letter has a warning of its own.
+        return !HasDamagedLetters(name) &&
+               HasSignOfNoName(field.remove_titles == true ? identity::WithoutTitles(name) : ByteView(name));
       });
       if (odd == names.end()) continue;
       if (with_signs.empty()) question.text = *odd;

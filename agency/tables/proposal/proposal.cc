@@ -1,13 +1,16 @@
 #include "tables/proposal/proposal.h"
 
 #include <algorithm>
+#include <map>
 #include <set>
 
 #include "base/status_macros.h"
 #include "identity/canonical/number.h"
 #include "identity/canonical/value.h"
 #include "tables/proposal/column_changes.h"
+#include "tables/proposal/column_choices.h"
 #include "tables/proposal/column_slots.h"
+#include "tables/proposal/foreign_months.h"
 #include "tables/proposal/proposal_steps.h"
 #include "tables/proposal/sex_guess.h"
 
@@ -73,7 +76,8 @@ class Proposer {
     const identity::Slot* sex = identity::FindSlot(*result_.type, "sex");
     if (sex == nullptr || result_.FieldFor(*sex) != nullptr) return;
     for (const ColumnFacts& facts : columns_) {
-      const bool is_free = facts.column->usable && result_.FieldOf(facts.column->name) == nullptr;
+      const bool is_free = facts.column->usable && result_.FieldOf(facts.column->name) == nullptr &&
+                           !(facts.is_chosen && options_.is_for_person);
       if (is_free && HasSexes(*facts.column, *sex))
         return result_.Add(CandidateFrom(facts, {sex, false}).field);
     }
@@ -139,6 +143,8 @@ class Proposer {
     } else if (HasTranslation(*guess.slot)) {
       field.values =
           TranslateCells(facts.column->values, *guess.slot, Country(), options_.find_provinces, field.sure);
+      // The heading's language is unknown, and "Slovensko" only begins like Slovenia.
+      if (facts.is_chosen && options_.is_for_person && HoldsCountry(*guess.slot)) DropSimilarStates(field);
       if (guess.slot->type == identity::ValueType::kSex)
         GuessSexCodes(field.values, result_.table.Language());
       candidate.understood = UnderstoodPart(*facts.column, field);
@@ -276,6 +282,9 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   result.questions = result.table.questions;
   for (SampleColumn& column : result.table.columns)
     column.usable |= !column.name.empty() && options.chosen.contains(column.name);
+  // A job keeps the reading that it has always had.
+  std::map<std::string, std::string> month_languages;
+  if (options.is_for_person) month_languages = TranslateMonths(options.country, result.table);
   const std::vector<SampleColumn> as_read = result.table.columns;
   ASSIGN_OR_RETURN(std::vector<ColumnMeaning> meanings, MeaningsOfColumns(options, result));
   ASSIGN_OR_RETURN(const std::vector<Question> nones, EmptyPlaceholders(options.answers, result.table));
@@ -309,6 +318,10 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   MakeKeyUnique(columns, result);
   result.placeholders = PlaceholdersOf(result);
   KeepWhatWasSaid(options, result);
+  for (ProposedField& field : result.fields) {
+    if (HoldsDate(*field.slot) && field.columns.size() == 1 && month_languages.contains(field.columns[0]))
+      field.lang = month_languages.at(field.columns[0]);
+  }
   if (is_visa) DropGuessedVisaTerms(columns, options, result);
   TranslateAsChosen(options, result);
   if (is_visa) RETURN_IF_ERROR(AskAboutUnitOfStay(columns, options, result));

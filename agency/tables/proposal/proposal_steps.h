@@ -48,6 +48,9 @@ bool AreTwoSpellings(const ColumnFacts& one, const ColumnFacts& other, const Tab
 // The machine-readable zone of passports, in whatever columns its lines are, and what it tells that no column does.
 void AddPassportFields(Proposal& proposal);
 
+// Takes the code from each text that is only similar to the name of a country, so that it is asked for.
+void DropSimilarStates(ProposedField& field);
+
 // These five steps are for eVisas. Before the fields are added, a column counts as chosen if its heading alone names the
 // visa's last day.
 void ChooseNamedLastDay(std::vector<ColumnFacts>& columns);

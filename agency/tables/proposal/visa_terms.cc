@@ -178,6 +178,8 @@ const SampleColumn* UnitsBeside(const ColumnFacts& stay, const std::vector<Colum
   return nullptr;
 }
 
+}  // namespace
+
 // "Congo" may be either state, and "Austrlia" begins like Austria.
 void DropSimilarStates(ProposedField& field) {
   for (auto& [text, code] : field.values) {
@@ -187,8 +189,6 @@ void DropSimilarStates(ProposedField& field) {
       code.reset();
   }
 }
-
-}  // namespace
 
 void ChooseNamedLastDay(std::vector<ColumnFacts>& columns) {
   const auto is_candidate = [](const ColumnFacts& facts) {

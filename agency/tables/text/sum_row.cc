@@ -1,6 +1,13 @@
 #include "tables/text/sum_row.h"
 
+#include <absl/strings/ascii.h>
+#include <absl/strings/str_join.h>
+
 #include <algorithm>
+#include <cstddef>
+#include <cstdint>
+#include <string>
+#include <vector>
 
 #include "tables/text/cell_guess.h"
 
@@ -26,6 +33,21 @@ bool IsSumRow(const std::vector<std::string>& cells, size_t columns) {
   if (filled == 1 && CountsRows(*first)) return true;
   // Sum is a family name, too.
   return first != nullptr && (texts == 1 || filled * 3 <= columns) && BeginsWithTotal(*first);
+}
+
+bool IsLabelledCount(const std::vector<std::string>& cells, uint64_t rows_above) {
+  const auto filled = std::ranges::count_if(cells, [](const std::string& cell) { return !cell.empty(); });
+  if (filled > 2) return false;
+  std::string label = absl::StrJoin(cells, " ");
+  absl::StripAsciiWhitespace(&label);
+  const size_t digits = label.find_first_of("0123456789");
+  if (digits == std::string::npos || label.find_first_not_of("0123456789", digits) != std::string::npos)
+    return false;
+  const std::string count = label.substr(digits);
+  label.resize(digits);
+  const bool stands_apart = label.ends_with(' ');
+  absl::StripAsciiWhitespace(&label);
+  return !HasNoWord(label) && (label.ends_with(':') || (stands_apart && count == std::to_string(rows_above)));
 }
 
 }  // namespace symbolon::office

@@ -2,7 +2,7 @@ import { useEffect, useRef, useState } from 'preact/hooks';
 import type { RequestOf } from '../call';
 import { type About, DeskError, finish, type Job, jobs, type Json, read, saveAs, send } from '../desk';
 import { Edited, type Edits, type Mending, MendingContext, SaveCorrections, withEdit } from '../parts/cells';
-import { changed, Columns, countOpen, type Said } from '../parts/columns';
+import { countOpen, Meanings } from '../parts/meanings';
 import { takePageRequest } from '../parts/page_request';
 import { Corrections, DecideRows, Examples, freshIn, haveLostZeros, Kept, mayBeOlder, Problems, Statuses, statusesIn, type Sum, totals, Twice } from '../parts/findings';
 import { Folded } from '../parts/folded';
@@ -11,9 +11,9 @@ import { Print } from '../parts/print';
 import { PrintAll } from '../parts/print_all';
 import { type Publication, Publications, Undo } from '../parts/publications';
 import { Renumber } from '../parts/renumber';
-import { Questions } from '../parts/questions';
+import { NOTHING_SAID, type Said } from '../parts/proposal';
 import { Heading } from '../parts/heading';
-import { keptRows, look, NOTHING_SAID, type Source, type Table } from '../parts/table_check';
+import { keptRows, look, type Source, type Table } from '../parts/table_check';
 import { Trouble } from '../parts/trouble';
 import { contentOf, discardDraft, loadDrafts, saveDraft } from '../parts/drafts';
 import { callWithVault, jobWithVault } from '../parts/vault';
@@ -58,19 +58,6 @@ function Choose({ onFile }: { onFile: OnFile }) {
   );
 }
 
-/** What the columns mean, and the questions about them. */
-function Meanings({ table: { proposal, wrong }, onSay }: Pick<ReviewProps, 'table' | 'onSay'>) {
-  if (!proposal) return null;
-  // Other answers may give an unused column its meaning, so that question comes last.
-  const questions = [...proposal.questions].sort((a, b) => Number(a.kind === 'unused') - Number(b.kind === 'unused'));
-  return (
-    <>
-      <Questions questions={questions} onAnswer={(id, to) => onSay((said) => (id === 'type' ? { ...said, type: to } : { ...said, answer: changed(said.answer, id, to) }))} />
-      <Columns proposal={proposal} wrong={wrong} onSay={onSay} />
-    </>
-  );
-}
-
 interface ReviewProps {
   table: Table;
   busy: boolean;
@@ -80,14 +67,14 @@ interface ReviewProps {
   onFile: OnFile;
 }
 function Review({ table, busy, onSay, onEdit, onPublish, onFile }: ReviewProps) {
-  const { proposal, wrong } = table;
+  const { proposal } = table;
   const isRenumbered = table.checked?.sums.some(({ reason }) => reason === 'new_numbering');
   const checked = isRenumbered ? undefined : table.checked;
   const [confirmedFor, setConfirmedFor] = useState<Table>(); // another answer may make other rows revoked
   const attestsRevoked = confirmedFor === table;
   const publish = (options: RequestOf<'publish'>) => onPublish({ ...options, attest_revoked: attestsRevoked });
   const hasDecisions = attestsRevoked || !!checked?.revoked_attested || !!table.decide;
-  const open = proposal ? countOpen(proposal, wrong) : 0;
+  const open = proposal ? countOpen(proposal) : 0;
   const mending = table.cells && { cells: table.cells, edits: table.edits, onEdit };
   const isAsking = proposal?.questions.length || proposal?.columns.some(({ attribute, values }) => attribute && Object.values(values).includes(null));
   const waits = busy || open > 0;
@@ -116,7 +103,7 @@ function Review({ table, busy, onSay, onEdit, onPublish, onFile }: ReviewProps) 
       {checked && statuses > 0 && open === 0 && <Statuses checked={checked} />}
       {/* What a text means is asked before its rows are called wrong. */}
       {checked && !isAsking && <Problems checked={checked} decision={decision} />}
-      <Meanings table={table} onSay={onSay} />
+      {proposal && <Meanings proposal={proposal} onSay={onSay} />}
       {checked && !!isAsking && <Problems checked={checked} decision={decision} />}
       {mending && table.mended && <Edited mending={mending} files={table.mended} name={table.name} />}
       {checked && checked.kept.length > 0 && <Kept checked={checked} />}
@@ -304,11 +291,11 @@ export function Register(_: { about: About }) {
     keep({});
   };
   const undo = (one?: Publication) => (leave(), setUndone(false), setUndoing((lastUndoing = one)));
-  const earlier = table?.checked && table.proposal && countOpen(table.proposal, table.wrong) === 0 ? table : undefined;
+  const earlier = table?.checked && table.proposal && countOpen(table.proposal) === 0 ? table : undefined;
   const begin = (sourceOf: () => Promise<Source>, typed: Partial<TableDraft> = {}) =>
     attempt(async () => {
       leave();
-      said.current = typed.said ?? NOTHING_SAID;
+      said.current = { ...NOTHING_SAID, ...typed.said };
       edits.current = typed.edits ?? {};
       keep({ table: await look(await sourceOf(), said.current, edits.current) });
     });
@@ -323,10 +310,8 @@ export function Register(_: { about: About }) {
       if (mine === latest.current) keep({ table: next });
     });
   const say = (change: (said: Said) => Said) => {
-    const { type, answer: { sheet } } = said.current;
+    const { sheet } = said.current.answer;
     said.current = change(said.current);
-    // Each type of records has its own sources.
-    if (said.current.type !== type || said.current.answer.sheet !== sheet) said.current = { ...said.current, answer: changed(said.current.answer, 'source', '') };
     if (said.current.answer.sheet !== sheet) edits.current = {}; // they were for the lines of the other sheet
     lookAgain();
   };
@@ -360,7 +345,7 @@ export function Register(_: { about: About }) {
         <>
           <Undo key={earlier?.mapping} of={undoing} earlier={earlier} chooseEarlier={<FileButton label={t('undo.choose_table')} onFile={open} />} onDone={() => setUndone(true)} onBack={() => undo(undefined)} />
           {table && !earlier && <p class="notice">{t('question.first')}</p>}
-          {table && !isUndone && <Meanings table={table} onSay={say} />}
+          {table?.proposal && !isUndone && <Meanings proposal={table.proposal} onSay={say} />}
         </>
       ) : result ? (
         <Published result={result} onFile={open} />

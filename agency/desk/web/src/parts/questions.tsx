@@ -1,17 +1,8 @@
 // What a table does not show, and a person has to say before it is published.
 import { day, type Key, lengthOf, plainDigits, t, word } from '../words';
 import type { Choice } from './choices';
+import { type OnSay, type Question, withAnswer } from './proposal';
 import { SelectField } from './select_field';
-
-export interface Question {
-  id: string;
-  kind: 'sheet' | 'encoding' | 'date' | 'sex' | 'none' | 'join' | 'type' | 'unused' | 'status' | 'heading' | 'zone' | 'estimated' | 'titles' | 'unit' | 'source' | 'attribute';
-  column: string;
-  text: string;
-  choices: { answer: string; reads: string }[];
-  answer: string;
-  open: boolean;
-}
 
 /** "DD/MM/YYYY buddhist" in words, with the day that it gives. */
 function dateChoice(answer: string, reads: string): string {
@@ -33,11 +24,11 @@ function sourceChoice(answer: string, table: string, choices: Question['choices'
 function nameOf({ kind, text, choices }: Question, answer: string, reads: string): string {
   switch (kind) {
     case 'sheet':
+    case 'attribute':
+    case 'value':
       return answer;
     case 'encoding':
       return `${reads} (${answer})`;
-    case 'attribute':
-      return `${answer}: ${reads}`;
     case 'unit':
       return lengthOf(parseInt(plainDigits(text)), answer.slice(0, -1));
     case 'date':
@@ -50,10 +41,6 @@ function nameOf({ kind, text, choices }: Question, answer: string, reads: string
       return answer === 'all' ? t('question.join_all', { reads }) : t('question.join_one', { column: answer, reads });
     case 'type':
       return word('type', answer);
-    case 'unused': {
-      const [, is, column] = /^(\w+):?(.*)$/.exec(answer)!;
-      return t(`question.unused_${is}` as Key, { column, reads });
-    }
     case 'source':
       return sourceChoice(answer, reads, choices);
     case 'titles':
@@ -75,7 +62,6 @@ const LABELS: Record<Question['kind'], Key> = {
   none: 'register.text',
   join: 'question.join',
   type: 'question.type',
-  unused: 'question.unused',
   status: 'register.text',
   heading: 'question.heading',
   zone: 'question.zone',
@@ -83,7 +69,8 @@ const LABELS: Record<Question['kind'], Key> = {
   titles: 'question.titles',
   unit: 'register.text',
   source: 'question.source',
-  attribute: 'register.missing',
+  attribute: 'register.text',
+  value: 'register.text',
 };
 
 function labelOf({ kind, text, choices }: Question): string {
@@ -95,50 +82,30 @@ function labelOf({ kind, text, choices }: Question): string {
 function hintOf({ kind, column, text }: Question): string {
   if (kind === 'type') return text && `${word('type', text)}: ${t('field.record_type_not_allowed')}`;
   if (kind === 'source') return t('question.source_hint');
-  return kind === 'attribute' ? t('register.visa_last_day') : column || text;
-}
-
-/** One for each field. Several unused columns may count, so an empty field follows while there are more. */
-function answersOf({ kind, open, answer, choices }: Question): string[] {
-  if (open) return [''];
-  const given = answer.split('\n');
-  const columns = new Set(choices.map((one) => one.answer.replace(/^\w+:/, '')));
-  return kind === 'unused' && !given.includes('none') && given.length + 1 < columns.size ? [...given, ''] : given;
+  return column || text;
 }
 
 interface Props {
-  questions: Question[];
-  /** `answer` is empty when it is taken back. */
-  onAnswer: (id: string, answer: string) => void;
+  id: string;
+  question: Question;
+  namesColumn?: boolean;
+  onSay: OnSay;
 }
 
-/** No guess is chosen beforehand: a person would pass over it. */
-export function Questions({ questions, onAnswer }: Props) {
-  if (questions.length === 0) return null;
+/** An open question has no guess chosen beforehand: a person would pass over it. */
+export function QuestionField({ id, question, namesColumn, onSay }: Props) {
   return (
-    <section>
-      <h2>{t('question.title')}</h2>
-      <p>{t('question.why')}</p>
-      {questions.flatMap((question, i) =>
-        answersOf(question).map((given, n, all) => (
-          <SelectField
-            key={`${question.id} ${n}`}
-            id={n === 0 ? `question-${i}` : `question-${i}-${n}`}
-            label={
-              <>
-                <strong>{n === 0 ? labelOf(question) : t('question.unused_more')}</strong>
-                {question.kind !== 'sheet' && n === 0 && <span class="hint">{hintOf(question)}</span>}
-              </>
-            }
-            value={given}
-            choices={[
-              ['', t('register.choose')],
-              ...question.choices.filter(({ answer }) => !all.slice(0, n).includes(answer)).map(({ answer, reads }): Choice => [answer, nameOf(question, answer, reads)]),
-            ]}
-            onChoose={(answer) => onAnswer(question.id, [...all.slice(0, n), answer].filter(Boolean).join('\n'))}
-          />
-        )),
-      )}
-    </section>
+    <SelectField
+      id={id}
+      label={
+        <>
+          <strong>{labelOf(question)}</strong>
+          {namesColumn && question.kind !== 'sheet' && <span class="hint">{hintOf(question)}</span>}
+        </>
+      }
+      value={question.open ? '' : question.answer}
+      choices={[['', t('register.choose')], ...question.choices.map(({ answer, reads }): Choice => [answer, nameOf(question, answer, reads)])]}
+      onChoose={(answer) => onSay((said) => withAnswer(said, question.id, answer))}
+    />
   );
 }

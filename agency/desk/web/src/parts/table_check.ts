@@ -1,9 +1,8 @@
 // What the program makes of a table, with all that a person has said about it and corrected in it.
 import { newFile, run, send } from '../desk';
 import type { Cells, Edits, MendedFiles } from './cells';
-import { changed, type Proposal, type Said } from './columns';
 import { type Checked, type Held, heldIn } from './findings';
-import type { Question } from './questions';
+import { hasOpenColumn, type Proposal, type Question, type Said, withoutAnswers } from './proposal';
 import { callWithVault } from './vault';
 
 export interface Source {
@@ -16,7 +15,6 @@ export interface Source {
 export interface Table extends Source {
   mapping: string;
   proposal?: Proposal;
-  wrong: Said['wrong'];
   checked?: Checked;
   /** The rows that wait for a decision, and what the clerk has decided. */
   held?: Held;
@@ -27,8 +25,6 @@ export interface Table extends Source {
   mended?: MendedFiles;
 }
 
-export const NOTHING_SAID: Said = { column: {}, value: {}, answer: {}, wrong: {} };
-
 /** The rows that the start page lists under this number. */
 export async function keptRows(refused: number, name: string): Promise<Source> {
   const [file, mapping] = [newFile('csv'), newFile('toml')];
@@ -36,16 +32,14 @@ export async function keptRows(refused: number, name: string): Promise<Source> {
   return { name, file, kept: { item: `refused-${refused}`, mapping } };
 }
 
-async function propose(file: string, mapping: string, { column, value, answer, type, 'keep-years': years }: Said): Promise<Proposal> {
+async function propose(file: string, mapping: string, { column = {}, value = {}, reading, answer, type, 'keep-years': years }: Said): Promise<Proposal> {
   const pairs = (all: Record<string, string>) => Object.entries(all).flatMap(([what, is]) => is.split('\n').map((one) => `${what}=${one}`));
-  const request = { file, propose: mapping, for_person: true, type, keep_years: years ? Number(years) : null, column: pairs(column), value: pairs(value), answer: pairs(answer) };
+  const said = { reading, column: pairs(column), value: pairs(value), answer: pairs(type ? { ...answer, type } : answer) };
+  const request = { file, propose: mapping, for_person: true, by_columns: true, keep_years: years ? Number(years) : null, ...said };
   const proposal = (await callWithVault('publish propose', request)) as Proposal;
-  // The page asks for attributes and codes beside their columns, where it can offer names for the codes.
-  const mayLack = proposal.questions.filter(({ id, choices }) => id.startsWith('attribute:') && choices.some((one) => one.answer === 'none'));
-  // But a visa's guessed last day has to be confirmed like any other guess.
-  const confirms = ({ id, answer }: Question) => id === 'attribute:expiry_date' && proposal.columns.some(({ name }) => name && name === answer);
-  const questions = proposal.questions.filter((one) => confirms(one) || !/^(attribute|value):/.test(one.id));
-  return { ...proposal, mayLack: mayLack.map(({ text }) => text), questions };
+  // The columns stand in for the question "unused", and they also show a type that nobody had to name.
+  const isAsked = ({ id, open }: Question) => id !== 'unused' && (id !== 'type' || open || !!type);
+  return { ...proposal, questions: proposal.questions.filter(isAsked) };
 }
 
 async function mend({ file, mapping }: Table, edits: Edits, files?: MendedFiles): Promise<Cells> {
@@ -56,7 +50,7 @@ async function mend({ file, mapping }: Table, edits: Edits, files?: MendedFiles)
 /** Without the questions about texts that no cell of the corrected copy has. The mapping stays that of the person's file. */
 async function stillAsked(proposal: Proposal, copy: string, said: Said): Promise<Proposal> {
   const meant = proposal.columns.flatMap(({ name, attribute }) => (name && attribute ? [[name, attribute]] : []));
-  const answer = changed(said.answer, 'sheet', ''); // the copy has no sheets
+  const { answer } = withoutAnswers(said, (id) => id === 'sheet'); // the copy has no sheets
   const now = await propose(copy, newFile('toml'), { ...said, type: proposal.record_type, column: { ...Object.fromEntries(meant), ...said.column }, answer });
   const has = (column: string, text: string) => Object.keys(now.columns.find(({ name }) => name === column)?.values ?? { [text]: null }).includes(text);
   const stays = ({ id, kind }: Question) => (kind !== 'sex' && kind !== 'none') || now.questions.some((one) => one.id === id);
@@ -70,9 +64,9 @@ async function stillAsked(proposal: Proposal, copy: string, said: Said): Promise
 /** Finds out what the columns mean, and then whether all rows are good. */
 export async function look({ name, file, kept }: Source, said: Said, edits: Edits): Promise<Table> {
   const mapping = kept?.mapping ?? newFile('toml');
-  const table: Table = { name, file, kept, mapping, wrong: said.wrong, edits };
+  const table: Table = { name, file, kept, mapping, edits };
   if (!kept) table.proposal = await propose(file, mapping, said);
-  if (table.proposal?.missing.length) return table;
+  if (table.proposal && (table.proposal.missing.length > 0 || table.proposal.review.asks_type || hasOpenColumn(table.proposal))) return table;
   if (Object.keys(edits).length > 0) {
     table.mended = { out: newFile('csv'), changes: newFile('csv') };
     table.cells = await mend(table, edits, table.mended);

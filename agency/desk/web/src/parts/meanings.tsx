@@ -1,0 +1,33 @@
+// All that a person is asked about a table: its type alone if that is in doubt, and then its columns and their cells.
+import { t } from '../words';
+import { countOpenWords } from './column_words';
+import { Columns, useUnfolded } from './columns';
+import { hasOpenColumn, type OnSay, type Proposal, type Question } from './proposal';
+import { QuestionField } from './questions';
+
+// The columns ask these themselves.
+const isOfColumns = ({ kind }: Question) => kind === 'attribute' || kind === 'value';
+
+/** How many questions a person has not answered yet. All open columns count as one. */
+export function countOpen(proposal: Proposal): number {
+  return proposal.questions.filter((one) => one.open && !isOfColumns(one)).length + countOpenWords(proposal) + Number(hasOpenColumn(proposal));
+}
+
+export function Meanings({ proposal, onSay }: { proposal: Proposal; onSay: OnSay }) {
+  const { review, questions } = proposal;
+  const isUnfolded = useUnfolded(proposal);
+  const isAbove = (one: Question) =>
+    review.asks_type ? ['sheet', 'encoding', 'type'].includes(one.kind) : !isOfColumns(one) && !(isUnfolded && review.columns.some(({ name }) => name === one.column));
+  return (
+    <>
+      {questions.some(isAbove) && (
+        <section>
+          <h2>{t('question.title')}</h2>
+          <p>{t('question.why')}</p>
+          {questions.map((one, i) => isAbove(one) && <QuestionField key={one.id} id={`question-${i}`} question={one} namesColumn onSay={onSay} />)}
+        </section>
+      )}
+      {!review.asks_type && <Columns proposal={proposal} isUnfolded={isUnfolded} onSay={onSay} />}
+    </>
+  );
+}

@@ -1,0 +1,116 @@
+// A person is asked about columns, and each answer changes one of them.
+
+#include "tables/proposal/column_review.h"
+
+#include <gmock/gmock.h>
+#include <gtest/gtest.h>
+
+#include <algorithm>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "tables/proposal/column_choices.h"
+#include "tables/proposal/proposal.h"
+#include "tables/proposal/table_sample.h"
+#include "tables/table/table_row.h"
+#include "tables/text/foreign_words.h"
+#include "tables/text/sum_row.h"
+
+namespace symbolon::office {
+namespace {
+
+class ColumnsOfPerson : public ::testing::Test {
+ protected:
+  ReviewedProposal Review() const {
+    const ProposalOptions options{
+        .record_type = "", .country = "FIN", .find_provinces = {}, .is_for_person = true};
+    return ProposeToPerson(options, said_,
+                           [&](const ProposalOptions& all) {
+                             return ProposeMapping(ReadTableSample(FileOfBytes(table_)).value(), all);
+                           })
+        .value();
+  }
+  ReviewedColumn Column(const std::string& name) const {
+    const std::vector<ReviewedColumn> columns = Review().review.columns;
+    return *std::ranges::find(columns, name, &ReviewedColumn::name);
+  }
+  // Takes the first choice with that reading.
+  void Say(const std::string& name, const std::string& reading) {
+    const ReviewedColumn column = Column(name);
+    said_.columns.push_back(std::ranges::find(column.choices, reading, &ColumnChoice::reading)->answer);
+  }
+
+  std::string table_ =
+      "Tunnus;Sukunimi;Etunimet;Sukupuoli;Syntynyt;Kirjattu;Kansalaisuus\n"
+      "A-17;Virtanen;Aino;nainen;13.06.2025;22.06.2025;suomalainen\n"
+      "A-18;Korhonen;Eino;mies;14.06.2025;23.06.2025;suomalainen\n"
+      "A-19;Laine;Helmi;nainen;15.06.2025;24.06.2025;Ruotsi\n";
+  PersonsAnswers said_{.answers = {{"type", "birth"}}};
+};
+
+TEST_F(ColumnsOfPerson, UnknownHeadingsLeaveTheTypeInDoubt) {
+  EXPECT_FALSE(Review().review.asks_type);
+  said_ = {};
+  EXPECT_TRUE(Review().review.asks_type);
+}
+
+TEST_F(ColumnsOfPerson, AReadingByCellsCountsOnlyOnceItIsConfirmed) {
+  EXPECT_EQ(Column("Kirjattu").state, ReviewedColumn::State::kGuessed);
+  EXPECT_EQ(Column("Kirjattu").reading.reading, "registration_date");
+  EXPECT_EQ(Review().proposal.FieldOf("Kirjattu"), nullptr);
+  said_.columns = Review().review.confirmation;
+  EXPECT_FALSE(Review().review.HasOpenColumn());
+  EXPECT_EQ(Review().proposal.FieldOf("Kirjattu")->slot->name, "registration_date");
+}
+
+TEST_F(ColumnsOfPerson, OnlyChoicesThatFitTheCellsComeFirst) {
+  std::vector<std::string> fitting;
+  for (const ColumnChoice& choice : Column("Syntynyt").choices) {
+    if (choice.fits) fitting.push_back(choice.reading);
+  }
+  EXPECT_THAT(fitting, ::testing::ElementsAre("birth_date", "registration_date", ""));
+}
+
+TEST_F(ColumnsOfPerson, OneAnswerNamesTheAgencysCitizensAndTheForeigners) {
+  Say("Kansalaisuus", "nationality");
+  EXPECT_EQ(Review().proposal.FieldOf("Kansalaisuus")->values,
+            (Translations{{"suomalainen", "FIN"}, {"Ruotsi", "SWE"}}));
+}
+
+TEST_F(ColumnsOfPerson, AWordThatOnlyBeginsLikeACountryIsAskedAbout) {
+  table_.replace(table_.find("Ruotsi"), std::string("Ruotsi").size(), "slovenská");
+  Say("Kansalaisuus", "nationality");
+  EXPECT_EQ(Review().proposal.FieldOf("Kansalaisuus")->values.at("slovenská"), std::nullopt);
+}
+
+TEST_F(ColumnsOfPerson, ALaterAnswerTakesTheAttributeAndLeavesTheRest) {
+  Say("Sukunimi", "family_name");
+  Say("Syntynyt", "registration_date");
+  Say("Kirjattu", "registration_date");
+  EXPECT_EQ(Column("Kirjattu").reading.reading, "registration_date");
+  EXPECT_EQ(Column("Syntynyt").reading.reading, "birth_date");
+  said_.answers["type"] = "death";
+  EXPECT_EQ(Column("Sukunimi").reading.reading, "family_name");
+}
+
+TEST(ForeignMonths, AMonthThatTwoLanguagesReadDifferentlyIsNotGuessed) {
+  EXPECT_EQ(LanguageOfMonths({"2 listopada 2024"}, "THA"), "");
+  EXPECT_EQ(LanguageOfMonths({"2 listopada 2024"}, "HRV"), "hr");
+  EXPECT_EQ(LanguageOfMonths({"2 listopada 2024", "1 grudnia 2024"}, "HRV"), "pl");
+  EXPECT_EQ(LanguageOfMonths({"2 March 2024"}, "POL"), "");
+  EXPECT_EQ(WithEnglishMonth("2 listopada 2024 r.", "pl"), "2 November 2024");
+  EXPECT_EQ(WithEnglishMonth("2024. március 5.", "hu"), "5 March 2024");
+  EXPECT_EQ(WithEnglishMonth("5 ŞUBAT 2024", "tr"), "5 February 2024");
+  EXPECT_EQ(WithEnglishMonth("około 5 marca 2024", "pl"), "około 5 marca 2024");
+}
+
+TEST(LabelledCount, IsNoNameWithANumber) {
+  EXPECT_TRUE(IsLabelledCount({"Razem: 6", "", ""}, 9));
+  EXPECT_TRUE(IsLabelledCount({"Toplam", "", "6"}, 6));
+  EXPECT_FALSE(IsLabelledCount({"Nowak", "", "7"}, 6));
+  EXPECT_FALSE(IsLabelledCount({"A6", "", ""}, 6));
+}
+
+}  // namespace
+}  // namespace symbolon::office
