@@ -93,8 +93,8 @@ struct FieldMapping {
   std::optional<TimeUnit> unit;       // What the numbers of a visa's stay count; the default is days.
   // Whether a name with a sign that no name has is refused, or only gets a warning. Without it, a person is asked.
   std::optional<bool> refuse_signs;
-  bool is_guessed_by_cells =
-      false;  // A proposal chose this date of registration, and its comment is still there.
+  // A proposal chose this date of registration, and its comment is still there.
+  bool is_guessed_by_cells = false;
 
   // The field's name in reports: its column, several columns joined by '+', or for a constant the
   // slot's name.
