@@ -159,6 +159,8 @@ bool Questioner::AskQuestion(const office::ReviewedProposal& table, const office
   Menu menu{.question = SentenceForPerson(question),
             .enter_does = has_default ? "take the guess" : "decide later",
             .on_enter = has_default ? std::optional(question.answer) : std::nullopt};
+  // Without a source nothing can be published or saved, so all other answers would be lost.
+  if (mode_ == Mode::kPublish && question.kind == QuestionKind::kSource && !has_default) menu.enter_does = {};
   for (const auto& [answer, reads] : question.choices) {
     const bool is_guess = answer == question.answer && question.kind != QuestionKind::kType;
     menu.items.push_back({answer, AnswerInWords(type, question, answer),

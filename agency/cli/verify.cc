@@ -42,10 +42,14 @@ std::string GreenHeadline(const identity::PresentationFacts& facts, const PaperD
   std::string headline = fmt::format(
       "VERIFIED{}{}{}", details.holder ? ", with the same name and date of birth as this passport" : "",
       end.empty() ? "" : ", but ", end);
-  if (facts.age_ms < kFreshMs || details.is_list_current) return headline;
-  return fmt::format("{}: it was {} {} ago. A later revocation is not known here", headline,
-                     StatusInWords(ledger::Status::kValid, details.validity == kHasExpired),
-                     AgeText(facts.age_ms));
+  if (facts.age_ms >= kFreshMs && !details.is_list_current) {
+    headline += fmt::format(": it was {} {} ago. A later revocation is not known here",
+                            StatusInWords(ledger::Status::kValid, details.validity == kHasExpired),
+                            AgeText(facts.age_ms));
+  }
+  if (details.pair && details.pair->passport_reason == PaperReason::kPassportExpired)
+    headline += ". The passport has expired";
+  return headline;
 }
 
 std::string_view DoubtInWords(PaperReason reason) {

@@ -73,6 +73,9 @@ TEST(VerdictText, TheHeadlineNamesTheDocumentAtFault) {
   EXPECT_THAT(of_passport(PaperReason::kPassportExpired),
               HasSubstr("CHECK THE PASSPORT: The passport has expired. The birth certificate is valid."));
   EXPECT_THAT(of_passport(PaperReason::kDg1Mismatch), HasSubstr("The passport is not valid. This chip"));
+  const CheckedPair unchecked{.passport_reason = PaperReason::kPassportExpired};
+  EXPECT_THAT(TextOfBirth(PaperReason::kAccepted, {.pair = unchecked}),
+              HasSubstr("VERIFIED. The passport has expired"));
   const CheckedPair old_status{VerdictPart::kPaper, PaperReason::kTooOld, PaperReason::kAccepted};
   EXPECT_THAT(TextOfBirth(PaperReason::kTooOld, {.pair = old_status}),
               ContainsRegex(": The birth certificate is not confirmed.*too old. The passport is valid."));

@@ -79,6 +79,16 @@ class FirstTable(unittest.TestCase):
         self.assert_record('3273-LU-0003', family_name='Sukarni', sex='F', nationality='IDN')
         self.assert_record('3273-LU-0004', nationality='MYS')
 
+    def test_enter_at_the_question_of_the_source_loses_no_answer(self) -> None:
+        self.publish('kelahiran.csv', {'"WNI" in': 'Indonesia', '"Warganegara" in': 'MYS'})
+        table = self.net.folder / 'other.csv'
+        table.write_text('Number,Surname,Given names,Sex,Date of birth,Date of registration\n'
+                         '7/24,Mora,Noa,F,2024-01-14,2024-02-13\n')
+        at_source = ['', 'new']
+        code, seen = converse(lambda shown: 'yes' if 'Type yes' in shown else at_source.pop(0),
+                              'publish', table, '--profile', self.net.profile(ISSUER, 'registrar'))
+        self.assertEqual((code, at_source), (0, []), seen)
+
     def test_deaths_with_their_own_months_sexes_citizens_and_statuses(self) -> None:
         seen = self.publish('zgony.csv', {
             'Which type': 'Death', '"Lp."': 'Not published', '"Nazwisko"': 'Family name', '"Imiona"': 'Given names',

@@ -1,6 +1,7 @@
 #include "tables/proposal/cell_hints.h"
 
 #include <absl/strings/ascii.h>
+#include <absl/strings/numbers.h>
 
 #include <algorithm>
 #include <cstddef>
@@ -45,27 +46,52 @@ std::vector<Bytes> SortedDays(const ColumnFacts& facts) {
   return days;
 }
 
-// With a further column, such as the day of printing, the order tells nothing.
-void HintAtDates(const std::vector<const ColumnFacts*>& unread, const Proposal& proposal, Hints& hints) {
+// The column with the earliest days comes first.
+std::vector<const ColumnFacts*> DateColumnsInOrder(const std::vector<const ColumnFacts*>& columns,
+                                                   size_t rows) {
+  std::vector<std::pair<std::vector<Bytes>, const ColumnFacts*>> dates;
+  for (const ColumnFacts* const facts : columns) {
+    if (!facts->date.format.empty() && !facts->date.may_be_numbers && facts->column->filled * 2 > rows)
+      dates.emplace_back(SortedDays(*facts), facts);
+  }
+  std::ranges::sort(dates);
+  std::vector<const ColumnFacts*> sorted;
+  sorted.reserve(dates.size());
+  for (const auto& [days, facts] : dates) sorted.push_back(facts);
+  return sorted;
+}
+
+// Whether the first two of the sorted columns end many years before the third.
+bool AreBirthsOfSpouses(const std::vector<const ColumnFacts*>& dates, const Proposal& proposal) {
+  constexpr int kLeastAge = 10;
+  if (dates.size() == 2) return !LacksColumn("marriage_date", proposal);
+  const auto last_year = [](const ColumnFacts* facts) {
+    const std::vector<Bytes> days = SortedDays(*facts);
+    int year = 0;
+    return !days.empty() && absl::SimpleAtoi(days.front().substr(0, days.front().find('-')), &year) ? year
+                                                                                                    : 0;
+  };
+  return last_year(dates[1]) + kLeastAge <= last_year(dates[2]);
+}
+
+// Returns whether the columns have as many dates as the record lacks. With a further column, such as the day of printing,
+// the order tells nothing.
+bool HintAtDates(const std::vector<const ColumnFacts*>& columns, const Proposal& proposal, Hints& hints) {
   std::vector<std::string_view> wanted;
   for (const std::string_view attribute : kDatesInOrder) {
     if (LacksColumn(attribute, proposal)) wanted.push_back(attribute);
   }
-  std::vector<std::pair<std::vector<Bytes>, const ColumnFacts*>> dates;
-  for (const ColumnFacts* const facts : unread) {
-    if (!facts->date.format.empty() && !facts->date.may_be_numbers &&
-        facts->column->filled * 2 > proposal.table.rows.size())
-      dates.emplace_back(SortedDays(*facts), facts);
+  std::vector<const ColumnFacts*> dates = DateColumnsInOrder(columns, proposal.table.rows.size());
+  if (wanted.size() >= 2 && wanted[1] == "party_2_birth_date") {
+    // The banns, the wedding and its registration lie too close for a guess, and one column may serve for two of them.
+    if (dates.size() < 2 || !AreBirthsOfSpouses(dates, proposal)) return false;
+    // The first spouse is the one on the left, and not the older one.
+    dates = {std::min(dates[0], dates[1]), std::max(dates[0], dates[1])};
+  } else if (dates.size() != wanted.size() || proposal.type->name == "marriage") {
+    return false;
   }
-  const bool has_two_spouses = wanted.size() > 2 && wanted[1] == "party_2_birth_date";
-  // One column may have the day of a wedding, of its registration, or of both.
-  const bool lacks_one_day = has_two_spouses && dates.size() == 3 && wanted.size() == 4;
-  if (dates.size() != wanted.size() && !lacks_one_day) return;
-  std::ranges::sort(dates);
-  // The first spouse is the one on the left, and not the older one.
-  if (has_two_spouses && dates[1].second < dates[0].second) std::swap(dates[0], dates[1]);
-  for (size_t i = 0; i < (lacks_one_day ? 2 : dates.size()); ++i)
-    hints[dates[i].second->column->name] = wanted[i];
+  for (size_t i = 0; i < dates.size(); ++i) hints[dates[i]->column->name] = wanted[i];
+  return true;
 }
 
 void HintAtNumbers(const std::vector<const ColumnFacts*>& unread, const Proposal& proposal, Hints& hints) {
@@ -98,11 +124,17 @@ void HintAtNumbers(const std::vector<const ColumnFacts*>& unread, const Proposal
 }  // namespace
 
 std::map<std::string, std::string> GuessByCells(const std::vector<const ColumnFacts*>& unread,
+                                                const std::vector<const ColumnFacts*>& left_out,
                                                 const Proposal& proposal) {
   Hints hints;
   // A visa's dates and numbers look like those of its passport, and a list of statuses has the dates of its reports.
   if (identity::IsEvisa(*proposal.type) || proposal.only_statuses) return hints;
-  HintAtDates(unread, proposal, hints);
+  if (!HintAtDates(unread, proposal, hints)) {
+    std::vector<const ColumnFacts*> all = unread;
+    all.insert(all.end(), left_out.begin(), left_out.end());
+    HintAtDates(all, proposal, hints);
+    for (const ColumnFacts* const facts : left_out) hints.erase(facts->column->name);
+  }
   HintAtNumbers(unread, proposal, hints);
   return hints;
 }

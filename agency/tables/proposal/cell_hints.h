@@ -10,8 +10,10 @@
 
 namespace symbolon::office {
 
-// Returns an attribute for some of the `unread` columns, by their names. No column of the proposal has it yet.
+// Returns an attribute for some of the `unread` columns, by their names. No column of the proposal has it yet. The
+// columns that the person has `left_out` keep their place in the order of dates, so that one wrong guess costs no other.
 std::map<std::string, std::string> GuessByCells(const std::vector<const ColumnFacts*>& unread,
+                                                const std::vector<const ColumnFacts*>& left_out,
                                                 const Proposal& proposal);
 
 }  // namespace symbolon::office

@@ -101,6 +101,9 @@ class ColumnReviewer {
       column.reading = hints.contains(name) ? PlainChoice(name, hints.at(name), proposal_)
                        : is_left_out        ? PlainChoice(name, "", proposal_)
                                             : ReadingOf(column);
+      // If only "not published" fits, there is nothing to ask.
+      if (is_left_out && std::ranges::count_if(column.choices, &ColumnChoice::fits) == 1)
+        column.state = ColumnState::kGuessed;
       if (column.state != ColumnState::kSettled) review.confirmation.push_back(column.reading.answer);
       if (!is_in_doubt) column.state = ColumnState::kSettled;
       review.columns.push_back(std::move(column));
@@ -109,13 +112,13 @@ class ColumnReviewer {
 
  private:
   std::map<std::string, std::string> Hints() const {
-    std::vector<const ColumnFacts*> unread;
+    std::vector<const ColumnFacts*> unread, left_out;
     for (const ColumnFacts& facts : columns_) {
-      if (proposal_.FieldOf(facts.column->name) == nullptr && facts.column->filled > 0 &&
-          StateOf(facts) == ColumnState::kUnknown)
-        unread.push_back(&facts);
+      if (proposal_.FieldOf(facts.column->name) != nullptr || facts.column->filled == 0) continue;
+      if (StateOf(facts) == ColumnState::kUnknown) unread.push_back(&facts);
+      if (facts.is_chosen) left_out.push_back(&facts);
     }
-    return GuessByCells(unread, proposal_);
+    return GuessByCells(unread, left_out, proposal_);
   }
 
   ColumnState StateOf(const ColumnFacts& facts) const {

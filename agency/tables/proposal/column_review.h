@@ -38,9 +38,9 @@ struct ColumnReview {
   std::vector<std::string> confirmation;
   // The proposal's questions that were answered for the person, who has to see them before anything is published.
   std::vector<Question> evident;
-  std::vector<std::string>
-      without_provinces;  // These columns are left out, as ColumnsWithoutProvinces explains.
-  std::string country;    // the agency's, in alpha-3; may be empty
+  // These columns are left out, as ColumnsWithoutProvinces explains.
+  std::vector<std::string> without_provinces;
+  std::string country;  // the agency's, in alpha-3; may be empty
 
   bool HasOpenColumn() const;
 };

@@ -94,6 +94,26 @@ TEST_F(ColumnsOfPerson, ALaterAnswerTakesTheAttributeAndLeavesTheRest) {
   EXPECT_EQ(Column("Sukunimi").reading.reading, "family_name");
 }
 
+TEST_F(ColumnsOfPerson, RejectingOneGuessedDateKeepsTheOthers) {
+  Say("Kirjattu", "");
+  EXPECT_EQ(Column("Syntynyt").state, ReviewedColumn::State::kGuessed);
+  EXPECT_EQ(Column("Syntynyt").reading.reading, "birth_date");
+}
+
+TEST_F(ColumnsOfPerson, TheBannsAreNotGuessedToBeTheWedding) {
+  said_.answers["type"] = "marriage";
+  table_ =
+      "Akte;Huwelijksdatum;Bruidegom;Geboren;Bruid;Geboortedag;Ondertrouw\n"
+      "H-101;14-03-2024;Jan Veld;21-05-1990;Sanne Brinkhof;03-07-1992;15-01-2024\n"
+      "H-102;22-03-2024;Daan Oosterink;02-11-1985;Zoë de Wilde;19-01-1988;20-01-2024\n";
+  EXPECT_EQ(Column("Huwelijksdatum").state, ReviewedColumn::State::kUnknown);
+  EXPECT_EQ(Column("Ondertrouw").state, ReviewedColumn::State::kUnknown);
+  Say("Huwelijksdatum", "marriage_date");
+  Say("Ondertrouw", "");
+  EXPECT_EQ(Column("Geboren").reading.reading, "party_1_birth_date");
+  EXPECT_EQ(Column("Geboortedag").reading.reading, "party_2_birth_date");
+}
+
 TEST(ForeignMonths, AMonthThatTwoLanguagesReadDifferentlyIsNotGuessed) {
   EXPECT_EQ(LanguageOfMonths({"2 listopada 2024"}, "THA"), "");
   EXPECT_EQ(LanguageOfMonths({"2 listopada 2024"}, "HRV"), "hr");

@@ -30,7 +30,7 @@ export function Attestation() {
     setAnswer({ audit, file });
   };
   useEffect(() => void (attestation && attempt(() => ask({ number: attestation }, decodeURIComponent(askedAt), decodeURIComponent(askedZone)))), []);
-  if (answer?.file) return <PastReport audit={answer.audit} file={answer.file} />;
+  if (answer?.file) return <PastReport audit={answer.audit} file={answer.file} onClose={() => setAnswer(undefined)} />;
 
   const { day, clock, zone } = typed;
   const typedTime = () => day && day + (clock && 'T' + clock);

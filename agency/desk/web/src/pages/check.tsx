@@ -158,7 +158,7 @@ export function Check() {
         const chip = last.withPassport?.zones ? undefined : last.chip;
         return check(last.code, chip, purpose.current, { ...last.withPassport, zones: text });
       }
-      if (!last || !awaitsZone(last.result, text)) return check(text, undefined, purpose.current);
+      if (!last || !awaitsZone(last.result, text, last.withPassport)) return check(text, undefined, purpose.current);
       const kept = last.result.reason === 'bad_zone' ? '' : (last.withPassport?.zones ?? '');
       return check(last.code, undefined, purpose.current, { ...last.withPassport, zones: `${kept}\n${text}` });
     };

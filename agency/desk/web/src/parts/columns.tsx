@@ -4,7 +4,7 @@ import { t, word } from '../words';
 import { labelOf, shown, slotsOf } from './catalogue';
 import type { Choice } from './choices';
 import { ColumnWords, nameOfValue, valuesOf } from './column_words';
-import { type ColumnChoice, hasOpenColumn, type OnSay, type Proposal, type ReviewedColumn, withAnswer, withChoice } from './proposal';
+import { type ColumnChoice, hasOpenColumn, type OnSay, type Proposal, type ReviewedColumn, withAnswer, withChoice, withConfirmation } from './proposal';
 import { QuestionField } from './questions';
 import { SelectField } from './select_field';
 
@@ -150,7 +150,7 @@ export function Columns({ proposal, isUnfolded, onSay }: Props & { isUnfolded: b
         <>
           <p>{t('register.confirm_hint')}</p>
           <div class="choices">
-            <button type="button" onClick={() => onSay((said) => ({ ...said, reading: [...said.reading, ...review.confirmation] }))}>
+            <button type="button" onClick={() => onSay((said) => withConfirmation(said, proposal))}>
               {t('register.confirm')}
             </button>
           </div>

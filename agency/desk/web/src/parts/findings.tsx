@@ -150,7 +150,7 @@ function Sums({ sums, rows, most, type, keptRefused = 0 }: { sums: Sum[]; rows: 
                   <strong dir="auto">{nameOf(sum.column)}</strong>:{' '}
                 </>
               )}
-              {sum.rows > refused && whyOf(sum.reason, sum.rows, sum.sentence)} {refused > 0 && t('register.kept_refused', { rows: refused })}
+              {(refused === 0 || sum.rows > refused) && whyOf(sum.reason, sum.rows, sum.sentence)} {refused > 0 && t('register.kept_refused', { rows: refused })}
             </p>
             <Rows rows={first} />
             {sum.rows > first.length && (

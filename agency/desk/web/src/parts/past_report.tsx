@@ -57,7 +57,7 @@ function Evidence({ status }: { status: Json }) {
 }
 
 /** `file` is the desk's name for the same report in JSON. */
-export function PastReport({ audit, file }: { audit: Json; file: string }) {
+export function PastReport({ audit, file, onClose }: { audit: Json; file: string; onClose: () => void }) {
   const [{ attestation, asked, time_zone: zone }] = audit.statuses;
   const of_paper = isAboutPaper(audit.statuses[0]);
   const name = `symbolon-status-${attestation}-${asked.slice(0, 10)}.json`;
@@ -76,6 +76,7 @@ export function PastReport({ audit, file }: { audit: Json; file: string }) {
         <div class="choices">
           <Action label={t('print')} look="primary" onClick={() => print()} />
           <Action label={t('ledger.save')} onClick={save} />
+          <Action label={t('close')} onClick={onClose} />
         </div>
       </section>
       {audit.statuses.map((status: Json, i: number) => (

@@ -44,6 +44,7 @@ export interface Proposal {
   missing: string[];
   questions: Question[];
   review: { asks_type: boolean; types: string[]; columns: ReviewedColumn[]; confirmation: string[]; country: string };
+  readings: number; // how many of `Said.reading` it knows
 }
 
 /** What a person has said about it. */
@@ -76,10 +77,16 @@ export function withAnswer(said: Said, id: string, to: string): Said {
   return to ? { ...said, answer: { ...said.answer, [id]: to } } : withoutAnswers(said, (one) => one === id);
 }
 
+/** Confirms the readings that the proposal shows. A choice that was made while it was still on the screen counts more. */
+export const withConfirmation = (said: Said, { review, readings }: Proposal): Said => ({
+  ...said,
+  reading: [...said.reading.slice(0, readings), ...review.confirmation, ...said.reading.slice(readings)],
+});
+
 /** What was said about the column's cells goes with its earlier reading. */
 export function withChoice(said: Said, proposal: Proposal, column: string, { reading, answer }: ColumnChoice): Said {
   const ids = proposal.questions.filter((one) => one.column === column).map(({ id }) => id);
   const goes = (id: string) => ids.includes(id) || id === `attribute:${reading}` || id === `join:${reading}`;
-  const confirmed = hasOpenColumn(proposal) ? [] : proposal.review.confirmation;
-  return { ...withoutAnswers(said, goes), reading: [...said.reading, ...confirmed, answer] };
+  const before = hasOpenColumn(proposal) || said.reading.length > proposal.readings ? said : withConfirmation(said, proposal);
+  return { ...withoutAnswers(said, goes), reading: [...before.reading, answer] };
 }

@@ -35,8 +35,10 @@ function OwnVisasOnly({ state, onChange }: { state: string; onChange: () => void
 }
 
 /** Whether this result still lacks such a zone. Any other zone begins a new check. */
-export function awaitsZone({ seal, answer }: Json, text: string): boolean {
-  if (!seal?.genuine || answer === 'not_verified') return false;
+export function awaitsZone({ seal, answer }: Json, text: string, given?: PassportOptions): boolean {
+  // A red visa takes its passport too, whose green would otherwise replace it at once.
+  if (answer === 'not_verified') return ['visa', 'evisa'].includes(seal?.kind) && (seal.genuine ? !seal.passport : !given?.zones);
+  if (!seal?.genuine) return false;
   if (seal.terms && !/^\s*V/i.test(text)) return !seal.passport;
   return seal.kind !== 'evisa' && !seal.printed_zone_compared;
 }

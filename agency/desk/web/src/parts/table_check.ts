@@ -39,7 +39,7 @@ async function propose(file: string, mapping: string, { column = {}, value = {},
   const proposal = (await callWithVault('publish propose', request)) as Proposal;
   // The columns stand in for the question "unused", and they also show a type that nobody had to name.
   const isAsked = ({ id, open }: Question) => id !== 'unused' && (id !== 'type' || open || !!type);
-  return { ...proposal, questions: proposal.questions.filter(isAsked) };
+  return { ...proposal, questions: proposal.questions.filter(isAsked), readings: reading.length };
 }
 
 async function mend({ file, mapping }: Table, edits: Edits, files?: MendedFiles): Promise<Cells> {

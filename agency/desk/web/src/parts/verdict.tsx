@@ -70,7 +70,7 @@ export function Origin({ result }: { result: Json }) {
     <dl class="origin">
       {result.status && !result.revoked_at && (
         <div>
-          <dt>{result.pair ? `${documentOf(result)}: ${t('status')}` : t('status')}</dt>
+          <dt class={result.pair ? 'as-written' : undefined}>{result.pair ? `${documentOf(result)}: ${t('status')}` : t('status')}</dt>
           <dd>{statusWithAge(result)}</dd>
         </div>
       )}
