@@ -645,6 +645,7 @@ test('a workbook of marriages is asked for its type alone, and then about each c
   await page.getByLabel('What type of records').waitFor();
   assert.equal(await page.locator('main select').count(), 1);
   await page.getByLabel('What type of records').selectOption('Marriage');
+  await say(page, 'Fecha de celebración', 'Date of marriage');
   await say(page, 'Apellidos del contrayente', 'First spouse: family name, or the whole name');
   await say(page, 'Nombres del contrayente', 'Second spouse: given names');
   await say(page, 'Apellidos de la contrayente', 'Second spouse: family name, or the whole name');

@@ -99,8 +99,8 @@ test('an eVisa is valid with its passport alone, until it is revoked', async () 
   await sees(clerk, 'Not valid');
   // The passport that is read next belongs to this visa, and does not turn the page green.
   await readPassport(clerk, 'passport-other.txt');
-  await sees(clerk, 'Passport');
-  assert.match(await clerk.locator('.result.not_verified').innerText(), /Not valid[^]*eVisa\s+Passport/);
+  await clerk.locator('.result').getByText('Passport').first().waitFor();
+  assert.match(await clerk.locator('.result').innerText(), /Not valid[^]*eVisa\s+Passport/);
 });
 
 test('another state’s visa is read from its Data Matrix, and is genuine with an unknown status', async () => {

@@ -104,6 +104,7 @@ class FirstTable(unittest.TestCase):
     def test_marriages_keep_both_dates_of_birth_and_a_slip_costs_one_answer(self) -> None:
         seen = self.publish('matrimonios.csv', {
             'Which type': 'Marriage', '"Lugar de celebración"': 'Not published', '"Clase de matrimonio"': 'Kind of marriage',
+            '"Fecha de celebración"': 'Date of marriage',
             '"Apellidos del contrayente"': 'First spouse: family name', '"Nombres del contrayente"': 'First spouse: given names',
             '"Apellidos de la contrayente"': 'Second spouse: family name',
             '"Nombres de la contrayente"': 'Second spouse: given names'}, changes=('4 place of marriage',))
