@@ -1,9 +1,11 @@
 # symbolon_version defines symbolon::Version() (base/version.h). It changes with every commit, so only what is installed links it.
 if(CMAKE_SCRIPT_MODE_FILE)
-  # git archive fills this in. A checkout asks git.
-  set(commit "$Format:%h$")
-  if(NOT commit MATCHES "^[0-9a-f]+$")
-    execute_process(COMMAND git -c safe.directory=${SOURCE} --git-dir=.git describe --always --dirty --exclude=*
+  # git archive fills this in. A checkout asks git. The length is fixed, because git's own choice differs between clones.
+  set(commit "$Format:%H$")
+  if(commit MATCHES "^[0-9a-f]+$")
+    string(SUBSTRING ${commit} 0 12 commit)
+  else()
+    execute_process(COMMAND git -c safe.directory=${SOURCE} --git-dir=.git describe --always --abbrev=12 --dirty --exclude=*
       WORKING_DIRECTORY ${SOURCE} OUTPUT_VARIABLE commit OUTPUT_STRIP_TRAILING_WHITESPACE ERROR_QUIET)
   endif()
   if(commit STREQUAL "")
