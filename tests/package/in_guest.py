@@ -159,9 +159,8 @@ class Units(unittest.TestCase):
 class TrainingDesk:
     """The desk of compose.yaml, called from outside its container as its pages call it."""
 
-    def __init__(self):
+    def __init__(self, logs='docker logs $(docker ps --latest --quiet)'):
         printed = r'open at (http://127\.0\.0\.1:8440)/#(\w+)'
-        logs = 'docker logs $(docker ps --latest --quiet)'
         self.address, self.key = wait_until(lambda: re.search(printed, shell(logs)), 'the desk', 5).groups()
 
     def post(self, route, body):
