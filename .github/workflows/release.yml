@@ -11,8 +11,15 @@ jobs:
   build:
     runs-on: ubuntu-24.04
     timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {system: debian-12, image: 'debian:12'}
+          - {system: debian-13, image: 'debian:13'}
+          - {system: ubuntu-24.04, image: 'ubuntu:24.04'}
     container:
-      image: debian:12
+      image: ${{ matrix.image }}
     steps:
       - name: Install git
         run: |
@@ -27,9 +34,9 @@ jobs:
         run: test -f "build/packages/symbolon_${GITHUB_REF_NAME#v}.cdx.json"
       - uses: actions/upload-artifact@v4
         with:
-          name: packages
+          name: ${{ matrix.system }}
           path: |
-            build/packages/*.deb
+            build/packages/*deb
             build/packages/*.cdx.json
             build/packages/SHA256SUMS
 
@@ -41,9 +48,14 @@ jobs:
       contents: write
     steps:
       - uses: actions/download-artifact@v5
-        with:
-          name: packages
+      # All systems' files have the same names. Those of Debian 12 are attached singly, and the others in one archive each.
+      - name: Arrange the files
+        run: |
+          mv debian-12 files
+          for system in debian-13 ubuntu-24.04; do
+            tar -cf "files/symbolon_${GITHUB_REF_NAME#v}_$system.tar" "$system"
+          done
       - name: Attach the packages to a draft of the release
         env:
           GH_TOKEN: ${{ github.token }}
-        run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --verify-tag --notes '' ./*
+        run: gh release create "$GITHUB_REF_NAME" --repo "$GITHUB_REPOSITORY" --draft --verify-tag --notes '' files/*

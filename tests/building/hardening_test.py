@@ -2,6 +2,7 @@
 
 Libraries that are linked in have canaries of their own, so a list of imported symbols proves nothing. This reads our functions.
 """
+import json
 import pathlib
 import re
 import subprocess
@@ -41,12 +42,14 @@ def check_packaged(root, program):
     build_id = re.search(r'Build ID: (\w+)', sections)[1]
     symbols = root / f'usr/lib/debug/.build-id/{build_id[:2]}/{build_id[2:]}.debug'
     check_program(program, symbols)
-    # Clang records the command line of each translation unit in its debug information, as g++ does.
-    strings = output('readelf', '--decompress', '--string-dump=.debug_str', symbols)
-    units = [line for line in strings.splitlines() if '-std=c++20' in line]
-    assert units, f'{symbols} has no debug information'
-    for flags in units:
-        assert re.findall(r' -O\w*', flags)[-1] == ' -O2', f'a part of {program} is not optimised: {flags}'
+    assert '.debug_info' in output('readelf', '--wide', '--sections', symbols), f'{symbols} has no debug information'
+
+
+def check_optimised(build):
+    """The packages do not record the compiler's command lines, because those name the folder of the build."""
+    for unit in json.loads((build / 'compile_commands.json').read_text()):
+        if 'symbolon_cold_headers' not in unit['command']:  # Only a quick build uses this precompiled header.
+            assert re.findall(r' -O\w*', unit['command'])[-1:] == [' -O2'], f'a part is not optimised: {unit["command"]}'
 
 
 def main(folder):
@@ -55,6 +58,7 @@ def main(folder):
         for name in BUILT:
             check_program(folder / name, folder / name)
         return
+    check_optimised(folder.resolve().parent / 'hardened')
     with tempfile.TemporaryDirectory() as root:
         for package in packages:
             output('dpkg-deb', '--extract', package, root)

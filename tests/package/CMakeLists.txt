@@ -8,3 +8,6 @@ symbolon_test(package.setup ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/se
 symbolon_long_script(packages hardening "scripts/package && python3 tests/building/hardening_test.py build/packages")
 symbolon_long_script(packages packages "scripts/package && tests/package/try_packages")
 symbolon_long_script(packages boot "scripts/package && tests/package/boot_packages build/packages")
+symbolon_long_script(packages contents "scripts/package && python3 tests/package/contents_test.py build/packages")
+symbolon_long_script(packages reproducible tests/package/build_twice)
+symbolon_long_script(packages container tests/package/compile_in_container)
