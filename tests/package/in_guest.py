@@ -178,6 +178,12 @@ class TrainingDesk:
     def verify(self, code):
         return self.run('verify', json.loads(self.post('file/txt', code.encode()))['file'])
 
+    def print_certificate(self, folder: str) -> str:
+        """Leaves certificate.pdf in the folder, and returns the code that a scanner reads from it."""
+        self.run('records certificate', '910-2567-00002', out='certificate.pdf')
+        pathlib.Path(folder, 'certificate.pdf').write_bytes(self.post('read', {'file': 'certificate.pdf'}))
+        return shell(f'cd {folder}; pdftoppm -gray -r 200 -singlefile certificate.pdf page; zbarimg --nodbus --raw -q page.pgm')
+
 
 class Containers(unittest.TestCase):
     @classmethod
@@ -225,9 +231,7 @@ class Containers(unittest.TestCase):
         shell(f'{compose} up --detach')
         desk, container = TrainingDesk(), shell('docker ps --quiet')
         self.assertEqual(shell(f'docker port {container}'), '8440/tcp -> 127.0.0.1:8440')
-        desk.run('records certificate', '910-2567-00002', out='certificate.pdf')
-        pathlib.Path('/tmp/certificate.pdf').write_bytes(desk.post('read', {'file': 'certificate.pdf'}))
-        code = shell('pdftoppm -gray -r 200 -singlefile /tmp/certificate.pdf /tmp/page; zbarimg --nodbus --raw -q /tmp/page.pgm')
+        code = desk.print_certificate('/tmp')
         verdict = desk.verify(code)
         self.assertEqual((verdict['reason'], verdict['attributes']['family_name_latin']), ('accepted', 'JAIDEE'))
         # The image also has the decoders that the command needs.

@@ -2,7 +2,6 @@
 
 compile_in_container runs this in namespaces of its own.
 """
-import pathlib
 import subprocess
 import tempfile
 
@@ -12,11 +11,8 @@ NOTICE = '/usr/share/doc/symbolon-node/embedded/librocksdb-dev/copyright'
 
 
 def verify_a_certificate(desk: TrainingDesk) -> None:
-    desk.run('records certificate', '910-2567-00002', out='certificate.pdf')
     with tempfile.TemporaryDirectory() as folder:
-        pathlib.Path(folder, 'paper.pdf').write_bytes(desk.post('read', {'file': 'certificate.pdf'}))
-        code = shell(f'cd {folder}; pdftoppm -gray -r 200 -singlefile paper.pdf page; zbarimg --nodbus --raw -q page.pgm')
-    verdict = desk.verify(code)
+        verdict = desk.verify(desk.print_certificate(folder))
     assert (verdict['reason'], verdict['attributes']['family_name_latin']) == ('accepted', 'JAIDEE'), verdict
 
 
