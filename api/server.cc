@@ -8,9 +8,11 @@
 
 #include <chrono>
 #include <mutex>
+#include <utility>
 #include <vector>
 
 #include "api/internal/bounded.h"
+#include "api/internal/grpc_versions.h"
 #include "api/internal/listener.h"
 #include "api/internal/openssl.h"
 #include "api/internal/runtime.h"
@@ -82,16 +84,10 @@ class GrpcServer final : public Server {
     internal::WatchCalls(&runtime_.calls, &runtime_.slow_clients, &runtime_.authorizer, listener_.get(),
                          &builder);
     for (const auto& service : services_) builder.RegisterService(service.get());
-    const std::shared_ptr<grpc::experimental::ExternalConnectionAcceptor> grpc =
-        builder.experimental().AddExternalConnectionAcceptor(
-            grpc::ServerBuilder::experimental_type::ExternalConnectionType::FROM_FD, credentials_);
+    internal::Listener::Take hand_over = internal::AddHandover(builder, credentials_);
     server_ = builder.BuildAndStart();
     if (!server_) return absl::InternalError("gRPC cannot start a server");
-    listener_->Start([grpc](int connection) {
-      grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters parameters;
-      parameters.fd = connection;
-      grpc->HandleNewConnection(&parameters);
-    });
+    listener_->Start(std::move(hand_over));
     SetServing(true);
     return absl::OkStatus();
   }
@@ -121,7 +117,7 @@ class GrpcServer final : public Server {
 
  private:
   internal::Runtime runtime_;
-  const std::shared_ptr<grpc::ServerCredentials> credentials_;
+  const internal::PortCredentials credentials_;
   std::vector<std::unique_ptr<grpc::Service>> services_;
   std::unique_ptr<internal::Listener> listener_;
   std::unique_ptr<grpc::Server> server_;

@@ -5,6 +5,7 @@
 
 #include <absl/strings/string_view.h>
 
+#include <concepts>
 #include <cstdint>
 #include <functional>
 #include <initializer_list>
@@ -24,7 +25,9 @@ struct LogField {
   LogField(std::string_view n, uint64_t v) : name(n), value(v) {}
   LogField(std::string_view n, bool v) : name(n), value(v) {}
   LogField(std::string_view n, std::string_view v) : name(n), value(v) {}
-  LogField(std::string_view n, absl::string_view v) : name(n), value(std::string_view(v.data(), v.size())) {}
+  // A template, because in current versions of Abseil this is the same type as std::string_view.
+  template <std::same_as<absl::string_view> View>
+  LogField(std::string_view n, View v) : name(n), value(std::string_view(v.data(), v.size())) {}
   LogField(std::string_view n, const std::string& v) : name(n), value(std::string_view(v)) {}
   LogField(std::string_view n, const char* v) : name(n), value(std::string_view(v)) {}
 };

@@ -4,7 +4,6 @@
 #include <signal.h>
 #include <sys/resource.h>
 #include <sys/stat.h>
-#include <systemd/sd-daemon.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -26,6 +25,7 @@
 #include "files/atomic_file.h"
 #include "files/owner.h"
 #include "files/standard_streams.h"
+#include "files/systemd.h"
 #include "node/config.h"
 #include "node/fatal_signals.h"
 #include "node/log.h"
@@ -235,7 +235,7 @@ int Run(const Arguments& arguments) {
     if (!settled.ok()) log->Warning("storage", {{"message", settled.message()}});
   };
   settle();
-  sd_notify(/*unset_environment=*/0, "READY=1");
+  files::NotifySystemd("READY=1");
   int signal_number = 0;
   sigwait(&signals, &signal_number);
   alarm(kSecondsToSettle);  // ends the process if the disk hangs

@@ -22,6 +22,13 @@ set_target_properties(symbolon_proto PROPERTIES UNITY_BUILD_UNIQUE_ID PROTO_FILE
 #define PROTO_NAME(name, file) PROTO_JOIN(name, file)
 #define schemas PROTO_NAME(schemas_, PROTO_FILE)
 #define file_default_instances PROTO_NAME(instances_, PROTO_FILE)]])
+# Current versions have further such names, which change from release to release.
+if(Protobuf_VERSION VERSION_GREATER_EQUAL 4)
+  set_target_properties(symbolon_proto PROPERTIES UNITY_BUILD_CODE_BEFORE_INCLUDE "")
+  set(messages ${sources})
+  list(FILTER messages EXCLUDE REGEX "\\.grpc\\.pb\\.")
+  set_source_files_properties(${messages} PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+endif()
 target_compile_options(symbolon_proto PRIVATE $<$<BOOL:${SYMBOLON_QUICK_BUILD}>:-O1>)
 symbolon_link_first(symbolon_proto)
 target_include_directories(symbolon_proto SYSTEM PUBLIC ${generated})

@@ -1,5 +1,5 @@
 symbolon_room(cli COLD .
-              DEPENDS symbolon_desk symbolon_front symbolon_provision symbolon_serve symbolon_storage PkgConfig::systemd)
+              DEPENDS symbolon_desk symbolon_front symbolon_provision symbolon_serve symbolon_storage)
 
 # The demo's tables are part of the program (demo/samples.h).
 file(GLOB samples CONFIGURE_DEPENDS ${CMAKE_SOURCE_DIR}/samples/*.csv ${CMAKE_SOURCE_DIR}/samples/*.mapping.toml)

@@ -1,11 +1,11 @@
 #include "cli/stop_signals.h"
 
 #include <fcntl.h>
-#include <systemd/sd-daemon.h>
 
 #include <iostream>
 
 #include "files/file_descriptor.h"
+#include "files/systemd.h"
 
 namespace symbolon::cli {
 
@@ -25,7 +25,7 @@ sigset_t BlockStopSignals() {
 
 void ServeUntil(const sigset_t& signals) {
   std::cout.flush();
-  sd_notify(/*unset_environment=*/0, "READY=1");
+  files::NotifySystemd("READY=1");
   int received = 0;
   sigwait(&signals, &received);
 }

@@ -11,7 +11,7 @@ symbolon_room(office
                    vault/approvals/approvers.cc vault/approvals/lapse_forecast.cc vault/approvals/outdated_requests.cc
                    vault/approvals/waiting_requests.cc vault/sources/event_queue.cc vault/staff/reply_store.cc
                    vault/recovery/erasures_copy.cc vault/writing/task_lists.cc
-              DEPENDS PkgConfig::systemd symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})
+              DEPENDS symbolon_client symbolon_tables PkgConfig::sqlite3 PkgConfig::qrencode Boost::locale ${CMAKE_DL_LIBS})
 # These are loaded when they are needed (certificate/drawing_libraries.h, vault/database/postgres_link.h).
 target_include_directories(symbolon_office SYSTEM PUBLIC ${rsvg_INCLUDE_DIRS} ${pangocairo_INCLUDE_DIRS} ${libpq_INCLUDE_DIRS})
 # The desk's reader of codes is part of the program (pictures/code_reader.h).

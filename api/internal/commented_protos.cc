@@ -15,8 +15,8 @@ namespace {
 google::protobuf::DescriptorDatabase* EmbeddedFiles() {
   static google::protobuf::SimpleDescriptorDatabase files;
   google::protobuf::FileDescriptorSet set;
-  set.ParseFromArray(symbolon_node_descriptors,
-                     static_cast<int>(symbolon_node_descriptors_end - symbolon_node_descriptors));
+  const auto size = static_cast<int>(symbolon_node_descriptors_end - symbolon_node_descriptors);
+  if (!set.ParseFromArray(symbolon_node_descriptors, size)) return &files;
   for (const google::protobuf::FileDescriptorProto& file : set.file()) files.Add(file);
   return &files;
 }

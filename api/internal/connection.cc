@@ -8,6 +8,7 @@
 #include <ctime>
 
 #include "api/certificate_checks.h"
+#include "api/internal/grpc_versions.h"
 #include "api/internal/openssl.h"
 #include "api/internal/status_conversion.h"
 #include "base/error_reason.h"
@@ -17,7 +18,6 @@ namespace symbolon::api::internal {
 namespace {
 
 constexpr int kMaxMessageBytes = 32 << 20;  // past what a server sends by default
-constexpr unsigned kRereadIdentitySeconds = 1;
 
 // Takes the place of gRPC's own check, which knows only authorities, and only those that the channel was made with. TLS has
 // proved by then that the server holds the key of the first certificate.
@@ -50,22 +50,15 @@ class ServerVerifier final : public grpc::experimental::ExternalCertificateVerif
   const std::function<absl::Status(const std::string&)> is_trusted_;
 };
 
-// gRPC wants roots although it does not use them, and would read all of this machine's. It gets this side's certificate.
 std::shared_ptr<grpc::ChannelCredentials> CredentialsFor(const ClientOptions& options,
                                                          const TlsIdentity& identity) {
   namespace tls = grpc::experimental;
   tls::TlsChannelCredentialsOptions credentials;
   if (options.certificate_file.empty()) {
-    credentials.set_certificate_provider(std::make_shared<tls::StaticDataCertificateProvider>(
-        identity.certificate_chain,
-        std::vector<tls::IdentityKeyCertPair>{{identity.private_key, identity.certificate_chain}}));
+    ShowIdentity(identity, credentials);
   } else {
-    credentials.set_certificate_provider(std::make_shared<tls::FileWatcherCertificateProvider>(
-        options.private_key_file, options.certificate_file, options.certificate_file,
-        kRereadIdentitySeconds));
+    ShowIdentityOfFiles(options.private_key_file, options.certificate_file, credentials);
   }
-  credentials.watch_root_certs();
-  credentials.watch_identity_key_cert_pairs();
   credentials.set_verify_server_certs(false);
   credentials.set_check_call_host(false);
   credentials.set_certificate_verifier(tls::ExternalCertificateVerifier::Create<ServerVerifier>(options));

@@ -121,6 +121,7 @@ void Listener::Stop() {
     eventfd_write(stop_, 1);
     thread_.join();
   }
+  take_ = nullptr;  // It may keep a part of its server alive.
   for (const int socket : sockets_) close(socket);
   sockets_.clear();
 }

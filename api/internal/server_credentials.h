@@ -3,14 +3,12 @@
 // every call on the port, whatever service it names.
 
 #include <grpcpp/security/auth_context.h>
-#include <grpcpp/security/server_credentials.h>
 
-#include <memory>
-#include <string>
 #include <string_view>
 
 #include "api/authorizer.h"
 #include "api/internal/calls.h"
+#include "api/internal/grpc_versions.h"
 #include "base/tls_identity.h"
 
 namespace symbolon::api::internal {
@@ -21,8 +19,7 @@ std::string_view CertificateOf(const grpc::AuthContext& context);
 // `authorities`: PEM of those whose certificates clients may show. No caller can begin more calls than `calls` lets it. The
 // result, `authorizer` and `calls` must outlive the server. If both are null, a client need not show a certificate, and the server
 // itself must admit each call.
-std::shared_ptr<grpc::ServerCredentials> MakeServerCredentials(LiveIdentity identity,
-                                                               LiveAuthorities authorities,
-                                                               const Authorizer* authorizer, Calls* calls);
+PortCredentials MakeServerCredentials(LiveIdentity identity, LiveAuthorities authorities,
+                                      const Authorizer* authorizer, Calls* calls);
 
 }  // namespace symbolon::api::internal

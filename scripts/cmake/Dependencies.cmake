@@ -1,4 +1,4 @@
-# Everything comes from Debian 12 or 13; scripts/setup installs it.
+# Everything comes from Debian 12 or 13; scripts/setup installs it. scripts/current-libraries takes it from conda-forge.
 find_package(Threads REQUIRED)
 find_package(OpenSSL REQUIRED)
 # Only its own package knows that a later Protocol Buffers needs Abseil. Debian has none.
@@ -8,6 +8,20 @@ if(NOT Protobuf_FOUND)
 endif()
 find_package(gRPC 1.51 CONFIG REQUIRED)
 find_package(absl CONFIG REQUIRED)
+if(gRPC_VERSION VERSION_GREATER_EQUAL 1.52 AND NOT gRPC_VERSION MATCHES "^1\\.83\\.")
+  message(WARNING "Only gRPC 1.51 and 1.83 are tested, and this is ${gRPC_VERSION}. Run the tests before you use the programs.")
+endif()
+# We keep assertions, and a current Abseil that was built without them lacks a function that they call.
+if(absl_VERSION VERSION_GREATER_EQUAL 20240116)
+  include(CheckCXXSourceCompiles)
+  set(CMAKE_REQUIRED_LIBRARIES absl::synchronization)
+  check_cxx_source_compiles("#undef NDEBUG\n#include <absl/synchronization/mutex.h>\nint main() { absl::Mutex mutex; }"
+    ABSEIL_HAS_ASSERTIONS)
+  unset(CMAKE_REQUIRED_LIBRARIES)
+  if(NOT ABSEIL_HAS_ASSERTIONS)
+    include_directories(BEFORE SYSTEM ${CMAKE_CURRENT_LIST_DIR}/abseil_without_assertions)
+  endif()
+endif()
 find_package(RocksDB CONFIG REQUIRED)
 find_package(spdlog CONFIG REQUIRED)
 find_package(fmt CONFIG REQUIRED)
@@ -19,7 +33,8 @@ find_package(PkgConfig REQUIRED)
 pkg_check_modules(sodium REQUIRED IMPORTED_TARGET libsodium)
 pkg_check_modules(curl REQUIRED IMPORTED_TARGET libcurl)
 pkg_check_modules(p11kit REQUIRED IMPORTED_TARGET p11-kit-1)
-pkg_check_modules(systemd REQUIRED IMPORTED_TARGET libsystemd)
+# Without libsystemd, the programs cannot run in a unit of Type=notify.
+pkg_check_modules(systemd IMPORTED_TARGET libsystemd)
 pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
 # intel-ipsec-mb exists only for x86-64. Without it, hashing is slower.
 find_library(IPSEC_MB IPSec_MB)

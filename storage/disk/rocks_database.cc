@@ -52,10 +52,32 @@ int MaxOpenTables() {
   return static_cast<int>(std::min(files.rlim_cur / kShare, kMost));
 }
 
+// A folder must open with Debian's RocksDB 7.8, whichever version has written it. So no default decides about a format.
+void PinFormat(rocksdb::DBOptions& db) {
+  db.wal_compression = rocksdb::kNoCompression;
+  db.write_dbid_to_manifest = false;
+#if ROCKSDB_MAJOR >= 10
+  db.write_identity_file = true;
+  db.track_and_verify_wals = false;
+#endif
+}
+
+void PinFormat(rocksdb::BlockBasedTableOptions& table) {
+  table.format_version = 5;
+  table.checksum = rocksdb::kXXH3;
+  table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
+  table.data_block_index_type = rocksdb::BlockBasedTableOptions::kDataBlockBinarySearch;
+#if ROCKSDB_MAJOR >= 11
+  table.separate_key_value_in_data_block = false;
+  table.uniform_cv_threshold = -1;
+#endif
+}
+
 rocksdb::DBOptions MakeDbOptions(const Options& options, WalEnd wal_end, Access access,
                                  const std::shared_ptr<rocksdb::Cache>& cache, rocksdb::Env* env) {
   const bool create = access == Access::kCreate;
   rocksdb::DBOptions db;
+  PinFormat(db);
   db.create_if_missing = create;
   db.create_missing_column_families = create;
   db.paranoid_checks = wal_end != WalEnd::kSkipDamage;
@@ -105,10 +127,9 @@ rocksdb::ColumnFamilyOptions MakeFamilyOptions(const Options& options, Family fa
   table.block_cache = cache;
   table.cache_index_and_filter_blocks = true;
   table.pin_l0_filter_and_index_blocks_in_cache = true;
-  table.index_type = rocksdb::BlockBasedTableOptions::kTwoLevelIndexSearch;
   table.partition_filters = true;
   table.optimize_filters_for_memory = true;
-  table.format_version = 5;
+  PinFormat(table);
 
   rocksdb::ColumnFamilyOptions cf;
   cf.table_factory.reset(rocksdb::NewBlockBasedTableFactory(table));

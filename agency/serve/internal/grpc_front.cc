@@ -12,6 +12,7 @@
 #include <thread>
 #include <utility>
 
+#include "api/internal/grpc_versions.h"
 #include "api/internal/listener.h"
 #include "api/internal/server_credentials.h"
 #include "api/internal/server_settings.h"
@@ -22,8 +23,8 @@
 namespace symbolon::serve::internal {
 namespace {
 
-std::shared_ptr<grpc::ServerCredentials> CredentialsFor(const Tls& tls) {
-  if (tls.identity.Get()->certificate_chain.empty()) return grpc::InsecureServerCredentials();
+api::internal::PortCredentials CredentialsFor(const Tls& tls) {
+  if (tls.identity.Get()->certificate_chain.empty()) return {grpc::InsecureServerCredentials()};
   return api::internal::MakeServerCredentials(tls.identity, tls.client_authorities, /*authorizer=*/nullptr,
                                               /*calls=*/nullptr);
 }
@@ -68,17 +69,11 @@ class ThreadedFront final : public GrpcFront {
     SetGrpcLimits(builder, methods_.max_request_bytes());
     builder.RegisterAsyncGenericService(&service_);
     arrivals_ = builder.AddCompletionQueue();
-    const std::shared_ptr<grpc::experimental::ExternalConnectionAcceptor> connections =
-        builder.experimental().AddExternalConnectionAcceptor(
-            grpc::ServerBuilder::experimental_type::ExternalConnectionType::FROM_FD, credentials_);
+    api::internal::Listener::Take hand_over = api::internal::AddHandover(builder, credentials_);
     server_ = builder.BuildAndStart();
     if (!server_) return absl::InvalidArgumentError("gRPC cannot start: check the certificates");
     acceptor_ = std::thread([this] { AcceptCalls(); });
-    listener_->Start([connections](int connection) {
-      grpc::experimental::ExternalConnectionAcceptor::NewConnectionParameters parameters;
-      parameters.fd = connection;
-      connections->HandleNewConnection(&parameters);
-    });
+    listener_->Start(std::move(hand_over));
     return absl::OkStatus();
   }
 
@@ -129,7 +124,7 @@ class ThreadedFront final : public GrpcFront {
   grpc::AsyncGenericService service_;
   std::unique_ptr<grpc::ServerCompletionQueue> arrivals_;
   std::unique_ptr<api::internal::Listener> listener_;
-  std::shared_ptr<grpc::ServerCredentials> credentials_;  // must outlive the server
+  api::internal::PortCredentials credentials_;  // must outlive the server
   std::unique_ptr<grpc::Server> server_;
   std::thread acceptor_;
   absl::Mutex mutex_;

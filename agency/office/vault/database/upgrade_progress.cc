@@ -1,7 +1,8 @@
 #include "office/vault/database/upgrade_progress.h"
 
 #include <fmt/format.h>
-#include <systemd/sd-daemon.h>
+
+#include "files/systemd.h"
 
 namespace symbolon::office {
 
@@ -20,7 +21,7 @@ void UpgradeProgress::Begin(const char* step, uint64_t total) {
 
 void UpgradeProgress::Report() {
   for (int seconds = 1; !ends_.WaitForNotificationWithTimeout(absl::Seconds(seconds)); seconds = 10) {
-    sd_notify(/*unset_environment=*/0, "EXTEND_TIMEOUT_USEC=600000000");
+    files::NotifySystemd("EXTEND_TIMEOUT_USEC=600000000");
     const uint64_t done = done_, total = total_;
     note_(fmt::format("upgrading the vault: {}{}", step_.load(),
                       total == 0 ? "" : fmt::format(", {} of {}", done, total)));
