@@ -2,9 +2,11 @@
 
 #include <gmock/gmock.h>
 #include <grpcpp/grpcpp.h>
+#include <grpcpp/version_info.h>
 
 #include <atomic>
 #include <chrono>
+#include <list>
 #include <thread>
 
 #include "proto/ledger.grpc.pb.h"
@@ -325,15 +327,20 @@ TEST(LimitsTest, SilentReflectionStreamsUseUpOnlyTheirCallersShare) {
   EXPECT_TRUE(Eventually([&] { return list_services(Role::kVerifier, new_name).answered; }));
 }
 
-// gRPC's own limit holds only for clients that agree to it.
+// In gRPC 1.51, its own limit holds only for clients that agree to it.
 TEST(LimitsTest, NoCallerHasCallsWithoutEnd) {
   TestNetwork network;
   const auto calls = [&] { return network.server().in_flight().calls; };
   const auto verify = [&](Role role) { return network.ClientAs(role)->Verify(1, {}).status(); };
   for (const char* method : {"/symbolon.v1.Verification/Verify", "/grpc.health.v1.Health/Watch"}) {
     {
-      RawConnection flood(network, TestCertificates::Get().verifier);
-      flood.Call(method, 5000, RawConnection::Then::kNothing);
+      // A current gRPC enforces its limit, so there it takes many connections.
+      std::list<RawConnection> flood;
+      constexpr int kConnections = GRPC_CPP_VERSION_MINOR > 51 ? 20 : 1;
+      for (int i = 0; i < kConnections; ++i) {
+        flood.emplace_back(network, TestCertificates::Get().verifier)
+            .Call(method, 5000 / kConnections, RawConnection::Then::kNothing);
+      }
       EXPECT_TRUE(Eventually([&] { return calls() == 2048; })) << method;
       EXPECT_TRUE(absl::IsResourceExhausted(verify(Role::kVerifier))) << method;
       EXPECT_TRUE(verify(Role::kAuditor).ok()) << "another caller has its own";

@@ -1,5 +1,6 @@
 #include "tests/api/raw_call.h"
 
+#include <absl/strings/str_cat.h>
 #include <google/protobuf/descriptor.h>
 #include <grpcpp/generic/generic_stub.h>
 #include <grpcpp/grpcpp.h>
@@ -62,8 +63,8 @@ std::vector<Method> ProjectMethods() {
     for (int s = 0; s < descriptor->service_count(); ++s) {
       const auto* service = descriptor->service(s);
       for (int m = 0; m < service->method_count(); ++m) {
-        methods.push_back({"/" + service->full_name() + "/" + service->method(m)->name(),
-                           service->method(m)->input_type()->full_name()});
+        methods.push_back({absl::StrCat("/", service->full_name(), "/", service->method(m)->name()),
+                           std::string(service->method(m)->input_type()->full_name())});
       }
     }
   }

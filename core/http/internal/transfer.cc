@@ -136,7 +136,13 @@ Transfer::Transfer(CURLM* multi, const Request* request, Url url)
 
 Transfer::~Transfer() {
   const bool waits_for_name = InfoOf<curl_off_t>(handle(), CURLINFO_NAMELOOKUP_TIME_T) == 0;
-  if (is_running_ && waits_for_name && MayLeaveLookUp()) Settings(handle()).Set(CURLOPT_QUICK_EXIT, 1L);
+  if (is_running_ && waits_for_name && MayLeaveLookUp()) {
+    Settings(handle()).Set(CURLOPT_QUICK_EXIT, 1L);
+#if LIBCURL_VERSION_NUM >= 0x081400
+    // Since libcurl 8.20, the threads that look names up belong to the multi handle.
+    SYMBOLON_CURL(multi_setopt)(multi_, CURLMOPT_QUICK_EXIT, 1L);
+#endif
+  }
   SYMBOLON_CURL(multi_remove_handle)(multi_, handle());
 }
 

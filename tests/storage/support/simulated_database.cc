@@ -1,11 +1,31 @@
 #include <fmt/format.h>
 #include <rocksdb/comparator.h>
+#include <rocksdb/db.h>
+#include <rocksdb/env.h>
+#include <rocksdb/version.h>
 
 #include "tests/storage/support/simulated_content.h"
 
 namespace symbolon::storage {
 namespace {
 
+#if ROCKSDB_MAJOR >= 11
+// A batch looks into the family behind a handle, so the handles are those of an empty database in memory.
+rocksdb::ColumnFamilyHandle* HandleOf(size_t family) {
+  static const auto* const handles = [] {
+    rocksdb::DBOptions options;
+    options.create_if_missing = options.create_missing_column_families = true;
+    options.env = rocksdb::NewMemEnv(rocksdb::Env::Default());
+    std::vector<rocksdb::ColumnFamilyDescriptor> families;
+    for (const char* name : kFamilyNames) families.emplace_back(name, rocksdb::ColumnFamilyOptions());
+    auto* all = new std::vector<rocksdb::ColumnFamilyHandle*>();
+    auto* database = new std::unique_ptr<rocksdb::DB>();
+    rocksdb::DB::Open(options, "/families", families, all, database).PermitUncheckedError();
+    return all;
+  }();
+  return handles->at(family);
+}
+#else
 // A batch needs no more of a family than its number.
 class FamilyNumber final : public rocksdb::ColumnFamilyHandle {
  public:
@@ -31,6 +51,7 @@ rocksdb::ColumnFamilyHandle* HandleOf(size_t family) {
   }();
   return (*handles)[family].get();
 }
+#endif
 
 }  // namespace
 
