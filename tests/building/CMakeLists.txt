@@ -15,3 +15,4 @@ symbolon_long_script(building contributing "tests/building/in_fresh_clone CONTRI
 symbolon_long_script(building quick_suite "tests/building/in_fresh_clone scripts/test")
 symbolon_long_script(building presets "scripts/build dev && scripts/build gcc")
 symbolon_long_script(building node_alone tests/building/node_on_minimal_debian)
+symbolon_long_script(libraries current_libraries scripts/current-libraries)

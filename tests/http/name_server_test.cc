@@ -29,9 +29,11 @@ extern "C" int getaddrinfo(const char* name, const char* service, const addrinfo
   if (name == nullptr || std::string_view(name) != "outage.test")
     return reinterpret_cast<decltype(&getaddrinfo)>(dlsym(RTLD_NEXT, "getaddrinfo"))(name, service, hints,
                                                                                      found);
-  ++waiting_look_ups;
+  // A current libcurl asks for IPv6 addresses in a call of its own, which belongs to the same look-up.
+  const int look_ups = hints != nullptr && hints->ai_family == AF_INET6 ? 0 : 1;
+  waiting_look_ups += look_ups;
   SleepUntil([] { return outage_is_over.load(); });
-  --waiting_look_ups;
+  waiting_look_ups -= look_ups;
   return EAI_AGAIN;
 }
 

@@ -146,7 +146,11 @@ class HelpFormatter : public CLI::Formatter {
   }
 
   // CLI11 calls this for a group of options.
+#if CLI11_VERSION_MAJOR > 2 || CLI11_VERSION_MINOR >= 5
+  std::string make_expanded(const CLI::App* group, CLI::AppFormatMode /*mode*/) const override {
+#else
   std::string make_expanded(const CLI::App* group) const override {
+#endif
     const bool is_choice = group->get_require_option_min() == 1 && group->get_require_option_max() == 1;
     const auto is_own = [&](const CLI::Option* option) { return option != group->get_help_ptr(); };
     return make_group(is_choice ? "Give exactly one of" : group->get_group(), false,
