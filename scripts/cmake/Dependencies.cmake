@@ -36,6 +36,12 @@ pkg_check_modules(p11kit REQUIRED IMPORTED_TARGET p11-kit-1)
 # Without libsystemd, the programs cannot run in a unit of Type=notify.
 pkg_check_modules(systemd IMPORTED_TARGET libsystemd)
 pkg_check_modules(jemalloc REQUIRED IMPORTED_TARGET jemalloc)
+# Its `free` would get memory from the C library's aligned_alloc, which Boost.Asio calls, and the node would crash.
+list(GET jemalloc_LINK_LIBRARIES 0 jemalloc_file)
+execute_process(COMMAND ${CMAKE_NM} --dynamic --defined-only ${jemalloc_file} OUTPUT_VARIABLE jemalloc_symbols ERROR_QUIET)
+if(jemalloc_symbols MATCHES " free\n" AND NOT jemalloc_symbols MATCHES " aligned_alloc\n")
+  message(FATAL_ERROR "${jemalloc_file} replaces free, but not aligned_alloc. Use another build of jemalloc.")
+endif()
 # intel-ipsec-mb exists only for x86-64. Without it, hashing is slower.
 find_library(IPSEC_MB IPSec_MB)
 

@@ -426,7 +426,8 @@ TEST_P(RecoveryTest, RotInTheDescriptionOfATableIsDamageLikeAnyOther) {
     fs::copy(whole, MakeOptions().dir, fs::copy_options::recursive);
     const std::string table = TableFiles().at(i);
     SCOPED_TRACE(table);
-    FlipInFile(table, "rocksdb.block.based.table.index.type");
+    // A table leaves out the start of this name that it shares with the property before.
+    FlipInFile(table, "index.type");
     auto node = TestNode::Open(MakeOptions(), ledger_);
     ASSERT_OK(node.status());
     EXPECT_FALSE(node->store->report().findings.empty());
