@@ -73,7 +73,8 @@ class TwoBuilds(unittest.TestCase):
             settings = tomllib.loads((self.net.path / agency / 'node/node.toml').read_text())
             with socket.create_connection(('127.0.0.1', int(settings['listen'].rpartition(':')[2])), timeout=60) as plain:
                 try:
-                    return context.wrap_socket(plain).recv(1)
+                    with context.wrap_socket(plain) as tls:
+                        return tls.recv(1)
                 except (ssl.SSLError, ConnectionResetError):
                     return b''
         self.assertEqual({greeting(agency) for agency in self.builds}, {b''})
