@@ -58,7 +58,8 @@ void Provide(const TlsIdentity& identity, const std::string& roots,
   using Pair = grpc::experimental::IdentityKeyOrSignerCertPair;
   provider.UpdateIdentityKeyCertPair(std::vector<Pair>{{identity.private_key, identity.certificate_chain}})
       .IgnoreError();
-  if (!roots.empty()) provider.UpdateRoot(roots).IgnoreError();
+  // gRPC takes no empty list, and would keep the former roots.
+  provider.UpdateRoot(roots.empty() ? identity.certificate_chain : roots).IgnoreError();
 }
 
 void UseProvider(const std::shared_ptr<grpc::experimental::CertificateProviderInterface>& provider,

@@ -36,7 +36,8 @@ class TwoBuilds(unittest.TestCase):
 
     def publish(self, agency, programs):
         table, mapping = write_births(self.net.folder, ROWS, self.attestations + 1)
-        self.net.must('publish', table, '--mapping', mapping, '--profile', self.net.profile(agency, 'registrar'), programs=programs)
+        registrar = self.net.profile(agency, 'registrar')
+        self.net.must('publish', table, '--mapping', mapping, '--profile', registrar, programs=programs)
         self.attestations += ROWS
         self.net.settle()
 
