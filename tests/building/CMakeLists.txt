@@ -16,3 +16,6 @@ symbolon_long_script(building quick_suite "tests/building/in_fresh_clone scripts
 symbolon_long_script(building presets "scripts/build dev && scripts/build gcc")
 symbolon_long_script(building node_alone tests/building/node_on_minimal_debian)
 symbolon_long_script(libraries current_libraries scripts/current-libraries)
+if(CMAKE_HOST_SYSTEM_PROCESSOR STREQUAL x86_64)
+  symbolon_long_script(building arm64 tests/building/on_arm64)
+endif()

@@ -8,6 +8,7 @@
 #include <unistd.h>
 
 #include <cstdlib>
+#include <filesystem>
 #include <random>
 
 #include "files/file_descriptor.h"
@@ -63,10 +64,14 @@ Acknowledged RunAndKill(
   ::posix_spawn_file_actions_init(&actions);
   ::posix_spawn_file_actions_adddup2(&actions, write_end.get(), kAcknowledgementFd);
   ::posix_spawn_file_actions_addopen(&actions, STDOUT_FILENO, "/dev/null", O_WRONLY, 0);
-  char program[] = "/proc/self/exe", filter[] = "--gtest_filter=CrashTestChild.*";
-  char* arguments[] = {program, filter, nullptr};
+  // The kernel cannot start a program for another processor, so tests/building/on_arm64 names its emulator.
+  char* const emulator = std::getenv("SYMBOLON_EMULATOR");
+  std::string program = "/proc/self/exe", filter = "--gtest_filter=CrashTestChild.*";
+  if (emulator != nullptr) program = std::filesystem::read_symlink(program);
+  char* command[] = {emulator, program.data(), filter.data(), nullptr};
+  char** const arguments = emulator == nullptr ? command + 1 : command;
   pid_t child = 0;
-  EXPECT_EQ(::posix_spawn(&child, program, &actions, nullptr, arguments, environ), 0);
+  EXPECT_EQ(::posix_spawnp(&child, arguments[0], &actions, nullptr, arguments, environ), 0);
   ::posix_spawn_file_actions_destroy(&actions);
   ::unsetenv(kFolderVariable);
   write_end = files::FileDescriptor();
