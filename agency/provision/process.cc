@@ -28,6 +28,8 @@ namespace {
 constexpr mode_t kLogMode = 0640;
 constexpr auto kExitPoll = std::chrono::milliseconds(10);
 constexpr int kKillGraceMs = 10000;
+constexpr auto kExecTimeout = std::chrono::seconds(10);
+constexpr char kNodeProgram[] = "symbolond";
 
 // As IsRunningProcess, but it reaps the process when that is our child.
 bool Alive(pid_t pid) {
@@ -48,7 +50,7 @@ bool WaitGone(pid_t pid, int ms) {
 Path ConfigOfNodeProcess(const Path& process) {
   std::ifstream command(process / "cmdline", std::ios::binary);
   std::string argument, before;
-  if (!std::getline(command, argument, '\0') || Path(argument).filename() != "symbolond") return {};
+  if (!std::getline(command, argument, '\0') || Path(argument).filename() != kNodeProgram) return {};
   while (std::getline(command, argument, '\0')) {
     if (argument.starts_with("--config=")) {
       before = "--config";
@@ -64,6 +66,16 @@ Path ConfigOfNodeProcess(const Path& process) {
     before = argument;
   }
   return {};
+}
+
+// posix_spawn returns before the kernel shows the command line by which a node is known. That takes longer if a script or an
+// emulator starts the program, and never happens if the script gives it another name.
+void WaitUntilKnownAsNode(pid_t pid) {
+  const auto deadline = std::chrono::steady_clock::now() + kExecTimeout;
+  while (ConfigOfNodeProcess(fmt::format("/proc/{}", pid)).empty() && IsRunningProcess(pid) &&
+         std::chrono::steady_clock::now() < deadline) {
+    std::this_thread::sleep_for(kExitPoll);
+  }
 }
 
 // The folder's owner could not append to a log that root has created. Opening the log reports any error.
@@ -125,9 +137,7 @@ absl::StatusOr<pid_t> SpawnDetached(const std::vector<std::string>& arguments, c
   posix_spawnattr_destroy(&attributes);
   if (error != 0)
     return absl::InternalError(fmt::format("cannot start {}: {}", arguments[0], std::strerror(error)));
-  // posix_spawn returns before the kernel shows the command line, by which NodeProcesses knows a node.
-  while (std::ifstream(fmt::format("/proc/{}/cmdline", pid)).peek() == EOF && IsRunningProcess(pid))
-    std::this_thread::sleep_for(kExitPoll);
+  if (Path(arguments[0]).filename() == kNodeProgram) WaitUntilKnownAsNode(pid);
   return pid;
 }
 

@@ -18,6 +18,7 @@ bool IsRunningProcess(pid_t pid);
 absl::StatusOr<Path> Sibling(const std::string& program);
 
 // Starts a process in a session of its own, with no standard input and both outputs appended to `log`.
+// If it is a node, NodeProcesses finds it as soon as this returns.
 absl::StatusOr<pid_t> SpawnDetached(const std::vector<std::string>& arguments, const Path& log);
 
 // The processes that run the node with this configuration file, whoever started them and by whatever path.
