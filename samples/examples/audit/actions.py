@@ -17,10 +17,10 @@ JUDGED_AT = MAX_U64 - 2
 
 
 class Situation(NamedTuple):
-    """What an action is applied to. `index` is that of the decision's entry."""
+    """What an action is applied to. `entry_index` is that of the decision."""
     registry: Registry
     in_force: Configuration
-    index: int
+    entry_index: int
 
     def is_carried_out(self) -> bool:
         """Section 7.2."""
@@ -153,7 +153,7 @@ class ChangeAgency:
         judged = self.changed(now.registry, JUDGED_AT)
         require(distinct(judged.all_keys()), "one of the agency's keys is in use", 'key_used')
         checked_registry(now.registry, judged)
-        return self.changed(now.registry, now.index)
+        return self.changed(now.registry, now.entry_index)
 
     def changed(self, registry: Registry, index: int) -> Registry:
         stated = self.stated
@@ -179,7 +179,7 @@ class RemoveAgency:
         require(all(node.kind == REMOVED for node in now.registry.nodes.values() if node.agency == self.agency_id),
                 'the agency still has nodes', 'agency_has_nodes')
         checked_registry(now.registry, self.changed(now.registry, JUDGED_AT))
-        return self.changed(now.registry, now.index)
+        return self.changed(now.registry, now.entry_index)
 
     def changed(self, registry: Registry, index: int) -> Registry:
         old = registry.agencies[self.agency_id]

@@ -1,5 +1,6 @@
 """Signed heads (section 9) and checkpoints (section 12.2)."""
 import base64
+import struct
 from typing import NamedTuple
 
 from checks import Reader, from_base64, label, require
@@ -23,7 +24,7 @@ class Head(NamedTuple):
     registry_digest: bytes
 
     def encode(self) -> bytes:
-        return HEAD_LABEL + b''.join(field.to_bytes(8, 'big') if isinstance(field, int) else field for field in self)
+        return HEAD_LABEL + struct.pack('>32sQ32s32sQQ32s32s', *self)
 
 
 class Signature(NamedTuple):
