@@ -92,8 +92,9 @@ bool HasStartOfBinarySeal(std::string_view bytes) {
 std::string ReadScan(std::string_view typed) {
   if (const ByteView bytes = typed.substr(typed.starts_with("]d1") ? 3 : 0); HasStartOfBinarySeal(bytes))
     return ToHex(bytes);
-  const bool is_plain =
-      (typed.starts_with(kScannedCode) || typed.starts_with(kScannedFile)) && !IsScanMargin(typed.back());
+  const bool is_plain = (typed.starts_with(kScannedCode) || typed.starts_with(kScannedFile)) &&
+                        !IsScanMargin(typed.back()) && typed.find('\n') == std::string_view::npos &&
+                        typed.find('\r') == std::string_view::npos;
   if (is_plain || typed.size() > kLongestScan) return std::string(typed);
   std::string text;
   for (std::string_view rest = typed; !rest.empty();) {

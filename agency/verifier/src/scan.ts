@@ -18,7 +18,7 @@ function readLine(typed: string): string {
 
 /** The text as it stands on the paper: each line without framing, suffix and AIM prefix, and with Caps Lock undone. */
 export function readScan(typed: string): string {
-  const isPlain = /^(SYMBOLON:|symbolon-presentation-)/.test(typed) && typed[typed.length - 1] > ' ';
+  const isPlain = /^(SYMBOLON:|symbolon-presentation-)/.test(typed) && typed[typed.length - 1] > ' ' && !/[\r\n]/.test(typed);
   if (isPlain || typed.length > LONGEST_SCAN) return typed;
   return typed.split(/[\r\n]/).map(readLine).filter(Boolean).join('\n') || typed;
 }
