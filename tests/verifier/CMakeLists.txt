@@ -7,6 +7,7 @@ target_link_options(verifier-oracle PRIVATE LINKER:--wrap=crypto_sign_verify_det
 set(run ${CMAKE_CURRENT_SOURCE_DIR}/run)
 symbolon_process_test(verifier.agreement COMMAND ${run} node --test agreement_test.mjs)
 symbolon_process_test(verifier.api COMMAND ${run} node --test api_test.mjs vectors_test.mjs)
+symbolon_process_test(verifier.frozen_codes COMMAND ${run} node --test ../conformance/codes/codes_test.mjs)
 symbolon_process_test(verifier.package ENVIRONMENT PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system
   COMMAND ${run} ../system/own_ports ${Python3_EXECUTABLE} package_test.py)
 symbolon_long_test(seeds verifier_agreement ${run} node --test agreement_test.mjs)

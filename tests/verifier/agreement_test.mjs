@@ -1,40 +1,16 @@
 // The TypeScript and C++ verifiers give the same verdicts. SYMBOLON_SEEDS=100..200 tries other networks.
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readSnapshot, readTrust, SymbolonError, verify } from '../../agency/verifier/build/index.js';
+import { readTrust, SymbolonError, verify } from '../../agency/verifier/build/index.js';
 import { VERDICTS } from '../../agency/verifier/build/verdicts.js';
 import { CHANGES } from './changes.mjs';
 import { askOracle } from './oracle.mjs';
-import { scenesOf, scenesWithWrongClocks } from './scenes.mjs';
+import { attempt, comparable, wholeSnapshot } from './results.mjs';
+import { scenesOf } from './scenes.mjs';
 
 const FULL = 12; // seeds that reach every reason
 const [FIRST, END] = (process.env.SYMBOLON_SEEDS ?? `0..${process.env.SYMBOLON_LONG_TESTS ? FULL : 1}`).split('..').map(Number);
 assert(FIRST < END, 'SYMBOLON_SEEDS names no seed: write FIRST..END, where END is left out');
-
-function attempt(action) {
-  try {
-    return action();
-  } catch (error) {
-    if (error instanceof SymbolonError) return error;
-    throw error;
-  }
-}
-
-// Each verifier words its own errors. The other fields repeat `head_size` for the programs of format 0.
-function comparable(result) {
-  if (result instanceof SymbolonError || result.error) return 'error';
-  if (result.reason === 'malformed_presentation') delete result.part;
-  delete result.checkpoint_size;
-  delete result.status?.checkpoint_size;
-  delete result.status?.as_of_index;
-  return result;
-}
-
-function wholeSnapshot(bytes, trust) {
-  const snapshot = readSnapshot(bytes, trust);
-  snapshot.checkAll();
-  return snapshot;
-}
 
 function compare(scene, expected, where, count) {
   const trust = attempt(() => readTrust(Buffer.from(scene.bundle)));
@@ -58,14 +34,6 @@ function compare(scene, expected, where, count) {
     ['inputs', ...marks.filter(Boolean)].forEach(count);
   });
 }
-
-test('in both verifiers, no comparison of times makes a paper red', () => {
-  const scenes = scenesWithWrongClocks();
-  askOracle(scenes).forEach((answer, i) => {
-    assert.deepEqual(answer.results.map(({ reason }) => reason), scenes[i].reasons, scenes[i].name);
-    compare(scenes[i], answer, scenes[i].name, () => undefined);
-  });
-});
 
 test('both verifiers agree on genuine and altered inputs', (t) => {
   const counts = {};

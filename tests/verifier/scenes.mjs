@@ -8,14 +8,13 @@ import { DAY, HOUR, newBatchKey, newGenesis, newNode, REVOKED, SECOND, SEGMENT, 
 import * as write from './write.mjs';
 import { u8, vec8 } from './write.mjs';
 
-const MINUTE = 60 * SECOND;
 const STEPS = 45;
 const POSTS = 30;
 const TEXTS = 53;
 const SLOTS = [...Array(32).keys()];
 
 export const asCode = (bytes) => `SYMBOLON:${toBase45(bytes)}`;
-const asLine = (bytes) => `symbolon-presentation-v3:${bytes.toString('base64url')}`;
+export const asLine = (bytes) => `symbolon-presentation-v3:${bytes.toString('base64url')}`;
 
 function batchFaults({ random, time, count }) {
   const tomorrow = (Math.floor(time / DAY) + 1) * 86400;
@@ -257,51 +256,6 @@ function oddGenesis(random) {
   ]);
   const genesis = write.genesis({ ...good, ...fault }).toString('base64');
   return { bundle: JSON.stringify({ format: 'symbolon-trust/v1', genesis }), now: good.created, texts: [] };
-}
-
-/** A paper is printed, and its record suspended. Three of four voters sign the snapshot, at these times after the printing. */
-function suspendedAfterPrinting(name, delays, reason) {
-  const world = new World(new Random('clocks'), newGenesis('clocks.example', 4));
-  world.time += DAY;
-  const record = world.publish('AAA-REG', newBatchKey('AAA-REG', 1));
-  const printed = world.now();
-  const texts = [asCode(write.presentation(printed.paper(record, [0], { time: printed.time })))];
-  world.setStatus(record.number, SUSPENDED);
-  const head = world.now().signedHead({ times: delays.map((delay) => printed.time + delay) });
-  const bundle = JSON.stringify(printed.bundle());
-  return { name, bundle, snapshot: world.now().snapshot({ head }), now: printed.time + HOUR, texts, reasons: [reason] };
-}
-
-/** Each scene has the `reasons` for its papers, which are usually a valid, a suspended and a revoked paper. */
-export function scenesWithWrongClocks() {
-  const world = new World(new Random('clocks'), newGenesis('clocks.example', 2));
-  const attest = () => world.publish('AAA-REG', newBatchKey('AAA-REG', 1));
-  world.time += DAY;
-  attest();
-  const before = world.now();
-  const records = [attest(), attest(), attest()];
-  world.setStatus(records[1].number, SUSPENDED);
-  world.setStatus(records[2].number, REVOKED);
-  const printed = world.now();
-  world.setStatus(records[1].number, VALID);
-  const after = world.now();
-  const [slow, fast] = [world.time - HOUR / 2, world.time + HOUR / 2];
-  const scene = (name, trusted, snapshot, signing, reasons) => {
-    const texts = records.map((record) => asCode(write.presentation(printed.paper(record, [0], signing))));
-    return { name, bundle: JSON.stringify(trusted.bundle()), snapshot, now: fast, texts, reasons };
-  };
-  const asLarge = before.snapshot({ head: before.signedHead({ change: { size: printed.head.size } }) });
-  const amber = ['status_unknown', 'suspended', 'revoked'];
-  return [
-    scene('a slow voter signs a statement', before, before.snapshot(), { time: slow }, amber),
-    scene('a slow voter signs a larger head', before, before.snapshot(), { full: true, time: slow }, ['accepted', 'suspended', 'revoked']),
-    scene('a snapshot of the same size lacks them', before, asLarge, { full: true }, Array(3).fill('unknown_attestation')),
-    scene('fast voters sign a smaller head', after, undefined, { full: true, time: fast }, amber),
-    scene('a snapshot does not settle that', after, after.snapshot(), { full: true, time: fast }, ['status_unknown', 'status_unknown', 'revoked']),
-    suspendedAfterPrinting('a slow voter dates a suspension back', [MINUTE, MINUTE, -HOUR / 2], 'suspended'),
-    suspendedAfterPrinting('only one clock says that it is newer', [MINUTE, -MINUTE, -MINUTE], 'status_unknown'),
-    suspendedAfterPrinting('by all clocks the paper is newer', [-MINUTE, -MINUTE, -MINUTE], 'accepted'),
-  ];
 }
 
 /** The scenes of one network. All networks have the same keys, so only the network id tells them apart. */

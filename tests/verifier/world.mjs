@@ -40,10 +40,12 @@ export function newGenesis(origin, voters) {
 }
 
 /** With bytes in place of some texts, and empty values: a verifier shows what the issuer has committed to. */
-function newRecord(random, type) {
+const randomValue = (random) => (random.oneIn(4) ? null : random.oneIn(12) ? random.bytes(random.below(8)) : random.pick(VALUES));
+
+function newRecord(random, type, values) {
   const secret = random.bytes(32);
-  const slots = type.slots.map((_, slot) => {
-    const value = random.oneIn(4) ? null : random.oneIn(12) ? random.bytes(random.below(8)) : random.pick(VALUES);
+  const slots = type.slots.map((name, slot) => {
+    const value = values ? (values[name] ?? null) : randomValue(random);
     return { slot, salt: saltOf(secret, type, slot), value };
   });
   const leafOf = ({ slot, salt, value }) =>
@@ -158,11 +160,11 @@ export class World {
     return true;
   }
 
-  /** `faults` replace fields of the batch and of its entry, or the key that signs. */
-  publish(issuer, key, { type = RECORD_TYPES[0], count = 1, ...faults } = {}) {
+  /** `values` has bytes for slot names, and is random if left out. `faults` replace fields of the batch and of its entry, or the signer. */
+  publish(issuer, key, { type = RECORD_TYPES[0], count = 1, values, ...faults } = {}) {
     const { random, network } = this;
     const { granularity } = this.members.registry.policy;
-    const record = newRecord(random, type);
+    const record = newRecord(random, type, values);
     const position = random.below(count);
     const commitments = Array.from({ length: count }, (_, i) => (i === position ? record.tree.root : random.bytes(32)));
     const tree = new Tree(commitments.map((commitment, i) => leaf('symbolon/com/v1\0', u32(i), commitment)));
