@@ -5,7 +5,7 @@
 from dataclasses import dataclass, replace
 from typing import NamedTuple
 
-from checks import MAX_U64, Reader, checking, distinct, require
+from checks import MAX_U64, Broken, Reader, checking, distinct, require
 from configurations import Configuration, decided_members
 from registry import (FORMER, LEARNER, MEMBER, REMOVED, SUSPENDED, VOTER, Agency, BatchKey, LookupRules, Node, Registry, Steward,
                       check_address, check_has_voter, check_node, check_number_of_nodes, check_registry, read_agency,
@@ -89,8 +89,7 @@ class AddNode:
 
     def apply(self, now: Situation) -> Registry:
         registry = now.settled_registry()
-        agency = existing_agency(registry, self.node.agency)
-        require(agency.standing != FORMER, 'the agency has left', 'unknown_agency')
+        existing_agency(registry, self.node.agency)
         with checking('the new node', 'node_not_well_formed'):
             check_node(self.node)
         require(self.node.number not in registry.nodes, "the number is another node's", 'node_number_used')
@@ -150,9 +149,7 @@ class ChangeAgency:
         old_keys = {key.id: key.key for key in old.batch_keys} if old else {}
         require(all(old_keys.get(key.id, key.key) == key.key for key in self.stated.batch_keys),
                 "a batch key has another key's id", 'key_used')
-        judged = self.changed(now.registry, JUDGED_AT)
-        require(distinct(judged.all_keys()), "one of the agency's keys is in use", 'key_used')
-        checked_registry(now.registry, judged)
+        checked_registry(now.registry, self.changed(now.registry, JUDGED_AT))
         return self.changed(now.registry, now.entry_index)
 
     def changed(self, registry: Registry, index: int) -> Registry:
@@ -235,9 +232,15 @@ def read_agency_change(reader: Reader) -> ChangeAgency:
 
 
 def read_action(reader: Reader, rules: int) -> Action:
+    """Reads the rest of a proposal."""
     number = reader.number(1)
-    require(number in range(1, LAST_ACTION_OF_RULES[rules] + 1), f'rules {rules} have no action {number}',
-            'governance_not_supported')
+    action = read_fields(reader, number)
+    reader.finish()
+    require(number <= LAST_ACTION_OF_RULES[rules], f'rules {rules} have no action {number}', 'governance_not_supported')
+    return action
+
+
+def read_fields(reader: Reader, number: int) -> Action:
     match number:
         case 1:
             return AddNode(read_node(reader, agency=reader.vector(1, 1)))
@@ -258,5 +261,6 @@ def read_action(reader: Reader, rules: int) -> Action:
                                 threshold=reader.number(1), stewards=reader.items(1, read_steward))
         case 9:
             return AnswerLookups(agency_id=reader.vector(1, 1), rules=read_lookup_rules(reader))
-        case _:
+        case 10:
             return WithstandLiars(f=reader.number(1, 1))
+    raise Broken(f'there is no action {number}', 'governance_not_supported')

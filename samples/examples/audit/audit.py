@@ -5,14 +5,13 @@ The exit code is 0 if the export is sound, 1 if it is not, and 2 if the audit ca
 """
 import argparse
 import json
-import os
 import sys
 from collections.abc import Iterator
 from dataclasses import dataclass, field
 
 from checks import Broken, CannotJudge, Reader, checking, require
 from crypto import leaf_hash, merkle_root, test_library
-from entry_header import read_header
+from entry_header import has_unknown_rules, read_header
 from export_files import TILE_WIDTH, Export, path_number, split_headers, tiles
 from heads import Head, check_checkpoint, check_head, read_signed_head
 from ledger_state import Ledger
@@ -34,12 +33,15 @@ class Outcome:
     other_files: list[str] = field(default_factory=list)
 
 
-def follow_members(membership: bytes, trust: Trust) -> None:
-    """Step 2."""
+def follow_members(membership: bytes, trust: Trust) -> bool:
+    """Step 2. The result is false if a member header names unknown rules."""
     known = {header.data for header in trust.members.headers}
     for data in split_headers(membership):
+        if has_unknown_rules(data):
+            return False
         if data not in known:
             trust.members.follow(read_header(data))
+    return True
 
 
 def read_entries(export: Export, size: int) -> Iterator[tuple[int, bytes, bytes]]:
@@ -90,10 +92,12 @@ def audit(export: Export, trust: Trust, ledger: Ledger) -> None:
         membership = export.find('membership', LARGEST_BUNDLE)
         if membership and len(membership) > LARGEST_BUNDLE:
             raise CannotJudge('the file membership is larger than 128 MiB')
-        follow_members(membership or b'', trust)
+        knows_members = follow_members(membership or b'', trust)
     with checking('the file head'):
         signed = read_signed_head(export.read('head', LARGEST_HEAD))
-        check_head(signed, trust.members, trust.date)
+        # Otherwise the audit cannot succeed: either the entries have these rules too, or the file `membership` is wrong.
+        if knows_members:
+            check_head(signed, trust.members, trust.date)
 
     replay(export, signed.head, trust, ledger)
 
@@ -102,7 +106,7 @@ def audit(export: Export, trust: Trust, ledger: Ledger) -> None:
         require(membership == (expected or None), 'it does not have exactly the member headers of the ledger')
     check_upper_tiles(export, ledger.leaves)
     with checking('the file checkpoint'):
-        check_checkpoint(export.read('checkpoint', LARGEST_CHECKPOINT), signed.head, genesis.origin, ledger.members.registry)
+        check_checkpoint(export.read('checkpoint', LARGEST_CHECKPOINT), signed.head, genesis.origin, trust.members.registry)
 
 
 def judge(directory: str, trust_path: str) -> Outcome:
@@ -110,8 +114,6 @@ def judge(directory: str, trust_path: str) -> Outcome:
     try:
         test_library()
         trust = load_trust(trust_path)
-        if not os.path.isdir(directory):
-            raise CannotJudge(f'{directory} is not a directory')
         export = Export(directory)
         ledger = Ledger(trust.genesis)
         audit(export, trust, ledger)

@@ -2,7 +2,7 @@
 import os
 from collections.abc import Iterator
 
-from checks import Broken, Reader
+from checks import Broken, CannotJudge, Reader
 
 TILE_WIDTH = 256
 
@@ -31,6 +31,9 @@ class Export:
     def __init__(self, directory: str):
         self.directory = directory
         self.names_read: set[str] = set()
+        for name in ('genesis', 'head', 'checkpoint'):
+            if not os.path.exists(os.path.join(directory, name)):
+                raise CannotJudge(f'{directory} has no file {name}, so it is no export')
 
     def find(self, name: str, largest: int) -> bytes | None:
         """The file's content, or None if it is missing. Of a file that is too large, one byte too many is read."""

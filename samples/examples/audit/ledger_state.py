@@ -4,15 +4,16 @@ from collections import Counter
 
 from checks import MAX_U64, Broken, checking, require, tag
 from crypto import leaf_hash, merkle_root, verifies
-from entry_header import BATCH, NO_OP, STATUS, TAGS, Header, read_header
+from entry_header import CONFIGURATION, DECISION, NO_OP, Header, read_header
 from heads import Head
 from members import Membership
 from registry import MEMBER, RECORD_TYPES, RECORD_VERSION, Genesis
 from transactions import REVOKED, VALID, VOID, Batch, Change, NewTags, StatusChanges, Transaction, check_body, read_transaction
 
 # These verdicts prove a Byzantine leader, and with a signed head a Byzantine majority (verdicts.md, "Who is to blame").
-# Verdicts 1 to 6 and 9, and those of bodies, fail the audit too. They are raised before `validate` is reached.
-FAIL_THE_AUDIT = {'governance_not_supported', 'malformed_payload', 'count_mismatch', 'malformed_configuration',
+# A malformed header and a wrong body fail the audit too, before `validate` is reached.
+FAIL_THE_AUDIT = {'wrong_index', 'term_decreased', 'time_decreased', 'wrong_first_attestation_number', 'rules_decreased',
+                  'unknown_kind', 'governance_not_supported', 'malformed_payload', 'count_mismatch', 'malformed_configuration',
                   'configuration_not_decided', 'configuration_no_step'}
 NO_SUCCESSOR = MAX_U64
 STATUS_LEAF = tag('symbolon/sta/v1')
@@ -32,22 +33,10 @@ class Ledger:
     def append(self, data: bytes, body: bytes | None) -> None:
         """Takes the next entry. It raises only what fails the audit, and notes other verdicts in `rejected`."""
         header = read_header(data)
-        self.check_place(header)
-        require(header.has_known_kind(), f'rules {header.rules} have no kind {header.kind}', 'unknown_kind')
-        transaction = None
-        if header.kind in (BATCH, STATUS, TAGS):
-            with checking('its transaction', 'malformed_payload'):
-                transaction = read_transaction(header.payload, header.kind)
-        if transaction and not isinstance(transaction.content, StatusChanges):
-            if body is None:
-                raise Broken('the file of its body is missing')
-            check_body(transaction.content, body)
-        else:
-            require(body is None, 'it has a body, but must have none', 'unexpected_body')
-
+        check_body(header, body)
         status = VALID
         try:
-            self.validate(header, transaction)
+            self.validate(header)
         except Broken as broken:
             require(broken.verdict not in FAIL_THE_AUDIT, broken.cause, broken.verdict)
             self.rejected.append((header.entry_index, str(broken.verdict)))
@@ -66,14 +55,20 @@ class Ledger:
                 'wrong_first_attestation_number')
         require(header.rules >= last.rules, "its rules are older than an earlier entry's", 'rules_decreased')
 
-    def validate(self, header: Header, transaction: Transaction | None) -> None:
+    def validate(self, header: Header) -> None:
         """Applies the entry, or raises its verdict and changes nothing."""
+        self.check_place(header)
+        require(header.has_known_kind(), f'rules {header.rules} have no kind {header.kind}', 'unknown_kind')
         if header.kind == NO_OP:
             require(not header.payload, 'it is a no-op with a payload', 'malformed_payload')
-            return
-        if transaction is None:
+        elif header.kind in (DECISION, CONFIGURATION):
             self.members.apply(header)
-            return
+        else:
+            self.apply_transaction(header)
+
+    def apply_transaction(self, header: Header) -> None:
+        with checking('its transaction', 'malformed_payload'):
+            transaction = read_transaction(header.payload, header.kind)
         self.check_signer(transaction, header.entry_index)
         issuer, content = transaction.issuer, transaction.content
         if isinstance(content, Batch):

@@ -19,6 +19,10 @@ class StewardSignature(NamedTuple):
     key_id: int
     signature: bytes
 
+    def key_among(self, stewards: tuple[Steward, ...]) -> bytes:
+        """The key of the first steward whom the signature names, or no bytes."""
+        return next((key for agency, key_id, key in stewards if (agency, key_id) == (self.agency, self.key_id)), b'')
+
 
 class Decision(NamedTuple):
     proposal: bytes
@@ -37,14 +41,12 @@ def read_decision(payload: bytes, rules: int) -> Decision:
     """Section 4.1."""
     reader = Reader(payload)
     proposal = Reader(reader.vector(2))
-    proposal.expect(label('symbolon/proposal/v1'))
-    decision = Decision(proposal.data, network_id=proposal.take(32), registry_version=proposal.number(8),
-                        action=read_action(proposal, rules),
-                        signatures=reader.items(1, lambda r: StewardSignature(r.vector(1, 1), r.number(4), r.take(64)), 1))
-    proposal.finish()
+    signatures = reader.items(1, lambda r: StewardSignature(r.vector(1, 1), r.number(4), r.take(64)), 1)
     reader.finish()
-    require(ascending((signed.agency, signed.key_id) for signed in decision.signatures), 'the signatures do not ascend')
-    return decision
+    require(ascending((signed.agency, signed.key_id) for signed in signatures), 'the signatures do not ascend')
+    proposal.expect(label('symbolon/proposal/v1'))
+    return Decision(proposal.data, network_id=proposal.take(32), registry_version=proposal.number(8),
+                    action=read_action(proposal, rules), signatures=signatures)
 
 
 class Membership:
@@ -121,25 +123,29 @@ class Membership:
 
     def check_stewards(self, decision: Decision, renewing: bytes | None) -> None:
         """The verdicts 101 to 103 and 119, in the order of verdicts.md."""
-        is_own_renewal = any(signed.agency == renewing for signed in decision.signatures)
-        needed = 1 if is_own_renewal else self.registry.threshold
-        require(len(decision.signatures) >= needed, 'the decision has too few signatures', 'too_few_stewards')
+        present, threshold = self.registry.stewards, self.registry.threshold
+        if not renewing:
+            require(present, 'the network has no stewards', 'too_few_stewards')
+            require(len(decision.signatures) >= threshold, 'the decision has too few signatures', 'too_few_stewards')
 
         policy = decision.action if isinstance(decision.action, ChangePolicy) else None
-        current = set(self.registry.stewards)
-        future = set(policy.stewards if policy else ())
-        signers: set[Steward] = set()
+        present_signers, future_signers = [], []
         for signed in decision.signatures:
-            named = [steward for steward in current | future
-                     if (steward.agency, steward.key_id) == (signed.agency, signed.key_id)]
-            require(named, 'a signature names no steward', 'unknown_steward')
-            good = [steward for steward in named if verifies(steward.key, decision.proposal, signed.signature)]
-            require(good, "a steward's signature does not verify", 'bad_steward_signature')
-            signers.update(good)
+            present_key = signed.key_among(present)
+            future_key = signed.key_among(policy.stewards if policy else ())
+            key = present_key or future_key
+            require(key, 'a signature names no steward', 'unknown_steward')
+            require(verifies(key, decision.proposal, signed.signature), "a steward's signature does not verify",
+                    'bad_steward_signature')
+            if key == present_key:
+                present_signers.append(signed.agency)
+            if key == future_key:
+                future_signers.append(signed.agency)
 
-        require(len(signers & current) >= needed, 'too few of the present stewards have signed', 'too_few_stewards')
+        needed = 1 if renewing in present_signers else threshold
+        require(len(present_signers) >= needed, 'too few of the present stewards have signed', 'too_few_stewards')
         if policy:
-            require(len(signers & future) >= policy.threshold, 'too few of the future stewards have signed',
+            require(len(future_signers) >= max(1, policy.threshold), 'too few of the future stewards have signed',
                     'too_few_new_stewards')
 
     def apply_configuration(self, header: Header) -> None:

@@ -108,18 +108,19 @@ class Genesis(NamedTuple):
 
 
 def read_node(reader: Reader, agency: bytes) -> Node:
-    return Node(agency, number=reader.number(8), name=reader.vector(1, 1, 64), kind=reader.number(1, 0, LEARNER),
-                address=reader.vector(1, 1), tls_key_digest=reader.take(32), log_key=reader.take(32),
-                cosigning_key=reader.take(32))
+    node = Node(agency, number=reader.number(8), name=reader.vector(1, 1, 64), kind=reader.number(1), address=reader.vector(1, 1),
+                tls_key_digest=reader.take(32), log_key=reader.take(32), cosigning_key=reader.take(32))
+    require(node.kind != REMOVED, 'a new node is stated as removed')
+    return node
 
 
 def read_steward(reader: Reader) -> Steward:
-    return Steward(agency=reader.vector(1), key_id=reader.number(4), key=reader.take(32))
+    return Steward(agency=reader.vector(1, 1), key_id=reader.number(4), key=reader.take(32))
 
 
 def read_agency(reader: Reader) -> tuple[Agency, tuple[Node, ...]]:
     agency = Agency(
-        id=reader.vector(1), display_name=reader.vector(2, 1, 256), ca_certificate=reader.vector(2, 1),
+        id=reader.vector(1, 1), display_name=reader.vector(2, 1, 256), ca_certificate=reader.vector(2, 1),
         record_types=reader.items(1, lambda r: r.number(2)),
         batch_keys=reader.items(1, lambda r: BatchKey(r.number(4), r.take(32), r.number(8), r.number(8))),
         clients=reader.items(1, lambda r: Client(r.number(1), r.take(32))))
@@ -172,7 +173,7 @@ def check_address(address: bytes) -> None:
 def check_node(node: Node) -> None:
     require(node.number != 0, 'a node has the number 0')
     require(re.fullmatch(rb'[A-Z0-9-]*', node.name), "a node's name has a forbidden character")
-    require(node.kind != 0, 'a node is neither a voter nor a learner')
+    require(node.kind in (VOTER, LEARNER), 'a node is neither a voter nor a learner')
     check_address(node.address)
     require(node.tls_key_digest != ZERO_HASH, "the digest of a node's TLS key is zero")
     require(may_be_registered(node.log_key), "a node's log key may not be registered")
@@ -199,7 +200,6 @@ def check_registry(registry: Registry) -> None:
     for steward in registry.stewards:
         require(steward.key_id != 0, 'a steward has the key id 0')
         require(steward.agency in registry.agencies, "a steward's agency is not registered")
-        require(registry.agencies[steward.agency].standing != FORMER, 'a former agency has a steward')
         require(may_be_registered(steward.key), "a steward's key may not be registered")
     require(registry.threshold <= len(registry.stewards), 'the threshold is above the number of stewards')
     require(registry.threshold > 0 or not registry.stewards, 'the threshold is 0 although there are stewards')
@@ -208,6 +208,7 @@ def check_registry(registry: Registry) -> None:
 
 def check_agency(agency: Agency) -> None:
     require(AGENCY_ID.fullmatch(agency.id), "an agency's id is not well formed")
+    require(agency.display_name.decode(errors='ignore').encode() == agency.display_name, "an agency's name is not UTF-8")
     require(ascending(agency.record_types), "an agency's record types do not ascend")
     require(all(number in RECORD_TYPES for number in agency.record_types), 'an agency has an unknown record type')
     require(len(agency.batch_keys) <= 255, 'an agency has more than 255 batch keys')

@@ -2,9 +2,9 @@
 from collections import Counter
 from typing import NamedTuple
 
-from checks import ZERO_HASH, Reader, ascending, checking, label, require, tag
+from checks import ZERO_HASH, Broken, Reader, ascending, checking, label, require, tag
 from crypto import leaf_hash, merkle_root
-from entry_header import BATCH, STATUS, TAGS
+from entry_header import BATCH, STATUS, TAGS, Header
 
 VALID, REVOKED, SUSPENDED, VOID = range(4)
 LABELS = {BATCH: label('symbolon/batch/v1'), STATUS: label('symbolon/status/v1'), TAGS: label('symbolon/tags/v1')}
@@ -84,8 +84,25 @@ def root_by_position(leaf_tag: bytes, items: list[bytes]) -> bytes:
     return merkle_root([leaf_hash(leaf_tag + position.to_bytes(4, 'big') + item) for position, item in enumerate(items)])
 
 
-def check_body(content: Batch | NewTags, body: bytes) -> None:
-    """The verdicts 46 to 48."""
+def signed_roots(header: Header) -> Batch | NewTags | None:
+    """What the entry's body must lead to, whatever its verdict will be, or None if it has no body (section 7)."""
+    if header.kind not in LABELS or not header.has_known_kind():
+        return None
+    try:
+        content = read_transaction(header.payload, header.kind).content
+    except Broken:
+        return None
+    return None if isinstance(content, StatusChanges) else content
+
+
+def check_body(header: Header, body: bytes | None) -> None:
+    """The verdicts 45 to 48. An empty body is none."""
+    content = signed_roots(header)
+    if content is None:
+        require(not body, 'it has a body, but must have none', 'unexpected_body')
+        return
+    if body is None:
+        raise Broken('the file of its body is missing')
     has_tags = isinstance(content, NewTags) or content.tag_root != ZERO_HASH
     with checking('its body', 'malformed_body'):
         reader = Reader(body)
