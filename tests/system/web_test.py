@@ -4,7 +4,6 @@ import json
 import os
 import socket
 import subprocess
-import sys
 import time
 import unittest
 import urllib.error
@@ -144,9 +143,11 @@ class WebTest(unittest.TestCase):
             wait_until(lambda: answers('ready'), 'the node is ready')
             self.assertTrue(answers('health'))
             self.assertFalse(answers('../node.toml'))
-            followed = subprocess.run([sys.executable, ROOT / 'samples' / 'follow_ledger.py', address],
-                                      capture_output=True, text=True, check=False)
-            self.assertIn('entries lead to its root', followed.stdout, followed.stderr)
+            auditor = ROOT / 'samples' / 'examples' / 'audit' / 'audit.py'
+            audited = subprocess.run([auditor, address, '--trust', network.path / 'trust.json', '--json'],
+                                     capture_output=True, text=True, check=False)
+            self.assertEqual(audited.returncode, 0, audited.stdout + audited.stderr)
+            self.assertEqual(json.loads(audited.stdout)['attestations'], 40)
 
 
 if __name__ == '__main__':

@@ -12,11 +12,11 @@ from dataclasses import dataclass, field
 from checks import Broken, CannotJudge, Reader, checking, require
 from crypto import leaf_hash, merkle_root, test_library
 from entry_header import has_unknown_rules, read_header
-from export_files import TILE_WIDTH, Export, path_number, split_headers, tiles
+from export_files import LARGEST_MEMBERSHIP, TILE_WIDTH, Export, open_export, path_number, split_headers, tiles
 from heads import Head, check_checkpoint, check_head, read_signed_head
 from ledger_state import Ledger
 from transactions import LARGEST_BODY
-from trust_bundle import LARGEST_BUNDLE, Trust, load_trust
+from trust_bundle import Trust, load_trust
 
 SOUND, NOT_SOUND, CANNOT_JUDGE = 0, 1, 2
 LARGEST_HEAD = LARGEST_CHECKPOINT = 1 << 20
@@ -58,16 +58,22 @@ def read_entries(export: Export, size: int) -> Iterator[tuple[int, bytes, bytes]
         yield from zip((position + 1 for position in positions), headers, hashes)
 
 
+def compare_with_date(trust: Trust, ledger: Ledger) -> None:
+    """Step 6: the trust bundle's date is an earlier head that the auditor has kept."""
+    if trust.date and trust.date.head.size == len(ledger.leaves):
+        kept = trust.date.head
+        with checking("the trust bundle's head"):
+            ledger.check_gives(kept._replace(voters_digest=trust.members.voters[kept.voters_index].digest))
+
+
 def replay(export: Export, head: Head, trust: Trust, ledger: Ledger) -> None:
-    """Steps 4 to 6. The trust bundle's date is an earlier head that the auditor has kept."""
+    """Steps 4 to 6."""
+    compare_with_date(trust, ledger)
     for index, header, stored_hash in read_entries(export, head.size):
         with checking(f'entry {index}', entry=index):
             require(leaf_hash(header) == stored_hash, 'its header does not have the leaf hash in tile level 0')
             ledger.append(header, export.find(f'body/{path_number(index)}', LARGEST_BODY))
-        if trust.date and trust.date.head.size == index:
-            with checking("the trust bundle's head"):
-                kept = trust.date.head
-                ledger.check_gives(kept._replace(voters_digest=trust.members.voters[kept.voters_index].digest))
+        compare_with_date(trust, ledger)
     with checking('the file head'):
         ledger.check_gives(head)
 
@@ -89,10 +95,10 @@ def audit(export: Export, trust: Trust, ledger: Ledger) -> None:
     with checking('the file genesis'):
         require(export.read('genesis', len(genesis.data)) == genesis.data, "it is not the trust bundle's genesis")
     with checking('the file membership'):
-        membership = export.find('membership', LARGEST_BUNDLE)
-        if membership and len(membership) > LARGEST_BUNDLE:
+        membership = export.find('membership', LARGEST_MEMBERSHIP) or b''
+        if len(membership) > LARGEST_MEMBERSHIP:
             raise CannotJudge('the file membership is larger than 128 MiB')
-        knows_members = follow_members(membership or b'', trust)
+        knows_members = follow_members(membership, trust)
     with checking('the file head'):
         signed = read_signed_head(export.read('head', LARGEST_HEAD))
         # Otherwise the audit cannot succeed: either the entries have these rules too, or the file `membership` is wrong.
@@ -103,18 +109,18 @@ def audit(export: Export, trust: Trust, ledger: Ledger) -> None:
 
     with checking('the file membership'):
         expected = b''.join(len(header.data).to_bytes(2, 'big') + header.data for header in ledger.members.headers)
-        require(membership == (expected or None), 'it does not have exactly the member headers of the ledger')
+        require(membership == expected, 'it does not have exactly the member headers of the ledger')
     check_upper_tiles(export, ledger.leaves)
     with checking('the file checkpoint'):
         check_checkpoint(export.read('checkpoint', LARGEST_CHECKPOINT), signed.head, genesis.origin, trust.members.registry)
 
 
-def judge(directory: str, trust_path: str) -> Outcome:
+def judge(place: str, trust_path: str) -> Outcome:
     ledger = None
     try:
         test_library()
         trust = load_trust(trust_path)
-        export = Export(directory)
+        export = open_export(place)
         ledger = Ledger(trust.genesis)
         audit(export, trust, ledger)
         return Outcome(ledger=ledger, other_files=export.other_files())
@@ -146,7 +152,7 @@ def report(outcome: Outcome, as_json: bool) -> str:
 def main(argv: list[str]) -> int:
     """`argv` has the arguments without the program's name."""
     parser = argparse.ArgumentParser(prog='audit.py', description=__doc__)
-    parser.add_argument('export', metavar='EXPORT', help='the directory that `symbolon export` has written')
+    parser.add_argument('export', metavar='EXPORT', help="the directory of an export, or the URL of a node's web port")
     parser.add_argument('--trust', metavar='FILE', required=True, help='a trust bundle from a source that you trust')
     parser.add_argument('--json', action='store_true', help='print the outcome as one JSON object')
     try:
