@@ -7,6 +7,7 @@ import argparse
 import json
 import sys
 from collections.abc import Iterator
+from contextlib import suppress
 from dataclasses import dataclass, field
 
 from checks import Broken, CannotJudge, Reader, checking, require
@@ -160,7 +161,13 @@ def main(argv: list[str]) -> int:
     except SystemExit as stop:
         return CANNOT_JUDGE if stop.code else 0
     outcome = judge(arguments.export, arguments.trust)
-    print(report(outcome, arguments.json))
+    try:
+        print(report(outcome, arguments.json), flush=True)
+    except (OSError, UnicodeError) as error:
+        print(f'The outcome cannot be written: {error}.', file=sys.stderr)
+        with suppress(OSError):
+            sys.stdout.close()  # Otherwise Python would try again at its end, and exit with another code.
+        return CANNOT_JUDGE
     return outcome.code
 
 
