@@ -200,7 +200,8 @@ if(SYMBOLON_NODE_ONLY)
   return()
 endif()
 
-foreach(folder identity client office app app/typescript cli desk service verifier system interfaces package building compatibility bench lint)
+foreach(folder identity client office app app/typescript cli desk service verifier system interfaces package building compatibility
+    conformance/exports bench lint)
   add_subdirectory(${folder})
 endforeach()
 if(CMAKE_BUILD_TYPE STREQUAL Release AND NOT SYMBOLON_SANITIZE)

@@ -1,0 +1,5 @@
+foreach(name frozen releases changes)
+  symbolon_process_test(exports.${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
+endforeach()
+symbolon_long_test(seeds exports.changes ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/changes_test.py)
+symbolon_long_test(system exports.million ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/million_test.py)

@@ -1,0 +1,1 @@
+"""Writes exports and trust bundles, good and bad. It validates nothing, and shares no code with an auditor."""
