@@ -1,7 +1,7 @@
 """Headers, payloads of transactions, and bodies: the faults at which an audit stops (verdicts.md, 1 to 9, 40 and 45 to 48)."""
 from . import histories
 from .case import fails_at, no_finding, sound, unsound
-from .drafts import VOID, batch, change, flip, longer, new_tags, no_op, shorter, status, tag
+from .drafts import VOID, batch, change, configuration, flip, longer, new_tags, no_op, remove_node, shorter, status, tag
 from .layouts import NONE
 from .ledger import Ledger
 from .members import FOUNDED
@@ -58,6 +58,8 @@ def headers():
     yield no_finding('unknown-rules', 'An entry follows rules 200.', histories.small().accept(no_op().with_header(rules=200)))
     yield no_finding('unknown-rules-and-layout', 'An entry of rules 200 has only the 24 bytes that are sure.',
                      histories.small().accept(no_op().with_header(rules=200).patched(header=lambda header: header[:24])))
+    newer = Ledger(remove_node(3).with_header(rules=200), configuration([1, 2]))
+    yield no_finding('unknown-rules-of-members', 'The voters have changed under rules 200.', newer)
     yield unsound('fault-before-unknown-rules', 'An entry has a wrong index, and the next one follows rules 200.',
                   Ledger(no_op().with_header(index=2), no_op().with_header(rules=200)), 1, 'wrong_index')
 
@@ -92,6 +94,7 @@ def bodies():
     for reason, name, about, draft in [
         ('unexpected_body', 'of-no-op', 'A no-op has a body.', no_op().patched(body=longer)),
         ('unexpected_body', 'of-status', 'A status transaction has a body.', status(change(1)).patched(body=longer)),
+        (None, 'of-no-header', 'Bytes that are no header have a body.', batch().patched(header=shorter)),
         ('unexpected_body', 'of-unreadable-batch', 'A batch that cannot be read has a body.', batch(key_id=0)),
         ('malformed_body', 'short', 'A body lacks a byte.', batch().patched(body=shorter)),
         ('malformed_body', 'long', 'A byte follows the commitments.', batch().patched(body=longer)),

@@ -81,6 +81,8 @@ def member_headers():
                   files={'membership': listing(2, 3, 5)[:17] + b'\xc8' + listing(2, 3, 5)[18:]})
     yield sound('membership-empty', 'The file is empty, and there are no member headers.', histories.small(),
                 files={'membership': b''})
+    yield unsound('membership-stray', 'The ledger has no member headers, but the file has a later decision.', histories.no_ops(1),
+                  files={'membership': listing(2)})
     yield unsound('membership-known-but-altered', 'A member header that the trust bundle has too is altered.', ledger,
                   files={'membership': flip(-1)(listing(2, 3, 5))}, trust=ledger.newest_trust())
 

@@ -117,6 +117,9 @@ def earlier_heads():
     small, longer_ledger = histories.small(), histories.small().accept(no_op())
     yield sound('trust-is-older', 'The trust bundle has an earlier head of the same ledger.', longer_ledger,
                 trust=small.newest_trust())
+    altered = small.signed_head().replace(small.digests['voters'], FALSE)
+    yield sound('trust-voters-digest-altered', 'The voters digest of a date is not compared, but replaced.', longer_ledger,
+                trust=small.trust(signed_head=altered))
     yield sound('trust-is-newer', 'The trust bundle has a later head and later voters. The export is sound as far as it goes.',
                 histories.no_ops(1), trust=histories.grown().newest_trust())
     dated = longer_ledger.trust(signed_head=longer_ledger.signed_head(time={1: FOUNDED + 4000, 2: FOUNDED + 9000}))
@@ -135,6 +138,12 @@ def earlier_heads():
     decided = Ledger(change_agency(A, standing=2))
     yield unsound('dishonest-decision-dropped', 'The trust bundle has a decision that the export lacks.', histories.no_ops(1),
                   reason='registry_differs', trust=decided.trust(decided.member_headers))
+    yield unsound('dishonest-decision-dropped-earlier', 'The trust bundle has a decision that a longer export lacks.',
+                  histories.no_ops(2), trust=decided.trust(decided.member_headers))
+    for name, about, fields in [('status-root', 'lacks a revocation', {'status_root': layouts.status_root(bytes(2))}),
+                                ('status-count', 'has one more attestation', {'status_count': 3})]:
+        yield unsound(f'dishonest-earlier-{name}', f'The date of the trust bundle has the right ledger root, but {about}.',
+                      longer_ledger, trust=small.trust(signed_head=small.signed_head(**fields)))
 
 
 GROUPS = good_heads, bad_heads, false_heads, false_verdicts, earlier_heads
