@@ -2,7 +2,9 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <filesystem>
+#include <functional>
 
 #include "base/sha256.h"
 #include "base/status_macros.h"
@@ -116,15 +118,18 @@ absl::StatusOr<std::optional<SavedAudit>> SavedIn(const std::string& progress_fi
 }
 
 // Of an export: by what it is checked, and whether its head is good. A damaged list of members is found in the end. Until then
-// the entries tell who the nodes were.
+// the entries tell who the nodes were. Unimplemented means that the members have changed under rules that are too new.
 absl::Status CheckHead(ExportReader& reader, ledger::Trust& trust) {
   const ledger::Trust given = trust;
   const absl::Status followed = reader.FollowMembers(trust);
   const absl::Status status = ReadHead(reader.head().head, trust, "head").status();
   if (followed.ok() && status.ok()) return absl::OkStatus();
   trust = given;
-  FollowMembersInEntries(reader, trust);
-  return ReadHead(reader.head().head, trust, "head").ok() ? absl::OkStatus() : status;
+  const absl::Status rules = FollowMembersInEntries(reader, trust);
+  const absl::Status by_entries = ReadHead(reader.head().head, trust, "head").status();
+  if (by_entries.ok()) return absl::OkStatus();
+  if (absl::IsUnimplemented(followed)) RETURN_IF_ERROR(rules);
+  return status.ok() ? by_entries : status;
 }
 
 // Another copy of the same export has another name, even in the same place, and so has another export.
@@ -205,20 +210,51 @@ absl::StatusOr<ledger::EntryHeader> ProveEntry(api::Client& client, const Bytes&
   return ledger::DecodeEntryHeader(header);
 }
 
-absl::StatusOr<uint64_t> DateAtNode(api::Client& client, const ledger::Head& head, uint64_t index) {
+absl::StatusOr<Bytes> HeaderAtNode(api::Client& client, const ledger::Head& head, uint64_t index) {
   Bytes header;
   RETURN_IF_ERROR(client.ReadEntries(index, index, [&](api::LedgerEntry entry) {
     header = std::move(entry.header);
     return absl::OkStatus();
   }));
-  ASSIGN_OR_RETURN(const ledger::EntryHeader proved, ProveEntry(client, header, index, head));
-  return proved.time_ms;
+  RETURN_IF_ERROR(ProveEntry(client, header, index, head).status());
+  return header;
 }
 
-absl::StatusOr<uint64_t> DateInExport(ExportReader& reader, const ledger::Head& head, uint64_t index) {
-  ASSIGN_OR_RETURN(const ExportedEntry entry, reader.Read(index, head.size));
-  ASSIGN_OR_RETURN(const ledger::EntryHeader header, ledger::DecodeEntryHeader(entry.header));
-  return header.time_ms;
+absl::StatusOr<Bytes> HeaderInExport(ExportReader& reader, const ledger::Head& head, uint64_t index) {
+  ASSIGN_OR_RETURN(ExportedEntry entry, reader.Read(index, head.size));
+  return std::move(entry.header);
+}
+
+using HeaderOfEntry = std::function<absl::StatusOr<Bytes>(uint64_t index)>;
+
+DateOfEntry DatesIn(const HeaderOfEntry& header_of) {
+  return [header_of](uint64_t index) -> absl::StatusOr<uint64_t> {
+    ASSIGN_OR_RETURN(const Bytes bytes, header_of(index));
+    ASSIGN_OR_RETURN(const ledger::EntryHeader header, ledger::DecodeEntryHeader(bytes));
+    return header.time_ms;
+  };
+}
+
+// A head with an unknown registry digest passes as one with later decisions. Only the replayed ledger shows whether it also has
+// the first `trusted` member headers, which the auditor brought along.
+absl::Status CompareTrustedMembers(Audited& audit, size_t trusted, const ledger::Membership& replayed,
+                                   const HeaderOfEntry& header_of) {
+  const ledger::Trust& trust = *audit.trust;
+  ASSIGN_OR_RETURN(const ledger::SignedHead end, ReadHead(audit.head, trust, "head"));
+  if (audit.report.finding || !trust.VerifyHead(end)->newer_registry) return absl::OkStatus();
+  for (size_t i = 0; i < std::min(trusted, trust.followed_count()); ++i) {
+    if (i < replayed.history.size()) {
+      ASSIGN_OR_RETURN(const Bytes header, header_of(replayed.history[i]));
+      if (header == trust.followed()[i]) continue;
+    }
+    ledger::AuditFinding& finding = audit.report.finding.emplace();
+    finding.check = ledger::AuditCheck::kHead;
+    finding.entry_index = trust.membership().history[i];
+    finding.detail = fmt::format("the trust bundle and the ledger have different members after entry {}",
+                                 finding.entry_index);
+    break;
+  }
+  return absl::OkStatus();
 }
 
 }  // namespace
@@ -300,6 +336,7 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   Audited out;
   ASSIGN_OR_RETURN(out.trust, LoadTrust(profile));
+  const size_t trusted = out.trust->followed_count();
   std::vector<SeenHead> heads = HeadsAtHand(*out.trust, since_file, state);
   const LaterEntries known = AddHeadsOfNodes(profile, *out.trust, heads);
   if (auto fork = FindFork(profile, *out.trust, heads)) return Forked(out, *fork, profile.evidence_file);
@@ -336,9 +373,10 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
     RETURN_IF_ERROR(judged);
   }
   out.report = replay->auditor().Finish();
+  const auto header_of = [&](uint64_t index) { return HeaderAtNode(*client, end.head, index); };
+  RETURN_IF_ERROR(CompareTrustedMembers(out, trusted, replay->auditor().state().membership(), header_of));
   if (state != nullptr || !out.Agrees()) return out;  // A state compares the dates of its own index.
-  RETURN_IF_ERROR(
-      CompareDatesWithHeads(out, [&](uint64_t index) { return DateAtNode(*client, end.head, index); }));
+  RETURN_IF_ERROR(CompareDatesWithHeads(out, DatesIn(header_of)));
   return out;
 }
 
@@ -363,7 +401,9 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
         out, *fork,
         (std::filesystem::absolute(folder) / "").lexically_normal().parent_path().string() + ".evidence");
   const LaterEntries known = KnownTo(*out.trust);
+  const size_t trusted = out.trust->followed_count();
   if (const absl::Status head = CheckHead(reader, *out.trust); !head.ok()) {
+    if (absl::IsUnimplemented(head)) return head;  // the program is too old
     const uint64_t size = SizeInCheckpoint(reader.head().checkpoint);
     out.wrong_files.push_back({"head", size, size, fmt::format("is wrong: {}", std::string(head.message()))});
     return out;
@@ -395,17 +435,20 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
       return out;
     }
     ASSIGN_OR_RETURN(const ExportedEntry entry, reader.Read(index, end.size));
-    ASSIGN_OR_RETURN(out.altered, ledger::DecodeEntryHeader(entry.header));
+    if (const auto header = ledger::DecodeEntryHeader(entry.header); header.ok()) out.altered = *header;
     return out;
   }
+  const ledger::Membership& members = replay->auditor().state().membership();
+  const auto header_of = [&](uint64_t index) { return HeaderInExport(reader, end, index); };
+  RETURN_IF_ERROR(CompareTrustedMembers(out, trusted, members, header_of));
+  if (out.report.finding) return out;
   if (take_state) take_state(replay->auditor().state());
-  const std::vector<uint64_t>& members = replay->auditor().state().membership().history;
-  ASSIGN_OR_RETURN(out.wrong_files, CheckOtherFiles(reader, *out.trust, end, members, !out.IsIncremental()));
+  ASSIGN_OR_RETURN(out.wrong_files,
+                   CheckOtherFiles(reader, *out.trust, end, members.history, !out.IsIncremental()));
   if (out.IsIncremental()) return out;
-  ASSIGN_OR_RETURN(out.unknown_files, UnknownFiles(folder, end.size, !members.empty()));
+  ASSIGN_OR_RETURN(out.unknown_files, UnknownFiles(folder, end.size));
   if (state != nullptr || !out.Agrees()) return out;  // A state compares the dates of its own index.
-  RETURN_IF_ERROR(
-      CompareDatesWithHeads(out, [&](uint64_t index) { return DateInExport(reader, end, index); }));
+  RETURN_IF_ERROR(CompareDatesWithHeads(out, DatesIn(header_of)));
   return out;
 }
 

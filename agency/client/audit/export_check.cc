@@ -62,7 +62,13 @@ absl::Status CheckUpperTiles(const ExportReader& reader, uint64_t size, std::vec
 
 absl::Status CheckMembers(ExportReader& reader, uint64_t size, const std::vector<uint64_t>& members,
                           std::vector<WrongFile>& wrong) {
-  if (members.empty()) return absl::OkStatus();
+  if (members.empty()) {
+    std::error_code missing;
+    const auto bytes =
+        std::filesystem::file_size(std::filesystem::path(reader.folder()) / "membership", missing);
+    if (!missing && bytes > 0) wrong.push_back({"membership", 0, 0, kAltered});
+    return absl::OkStatus();
+  }
   Writer expected;
   std::vector<size_t> ends;
   for (const uint64_t index : members) {
@@ -101,10 +107,9 @@ bool IsCheckpointOf(const ledger::Head& head, ByteView checkpoint, const ledger:
          note->text == ledger::FormatCheckpoint({origin, head.size, head.ledger_root});
 }
 
-bool IsOfExport(const std::string& name, uint64_t size, bool has_members) {
-  if (name == "genesis" || name == "head" || name == "checkpoint") return true;
-  if (name == kCosignedFile) return true;  // `audit --witness` checks its signatures.
-  if (name == "membership") return has_members;
+bool IsOfExport(const std::string& name, uint64_t size) {
+  if (name == "genesis" || name == "head" || name == "checkpoint" || name == "membership") return true;
+  if (name == kCosignedFile) return true;             // `audit --witness` checks its signatures.
   if (name.starts_with("statuslists/")) return true;  // `sync --predecessor` checks their own signatures.
   if (const auto tile = ledger::ParseTilePath(name))
     return tile->width == ledger::TileWidthAt(size, tile->tile);
@@ -129,8 +134,7 @@ absl::StatusOr<std::vector<WrongFile>> CheckOtherFiles(ExportReader& reader, con
   return wrong;
 }
 
-absl::StatusOr<std::vector<std::string>> UnknownFiles(const std::string& folder, uint64_t size,
-                                                      bool has_members) {
+absl::StatusOr<std::vector<std::string>> UnknownFiles(const std::string& folder, uint64_t size) {
   std::set<std::string> names;
   std::error_code error;
   const std::string prefix = std::filesystem::path(folder) / "";
@@ -138,7 +142,7 @@ absl::StatusOr<std::vector<std::string>> UnknownFiles(const std::string& folder,
        i.increment(error)) {
     if (i->is_directory(error) && !i->is_symlink(error)) continue;
     std::string name = i->path().native().substr(prefix.size());
-    if (IsOfExport(name, size, has_members)) continue;
+    if (IsOfExport(name, size)) continue;
     names.insert(std::move(name));
     if (names.size() > kMostFilesNamed) names.erase(std::prev(names.end()));
   }
@@ -161,14 +165,19 @@ absl::StatusOr<std::string> FileNotSigned(ExportReader& reader, const ledger::He
   return std::string();
 }
 
-void FollowMembersInEntries(ExportReader& reader, ledger::Trust& trust) {
+absl::Status FollowMembersInEntries(ExportReader& reader, ledger::Trust& trust) {
   const std::vector<uint64_t>& known = trust.membership().history;
   const uint64_t first = known.empty() ? 1 : known.back() + 1;
   // The size is only known from the head, which cannot be checked yet.
   const auto head = ledger::DecodeSignedHead(reader.head().head, trust.network());
   for (uint64_t index = first; head.ok() && index <= head->head.size; ++index) {
     const auto entry = reader.Read(index, head->head.size);
-    if (!entry.ok()) return;
+    if (!entry.ok()) break;
+    // A damaged entry may only look as if it had newer rules.
+    if (absl::Status rules = ledger::CheckRules(entry->header);
+        !rules.ok() && ledger::EntryLeafHash(entry->header) == entry->leaf_hash) {
+      return rules;
+    }
     const auto header = ledger::DecodeEntryHeader(entry->header);
     if (!header.ok() ||
         (header->kind != ledger::Kind::kGovernance && header->kind != ledger::Kind::kConfiguration)) {
@@ -177,6 +186,7 @@ void FollowMembersInEntries(ExportReader& reader, ledger::Trust& trust) {
     // What does not follow was rejected, or is damaged. The replay will tell.
     trust.Follow(entry->header).IgnoreError();
   }
+  return absl::OkStatus();
 }
 
 }  // namespace symbolon

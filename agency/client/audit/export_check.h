@@ -31,14 +31,14 @@ absl::StatusOr<std::vector<WrongFile>> CheckOtherFiles(ExportReader& reader, con
                                                        const std::vector<uint64_t>& members, bool with_tiles);
 
 // Names of files that belong to no export of this size.
-absl::StatusOr<std::vector<std::string>> UnknownFiles(const std::string& folder, uint64_t size,
-                                                      bool has_members);
+absl::StatusOr<std::vector<std::string>> UnknownFiles(const std::string& folder, uint64_t size);
 
 // The header of an entry and the hash in its tile do not fit together. Which of the two files is not what was signed; empty:
 // this cannot be told, because more is damaged.
 absl::StatusOr<std::string> FileNotSigned(ExportReader& reader, const ledger::Head& head, uint64_t index);
 
-// Who the nodes were, from the entries themselves: for an export whose list of members is damaged.
-void FollowMembersInEntries(ExportReader& reader, ledger::Trust& trust);
+// Who the nodes were, from the entries themselves: for an export whose list of members is damaged. Fails with
+// Unimplemented at the first entry whose rules this program does not know.
+absl::Status FollowMembersInEntries(ExportReader& reader, ledger::Trust& trust);
 
 }  // namespace symbolon

@@ -21,6 +21,9 @@ absl::StatusOr<std::unique_ptr<Replay>> Replay::Start(const Observer& observer, 
     ASSIGN_OR_RETURN(const ledger::SignedHead since, ledger::DecodeSignedHead(plan.since, trust.network()));
     waypoints.push_back({since.head, plan.since_name});
   }
+  // A consistency proof covers only the ledger root, but posts also rely on the date's status root.
+  if (const auto& date = trust.date(); date && date->head.head.size <= end.head.size)
+    waypoints.push_back({date->head.head, "the head in the trust bundle"});
   if (!saved) {
     ASSIGN_OR_RETURN(ledger::Auditor auditor,
                      plan.state != nullptr ? plan.state->Begin(trust, std::move(waypoints), plan.source)

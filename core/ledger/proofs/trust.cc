@@ -209,7 +209,10 @@ Checked<HeadFacts> Trust::SetDate(const SignedHead& head) {
   TAKE_OR_REFUSE(HeadFacts facts, VerifyHead(head));
   const bool newer =
       !date_ || std::pair(date_->head.head.size, date_->time_ms) < std::pair(facts.size, facts.time_ms);
-  if (newer) date_ = {head, facts.time_ms};
+  if (!newer) return facts;
+  date_ = {head, facts.time_ms};
+  // The signatures were checked with this digest, whatever the head's bytes said.
+  date_->head.head.voters_digest = (*VotersOf(head.head))->digest;
   return facts;
 }
 
