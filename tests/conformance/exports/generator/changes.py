@@ -137,7 +137,9 @@ def change_entry(change_draft, rng):
 
 def change_head(rng):
     ledger = ledger_of(history()[:rng.randrange(len(history()))])
-    return None, [(ledger.export(**changed(rng, ledger.head() | {'signers': ledger.majority()})), ledger.trust())]
+    fields = changed(rng, ledger.head() | {'nodes_that_sign': ledger.majority()})
+    signers = fields.pop('nodes_that_sign')
+    return None, [(ledger.export(signers=signers, **fields), ledger.trust())]
 
 
 def change_file(rng):
