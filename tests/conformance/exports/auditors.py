@@ -39,8 +39,8 @@ def reasons_by_sentence():
     return {''.join(re.findall(r'"([^"]*)"', pieces)): name for name, pieces in rows}
 
 
-def first(export, trust):
-    done = symbolon('audit', '--bundle', export, '--trust', trust, '--json')
+def first(export, trust, *options):
+    done = symbolon('audit', '--bundle', export, '--trust', trust, '--json', *options)
     if done.returncode == 3 and json.loads(done.stdout)['error']['code'] == 'UNIMPLEMENTED':
         return Answer('no_finding', None, None, None, done.stdout.decode())
     if done.returncode not in ANSWERS:

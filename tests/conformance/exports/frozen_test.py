@@ -74,6 +74,19 @@ class FrozenExports(unittest.TestCase):
     def test_the_first_auditor_gives_the_expected_answers(self):
         self.assert_none([mistake for case in CASES for mistake in mistakes(case, self.ask(auditors.first, case))])
 
+    def test_the_state_of_an_earlier_audit_changes_no_answer(self):
+        """A later bundle's head and decisions may concern entries that are not replayed again."""
+        tried, wrong = set(), []
+        for case in CASES:
+            if case['answer'] == 'no_finding' or not json.loads(self.files[case['trust']]).keys() & {'head', 'membership'}:
+                continue
+            export, state = self.folder / 'exports' / case['name'], self.folder / 'states' / case['name']
+            if auditors.first(export, self.folder / 'trust/usual.json', '--state', state).answer == 'sound':
+                tried.add(case['name'])
+                wrong += mistakes(case, auditors.first(export, self.folder / case['trust'], '--state', state))
+        self.assert_none(wrong)
+        self.assertLessEqual({'trust-is-older', 'dishonest-earlier-status-root', 'dishonest-decision-dropped-earlier'}, tried)
+
     def test_the_second_auditor_gives_the_expected_answers_and_needs_each_check_for_that(self):
         cases_by_site = collections.defaultdict(dict)
         wrong = []

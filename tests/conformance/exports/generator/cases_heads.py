@@ -105,8 +105,11 @@ def false_verdicts():
         ('takeover', 'An undecided configuration makes a stranger the only voter, who then signs.', configuration([9]), True),
     ]:
         yield unsound(f'dishonest-{name}', about, histories.small().append(draft, counts))
+    ignored = Ledger(remove_node(3)).append(configuration([1, 2]), counts=False)
     yield unsound('dishonest-ignored-configuration', 'The old voters leave out the configuration that replaces them, and sign.',
-                  Ledger(remove_node(3)).append(configuration([1, 2]), counts=False))
+                  ignored)
+    yield unsound('dishonest-ignored-and-damaged', 'The head fits the damaged member headers, but not the entries.', ignored,
+                  files={'membership': longer(ignored.export()['membership'])})
     other, ledger = Ledger(change_agency(E)), histories.no_ops(1)
     yield unsound('dishonest-decision-outside', 'The member headers and the head have a decision that is in no entry.',
                   ledger, files={'membership': other.export()['membership'],
