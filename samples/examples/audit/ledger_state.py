@@ -32,7 +32,12 @@ class Ledger:
 
     def append(self, data: bytes, body: bytes | None) -> None:
         """Takes the next entry. It raises only what fails the audit, and notes other verdicts in `rejected`."""
-        header = read_header(data)
+        try:
+            header = read_header(data)
+        except Broken as broken:
+            if broken.verdict == 'malformed_header':  # The body is checked before any verdict (section 12.1, step 4).
+                check_body(None, body)
+            raise
         check_body(header, body)
         status = VALID
         try:

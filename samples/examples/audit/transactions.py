@@ -95,9 +95,9 @@ def signed_roots(header: Header) -> Batch | NewTags | None:
     return None if isinstance(content, StatusChanges) else content
 
 
-def check_body(header: Header, body: bytes | None) -> None:
-    """The verdicts 45 to 48. An empty body is none."""
-    content = signed_roots(header)
+def check_body(header: Header | None, body: bytes | None) -> None:
+    """The verdicts 45 to 48. An empty body is none, and bytes that are no header have none."""
+    content = signed_roots(header) if header else None
     if content is None:
         require(not body, 'it has a body, but must have none', 'unexpected_body')
         return
