@@ -94,7 +94,7 @@ def bodies():
     for reason, name, about, draft in [
         ('unexpected_body', 'of-no-op', 'A no-op has a body.', no_op().patched(body=longer)),
         ('unexpected_body', 'of-status', 'A status transaction has a body.', status(change(1)).patched(body=longer)),
-        (None, 'of-no-header', 'Bytes that are no header have a body.', batch().patched(header=shorter)),
+        ('unexpected_body', 'of-no-header', 'Bytes that are no header have a body.', batch().patched(header=shorter)),
         ('unexpected_body', 'of-unreadable-batch', 'A batch that cannot be read has a body.', batch(key_id=0)),
         ('malformed_body', 'short', 'A body lacks a byte.', batch().patched(body=shorter)),
         ('malformed_body', 'long', 'A byte follows the commitments.', batch().patched(body=longer)),
