@@ -32,6 +32,7 @@ class Outcome:
     reason: str | None = None
     ledger: Ledger | None = None
     other_files: list[str] = field(default_factory=list)
+    later_entries: int = 0
 
 
 def follow_members(membership: bytes, trust: Trust) -> bool:
@@ -121,10 +122,11 @@ def judge(place: str, trust_path: str) -> Outcome:
     try:
         test_library()
         trust = load_trust(trust_path)
+        proven_size = trust.proven_size()  # The audit adds the export's member headers to those of the bundle.
         export = open_export(place)
         ledger = Ledger(trust.genesis)
         audit(export, trust, ledger)
-        return Outcome(ledger=ledger, other_files=export.other_files())
+        return Outcome(ledger=ledger, other_files=export.other_files(), later_entries=max(0, proven_size - len(ledger.leaves)))
     except Broken as broken:
         cause = f'{broken.cause} ({broken.verdict})' if broken.verdict else broken.cause
         if broken.verdict == 'rules_unknown':  # section 7.4
@@ -143,9 +145,14 @@ def report(outcome: Outcome, as_json: bool) -> str:
     if as_json:
         return json.dumps({'sound': outcome.code == SOUND, 'problem': outcome.problem, 'entry': outcome.entry,
                            'reason': outcome.reason, 'size': size, 'attestations': attestations,
+                           'later_entries': outcome.later_entries,
                            'rejected': [{'index': index, 'verdict': verdict} for index, verdict in rejected]})
     lines = [f'The nodes have rightly rejected entry {index}: {verdict}.' for index, verdict in rejected]
     lines += [f'The file {name!a} is no part of the export, and was not checked.' for name in outcome.other_files]
+    if outcome.later_entries == 1:
+        lines.append('The trust bundle proves 1 later entry, which was not audited.')
+    elif outcome.later_entries:
+        lines.append(f'The trust bundle proves {outcome.later_entries} later entries, which were not audited.')
     lines.append(outcome.problem or f'The export is sound. Entries: {size}. Attestations: {attestations}.')
     return '\n'.join(lines)
 

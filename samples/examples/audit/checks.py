@@ -29,7 +29,7 @@ class CannotJudge(Exception):
 
 
 def require(condition: object, cause: str, verdict: str | None = None) -> None:
-    """Every check of the auditor is one call of this function."""
+    """Every check of a rule of the ledger is one call of this function."""
     if not condition:
         raise Broken(cause, verdict)
 

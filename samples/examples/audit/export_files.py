@@ -1,6 +1,7 @@
 """The files of an export (section 12.1): their names, and how they are read."""
 import http.client
 import os
+import stat
 import urllib.error
 import urllib.request
 from abc import ABC, abstractmethod
@@ -60,10 +61,12 @@ class Directory(Export):
     def find(self, name: str, largest: int) -> bytes | None:
         path = os.path.join(self.path, name)
         try:
-            # Without O_NONBLOCK, a named pipe in the place of a file would stop the audit for ever.
-            with open(path, 'rb', opener=lambda _, flags: os.open(path, flags | os.O_NONBLOCK)) as file:
-                data = file.read(min(largest, os.fstat(file.fileno()).st_size) + 1) or b''
-        except (FileNotFoundError, NotADirectoryError, IsADirectoryError):
+            status = os.stat(path)  # before opening, because a named pipe would stop the audit for ever
+            if not stat.S_ISREG(status.st_mode):
+                raise Broken(f'{name} is not a regular file')
+            with open(path, 'rb') as file:
+                data = file.read(min(largest, status.st_size) + 1)
+        except (FileNotFoundError, NotADirectoryError):
             return None
         self.names_read.add(name)
         return data

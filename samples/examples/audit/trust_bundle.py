@@ -17,6 +17,10 @@ class Trust(NamedTuple):
     members: Membership
     date: SignedHead | None
 
+    def proven_size(self) -> int:
+        """The ledger has at least this many entries."""
+        return max(self.date.head.size if self.date else 0, self.members.last_change())
+
 
 def without_repeated_fields(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
     require(distinct([name for name, _ in pairs]), 'a field is repeated')
@@ -24,6 +28,9 @@ def without_repeated_fields(pairs: list[tuple[str, Any]]) -> dict[str, Any]:
 
 
 def read_fields(data: bytes) -> dict[str, Any]:
+    # No text in a bundle has a bracket, and millions of empty lists would fill the memory.
+    if data.count(b'{') + data.count(b'[') > 2:
+        raise Broken('it has more brackets than one object with one list needs')
     try:
         fields = json.loads(data.decode('utf-8-sig'), object_pairs_hook=without_repeated_fields)
     except (ValueError, RecursionError):
@@ -62,3 +69,5 @@ def load_trust(path: str) -> Trust:
         return read_trust(data)
     except Broken as broken:
         raise CannotJudge(f'the trust bundle {path} is refused: {broken.cause}') from None
+    except MemoryError:
+        raise CannotJudge(f'the trust bundle {path} is refused: it does not fit into the memory') from None

@@ -1,4 +1,4 @@
-foreach(name frozen releases changes)
+foreach(name frozen releases changes second_auditor)
   symbolon_process_test(exports.${name} COMMAND ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.py)
 endforeach()
 symbolon_long_test(seeds exports.changes ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/changes_test.py)
