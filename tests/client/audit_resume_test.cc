@@ -7,6 +7,7 @@
 #include <csignal>
 #include <thread>
 
+#include "base/sha256.h"
 #include "client/audit/audit.h"
 #include "client/audit/audit_report.h"
 #include "files/atomic_file.h"
@@ -23,6 +24,7 @@ class AuditResumeTest : public ::testing::Test {
   void SetUp() override {
     using ledger::Status;
     ledger_.AppendBatch(0, 300);
+    first_head_ = ledger_.SignedNow().head;
     for (int i = 0; i < 4000; ++i)
       ledger_.AppendStatus(0, {{0, i % 2 == 0 ? Status::kSuspended : Status::kValid, std::nullopt}});
     exported_.emplace(ledger_);
@@ -63,6 +65,7 @@ class AuditResumeTest : public ::testing::Test {
   }
 
   ledger::fixtures::TestLedger ledger_;
+  ledger::Head first_head_;
   std::optional<ExportedLedger> exported_;
   int first_judged_ = 0;  // the first entry that the last audit has judged
   const std::string progress_ = ::testing::TempDir() + "progress_" + std::to_string(getpid());
@@ -74,6 +77,26 @@ TEST_F(AuditResumeTest, AKilledAuditComesToTheSameReport) {
   ASSERT_TRUE(files::FileExists(progress_));
   EXPECT_EQ(Audit(progress_), whole);
   EXPECT_GT(first_judged_, kKills);  // it had gone on, and not begun anew
+}
+
+TEST_F(AuditResumeTest, ABundleWithAnotherHeadIsComparedWithThePassedEntries) {
+  const auto trust_in = [&](const ledger::Head& head) {
+    const ledger::SignedHead date = ledger_.SignedBy(ledger_.Voters(), head, ledger::fixtures::kStartTime);
+    return WriteTrustFile(exported_->trust(), ledger_.network().genesis_bytes(), {},
+                          EncodeSignedHead(ledger_.network().id(), date));
+  };
+  ASSERT_TRUE(trust_in(first_head_).ok());
+  Audit(progress_);
+  Audit(progress_);
+  EXPECT_NE(first_judged_, 1);  // The same bundle does not make it start anew.
+
+  first_head_.status_root = Sha256("other statuses");
+  ASSERT_TRUE(trust_in(first_head_).ok());
+  Chronicle chronicle({0});
+  const auto audit = AuditBundle({}, exported_->folder(), exported_->trust(), "", &chronicle, progress_);
+  ASSERT_TRUE(audit.ok()) << audit.status();
+  ASSERT_TRUE(audit->report.finding);
+  EXPECT_EQ(audit->report.finding->entry_index, 1u);
 }
 
 TEST_F(AuditResumeTest, TheProgressOfAnotherAuditIsRefused) {

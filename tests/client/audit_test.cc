@@ -1,6 +1,7 @@
 #include "client/audit/audit.h"
 
 #include <gmock/gmock.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <filesystem>
@@ -58,6 +59,20 @@ TEST_F(AuditBundleTest, EveryFileIsChecked) {
     ASSERT_TRUE(files::WriteFileAtomically(file, damaged).ok());
     EXPECT_THAT(Audit().wrong_files, ElementsAre(Field(&WrongFile::name, name)));
     ASSERT_TRUE(files::WriteFileAtomically(file, whole).ok());
+  }
+}
+
+TEST_F(AuditBundleTest, ANamedPipeIsAWrongFile) {
+  for (const std::string name : {"membership", "tile/1/000.p/1", "tile/0/000", "body/002"}) {
+    const std::string file = export_->folder() + "/" + name;
+    const std::string kept = export_->folder() + "/kept";
+    std::error_code missing;
+    std::filesystem::rename(file, kept, missing);
+    std::filesystem::create_directories(std::filesystem::path(file).parent_path());
+    ASSERT_EQ(mkfifo(file.c_str(), 0600), 0);
+    EXPECT_THAT(Audit().wrong_files, ElementsAre(Field(&WrongFile::name, name)));
+    std::filesystem::remove(file);
+    std::filesystem::rename(kept, file, missing);
   }
 }
 

@@ -1,5 +1,6 @@
 """Two signed ledgers that contradict each other are found, and become evidence. Witnesses outside the network watch its checkpoints."""
 import base64
+import json
 import shutil
 import subprocess
 import unittest
@@ -62,6 +63,22 @@ class DisputesTest(unittest.TestCase):
 
             evidence.write_bytes(evidence.read_bytes()[:-1])
             self.assertGreater(symbolon('evidence', 'verify', evidence, '--trust', trust).code, 0)
+
+    def test_the_audit_of_a_node_finds_that_the_trust_bundle_has_other_statuses(self):
+        with Network(ONE_NODE) as network:
+            auditor, trust = network.profile('THA-DOPA', 'auditor'), network.path / 'trust.json'
+            self.assertEqual(network.publish_sample('THA-DOPA', 'births_tha').code, 0)
+            network.must('member', 'trust', '--profile', network.profile('THA-DOPA', 'verifier'), '--out', trust)
+            bundle = json.loads(trust.read_text())
+            head = base64.b64decode(bundle['head'])[:201]
+            head = head[:89] + by_hand.sha256(b'other statuses') + head[121:]
+            signatures = by_hand.Ledger.signed_by({1: network.path / 'THA-DOPA' / 'node' / 'log.key'}, head)
+            network.must('records', 'revoke', '910-2567-00002', '--yes', '--profile', network.profile('THA-DOPA', 'registrar'))
+            trust.write_text(json.dumps(bundle | {'head': b64(head + signatures)}))
+
+            audit = symbolon('audit', '--profile', auditor)
+            self.assertEqual(audit.code, 1, audit.out)
+            self.assertIn('the head in the trust bundle does not agree', audit.json['finding']['detail'])
 
     def test_one_network_is_a_witness_of_another(self):
         with Network(ONE_NODE, up=False) as log, Network(ONE_NODE.replace('one.', 'two.'), up=False) as witness:

@@ -2,9 +2,7 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <filesystem>
-#include <functional>
 
 #include "base/sha256.h"
 #include "base/status_macros.h"
@@ -88,26 +86,32 @@ absl::StatusOr<Bytes> HeadOfSize(api::Client& client, const Digest& network, uin
   }
 }
 
-// What both audits begin with. The head has been verified.
+// What both audits begin with. The head has been verified. `date` is the one that the trust had before this audit.
 absl::StatusOr<std::unique_ptr<Replay>> StartReplay(const Observer& observer, const std::string& since_file,
                                                     Chronicle* chronicle, const std::string& progress_file,
                                                     std::optional<SavedAudit> saved, AuditState* state,
-                                                    const std::string& source, Audited& out) {
+                                                    const std::string& source,
+                                                    const std::optional<ledger::TrustDate>& date,
+                                                    Audited& out) {
   const ledger::Trust& trust = *out.trust;
   ASSIGN_OR_RETURN(const ledger::SignedHead end, ledger::DecodeSignedHead(out.head, trust.network()));
   out.head_time_ms = trust.VerifyHead(end)->time_ms;
   ReplayPlan plan{out.head, {}, since_file, chronicle, progress_file, state, source};
+  // A consistency proof covers only the ledger root, but posts also rely on the date's status root.
+  if (date && date->head.head.size <= end.head.size && date->head.head != end.head)
+    plan.trusted = date->head.head;
   if (!since_file.empty()) {
     ASSIGN_OR_RETURN(plan.since, HeadIn(since_file));
     ASSIGN_OR_RETURN(const ledger::SignedHead since, ReadHead(plan.since, trust, since_file));
     out.earlier = since.head;
     out.earlier_time_ms = trust.VerifyHead(since)->time_ms;
   }
-  const bool goes_on = saved.has_value();
+  const bool was_saved = saved.has_value();
   ASSIGN_OR_RETURN(std::unique_ptr<Replay> replay,
                    Replay::Start(observer, trust, std::move(plan), std::move(saved)));
   out.resumed = state != nullptr && state->resumes();
-  if (goes_on || out.resumed) observer.note(fmt::format("going on after entry {}", replay->begin() - 1));
+  if ((was_saved && replay->begin() > 1) || out.resumed)
+    observer.note(fmt::format("going on after entry {}", replay->begin() - 1));
   if (state != nullptr) out.verified_before = replay->begin() - 1;
   return replay;
 }
@@ -210,42 +214,33 @@ absl::StatusOr<ledger::EntryHeader> ProveEntry(api::Client& client, const Bytes&
   return ledger::DecodeEntryHeader(header);
 }
 
-absl::StatusOr<Bytes> HeaderAtNode(api::Client& client, const ledger::Head& head, uint64_t index) {
+absl::StatusOr<uint64_t> DateAtNode(api::Client& client, const ledger::Head& head, uint64_t index) {
   Bytes header;
   RETURN_IF_ERROR(client.ReadEntries(index, index, [&](api::LedgerEntry entry) {
     header = std::move(entry.header);
     return absl::OkStatus();
   }));
-  RETURN_IF_ERROR(ProveEntry(client, header, index, head).status());
-  return header;
+  ASSIGN_OR_RETURN(const ledger::EntryHeader proved, ProveEntry(client, header, index, head));
+  return proved.time_ms;
 }
 
-absl::StatusOr<Bytes> HeaderInExport(ExportReader& reader, const ledger::Head& head, uint64_t index) {
-  ASSIGN_OR_RETURN(ExportedEntry entry, reader.Read(index, head.size));
-  return std::move(entry.header);
+absl::StatusOr<uint64_t> DateInExport(ExportReader& reader, const ledger::Head& head, uint64_t index) {
+  ASSIGN_OR_RETURN(const ExportedEntry entry, reader.Read(index, head.size));
+  ASSIGN_OR_RETURN(const ledger::EntryHeader header, ledger::DecodeEntryHeader(entry.header));
+  return header.time_ms;
 }
 
-using HeaderOfEntry = std::function<absl::StatusOr<Bytes>(uint64_t index)>;
-
-DateOfEntry DatesIn(const HeaderOfEntry& header_of) {
-  return [header_of](uint64_t index) -> absl::StatusOr<uint64_t> {
-    ASSIGN_OR_RETURN(const Bytes bytes, header_of(index));
-    ASSIGN_OR_RETURN(const ledger::EntryHeader header, ledger::DecodeEntryHeader(bytes));
-    return header.time_ms;
-  };
-}
-
-// A head with an unknown registry digest passes as one with later decisions. Only the replayed ledger shows whether it also has
-// the first `trusted` member headers, which the auditor brought along.
-absl::Status CompareTrustedMembers(Audited& audit, size_t trusted, const ledger::Membership& replayed,
-                                   const HeaderOfEntry& header_of) {
+// An export's head with an unknown registry digest passes as one with later decisions. Only the replayed ledger shows whether it
+// also has the first `trusted` member headers, which the auditor brought along.
+absl::Status CompareTrustedMembers(ExportReader& reader, size_t trusted, const ledger::Membership& replayed,
+                                   Audited& audit) {
   const ledger::Trust& trust = *audit.trust;
   ASSIGN_OR_RETURN(const ledger::SignedHead end, ReadHead(audit.head, trust, "head"));
-  if (audit.report.finding || !trust.VerifyHead(end)->newer_registry) return absl::OkStatus();
-  for (size_t i = 0; i < std::min(trusted, trust.followed_count()); ++i) {
+  if (!trust.VerifyHead(end)->newer_registry) return absl::OkStatus();
+  for (size_t i = 0; i < trusted; ++i) {
     if (i < replayed.history.size()) {
-      ASSIGN_OR_RETURN(const Bytes header, header_of(replayed.history[i]));
-      if (header == trust.followed()[i]) continue;
+      ASSIGN_OR_RETURN(const ExportedEntry entry, reader.Read(replayed.history[i], end.head.size));
+      if (entry.header == trust.followed()[i]) continue;
     }
     ledger::AuditFinding& finding = audit.report.finding.emplace();
     finding.check = ledger::AuditCheck::kHead;
@@ -336,7 +331,7 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   Audited out;
   ASSIGN_OR_RETURN(out.trust, LoadTrust(profile));
-  const size_t trusted = out.trust->followed_count();
+  const std::optional<ledger::TrustDate> date = out.trust->date();  // The node's head will replace it.
   std::vector<SeenHead> heads = HeadsAtHand(*out.trust, since_file, state);
   const LaterEntries known = AddHeadsOfNodes(profile, *out.trust, heads);
   if (auto fork = FindFork(profile, *out.trust, heads)) return Forked(out, *fork, profile.evidence_file);
@@ -357,7 +352,7 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
   if (known.size > end.head.size) out.later = known;
   ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
                    StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), state,
-                               /*source=*/"a node", out));
+                               /*source=*/"a node", date, out));
   const auto add = [&](api::LedgerEntry entry) {
     return replay->Add([entry = std::move(entry)]() -> absl::StatusOr<Replay::Entry> {
       RETURN_IF_ERROR(ledger::CheckRules(entry.header));
@@ -373,10 +368,9 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
     RETURN_IF_ERROR(judged);
   }
   out.report = replay->auditor().Finish();
-  const auto header_of = [&](uint64_t index) { return HeaderAtNode(*client, end.head, index); };
-  RETURN_IF_ERROR(CompareTrustedMembers(out, trusted, replay->auditor().state().membership(), header_of));
   if (state != nullptr || !out.Agrees()) return out;  // A state compares the dates of its own index.
-  RETURN_IF_ERROR(CompareDatesWithHeads(out, DatesIn(header_of)));
+  RETURN_IF_ERROR(
+      CompareDatesWithHeads(out, [&](uint64_t index) { return DateAtNode(*client, end.head, index); }));
   return out;
 }
 
@@ -412,7 +406,7 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
   if (known.size > end.size) out.later = known;
   ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
                    StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), state,
-                               NameOfExport(reader), out));
+                               NameOfExport(reader), out.trust->date(), out));
   const absl::Status replayed = ReplayExport(reader, end.size, *replay);
   if (absl::IsUnimplemented(replayed)) return replayed;  // the program is too old
   out.report = replay->auditor().Finish();
@@ -439,8 +433,7 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
     return out;
   }
   const ledger::Membership& members = replay->auditor().state().membership();
-  const auto header_of = [&](uint64_t index) { return HeaderInExport(reader, end, index); };
-  RETURN_IF_ERROR(CompareTrustedMembers(out, trusted, members, header_of));
+  RETURN_IF_ERROR(CompareTrustedMembers(reader, trusted, members, out));
   if (out.report.finding) return out;
   if (take_state) take_state(replay->auditor().state());
   ASSIGN_OR_RETURN(out.wrong_files,
@@ -448,7 +441,8 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
   if (out.IsIncremental()) return out;
   ASSIGN_OR_RETURN(out.unknown_files, UnknownFiles(folder, end.size));
   if (state != nullptr || !out.Agrees()) return out;  // A state compares the dates of its own index.
-  RETURN_IF_ERROR(CompareDatesWithHeads(out, DatesIn(header_of)));
+  RETURN_IF_ERROR(
+      CompareDatesWithHeads(out, [&](uint64_t index) { return DateInExport(reader, end, index); }));
   return out;
 }
 

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "base/status_macros.h"
+#include "client/audit/export.h"
 #include "client/files.h"
 #include "client/nodes/connect.h"
 #include "files/atomic_file.h"
@@ -52,7 +53,7 @@ absl::Status WriteCosigned(const std::string& folder, const std::vector<ledger::
 absl::StatusOr<std::vector<ledger::SignedNote>> ReadCosigned(const std::string& folder) {
   constexpr std::string_view kSignatureLine = "\u2014 ";
   std::vector<ledger::SignedNote> notes;
-  const auto file = files::ReadWholeFile(Path(folder) / kCosignedFile, kMostCosignedFileBytes);
+  const auto file = ReadExportFile(Path(folder) / kCosignedFile, kMostCosignedFileBytes);
   if (absl::IsNotFound(file.status())) return notes;
   RETURN_IF_ERROR(file.status());
   Bytes note;

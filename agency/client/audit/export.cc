@@ -30,7 +30,7 @@ constexpr size_t kMaxBodyBytes = 16 << 20;
 bool IsFormat0Export(const path& folder) {
   if (files::FileExists(folder / "head")) return false;
   for (uint32_t width = ledger::kTileWidth; width > 0; --width) {
-    const auto bundle = files::ReadWholeFile(folder / ledger::EntriesPath(0, width), kMaxBundleBytes);
+    const auto bundle = ReadExportFile(folder / ledger::EntriesPath(0, width), kMaxBundleBytes);
     if (bundle.ok()) return bundle->find("symbolon/seal/v1") != Bytes::npos;
   }
   return false;
@@ -54,6 +54,12 @@ std::vector<Bytes> DamagedBundle(ByteView bytes, uint32_t count) {
 }
 
 }  // namespace
+
+absl::StatusOr<Bytes> ReadExportFile(const std::string& file, size_t max_bytes) {
+  if (std::error_code unknown; std::filesystem::is_other(file, unknown))
+    return absl::DataLossError(file + ": is not a regular file");
+  return files::ReadWholeFile(file, max_bytes);
+}
 
 absl::Status PrepareExportFolder(const std::string& out) {
   std::error_code error;
@@ -103,23 +109,23 @@ absl::StatusOr<ExportReader> ExportReader::Open(const std::string& folder) {
   }
   ExportReader reader;
   reader.folder_ = folder;
-  ASSIGN_OR_RETURN(reader.genesis_, files::ReadWholeFile(path(folder) / "genesis", kMaxGenesisBytes));
-  ASSIGN_OR_RETURN(reader.head_.head, files::ReadWholeFile(path(folder) / "head", kMaxHeadBytes));
-  ASSIGN_OR_RETURN(reader.head_.checkpoint, files::ReadWholeFile(path(folder) / "checkpoint", kMaxHeadBytes));
+  ASSIGN_OR_RETURN(reader.genesis_, ReadExportFile(path(folder) / "genesis", kMaxGenesisBytes));
+  ASSIGN_OR_RETURN(reader.head_.head, ReadExportFile(path(folder) / "head", kMaxHeadBytes));
+  ASSIGN_OR_RETURN(reader.head_.checkpoint, ReadExportFile(path(folder) / "checkpoint", kMaxHeadBytes));
   return reader;
 }
 
 absl::Status ExportReader::FollowMembers(ledger::Trust& trust) const {
   const path file = path(folder_) / "membership";
   if (!files::FileExists(file.string())) return absl::OkStatus();  // the genesis's
-  ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(file.string(), kMaxMembershipBytes));
+  ASSIGN_OR_RETURN(const Bytes bytes, ReadExportFile(file.string(), kMaxMembershipBytes));
   return Annotate(trust.FollowFile(bytes), file.string());
 }
 
 absl::StatusOr<std::vector<Digest>> ExportReader::ReadTile(ledger::TileId tile, uint64_t size) const {
   const uint32_t width = ledger::TileWidthAt(size, tile);
   const std::string file = path(folder_) / ledger::TilePath(tile, width);
-  ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(file, ledger::kTileWidth * sizeof(Digest)));
+  ASSIGN_OR_RETURN(const Bytes bytes, ReadExportFile(file, ledger::kTileWidth * sizeof(Digest)));
   if (bytes.size() != width * sizeof(Digest)) {
     return absl::DataLossError(
         fmt::format("{}: has {} bytes, not {}", file, bytes.size(), width * sizeof(Digest)));
@@ -133,7 +139,7 @@ absl::Status ExportReader::Load(uint64_t bundle, uint64_t size) {
   loaded_ = UINT64_MAX;  // nothing, should this fail half-way
   const uint32_t width = ledger::TileWidthAt(size, {0, bundle});
   const std::string entries = path(folder_) / ledger::EntriesPath(bundle, width);
-  ASSIGN_OR_RETURN(const Bytes bytes, files::ReadWholeFile(entries, kMaxBundleBytes));
+  ASSIGN_OR_RETURN(const Bytes bytes, ReadExportFile(entries, kMaxBundleBytes));
   auto headers = ledger::DecodeEntryBundle(bytes, width);
   headers_ = headers.ok() ? *std::move(headers) : DamagedBundle(bytes, width);
   ASSIGN_OR_RETURN(leaves_, ReadTile({0, bundle}, size));
@@ -148,7 +154,7 @@ absl::StatusOr<ExportedEntry> ExportReader::Read(uint64_t index, uint64_t size) 
 }
 
 absl::StatusOr<Bytes> ExportReader::ReadBody(uint64_t index) const {
-  auto body = files::ReadWholeFile(path(folder_) / BodyPath(index), kMaxBodyBytes);
+  auto body = ReadExportFile(path(folder_) / BodyPath(index), kMaxBodyBytes);
   if (absl::IsNotFound(body.status())) return Bytes();
   return body;
 }

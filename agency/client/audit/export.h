@@ -34,6 +34,9 @@ struct ExportedEntry {
   Digest leaf_hash{};
 };
 
+// Reads a whole file of an export. Refuses a named pipe or a device, which could hold up the reader for ever.
+absl::StatusOr<Bytes> ReadExportFile(const std::string& file, size_t max_bytes);
+
 // Reads entries in ascending order; holds one bundle and one tile in memory.
 class ExportReader {
  public:

@@ -10,7 +10,6 @@
 #include "base/status_macros.h"
 #include "client/audit/cosigned_checkpoints.h"
 #include "client/audit/export_writer.h"
-#include "files/atomic_file.h"
 #include "ledger/checkpoint/checkpoint.h"
 #include "ledger/entries/entry_header.h"
 #include "ledger/merkle/compact_range.h"
@@ -34,8 +33,7 @@ absl::Status ForEachLeaf(const ExportReader& reader, uint64_t size,
 template <typename EntriesOf>
 void Compare(const std::string& folder, const std::string& name, ByteView expected, EntriesOf entries_of,
              std::vector<WrongFile>& wrong) {
-  const absl::StatusOr<Bytes> found =
-      files::ReadWholeFile(std::filesystem::path(folder) / name, expected.size());
+  const absl::StatusOr<Bytes> found = ReadExportFile(std::filesystem::path(folder) / name, expected.size());
   if (wrong.size() == kMostFilesNamed || (found.ok() && *found == expected)) return;
   const ByteView is = found.ok() ? ByteView(*found) : ByteView();
   const size_t at = std::mismatch(is.begin(), is.end(), expected.begin()).first - is.begin();
@@ -63,10 +61,9 @@ absl::Status CheckUpperTiles(const ExportReader& reader, uint64_t size, std::vec
 absl::Status CheckMembers(ExportReader& reader, uint64_t size, const std::vector<uint64_t>& members,
                           std::vector<WrongFile>& wrong) {
   if (members.empty()) {
-    std::error_code missing;
-    const auto bytes =
-        std::filesystem::file_size(std::filesystem::path(reader.folder()) / "membership", missing);
-    if (!missing && bytes > 0) wrong.push_back({"membership", 0, 0, kAltered});
+    // A node's web port serves an empty file in place of none.
+    const auto stray = ReadExportFile(std::filesystem::path(reader.folder()) / "membership", 0);
+    if (!stray.ok() && !absl::IsNotFound(stray.status())) wrong.push_back({"membership", 0, 0, kAltered});
     return absl::OkStatus();
   }
   Writer expected;

@@ -11,6 +11,10 @@ constexpr size_t kMostSignatures = 256;  // of one entry: a decision has one byt
 // Saving takes a fiftieth of the time, however large the ledger is.
 constexpr int kWorkForEachSave = 50;
 
+Bytes TrustedHeadOf(const ReplayPlan& plan, const Digest& network) {
+  return plan.trusted ? ledger::EncodeHead(network, *plan.trusted) : Bytes();
+}
+
 }  // namespace
 
 absl::StatusOr<std::unique_ptr<Replay>> Replay::Start(const Observer& observer, const ledger::Trust& trust,
@@ -21,25 +25,28 @@ absl::StatusOr<std::unique_ptr<Replay>> Replay::Start(const Observer& observer, 
     ASSIGN_OR_RETURN(const ledger::SignedHead since, ledger::DecodeSignedHead(plan.since, trust.network()));
     waypoints.push_back({since.head, plan.since_name});
   }
-  // A consistency proof covers only the ledger root, but posts also rely on the date's status root.
-  if (const auto& date = trust.date(); date && date->head.head.size <= end.head.size)
-    waypoints.push_back({date->head.head, "the head in the trust bundle"});
-  if (!saved) {
-    ASSIGN_OR_RETURN(ledger::Auditor auditor,
-                     plan.state != nullptr ? plan.state->Begin(trust, std::move(waypoints), plan.source)
-                                           : ledger::Auditor::Start(trust.genesis(), std::move(waypoints)));
-    return std::unique_ptr<Replay>(new Replay(observer, std::move(plan), std::move(auditor), end.head.size));
+  if (plan.trusted) waypoints.push_back({*plan.trusted, "the head in the trust bundle"});
+  if (saved) {
+    if (saved->head != plan.head || saved->since != plan.since ||
+        saved->chronicle.is_null() != (plan.chronicle == nullptr)) {
+      return absl::InvalidArgumentError(plan.progress_file +
+                                        ": is of another audit: name another file, or remove this one");
+    }
+    auto auditor = ledger::Auditor::Resume(trust.genesis(), waypoints, saved->auditor);
+    if (!auditor.ok()) return Annotate(auditor.status(), plan.progress_file);
+    const bool has_skipped_trusted = plan.trusted && plan.trusted->size <= auditor->report().entries &&
+                                     saved->trusted != TrustedHeadOf(plan, trust.network());
+    if (!has_skipped_trusted) {
+      if (plan.chronicle != nullptr)
+        RETURN_IF_ERROR(Annotate(plan.chronicle->Restore(saved->chronicle), plan.progress_file));
+      return std::unique_ptr<Replay>(
+          new Replay(observer, std::move(plan), *std::move(auditor), end.head.size));
+    }
   }
-  if (saved->head != plan.head || saved->since != plan.since ||
-      saved->chronicle.is_null() != (plan.chronicle == nullptr)) {
-    return absl::InvalidArgumentError(plan.progress_file +
-                                      ": is of another audit: name another file, or remove this one");
-  }
-  if (plan.chronicle != nullptr)
-    RETURN_IF_ERROR(Annotate(plan.chronicle->Restore(saved->chronicle), plan.progress_file));
-  auto auditor = ledger::Auditor::Resume(trust.genesis(), std::move(waypoints), saved->auditor);
-  if (!auditor.ok()) return Annotate(auditor.status(), plan.progress_file);
-  return std::unique_ptr<Replay>(new Replay(observer, std::move(plan), *std::move(auditor), end.head.size));
+  ASSIGN_OR_RETURN(ledger::Auditor auditor,
+                   plan.state != nullptr ? plan.state->Begin(trust, std::move(waypoints), plan.source)
+                                         : ledger::Auditor::Start(trust.genesis(), std::move(waypoints)));
+  return std::unique_ptr<Replay>(new Replay(observer, std::move(plan), std::move(auditor), end.head.size));
 }
 
 Replay::Replay(Observer observer, ReplayPlan plan, ledger::Auditor auditor, uint64_t size)
@@ -93,7 +100,9 @@ absl::Status Replay::SaveWhenDue() {
     RETURN_IF_ERROR(plan_.state->SaveProgress(auditor_));
   } else {
     const Json chronicle = plan_.chronicle == nullptr ? Json() : plan_.chronicle->Save();
-    RETURN_IF_ERROR(SaveAudit(plan_.progress_file, {plan_.head, plan_.since, chronicle, auditor_.Save()}));
+    const Bytes trusted = TrustedHeadOf(plan_, auditor_.state().membership().network);
+    RETURN_IF_ERROR(
+        SaveAudit(plan_.progress_file, {plan_.head, plan_.since, chronicle, auditor_.Save(), trusted}));
   }
   const Clock::time_point end = Clock::now();
   save_next_ = end + kWorkForEachSave * (end - begin);

@@ -27,6 +27,7 @@ struct ReplayPlan {
   std::string progress_file;       // where the replay notes how far it is; empty: nowhere
   AuditState* state = nullptr;     // says where the replay begins, and is told of every entry, if not null
   std::string source = {};         // for AuditState::Begin
+  std::optional<ledger::Head> trusted = {};  // the trust bundle's head, if the ledger must pass it on its way
 };
 
 class Replay {
@@ -39,6 +40,7 @@ class Replay {
   using Read = std::function<absl::StatusOr<Entry>()>;
 
   // `saved` is what the plan's progress file has. The replay then goes on from there; it must be of the same plan.
+  // It starts anew if the saved part has passed the size of `trusted` without comparing that head.
   static absl::StatusOr<std::unique_ptr<Replay>> Start(const Observer& observer, const ledger::Trust& trust,
                                                        ReplayPlan plan, std::optional<SavedAudit> saved);
 

@@ -11,6 +11,8 @@ namespace symbolon {
 namespace {
 
 constexpr char kSavedAuditLabel[] = "symbolon interrupted audit 1";
+// Earlier releases cannot read this form, so it is written only if there is a trusted head.
+constexpr char kWithTrustedHeadLabel[] = "symbolon interrupted audit 2";
 
 }  // namespace
 
@@ -18,7 +20,12 @@ absl::Status SaveAudit(const std::string& file, const SavedAudit& audit) {
   // A rejected decision may hold text that is no UTF-8.
   const std::string chronicle = audit.chronicle.dump(-1, ' ', false, Json::error_handler_t::replace);
   Writer out;
-  out.Label(kSavedAuditLabel).Vec32(audit.head).Vec32(audit.since).Vec32(chronicle);
+  if (audit.trusted.empty()) {
+    out.Label(kSavedAuditLabel);
+  } else {
+    out.Label(kWithTrustedHeadLabel).Vec32(audit.trusted);
+  }
+  out.Vec32(audit.head).Vec32(audit.since).Vec32(chronicle);
   ASSIGN_OR_RETURN(files::GrowingFile growing, files::GrowingFile::Create(file));
   // The auditor's part is as large as the status register: it is not copied.
   RETURN_IF_ERROR(growing.Append(out.bytes()));
@@ -33,8 +40,10 @@ absl::StatusOr<std::optional<SavedAudit>> LoadSavedAudit(const std::string& file
   const size_t size = bytes.size() - std::min(bytes.size(), sizeof(Digest));
   const ByteView content = ByteView(bytes).substr(0, size);
   Reader in(content, "interrupted audit");
-  in.Label(kSavedAuditLabel);
+  const bool has_trusted = content.starts_with(kWithTrustedHeadLabel);
+  in.Label(has_trusted ? kWithTrustedHeadLabel : kSavedAuditLabel);
   SavedAudit audit;
+  if (has_trusted) audit.trusted = in.Vec32("trusted head", 0, size);
   audit.head = in.Vec32("head", 0, size);
   audit.since = in.Vec32("earlier head", 0, size);
   audit.chronicle = Json::parse(in.Vec32("history", 0, size), nullptr, false);

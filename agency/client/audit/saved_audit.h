@@ -12,10 +12,11 @@
 namespace symbolon {
 
 struct SavedAudit {
-  Bytes head;      // the signed head at which the audit ends
-  Bytes since;     // the earlier one, if any
-  Json chronicle;  // Chronicle::Save; null: there is none
-  Bytes auditor;   // ledger::Auditor::Save
+  Bytes head;          // the signed head at which the audit ends
+  Bytes since;         // the earlier one, if any
+  Json chronicle;      // Chronicle::Save; null: there is none
+  Bytes auditor;       // ledger::Auditor::Save
+  Bytes trusted = {};  // the head of the trust bundle that the replay was to pass, if any
 };
 
 // Replaces the file as a whole.
