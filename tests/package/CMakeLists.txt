@@ -4,6 +4,7 @@ if(NOT SYMBOLON_SANITIZE)
     COMMAND ${CMAKE_SOURCE_DIR}/tests/system/own_ports ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/library_test.py)
 endif()
 symbolon_test(package.setup ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/setup_test.py)
+symbolon_test(package.progress ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/progress_test.py)
 
 symbolon_long_script(packages hardening "scripts/package && python3 tests/building/hardening_test.py build/packages")
 symbolon_long_script(packages packages "scripts/package && tests/package/try_packages")
