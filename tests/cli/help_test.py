@@ -39,6 +39,11 @@ class Help(unittest.TestCase):
         for words in ([], ['publish'], ['records'], ['records', 'export'], ['member', 'propose', 'agency'], ['help']):
             self.assertEqual(output(SYMBOLON, 'help', *words), output(SYMBOLON, *words, '--help'))
 
+    def test_the_first_lines_name_a_first_command_and_partners_find_the_service(self):
+        text = output(SYMBOLON, '--help')
+        self.assertIn('`symbolon demo`', text.split('Usage:')[0])
+        self.assertRegex(text, r"Commands for partners' software:\n  serve ")
+
     def test_a_missing_command_gets_the_list(self):
         self.assertEqual(self.refusal(''), output(SYMBOLON, '--help'))
         self.assertEqual(self.refusal('records'), output(SYMBOLON, 'records', '--help'))

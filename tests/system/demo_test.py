@@ -8,6 +8,7 @@ import unittest
 from network import BIN, symbolon
 
 STEPS = {'network_init', 'network_up', 'publish', 'publish_again', 'verify', 'lookup_permitted', 'lookup', 'lookup_other',
+         'commitment', 'search_commitment', 'search_name',
          'certificate', 'tamper_value', 'tamper_salt', 'tamper_receipt', 'tamper_proof', 'revoke', 'revoked_everywhere',
          'leader_killed', 'none_lost_none_twice', 'catch_up', 'snapshot', 'offline_valid', 'offline_revoked',
          'notice', 'before_confirmation', 'deceased', 'deceased_offline',
@@ -25,6 +26,8 @@ class Demo(unittest.TestCase):
         self.assertEqual({o['step'] for o in result.objects}, STEPS)
         self.assertEqual(sum(o['step'] == 'publish' for o in result.objects), 5)
         self.assertEqual(sum(o['step'] == 'revoked_everywhere' for o in result.objects), 5)
+        found_at = {o['step']: o['nodes'] for o in result.objects if o['step'].startswith('search_')}
+        self.assertEqual(found_at, {'search_commitment': 5, 'search_name': 0})
 
 
 if __name__ == '__main__':

@@ -11,6 +11,13 @@
 namespace symbolon::cli {
 namespace {
 
+constexpr char kDescription[] =
+    "Symbolon lets states check each other's birth certificates, passports and visas without sharing their "
+    "registers.\n"
+    "Offices publish hashes of their records to a shared ledger, and partners check a document's QR code "
+    "against it.\n"
+    "To see it work on this machine, run `symbolon demo`.\n";
+
 struct TopLevelCommand {
   std::string_view name;
   std::string_view users;
@@ -35,6 +42,7 @@ constexpr TopLevelCommand kTopLevelCommands[] = {
     {"visa", "verifiers", AddVisa},
     {"status", "verifiers", AddStatus},
     {"sync", "verifiers", AddSync},
+    {"serve", "partners' software", AddServe},
     {"present", "holders", AddPresent},
     {"audit", "auditors", AddAudit},
     {"ledger", "auditors", AddLedger},
@@ -47,7 +55,6 @@ constexpr TopLevelCommand kTopLevelCommands[] = {
     {"node", "operators and stewards", AddNode},
     {"member", "operators and stewards", AddMember},
     {"client", "operators and stewards", AddClient},
-    {"serve", "operators and stewards", AddServe},
     {"site", "operators and stewards", AddSite},
     {"wallet-front", "operators and stewards", AddWalletFront},
 };
@@ -99,7 +106,7 @@ void OnRun(CLI::App* command, Context& context,
 
 int RunProgram(std::vector<std::string> arguments, Context context) {
   arguments = WithProfileAfterCommand(std::move(arguments));
-  CLI::App app("Symbolon: a transparency log for civil registries", "symbolon");
+  CLI::App app(kDescription, "symbolon");
   app.require_subcommand(1);
   app.fallthrough();
   app.formatter(NewHelpFormatter());

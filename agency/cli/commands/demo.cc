@@ -1,6 +1,7 @@
 #include <fmt/format.h>
 #include <stdlib.h>
 
+#include <cerrno>
 #include <chrono>
 
 #include "base/status_macros.h"
@@ -57,6 +58,9 @@ absl::StatusOr<ExitCode> Demo(const Console& console, const DemoArguments& o) {
   if (options.keep_running) {
     console.Line(fmt::format(
         "The network runs on in {0}/network; end it with: symbolon network down {0}/network", o.keep));
+  } else if (ok) {
+    console.Line("Next, make a training network of your own states, as in \"Try it\" of the README:");
+    console.Line(fmt::format("  {} network init Kenya Ghana Uruguay", program_invocation_name));
   }
   console.Object({{"step", "end"}, {"ok", ok}, {"seconds", seconds}});
   return ok ? kOk : kNotVerified;

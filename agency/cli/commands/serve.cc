@@ -99,8 +99,8 @@ void AddServe(CLI::App& app, Context& context) {
   auto o = std::make_shared<ServiceArguments>();
   serve::ServiceOptions& s = o->service;
   s.version = context.version;
-  CLI::App* command =
-      app.add_subcommand("serve", "Verify and publish for other software, over gRPC and HTTP");
+  CLI::App* command = app.add_subcommand(
+      "serve", "Run the gRPC and HTTP API through which your own software verifies and publishes");
   AddVaultOptions(*command, o->office);
   command->get_option("--profile")->description("Client profile; a registrar's can publish, too");
   command->add_option("--http", s.http, "HOST:PORT for HTTP; other machines need --certificate");

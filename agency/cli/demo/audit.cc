@@ -58,7 +58,7 @@ absl::Status TellAudit(Stage& stage) {
 }
 
 absl::Status TellDamage(Stage& stage) {
-  stage.tell.Chapter("One bit is turned in one node's data");
+  stage.tell.Chapter("One bit is turned in one node's RocksDB files");
   const uint64_t index = stage.entry_of_sample[kVictim];
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, stage.ClientOf(kVictim, "auditor"));
   Bytes commitment;

@@ -62,7 +62,7 @@ absl::StatusOr<app::TableReport> PublishWhileLeaderDies(const Stage& stage, cons
 
 absl::Status TellFailover(Stage& stage, uint64_t records) {
   stage.tell.Chapter(
-      fmt::format("{} records are published; in the middle the leader is killed (SIGKILL)", records));
+      fmt::format("{} records are published; in the middle Raft's leader is killed (SIGKILL)", records));
   ASSIGN_OR_RETURN(const std::string leader, WaitForLeader(stage.network, stage.agencies, kWaitMs));
   const std::string publisher = "THA-DOPA";
   ASSIGN_OR_RETURN(const uint64_t before, AttestationsOf(stage, publisher));

@@ -39,8 +39,7 @@ absl::StatusOr<identity::Credential> Stage::CredentialOf(const std::string& agen
 }
 
 absl::Status TellPublishing(Stage& stage) {
-  stage.tell.Chapter(
-      "They publish: hashed attestations go to the ledger, the records stay with the registrar");
+  stage.tell.Chapter("They publish hashes of their records, and the nodes agree on their order by Raft");
   for (const Source& source : kSources) {
     ASSIGN_OR_RETURN(const app::TableReport s, PublishSample(stage, source));
     if (!s.batches.empty()) stage.entry_of_sample[source.agency] = s.batches.back().entry_index;

@@ -52,6 +52,7 @@ struct Stage {
 // The chapters. OK also when a step did not hold (the teller knows); an error when the demo cannot go on.
 absl::Status TellSetUp(Stage& stage);
 absl::Status TellPublishing(Stage& stage);
+absl::Status TellPrivacy(Stage& stage);
 absl::Status TellVerification(Stage& stage);
 absl::Status TellLookup(Stage& stage);
 absl::Status TellCertificate(Stage& stage);

@@ -19,6 +19,7 @@ namespace {
 absl::Status TellAll(Stage& stage, uint64_t records) {
   RETURN_IF_ERROR(TellSetUp(stage));
   RETURN_IF_ERROR(TellPublishing(stage));
+  RETURN_IF_ERROR(TellPrivacy(stage));
   RETURN_IF_ERROR(TellVerification(stage));
   RETURN_IF_ERROR(TellLookup(stage));
   RETURN_IF_ERROR(TellCertificate(stage));
@@ -46,9 +47,11 @@ absl::Status TellSetUp(Stage& stage) {
                   {{"agencies", stage.agencies}});
   RETURN_IF_ERROR(NetworkUp(stage.network).status());
   ASSIGN_OR_RETURN(std::string leader, WaitForLeader(stage.network, stage.agencies, 30000));
-  stage.tell.Step("network_up", true,
-                  fmt::format("five nodes run, and withstand one that lies; the node of {} leads", leader),
-                  {{"leader", leader}});
+  stage.tell.Step(
+      "network_up", true,
+      fmt::format("five nodes run, and withstand one that lies; Raft has elected the node of {} as leader",
+                  leader),
+      {{"leader", leader}});
   return absl::OkStatus();
 }
 

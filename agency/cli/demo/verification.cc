@@ -47,7 +47,7 @@ absl::Status TellForgery(Stage& stage, const std::string& step, const std::strin
 }  // namespace
 
 absl::Status TellVerification(Stage& stage) {
-  stage.tell.Chapter("A border desk in another state verifies a traveller against its own node");
+  stage.tell.Chapter("A border desk in another state verifies a traveller, and asks its own node over gRPC");
   ASSIGN_OR_RETURN(identity::Presentation presentation, ThreeAttributes(stage, "THA-DOPA", kTraveller));
   const Path file = stage.work / "traveller.presentation";
   RETURN_IF_ERROR(WritePresentationFile(file.string(), presentation));
