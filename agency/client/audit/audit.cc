@@ -86,27 +86,27 @@ absl::StatusOr<Bytes> HeadOfSize(api::Client& client, const Digest& network, uin
   }
 }
 
-// What both audits begin with. The head has been verified. `date` is the one that the trust had before this audit.
-absl::StatusOr<std::unique_ptr<Replay>> StartReplay(const Observer& observer, const std::string& since_file,
-                                                    Chronicle* chronicle, const std::string& progress_file,
-                                                    std::optional<SavedAudit> saved, AuditState* state,
-                                                    const std::string& source,
+// What both audits begin with. It adds the heads to the plan, whose `since_name` is the earlier head's file. The newest head has
+// been verified. `date` is the one that the trust had before this audit.
+absl::StatusOr<std::unique_ptr<Replay>> StartReplay(const Observer& observer, ReplayPlan plan,
+                                                    std::optional<SavedAudit> saved,
                                                     const std::optional<ledger::TrustDate>& date,
                                                     Audited& out) {
   const ledger::Trust& trust = *out.trust;
   ASSIGN_OR_RETURN(const ledger::SignedHead end, ledger::DecodeSignedHead(out.head, trust.network()));
   out.head_time_ms = trust.VerifyHead(end)->time_ms;
-  ReplayPlan plan{out.head, {}, since_file, chronicle, progress_file, state, source};
+  plan.head = out.head;
   // A consistency proof covers only the ledger root, but posts also rely on the date's status root.
   if (date && date->head.head.size <= end.head.size && date->head.head != end.head)
     plan.trusted = date->head.head;
-  if (!since_file.empty()) {
-    ASSIGN_OR_RETURN(plan.since, HeadIn(since_file));
-    ASSIGN_OR_RETURN(const ledger::SignedHead since, ReadHead(plan.since, trust, since_file));
+  if (!plan.since_name.empty()) {
+    ASSIGN_OR_RETURN(plan.since, HeadIn(plan.since_name));
+    ASSIGN_OR_RETURN(const ledger::SignedHead since, ReadHead(plan.since, trust, plan.since_name));
     out.earlier = since.head;
     out.earlier_time_ms = trust.VerifyHead(since)->time_ms;
   }
   const bool was_saved = saved.has_value();
+  const AuditState* const state = plan.state;
   ASSIGN_OR_RETURN(std::unique_ptr<Replay> replay,
                    Replay::Start(observer, trust, std::move(plan), std::move(saved)));
   out.resumed = state != nullptr && state->resumes();
@@ -350,9 +350,13 @@ absl::StatusOr<Audited> AuditNode(const Observer& observer, const ClientProfile&
       out.not_compared.push_back(voter);
   }
   if (known.size > end.head.size) out.later = known;
+  const ReplayPlan plan{.since_name = since_file,
+                        .chronicle = chronicle,
+                        .progress_file = progress_file,
+                        .state = state,
+                        .source = "a node"};
   ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
-                   StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), state,
-                               /*source=*/"a node", date, out));
+                   StartReplay(observer, plan, std::move(saved), date, out));
   const auto add = [&](api::LedgerEntry entry) {
     return replay->Add([entry = std::move(entry)]() -> absl::StatusOr<Replay::Entry> {
       RETURN_IF_ERROR(ledger::CheckRules(entry.header));
@@ -404,9 +408,13 @@ absl::StatusOr<Audited> AuditBundle(const Observer& observer, const std::string&
   }
   const ledger::Head end = ledger::DecodeSignedHead(out.head, out.trust->network())->head;
   if (known.size > end.size) out.later = known;
+  const ReplayPlan plan{.since_name = since_file,
+                        .chronicle = chronicle,
+                        .progress_file = progress_file,
+                        .state = state,
+                        .source = NameOfExport(reader)};
   ASSIGN_OR_RETURN(const std::unique_ptr<Replay> replay,
-                   StartReplay(observer, since_file, chronicle, progress_file, std::move(saved), state,
-                               NameOfExport(reader), out.trust->date(), out));
+                   StartReplay(observer, plan, std::move(saved), out.trust->date(), out));
   const absl::Status replayed = ReplayExport(reader, end.size, *replay);
   if (absl::IsUnimplemented(replayed)) return replayed;  // the program is too old
   out.report = replay->auditor().Finish();

@@ -20,8 +20,8 @@
 namespace symbolon {
 
 struct ReplayPlan {
-  Bytes head;                      // a signed head that was verified: the ledger ends there
-  Bytes since;                     // an earlier one with which the ledger must agree; empty: none
+  Bytes head = {};                 // a signed head that was verified: the ledger ends there
+  Bytes since = {};                // an earlier one with which the ledger must agree; empty: none
   std::string since_name;          // in findings
   Chronicle* chronicle = nullptr;  // is told of every entry, if not null
   std::string progress_file;       // where the replay notes how far it is; empty: nowhere
