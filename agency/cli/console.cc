@@ -5,6 +5,7 @@
 #include <unistd.h>
 
 #include <algorithm>
+#include <atomic>
 #include <cstdio>
 #include <cstdlib>
 #include <memory>
@@ -37,9 +38,17 @@ bool WantsColour(int fd) {
 
 thread_local std::vector<std::function<void()>>* held_steps = nullptr;
 
+// A progress bar does not end its line, so whatever is printed next would continue it.
+std::atomic<bool> bar_is_drawn = false;
+
+void EraseBar() {
+  if (bar_is_drawn.exchange(false)) std::fputs("\r\033[K", stderr);
+}
+
 // The one place where text is printed; only `mark` is our own.
 void Print(std::FILE* to, std::string_view mark, std::string_view text) {
   auto write = [to, line = fmt::format("{}{}\n", mark, Visible(text))] {
+    EraseBar();
     if (to != stdout) std::fflush(stdout);
     std::fwrite(line.data(), 1, line.size(), to);
   };
@@ -126,7 +135,7 @@ Progress::Progress(const Console& console, std::string label, uint64_t total)
       start_(std::chrono::steady_clock::now()) {}
 
 Progress::~Progress() {
-  if (shown_ && drawn_ != std::chrono::steady_clock::time_point{}) std::fputs("\r\033[K", stderr);
+  EraseBar();
 }
 
 void Progress::Set(uint64_t done) {
@@ -170,6 +179,7 @@ void Progress::Draw(uint64_t done) {
   }
   line += text.substr(0, std::max(room, 0));
   std::fwrite(line.data(), 1, line.size(), stderr);
+  bar_is_drawn = true;
 }
 
 }  // namespace symbolon::cli

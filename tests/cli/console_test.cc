@@ -1,6 +1,8 @@
 #include "cli/console.h"
 
 #include <gtest/gtest.h>
+#include <pty.h>
+#include <unistd.h>
 
 #include <functional>
 
@@ -44,6 +46,27 @@ TEST(Console, JsonStaysJsonAndSaysTheSame) {
   std::string expected = kHostile;
   expected.replace(expected.find('\xff'), 1, "\uFFFD");
   EXPECT_EQ(Json::parse(text)["issuer"].get<std::string>(), expected);
+}
+
+TEST(Console, ANoteDoesNotContinueTheLineOfAProgressBar) {
+  int screen = -1;
+  int terminal = -1;
+  ASSERT_EQ(openpty(&screen, &terminal, nullptr, nullptr, nullptr), 0);
+  const int original = dup(STDERR_FILENO);
+  dup2(terminal, STDERR_FILENO);
+  {
+    const Console console(false);
+    Progress bar(console, "publishing", 10);
+    bar.Set(10);
+    console.Note("asking another node");
+  }
+  dup2(original, STDERR_FILENO);
+  close(original);
+  close(terminal);
+  std::string shown;
+  for (char byte = 0; read(screen, &byte, 1) == 1;) shown += byte;
+  close(screen);
+  EXPECT_TRUE(shown.ends_with("10 of 10\r\033[Kasking another node\r\n")) << shown;
 }
 
 }  // namespace
