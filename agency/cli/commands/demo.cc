@@ -56,8 +56,10 @@ absl::StatusOr<ExitCode> Demo(const Console& console, const DemoArguments& o) {
   console.Line("");
   console.Line(fmt::format("{} in {:.1f} s.", ok ? "Everything held" : "NOT everything held", seconds));
   if (options.keep_running) {
-    console.Line(fmt::format(
-        "The network runs on in {0}/network; end it with: symbolon network down {0}/network", o.keep));
+    console.Line("The network still runs. Audit it yourself, and then stop it:");
+    console.Line(
+        fmt::format("  {} audit --profile {}/network/PHL-PSA/auditor", program_invocation_name, o.keep));
+    console.Line(fmt::format("  {} network down {}/network", program_invocation_name, o.keep));
   } else if (ok) {
     console.Line("Next, make a training network of your own states, as in \"Try it\" of the README:");
     console.Line(fmt::format("  {} network init Kenya Ghana Uruguay", program_invocation_name));

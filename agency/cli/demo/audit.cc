@@ -51,14 +51,14 @@ absl::Status TellAudit(Stage& stage) {
   const ledger::AuditReport& report = audit.report;
   stage.tell.Step(
       "audit", !report.finding,
-      fmt::format("{} entries, {} attestations: the history agrees with what the voters have signed",
-                  report.entries, report.attestations),
+      fmt::format("{} entries, {} attestations: they agree with what the voters have signed", report.entries,
+                  report.attestations),
       {{"entries", report.entries}, {"attestations", report.attestations}, {"root", ToHex(report.root)}});
   return absl::OkStatus();
 }
 
 absl::Status TellDamage(Stage& stage) {
-  stage.tell.Chapter("One bit is turned in one node's RocksDB files");
+  stage.tell.Chapter("One bit is flipped in one node's RocksDB files");
   const uint64_t index = stage.entry_of_sample[kVictim];
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, stage.ClientOf(kVictim, "auditor"));
   Bytes commitment;
@@ -80,13 +80,12 @@ absl::Status TellDamage(Stage& stage) {
   ASSIGN_OR_RETURN(const Audited bundle, AuditBundle(stage.console.Watch("auditing"), out.string(),
                                                      TrustFile(stage.network).string(), ""));
   const ledger::AuditReport& report = bundle.report;
-  stage.tell.Step(
-      "audit_finds_damage", report.finding && report.finding->entry_index == index,
-      report.finding ? fmt::format("the audit of its export: entry {} of {}, {}", report.finding->entry_index,
-                                   report.finding->agency, report.finding->detail)
-                     : "the audit of its export found nothing",
-      {{"entry_index", report.finding ? report.finding->entry_index : 0},
-       {"check", report.finding ? ledger::AuditCheckName(report.finding->check) : ""}});
+  stage.tell.Step("audit_finds_damage", report.finding && report.finding->entry_index == index,
+                  report.finding ? fmt::format("the audit of its export finds the damage in entry {}, of {}",
+                                               report.finding->entry_index, report.finding->agency)
+                                 : "the audit of its export found nothing",
+                  {{"entry_index", report.finding ? report.finding->entry_index : 0},
+                   {"check", report.finding ? ledger::AuditCheckName(report.finding->check) : ""}});
 
   RETURN_IF_ERROR(StartNode(stage.network, kVictim));
   RETURN_IF_ERROR(WaitForApplied(stage.network, kVictim, before.applied_index, kRepairMs));
@@ -97,8 +96,7 @@ absl::Status TellDamage(Stage& stage) {
   ASSIGN_OR_RETURN(const Audited audit, AuditNode(stage.console.Watch("auditing"), profile, ""));
   const ledger::AuditReport& whole = audit.report;
   stage.tell.Step("repair", kept && !whole.finding && whole.entries >= before.applied_index,
-                  fmt::format("the node of {} starts, finds it, gets the entries from there on from the "
-                              "leader and is whole: {} entries",
+                  fmt::format("the node of {} starts, and repairs itself from the leader: {} entries",
                               kVictim, whole.entries),
                   {{"entries", whole.entries}});
   return absl::OkStatus();

@@ -82,7 +82,7 @@ absl::Status TellVerdict(Stage& stage, const char* step, const char* what, const
 }  // namespace
 
 absl::Status TellDeathAbroad(Stage& stage) {
-  stage.tell.Chapter("A citizen of Viet Nam dies in Thailand. Nobody can travel on his passport afterwards");
+  stage.tell.Chapter("A citizen of Viet Nam dies in Thailand. Nobody can use his passport afterwards");
   RETURN_IF_ERROR(BecomePartners(stage));
   RETURN_IF_ERROR(stage.PermitLookups(kHomeState, "PHL-PSA:travel_document:zone:border:100").status());
   ASSIGN_OR_RETURN(identity::Credential credential, stage.CredentialOf(kHomeState, kHisPassport));
@@ -99,7 +99,7 @@ absl::Status TellDeathAbroad(Stage& stage) {
   ASSIGN_OR_RETURN(const std::string notice, Carry(stage, kHostState, kHomeState));
   ASSIGN_OR_RETURN(const std::string answer, Carry(stage, kHomeState, kHostState));
   stage.tell.Step("notice", notice == "received" && answer == "answered",
-                  "a Thai clerk releases the notice. It travels as an encrypted file, which no node sees",
+                  "a Thai clerk sends the notice as an encrypted file, which no node sees",
                   {{"outcome", notice}});
   RETURN_IF_ERROR(TellVerdict(stage, "before_confirmation",
                               "nothing happens by itself. The passport in the Philippines", border, zone,

@@ -43,8 +43,7 @@ absl::StatusOr<uint64_t> Stage::PermitLookups(const std::string& agency, const s
 }
 
 absl::Status TellLookup(Stage& stage) {
-  stage.tell.Chapter(
-      "A child without papers says who he is. The office that has his record does not learn it");
+  stage.tell.Chapter("A child has no papers. The office with his record does not learn who is sought");
   ASSIGN_OR_RETURN(const uint64_t tagged,
                    stage.PermitLookups(kIssuer, "UNHCR-REG:birth:strict:registration:200"));
   stage.tell.Step("lookup_permitted", tagged > 0,

@@ -20,7 +20,6 @@ namespace {
 
 constexpr char kPrintingOffice[] = "THA-DOPA";
 constexpr char kPostAgency[] = "PHL-PSA";
-constexpr char kGoodBirth[] = "910-2567-00002";
 constexpr char kWrongBirth[] = "963-2567-00040";
 
 // With the voters' signatures that it is valid.
@@ -54,7 +53,7 @@ absl::Status TellOfflineCheck(Stage& stage, PaperChecker& post, const std::strin
 
 absl::Status TellOfflinePost(Stage& stage) {
   stage.tell.Chapter("A border post without a network gets all statuses on a USB stick");
-  ASSIGN_OR_RETURN(const std::string good, PrintedCode(stage, kGoodBirth));
+  ASSIGN_OR_RETURN(const std::string good, PrintedCode(stage, kTraveller));
   ASSIGN_OR_RETURN(const std::string revoked, PrintedCode(stage, kWrongBirth));
   RETURN_IF_ERROR(RevokeBirth(stage));
 
@@ -66,11 +65,10 @@ absl::Status TellOfflinePost(Stage& stage) {
   ASSIGN_OR_RETURN(const offline::Synced synced, offline::Import(stick.bundle, snapshot, post));
   std::error_code ignored;
   const uintmax_t bytes = std::filesystem::file_size(snapshot, ignored);
-  stage.tell.Step(
-      "snapshot", synced.attestations > 0,
-      fmt::format("the post imports the status of {} attestations, in {} bytes with the voters' signatures",
-                  synced.attestations, bytes),
-      {{"attestations", synced.attestations}, {"bytes", bytes}});
+  stage.tell.Step("snapshot", synced.attestations > 0,
+                  fmt::format("the post imports the signed status of {} attestations, in {} bytes",
+                              synced.attestations, bytes),
+                  {{"attestations", synced.attestations}, {"bytes", bytes}});
 
   PaperChecker checker({.bundle = post.bundle}, Remark);
   RETURN_IF_ERROR(TellOfflineCheck(stage, checker, "offline_valid",

@@ -2,7 +2,6 @@
 
 #include <absl/strings/ascii.h>
 #include <fmt/format.h>
-#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -23,7 +22,6 @@ namespace symbolon::cli {
 namespace {
 
 constexpr char kRegistry[] = "THA-DOPA";
-constexpr char kSearchedRecord[] = "910-2567-00002";
 constexpr int kAppliedWithinMs = 60000;
 
 struct SearchResult {
@@ -73,19 +71,18 @@ absl::Status TellSearch(Stage& stage, const identity::Record& record, const Dige
                   fmt::format("a search of the nodes' {} files finds the commitment at {} of {} nodes", files,
                               with_commitment, nodes),
                   {{"files", files}, {"nodes", with_commitment}});
-  stage.tell.Step(
-      "search_name", with_value == 0,
-      fmt::format("the same search finds {} at {} of {} nodes", fmt::join(values, " or "), with_value, nodes),
-      {{"files", files}, {"nodes", with_value}});
+  stage.tell.Step("search_name", with_value == 0,
+                  fmt::format("it finds the family name, date of birth or personal number at {} of {} nodes",
+                              with_value, nodes),
+                  {{"files", files}, {"nodes", with_value}});
   return absl::OkStatus();
 }
 
 }  // namespace
 
 absl::Status TellPrivacy(Stage& stage) {
-  stage.tell.Chapter(
-      "Each node stores the ledger in RocksDB. It has a record's commitment, but not the record");
-  ASSIGN_OR_RETURN(const identity::Credential credential, stage.CredentialOf(kRegistry, kSearchedRecord));
+  stage.tell.Chapter("Each node stores the ledger in RocksDB: a record's hash, but never the record");
+  ASSIGN_OR_RETURN(const identity::Credential credential, stage.CredentialOf(kRegistry, kTraveller));
   ASSIGN_OR_RETURN(const auto tree, identity::RecordTree::Build(credential.record, credential.secret));
 
   ASSIGN_OR_RETURN(const ClientProfile profile, stage.ProfileOf(kRegistry, "verifier"));

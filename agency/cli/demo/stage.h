@@ -17,6 +17,9 @@
 
 namespace symbolon::cli {
 
+// The Thai birth record that several chapters show.
+inline constexpr char kTraveller[] = "910-2567-00002";
+
 struct Stage {
   const Console& console;
   Teller& tell;
@@ -26,15 +29,17 @@ struct Stage {
   Path certificate;  // to be printed
   std::vector<std::string> agencies;
   CommandRunner run_command = {};
+  bool keeps_certificate = false;                     // whether its file outlasts the demo
   std::map<std::string, uint64_t> entry_of_sample{};  // the ledger entry with each agency's sample file
 
   absl::StatusOr<ClientProfile> ProfileOf(const std::string& agency, const std::string& role) const {
     return LoadProfile(Profile(network, agency, role).string(), Remark);
   }
-  // Calls an operation as the system user of the agency's registry.
+  // Calls an operation as the system user of the agency's registry. Its notes for the clerk are not shown.
   template <typename Operation>
   absl::StatusOr<typename Operation::Reply> Call(const std::string& agency, const Operation& request) const {
-    return Session(console, {Profile(network, agency, "registrar")}).Call(request);
+    const Console silent([](const Json&) {}, NoNote);
+    return Session(silent, {Profile(network, agency, "registrar")}).Call(request);
   }
   // What the holder of a record has.
   absl::StatusOr<identity::Credential> CredentialOf(const std::string& agency, const char* number) const;

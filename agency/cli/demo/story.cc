@@ -36,7 +36,7 @@ absl::Status TellAll(Stage& stage, uint64_t records) {
 }  // namespace
 
 absl::Status TellSetUp(Stage& stage) {
-  stage.tell.Chapter("Five agencies found a network, each with a node of its own");
+  stage.tell.Chapter("Five agencies set up a network, each with a node of its own");
   const std::string plan_text = TrainingPlan();
   ASSIGN_OR_RETURN(NetworkPlan plan, ParseNetworkPlan(plan_text, "the training plan"));
   plan.tolerance = 1;
@@ -47,11 +47,9 @@ absl::Status TellSetUp(Stage& stage) {
                   {{"agencies", stage.agencies}});
   RETURN_IF_ERROR(NetworkUp(stage.network).status());
   ASSIGN_OR_RETURN(std::string leader, WaitForLeader(stage.network, stage.agencies, 30000));
-  stage.tell.Step(
-      "network_up", true,
-      fmt::format("five nodes run, and withstand one that lies; Raft has elected the node of {} as leader",
-                  leader),
-      {{"leader", leader}});
+  stage.tell.Step("network_up", true,
+                  fmt::format("five nodes run, and tolerate one that lies; Raft has elected {}", leader),
+                  {{"leader", leader}});
   return absl::OkStatus();
 }
 
@@ -60,6 +58,7 @@ absl::StatusOr<bool> TellStory(const Console& console, const DemoOptions& option
   Stage stage{console, teller, options.folder / "network", options.folder / "work", {}, {}, {}};
   stage.run_command = options.run_command;
   stage.certificate = options.certificate.empty() ? stage.work / "certificate.pdf" : options.certificate;
+  stage.keeps_certificate = options.keep_running || !options.certificate.empty();
   stage.samples = stage.work / "samples";
   RETURN_IF_ERROR(files::CreateDirectories(stage.samples.string(), 0750));
   for (const SampleFile& file : SampleFiles()) {

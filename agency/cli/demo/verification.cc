@@ -13,7 +13,6 @@ namespace symbolon::cli {
 namespace {
 
 // Two rows of the Thai sample file.
-constexpr char kTraveller[] = "910-2567-00002";
 constexpr char kOther[] = "910-2567-00003";
 constexpr char kForeign[] = "20239913999000001";  // of the one from Bangladesh
 constexpr char kDesk[] = "PHL-PSA";
@@ -47,7 +46,7 @@ absl::Status TellForgery(Stage& stage, const std::string& step, const std::strin
 }  // namespace
 
 absl::Status TellVerification(Stage& stage) {
-  stage.tell.Chapter("A border desk in another state verifies a traveller, and asks its own node over gRPC");
+  stage.tell.Chapter("A border desk abroad verifies a traveller, and asks its own node over gRPC");
   ASSIGN_OR_RETURN(identity::Presentation presentation, ThreeAttributes(stage, "THA-DOPA", kTraveller));
   const Path file = stage.work / "traveller.presentation";
   RETURN_IF_ERROR(WritePresentationFile(file.string(), presentation));
@@ -60,8 +59,8 @@ absl::Status TellVerification(Stage& stage) {
     return absl::OkStatus();
   }
   stage.tell.Step("verify", result.facts->attributes.size() == 3 && result.facts->issuer == "THA-DOPA",
-                  fmt::format("{} verifies a Thai birth credential of {}: {} attributes disclosed, 29 not",
-                              kDesk, result.facts->issuer, result.facts->attributes.size()),
+                  fmt::format("{} verifies a birth record of {}: {} attributes disclosed, 29 not", kDesk,
+                              result.facts->issuer, result.facts->attributes.size()),
                   {{"verified", true},
                    {"disclosed", result.facts->attributes.size()},
                    {"issuer", result.facts->issuer},
@@ -70,11 +69,13 @@ absl::Status TellVerification(Stage& stage) {
 }
 
 absl::Status TellCertificate(Stage& stage) {
-  stage.tell.Chapter("The parents get a certificate on paper. Its code can be checked without a network");
+  stage.tell.Chapter("The parents get a certificate on paper. Its code can be checked offline");
   const app::PrintCertificates print{
       .words = {kTraveller}, .out = stage.certificate.c_str(), .language = "th"};
   ASSIGN_OR_RETURN(const auto printed, stage.Call("THA-DOPA", print));
-  stage.tell.Step("certificate", printed.offline, "THA-DOPA prints a birth certificate: " + printed.file,
+  const std::string place =
+      stage.keeps_certificate ? ": " + printed.file : " (keep it with --certificate FILE)";
+  stage.tell.Step("certificate", printed.offline, "THA-DOPA prints a birth certificate" + place,
                   {{"file", printed.file}, {"offline", printed.offline}});
   return absl::OkStatus();
 }
