@@ -92,7 +92,8 @@ class Pilot(unittest.TestCase):
     def end_the_pilot(self, issuer: Member, partner: Member, members: list[Member]) -> None:
         """As the page's last section says, an erased record's certificate is red, and a forgotten one becomes amber."""
         issuer.shell.type(f'symbolon records certificate 19719960999000003 --out {partner.folder}/forgotten.pdf\n'
-                          'symbolon records erase 20199927999000002 --yes')
+                          'printf "%s\\n" 20239913999000001 20199927999000002 > numbers.txt\n'
+                          'xargs -n 1 symbolon records erase --yes < numbers.txt')
         partner.shell.type('check forgotten.pdf\ncheck second.pdf    # exits with 1\n'
                            'symbolon sync --profile $NET/$ID/verifier --out post')
         for member in members:
