@@ -14,6 +14,8 @@ import sources
 
 HERE = pathlib.Path(__file__).resolve().parent
 PROJECT = HERE.parents[1]
+# This is TypeScript 7. The package `typescript` is version 6, which typescript-eslint needs, and both claim .bin/tsc.
+TSC = '@typescript/native/bin/tsc'
 
 
 def run(root, *command):
@@ -32,13 +34,13 @@ def install_packages(directory):
             installed.touch()
 
 
-def npm_program(name):
+def npm_program(path):
     install_packages(HERE)
-    return HERE / 'node_modules' / '.bin' / name
+    return HERE / 'node_modules' / path
 
 
 def eslint(root, _build, files):
-    return run(root, npm_program('eslint'), '--config', HERE / 'eslint.config.mjs', '--max-warnings=0', *files)
+    return run(root, npm_program('.bin/eslint'), '--config', HERE / 'eslint.config.mjs', '--max-warnings=0', *files)
 
 
 def tsc(root, build, files):
@@ -57,7 +59,7 @@ def tsc(root, build, files):
                 install_packages(nearest.parent)
         path = build / 'lint' / 'tsconfig.json'
         path.write_text(json.dumps(config), encoding='utf-8')
-        for output in run(root, npm_program('tsc'), '--project', path, '--pretty', 'false'):
+        for output in run(root, npm_program(TSC), '--project', path, '--pretty', 'false'):
             errors = re.split(r'\n(?=\S)', output)
             old = tuple(f'{file}(' for file in sources.exempt(root))
             found += [error for error in errors if not error.startswith(old)]
