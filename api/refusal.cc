@@ -21,16 +21,16 @@ constexpr char kUnknownCallReason[] = "unknown_call";
 absl::Status WithRefusalReason(const absl::Status& received) {
   const std::string message(received.message());
   if (absl::IsPermissionDenied(received)) {
-    if (message.find(kUnknownClient) != std::string::npos) return WithReason(received, kUnknownClientReason);
-    if (message.find(kUnknownCall) != std::string::npos) return WithReason(received, kUnknownCallReason);
+    if (message.contains(kUnknownClient)) return WithReason(received, kUnknownClientReason);
+    if (message.contains(kUnknownCall)) return WithReason(received, kUnknownCallReason);
   }
   if (!absl::IsFailedPrecondition(received)) return received;
   if (const size_t mark = message.find(kRejected); mark != std::string::npos) {
     const size_t name = mark + kRejected.size();
     return WithReason(received, kRejectedReason + message.substr(name, message.find(' ', name) - name));
   }
-  if (message.find(kMirror) != std::string::npos) return WithReason(received, kMirrorReason);
-  if (message.find(kNoLookups) != std::string::npos) return WithReason(received, kNoLookupsReason);
+  if (message.contains(kMirror)) return WithReason(received, kMirrorReason);
+  if (message.contains(kNoLookups)) return WithReason(received, kNoLookupsReason);
   return received;
 }
 

@@ -48,7 +48,7 @@ bool IsDataFolder(const fs::path& path) {
 }
 
 bool IsVaultFile(const fs::path& path) {
-  return path.filename().string().find(".vault") != std::string::npos;
+  return path.filename().string().contains(".vault");
 }
 
 bool IsKeyWithoutVault(const fs::path& path) {

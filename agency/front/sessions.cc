@@ -62,7 +62,7 @@ void Sessions::Stop() {
 // One that has ended counts until its time is over, because it still says why it is refused.
 absl::Status Sessions::Open(const std::string& id, Session session) {
   constexpr size_t kShortestId = 22, kLongestId = 64;
-  if (id.size() < kShortestId || id.size() > kLongestId || id.find('.') != std::string::npos)
+  if (id.size() < kShortestId || id.size() > kLongestId || id.contains('.'))
     return Refused("invalid_request", "an id has 22 to 64 characters of base64url");
   const absl::MutexLock lock(&mutex_);
   size_t& count = counts_[session.owner];

@@ -139,10 +139,9 @@ absl::Status CarrySettings(const NodePaths& old, const NodePaths& next, bool lea
   if (own.Section("[lookup]") != nullptr) lines.sections.emplace_back(kLookupSection);
   constexpr char kNeedsProofs[] = "needs_proofs = true\n";
   if (const std::string* const consensus = own.Section("[consensus]");
-      consensus != nullptr && consensus->find(kNeedsProofs) != std::string::npos) {
+      consensus != nullptr && consensus->contains(kNeedsProofs)) {
     if (lines.Section("[consensus]") == nullptr) lines.sections.emplace_back("[consensus]\n");
-    if (std::string& carried = *lines.Section("[consensus]");
-        carried.find("needs_proofs") == std::string::npos)
+    if (std::string& carried = *lines.Section("[consensus]"); !carried.contains("needs_proofs"))
       carried += kNeedsProofs;
   }
   const auto http = config.Table("http");

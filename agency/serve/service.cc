@@ -22,7 +22,7 @@ absl::StatusOr<internal::Tls> ReadTls(const ServiceOptions& o) {
   ASSIGN_OR_RETURN(tls.identity, ReadWebCertificate(o.certificate_file, o.private_key_file));
   if (o.client_ca_file.empty()) return tls;
   ASSIGN_OR_RETURN(tls.client_authorities, files::ReadWholeFile(o.client_ca_file, kMaxPemBytes));
-  if (tls.client_authorities.find("-----BEGIN CERTIFICATE-----") == std::string::npos)
+  if (!tls.client_authorities.contains("-----BEGIN CERTIFICATE-----"))
     return absl::InvalidArgumentError(o.client_ca_file + ": has no certificate in PEM");
   return tls;
 }

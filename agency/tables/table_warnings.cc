@@ -35,7 +35,7 @@ bool IsKnownCellWord(std::string_view text) {
 
 // "Joy (cancelled)", "17/24 VOID", or letters with a stroke.
 bool IsMarked(const std::string& cell, bool is_number) {
-  if (cell.find("\u0336") != std::string::npos) return true;
+  if (cell.contains("\u0336")) return true;
   const size_t start = cell.find_last_of(is_number ? "([ " : "([");
   return start != std::string::npos && !absl::ascii_isdigit(cell.back()) &&
          SaysCell(cell.substr(start + 1), "is_revoked");
@@ -77,7 +77,7 @@ bool IsDittoMark(std::string_view text, bool among_names) {
                                                        {"//", "\""},
                                                        {"–", "-"},
                                                        {"—", "-"}});
-  if (plain.find('"') != std::string::npos) return plain.find_first_not_of("\"-. ") == std::string::npos;
+  if (plain.contains('"')) return plain.find_first_not_of("\"-. ") == std::string::npos;
   // In whatever language: "sama", "jw."
   return among_names && text.size() <= kLongestShortForm && absl::ascii_islower(text[0]) &&
          std::ranges::all_of(text, [](char c) { return absl::ascii_islower(c) || c == '.'; }) &&

@@ -37,15 +37,15 @@ bool IsProtected(const std::string& url) {
   if (!internal::LoadLibcurl().ok()) return false;
   const absl::StatusOr<internal::Url> parsed = internal::ParseUrl(url);
   // Some browsers and versions of libcurl ask a name server for a name below localhost, or with a final dot.
-  return parsed.ok() && parsed->loopback && parsed->server.find(".localhost") == std::string::npos &&
-         parsed->server.find(".:") == std::string::npos;
+  return parsed.ok() && parsed->loopback && !parsed->server.contains(".localhost") &&
+         !parsed->server.contains(".:");
 }
 
 std::string PercentEncoded(std::string_view text, std::string_view plain) {
   std::string out;
   for (const char c : text) {
-    const bool is_plain = absl::ascii_isalnum(c) || c == '-' || c == '.' || c == '_' || c == '~' ||
-                          plain.find(c) != std::string_view::npos;
+    const bool is_plain =
+        absl::ascii_isalnum(c) || c == '-' || c == '.' || c == '_' || c == '~' || plain.contains(c);
     out += is_plain ? std::string(1, c) : fmt::format("%{:02X}", static_cast<uint8_t>(c));
   }
   return out;

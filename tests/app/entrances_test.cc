@@ -47,7 +47,7 @@ class Entrances : public Life {
     if (!reply.twice_file.empty()) return kTwice;
     const std::string said = (reply.refused > 0 ? Contents(reply.refused_file) : "") +
                              (reply.warnings_file.empty() ? "" : Contents(reply.warnings_file));
-    if (said.find("--decide valid") != std::string::npos) return "refused: needs_decision";
+    if (said.contains("--decide valid")) return "refused: needs_decision";
     return said.find(identity::ReasonSentence(identity::RejectCode::kPersonWasRevoked)) == std::string::npos
                ? said
                : "warned: person_was_revoked";

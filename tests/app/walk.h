@@ -127,7 +127,7 @@ class Step {
 
   // Expects that the reply has these fields. A name may be a path, such as "records/0/number". Null also means absent.
   void Expect(const Json& fields) const;
-  bool Shows(const std::string& text) const { return shown_.find(text) != std::string::npos; }
+  bool Shows(const std::string& text) const { return shown_.contains(text); }
   // Expects that the call has logged this act in the caller's name, and returns the line.
   office::LogLine ExpectLogged(const std::string& act) const;
   void ExpectLogged(const std::string& act, const Entry& entry) const;

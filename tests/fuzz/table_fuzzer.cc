@@ -39,8 +39,8 @@ std::string WorkbookWith(const std::string& input) {
   auto parts = book.Parts();
   // Each reader passes over the elements of the others, so the sheet can bring its own colours and notes.
   const std::string sheet = parts["xl/worksheets/sheet1.xml"];
-  if (sheet.find("<cellXfs") != std::string::npos) parts["xl/styles.xml"] = sheet;
-  if (sheet.find("<Relationship") != std::string::npos) parts["xl/worksheets/_rels/sheet1.xml.rels"] = sheet;
+  if (sheet.contains("<cellXfs")) parts["xl/styles.xml"] = sheet;
+  if (sheet.contains("<Relationship")) parts["xl/worksheets/_rels/sheet1.xml.rels"] = sheet;
   return office::Zipped(parts);
 }
 
@@ -75,7 +75,7 @@ void ReadWithoutMapping(const std::string& file) {
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   static const office::Mapping fixed = office::ParseMapping(kMapping, "m.toml").value();
   std::string input(reinterpret_cast<const char*>(data), size);
-  if (!office::IsBinaryFile(input) && input.find("<row") != std::string::npos) input = WorkbookWith(input);
+  if (!office::IsBinaryFile(input) && input.contains("<row")) input = WorkbookWith(input);
   ReadAllRows(fixed, input);
   if (size % 16 == 1) ReadWithoutMapping(input);
   if (size % 16 != 0) return 0;  // a proposal takes twenty times as long

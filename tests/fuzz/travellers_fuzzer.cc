@@ -41,7 +41,7 @@ void CheckList(const office::TravellerList& list) {
 
 extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   std::string input(reinterpret_cast<const char*>(data), size);
-  if (!office::IsBinaryFile(input) && input.find("<row") != std::string::npos) input = WorkbookOfRows(input);
+  if (!office::IsBinaryFile(input) && input.contains("<row")) input = WorkbookOfRows(input);
   const std::string_view all = input;
   const size_t end = office::IsBinaryFile(all) ? std::string::npos : all.find('\f');
   std::vector<office::ListFile> files = {{"a", all.substr(0, end)}};

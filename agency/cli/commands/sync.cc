@@ -137,7 +137,7 @@ absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArgument
                          : "what was here still counts, and the next sync resumes");
   }
   RETURN_IF_ERROR(WithWayToSuccessor(synced.status(), is_site ? "" : o.out));
-  const bool imports = !o.from.empty() && o.from.find("://") == std::string::npos;
+  const bool imports = !o.from.empty() && !o.from.contains("://");
   if (!is_site && (imports || absl::Now() >= lists_due)) {
     const absl::Status lists =
         imports

@@ -67,8 +67,8 @@ absl::StatusOr<Period> ParsePeriod(const std::string& text, absl::TimeZone zone)
 
 absl::StatusOr<absl::TimeZone> ParseTimeZone(const std::string& name) {
   // The library would also take a path, or "localtime", which mean something else on another auditor's machine.
-  const bool is_name = !name.empty() && absl::ascii_isupper(static_cast<unsigned char>(name[0])) &&
-                       name.find('.') == std::string::npos;
+  const bool is_name =
+      !name.empty() && absl::ascii_isupper(static_cast<unsigned char>(name[0])) && !name.contains('.');
   absl::TimeZone zone;
   if (is_name && absl::LoadTimeZone(name, &zone)) return zone;
   return WithReason(absl::InvalidArgumentError(fmt::format(

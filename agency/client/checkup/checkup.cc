@@ -34,7 +34,7 @@ std::string_view ReasonOfSentence(std::string_view what) {
       {"signs nothing any more", "signing_stopped"},
       {"has another time", "clock_differs"}};
   for (const auto& [words, reason] : kReasons) {
-    if (what.find(words) != std::string_view::npos) return reason;
+    if (what.contains(words)) return reason;
   }
   return "";
 }
@@ -43,12 +43,11 @@ std::string_view ReasonOfSentence(std::string_view what) {
 
 std::string ReasonOfWarning(const api::Warning& warning) {
   if (!warning.reason.empty()) return warning.reason;
-  if (warning.remedy.find("disputes.md") != std::string::npos) return "evidence";
-  if (warning.remedy.find("#when-it-fails") != std::string::npos) return "link_refused";
+  if (warning.remedy.contains("disputes.md")) return "evidence";
+  if (warning.remedy.contains("#when-it-fails")) return "link_refused";
   const std::string_view reason = ReasonOfSentence(warning.what);
-  return reason.empty() && warning.remedy.find("#a-new-certificate-authority") != std::string::npos
-             ? "former_authority"
-             : std::string(reason);
+  return reason.empty() && warning.remedy.contains("#a-new-certificate-authority") ? "former_authority"
+                                                                                   : std::string(reason);
 }
 
 void Checkup::Covers(const std::string& topic) {

@@ -119,8 +119,8 @@ void CheckNamedClients(const ClientProfile& profile, api::Client& node, Checkup&
 std::string TopicOf(const std::string& reason) {
   if (reason == "clock_differs") return "clock";
   if (reason == "no_lookups") return "lookups";
-  const bool is_about_tls = reason.find("certificate") != std::string::npos ||
-                            reason.ends_with("_authority") || reason == "link_refused";
+  const bool is_about_tls =
+      reason.contains("certificate") || reason.ends_with("_authority") || reason == "link_refused";
   return is_about_tls ? "certificates" : "nodes";
 }
 

@@ -113,7 +113,7 @@ absl::Status CheckNodeAddress(const std::string& address) {
   const bool is_ipv6 = host.size() > 2 && host.front() == '[' && host.back() == ']';
   const std::string_view more = is_ipv6 ? ":." : "-._";
   const std::string inner = is_ipv6 ? host.substr(1, host.size() - 2) : host;
-  const auto fits = [&](char c) { return absl::ascii_isalnum(c) || more.find(c) != std::string_view::npos; };
+  const auto fits = [&](char c) { return absl::ascii_isalnum(c) || more.contains(c); };
   if (!ledger::IsHostPort(address) || !std::ranges::all_of(inner, fits)) {
     return absl::InvalidArgumentError(fmt::format(
         "address {}: must be host:port, such as node.dopa.example:4100 or [2001:db8::1]:4100", address));

@@ -177,12 +177,12 @@ class ClientCertifier {
   // The name is the request's or the certificate's own.
   absl::StatusOr<ClientBook::Entry> Certify(const std::string& pem, ledger::Role role) const {
     const auto now_s = static_cast<int64_t>(NowMs() / 1000);
-    if (pem.find("PRIVATE KEY-----") != std::string::npos) {
+    if (pem.contains("PRIVATE KEY-----")) {
       return absl::InvalidArgumentError("it holds a private key, which must stay on the client's machine");
     }
     const size_t request = pem.find("CERTIFICATE REQUEST-----");
     if (request == std::string::npos) {
-      if (pem.find("-----BEGIN CERTIFICATE-----") == std::string::npos) {
+      if (!pem.contains("-----BEGIN CERTIFICATE-----")) {
         return absl::InvalidArgumentError("it is neither a signing request nor a certificate in PEM");
       }
       ASSIGN_OR_RETURN(api::IssuedClient issued, issuer_.Check(pem, now_s));

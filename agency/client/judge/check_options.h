@@ -35,7 +35,7 @@ struct ChipFiles {
 inline constexpr std::string_view kBase64Mark = ";base64,";
 // Whether the name is a "data:" URL, which must not be quoted in a message.
 inline bool IsDataUrl(const std::string& name) {
-  return name.starts_with("data:") && name.find(kBase64Mark) != std::string::npos;
+  return name.starts_with("data:") && name.contains(kBase64Mark);
 }
 
 namespace seals {

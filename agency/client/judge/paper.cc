@@ -13,7 +13,7 @@ namespace symbolon {
 
 absl::StatusOr<identity::Presentation> DecodeShown(std::string_view text) {
   std::string without_address;
-  if (text.find("://") != std::string_view::npos) text = without_address = WithoutWebAddresses(text);
+  if (text.contains("://")) text = without_address = WithoutWebAddresses(text);
   if (IsWebAddress(text)) return OnlyWebAddressError();
   absl::StatusOr<identity::Presentation> shown = identity::DecodePresentationText(text);
   if (!shown.ok() && !documents::IsDocument(text) && IsInOtherLayout(text))

@@ -35,7 +35,7 @@ absl::Status ValidateCheckAddress(std::string_view address, bool as_code) {
     return absl::InvalidArgumentError(
         "may have only visible ASCII characters: write other host names as xn--..., and a space as %20");
   }
-  if (server.find('@') != std::string_view::npos)
+  if (server.contains('@'))
     return absl::InvalidArgumentError("must have no user name or password: it is printed for everybody");
   const size_t longest = as_code ? kLongestAddressInCode : kLongestPrintedAddress;
   if (address.size() <= longest) return absl::OkStatus();

@@ -93,8 +93,7 @@ std::string ReadScan(std::string_view typed) {
   if (const ByteView bytes = typed.substr(typed.starts_with("]d1") ? 3 : 0); HasStartOfBinarySeal(bytes))
     return ToHex(bytes);
   const bool is_plain = (typed.starts_with(kScannedCode) || typed.starts_with(kScannedFile)) &&
-                        !IsScanMargin(typed.back()) && typed.find('\n') == std::string_view::npos &&
-                        typed.find('\r') == std::string_view::npos;
+                        !IsScanMargin(typed.back()) && !typed.contains('\n') && !typed.contains('\r');
   if (is_plain || typed.size() > kLongestScan) return std::string(typed);
   std::string text;
   for (std::string_view rest = typed; !rest.empty();) {

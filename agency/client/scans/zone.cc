@@ -146,7 +146,7 @@ std::string CountryInZone(const std::string& field) {
 bool LooksLikeZone(std::string_view text) {
   if (text.size() > kMaxZoneText) return false;
   const std::string kept = WithoutBlanks(WithoutLabels(text), kMisread);
-  const bool has_filler = kept.find('<') != std::string::npos;
+  const bool has_filler = kept.contains('<');
   // Who types only a passport's number is told what is needed.
   if (IsZoneFragment(kept))
     return has_filler || std::cmp_greater_equal(std::ranges::count_if(kept, IsZoneDigit), kDigitsOfDate);
@@ -201,7 +201,7 @@ std::vector<std::string> ZoneJoiner::Add(std::string line) {
   }
   // A second line may have no filler.
   const bool is_part = kept.size() <= kTd3Width + kMisread && FillsALine(kept) &&
-                       (lines_ > 0 || kept.find('<') != std::string::npos || IsFullFirstLine(kept));
+                       (lines_ > 0 || kept.contains('<') || IsFullFirstLine(kept));
   const bool opens = is_part && OpensZone(kept);
   // The name in the third line may have a digit that was misread.
   const bool is_third =

@@ -50,7 +50,7 @@ bool StyleLoads(std::string style) {
     const size_t target = style.find_first_not_of(" \t\r\n'\"", at + 4);
     if (target == std::string::npos || style[target] != '#') return true;
   }
-  return style.find("@import") != std::string::npos;
+  return style.contains("@import");
 }
 
 // librsvg would load none of it. But the emblem would then lack a part, and nobody would be told.

@@ -35,7 +35,7 @@ std::string FromVerifier(const char* purpose, const std::string& verifier) {
 }
 
 std::string WithQuery(const std::string& endpoint, const std::string& query) {
-  return endpoint + (endpoint.find('?') == std::string::npos ? "?" : "&") + query;
+  return endpoint + (endpoint.contains('?') ? "&" : "?") + query;
 }
 
 std::string TextOf(const documents::Json& object, const char* name) {

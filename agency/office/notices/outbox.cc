@@ -24,8 +24,7 @@ absl::Status NotReleased(const char* reason, const std::string& why) {
 
 // Enough to find the person, and the event's date and country. Of relatives only the parents' names.
 bool IsDisclosed(std::string_view name) {
-  if (name.starts_with("mother_") || name.starts_with("father_"))
-    return name.find("_name") != std::string_view::npos;
+  if (name.starts_with("mother_") || name.starts_with("father_")) return name.contains("_name");
   constexpr std::string_view kEndings[] = {
       "_name",       "_name_latin", "sex",     "birth_date", "_country",      "birth_subdivision",
       "birth_place", "nationality", "_number", "death_date", "marriage_date", "dissolution_date"};

@@ -43,9 +43,7 @@ identity::Record OnlyIdentities(identity::Record record) {
   constexpr std::string_view kKept[] = {"_name",   "sex",           "birth_date",   "nationality",
                                         "_number", "document_code", "issuing_state"};
   for (const identity::Slot& slot : record.type->slots) {
-    const auto is_in_name = [&](std::string_view part) {
-      return slot.name.find(part) != std::string_view::npos;
-    };
+    const auto is_in_name = [&](std::string_view part) { return slot.name.contains(part); };
     if (std::ranges::none_of(kKept, is_in_name)) record.values[slot.number].reset();
   }
   return record;

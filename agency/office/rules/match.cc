@@ -30,7 +30,7 @@ bool HasSameValues(identity::Record held, const identity::Record& record) {
   if (held.values == record.values) return true;
   for (const identity::Slot& slot : held.type->slots.first(identity::kSlotCount - 1)) {
     const size_t family = slot.number, given = family + 1;
-    const bool is_pair = slot.name.find("family_name") != std::string_view::npos &&
+    const bool is_pair = slot.name.contains("family_name") &&
                          held.type->slots[given].name.find("given_name") != std::string_view::npos;
     if (is_pair && !held.values[family] && !record.values[given])
       held.values[family].swap(held.values[given]);

@@ -33,7 +33,7 @@ std::string OriginOfUnapplied(std::string_view table, uint64_t line, NotApplied 
 
 UnappliedCase DescribeUnapplied(const Case& one) {
   // The origin of another office's table is only the name of that office.
-  const bool is_of_office = one.origin.find(", line ") == std::string::npos;
+  const bool is_of_office = !one.origin.contains(", line ");
   WordsOfReason why =
       kReasons[static_cast<size_t>(is_of_office ? NotApplied::kOtherOffice : NotApplied::kUnknown)];
   std::string origin = one.origin;

@@ -107,7 +107,7 @@ void HintAtNumbers(const std::vector<const ColumnFacts*>& unread, const Proposal
   for (const ColumnFacts* const facts : unread) {
     const SampleColumn& column = *facts->column;
     const bool counts_rows = IsCounter(column) && column.values.front().first == "1";
-    const bool is_address = column.values.front().first.find(' ') != std::string::npos;
+    const bool is_address = column.values.front().first.contains(' ');
     if (column.values.size() != proposal.table.rows.size() ||
         !std::ranges::all_of(column.values, has_digit) || HasDates(*facts) || counts_rows || is_address)
       continue;

@@ -74,8 +74,7 @@ bool FitsCells(const identity::Slot& slot, const ColumnFacts& facts) {
   const SampleColumn& column = *facts.column;
   if (HoldsDate(slot)) return HasDates(facts) || facts.date.may_be_numbers;
   if (HasDates(facts) && !facts.date.may_be_numbers && !facts.date.format.empty()) return false;
-  const bool is_zone =
-      MostTexts(column, [](const std::string& text) { return text.find("<<") != std::string::npos; });
+  const bool is_zone = MostTexts(column, [](const std::string& text) { return text.contains("<<"); });
   if (is_zone || slot.type == kMrz) return is_zone && slot.type == kMrz;
   const bool has_digits = MostTexts(
       column, [](const std::string& text) { return std::ranges::any_of(text, absl::ascii_isdigit); });

@@ -61,8 +61,7 @@ bool NamesDetail(const std::string& heading) {
   std::string rest = Folded(heading);
   const std::string words = " " + rest;
   // "State" and "Estado" mean a province or a status.
-  if (words.find(" STAT") != std::string::npos || words.find(" ESTAD") != std::string::npos)
-    return MeaningOf(heading).what == "marital_status";
+  if (words.contains(" STAT") || words.contains(" ESTAD")) return MeaningOf(heading).what == "marital_status";
   bool has_detail = false;
   for (const std::string& detail :
        std::vector<std::string>(absl::StrSplit(std::string(kOtherDetails), ','))) {
@@ -115,8 +114,8 @@ bool AreEvidentlyBirths(const Proposal& proposal) {
   const std::vector<std::string> title = absl::StrSplit(proposal.table.title, ' ', absl::SkipEmpty());
   const auto is_status = [](const std::string& word) { return KnownStatus(word) > RowStatus::kValid; };
   const std::string subject = MeaningOf(proposal.table.title).what;
-  if (!title.empty() && (subject.find("birth") == std::string::npos ||
-                         subject.find("death") != std::string::npos || std::ranges::any_of(title, is_status)))
+  if (!title.empty() &&
+      (!subject.contains("birth") || subject.contains("death") || std::ranges::any_of(title, is_status)))
     return false;
   const auto offers_event = [](const Question& question) {
     return question.kind == Question::Kind::kUnused &&

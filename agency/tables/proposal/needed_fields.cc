@@ -26,7 +26,7 @@ bool MayBeHalfOfName(const ProposedField& name, const std::vector<ColumnFacts>& 
                      const Proposal& proposal) {
   const auto is_part = [&](const ColumnFacts& facts) {
     const auto& values = facts.column->values;
-    const auto is_one_word = [](const auto& value) { return value.first.find(' ') == std::string::npos; };
+    const auto is_one_word = [](const auto& value) { return !value.first.contains(' '); };
     return std::ranges::count(name.columns, facts.column->name) > 0 &&
            (NamePartOf(facts) != NamePart::kWhole ||
             std::ranges::count_if(values, is_one_word) * 3 >= std::ssize(values));

@@ -44,9 +44,8 @@ Question NoneQuestion(const std::string& column, const std::string& text, bool g
 
 // The first and last days of a program's calendar are in nobody's life.
 bool IsEndOfTime(const std::string& text) {
-  return std::ranges::any_of(
-      std::initializer_list<const char*>{"0001", "1753", "9999"},
-      [&](const char* year) { return text.size() >= 8 && text.find(year) != std::string::npos; });
+  return std::ranges::any_of(std::initializer_list<const char*>{"0001", "1753", "9999"},
+                             [&](const char* year) { return text.size() >= 8 && text.contains(year); });
 }
 
 bool WasSaidToBeNone(const ProposedField& field, const std::string& text, const Proposal& proposal) {

@@ -36,7 +36,7 @@ const identity::Slot* EventOf(const identity::RecordType& type) {
 }
 
 bool IsAbout(const ColumnMeaning& meaning, std::string_view event) {
-  return meaning.whose.empty() && meaning.what.find(event) != std::string::npos;
+  return meaning.whose.empty() && meaning.what.contains(event);
 }
 
 bool IsUnused(const ColumnFacts& facts, const Proposal& proposal) {

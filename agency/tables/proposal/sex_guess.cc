@@ -28,8 +28,7 @@ bool IsSexCode(const std::string& folded) {
 }
 
 bool IsUsedIn(const SexCodes& codes, const std::string& language) {
-  return codes.languages == "*" ||
-         (!language.empty() && codes.languages.find(language) != std::string_view::npos);
+  return codes.languages == "*" || (!language.empty() && codes.languages.contains(language));
 }
 
 }  // namespace

@@ -187,8 +187,7 @@ absl::StatusOr<StaffTable> ReadOffices(ByteView file, const Answers& answers, si
         "the table has ids and codes: give the codes of the parents, in a column called parent");
   // Beside the code 1.1, a 1.0 is meant.
   const auto has_own_point = [](const auto& value) {
-    return value.first.find('.') != std::string::npos &&
-           !WhySpoilt(value.first, CellKind::kText, CellContent::kNumber);
+    return value.first.contains('.') && !WhySpoilt(value.first, CellKind::kText, CellContent::kNumber);
   };
   if (std::ranges::none_of(list.reader.sample().columns[list.places[0]].values, has_own_point))
     list.reader.Use(list.places[0], CellContent::kNumber);

@@ -39,7 +39,7 @@ bool IsShapedLikeDate(const std::string& text) {
 CountedTexts PatternsOf(const SampleColumn& column) {
   CountedTexts patterns;
   for (const auto& [text, rows] : column.values) {
-    const bool is_remark = text == StatusMapping::kAnyText || text.find(' ') != std::string::npos;
+    const bool is_remark = text == StatusMapping::kAnyText || text.contains(' ');
     const std::string pattern = is_remark ? StatusMapping::PatternOf(text) : text;
     auto found = std::ranges::find(patterns, pattern, &CountedTexts::value_type::first);
     if (found == patterns.end()) found = patterns.emplace(found, pattern, 0);
@@ -73,8 +73,7 @@ bool NamesCancellation(const std::string& heading) {
   constexpr std::string_view kStems[] = {" DELET", " CANCEL", " REVOK", " REVOC",
                                          " VOID",  " ANNUL",  " ANULA"};
   const std::string words = " " + Folded(heading);
-  return std::ranges::any_of(kStems,
-                             [&](std::string_view stem) { return words.find(stem) != std::string::npos; });
+  return std::ranges::any_of(kStems, [&](std::string_view stem) { return words.contains(stem); });
 }
 
 bool HasDates(const ColumnFacts& facts) {

@@ -238,8 +238,7 @@ absl::Status AskAboutUnitOfStay(const std::vector<ColumnFacts>& columns, const P
       (was_said || (heading.is_clear && units == nullptr) || number == column.values.end()))
     return absl::OkStatus();
   // Brackets may hold a unit that is not known here, as in "Aufenthalt (Std.)".
-  const bool may_be_other =
-      heading.OtherUnit() || units != nullptr || column.name.find('(') != std::string::npos;
+  const bool may_be_other = heading.OtherUnit() || units != nullptr || column.name.contains('(');
   Question question{.kind = Question::Kind::kUnit,
                     .id = "unit",
                     .column = column.name,

@@ -10,7 +10,7 @@ bool MayHaveHeadings(const std::vector<std::string>& cells) {
   constexpr std::ptrdiff_t kMostWords = 6;
   const auto is_heading = [](const std::string& cell) {
     const auto digits = static_cast<size_t>(std::ranges::count_if(cell, absl::ascii_isdigit));
-    return cell.empty() || (digits < 2 && digits < cell.size() && cell.find(':') == std::string::npos &&
+    return cell.empty() || (digits < 2 && digits < cell.size() && !cell.contains(':') &&
                             std::ranges::count(cell, ' ') < kMostWords);
   };
   return std::ranges::all_of(cells, is_heading);

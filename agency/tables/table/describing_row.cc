@@ -35,7 +35,7 @@ std::vector<std::string> SpacedWords(const char* list) {
 }
 
 bool HasOneOf(const std::string& text, const auto& words) {
-  return std::ranges::any_of(words, [&](const auto& word) { return text.find(word) != std::string::npos; });
+  return std::ranges::any_of(words, [&](const auto& word) { return text.contains(word); });
 }
 
 const std::vector<std::string>& ObligationWords() {
@@ -95,7 +95,7 @@ bool UnderlinesColumns(const std::vector<std::string>& cells) {
   const auto has_only_dashes = [](const std::string& cell) {
     return cell.find_first_not_of("- ") == std::string::npos;
   };
-  const auto is_line = [](const std::string& cell) { return cell.find("---") != std::string::npos; };
+  const auto is_line = [](const std::string& cell) { return cell.contains("---"); };
   return std::ranges::all_of(cells, has_only_dashes) && std::ranges::any_of(cells, is_line);
 }
 

@@ -324,9 +324,7 @@ absl::StatusOr<bool> Table::Next(TableRow& row) {
   const size_t columns = header_.fields.size();
   // Reports have it on each page, and joined files with a byte order mark.
   const auto is_header = [&] {
-    const auto holds = [](const std::string& cell, const std::string& name) {
-      return cell.find(name) != std::string::npos;
-    };
+    const auto holds = [](const std::string& cell, const std::string& name) { return cell.contains(name); };
     return !row.problem && std::ranges::equal(row.fields, header_row_, holds) &&
            AsColumnNames(row) == header_row_;
   };

@@ -63,7 +63,7 @@ bool IsSpelling(std::string_view text, size_t at) {
   if (sign == '@') return at > 0 && text.substr(at - 1).starts_with(" @ ");
   if (end == std::string_view::npos || !BelongsToWord(text[end])) return false;
   if (sign == ':') return follows_word;
-  if (kClickSigns.find(sign) == std::string_view::npos || end - at > 2) return false;
+  if (!kClickSigns.contains(sign) || end - at > 2) return false;
   const bool is_doubled = end - at == 2 || (at > 0 && text[at - 1] == sign);
   // One slash within a word divides two names, except in "N/uu", "Ju/'hoan", "s/o" and "A/L".
   const bool begins_word = !follows_word || at == 1 || !BelongsToWord(text[at - 2]);

@@ -103,7 +103,7 @@ identity::Canonical<Bytes> ReadDayNumber(double number, bool may_be_year,
 identity::Canonical<Bytes> ReadWithWords(const std::string& text, const identity::DateFormat& format,
                                          identity::Calendar calendar) {
   if (text.find_first_of("?_<") != std::string::npos) return identity::RejectCode::kBadDate;
-  if (text.find("年") != std::string::npos || text.find("년") != std::string::npos)
+  if (text.contains("年") || text.contains("년"))
     return identity::CanonicalDate(
         absl::StrReplaceAll(
             text, {{"年", "/"}, {"月", "/"}, {"日", ""}, {"년", "/"}, {"월", "/"}, {"일", ""}, {" ", ""}}),
@@ -239,7 +239,7 @@ bool SaysNoEnd(ByteView text) {
   for (const std::string_view year : {"9999", "9998", "2999", "2199", "3000", "4712"}) {
     if (!digits.starts_with(year) && !digits.ends_with(year)) continue;
     // 471231 and 47-12-31 are real dates with a short year.
-    if (written.find(year) == std::string::npos || (digits == written && digits.size() == 6)) continue;
+    if (!written.contains(year) || (digits == written && digits.size() == 6)) continue;
     const std::string day =
         digits.starts_with(year) ? digits.substr(year.size()) : digits.substr(0, digits.size() - year.size());
     if (day == "1231" || day == "3112" || day == "0101" || day == "11" || day == "31") return true;

@@ -82,7 +82,7 @@ ExpiryColumn::ExpiryColumn(const ListTable& table, size_t column, const std::set
   dates.insert(texts.begin(), texts.end());
   const std::string name = ColumnKey(column_.name);
   std::ptrdiff_t for_year_first = 0;
-  if (name.find("YY") != std::string::npos) for_year_first = name.find("YY") < name.find("DD") ? 1 : -1;
+  if (name.contains("YY")) for_year_first = name.find("YY") < name.find("DD") ? 1 : -1;
   for (const std::string& text : dates) {
     if (!has_two_places(text)) continue;
     for_year_first += ListedDay(text, {kYearFirst}).empty() ? 0 : 1;

@@ -174,7 +174,7 @@ Heading ChineseHeadingOf(const std::string& folded) {
 bool NamesFirstDay(const std::string& folded) {
   const ListWords& words = WordsOfLists();
   return words.expiry.In(folded) && words.start.In(folded) && !words.end.In(folded) &&
-         folded.find(" DU P") == std::string::npos && folded.find(" DU D") == std::string::npos;
+         !folded.contains(" DU P") && !folded.contains(" DU D");
 }
 
 // Returns the first word in Latin letters that no list has, without what the heading says in brackets.
@@ -252,8 +252,7 @@ bool HasManyDigits(const std::string& name) {
 bool NamesPassport(const std::string& folded) {
   // Thai is written without spaces.
   static const std::string thai = Folded("หนังสือเดินทาง");
-  return WordsOfLists().passport.In(folded) || folded.find(thai) != std::string::npos ||
-         folded.find("护照") != std::string::npos;
+  return WordsOfLists().passport.In(folded) || folded.contains(thai) || folded.contains("护照");
 }
 
 bool NamesIdentityCard(const std::string& folded) {
@@ -271,7 +270,7 @@ Heading HeadingOf(std::string_view name) {
   const Heading known = HeadingInOtherLanguages(folded);
   if (known != Heading::kNone && known != Heading::kDocumentNumber) return known;
   if (words.birth.In(folded)) return words.date.In(folded) ? Heading::kBirthDate : Heading::kNone;
-  const bool has_sign = name.find('#') != std::string_view::npos;
+  const bool has_sign = name.contains('#');
   if (words.expiry.In(folded))  // "Passport no. and expiry"
     return is_passport && words.number.In(folded) ? Heading::kPerhapsNumber : Heading::kExpiry;
   if (words.nationality.In(folded)) return Heading::kNationality;

@@ -168,7 +168,7 @@ void Bookings::TakeVisa(const Segment& ssr) {
 void Bookings::TakeDocs(const Segment& ssr) {
   std::string text;  // a long one goes on in the next component
   for (const std::string& component : ssr.elements[0]) {
-    if (!text.empty() || component.find('/') != std::string::npos) text += component;
+    if (!text.empty() || component.contains('/')) text += component;
   }
   std::vector<std::string> parts = absl::StrSplit(text, '/');
   const auto first_date = std::ranges::find_if(parts, IsBookingDate) - parts.begin();

@@ -33,13 +33,12 @@ bool IsGroupedNumber(const std::string& text) {
 bool IsOneNumber(const std::string& text) {
   if (IsGroupedNumber(text)) return true;
 
-  if (text.find_first_of(",;/()+#?*&=") != std::string::npos || text.find("\uFFFD") != std::string::npos)
-    return false;
+  if (text.find_first_of(",;/()+#?*&=") != std::string::npos || text.contains("\uFFFD")) return false;
   // A word in front: "Nro. X1234567".
   if (const size_t end = text.find_first_of(".:");
       end != std::string::npos && end > 0 && absl::ascii_islower(text[end - 1]))
     return false;
-  return text.find('.') == std::string::npos || text.find_first_not_of("0123456789.") != std::string::npos;
+  return !text.contains('.') || text.find_first_not_of("0123456789.") != std::string::npos;
 }
 
 }  // namespace
@@ -112,8 +111,7 @@ std::string LikelyNumber(const ListedDocument& document) {
   const size_t digit = number.find_first_of("0123456789");
   for (size_t i = number.find_first_not_of('O') == digit ? 0 : digit; i < number.size(); ++i) {
     if (number[i] == 'O') number[i] = '0';
-    if (number[i] == 'I' || (number[i] == 'L' && document.written_number.find('l') != std::string::npos))
-      number[i] = '1';
+    if (number[i] == 'I' || (number[i] == 'L' && document.written_number.contains('l'))) number[i] = '1';
   }
   return number == document.number ? "" : number;
 }

@@ -203,9 +203,8 @@ class TravellerRows {
     if (traveller.arrival.empty()) traveller.arrival = arrival_of_all_;
     for (const size_t i : table_.With({Heading::kFamilyName, Heading::kName, Heading::kGivenName}))
       traveller.name += " " + ListedCell(row, i);
-    traveller.name = HasNoWord(traveller.name) && traveller.name.find('?') == std::string::npos
-                         ? ""
-                         : ListedText(traveller.name);
+    traveller.name =
+        HasNoWord(traveller.name) && !traveller.name.contains('?') ? "" : ListedText(traveller.name);
     bool has_first = false;
     for (const DocumentCells& cells : documents_) {
       std::optional<ListedDocument> document = cells.Read(row);

@@ -25,7 +25,7 @@ std::string TopLevelName() {
   const std::string full = boost::core::demangle(typeid(T).name());
   std::vector<std::string> parts = absl::StrSplit(full, "::");
   std::erase_if(parts, [](const std::string& part) { return absl::ascii_islower(part[0]); });
-  return parts.size() == 1 && full.find('<') == std::string::npos ? parts[0] : "";
+  return parts.size() == 1 && !full.contains('<') ? parts[0] : "";
 }
 
 class TypeScript {

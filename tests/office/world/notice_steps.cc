@@ -119,7 +119,7 @@ void ForgetOutdatedNotices(World& world) {
 // After a re-keying, a notice also goes out under the former card, whose fingerprint then ends the file's name. A partner that
 // has only the new card refuses this copy.
 bool IsUnderFormerCard(const std::filesystem::path& file) {
-  return file.stem().string().find('-') != std::string::npos;
+  return file.stem().string().contains('-');
 }
 
 // Brings an envelope to the home state, and its answer back. Unless the courier is reliable, either may be lost.

@@ -45,7 +45,7 @@ absl::StatusOr<std::vector<RecordId>> SurvivorsIn(VaultWithSearch& vault, const 
   for (const std::string& line : intent.shown) {
     uint64_t survivor = 0;
     if (ids.size() == kMostDuplicatesLookedAt ||
-        (line.find(kReplacedBy) == std::string::npos && !line.starts_with(kSurvivorOfEnded)) ||
+        (!line.contains(kReplacedBy) && !line.starts_with(kSurvivorOfEnded)) ||
         !absl::SimpleAtoi(line.substr(line.rfind(' ')), &survivor))
       continue;
     ASSIGN_OR_RETURN(const std::optional<RecordId> id,

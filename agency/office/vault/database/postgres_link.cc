@@ -71,8 +71,8 @@ absl::StatusOr<std::map<std::string, std::string>> ParsePostgresAddress(const st
     all[option->keyword] = option->val;
     const std::string_view keyword = option->keyword;
     const std::string value = absl::AsciiStrToLower(option->val);
-    has_password |= keyword.ends_with("password") || value.find("password=") != std::string::npos ||
-                    (keyword == "user" && value.find(':') != std::string::npos);
+    has_password |= keyword.ends_with("password") || value.contains("password=") ||
+                    (keyword == "user" && value.contains(':'));
   }
   SYMBOLON_PQ(conninfoFree)(options);
   if (!has_password) return all;

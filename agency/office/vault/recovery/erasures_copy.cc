@@ -62,9 +62,8 @@ absl::StatusOr<std::set<std::string>> ReadErasuresCopy(const std::string& file) 
   std::set<std::string> lines = absl::StrSplit(text, absl::ByAnyChar("\r\n"), absl::SkipEmpty());
   if (AreErasureNotes(lines, text.substr(text.rfind('\n') + 1))) return lines;
   const char* const cause = text.starts_with("PGDMP") ? "it is a dump of PostgreSQL"
-                            : text.find('\0') != std::string::npos
-                                ? "it is binary, or UTF-16"
-                                : "its lines are no notes with keyed hashes";
+                            : text.contains('\0')     ? "it is binary, or UTF-16"
+                                                      : "its lines are no notes with keyed hashes";
   return WithReason(absl::InvalidArgumentError(
                         fmt::format("{} is no copy of records.vault.erasures, because {}", file, cause)),
                     "no_erasures_file");

@@ -46,7 +46,7 @@ absl::Status BackUpAndPrune(VaultWithSearch& vault, const BackupSchedule& schedu
     const std::string name = file->path().filename().string();
     if (!name.starts_with(prefix)) continue;
     if (name.ends_with(".backup")) names.push_back(name.substr(prefix.size()));
-    if (name.find(".backup.unfinished") != std::string::npos) std::filesystem::remove(file->path(), error);
+    if (name.contains(".backup.unfinished")) std::filesystem::remove(file->path(), error);
   }
   if (error) return files::ErrnoStatus(error.value(), "reading", schedule.folder);
   std::ranges::sort(names);

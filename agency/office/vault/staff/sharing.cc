@@ -32,7 +32,7 @@ absl::Status CheckOfficeRow(const OfficeRow& row) {
   };
   if (!is_plain(row.code, kMaxOfficeCodeBytes) || row.code.find_first_of(":=*") != std::string::npos)
     return BadOfficeRow(row, fmt::format("a code has 1 to {} bytes, and no :, = or *", kMaxOfficeCodeBytes));
-  if (absl::ascii_isdigit(row.code[0]) && row.code.find("E+") != std::string::npos)
+  if (absl::ascii_isdigit(row.code[0]) && row.code.contains("E+"))
     return BadOfficeRow(row, "a spreadsheet has rounded the code " + row.code);
   if (is_plain(row.name, kMaxOfficeNameBytes)) return absl::OkStatus();
   return BadOfficeRow(

@@ -343,8 +343,7 @@ void Judge::NoteAbsences(const Job& job, bool is_whole_run) {
   for (int record = 0; record < std::ssize(decisions_); ++record) {
     Decisions& decided = decisions_[record];
     for (const auto& [lister, cells] : decided.ending_rows) {
-      if (!job.rows.contains(record) && lister.starts_with(job.source) &&
-          cells.find("suspended {") != std::string::npos)
+      if (!job.rows.contains(record) && lister.starts_with(job.source) && cells.contains("suspended {"))
         decided.absences[lister] |= is_whole_run && lister == job.Lister();
     }
   }
