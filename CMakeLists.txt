@@ -1,4 +1,4 @@
-cmake_minimum_required(VERSION 3.25)
+cmake_minimum_required(VERSION 4.4)
 
 option(SYMBOLON_TESTS "Build the tests" ON)
 option(SYMBOLON_NODE_ONLY "Build only symbolond and its tests, which need fewer libraries" OFF)
@@ -16,8 +16,12 @@ option(CMAKE_UNITY_BUILD "Compile the files of a module together, which is sever
 
 include(scripts/cmake/Compiler.cmake)
 project(symbolon VERSION 0.8.0 LANGUAGES CXX C)
+if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
+  message(FATAL_ERROR "Symbolon needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}.")
+endif()
 
-set(CMAKE_CXX_STANDARD 20)
+set(CMAKE_C_STANDARD 23)
+set(CMAKE_CXX_STANDARD 23)
 set(CMAKE_CXX_STANDARD_REQUIRED ON)
 set(CMAKE_CXX_EXTENSIONS OFF)
 set(CMAKE_EXPORT_COMPILE_COMMANDS ON)

@@ -1,5 +1,11 @@
 # One image for the nodes and their clients. The build's context is a clone, or a folder of packages that scripts/package made.
 ARG BASE=debian:12-slim
+# An image with micromamba, which installs CMake and Node.js for the build. A folder of packages needs neither, and any image will do.
+ARG MICROMAMBA=mambaorg/micromamba:2
+
+FROM ${MICROMAMBA} AS micromamba
+USER root
+RUN mkdir /tools && if [ -e /bin/micromamba ]; then cp /bin/micromamba /tools; fi
 
 # The build's dependencies are installed from these two files alone, so that an edit of the sources does not install them again.
 # A folder of packages has neither file, and needs nothing.
@@ -10,7 +16,8 @@ RUN mkdir /setup && cd /context && if [ -e scripts/setup ]; then cp --parents sc
 FROM ${BASE} AS packages
 WORKDIR /source
 COPY --from=setup /setup .
-RUN if [ -e scripts/setup ]; then scripts/setup packages; fi
+COPY --from=micromamba /tools /usr/local/bin
+RUN if [ -e scripts/setup ]; then scripts/setup tools && scripts/setup packages; fi
 COPY . .
 # The training desk sets this to --quick.
 ARG PACKAGE_OPTIONS=

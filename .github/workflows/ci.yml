@@ -31,4 +31,7 @@ jobs:
           # The history says which files have changed last.
           fetch-depth: 0
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
+      - run: scripts/setup tools
       - run: .ci/run

@@ -29,6 +29,9 @@ jobs:
       - uses: actions/checkout@v5
         with:
           persist-credentials: false
+      - uses: mamba-org/setup-micromamba@v2
+        with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
+      - run: scripts/setup tools
       - run: scripts/package
       - name: Check that the tag names this version
         run: test -f "build/packages/symbolon_${GITHUB_REF_NAME#v}.cdx.json"

@@ -61,7 +61,7 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_compile_options(symbolon_flags INTERFACE
     # In a unity build g++ takes .cc files for headers.
     -Wno-subobject-linkage
-    # g++ 12 at -O2 is wrong about these in correct code of StatusOr, std::optional and std::string.
+    # g++ at -O2 is wrong about these in correct code of StatusOr, std::optional and std::string.
     -Wno-maybe-uninitialized -Wno-array-bounds -Wno-stringop-overflow -Wno-stringop-overread -Wno-restrict)
 else()
   target_compile_options(symbolon_flags INTERFACE
@@ -79,6 +79,8 @@ endif()
 function(symbolon_uses_asio target)
   # Boost 1.74 does not know that clang has coroutines.
   target_compile_definitions(${target} PRIVATE BOOST_ASIO_HAS_CO_AWAIT BOOST_ASIO_HAS_STD_COROUTINE)
+  # Its Beast uses std::aligned_storage, which C++23 deprecates.
+  target_compile_options(${target} PRIVATE -Wno-deprecated-declarations)
   # Boost.Asio has fences, which the thread sanitizer ignores and g++ warns of.
   if(SYMBOLON_SANITIZE STREQUAL thread)
     target_compile_options(${target} PRIVATE $<$<CXX_COMPILER_ID:GNU>:-Wno-tsan>)

@@ -3,5 +3,9 @@ if(SYMBOLON_PREFER_CLANG AND NOT DEFINED ENV{CXX} AND NOT DEFINED CMAKE_CXX_COMP
   find_program(clang NAMES clang++-22 clang++-21 clang++-20 clang++-19 clang++-18 NO_CACHE)
   if(clang)
     set(CMAKE_CXX_COMPILER ${clang} CACHE FILEPATH "The C++ compiler")
+    # CMake would take the C compiler from clang's folder, and not the default one.
+    if(NOT DEFINED ENV{CC})
+      find_program(CMAKE_C_COMPILER cc)
+    endif()
   endif()
 endif()

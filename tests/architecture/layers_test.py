@@ -124,7 +124,8 @@ def impurities(sources: Sources, includes: Graph) -> Iterator[str]:
 def undeclared_names(root: pathlib.Path, sources: Sources, folders: tuple[str, ...]) -> Iterator[str]:
     """The build joins a module's files into one unit, where pure code could call its neighbours without including them."""
     unit = ''.join(f'#include "{file}"\n' for file in sources if file.startswith(folders) and file.endswith('.cc'))
-    done = subprocess.run(['g++', '-std=c++20', '-fsyntax-only', '-w', '-I.', '-Icore', '-Iagency', '-xc++', '-'], input=unit,
+    includes = '-I.', '-Icore', '-Iagency', f'-I{ROOT}/scripts/cmake/old_abseil'
+    done = subprocess.run(['g++', '-std=c++23', '-fsyntax-only', '-w', *includes, '-xc++', '-'], input=unit,
                           cwd=root, env=os.environ | {'LC_ALL': 'C'}, capture_output=True, text=True, check=False)
     if done.returncode != 0:
         errors = re.findall(r'.*error: .*', done.stderr) or [done.stderr]

@@ -45,7 +45,7 @@ class Planted(unittest.TestCase):
         self.assertEqual([check for check in checks if not hasattr(self, f'test_{check}')], [])
 
     def test_locks(self):
-        self.append('compile_commands.json', json.dumps([{'command': 'c++ -std=c++20 -o node/planted.o -c node/planted.cc'}]))
+        self.append('compile_commands.json', json.dumps([{'command': 'c++ -std=c++23 -o node/planted.o -c node/planted.cc'}]))
         self.assert_finds('locks', ['node/planted.o is built without the lock analysis'], self.root)
 
     @unittest.skipUnless(shutil.which('clang-format-14'), 'the check needs this version')

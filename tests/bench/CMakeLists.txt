@@ -22,7 +22,7 @@ symbolon_generates(symbolon_bench_proto ${bench_sources})
 
 add_library(call_counts MODULE EXCLUDE_FROM_ALL preload/call_counts.cc)
 target_link_libraries(call_counts PRIVATE PkgConfig::sodium ${CMAKE_DL_LIBS})
-target_compile_features(call_counts PRIVATE cxx_std_20)
+target_compile_features(call_counts PRIVATE cxx_std_23)
 
 file(GLOB sources CONFIGURE_DEPENDS *.cc)
 add_executable(symbolon-bench EXCLUDE_FROM_ALL ${sources} ${CMAKE_SOURCE_DIR}/tests/identity/issued.cc)

@@ -6,7 +6,13 @@ if(NOT SYMBOLON_SANITIZE)
 endif()
 
 # A file takes about five processor seconds.
-symbolon_check(building.newest_alone ${Python3_EXECUTABLE} ${here}/compile_alone.py ${CMAKE_BINARY_DIR} --newest 12)
+set(newest_alone ${Python3_EXECUTABLE} ${here}/compile_alone.py ${CMAKE_BINARY_DIR} --newest 12)
+symbolon_check(building.newest_alone ${newest_alone})
+# Plain CMake takes g++, and the packages take the distribution's own C++ library.
+symbolon_check(building.newest_with_gcc ${newest_alone} --compiler g++)
+if(CMAKE_CXX_COMPILER_ID STREQUAL Clang)
+  symbolon_check(building.newest_for_packages ${newest_alone} --compiler "${CMAKE_CXX_COMPILER} --no-default-config")
+endif()
 
 symbolon_long_script(building all_alone "scripts/build release generated_headers && tests/building/compile_alone.py build/release")
 symbolon_long_script(building plain_cmake "CXX=g++ tests/building/in_fresh_clone docs/reference/building.md 'Plain CMake'")

@@ -31,10 +31,12 @@ def main():
     parser.add_argument('build', type=pathlib.Path, help='a build folder in which the target generated_headers is built')
     parser.add_argument('files', nargs='*', help='default: all')
     parser.add_argument('--newest', type=int, metavar='N', help='only the N files that have changed last')
+    parser.add_argument('--compiler', help="a command, which may have options; default: the build's compiler")
     arguments = parser.parse_args()
     files = arguments.files or sources_newest_first()[:arguments.newest]
     commands = json.loads((arguments.build / 'compile_commands.json').read_text(encoding='utf-8'))
-    compiler = [shlex.split(commands[0]['command'])[0], '-std=c++20', '-fsyntax-only', '-w', *flags_of_build(arguments.build)]
+    command = shlex.split(arguments.compiler) if arguments.compiler else shlex.split(commands[0]['command'])[:1]
+    compiler = [*command, '-std=c++23', '-fsyntax-only', '-w', *flags_of_build(arguments.build)]
 
     def compiles(file):
         done = subprocess.run([*compiler, file], env=ENVIRONMENT, capture_output=True, text=True, check=False)

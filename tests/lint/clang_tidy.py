@@ -93,7 +93,7 @@ class ClangTidy:
 
     def output(self, unit):
         is_c = unit[0].endswith('.c')
-        flags = [*self.flags, '-w', '-std=gnu17' if is_c else '-std=c++20',
+        flags = [*self.flags, '-w', '-std=gnu23' if is_c else '-std=c++23',
                  '-Xclang', '-analyzer-config', '-Xclang', ANALYZER_OF_TESTS if unit[0].startswith('tests/') else ANALYZER]
         settings = (unit, sorted(map(self.portable, flags)), self.version, self.digest(str(CONFIG)))
         key = hashlib.sha256(repr(settings).encode()).hexdigest()[:20]

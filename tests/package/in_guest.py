@@ -225,7 +225,7 @@ class Containers(unittest.TestCase):
         # The guest has no network. So the base image has our dependencies already, and packages stand in for the sources.
         shell('''docker run --name base --user root --workdir / symbolon sh -ec '
                      dpkg --purge symbolon symbolon-node; userdel symbolon; rm -f /etc/apt/sources.list /etc/apt/sources.list.d/*'
-                 docker commit base debian:12-slim; docker rm base
+                 docker commit base debian:12-slim; docker tag debian:12-slim mambaorg/micromamba:2; docker rm base
                  mkdir /srv/clone; cd /mnt; cp -r compose.yaml .dockerignore docker packages/*.deb /srv/clone''')
         compose = 'cd /srv/clone; docker-compose'
         shell(f'{compose} up --detach')

@@ -88,6 +88,20 @@ class DebianAndUbuntu(Machine):
         self.assertLessEqual({'postgresql', 'libpq-dev', 'librsvg2-dev', 'chromium-headless-shell'},
                              self.installs(DEBIAN_12, 'tests') - for_node)
 
+    def test_an_old_cmake_or_node_stops_the_setup_where_it_is_needed(self):
+        self.mock('node', 'echo v18.20.4')
+        self.assertRegex(self.setup(DEBIAN_12, code=1).stderr, 'Node.js 26 or later .* has 18.20.4.*scripts/setup tools')
+        self.setup(DEBIAN_12, 'node')
+        self.mock('cmake', 'echo cmake version 4.10.0')
+        self.setup(DEBIAN_12, 'node')
+        self.mock('cmake', 'echo cmake version 3.25.1')
+        self.assertRegex(self.setup(DEBIAN_12, 'node', code=1).stderr, 'CMake 4.4 or later .* has 3.25.1')
+
+    def test_the_tools_are_installed_only_on_request(self):
+        self.mock('micromamba', '')
+        self.assertNotIn('micromamba', self.setup(DEBIAN_12, 'all').stdout)
+        self.assertRegex(self.setup(DEBIAN_12, 'tools').stdout, '(?s)micromamba create .* cmake=4.4.*micromamba create .* nodejs=26')
+
     def test_only_a_libsodium_without_the_fix_is_replaced(self):
         others = dict.fromkeys(self.installs(UBUNTU) | self.installs(DEBIAN_12), '1')
         for system, old, fixed in LIBSODIUM:
