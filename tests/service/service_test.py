@@ -98,9 +98,9 @@ class Service(unittest.TestCase):
     def test_the_samples_with_stock_grpc_libraries(self):
         sources, generated = SAMPLES / 'examples' / 'grpc', self.net.folder
         subprocess.check_call(['protoc', '-I', SAMPLES.parent / 'proto/service', f'--python_out={generated}', 'service.proto'])
-        subprocess.check_call([sources / 'node_modules/.bin/tsc', '--project', sources, '--noCheck'])
+        subprocess.check_call([sources / 'node_modules/.bin/tsc', '--project', sources])
         # Debian installs grpcio only for its own Python.
-        programs = {'Python': ['/usr/bin/python3', sources / 'client.py'], 'TypeScript': ['node', sources / 'build/client.js']}
+        programs = {'Python': ['/usr/bin/python3', sources / 'client.py'], 'TypeScript': ['node', sources / 'client.ts']}
         environment = {**os.environ, 'AUTH': f'Bearer {TOKEN}', 'PYTHONPATH': str(generated)}
         for number, (language, program) in enumerate(programs.items(), 20):
             request = json.dumps({'record': birth(number)})

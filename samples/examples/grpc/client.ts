@@ -1,7 +1,6 @@
 // Publishes a birth, verifies its PDF file, revokes it and verifies its code. See ../service.md.
-// Usage: node build/client.js OFFICE_ADDRESS BORDER_ADDRESS < birth.json
+// Usage: node client.ts OFFICE_ADDRESS BORDER_ADDRESS < birth.json
 import { json } from "node:stream/consumers";
-import { fileURLToPath } from "node:url";
 import { Client, credentials, Metadata } from "@grpc/grpc-js";
 import { loadSync, type ServiceDefinition } from "@grpc/proto-loader";
 
@@ -9,7 +8,7 @@ import { loadSync, type ServiceDefinition } from "@grpc/proto-loader";
 type RecordReply = { attestationNumber: string; code: string; pdf: Buffer };
 type Verdict = { answer: string; reason: string };
 
-const proto = fileURLToPath(new URL("../../../../proto/service/service.proto", import.meta.url));
+const proto = `${import.meta.dirname}/../../../proto/service/service.proto`;
 const services = loadSync(proto, { longs: String, enums: String, defaults: true });
 const headers = Metadata.fromHttp2Headers({ authorization: process.env.AUTH });
 // The PDF files of PublishMany can exceed gRPC's default of 4 MiB.
