@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { createRequire } from 'node:module';
 import { hex, join, seedOf, signBy } from './write.mjs';
 
-const { ed25519, ristretto255, ED25519_TORSION_SUBGROUP } = createRequire(new URL('../../agency/verifier/', import.meta.url))('@noble/curves/ed25519');
+const { ed25519, ristretto255, ED25519_TORSION_SUBGROUP } = createRequire(new URL('../../agency/verifier/', import.meta.url))('@noble/curves/ed25519.js');
 const { Point } = ed25519;
 const ORDER = Point.Fn.ORDER;
 

@@ -1,7 +1,7 @@
 // The notation of docs/specification/formats.md section 1.
-import { bytesToHex, concatBytes } from '@noble/hashes/utils';
+import { bytesToHex, concatBytes } from '@noble/hashes/utils.js';
 
-export { bytesToHex as toHex, concatBytes as concat, hexToBytes as fromHex } from '@noble/hashes/utils';
+export { bytesToHex as toHex, concatBytes as concat, hexToBytes as fromHex } from '@noble/hashes/utils.js';
 
 export const MAX_U64 = 2n ** 64n - 1n;
 

@@ -1,8 +1,8 @@
 // Ed25519 under the strict rule of docs/specification/formats.md section 11. The library's own `verify` multiplies by the cofactor, and so
 // accepts signatures that the nodes refuse.
-import { ed25519 } from '@noble/curves/ed25519';
-import { bytesToNumberLE } from '@noble/curves/utils';
-import { sha512 } from '@noble/hashes/sha2';
+import { ed25519 } from '@noble/curves/ed25519.js';
+import { bytesToNumberLE } from '@noble/curves/utils.js';
+import { sha512 } from '@noble/hashes/sha2.js';
 import { concat, equal, fromHex, toHex } from './bytes.js';
 import { Recent } from './recent.js';
 

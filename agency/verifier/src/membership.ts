@@ -1,5 +1,5 @@
 // From the genesis to the present, by the member headers (docs/specification/formats.md section 4.2). All throw Malformed.
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { type Action, carryOut, readAction, rulesOf } from './actions.js';
 import { ascends, concat, label, need, Reader, toHex } from './bytes.js';
 import { type Configuration, decidedMembers, isStep, readConfiguration, votes } from './configuration.js';

@@ -1,5 +1,5 @@
 // The trees of RFC 6962 (docs/specification/formats.md section 2).
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { concat } from './bytes.js';
 import { Refusal } from './verdicts.js';
 

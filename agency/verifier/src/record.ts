@@ -1,6 +1,6 @@
 // The tree of a record's attributes (docs/specification/formats.md sections 3 and 10.4).
-import { hmac } from '@noble/hashes/hmac';
-import { sha512 } from '@noble/hashes/sha2';
+import { hmac } from '@noble/hashes/hmac.js';
+import { sha512 } from '@noble/hashes/sha2.js';
 import { concat, fromLatin1, label, tag, toHex, u16, u8 } from './bytes.js';
 import { type RecordType, SLOT_COUNT } from './catalogue.js';
 import { leafHash, nodeHash } from './merkle.js';

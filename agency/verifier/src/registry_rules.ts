@@ -1,5 +1,5 @@
 // The rules that every registry keeps (docs/specification/formats.md sections 4 and 15.1).
-import { ristretto255 } from '@noble/curves/ed25519';
+import { ristretto255 } from '@noble/curves/ed25519.js';
 import { ascends, equal, fromHex, fromLatin1, need } from './bytes.js';
 import { isRecordType } from './catalogue.js';
 import { isRegistrable } from './ed25519.js';

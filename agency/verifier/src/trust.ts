@@ -1,5 +1,5 @@
 // A trust bundle, and the check of what the voters sign (docs/specification/formats.md sections 9.3 and 12.3).
-import { sha256 } from '@noble/hashes/sha2';
+import { sha256 } from '@noble/hashes/sha2.js';
 import { compare, concat, equal, fromLatin1, Malformed, need, toHex, u64 } from './bytes.js';
 import { votes } from './configuration.js';
 import { isSignedBy } from './ed25519.js';
