@@ -9,7 +9,7 @@ await build({
   outfile: script,
   bundle: true,
   platform: 'node',
-  target: 'node18',
+  target: 'node18', // The Debian packages run it with Debian 12's own Node.js.
   minify: true,
   define: { READER_IN_BASE64: JSON.stringify(readFileSync('node_modules/zxing-wasm/dist/reader/zxing_reader.wasm', 'base64')) },
   logLevel: 'warning',

@@ -4,6 +4,7 @@ import { DeskError, type Job, type Json, newFile, run, send } from '../desk';
 import { useAttempt } from '../parts/attempt';
 import { CheckedSoFar } from '../parts/checked_so_far';
 import { firstCode, papersInFile } from '../parts/codes';
+import { type InputType, ofType } from '../parts/input_type';
 import { attestationAddress } from '../parts/ledger_addresses';
 import { AuditedUpTo } from '../parts/ledger_entry';
 import { addressParts, goTo } from '../parts/page_request';
@@ -53,10 +54,10 @@ export function Attestation() {
       await ask({ paper }, typedTime(), zone, papers.map(({ from }) => from));
     });
   const bind = (name: keyof typeof typed) => ({ value: typed[name], onInput: (e: Event) => setTyped((now) => ({ ...now, [name]: (e.target as HTMLInputElement).value })) });
-  const enter = (label: Key, name: keyof typeof typed, type: string) => (
+  const enter = (label: Key, name: keyof typeof typed, type: InputType) => (
     <label>
       {t(label)}
-      <input {...bind(name)} id={name} type={type} required={name === 'day' && clock !== ''} autocomplete="off" />
+      <input {...bind(name)} id={name} {...ofType(type)} required={name === 'day' && clock !== ''} autocomplete="off" />
     </label>
   );
   const status = answer?.audit.statuses[0];

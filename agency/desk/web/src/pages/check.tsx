@@ -98,11 +98,11 @@ export function Check() {
   const [error, setError] = useState<Error>();
   const [busy, setBusy] = useState(false);
   const [camera, setCamera] = useState(false);
-  const purpose = useRef<string>(); // for passports, once the officer has chosen one
+  const purpose = useRef<string>(undefined); // for passports, once the officer has chosen one
   const newest = useRef(0); // a late answer must not pass for that about the next paper
 
   // The passport of a visa may be scanned before the visa's answer has come, and its first line clears the page.
-  const lastCheck = useRef<Promise<Checked | undefined>>();
+  const lastCheck = useRef<Promise<Checked | undefined>>(undefined);
 
   const leaveOverview = () =>
     setSeveral((shown) => {

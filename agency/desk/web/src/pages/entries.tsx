@@ -6,6 +6,7 @@ import { agencyWithState, knownAgencies } from '../parts/agencies';
 import { useAttempt } from '../parts/attempt';
 import { wrongDates } from '../parts/audit_report';
 import { CheckedSoFar } from '../parts/checked_so_far';
+import { type InputType, ofType } from '../parts/input_type';
 import { entriesAddress, type EntryFilter, filterInAddress } from '../parts/ledger_addresses';
 import { AuditedUpTo, EntryLink, EntryPage, EntrySentence } from '../parts/ledger_entry';
 import type { Entry } from '../parts/ledger_words';
@@ -32,10 +33,10 @@ function Filter({ filter, agencies }: { filter: EntryFilter; agencies: string[] 
       </select>
     </label>
   );
-  const enter = (label: Key, name: keyof EntryFilter, type: string) => (
+  const enter = (label: Key, name: keyof EntryFilter, type: InputType) => (
     <label>
       {t(label)}
-      <input {...bind(name)} type={type} autocomplete="off" />
+      <input {...bind(name)} {...ofType(type)} autocomplete="off" />
     </label>
   );
   return (

@@ -2,6 +2,7 @@ import { useEffect, useState } from 'preact/hooks';
 import { call } from '../call';
 import { type About, DeskError, newFile, type OfficeName, read, saveAs, send } from '../desk';
 import { useAttempt } from '../parts/attempt';
+import { type InputType, ofType } from '../parts/input_type';
 import { Entry, type Line } from '../parts/log_entry';
 import { officeChoices } from '../parts/choices';
 import { InEnglish, Trouble } from '../parts/trouble';
@@ -39,10 +40,10 @@ function Filter({ query, busy, onSearch }: { query: Shown['query']; busy: boolea
       </select>
     </label>
   );
-  const enter = (label: Key, name: string, type = 'text') => (
+  const enter = (label: Key, name: string, type: InputType = 'text') => (
     <label>
       {t(label)}
-      <input {...bind(name)} type={type} dir={type === 'text' ? 'auto' : undefined} autocomplete="off" />
+      <input {...bind(name)} {...ofType(type)} dir={type === 'text' ? 'auto' : undefined} autocomplete="off" />
     </label>
   );
   const submit = () => onSearch(Object.fromEntries(Object.entries(typed).map(([name, value]) => [name, value.trim()]).filter(([, value]) => value)));

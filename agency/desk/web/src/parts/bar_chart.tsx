@@ -79,7 +79,7 @@ function plot(Plot: typeof uPlot, box: HTMLElement, bars: Bars): uPlot {
 /** `name` says what the picture shows. The caller gives its figures as text, too, and a way to choose a bar without a pointer. */
 export function BarChart({ name, bars, onChoose }: { name: string; bars: Bars; onChoose?: (bar: number) => void }) {
   const frame = useRef<HTMLDivElement>(null);
-  const drawn = useRef<uPlot>();
+  const drawn = useRef<uPlot>(undefined);
   // A bar's whole column counts, because a low bar is hard to hit.
   const barAt = ({ clientX }: MouseEvent) => {
     const bar = drawn.current ? Math.round(drawn.current.posToVal(clientX - drawn.current.over.getBoundingClientRect().left, 'x')) : -1;

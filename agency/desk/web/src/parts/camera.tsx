@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { t } from '../words';
 import { isAddress } from '../reader/symbols';
 import { codesIn } from './codes';
@@ -12,7 +12,8 @@ export function Camera({ onCode }: { onCode: (code: string) => void }) {
   const [failed, setFailed] = useState<Error>();
   const [sawAddress, setSawAddress] = useState(false);
 
-  useEffect(() => {
+  // The clean-up of useEffect waits for the next paint, and a late code could replace the answer about another paper.
+  useLayoutEffect(() => {
     let stream: MediaStream | undefined;
     let over = false;
     const look = async () => {

@@ -145,16 +145,15 @@ async function withoutHints(file: Blob): Promise<Uint8Array> {
 
 async function openPdf(file: Blob) {
   const [library, worker] = await Promise.all([host.addressOf('pdf.js'), host.addressOf('pdf.worker.js')]);
-  const pdf: typeof import('pdfjs-dist') = await import(library);
-  pdf.GlobalWorkerOptions.workerSrc = worker;
-  const open = (data: Uint8Array | ArrayBuffer) => pdf.getDocument({ data, isEvalSupported: false }).promise;
+  const pdf: typeof import('../pdf/library') = await import(library);
+  const open = (data: Uint8Array | ArrayBuffer) => pdf.openDocument(data, worker);
   // A viewer that trusts the hints must show no further page.
   const hinted = await open(await file.arrayBuffer());
   const mostShown = hinted.numPages;
-  await hinted.destroy();
+  await hinted.loadingTask.destroy();
   const pages = await open(await withoutHints(file));
   if (mostShown <= pages.numPages) return pages;
-  await pages.destroy();
+  await pages.loadingTask.destroy();
   throw new BadFile('damaged_file');
 }
 
@@ -162,7 +161,7 @@ async function openPdf(file: Blob) {
 export async function countPages(file: File): Promise<number> {
   const pages = (await kindOf(file).catch(() => undefined)) === 'pdf' ? await openPdf(file).catch(() => undefined) : undefined;
   const count = pages?.numPages ?? 1;
-  await pages?.destroy();
+  await pages?.loadingTask.destroy();
   return count;
 }
 
@@ -188,7 +187,7 @@ async function drawPage(page: PDFPageProxy): Promise<ImageData> {
   const viewport = page.getViewport({ scale: PDF_PIXELS_PER_POINT * scaleToFit(page.getViewport({ scale: PDF_PIXELS_PER_POINT })) });
   const canvas = Object.assign(document.createElement('canvas'), { width: viewport.width, height: viewport.height });
   const canvasContext = canvas.getContext('2d', { willReadFrequently: true })!;
-  await page.render({ canvasContext, viewport }).promise;
+  await page.render({ canvas, canvasContext, viewport }).promise;
   page.cleanup();
   return canvasContext.getImageData(0, 0, canvas.width, canvas.height);
 }
@@ -208,7 +207,7 @@ async function papersInPdf(file: File, most: number, onPage: Reading['onPage']):
     }
     return [...papers, ...beyondLimit(most, pdf.numPages, nameOf)];
   } finally {
-    await pdf.destroy();
+    await pdf.loadingTask.destroy();
   }
 }
 

@@ -1,4 +1,4 @@
-import { useEffect, useRef, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { number, t } from '../words';
 import { isAddress } from '../reader/symbols';
 import { isAltCode, type Line, readLines, usCharacter } from './scan_keys';
@@ -37,7 +37,7 @@ export function Scanned({ onCode, onLine, busy, hidden }: Props) {
     else if (!(line.byKeys && scan.follows && isAddress(paper))) onCode(paper);
   };
 
-  const onKey = useRef<(event: KeyboardEvent) => void>();
+  const onKey = useRef<(event: KeyboardEvent) => void>(undefined);
   onKey.current = (event) => {
     const { code, ctrlKey, timeStamp } = event;
     const hasFocus = document.activeElement === field.current;
@@ -61,8 +61,9 @@ export function Scanned({ onCode, onLine, busy, hidden }: Props) {
   // After pasting or deleting, the keys no longer say what is in the field.
   const onInput = ({ inputType }: InputEvent) => /^insertText$|Composition/.test(inputType) || (scan.keys = '');
 
-  useEffect(() => {
-    field.current!.focus();
+  useEffect(() => field.current!.focus(), []);
+  // The clean-up of useEffect waits for the next paint, and keys would arrive when the field is gone.
+  useLayoutEffect(() => {
     const listen = (event: KeyboardEvent) => onKey.current!(event);
     addEventListener('keydown', listen);
     return () => removeEventListener('keydown', listen);

@@ -34,7 +34,7 @@ export function Passphrase() {
   const dialog = useRef<HTMLDialogElement>(null);
   const field = useRef<HTMLInputElement>(null);
   const [wrong, setWrong] = useState(false);
-  const answer = useRef<{ give: (text: string) => void; refuse: (error: Error) => void }>();
+  const answer = useRef<{ give: (text: string) => void; refuse: (error: Error) => void }>(undefined);
   useEffect(() => {
     ask = (isWrong) => {
       setWrong(isWrong);

@@ -1,6 +1,6 @@
 // The QR code that a wallet scans, while the page asks every second whether it has come, and shows what has gone wrong so far.
 import type { ComponentChildren } from 'preact';
-import { useEffect, useMemo, useState } from 'preact/hooks';
+import { useLayoutEffect, useMemo, useState } from 'preact/hooks';
 import { renderSVG } from 'uqr';
 import { DeskError, type Json } from '../desk';
 import { t } from '../words';
@@ -40,7 +40,8 @@ interface Props {
 export function WalletCode({ invitation, title, children, step, onDone, onFail, onCancel }: Props) {
   const picture = useMemo(() => 'data:image/svg+xml,' + encodeURIComponent(renderSVG(invitation.url, { ecc: 'L', border: 4 })), [invitation]);
   const [problem, setProblem] = useState<DeskError>();
-  useEffect(() => {
+  // The clean-up of useEffect waits for the next paint, and an answer could arrive after the clerk has cancelled.
+  useLayoutEffect(() => {
     let over = false;
     let latest: DeskError | undefined;
     const ask = async () => {

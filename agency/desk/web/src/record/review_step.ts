@@ -1,5 +1,5 @@
 // The review step of a form has its own entry in the browser's history, so that Back returns to the fields.
-import { useEffect, useLayoutEffect, useRef } from 'preact/hooks';
+import { useLayoutEffect, useRef } from 'preact/hooks';
 
 const hasEntry = () => !!history.state?.isReview;
 
@@ -8,9 +8,10 @@ const hasEntry = () => !!history.state?.isReview;
  * entry. Call that before leaving the step in any other way, so that Back does not return to a finished form.
  */
 export function useReviewStep(isShown: boolean, onBack: () => void): () => Promise<void> {
-  const onRemoved = useRef<() => void>();
+  const onRemoved = useRef<() => void>(undefined);
   useLayoutEffect(() => void (isShown && !hasEntry() && history.pushState({ isReview: true }, '')), [isShown]);
-  useEffect(() => {
+  // The clean-up of useEffect waits for the next paint, and `onBack` must not be called for a form that is gone.
+  useLayoutEffect(() => {
     const follow = () => {
       (onRemoved.current ?? onBack)();
       onRemoved.current = undefined;
