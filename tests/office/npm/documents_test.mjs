@@ -15,8 +15,8 @@ const installed = statSync(join(here, 'node_modules/.package-lock.json'), { thro
 if (!installed || installed.mtimeMs < statSync(join(here, 'package-lock.json')).mtimeMs) {
   execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: here, stdio: 'inherit' });
 }
-const { SDJwtVcInstance } = await import('@sd-jwt/sd-jwt-vc');
-const { getListFromStatusListJWT } = await import('@owf/token-status-list');
+const { SdJwtVcInstance } = await import('@sd-jwt/sd-jwt-vc');
+const { decodeStatusListJwt } = await import('@owf/token-status-list');
 const { canonicalize } = await import('json-canonicalize');
 const zxing = await import('zxing-wasm/reader');
 // Else it asks a server for this file.
@@ -81,10 +81,10 @@ const signWith = (key) => (data) =>
   crypto.sign('sha256', Buffer.from(data), { key, dsaEncoding: 'ieee-p1363' }).toString('base64url');
 const signerFile = (name) => readFileSync(join(registrar('THA-DOPA'), name), 'utf8');
 
-const wallet = new SDJwtVcInstance({
+const wallet = new SdJwtVcInstance({
   hasher: (data, algorithm) => crypto.createHash(algorithm.replace('-', '')).update(Buffer.from(data)).digest(),
   verifier: jwtVerifier,
-  statusListFetcher: (uri) => samples.lists[uri],
+  statusListFetcher: async (uri) => samples.lists[uri],
   kbSignAlg: 'ES256',
   kbSigner: signWith(holder.privateKey),
   kbVerifier: (data, signature, payload) =>
@@ -104,7 +104,7 @@ const theirs = {
   seal: async (text) => readSeal(text),
   list: async (text) => {
     assert(jwtVerifier(text.slice(0, text.lastIndexOf('.')), text.slice(text.lastIndexOf('.') + 1)), 'bad signature');
-    return getListFromStatusListJWT(text);
+    return decodeStatusListJwt(text).statusList;
   },
 };
 
