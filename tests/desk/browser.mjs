@@ -1,14 +1,13 @@
 // A browser that is as patient as a person: it presses, types and reads only when the page is at rest.
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { after, afterEach, test } from 'node:test';
 import { chromium } from 'playwright-core';
 import { findBrowser } from './find_browser.mjs';
 import { endHandlers, listen } from './handlers.mjs';
 
 const WAIT_MS = 120_000; // a bound for a broken product, not a measurement
-const axe = readFileSync(createRequire(import.meta.url).resolve('axe-core/axe.min.js'), 'utf8');
+const axe = readFileSync(new URL(import.meta.resolve('axe-core/axe.min.js')), 'utf8');
 const LONG = 'SYMBOLON_LONG_TESTS' in process.env;
 const FLAGS = [
   // Starting processes, and messages between them, take much of the browser's time.

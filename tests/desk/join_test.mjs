@@ -1,12 +1,7 @@
 // The verdicts of several pages are green only if each one is. This needs no browser.
 import assert from 'node:assert/strict';
-import { readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
 import { test } from 'node:test';
-
-const source = new URL('../../agency/desk/web/src/parts/join.ts', import.meta.url);
-const { code } = createRequire(source)('esbuild').transformSync(readFileSync(source, 'utf8'), { loader: 'ts' });
-const { joinVerdicts } = await import(`data:text/javascript,${encodeURIComponent(code)}`);
+import { joinVerdicts } from '../../agency/desk/web/src/parts/join.ts';
 
 const part = (answer) => (answer ? { result: { answer } } : {});
 

@@ -178,8 +178,7 @@ longTest('a page that is loaded anew shows the publication again', async () => {
   const isStart = (response) => response.url().endsWith('/api/call') && response.request().postData().includes('many.csv');
   await Promise.all([page.waitForResponse(isStart), button(page, 'Publish 8,000 records').click()]);
   // However fast the machine is, the page hears of the end only when it has been looked at.
-  let goOn;
-  const lookedAt = new Promise((resolve) => (goOn = resolve));
+  const { promise: lookedAt, resolve: goOn } = Promise.withResolvers();
   await intercept(page, '**/api/job', (route) => lookedAt.then(() => route.continue()).catch(() => {})); // the old page may be gone
   try {
     await page.reload();

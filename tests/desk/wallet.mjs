@@ -4,24 +4,22 @@
 import { clientAuthenticationAnonymous, setGlobalConfig } from '@openid4vc/oauth2';
 import { Openid4vciClient } from '@openid4vc/openid4vci';
 import { Openid4vpClient } from '@openid4vc/openid4vp';
-import { SDJwtVcInstance } from '@sd-jwt/sd-jwt-vc';
-import { CompactEncrypt, compactVerify, importJWK } from 'jose';
-import { createHash, generateKeyPairSync, randomBytes, sign, webcrypto, X509Certificate } from 'node:crypto';
+import { SdJwtVcInstance } from '@sd-jwt/sd-jwt-vc';
+import { CompactEncrypt, importJWK } from 'jose';
+import { createHash, generateKeyPairSync, randomBytes, sign, verify, X509Certificate } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { fileURLToPath } from 'node:url';
 
-globalThis.crypto ??= webcrypto; // Node.js 18
 setGlobalConfig({ allowInsecureUrls: true });
 
 const base64 = (json) => Buffer.from(JSON.stringify(json)).toString('base64url');
 const hash = (data) => createHash('sha256').update(typeof data === 'string' ? data : Buffer.from(data)).digest();
 const newKey = () => generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey.export({ format: 'jwk' });
 
-async function verifyJwt({ x5c }, { compact }) {
+function verifyJws({ alg, x5c }, { signingInputBytes, signature }) {
   const { publicKey } = new X509Certificate(Buffer.from(x5c[0], 'base64'));
-  await compactVerify(compact, publicKey);
-  return { verified: true, signerJwk: publicKey.export({ format: 'jwk' }) };
+  const verified = alg === 'ES256' && verify('sha256', signingInputBytes, { key: publicKey, dsaEncoding: 'ieee-p1363' }, Buffer.from(signature, 'base64url'));
+  return { verified, signerJwk: publicKey.export({ format: 'jwk' }) };
 }
 
 async function encryptJwe({ publicJwk, alg, enc, apu, apv }, text) {
@@ -36,16 +34,13 @@ export class Wallet {
     Object.assign(this, { key, credential, usesDid });
     const signer = (text) => sign('sha256', Buffer.from(text), { key, format: 'jwk', dsaEncoding: 'ieee-p1363' }).toString('base64url');
     const publicJwk = { kty: key.kty, crv: key.crv, x: key.x, y: key.y };
-    const signJwt = (_, { header, payload }) => {
-      const text = `${base64(header)}.${base64(payload)}`;
-      return { jwt: `${text}.${signer(text)}`, signerJwk: publicJwk };
-    };
-    const callbacks = { hash, signJwt, verifyJwt, encryptJwe, generateRandom: randomBytes, clientAuthentication: clientAuthenticationAnonymous(), getX509CertificateMetadata: () => ({}) };
+    const signJws = (_, { signingInputBytes }) => ({ signature: signer(signingInputBytes), signerJwk: publicJwk });
+    const callbacks = { hash, signJws, verifyJws, encryptJwe, generateRandom: randomBytes, clientAuthentication: clientAuthenticationAnonymous(), getX509CertificateMetadata: () => ({}) };
     const signsAs = usesDid ? { method: 'did', didUrl: `did:jwk:${base64(publicJwk)}#0` } : { method: 'jwk', publicJwk };
     this.signer = { ...signsAs, alg: 'ES256' };
     this.issuing = new Openid4vciClient({ callbacks });
     this.showing = new Openid4vpClient({ callbacks });
-    this.documents = new SDJwtVcInstance({ hasher: hash, hashAlg: 'sha-256', kbSigner: signer, kbSignAlg: 'ES256' });
+    this.documents = new SdJwtVcInstance({ hasher: hash, hashAlg: 'sha-256', kbSigner: signer, kbSignAlg: 'ES256' });
   }
 
   /** `proof` has what it does otherwise than it should. */
@@ -88,7 +83,7 @@ export class Wallet {
   /** Returns the presentation. `faults` has what it does otherwise than it should: `binding`, `withholds`, `adds` or `presentation`. */
   async show(request, faults = {}) {
     const { params } = this.showing.parseOpenid4vpAuthorizationRequest({ authorizationRequest: request });
-    const { authorizationRequestPayload } = await this.showing.resolveOpenId4vpAuthorizationRequest({ authorizationRequestPayload: params, responseMode: { type: 'direct_post' } });
+    const { authorizationRequestPayload } = await this.showing.resolveOpenid4vpAuthorizationRequest({ authorizationRequestPayload: params, responseMode: { type: 'direct_post' } });
     this.asker = authorizationRequestPayload.client_metadata.client_name;
     const presentation = faults.presentation ?? (await this.present(authorizationRequestPayload, faults));
     const serverMetadata = { authorization_encryption_alg_values_supported: ['ECDH-ES'], authorization_encryption_enc_values_supported: [faults.enc ?? 'A128GCM'] };
@@ -103,7 +98,7 @@ export class Wallet {
   }
 }
 
-if (process.argv[1] === fileURLToPath(import.meta.url)) {
+if (import.meta.main) {
   const [command, name, url, digits] = process.argv.slice(2);
   const file = resolve(process.env.OLDPWD ?? '', name); // `run` has changed the directory
   const wallet = new Wallet(command === 'show' ? JSON.parse(readFileSync(file, 'utf8')) : {});
