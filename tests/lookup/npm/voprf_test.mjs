@@ -1,7 +1,7 @@
 // voprf_test.mjs FOLDER-OF-PROGRAMS: the VOPRF of @noble/curves asks our issuer, and answers our desk.
 import assert from 'node:assert/strict';
 import { execFileSync, spawn } from 'node:child_process';
-import { createHash, randomBytes, webcrypto } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { once } from 'node:events';
 import { statSync } from 'node:fs';
 import { join } from 'node:path';
@@ -13,7 +13,6 @@ const installed = statSync(join(here, 'node_modules/.package-lock.json'), { thro
 if (!installed || installed.mtimeMs < statSync(join(here, 'package-lock.json')).mtimeMs) {
   execFileSync('npm', ['ci', '--ignore-scripts', '--no-audit', '--no-fund'], { cwd: here, stdio: 'inherit' });
 }
-globalThis.crypto ??= webcrypto;  // Node.js 18 of Debian 12 does not have it here
 const { voprf } = (await import('@noble/curves/ed25519.js')).ristretto255_oprf;
 
 const peer = spawn(join(process.argv[2], 'voprf_peer'), { stdio: ['pipe', 'pipe', 'inherit'] });
