@@ -5,6 +5,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { scansOf } from './scanned_pdf.mjs';
 import { serve } from './web_server.mjs';
 
 const NAMES = { th: 'สมชาย ใจดี', de: 'Jürgen Zyß', fr: 'Zoé Maquet', ru: 'Пётр Жуков', ara: 'ليلى حسن' };
@@ -27,6 +28,7 @@ const code = execFileSync('zbarimg', ['-q', '--raw', '-Sdisable', '-Sqrcode.enab
 const altered = code.slice(0, 60) + (code.startsWith('000', 60) ? '100' : '000') + code.slice(63); // in the first salt
 // The name has a Y, which a German keyboard takes for Z, and which no check digit covers.
 const zone = /^P<VNM\w*Y.*/m.exec(readFileSync(join(samples, 'travel_documents_vnm.csv'), 'utf8'))[0].split(',').slice(0, 2);
+const scannedPdfs = scansOf(readFileSync(file('c.png')));
 symbolon('site', '--out', file('site'), '--profile', verifier);
 const [desk, site] = await Promise.all([startDesk(verifier), serve(file('site'))]);
 
@@ -104,6 +106,15 @@ for (const [name, front, aboutPassport] of [
     for (const [source, called] of [['c.pdf', 'certificate'], ['c.png', 'picture.pdf']]) {
       await page.setInputFiles('input[type=file]', { name: called, mimeType: '', buffer: readFileSync(file(source)) });
       assert.equal(await page.locator('.verdict h1').textContent(), 'Valid');
+      await page.getByRole('button', { name: /Check another|Next person/ }).click();
+    }
+  });
+
+  test(`${name} reads a scanned PDF`, async () => {
+    const page = await visit(front);
+    for (const [compression, buffer] of scannedPdfs) {
+      await page.setInputFiles('input[type=file]', { name: 'scan.pdf', mimeType: 'application/pdf', buffer });
+      assert.equal(await page.locator('.verdict h1').textContent(), 'Valid', compression);
       await page.getByRole('button', { name: /Check another|Next person/ }).click();
     }
   });
