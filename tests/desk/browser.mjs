@@ -74,6 +74,13 @@ function beginAtRest(owner, names, pageOf) {
   }
 }
 
+// These methods of a locator do not wait for the page to rest: `waitFor`, and those that return no promise.
+// They are listed, because Playwright does not declare every method that returns a promise as `async`.
+const IMMEDIATE = [
+  'waitFor', 'constructor', 'toString', 'page', 'describe', 'description', 'selectorForQuery',
+  'locator', 'frameLocator', 'contentFrame', 'within', 'filter', 'visible', 'first', 'last', 'nth', 'and', 'or',
+];
+
 const patient = new WeakSet();
 function makePatient(page) {
   beginAtRest(page, ['setInputFiles', 'fill', 'selectOption', 'title'], () => page);
@@ -81,7 +88,7 @@ function makePatient(page) {
   const locator = Object.getPrototypeOf(page.locator('html'));
   if (patient.has(locator)) return;
   patient.add(locator);
-  const usesThePage = (name) => locator[name].constructor.name === 'AsyncFunction' && !/^(_|waitFor$)/.test(name);
+  const usesThePage = (name) => !/^(_|getBy)/.test(name) && !IMMEDIATE.includes(name);
   beginAtRest(locator, Object.getOwnPropertyNames(locator).filter(usesThePage), (one) => one.page());
 }
 
