@@ -353,12 +353,12 @@ class AnyNode final : public api::Client {
   auto Ask(const Question& question, const Claim& claim = {}, const std::string& avoided_issuer = "")
       -> decltype(question(std::declval<api::Client&>())) {
     using Answer = decltype(AskOne(0, question));
-    struct Said {
+    struct HeldBack {
       size_t node;
       std::string claim;
       Answer answer;
     };
-    std::vector<Said> unconfirmed;
+    std::vector<HeldBack> unconfirmed;
     Order order(*this, avoided_issuer);
     std::optional<size_t> due = order.Next();
     if (!due) return absl::UnavailableError("no node outside the issuer's state answers");
@@ -382,7 +382,7 @@ class AnyNode final : public api::Client {
         current_ = next;
         return answer;
       }
-      for (Said& earlier : unconfirmed) {
+      for (HeldBack& earlier : unconfirmed) {
         if (earlier.claim != said || At(earlier.node).agency == At(next).agency) continue;
         current_ = earlier.node;
         return std::move(earlier.answer);  // to the second node, a new transaction is one that exists
