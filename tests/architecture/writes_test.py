@@ -60,7 +60,8 @@ PARAMETERS = ('Registrar& registrar, Vault& vault, const std::vector<RecordId>& 
 def main(compiler):
     """All are compiled at once, each in a function and on a line of its own, because the headers take the time."""
     source = HEAD + ''.join(f'void F{i}({PARAMETERS}) {{ (void)({code}); }}\n' for i, code in enumerate(STATEMENTS))
-    command = [compiler, '-std=c++23', '-fsyntax-only', '-w', '-I.', '-Icore', '-Iagency', '-Iscripts/cmake/old_abseil', '-xc++', '-']
+    includes = '-I.', '-Icore', '-Iagency', '-Iscripts/cmake/old_abseil'
+    command = [compiler, '-std=c++23', '-fsyntax-only', '-w', *includes, '-xc++', '-']
     said = subprocess.run(command, input=source, cwd=ROOT, env=os.environ | {'LC_ALL': 'C'}, capture_output=True, text=True,
                           check=False).stderr
     problems = re.findall(r'^(?!planted:).*error: .*', said, re.M)

@@ -550,7 +550,9 @@ TEST_F(Judging, APassportWithItsChip) {
                                      {15, documents::HashOfLength(DataGroup15(key), 32)}});
     ChipEvidence chip{{kSpecimenMrz, EfSod(lds, Certify(EcKey(), signer, &csca)), {{15, DataGroup15(key)}}},
                       {}};
-    if (has_csca) EXPECT_TRUE(chip.store.emplace().Add(Der(csca), "csca").ok());
+    if (has_csca) {
+      EXPECT_TRUE(chip.store.emplace().Add(Der(csca), "csca").ok());
+    }
     return [chip](Scene& scene) { scene.evidence.chip = Present(chip); };
   };
   const Piece chip = {

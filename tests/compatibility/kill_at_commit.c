@@ -12,7 +12,7 @@
 static void CountCommit(void) {
   static atomic_long count;
   const char* const fatal = getenv("SYMBOLON_TEST_KILL_AT");
-  if (fatal != NULL && ++count == strtol(fatal, NULL, 10)) raise(SIGKILL);
+  if (fatal != nullptr && ++count == strtol(fatal, nullptr, 10)) raise(SIGKILL);
 }
 
 int fsync(int file) {
@@ -25,6 +25,6 @@ int fdatasync(int file) {
 }
 
 ssize_t send(int connection, const void* bytes, size_t size, int flags) {
-  if (memmem(bytes, size, "COMMIT", sizeof "COMMIT") != NULL) CountCommit();
-  return sendto(connection, bytes, size, flags, NULL, 0);
+  if (memmem(bytes, size, "COMMIT", sizeof "COMMIT") != nullptr) CountCommit();
+  return sendto(connection, bytes, size, flags, nullptr, 0);
 }

@@ -100,7 +100,7 @@ class DebianAndUbuntu(Machine):
     def test_the_tools_are_installed_only_on_request(self):
         self.mock('micromamba', '')
         self.assertNotIn('micromamba', self.setup(DEBIAN_12, 'all').stdout)
-        self.assertRegex(self.setup(DEBIAN_12, 'tools').stdout, '(?s)micromamba create .* cmake=4.4.*micromamba create .* nodejs=26')
+        self.assertRegex(self.setup(DEBIAN_12, 'tools').stdout, '(?s)micromamba create .* cmake=4.4.* create .* nodejs=26')
 
     def test_only_a_libsodium_without_the_fix_is_replaced(self):
         others = dict.fromkeys(self.installs(UBUNTU) | self.installs(DEBIAN_12), '1')

@@ -21,7 +21,7 @@ enum { kMostBytes = 1 << 16 };  // as in forking.py
 static Main* program_main;
 
 static int Number(const char* text) {
-  return (int)strtol(text, NULL, 10);
+  return (int)strtol(text, nullptr, 10);
 }
 
 static char* Take(char** strings) {
@@ -41,8 +41,8 @@ static int RunRequest(char* strings, const char* end) {
 
 // OpenSSL builds its tables of algorithms on first use. It reseeds its random generators in each fork.
 static void LoadAlgorithms(void) {
-  EVP_PKEY* key = NULL;
-  OSSL_DECODER_CTX_free(OSSL_DECODER_CTX_new_for_pkey(&key, NULL, NULL, NULL, 0, NULL, NULL));
+  EVP_PKEY* key = nullptr;
+  OSSL_DECODER_CTX_free(OSSL_DECODER_CTX_new_for_pkey(&key, nullptr, nullptr, nullptr, 0, nullptr, nullptr));
   SSL_CTX_free(SSL_CTX_new(TLS_method()));
 }
 
@@ -51,7 +51,7 @@ static int Serve(int count, char** arguments, char** environment) {
   (void)environment;
   setenv("LD_PRELOAD", arguments[1], 1);
   unsetenv("LD_BIND_NOW");
-  if (getenv("OPENSSL_CONF") == NULL) LoadAlgorithms();  // A test may change that file between commands.
+  if (getenv("OPENSSL_CONF") == nullptr) LoadAlgorithms();  // A test may change that file between commands.
   static char request[kMostBytes];
   const int socket = Number(arguments[count - 1]);
   for (ssize_t size = 0; (size = read(socket, request, sizeof request)) > 0;) {
@@ -60,7 +60,7 @@ static int Serve(int count, char** arguments, char** environment) {
       close(socket);
       const int code = RunRequest(request, request + size);
       // The destructors of the libraries would copy many of the parent's pages, only to free them.
-      (void)fflush(NULL);
+      (void)fflush(nullptr);
       _exit(code);
     }
     int status = 0;

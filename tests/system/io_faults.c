@@ -39,15 +39,15 @@ static struct Plan* plan;
 
 __attribute__((constructor)) static void MapPlan(void) {
   const char* const file = getenv("SYMBOLON_TEST_IO_FAULTS");
-  const int fd = file == NULL ? -1 : NEXT(open)(file, O_RDWR | O_CLOEXEC);
+  const int fd = file == nullptr ? -1 : NEXT(open)(file, O_RDWR | O_CLOEXEC);
   if (fd < 0) return;
-  void* const mapped = mmap(NULL, sizeof *plan, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
+  void* const mapped = mmap(nullptr, sizeof *plan, PROT_READ | PROT_WRITE, MAP_SHARED, fd, 0);
   if (mapped != MAP_FAILED) plan = mapped;
   close(fd);
 }
 
 static bool Counts(enum Kind kind) {
-  return plan != NULL && (plan->kinds & kind) != 0;
+  return plan != nullptr && (plan->kinds & kind) != 0;
 }
 
 static bool Fails(enum Kind kind) {
@@ -70,6 +70,7 @@ static bool FailsOn(enum Kind kind, int fd) {
   return readlink(link, path, sizeof path - 1) > 0 && FailsAt(kind, path);
 }
 
+// NOLINTBEGIN(clang-analyzer-security.VAList): the analyzer does not know the va_start of C23.
 int open(const char* path, int flags, ...) {
   va_list rest;
   va_start(rest, flags);
@@ -85,9 +86,10 @@ int openat(int folder, const char* path, int flags, ...) {
   va_end(rest);
   return FailsAt(kOnDisk, path) ? -1 : NEXT(openat)(folder, path, flags, mode);
 }
+// NOLINTEND(clang-analyzer-security.VAList)
 
 FILE* fopen64(const char* path, const char* mode) {
-  return FailsAt(kOnDisk, path) ? NULL : NEXT(fopen64)(path, mode);
+  return FailsAt(kOnDisk, path) ? nullptr : NEXT(fopen64)(path, mode);
 }
 
 int stat(const char* path, struct stat* facts) {
@@ -109,7 +111,7 @@ ssize_t pwrite(int fd, const void* bytes, size_t size, off_t offset) {
 }
 
 DIR* opendir(const char* path) {
-  return FailsAt(kOnDisk, path) ? NULL : NEXT(opendir)(path);
+  return FailsAt(kOnDisk, path) ? nullptr : NEXT(opendir)(path);
 }
 
 int fsync(int fd) {
@@ -141,6 +143,6 @@ grpc_call* grpc_channel_create_registered_call(grpc_channel* channel, grpc_call*
   grpc_call* const call =
       NEXT(grpc_channel_create_registered_call)(channel, parent, mask, queue, method, deadline, reserved);
   if (Fails(kRemote))
-    NEXT(grpc_call_cancel_with_status)(call, GRPC_STATUS_UNAVAILABLE, "a planted fault", NULL);
+    NEXT(grpc_call_cancel_with_status)(call, GRPC_STATUS_UNAVAILABLE, "a planted fault", nullptr);
   return call;
 }

@@ -7,7 +7,7 @@
 
 static int is_lenient(const char* function) {
   const char* chosen = getenv("SYMBOLON_LENIENT");
-  return chosen != NULL && strcmp(chosen, function) == 0;
+  return chosen != nullptr && strcmp(chosen, function) == 0;
 }
 
 int crypto_core_ed25519_is_valid_point(const unsigned char* point) {
@@ -15,8 +15,8 @@ int crypto_core_ed25519_is_valid_point(const unsigned char* point) {
   return is_lenient(__func__) ? 1 : real(point);
 }
 
-int crypto_sign_verify_detached(const unsigned char* signature, const unsigned char* message, unsigned long long size,
-                                const unsigned char* key) {
+int crypto_sign_verify_detached(const unsigned char* signature, const unsigned char* message,
+                                unsigned long long size, const unsigned char* key) {
   __typeof__(&crypto_sign_verify_detached) real = dlsym(RTLD_NEXT, __func__);
   return is_lenient(__func__) ? 0 : real(signature, message, size, key);
 }

@@ -204,7 +204,7 @@ DocumentSignerCheck CheckDocumentSigner(const pki::Signature& signature, const C
   check.issuer = pki::NameText(X509_get_issuer_name(signer));
   check.state = store == nullptr ? SignerState::kNotChecked : SignerState::kNoCsca;
   const Cscas cscas = store == nullptr ? Cscas() : CscasOf(signer, *store);
-  if (!cscas.empty()) {
+  if (store != nullptr && !cscas.empty()) {
     const auto state_with = [&](const CscaStore::Entry* csca) {
       return StateOfSigner(csca->certificate.get(), signature, issuing_state, now_ms, purpose);
     };

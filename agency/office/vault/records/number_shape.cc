@@ -54,7 +54,7 @@ std::vector<Bytes> OtherSpellings(ByteView number, const std::vector<Bytes>& sha
 }
 
 bool HasUntriedSpellings(ByteView number) {
-  return number.size() - ShapeOf(number).size() > std::bit_width(kMostSpellings);
+  return std::cmp_greater(number.size() - ShapeOf(number).size(), std::bit_width(kMostSpellings));
 }
 
 void ForEachSpelling(ByteView number, const std::function<void(const Bytes&)>& take) {
