@@ -64,7 +64,8 @@ def main(compiler):
     command = [compiler, '-std=c++23', '-fsyntax-only', '-w', *includes, '-xc++', '-']
     said = subprocess.run(command, input=source, cwd=ROOT, env=os.environ | {'LC_ALL': 'C'}, capture_output=True, text=True,
                           check=False).stderr
-    problems = re.findall(r'^(?!planted:).*error: .*', said, re.M)
+    # g++ refuses a string's text at the planted line, and once more inside std::string.
+    problems = re.findall(r'^(?!planted:|.*/basic_string.h:.*not a constant expression).*error: .*', said, re.M)
     for line, (code, expected) in enumerate(STATEMENTS.items(), 1):
         errors = '\n'.join(re.findall(rf'^planted:{line}:.*error: (.*)', said, re.M))
         if not (re.search(expected, errors) if expected else not errors):
