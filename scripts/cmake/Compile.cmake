@@ -25,6 +25,11 @@ add_link_options(LINKER:--as-needed)
 add_compile_options(-fstack-protector-strong -UNDEBUG -D_GLIBCXX_ASSERTIONS)
 add_link_options(LINKER:-z,relro,-z,now)
 
+# A libstdc++ that was configured for an old C library, as conda-forge's is, measures timeouts by the wall clock. A node whose
+# clock is put back would then stop for that long. These are the settings that it has on a current C library.
+add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1 _GLIBCXX_USE_PTHREAD_MUTEX_CLOCKLOCK=1
+  _GLIBCXX_USE_PTHREAD_RWLOCK_CLOCKLOCK=1)
+
 # One compiler runs on each core, as far as each finds 3 GiB. A container may have less memory than its machine.
 cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
 if(EXISTS /sys/fs/cgroup/memory.max)
@@ -61,8 +66,8 @@ if(CMAKE_CXX_COMPILER_ID STREQUAL GNU)
   target_compile_options(symbolon_flags INTERFACE
     # In a unity build g++ takes .cc files for headers.
     -Wno-subobject-linkage
-    # g++ at -O2 is wrong about these in correct code of StatusOr, std::optional and std::string.
-    -Wno-maybe-uninitialized -Wno-array-bounds -Wno-stringop-overflow -Wno-stringop-overread -Wno-restrict)
+    # g++ at -O2 is wrong about these in correct code of StatusOr, std::optional, std::string and initializer lists.
+    -Wno-maybe-uninitialized -Wno-array-bounds -Wno-stringop-overflow -Wno-stringop-overread -Wno-restrict -Wno-dangling-pointer)
 else()
   target_compile_options(symbolon_flags INTERFACE
     # ccache can then reuse a precompiled header.

@@ -161,7 +161,8 @@ class FewVoters(OwnClocks):
         self.clocks[THA].set(1)
         wait_until(lambda: reasons() == {'head_from_future'}, 'a head of the fast clock')
         self.clocks[THA].set(0)
-        wait_until(lambda: reasons() == {'accepted'}, 'a head of the corrected clock')
+        wait_until(lambda: reasons() == {'accepted'},
+                   lambda: f'a head of the corrected clock: {reasons()}, {net.status(THA)}, {net.status(PHL)}')
         self.assertNotIn('wrong_clock', symbolon('doctor', *post).out)
         self.assertEqual(net.status(THA)['head_size'], size)
 
