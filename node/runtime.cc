@@ -5,10 +5,11 @@
 
 #include <array>
 #include <atomic>
-#include <condition_variable>
 #include <mutex>
 #include <random>
 #include <thread>
+
+#include "base/monotonic_condition.h"
 
 namespace symbolon::node {
 namespace {
@@ -36,7 +37,7 @@ class ThreadWorker final : public Worker {
     if (kind_ == WorkerKind::kConsensus && started_ && TakeTurns(kTurnsForOthers)) return;
     // The thread has not looked yet, or is waiting: a notification in between would be lost.
     { const std::lock_guard lock(mutex_); }
-    wake_.notify_one();
+    wake_.NotifyOne();
   }
 
   void Stop() override {
@@ -44,7 +45,7 @@ class ThreadWorker final : public Worker {
       const std::lock_guard lock(mutex_);
       stopping_ = true;
     }
-    wake_.notify_one();
+    wake_.NotifyOne();
     if (thread_.joinable()) thread_.join();
     const std::lock_guard turn(in_turn_);  // on another thread
   }
@@ -82,15 +83,15 @@ class ThreadWorker final : public Worker {
 
   // False: it was stopped.
   bool Await() {
-    std::unique_lock lock(mutex_);
+    const std::lock_guard lock(mutex_);
     const auto due = [this] { return stopping_ || woken_.load(); };
     while (!due()) {
       const MonotonicTime next = next_;
       if (next == kAtOnce || (next != kNever && std::chrono::steady_clock::now() >= next)) break;
       if (next == kNever) {
-        wake_.wait(lock);
+        wake_.Wait(mutex_);
       } else {
-        wake_.wait_until(lock, next);
+        wake_.WaitUntil(mutex_, next);
       }
     }
     return !stopping_;
@@ -104,7 +105,7 @@ class ThreadWorker final : public Worker {
   std::atomic<MonotonicTime> next_{kAtOnce};
   std::mutex in_turn_;
   std::mutex mutex_;
-  std::condition_variable wake_;
+  MonotonicCondition wake_;
   std::thread thread_;
 };
 

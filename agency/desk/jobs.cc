@@ -55,7 +55,7 @@ void Jobs::Run(Job& job, const Work& work) {
     job.progressed = now;
     job.progress = done;
     job.total = total;
-    changed_.notify_all();
+    changed_.NotifyAll();
   };
   absl::StatusOr<ExitCode> result;
   try {
@@ -67,7 +67,7 @@ void Jobs::Run(Job& job, const Work& work) {
   const std::lock_guard lock(mutex_);
   job.exit_code = result.ok() ? *result : ExitCodeOf(result.status());
   job.ended = std::chrono::steady_clock::now();
-  changed_.notify_all();
+  changed_.NotifyAll();
 }
 
 Json Jobs::Describe(const Job& job) {
@@ -81,11 +81,14 @@ Json Jobs::Describe(const Job& job) {
 }
 
 Json Jobs::Wait(const app::Principal& user, uint64_t number, uint64_t seen) {
-  std::unique_lock lock(mutex_);
+  const std::lock_guard lock(mutex_);
   const auto job = std::ranges::find(jobs_, number, &Job::number);
   if (job == jobs_.end() || job->owner != user.actor().stamp) return nullptr;
   // Only jobs that have ended are forgotten, and not before a while.
-  changed_.wait_for(lock, kWait, [&] { return job->exit_code || job->progress > seen; });
+  const auto deadline = std::chrono::steady_clock::now() + kWait;
+  while (!job->exit_code && job->progress <= seen) {
+    if (!changed_.WaitUntil(mutex_, deadline)) break;
+  }
   Json found = Describe(*job);
   if (job->exit_code) {
     found["objects"] = job->objects;

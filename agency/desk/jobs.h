@@ -2,7 +2,6 @@
 // Commands that the pages have started. They go on when a page is closed or loaded anew.
 
 #include <chrono>
-#include <condition_variable>
 #include <functional>
 #include <list>
 #include <mutex>
@@ -11,6 +10,7 @@
 #include <vector>
 
 #include "app/core/application.h"
+#include "base/monotonic_condition.h"
 #include "client/json.h"
 
 namespace symbolon::desk {
@@ -51,7 +51,7 @@ class Jobs {
   static Json Describe(const Job& job);
 
   std::mutex mutex_;
-  std::condition_variable changed_;
+  MonotonicCondition changed_;
   uint64_t last_ = 0;
   std::list<Job> jobs_;
 };

@@ -12,7 +12,7 @@ SlowClients::~SlowClients() {
     const std::lock_guard lock(mutex_);
     stopping_ = true;
   }
-  wake_.notify_all();
+  wake_.NotifyAll();
   thread_.join();
 }
 
@@ -39,7 +39,7 @@ void SlowClients::Ended(grpc::ServerContextBase* call) {
 void SlowClients::Watch() {
   const std::lock_guard lock(mutex_);
   while (!stopping_) {
-    wake_.wait_for(mutex_, patience_ / 4);
+    wake_.WaitFor(mutex_, patience_ / 4);
     const auto now = std::chrono::steady_clock::now();
     for (const auto& [call, since] : since_) {
       // With the lock held: the call is not done before Written.

@@ -5,12 +5,13 @@
 #include <grpcpp/server_context.h>
 
 #include <chrono>
-#include <condition_variable>
 #include <functional>
 #include <map>
 #include <mutex>
 #include <string>
 #include <thread>
+
+#include "base/monotonic_condition.h"
 
 namespace symbolon::api::internal {
 
@@ -36,7 +37,7 @@ class SlowClients {
   const std::chrono::milliseconds patience_;
   std::mutex mutex_;
   std::function<void(const std::string&)> end_ ABSL_GUARDED_BY(mutex_) = [](const std::string&) {};
-  std::condition_variable_any wake_;
+  MonotonicCondition wake_;
   std::map<grpc::ServerContextBase*, std::chrono::steady_clock::time_point> since_ ABSL_GUARDED_BY(mutex_);
   struct Cancelled {
     std::string connection;

@@ -40,8 +40,8 @@ SpareThreads::~SpareThreads() {
     const std::lock_guard lock(mutex_);
     stopping_ = true;
   }
-  stop_.notify_all();
-  needed_.notify_all();
+  stop_.NotifyAll();
+  needed_.NotifyAll();
   for (std::thread& thread : threads_) thread.join();
   ReleaseCallbackQueue(callbacks_);
 }
@@ -60,10 +60,10 @@ void SpareThreads::Watch() {
     const std::lock_guard lock(mutex_);
     if (stands_still) {
       needed_until_ = std::chrono::steady_clock::now() + kNeededFor;
-      needed_.notify_all();
+      needed_.NotifyAll();
     }
     if (stopping_) break;
-    stop_.wait_for(mutex_, kBetweenProbes);
+    stop_.WaitFor(mutex_, kBetweenProbes);
     if (stopping_) break;
   }
   while (probe.under_way) RunOneCallback();
@@ -75,7 +75,7 @@ void SpareThreads::Serve(bool always) {
   while (true) {
     {
       const std::lock_guard lock(mutex_);
-      while (!stopping_ && !always && std::chrono::steady_clock::now() >= needed_until_) needed_.wait(mutex_);
+      while (!stopping_ && !always && std::chrono::steady_clock::now() >= needed_until_) needed_.Wait(mutex_);
       if (stopping_) return;
     }
     RunOneCallback();

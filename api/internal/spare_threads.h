@@ -11,10 +11,11 @@
 
 #include <atomic>
 #include <chrono>
-#include <condition_variable>
 #include <mutex>
 #include <thread>
 #include <vector>
+
+#include "base/monotonic_condition.h"
 
 namespace symbolon::api::internal {
 
@@ -41,7 +42,7 @@ class SpareThreads {
   const grpc::CompletionQueue keeps_grpc_initialised_;
   grpc::CompletionQueue* const callbacks_;
   std::mutex mutex_;
-  std::condition_variable_any stop_, needed_;
+  MonotonicCondition stop_, needed_;
   bool stopping_ ABSL_GUARDED_BY(mutex_) = false;
   std::chrono::steady_clock::time_point needed_until_ ABSL_GUARDED_BY(mutex_);
   std::vector<std::thread> threads_;

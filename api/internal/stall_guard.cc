@@ -10,7 +10,7 @@ StallGuard::~StallGuard() {
     const std::lock_guard lock(mutex_);
     ended_ = true;
   }
-  wake_.notify_all();
+  wake_.NotifyAll();
   thread_.join();
 }
 
@@ -32,7 +32,7 @@ void StallGuard::Watch() {
       context_->TryCancel();
       return;
     }
-    wake_.wait_until(mutex_, last_ + timeout_);
+    wake_.WaitUntil(mutex_, last_ + timeout_);
   }
 }
 

@@ -6,9 +6,10 @@
 #include <grpcpp/client_context.h>
 
 #include <chrono>
-#include <condition_variable>
 #include <mutex>
 #include <thread>
+
+#include "base/monotonic_condition.h"
 
 namespace symbolon::api::internal {
 
@@ -31,7 +32,7 @@ class StallGuard {
   grpc::ClientContext* const context_;
   const std::chrono::milliseconds timeout_;
   mutable std::mutex mutex_;
-  std::condition_variable_any wake_;
+  MonotonicCondition wake_;
   std::chrono::steady_clock::time_point last_ ABSL_GUARDED_BY(mutex_) = std::chrono::steady_clock::now();
   bool ended_ ABSL_GUARDED_BY(mutex_) = false;
   bool stalled_ ABSL_GUARDED_BY(mutex_) = false;

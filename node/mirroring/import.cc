@@ -4,11 +4,11 @@
 
 #include <algorithm>
 #include <chrono>
-#include <condition_variable>
 #include <memory>
 #include <mutex>
 #include <utility>
 
+#include "base/monotonic_condition.h"
 #include "base/status_macros.h"
 #include "node/applying/applying.h"
 #include "node/context.h"
@@ -102,13 +102,13 @@ class Importer {
 
   void Wake() {
     const std::lock_guard lock(mutex_);
-    changed_.notify_one();
+    changed_.NotifyOne();
   }
 
   absl::Status Await(const std::function<bool()>& is_done) {
     constexpr std::chrono::milliseconds kCheckForTrouble{100};
-    std::unique_lock lock(mutex_);
-    while (!is_done() && Trouble().ok()) changed_.wait_for(lock, kCheckForTrouble);
+    const std::lock_guard lock(mutex_);
+    while (!is_done() && Trouble().ok()) changed_.WaitFor(mutex_, kCheckForTrouble);
     return Trouble();
   }
 
@@ -118,7 +118,7 @@ class Importer {
   uint64_t size_ = 0;         // The export has so many entries.
   absl::Status own_failure_;  // The export is not to blame for this failure.
   std::mutex mutex_;
-  std::condition_variable changed_;
+  MonotonicCondition changed_;
   std::unique_ptr<Applying> applying_;  // It comes last, because its worker calls Wake.
 };
 

@@ -25,11 +25,6 @@ add_link_options(LINKER:--as-needed)
 add_compile_options(-fstack-protector-strong -UNDEBUG -D_GLIBCXX_ASSERTIONS)
 add_link_options(LINKER:-z,relro,-z,now)
 
-# A libstdc++ that was configured for an old C library, as conda-forge's is, measures timeouts by the wall clock. A node whose
-# clock is put back would then stop for that long. These are the settings that it has on a current C library.
-add_compile_definitions(_GLIBCXX_USE_PTHREAD_COND_CLOCKWAIT=1 _GLIBCXX_USE_PTHREAD_MUTEX_CLOCKLOCK=1
-  _GLIBCXX_USE_PTHREAD_RWLOCK_CLOCKLOCK=1)
-
 # One compiler runs on each core, as far as each finds 3 GiB. A container may have less memory than its machine.
 cmake_host_system_information(RESULT memory_mib QUERY TOTAL_PHYSICAL_MEMORY)
 if(EXISTS /sys/fs/cgroup/memory.max)

@@ -61,6 +61,7 @@ class Planted(unittest.TestCase):
             'node/a.cc': ('#include "identity/record.h"', 'may not see identity/'),
             'node/b.cc': ('#include "agency/client/json.h"', 'without core/ or agency/'),
             'node/c.cc': ('#include "tests/support/any.h"', 'may not see tests/'),
+            'node/d.cc': ('changed.wait_for(lock, timeout);', 'by the wall clock'),
             'agency/client/a.cc': ('puts("");', 'uses the terminal'),
             'agency/office/a.cc': ('status.message().find("gone");', 'text of an error'),
             'agency/serve/a.cc': ('Use("UPDATE records SET standing = 0");', 'make a plan for the executor'),

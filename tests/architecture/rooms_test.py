@@ -49,6 +49,9 @@ MAY_READ_MESSAGES = ('api/refusal.cc', 'api/internal/connection.cc')
 # The compiler keeps the vault's writer to the executor (writes_test.py). It cannot see SQL, or who poses as a test.
 MAY_CHANGE_RECORDS = ('office/vault/', 'office/model/write_permit.h', 'office/model/admitted.h')
 CHANGES_RECORDS = re.compile(r'\bTestPermit\b|(INTO|UPDATE|DELETE FROM) (records|batches)\b')
+# Some builds of libstdc++ measure a condition variable's timeouts by the wall clock. Those of a future are monotonic in all.
+TIMED_WAIT = re.compile(r'\bwait_(for|until)\(')
+MAY_WAIT_FOR_FUTURES = ('client/nodes/background.h', 'node/node.cc')
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)
 
 
@@ -68,6 +71,8 @@ def violations(root):
                 yield f'{path.relative_to(root)}: uses the terminal; a library tells its caller (client/observer.h)'
             if file not in MAY_READ_MESSAGES and READS_MESSAGE.search(code):
                 yield f'{path.relative_to(root)}: searches the text of an error; decide by its code or reason'
+            if file not in MAY_WAIT_FOR_FUTURES and TIMED_WAIT.search(code):
+                yield f'{path.relative_to(root)}: may wait by the wall clock; use base/monotonic_condition.h'
             if parent.name == 'agency' and not file.startswith(MAY_CHANGE_RECORDS) and CHANGES_RECORDS.search(code):
                 yield f'{path.relative_to(root)}: changes records; make a plan for the executor'
             if not re.match(r'office/vault/database/sqlite.*cc', file) and re.search(r'\bsqlite3|\b(PRAGMA|VACUUM)\b', code):
