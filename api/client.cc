@@ -345,10 +345,11 @@ class GrpcClient final : public Client, public NodeHistory {
                     const Request& request, Reply* reply) {
     const bool was_connected = IsConnected();
     Reconnect();
-    const auto deadline = std::chrono::system_clock::now() + std::chrono::milliseconds(options_.timeout_ms);
+    const auto deadline = std::chrono::steady_clock::now() + std::chrono::milliseconds(options_.timeout_ms);
     const auto attempt = [&] {
       grpc::ClientContext context;
-      context.set_deadline(deadline);
+      // gRPC takes a time of the wall clock, which may be set between two attempts.
+      context.set_deadline(std::chrono::system_clock::now() + (deadline - std::chrono::steady_clock::now()));
       const std::stop_callback cancel(CancelScope::token(), [&] { context.TryCancel(); });
       return (stub.*method)(&context, request, reply);
     };

@@ -49,7 +49,7 @@ MAY_READ_MESSAGES = ('api/refusal.cc', 'api/internal/connection.cc')
 # The compiler keeps the vault's writer to the executor (writes_test.py). It cannot see SQL, or who poses as a test.
 MAY_CHANGE_RECORDS = ('office/vault/', 'office/model/write_permit.h', 'office/model/admitted.h')
 CHANGES_RECORDS = re.compile(r'\bTestPermit\b|(INTO|UPDATE|DELETE FROM) (records|batches)\b')
-# Some builds of libstdc++ measure a condition variable's timeouts by the wall clock. Those of a future are monotonic in all.
+# Some builds of libstdc++ measure a condition variable's timeouts by the wall clock. On Linux, those of a future are monotonic.
 TIMED_WAIT = re.compile(r'\bwait_(for|until)\(')
 MAY_WAIT_FOR_FUTURES = ('client/nodes/background.h', 'node/node.cc')
 INCLUDE = re.compile(r'^\s*#\s*include\s*([<"])([^>"]+)[>"]', re.M)

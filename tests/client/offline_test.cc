@@ -14,6 +14,7 @@
 #include "client/file_stamp.h"
 #include "client/offline/segment_folder.h"
 #include "client/offline/snapshot_file.h"
+#include "client/offline/sync_lists.h"
 #include "client/verify/paper_checker.h"
 #include "files/atomic_file.h"
 #include "tests/client/status_world.h"
@@ -488,6 +489,14 @@ TEST_F(PostWithSegments, AReplacedSegmentStaysForAWhileHoweverOldItIs) {
   Sync(post_);
   EXPECT_FALSE(files::FileExists(replaced));
   EXPECT_TRUE(files::FileExists(used));
+}
+
+TEST(PeriodicSync, RenewsStatusListsAlsoAfterTheClockWasPutBack) {
+  const absl::Time now = absl::FromUnixSeconds(1'800'000'000);
+  EXPECT_TRUE(AreListsDue(absl::InfinitePast(), now));
+  EXPECT_FALSE(AreListsDue(now - absl::Minutes(14), now));
+  EXPECT_TRUE(AreListsDue(now - absl::Minutes(15), now));
+  EXPECT_TRUE(AreListsDue(now + absl::Hours(24), now));
 }
 
 }  // namespace

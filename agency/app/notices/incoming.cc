@@ -34,11 +34,11 @@ absl::Status OpenForNotice(Context& context, uint64_t notice) {
 // Asks the ledger about this notice, or about those that are due. What is known without it is shown all the same.
 bool FollowPartners(Context& context, std::optional<uint64_t> notice = {}) {
   const absl::Status asked = [&]() -> absl::Status {
-    ASSIGN_OR_RETURN(const auto due, office::NoticeStore(context.vault()).Due(NowMs(), 0, 1));
+    office::Inbox inbox(context.vault(), NowMs());
+    ASSIGN_OR_RETURN(const auto due, inbox.Due(0, 1));
     if (!notice && due.empty()) return absl::OkStatus();
     ASSIGN_OR_RETURN(const auto client, Connect(context.profile(), /*timeout_ms=*/5000));
     ASSIGN_OR_RETURN(const ledger::Trust trust, LoadTrust(context.profile(), *client));
-    office::Inbox inbox(context.vault(), NowMs());
     return notice ? inbox.FollowNow(*client, trust, {*notice}) : inbox.Follow(*client, trust);
   }();
   if (!asked.ok())

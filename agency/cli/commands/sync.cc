@@ -127,7 +127,7 @@ void TellPredecessor(const Console& console, const offline::Synced& synced) {
 }
 
 absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArguments& o,
-                                  const offline::Post& post, absl::Time& lists_due) {
+                                  const offline::Post& post, absl::Time& lists_synced) {
   const auto sync = [&](const offline::Post& into) { return SyncPost(console, o, into); };
   const bool is_site = !o.out.empty() && desk::IsSite(o.out);
   const absl::StatusOr<offline::Synced> synced =
@@ -138,7 +138,7 @@ absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArgument
   }
   RETURN_IF_ERROR(WithWayToSuccessor(synced.status(), is_site ? "" : o.out));
   const bool imports = !o.from.empty() && !o.from.contains("://");
-  if (!is_site && (imports || absl::Now() >= lists_due)) {
+  if (!is_site && (imports || offline::AreListsDue(lists_synced, absl::Now()))) {
     const absl::Status lists =
         imports
             ? offline::ImportLists(Path(o.from) / "trust.json", post)
@@ -146,7 +146,7 @@ absl::StatusOr<ExitCode> SyncOnce(const Console& console, const PostSyncArgument
                   post,
                   {.nodes = synced->is_from_nodes, .web = true, .addresses = o.lists, .web_port = o.from});
     if (!lists.ok()) Remark("warning: a status list is not renewed: " + std::string(lists.message()));
-    lists_due = absl::Now() + offline::kBetweenListSyncs;
+    lists_synced = absl::Now();
   }
   Json told = TellSynced(console, post, *synced);
   told["predecessors"] = Json::array();
@@ -232,8 +232,8 @@ absl::StatusOr<ExitCode> TakePredecessor(const Console& console, PostSyncArgumen
 absl::StatusOr<ExitCode> RunSync(const Console& console, PostSyncArguments o) {
   if (!o.predecessor.empty()) return TakePredecessor(console, o);
   const offline::Post post = ChoosePost(o);
-  for (absl::Time lists_due = absl::InfinitePast();;) {
-    absl::StatusOr<ExitCode> code = SyncOnce(console, o, post, lists_due);
+  for (absl::Time lists_synced = absl::InfinitePast();;) {
+    absl::StatusOr<ExitCode> code = SyncOnce(console, o, post, lists_synced);
     if (o.every_s == 0) return code;
     if (!code.ok()) console.Error(code.status());
     std::this_thread::sleep_for(std::chrono::seconds(o.every_s));

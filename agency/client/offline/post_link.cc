@@ -69,13 +69,13 @@ void PostLink::Run() {
   }};
   std::future<void> lists;  // a node that is away must not hold up the snapshot
   CheckedSnapshot checked;
-  for (absl::Time lists_due = absl::InfinitePast();;) {
+  for (absl::Time lists_synced = absl::InfinitePast();;) {
     const absl::StatusOr<Synced> result = SyncFromNodes(post_, observer, &checked);
     const absl::Status& synced = result.status();
     if (!result.ok()) ReadDates();
-    if (synced.ok() && absl::Now() >= lists_due) {
+    if (synced.ok() && AreListsDue(lists_synced, absl::Now())) {
       lists = std::async(std::launch::async, [this] { SyncLists(post_, {.nodes = true}).IgnoreError(); });
-      lists_due = absl::Now() + kBetweenListSyncs;
+      lists_synced = absl::Now();
     }
     absl::Status writes = CheckPostWrites(post_);
     if (writes.ok()) writes = StoreUnstoredFiles();

@@ -31,6 +31,7 @@ namespace symbolon::offline {
 namespace {
 
 constexpr size_t kMostLists = 20'000;
+constexpr absl::Duration kBetweenListSyncs = absl::Minutes(15);
 
 using AskedNode = Background<absl::StatusOr<std::map<uint64_t, Bytes>>>;
 using AskedNodes = std::multimap<std::string, AskedNode>;  // by agency
@@ -155,6 +156,10 @@ absl::Status NoteOutdatedLists(const Post& post, const ledger::Trust& trust,
 }
 
 }  // namespace
+
+bool AreListsDue(absl::Time last_download, absl::Time now) {
+  return now < last_download || now >= last_download + kBetweenListSyncs;
+}
 
 absl::StatusOr<std::optional<api::MissedChange>> AskForMissedChange(api::Client& node,
                                                                     const api::ListScope& list) {

@@ -17,8 +17,9 @@
 
 namespace symbolon::offline {
 
-// The interval for periodic syncs. It is well within a list's `ttl`.
-inline constexpr absl::Duration kBetweenListSyncs = absl::Minutes(15);
+// Returns whether a periodic sync should download the lists again. It should after 15 minutes, which is well within a
+// list's `ttl`, and at once if the clock has been put back to before the last download.
+bool AreListsDue(absl::Time last_download, absl::Time now);
 
 struct ListSources {
   bool nodes = false;  // ask the nodes, which each have their agency's lists; needs a profile

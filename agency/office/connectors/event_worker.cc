@@ -15,6 +15,7 @@ constexpr size_t kEventsPerRound = 200;
 constexpr uint64_t kOneMinuteMs = 60'000;
 constexpr uint64_t kOneHourMs = 60 * kOneMinuteMs;
 constexpr uint64_t kOneDayMs = 24 * kOneHourMs;
+constexpr uint64_t kLongestWaitMs = EventQueue::kLongestPostponementMs;
 constexpr uint64_t kDecidedWithinMs = 30 * kOneDayMs;  // OpenCRVS never ends a request that has failed
 
 }  // namespace
@@ -60,7 +61,7 @@ absl::Status EventWorker::Follow(const std::vector<QueuedEvent>& due, EventReade
     }
     // OpenCRVS sends no trigger when a request is accepted later.
     const bool undecided = found->undecided && NowMs() < event.since_ms + kDecidedWithinMs;
-    taken.push_back({&event, !undecided ? 0 : found->revocation_undecided ? kOneHourMs : kOneDayMs, ""});
+    taken.push_back({&event, !undecided ? 0 : found->revocation_undecided ? kOneHourMs : kLongestWaitMs, ""});
     if (!found->seal_doubt.empty()) {
       taken.back().again_ms = kOneHourMs;
       // It is normal that the search lags by a second.
@@ -72,7 +73,7 @@ absl::Status EventWorker::Follow(const std::vector<QueuedEvent>& due, EventReade
   const absl::Status finished = reconciler.Finish();
   for (const auto& [event, again_ms, doubt] : taken) {
     if (const auto problem = reconciler.problems().find(event->id); problem != reconciler.problems().end()) {
-      const uint64_t at_most_ms = !finished.ok() ? kOneMinuteMs : again_ms != 0 ? again_ms : kOneDayMs;
+      const uint64_t at_most_ms = !finished.ok() ? kOneMinuteMs : again_ms != 0 ? again_ms : kLongestWaitMs;
       RETURN_IF_ERROR(PostponeFor(*event, at_most_ms, problem->second, done));
     } else if (finished.ok()) {
       RETURN_IF_ERROR(again_ms != 0 ? PostponeFor(*event, again_ms, doubt, done) : queue_.Remove(*event));

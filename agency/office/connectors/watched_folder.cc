@@ -16,8 +16,9 @@
 namespace symbolon::office {
 namespace {
 
-constexpr uint64_t kAtRestMs = 3000;
-constexpr uint64_t kAtRestInALineMs = 60'000;  // the network between the register and the folder may be slow
+constexpr std::chrono::seconds kAtRest{3};
+// The network between the register and the folder may be slow.
+constexpr std::chrono::seconds kAtRestInALine{60};
 constexpr char kPublishing[] = "publishing";
 constexpr char kDone[] = "done";
 constexpr char kRefused[] = "refused";
@@ -125,10 +126,10 @@ absl::StatusOr<std::string> WatchedFolder::Next() {
     const std::string name = entry.path().string();
     const auto before = seen_.find(name);
     const bool same = before != seen_.end() && before->second.size == size;
-    now[name] = same ? before->second : Seen{size, NowMs()};
+    now[name] = same ? before->second : Seen{size, std::chrono::steady_clock::now()};
     if (size == 0) continue;
-    const uint64_t rest_ms = LooksComplete(entry.path()) ? kAtRestMs : kAtRestInALineMs;
-    if (NowMs() >= now[name].since_ms + rest_ms) complete = name;
+    const std::chrono::seconds rest = LooksComplete(entry.path()) ? kAtRest : kAtRestInALine;
+    if (std::chrono::steady_clock::now() >= now[name].since + rest) complete = name;
   }
   if (error) return absl::FailedPreconditionError(fmt::format("{}: {}", settings_.folder, error.message()));
   seen_ = std::move(now);

@@ -10,6 +10,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <chrono>
 #include <cstdint>
 #include <filesystem>
 #include <functional>
@@ -40,7 +41,7 @@ class WatchedFolder {
  private:
   struct Seen {
     uint64_t size = 0;
-    uint64_t since_ms = 0;
+    std::chrono::steady_clock::time_point since;
   };
 
   explicit WatchedFolder(WatchSettings settings) : settings_(std::move(settings)) {}

@@ -135,11 +135,16 @@ absl::Status Inbox::CompareAgain() {
   return store_.SetPosition(kRecordsWalk, kFirstRecord);
 }
 
+absl::StatusOr<std::vector<uint64_t>> Inbox::Due(uint64_t after, uint64_t most) {
+  // Only a clock that was ahead can have planned so late a time.
+  return store_.Due(now_ms_, after, most, /*too_late_ms=*/now_ms_ + 2 * kFollowedEveryMs);
+}
+
 absl::Status Inbox::Follow(api::Client& client, const ledger::Trust& trust, bool all) {
   constexpr uint64_t kAtOnce = 500;
   for (uint64_t after = 0;;) {
     ASSIGN_OR_RETURN(const std::vector<uint64_t> ids,
-                     store_.Due(all ? kNeverDue - 1 : now_ms_, after, kAtOnce));
+                     all ? store_.Due(kNeverDue - 1, after, kAtOnce) : Due(after, kAtOnce));
     if (ids.empty()) return absl::OkStatus();
     after = ids.back();
     RETURN_IF_ERROR(FollowNow(client, trust, ids));

@@ -30,6 +30,8 @@ class Inbox {
   absl::Status CompareAgain();
   // Returns the number of the notice that a death in this vault has.
   absl::StatusOr<uint64_t> NoticeOf(RecordId death);
+  // Returns the ids of up to `most` notices after `after` whose status must be read again now.
+  absl::StatusOr<std::vector<uint64_t>> Due(uint64_t after, uint64_t most);
   // Asks the ledger for the statuses of partners' records. Each record is checked once a day, or now if `all` is set.
   absl::Status Follow(api::Client& client, const ledger::Trust& trust, bool all = false);
   // Asks the ledger now for the statuses of these notices' records.

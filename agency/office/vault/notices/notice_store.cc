@@ -184,9 +184,11 @@ absl::Status NoticeStore::Put(StoredNotice& notice) {
       ByteView(content).substr(0, notice.presentation.empty() ? 0 : content.size()));
 }
 
-absl::StatusOr<std::vector<uint64_t>> NoticeStore::Due(uint64_t until_ms, uint64_t after, uint64_t most) {
-  return database_.Integers("SELECT id FROM notices WHERE due <= ? AND id + 0 > ? ORDER BY id + 0 LIMIT ?",
-                            until_ms, after, most);
+absl::StatusOr<std::vector<uint64_t>> NoticeStore::Due(uint64_t until_ms, uint64_t after, uint64_t most,
+                                                       uint64_t too_late_ms) {
+  return database_.Integers(
+      "SELECT id FROM notices WHERE (due <= ? OR due BETWEEN ? AND ?) AND id + 0 > ? ORDER BY id + 0 LIMIT ?",
+      until_ms, too_late_ms, kNeverDue - 1, after, most);
 }
 
 absl::StatusOr<std::vector<uint64_t>> NoticeStore::Waiting(std::optional<OfficeId> office, uint64_t most,

@@ -46,8 +46,10 @@ class NoticeStore {
   // Stores a notice within the caller's transaction, and assigns an id if the notice is new.
   absl::Status Put(StoredNotice& notice);
   // These three return notice ids. Due selects the notices whose status must be read again by `until_ms`, and Waiting
-  // those that await an office's decision. Both are in ascending order.
-  absl::StatusOr<std::vector<uint64_t>> Due(uint64_t until_ms, uint64_t after, uint64_t most);
+  // those that await an office's decision. Both are in ascending order. Due also selects the notices that are planned
+  // for `too_late_ms` or later.
+  absl::StatusOr<std::vector<uint64_t>> Due(uint64_t until_ms, uint64_t after, uint64_t most,
+                                            uint64_t too_late_ms = kNeverDue);
   absl::StatusOr<std::vector<uint64_t>> Waiting(std::optional<OfficeId> office, uint64_t most,
                                                 uint64_t after = 0);
   absl::StatusOr<std::vector<uint64_t>> Newest(uint64_t most, uint64_t before = INT64_MAX);
