@@ -17,7 +17,10 @@ option(CMAKE_UNITY_BUILD "Compile the files of a module together, which is sever
 include(scripts/cmake/Compiler.cmake)
 project(symbolon VERSION 0.8.0 LANGUAGES CXX C)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
-  message(FATAL_ERROR "Symbolon needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}.")
+  message(FATAL_ERROR "Symbolon needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
+    "To use clang instead, run cmake again with --fresh -DSYMBOLON_PREFER_CLANG=ON.")
+elseif(CMAKE_CXX_COMPILER_ID STREQUAL Clang AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 18)
+  message(FATAL_ERROR "Symbolon needs clang 18 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}.")
 endif()
 
 set(CMAKE_C_STANDARD 23)

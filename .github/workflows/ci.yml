@@ -34,4 +34,10 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with: {micromamba-binary-path: /usr/local/bin/micromamba, init-shell: none}
       - run: scripts/setup tools
+      # The tests compile some files with g++, and Debian's is older than the build accepts.
+      - name: Install GCC 16
+        run: |
+          micromamba create --quiet --yes --prefix /opt/gcc --override-channels --channel conda-forge gxx=16
+          printf '#!/bin/sh\nexec /opt/gcc/bin/g++ --sysroot=/ -idirafter /usr/include/x86_64-linux-gnu "$@"\n' >/usr/local/bin/g++
+          chmod +x /usr/local/bin/g++
       - run: .ci/run
