@@ -51,19 +51,11 @@ TEST_F(EventQueueTest, NewsDuringTheWorkAreNotLost) {
   EXPECT_EQ(queue_->Size().value(), 0u);
 }
 
-TEST_F(EventQueueTest, AClockThatWasAheadDelaysNoEvent) {
-  constexpr uint64_t kHour = 3'600'000, kNow = 100 * kHour;
-  ASSERT_TRUE(queue_->Add("postponed by a fast clock", kNow - kHour).ok());
-  ASSERT_TRUE(queue_->Postpone(Due(kNow).at(0), kNow + 48 * kHour, "").ok());
-  ASSERT_TRUE(queue_->Add("queued by a fast clock", kNow + kHour).ok());
-  ASSERT_TRUE(queue_->Add("queued just now", kNow + 5).ok());
-
-  const std::vector<QueuedEvent> due = Due(kNow);
-  ASSERT_EQ(due.size(), 2u);
-  EXPECT_EQ(due[0].id, "queued by a fast clock");
-  EXPECT_EQ(due[1].id, "postponed by a fast clock");
-  for (const QueuedEvent& event : due) ASSERT_TRUE(queue_->Postpone(event, kNow + 1000, "").ok());
-  EXPECT_EQ(Due(kNow).size(), 0u) << "they can be postponed like any other";
+TEST_F(EventQueueTest, RetryAllForgetsTheTimesOfAClockThatWasAhead) {
+  ASSERT_TRUE(queue_->Add("a", 900'000).ok());
+  ASSERT_TRUE(queue_->RetryAll(5000).ok());
+  ASSERT_EQ(Due(5000).size(), 1u);
+  EXPECT_EQ(Due(5000)[0].since_ms, 5000u);
 }
 
 TEST_F(EventQueueTest, WhatWaitsSurvivesAndIsSealed) {

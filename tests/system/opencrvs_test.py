@@ -15,7 +15,8 @@ import uuid
 
 from leaks import assert_no_leaks, tapping
 from mirror_test import WALL_CLOCK
-from network import BIN, ONE_NODE, SAMPLES, Network, contents, long_test, preloading, symbolon, wait_for_text, wait_until, write_births
+from network import (BIN, ONE_NODE, SAMPLES, Clock, Network, contents, long_test, preloading, symbolon, wait_for_text, wait_until,
+                     write_births)
 from opencrvs import ADDS_SEAL, CLIENT, FOUNDLING, REINSTATE, REMOVES_SEAL, REVOKE, SCOPES, SECRET, WITHOUT_SEALED, Conflict, OpenCrvs, post
 from web_test import free_port, open_web_port
 
@@ -767,6 +768,25 @@ class Registry(WithRegistry):
         wait_for_text(self.page, 'all is well')
         self.assertEqual(self.status('A1'), 'suspended')
 
+    def test_a_revocation_does_not_wait_for_the_time_of_a_clock_that_was_ahead(self):
+        event = self.crvs.register('A1', BIRTH)
+        self.published('A1')
+        self.kill()
+        clock = Clock(self.net.folder / 'clock')
+        self.start('--config', self.config, env=clock.env)
+        wait_for_text(self.page, 'comparison with OpenCRVS: works')
+        self.crvs.custom(event, REVOKE, 'Requested')
+        wait_for_text(self.page, 'events of OpenCRVS that wait: 1')
+
+        def due_ms():
+            with contextlib.closing(sqlite3.connect(self.registrar.parent / 'records.vault')) as vault:
+                return vault.execute('SELECT due FROM events').fetchone()[0]
+        clock.set(1 / 24)
+        wait_until(lambda: due_ms() > (time.time() + 3000) * 1000, 'a postponement by the fast clock')
+        self.crvs.decide(event, {'type': 'CUSTOM', 'customActionType': REVOKE})
+        clock.set(0)
+        wait_until(lambda: self.status('A1') == 'suspended', 'the suspension')
+
     def test_only_opencrvs_is_heard(self):
         event = {'id': 'x', 'type': 'birth', 'actions': []}
         other = OpenCrvs(self.net.path, self.url, country='another')
@@ -819,7 +839,7 @@ class Folder(Office):
         self.assertIn('No line at the top has the expected names', (inbox / 'refused' / 'births.txt').read_text())
 
     def test_finished_tables_are_deleted_after_their_days(self):
-        inbox, clock = self.net.folder / 'inbox', self.net.folder / 'clock'
+        inbox = self.net.folder / 'inbox'
         files = [inbox / 'done/births.csv', inbox / 'refused/refused-births.csv', inbox / 'notes.txt']
         for file in files:
             file.parent.mkdir(parents=True, exist_ok=True)
@@ -833,9 +853,16 @@ class Folder(Office):
         wait_until((inbox / 'done/new.csv').exists, 'the file')
         self.assertTrue(all(file.exists() for file in files))
         self.kill()
-        clock.write_bytes(struct.pack('=q', 49 * 3600 * 10**9))
-        self.start('--watch', inbox, '--mapping', mapping, '--keep-days=2',
-                   env={**preloading(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(clock)})
+        later = Clock(self.net.folder / 'clock', days=49 / 24)
+        self.start('--config', config, env=later.env)
+        shutil.copy(csv, inbox / 'next.csv')
+        wait_for_text(self.log.read_text, 'wrong_clock')
+        self.assertTrue(all(file.exists() for file in files), 'one fast clock must delete nothing')
+        self.kill()
+        (inbox / 'publishing/next.csv').unlink()
+        self.net.must('network', 'down', self.net.path)
+        self.net.must('network', 'up', self.net.path, env=later.env)
+        self.start('--watch', inbox, '--mapping', mapping, '--keep-days=2', env=later.env)
         wait_until(lambda: [file.name for file in inbox.rglob('*.*')] == ['notes.txt'], 'the deletion')
 
 

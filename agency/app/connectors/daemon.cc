@@ -11,6 +11,8 @@
 #include "app/connectors/operations.h"
 #include "app/core/connections.h"
 #include "client/files.h"
+#include "client/nodes/connect.h"
+#include "client/nodes/ledger_clock.h"
 #include "client/profile/web_certificate.h"
 #include "office/connectors/event_worker.h"
 #include "office/connectors/front.h"
@@ -76,7 +78,8 @@ class ConnectorDaemon {
     ASSIGN_OR_RETURN(const auto for_worker, application_.Call(follower_, OpenEventQueue()));
     ASSIGN_OR_RETURN(const auto for_front, application_.Call(follower_, OpenEventQueue()));
     queue_ = for_worker.queue;
-    RETURN_IF_ERROR(queue_->RetryProblems());
+    // The settings or the clock may have been corrected since the last run.
+    RETURN_IF_ERROR(queue_->RetryAll(NowMs()));
     worker_.emplace(*queue_, *events_, office::OpenCrvsClient(opencrvs));
     comparison_.emplace(*queue_, refused_, opencrvs.compare_hours);
     office::Front::Parts parts{for_front.queue, office::OpenCrvsClient(opencrvs), {}, nullptr};
@@ -168,7 +171,15 @@ class ConnectorDaemon {
     const auto now = std::chrono::steady_clock::now();
     if (settings_.watch->keep_days == 0 || now < next_deletion_) return;
     next_deletion_ = now + kDeleteEvery;
-    Report(kOldTablesPart, folder_->DeleteOldFiles(NowMs()));
+    Report(kOldTablesPart, folder_->DeleteOldFiles([this] { return ReadVotersTime(); }));
+  }
+
+  absl::StatusOr<uint64_t> ReadVotersTime() {
+    ASSIGN_OR_RETURN(const ClientProfile profile, application_.connections().Profile());
+    ASSIGN_OR_RETURN(const auto client, Connect(profile, /*timeout_ms=*/5000));
+    ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile));
+    ASSIGN_OR_RETURN(const LedgerClock clock, ReadLedgerClock(*client, trust));
+    return clock.head_ms;
   }
 
   // Reports a failure only when it is new. Returns whether the part works.

@@ -15,13 +15,16 @@ constexpr size_t kEventsPerRound = 200;
 constexpr uint64_t kOneMinuteMs = 60'000;
 constexpr uint64_t kOneHourMs = 60 * kOneMinuteMs;
 constexpr uint64_t kOneDayMs = 24 * kOneHourMs;
-constexpr uint64_t kLongestWaitMs = EventQueue::kLongestPostponementMs;
 constexpr uint64_t kDecidedWithinMs = 30 * kOneDayMs;  // OpenCRVS never ends a request that has failed
 
 }  // namespace
 
 absl::Status EventWorker::Work(Vault& vault, const OpenRegistrar& open_registrar, SyncSummary& done) {
-  ASSIGN_OR_RETURN(const std::vector<QueuedEvent> due, queue_.Due(NowMs(), kEventsPerRound));
+  const uint64_t now_ms = NowMs();
+  // After the clock has been put back, the events would wait until it shows their times again.
+  if (now_ms < latest_ms_) RETURN_IF_ERROR(queue_.RetryAll(now_ms));
+  latest_ms_ = now_ms;
+  ASSIGN_OR_RETURN(const std::vector<QueuedEvent> due, queue_.Due(now_ms, kEventsPerRound));
   if (due.empty()) return absl::OkStatus();
   const absl::StatusOr<std::unique_ptr<Registrar>> registrar = open_registrar();
   absl::Status begun = registrar.status();
@@ -61,7 +64,7 @@ absl::Status EventWorker::Follow(const std::vector<QueuedEvent>& due, EventReade
     }
     // OpenCRVS sends no trigger when a request is accepted later.
     const bool undecided = found->undecided && NowMs() < event.since_ms + kDecidedWithinMs;
-    taken.push_back({&event, !undecided ? 0 : found->revocation_undecided ? kOneHourMs : kLongestWaitMs, ""});
+    taken.push_back({&event, !undecided ? 0 : found->revocation_undecided ? kOneHourMs : kOneDayMs, ""});
     if (!found->seal_doubt.empty()) {
       taken.back().again_ms = kOneHourMs;
       // It is normal that the search lags by a second.
@@ -73,7 +76,7 @@ absl::Status EventWorker::Follow(const std::vector<QueuedEvent>& due, EventReade
   const absl::Status finished = reconciler.Finish();
   for (const auto& [event, again_ms, doubt] : taken) {
     if (const auto problem = reconciler.problems().find(event->id); problem != reconciler.problems().end()) {
-      const uint64_t at_most_ms = !finished.ok() ? kOneMinuteMs : again_ms != 0 ? again_ms : kLongestWaitMs;
+      const uint64_t at_most_ms = !finished.ok() ? kOneMinuteMs : again_ms != 0 ? again_ms : kOneDayMs;
       RETURN_IF_ERROR(PostponeFor(*event, at_most_ms, problem->second, done));
     } else if (finished.ok()) {
       RETURN_IF_ERROR(again_ms != 0 ? PostponeFor(*event, again_ms, doubt, done) : queue_.Remove(*event));
@@ -106,6 +109,7 @@ absl::Status EventWorker::PostponeFor(const QueuedEvent& event, uint64_t at_most
                                       const std::string& problem, SyncSummary& done) {
   if (!problem.empty() && problem != event.problem) done.problems[event.id] = problem;
   const uint64_t now = NowMs();
+  latest_ms_ = std::max(latest_ms_, now);
   const uint64_t age = now > event.since_ms ? now - event.since_ms : 0;
   return queue_.Postpone(event, now + std::clamp<uint64_t>(age, 1000, at_most_ms), problem);
 }

@@ -46,6 +46,8 @@ class EventWorker {
   const OpenCrvsEvents& events_;
   OpenCrvsClient client_;
   bool has_missed_flag_ = false;
+  // The latest time by which this worker has selected or postponed events.
+  uint64_t latest_ms_ = 0;
   std::map<std::string, uint64_t> read_offline_;  // events, and how often OpenCRVS had told of them then
 };
 

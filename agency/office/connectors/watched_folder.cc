@@ -137,7 +137,8 @@ absl::StatusOr<std::string> WatchedFolder::Next() {
   return MoveTo(Below(kPublishing), complete);
 }
 
-absl::Status WatchedFolder::DeleteOldFiles(uint64_t now_ms) const {
+absl::Status WatchedFolder::DeleteOldFiles(
+    const std::function<absl::StatusOr<uint64_t>()>& voters_time_ms) const {
   constexpr uint64_t kSecondsOfDay = 86'400;
   absl::Status status;
   if (settings_.keep_days == 0) return status;
@@ -146,14 +147,19 @@ absl::Status WatchedFolder::DeleteOldFiles(uint64_t now_ms) const {
       status.Update(absl::FailedPreconditionError(
           fmt::format("deleting old files: {}: {}", path.string(), error.message())));
   };
+  std::optional<uint64_t> voters_ms;
   for (const char* const name : {kDone, kRefused}) {
     std::error_code unlisted;
     for (const auto& entry : std::filesystem::directory_iterator(Below(name), unlisted)) {
       struct stat file = {};
       if (lstat(entry.path().c_str(), &file) != 0 || S_ISDIR(file.st_mode)) continue;
       // Moving a file sets its ctime. Its mtime may be as old as the export.
-      if (static_cast<uint64_t>(file.st_ctime) + settings_.keep_days * kSecondsOfDay > now_ms / 1000)
-        continue;
+      const uint64_t until_s = static_cast<uint64_t>(file.st_ctime) + settings_.keep_days * kSecondsOfDay;
+      if (until_s > NowMs() / 1000) continue;
+      if (!voters_ms) {
+        ASSIGN_OR_RETURN(voters_ms, voters_time_ms());
+      }
+      if (until_s > *voters_ms / 1000) continue;
       std::error_code error;
       std::filesystem::remove(entry.path(), error);
       note(entry.path(), error);

@@ -36,7 +36,8 @@ class WatchedFolder {
   absl::StatusOr<PublishSummary> Publish(const std::string& file, Registrar& registrar, Vault& vault,
                                          const std::function<absl::Status(const std::vector<Twice>&)>& view);
   // Deletes the files that were moved to done/ or refused/ more than `keep_days` ago. A failure does not spare the others.
-  absl::Status DeleteOldFiles(uint64_t now_ms) const;
+  // Both this computer's clock and the voters' must show that age. `voters_time_ms` is called only if a file seems so old.
+  absl::Status DeleteOldFiles(const std::function<absl::StatusOr<uint64_t>()>& voters_time_ms) const;
 
  private:
   struct Seen {

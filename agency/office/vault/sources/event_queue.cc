@@ -13,8 +13,6 @@ namespace {
 
 // OpenCRVS tells of an action before it has accepted it.
 constexpr uint64_t kSettlesInMs = 1000;
-// Another thread or server may write a time that is a little later than the reader's.
-constexpr uint64_t kWritersAheadMs = 60'000;
 
 }  // namespace
 
@@ -69,11 +67,8 @@ absl::StatusOr<std::vector<QueuedEvent>> EventQueue::Read(Statement& rows, size_
 absl::StatusOr<std::vector<QueuedEvent>> EventQueue::Due(uint64_t now_ms, size_t most) {
   RETURN_IF_ERROR(RenewKey());
   ASSIGN_OR_RETURN(Statement get, database_->Use("SELECT event, sealed, since, told, problem FROM events "
-                                                 "WHERE due <= ? OR since > ? OR due > ? "
-                                                 "ORDER BY due, event LIMIT ?"));
-  const uint64_t latest_ms = now_ms + kWritersAheadMs;
-  get.Bind(0, now_ms).Bind(1, latest_ms).Bind(2, latest_ms + kLongestPostponementMs);
-  return Read(get.Bind(3, std::min<uint64_t>(most, INT64_MAX)), most);
+                                                 "WHERE due <= ? ORDER BY due, event LIMIT ?"));
+  return Read(get.Bind(0, now_ms).Bind(1, std::min<uint64_t>(most, INT64_MAX)), most);
 }
 
 absl::Status EventQueue::Remove(const QueuedEvent& event) {
@@ -82,12 +77,9 @@ absl::Status EventQueue::Remove(const QueuedEvent& event) {
 }
 
 absl::Status EventQueue::Postpone(const QueuedEvent& event, uint64_t until_ms, std::string_view problem) {
-  ASSIGN_OR_RETURN(
-      Statement set,
-      database_->Use("UPDATE events SET due = ?, since = ?, problem = ? WHERE event = ? AND told = ?"));
-  // If a fast clock has written `since`, it must move back, or the event would stay due.
-  set.Bind(0, until_ms).Bind(1, std::min(event.since_ms, until_ms));
-  set.Bind(2, ByteView(problem)).Bind(3, RowOf(event.id)).Bind(4, event.told);
+  ASSIGN_OR_RETURN(Statement set,
+                   database_->Use("UPDATE events SET due = ?, problem = ? WHERE event = ? AND told = ?"));
+  set.Bind(0, until_ms).Bind(1, ByteView(problem)).Bind(2, RowOf(event.id)).Bind(3, event.told);
   return set.Run();
 }
 
@@ -99,6 +91,11 @@ absl::Status EventQueue::Forget(std::string_view event) {
 
 absl::Status EventQueue::RetryProblems() {
   return database_->Execute("UPDATE events SET due = 0 WHERE problem <> x''");
+}
+
+absl::Status EventQueue::RetryAll(uint64_t now_ms) {
+  RETURN_IF_ERROR(database_->Run("UPDATE events SET since = ?1 WHERE since > ?1", now_ms));
+  return database_->Execute("UPDATE events SET due = 0");
 }
 
 absl::StatusOr<uint64_t> EventQueue::Size() {

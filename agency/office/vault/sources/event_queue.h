@@ -25,8 +25,6 @@ struct QueuedEvent {
 // What was changed is on the disk when a function returns. Several queues may use one file. Not thread-safe.
 class EventQueue {
  public:
-  static constexpr uint64_t kLongestPostponementMs = uint64_t{24} * 60 * 60 * 1000;
-
   // The queue has a connection of its own and a copy of the key, so it may outlive `vault`.
   static absl::StatusOr<std::unique_ptr<EventQueue>> Open(VaultBase& vault);
   // Lets the queue ask for the new key after a re-keying. Otherwise it fails from then on.
@@ -36,7 +34,6 @@ class EventQueue {
 
   // The event is due in a second, and its problem is forgotten.
   absl::Status Add(std::string_view event, uint64_t now_ms);
-  // An event is also due if its times show that the clock was ahead when they were written.
   absl::StatusOr<std::vector<QueuedEvent>> Due(uint64_t now_ms, size_t most);
 
   // These do nothing when OpenCRVS has told of the event again: then it must be looked at once more.
@@ -48,6 +45,8 @@ class EventQueue {
 
   // After the settings have changed, the problems may be gone.
   absl::Status RetryProblems();
+  // Makes every event due. Call it when a clock that was ahead may have written the queue's times.
+  absl::Status RetryAll(uint64_t now_ms);
 
   // When the last comparison with OpenCRVS began (comparison.h); 0: never.
   absl::StatusOr<uint64_t> ComparedMs();
