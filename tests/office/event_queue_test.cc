@@ -7,6 +7,7 @@
 #include <sstream>
 
 #include "office/connectors/comparison.h"
+#include "office/vault/vault.h"
 
 namespace symbolon::office {
 namespace {
