@@ -1,15 +1,20 @@
 """Two signed ledgers that contradict each other are found, and become evidence. Witnesses outside the network watch its checkpoints."""
 import base64
+import http.server
 import json
 import shutil
 import subprocess
+import threading
 import unittest
 import urllib.error
 import urllib.request
 
 import by_hand
-from network import BIN, ONE_NODE, Network, symbolon, wait_until
+from network import BIN, ONE_NODE, Network, symbolon, wait_for_text, wait_until
 from web_test import open_web_port
+
+# This is the cosigning key whose seed is 32 times the byte 02.
+WITNESS_KEY = 'witness.example+3176bd45+BIE5dw6ofRdfVqNUZsNMfszLjYqRtO43ol32D1uPybOU'
 
 
 def fetch(url, body=None):
@@ -31,6 +36,17 @@ def configure(network, text):
     with open(network.path / 'THA-DOPA' / 'node' / 'node.toml', 'a', encoding='utf-8') as config:
         config.write(text)
     network.must('network', 'up', network.path)
+
+
+class ContradictingWitness(http.server.BaseHTTPRequestHandler):
+    """It answers that no checkpoint continues the one that it has cosigned."""
+
+    def do_POST(self):
+        self.rfile.read(int(self.headers['Content-Length']))
+        self.send_error(422)
+
+    def log_message(self, *_):
+        pass
 
 
 class DisputesTest(unittest.TestCase):
@@ -79,6 +95,18 @@ class DisputesTest(unittest.TestCase):
             audit = symbolon('audit', '--profile', auditor)
             self.assertEqual(audit.code, 1, audit.out)
             self.assertIn('the head in the trust bundle does not agree', audit.json['finding']['detail'])
+
+    def test_a_node_is_not_well_while_its_witness_contradicts_it(self):
+        witness = self.enterContext(http.server.HTTPServer(('127.0.0.1', 0), ContradictingWitness))
+        threading.Thread(target=witness.serve_forever).start()
+        self.addCleanup(witness.shutdown)
+        network = self.enterContext(Network(ONE_NODE, up=False))
+        configure(network, '\n[http]\nlisten = "127.0.0.1:0"\n'
+                           f'[[witness]]\nurl = "http://127.0.0.1:{witness.server_port}"\nkey = "{WITNESS_KEY}"\n')
+        wait_for_text((network.path / 'THA-DOPA/node/symbolond.log').read_text, 'witness_refuses')
+        status = symbolon('node', 'status', '--profile', network.profile('THA-DOPA', 'operator'))
+        urgent = [warning['reason'] for warning in status.json['warnings'] if warning['urgent']]
+        self.assertEqual((status.code, urgent), (1, ['witness_contradicts']))
 
     def test_one_network_is_a_witness_of_another(self):
         with Network(ONE_NODE, up=False) as log, Network(ONE_NODE.replace('one.', 'two.'), up=False) as witness:

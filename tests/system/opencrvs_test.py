@@ -661,6 +661,16 @@ class Registry(WithRegistry):
         shown = self.must('records', 'show', 'D1')
         self.assertEqual((shown['attributes']['birth_date'], shown['status'], shown['causes']), ('2023-08-06', 'suspended', ['death']))
 
+    def test_a_correction_leaves_a_value_that_opencrvs_never_had(self):
+        self.without_triggers()
+        event = self.crvs.register('P1', {**BIRTH, 'child.nid': None})
+        self.sync('--yes')
+        self.must('records', 'correct', 'P1', '--set', 'personal_number=71', '--yes')
+        self.crvs.correct(event, {'child.dob': '2023-08-06'})
+        self.sync('--yes')
+        attributes = self.must('records', 'show', 'P1')['attributes']
+        self.assertEqual((attributes['birth_date'], attributes['personal_number']), ('2023-08-06', '71'))
+
     def test_new_settings_replace_no_record(self):
         self.restart_with('[opencrvs.birth.fields]\npersonal_number = ""\n')
         renamed, numbered, odd = (self.crvs.register(number, {**BIRTH, 'child.nid': nid}) for number, nid in (('A1', '71'), ('A2', None), ('A3', 'none')))

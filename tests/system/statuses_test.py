@@ -1,4 +1,5 @@
 """A register's export says which records are valid, and may write its numbers in any script (docs/guides/mapping.md)."""
+import hashlib
 import subprocess
 import unittest
 
@@ -8,6 +9,19 @@ THA = 'THA-DOPA'
 NAMES = ['Orlova', 'Belov', 'Sidorov', 'Popova']
 ANSWERS = ['unused=status:Tila', 'status:Tila:a=valid', 'status:Tila:s=suspended', 'status:Tila:r=revoked',
            'status:Tila:x=leave_out']
+# An empty section `status` is the older way to answer that no column holds one.
+WITHOUT_STATUS = '''version = 1
+record_type = "birth"
+keep_years = 110
+[fields]
+registration_number = { column = "Number" }
+registration_date = { column = "Registered on" }
+family_name = { column = "Surname" }
+given_name = { column = "Given names" }
+sex = { column = "Sex" }
+birth_date = { column = "Date of birth" }
+[status]
+'''
 
 
 def number(row):
@@ -81,6 +95,38 @@ class Statuses(unittest.TestCase):
         faults = [one['reason'] for one in symbolon('doctor', '--profile', self.profile).json['faults']]
         self.assertEqual('status_not_read' in faults, bool(items))
         return items
+
+    def leave_answered_mapping(self):
+        """Puts a mapping into the folder in which a server has remembered them outside its vault."""
+        self.write('abab')
+        self.mapping.write_text(WITHOUT_STATUS)
+        headings = self.table.read_text().splitlines()[0].upper().split(',')
+        name = hashlib.sha256(''.join(sorted(f'{one}\n' for one in headings)).encode()).hexdigest()[:16]
+        self.profile.with_name('mappings').mkdir()
+        (self.profile.with_name('mappings') / f'{name}.answered.toml').write_text(WITHOUT_STATUS)
+
+    def required_questions_and_years(self):
+        proposed = self.net.folder / 'proposed.toml'
+        proposed.unlink(missing_ok=True)
+        said = self.net.must('publish', self.table, '--propose', proposed, '--profile', self.profile)
+        return [one['id'] for one in said['questions'] if one['open'] and one['required']], said['keep_years']['value']
+
+    def test_a_stored_answer_that_no_column_holds_a_status_lasts_until_a_cancellation(self):
+        self.leave_answered_mapping()
+        self.assertEqual((self.publish('abab').json['warnings'], self.questions()), ([], []))
+        self.assertEqual(self.required_questions_and_years(), ([], 110))
+        self.publish(['a', 'void'])
+        self.assertEqual(len(self.questions()), 1)
+
+    def test_a_proposal_uses_a_stored_mapping_also_beside_offices_or_a_locked_vault(self):
+        self.leave_answered_mapping()
+        offices, passphrase = self.net.folder / 'offices.csv', self.net.folder / 'passphrase'
+        offices.write_text('code,name\nN,North\n')
+        passphrase.write_text('a long enough passphrase')
+        self.publish('abab')
+        for change in ('clerk', 'offices', offices), ('records', 'passphrase', '--new-passphrase-file', passphrase):
+            self.net.must(*change, '--profile', self.profile)
+            self.assertEqual(self.required_questions_and_years(), ([], 110), change)
 
     def test_a_number_is_found_and_printed_as_registered(self):
         self.propose(*ANSWERS)

@@ -190,6 +190,34 @@ class TokenTest(unittest.TestCase):
             store_certificate(b'\1', certificate)
             assert_signs(uri)
 
+    def test_a_signers_uri_may_leave_out_the_token_and_what_openssl_cnf_says(self):
+        net, key, settings = self.net, self.net.folder / 'key.pem', self.net.folder / 'openssl.cnf'
+        for command in (['openssl', 'genpkey', '-algorithm', 'ec', '-pkeyopt', 'group:P-256', '-out', key],
+                        ['softhsm2-util', '--import', key, '--token', 'registry', '--pin', '4711', '--label', 'signer',
+                         '--id', '01'],
+                        ['softhsm2-util', '--init-token', '--free', '--label', 'spare', '--pin', '4711', '--so-pin', '5678']):
+            subprocess.run(command, check=True, stdout=subprocess.DEVNULL)
+        self.found(self.token)
+        registrar = net.profile(AGENCY, 'registrar')
+        for file in registrar.parent.glob('signer.*'):
+            file.unlink()
+        whole = self.token.replace('?', ';object=signer?')
+        net.must('signer', 'new', '--country', 'TH', '--profile', registrar, '--token', whole)
+
+        def sign(uri, engine=''):
+            registrar.with_name('signer.key').write_text(uri + '\n')
+            settings.write_text('openssl_conf = init\n[init]\nengines = engines\n[engines]\ncard = card\n'
+                                f'[card]\nengine_id = pkcs11\ninit = 0\n{engine}')
+            return symbolon('network', 'renew', registrar.with_name('signer.crt'), '--request',
+                            env={'OPENSSL_CONF': str(settings)})
+
+        self.assertEqual(sign(f'pkcs11:object=signer?pin-source=file:{self.pin}').code, 0)
+        without_pin = 'pkcs11:token=registry;object=signer'
+        self.assertIn('needs a PIN', sign(without_pin).out)
+        self.assertEqual(sign(without_pin, 'PIN = 4711\n').code, 0)
+        (net.folder / 'broken').touch()  # Only the module that the settings name fails now.
+        self.assertIn('token_failed', sign(without_pin, f'PIN = 4711\nMODULE_PATH = {BIN.parent}/lib/libsmall_token.so\n').out)
+
     def test_a_wrong_token_is_named_without_its_pin_and_leaves_nothing(self):
         for token, words in [('pkcs11:token=registry?pin-value=secret99', 'PIN is incorrect'),
                              ('pkcs11:token=other?pin-value=secret99', 'no PKCS #11 token fits'),

@@ -43,6 +43,14 @@ class ExportsOfReleases(unittest.TestCase):
         trust.write_text(json.dumps({'format': 'symbolon-trust/v1', 'genesis': genesis}), encoding='utf-8')
         self.assert_sound(export, trust)
 
+    def test_a_status_is_unknown_if_its_revocation_is_dated_ahead(self):
+        # The leader's clock was 8 hours fast for one batch, and was then set right. Attestation 1 was revoked seconds later,
+        # four hours before the asked time. The head is of the next day.
+        export = self.unpack(STORED / 'fast_clock_export.tar.xz') / 'fast_clock_export'
+        done = auditors.symbolon('audit', '--bundle', export, '--number', '1', '--at', '2027-01-04T07:19', '--json')
+        (status,) = json.loads(done.stdout)['statuses']
+        self.assertEqual((done.returncode, status['status_then']), (4, 'unknown'))
+
 
 if __name__ == '__main__':
     unittest.main()
