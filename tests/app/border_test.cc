@@ -216,6 +216,27 @@ TEST_F(AtTheBorder, ANumberAnswersOnlyForItsOwnKindOfDocument) {
   EXPECT_EQ(Encode(Do(RunCheckup())).dump().find("cards_answer_as_passports"), std::string::npos);
 }
 
+TEST_F(AtTheBorder, ALookUpByNumberFindsAVisa) {
+  Issue({Document("V", "K5")});
+  LookUpPerson question{{{kAgency}, "travel_document", {"document"}, "border"}};
+  question.words = {"issuing_state=THA", "document_number=K5"};
+  EXPECT_EQ(AsVerifier(question).json()["found"], "one");
+}
+
+TEST_F(AtTheBorder, AListsPastExpiryCountsAlsoWithSixDigitsOrIfItMayBeAnotherDocuments) {
+  Issue({Document("P", "K6")});
+  const auto check_crew = [&](const std::string& headings, const std::string& cells) {
+    CheckTravellers crew;
+    crew.words = {vault_->Write(
+        "crew.csv", fmt::format("Passport number,Issuing state,{}\nK6,THA,{}\n", headings, cells))};
+    crew.yes = true;
+    return AsVerifier(crew).json();
+  };
+  EXPECT_TRUE(Says(check_crew("Expiry date (YYMMDD)", "200214"), {{"people/0/answer", "expired"}}));
+  EXPECT_TRUE(Says(check_crew("Seaman's book number,Expiry date", "S77,2021-02-14"),
+                   {{"people/0/answer", "expired"}, {"people/0/documents/0/doubt", "expiry"}}));
+}
+
 TEST_F(AtTheBorder, AZoneIsReadInTheCenturyThatTheOfficeMeant) {
   const Papers issued = {Document("I", "L1", "2099-12-31"), Document("I", "L2", ""),
                          Document("P", "L4", "1999-12-31"), Document("I", "L5", "1999-12-31")};

@@ -118,6 +118,14 @@ TEST_F(Guarantees, ARefusalOfValuesStopsALiftingButNoSuspension) {
   EXPECT_FALSE(IsPublished(fresh));
 }
 
+TEST_F(Guarantees, ARowWithOtherValuesRevokesItsRecordAlthoughItsTableMayNotCorrect) {
+  const Paper passport = AddPassport();
+  PublishTable list{Table({passport.With({{"birth_place", "Naan"}})}, "revoked", "alert")};
+  list.correct = false;
+  Do(list);
+  EXPECT_EQ(Status(passport), "revoked");
+}
+
 TEST_F(Guarantees, AValidRowOfAnotherPersonLiftsNothing) {
   const Paper twin = Add(birth_.Again().With({{"given_name", NewName()}}));
   Export(birth_, "suspended");

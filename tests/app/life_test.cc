@@ -298,6 +298,14 @@ TEST_F(Life, ALostPassportIsSuspendedAndNotIssuedAgain) {
                   .warnings.empty());
 }
 
+TEST_F(Life, ALostCardWithoutAZoneIsIssuedAgain) {
+  const Paper card = Add(birth_.Card("2024-09-01"));
+  const AttestationNumber lost = Show(card).attestation_number.value();
+  Do(ReissueRecord{The(card)}, "lost");
+  EXPECT_NE(Show(card).attestation_number.value(), lost);
+  EXPECT_EQ(Status(card), "valid");
+}
+
 TEST_F(Life, ARestoreExposesNoRestrictedBirth) {
   SharedVault own;
   vault_ = &own;

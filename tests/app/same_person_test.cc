@@ -58,6 +58,23 @@ TEST_F(SamePerson, RegisteringAnewAfterAnErrorWaitsOnlyIfMoreStandsAgainstIt) {
   EXPECT_EQ(HeldIn(Do(PublishTable{Rows({birth_, birth_.Again()}, "rv")}, "error")), 0);
 }
 
+TEST_F(SamePerson, RegisteringAnewWaitsAfterACourtOrderButNotAfterTheHoldersRequest) {
+  EXPECT_EQ(Problems(Revoked(Born("Ordered, Greta"), "court_order").Again()), "needs_decision");
+  EXPECT_EQ(Problems(Revoked(Born("Requested, Greta"), "holder_request").Again()), "person_was_revoked");
+}
+
+TEST_F(SamePerson, AHeldRowFailsItsTableButStopsNoOtherRow) {
+  const Paper erased = Add(Paper()), cancelled = Add(Paper());
+  Do(EraseRecords{The(erased)});
+  const Papers rows = {Revoked(birth_, "fraud").Again(),
+                       Paper().With({{"registration_number", erased.number() + "/2025"}}), cancelled,
+                       Paper()};
+  const TableReport report = Publish(rows, "vvrv");
+  EXPECT_TRUE(Says(report, {{"ok", false}, {"applied", true}}));
+  EXPECT_EQ(HeldIn(report), 2);
+  EXPECT_EQ(Statuses(rows), "--rv");
+}
+
 TEST_F(SamePerson, AnEndedBirthUnderANewNumberWaitsUntilAClerkDecides) {
   Revoked(Born("Dizon, Marta"), "fraud");
   Do(SuspendRecord{The(Add(Born("Ebora, Lina")))});

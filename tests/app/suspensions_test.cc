@@ -39,6 +39,16 @@ TEST_F(Suspensions, FindingADeadPersonsPaperLiftsOnlyTheLoss) {
   EXPECT_EQ(CausesOf(birth_), "");
 }
 
+TEST_F(Suspensions, APlainReinstatementLiftsARepeatedSuspensionButNoneBesideAFraud) {
+  const Paper suspected = Add(Paper());
+  Do(SuspendRecord{The(suspected)}, "fraud");
+  Do(SuspendRecord{The(Add(birth_))});
+  for (const Paper& paper : {birth_, suspected}) Do(SuspendRecord{The(paper)});
+  EXPECT_EQ(Outcome(ReinstateRecord{The(birth_)}), "done");
+  EXPECT_EQ(Outcome(ReinstateRecord{The(suspected)}), "several_causes");
+  EXPECT_EQ(Statuses(Papers{birth_, suspected}), "vs");
+}
+
 TEST_F(Suspensions, ADeathThatIsLiftedOnAnotherGroundWaitsAgain) {
   const uint64_t notice = Dies(Add(birth_));
   EXPECT_EQ(ReasonsOf(Do(ReinstateRecord{The(birth_)}, "holder_request").warnings.value()), "death_lifted");

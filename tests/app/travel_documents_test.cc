@@ -152,6 +152,14 @@ TEST_F(TravelDocuments, ASecondVisaOfTheSameDayWaitsAndReplacesNone) {
   EXPECT_EQ(StatusOf(first), "valid");
 }
 
+TEST_F(TravelDocuments, AVisaWithTheDayOfIssueOfACancelledOneWaits) {
+  Export(Visa("M90"));
+  Export(Visa(""), "revoked");
+  const auto reply = Export(Visa("S30", "30"));
+  EXPECT_EQ(ReasonsOf(reply.sums), "needs_decision");
+  EXPECT_EQ(reply.attested, 0U);
+}
+
 TEST_F(TravelDocuments, ACancellationThatFitsSeveralVisasOpensACaseForEach) {
   Do(PublishTable{Table({Visa("EV101"), Visa("EV102")})});
   const auto reply = Export(Visa(""), "revoked");
