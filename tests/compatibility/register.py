@@ -1,4 +1,4 @@
-"""A state's register with one node: its people, its mappings and its exports. It uses only what release 0.4.0 has."""
+"""A state's register with one node: its people, its mappings and its exports."""
 import csv
 import dataclasses
 
@@ -69,11 +69,12 @@ def estimates(mark):
     return f'column = "born", drop_below_year_if = ["basis", "{mark}"]'
 
 
-def write_mapping(table, **other_fields):
-    """A field that is None is left out."""
+def write_mapping(table, version, **other_fields):
+    """A field that is None is left out. In version 4, the table's name is that of its source."""
     record_type, fields = MAPPINGS[table]
     lines = [f'{name} = {{ {source} }}\n' for name, source in (fields | other_fields).items() if source]
-    write(f'{NETWORK}/{table}.toml', f'version = 1\nrecord_type = "{record_type}"\nkeep_years = 110\n[fields]\n{"".join(lines)}'
+    head = f'version = {version}\n' + f'source = "{table}"\n' * (version == 4)
+    write(f'{NETWORK}/{table}.toml', f'{head}record_type = "{record_type}"\nkeep_years = 110\n[fields]\n{"".join(lines)}'
           '[status.state]\nok = "valid"\nlost = "suspended"\nvoid = "revoked"\n')
 
 

@@ -27,12 +27,9 @@ WAYS = {'online': (POST, 0), 'linearizable': (f'--linearizable {POST}', 0), 'or 
 
 
 class Post(Trial):
-    """The copy's `results` has each check with its command's result. Its `papers` has the file of each paper."""
+    """The copy's `papers` has the file of each paper."""
 
     def before_upgrade(self):
-        addresses = own_addresses()
-        self.issuer = Issuer(self, Front(addresses[-1]))
-        self.found(addresses)
         self.issuer.make_chip_keys()
         for record in self.plan.records:
             self.issuer.publish(record)
@@ -53,10 +50,12 @@ class Post(Trial):
         with self.wallet_front():
             for situation, checks in self.plan.checks.items():
                 changes.get(situation, lambda: None)()
-                for place, check in enumerate(checks):
-                    self.copy.results[situation, place] = self.check(check)
+                for check in checks:
+                    self.check(check)
 
-    def found(self, addresses):
+    def found(self):
+        addresses = own_addresses()
+        self.issuer = Issuer(self, Front(addresses[-1]))
         issues = ', '.join(f'"{kind}"' for kind in (*CIVIL, 'travel_document'))
         write('network.toml', 'origin = "checks.symbolon.example"\n' + ''.join(
             f'[[agency]]\nid = "{agency}"\nname = "{agency}"\naddress = "{address}"\nissues = [{issues}]\n'
@@ -107,19 +106,23 @@ class Post(Trial):
         # A fork server keeps the file that it has first seen under a name, so each offset has its own name.
         with Clock(f'clock{days_ahead}', days_ahead) if days_ahead else contextlib.nullcontext():
             if paper.form == 'wallet':
-                return self.ask_wallet(Wallet(file), options)
-            if paper.form == 'chip files':
-                key = f'--dg15 {file}/dg15' * self.plan.is_recent
-                return self.ask(f'verify --chip {file}/dg1 --dg2 {file}/dg2 --sod {file}/sod {key} {options}')
-            if check.entrance == 'file':
-                return self.ask(f'verify {"--dtc" * (paper.form == "dtc")} {file} {options}')
-            texts = [read(self.copy.papers[one]) for one in check.papers]
-            if check.entrance == 'follows' and check.passport:
-                texts.insert(1, check.passport)
-            write('scans.txt', ''.join(f'{text}\n' for text in texts))
-            if check.entrance == 'lines':
-                return self.ask(f'verify scans.txt --lines {options}')
-            return self.pipe('scans.txt', f'verify - {"--passport-follows" * (check.entrance == "follows")} {options}')
+                self.ask_wallet(Wallet(file), options)
+            elif paper.form == 'chip files':
+                self.ask(f'verify --chip {file}/dg1 --dg2 {file}/dg2 --sod {file}/sod --dg15 {file}/dg15 {options}')
+            elif check.entrance == 'file':
+                self.ask(f'verify {"--dtc" * (paper.form == "dtc")} {file} {options}')
+            else:
+                self.check_scans(check, options)
+
+    def check_scans(self, check, options):
+        texts = [read(self.copy.papers[one]) for one in check.papers]
+        if check.entrance == 'follows' and check.passport:
+            texts.insert(1, check.passport)
+        write('scans.txt', ''.join(f'{text}\n' for text in texts))
+        if check.entrance == 'lines':
+            self.ask(f'verify scans.txt --lines {options}')
+        else:
+            self.pipe('scans.txt', f'verify - {"--passport-follows" * (check.entrance == "follows")} {options}')
 
     def options_of(self, check):
         """Gives the drawn options their files and keys."""
@@ -145,12 +148,10 @@ class Post(Trial):
         words = shlex.split(line)
         done = subprocess.run([self.programs / 'symbolon', '--json', *words], input=pathlib.Path(file).read_bytes(),
                               capture_output=True, env=os.environ, check=False)
-        return self.noted(words, Result(done.returncode, done.stdout.decode(), done.stderr.decode(errors='replace')))
+        self.noted(words, Result(done.returncode, done.stdout.decode(), done.stderr.decode(errors='replace')))
 
     def ask_wallet(self, wallet, options):
-        asked = self.ask(f'verify --wallet --type birth --ask family_name_latin,birth_date --no-wait {options}')
-        request = asked.objects[0]
-        if 'ticket' not in request:
-            return asked
-        self.issuer.front.ask(*wallet.response(request['url'], time.time())[1:])
-        return self.ask(f'verify --wallet --ticket={request["ticket"]} {options}')
+        request = self.ask(f'verify --wallet --type birth --ask family_name_latin,birth_date --no-wait {options}').objects[0]
+        if 'ticket' in request:
+            self.issuer.front.ask(*wallet.response(request['url'], time.time())[1:])
+            self.ask(f'verify --wallet --ticket={request["ticket"]} {options}')

@@ -33,8 +33,7 @@ WAYS = {
 }
 CHALLENGES = (['--challenge'], ['--challenge', '--response'], ['--challenge', '--response'],
               ['--challenge', '--wrong-response'], ['--challenge', '--cut-response'])
-POLICIES = ('--require-status', '--accept-expired', '--max-age 7d', '--max-trust-age 400', '--signatures 1', '--purpose visa',
-            f'--distrust {THA}-1')
+POLICIES = ('--require-status', '--accept-expired', '--max-age 7d', '--max-trust-age 400', '--signatures 1', '--purpose visa')
 
 
 @dataclasses.dataclass(frozen=True)
@@ -69,7 +68,7 @@ class Plan:
 
     has_approvals = False
 
-    def __init__(self, seed, _upgrades_first, version):
+    def __init__(self, seed):
         self.dice = dice = random.Random(seed)
         holders = [Row(f'P{dice.randrange(10**6, 10**7)}', family, 'P', dice.choice(GIVEN), f'{1950 + 9 * i}-05-{10 + i}',
                        issued='2018-06-01', expiry=self.expiry()) for i, family in enumerate(dice.sample(FAMILIES, 4))]
@@ -81,8 +80,7 @@ class Plan:
                              expiry=FAR_EXPIRY if kind == 'visa' else self.expiry())
             self.records.append(self.record(kind, row, holder))
         self.passports = holders[:3]
-        self.is_recent = version >= (0, 6, 0)
-        self.syncs_segments = self.chance(0.3) and self.is_recent
+        self.syncs_segments = self.chance(0.3)
         cheap = [form for form in FORMS if form not in PICTURES]
         forms = [*cheap, 'evisa', 'zone', 'seal', 'seal', dice.choice(OTHER_FILES)]
         chosen = ([*forms, dice.choice(PICTURES)], forms, dice.sample(TEXTS, 3), dice.sample(TEXTS, 1))
@@ -115,11 +113,14 @@ class Plan:
     def check(self, form, way):
         dice, papers, entrance = self.dice, [self.paper(form)], 'file'
         if form in TEXTS and self.chance(0.35):
-            entrance = dice.choice(['lines', 'pipe', 'follows' if self.is_recent else 'pipe'])
+            entrance = dice.choice(['lines', 'pipe', 'follows'])
             papers += [self.paper(dice.choice(TEXTS)) for _ in range(dice.randrange(3))]
         record, passport = papers[0].record, ''
         is_visa = form == 'seal' or (record and record.kind == 'visa')
         options = [policy for policy in POLICIES if self.chance(0.1)]
+        # Each copy prints its own new papers, and the quickest voters sign them. So `--distrust` would meet them by chance.
+        if self.chance(0.1) and not any(paper.is_new for paper in papers):
+            options.append(f'--distrust {THA}-1')
         if form == 'wallet':
             return Check(tuple(papers), entrance, 'linearizable' if way == 'linearizable' else 'online', '', tuple(options))
         if self.chance(0.8 if is_visa else 0.25 if form in (*CODES, 'sd-jwt', 'vds-nc', *PICTURES) else 0):
@@ -134,5 +135,5 @@ class Plan:
         if 'chip' in form or form == 'dtc' or (form in CODES and record.kind == 'passport' and entrance == 'file'):
             likelihoods = {'--csca': 0.8, '--crl': 0.2, '--portrait': 0.3, '--sod': 0.7 * (form in CODES)}
             options += [option for option, probability in likelihoods.items() if self.chance(probability)]
-            options += dice.choice(CHALLENGES) if self.chance(0.4) and self.is_recent else []
+            options += dice.choice(CHALLENGES) if self.chance(0.4) else []
         return Check(tuple(papers), entrance, way, passport, tuple(options))

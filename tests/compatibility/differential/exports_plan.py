@@ -7,6 +7,7 @@ import random
 from register import NO_END, Row, estimates
 
 NIGHTS = 4
+MAPPING_VERSIONS = (1, 1, 2, 3, 4, 4, 4)
 FAMILIES = [a + b + c
             for a, b, c in itertools.product(('Ba', 'Ko', 'Mi', 'Ru', 'Te'), ('lan', 'dor', 'sik', 'gem'), ('ov', 'ez', 'ith'))]
 GIVEN = ['Ada', 'Bianca', 'Chipo', 'Dalia', 'Esther', 'Farah', 'Greta', 'Hoa']
@@ -31,7 +32,6 @@ class Export:
 
 @dataclasses.dataclass
 class TravellerList:
-    travellers: list  # their rows in the register
     columns: dict  # {heading: cells}
     options: str
 
@@ -48,6 +48,7 @@ class Table:
 
     def __init__(self, name, dice, families):
         self.name, self.dice, self.families, self.rows = name, dice, families, []
+        self.version = dice.choice(MAPPING_VERSIONS)
         self.corrects, self.is_full = dice.random() < 0.85, dice.random() < 0.5
         flags = ['--correct'] * self.corrects + [flag for flag in ('--skip-bad', '--attest-revoked') if dice.random() < 0.4]
         self.form = ' '.join(flags), dice.sample(['Remarks', 'Phone', 'Middle name'], dice.randrange(3)), dice.choice(',;\t')
@@ -117,11 +118,11 @@ def draw_list(dice, rows, options):
     optional[expiry] = [datetime.date.fromisoformat(row.expiry).strftime(pattern) for row in rows]
     columns |= {heading: cells for heading, cells in optional.items() if dice.random() < 0.6}
     shuffled = dict(dice.sample(list(columns.items()), len(columns)))
-    return TravellerList(rows, {'Family name': [row.family for row in rows]} | shuffled, options)
+    return TravellerList({'Family name': [row.family for row in rows]} | shuffled, options)
 
 
 class Plan:
-    def __init__(self, seed, upgrades_first, _version):
+    def __init__(self, seed):
         dice = random.Random(seed)
         families = iter(dice.sample(FAMILIES, len(FAMILIES)))
         self.tables = [Table(name, dice, families)
@@ -133,5 +134,5 @@ class Plan:
             exports = [table.next_day() for table in dice.sample(self.tables, len(self.tables))]
             current = [row for table in self.tables for row in table.rows]
             self.nights.append(Night(exports, [draw_list(dice, current, answers) for _ in range(2)], current))
-        self.upgrade_night = dice.randrange(1, NIGHTS) * (not upgrades_first)
+        self.upgrade_night = dice.randrange(NIGHTS)
         self.approves_before_upgrade = dice.random() < 0.5  # that night's first job

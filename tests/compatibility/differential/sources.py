@@ -1,5 +1,4 @@
-"""Runs the steps of sources_plan.py, and notes after each what has become of the register's papers."""
-import dataclasses
+"""Runs the steps of sources_plan.py, and reads after each the register's records, papers and cases."""
 import json
 import pathlib
 
@@ -7,7 +6,7 @@ import register
 from register import NETWORK, OFFICE, POST
 from sources_plan import MEANINGS, Act, Export
 from tour import own_addresses
-from trial import COLOURS, Trial, outcome_of, reasons_of
+from trial import Trial
 from workplace import write
 
 # {attribute: (heading, field of the row or else a text for all rows)}
@@ -30,27 +29,6 @@ ANSWERS = '--keep-years 110 --answer unused=none ' + ' '.join(f'--answer status:
                                                               for word, status in MEANINGS.items())
 
 
-@dataclasses.dataclass
-class Record:
-    attributes: dict
-    statuses: dict  # of all attestations that it has had, with the newest last
-
-    @property
-    def status(self):
-        return [*self.statuses.values()][-1]
-
-
-@dataclasses.dataclass
-class Result:
-    outcome: str
-    asked_again: bool  # for an approval
-    reasons: list
-    refusals: dict  # {number: why its row was refused}
-    records: dict  # {number: Record} of the whole register
-    colours: dict  # {(number, paper): its verdict}. A paper is a zone, or the place of an attestation among the record's.
-    asked_about: tuple = ()  # After a table with empty cells, these numbers have a case about their values.
-
-
 def values_of(row, name):
     return {attribute: getattr(row, field, field) for attribute, (_, field) in COLUMNS[name].items()}
 
@@ -61,22 +39,27 @@ def columns_of(export):
     return [one for one in COLUMNS[export.register] if is_there.get(one, True)]
 
 
-def mapping_of(source, name, attributes):
+def mapping_of(source, name, attributes, former_sources):
     fields = {attribute: f'column = "{COLUMNS[name][attribute][0]}"' for attribute in attributes}
     fields |= {attribute: f'const = "{value}"' for attribute, value in CONSTANTS.get(name, {}).items()}
     if name == 'passports' and not source.reads_code:
         fields['document_code'] = 'const = "P"'
-    lines = [f'source = "{source.name}"' * bool(source.name), 'version = 1', f'record_type = "{TYPES[name]}"', 'keep_years = 110',
+    lines = [f'version = {source.version}', f'record_type = "{TYPES[name]}"', 'keep_years = 110',
+             f'source = "{source.name}"' * bool(source.name), 'only_statuses = true' * source.has_only_statuses,
+             f'change_limit = {source.change_limit}' * (source.change_limit is not None),
+             f'former_source = {json.dumps(former_sources)}' * bool(former_sources),
              '[fields]', *(f'{attribute} = {{ {field} }}' for attribute, field in fields.items()),
              '[status.Status]', *(f'{word} = "{MEANINGS[word]}"' for word in source.words)]
     return '\n'.join(lines) + '\n'
 
 
 class Office(Trial):
-    """The copy's `results` has a Result for each step, in the plan's order. Its `papers` has each register's zones."""
+    """The copy's `papers` has each register's zones, and its `attestations` the numbers of all that each register has had."""
+
+    def found(self):
+        register.found(self, own_addresses()[0])
 
     def before_upgrade(self):
-        register.found(self, own_addresses()[0])
         if self.plan.has_approvals:
             register.demand_approvals(self)
         self.work(self.plan.before)
@@ -90,21 +73,13 @@ class Office(Trial):
 
     def work(self, steps):
         for step in steps:
-            earlier = self.copy.results.setdefault(step.register, [])
-            done, asked_again = (self.carry_out(step), False) if isinstance(step, Act) else self.run_job(step)
-            height = 1 + step.rows[0].zone.count('\n')  # of a row, in lines
-            refusals = {step.rows[0 if isinstance(step, Act) else (one['line'] - 2) // height].number: one['reason']
-                        for one in done.json.get('refusals', [])}
-            records = self.look_at(step, earlier[-1].records if earlier else {})
-            colours = self.colours(step, records)
-            earlier.append(Result(outcome_of(done), asked_again, reasons_of(done), refusals, records, colours,
-                                  self.asked_about(step)))
-
-    def asked_about(self, step):
-        if isinstance(step, Act) or step.register == 'evisas' or all(row.place for row in step.rows):
-            return ()
-        cases = self.ask(f'records cases {OFFICE}').json.get('cases', [])
-        return tuple(sorted(case['row']['number'] for case in cases if case['reason'] == 'conflict'))
+            if isinstance(step, Act):
+                self.carry_out(step)
+            else:
+                self.publish(self.prepare(step))
+            self.read_records(step)
+            self.verify_zones(step)
+            self.must(f'records cases {OFFICE}')
 
     def prepare(self, export):
         """Writes the table and its mapping, and returns the job that publishes them."""
@@ -116,56 +91,64 @@ class Office(Trial):
         register.write_table(table, [*headings.values(), 'Status', *source.unread],
                              ([*map(values_of(row, name).get, headings), row.state, *('' for _ in source.unread)]
                               for row in export.rows))
+        former_sources = self.unnamed_sources_of(table, source) if source.takes_over else []
         job = f'publish {table} --mapping {mapping} --yes {source.options}'
         if not source.proposes:
-            write(mapping, mapping_of(source, name, attributes))
+            write(mapping, mapping_of(source, name, attributes, former_sources))
         elif job not in self.copy.requests:
-            pathlib.Path(mapping).unlink(missing_ok=True)
-            self.ask(f'publish {table} --propose {mapping} {ANSWERS} {OFFICE}')
+            self.propose(table, mapping, source, ''.join(f'--answer "source=same:{one}"' for one in former_sources[:1]))
         return job
 
-    def run_job(self, export):
-        return self.publish(self.prepare(export))
+    def propose(self, table, mapping, source, options=''):
+        pathlib.Path(mapping).unlink(missing_ok=True)
+        naming = f'--source {source.name}' * (source.version == 4)
+        return self.ask(f'publish {table} --propose {mapping} {ANSWERS} {naming} {options} {OFFICE}').json
+
+    def unnamed_sources_of(self, table, source):
+        """A proposal offers their names as answers to its question `source`."""
+        questions = self.propose(table, 'unused.toml', source).get('questions', [])
+        return [choice['answer'].removeprefix('same:') for one in questions if one['id'] == 'source' for choice in one['choices']
+                if choice['answer'].startswith('same:unnamed') and choice['reads'] == pathlib.Path(table).name]
 
     def carry_out(self, act):
         ground = f'--ground {act.ground}' * bool(act.ground)
         if act.verb in ('accept', 'dismiss'):
-            listed = self.ask(f'records cases {OFFICE}')
-            held = [case['id'] for case in listed.json['cases'] if (case.get('row') or {}).get('number') == act.row.number]
-            return self.publish(f'records decide {held[0]} {act.verb} {ground}')[0] if held else listed
-        values = values_of(act.row, act.register)
-        if act.verb == 'add':
-            filled = {one: value for one, value in values.items() if value}
+            self.decide(f'{act.verb} {ground}', lambda case: (case.get('row') or {}).get('number') == act.row.number)
+        elif act.verb in ('apply', 'discard'):
+            self.decide(act.verb, lambda case: case['reason'] == 'past_limit')
+        elif act.verb == 'add':
+            filled = {one: value for one, value in values_of(act.row, act.register).items() if value}
             write('form.json', json.dumps(filled | CONSTANTS.get(act.register, {})))
-            return self.publish(f'records add form.json --type {TYPES[act.register]} --keep-years 110 --yes')[0]
+            self.publish(f'records add form.json --type {TYPES[act.register]} --keep-years 110 --yes')
+        else:
+            self.change_record(act, ground)
+
+    def decide(self, answer, is_meant):
+        """Answers the last of the cases that are meant, if there is one."""
+        cases = [case['id'] for case in self.must(f'records cases {OFFICE}')['cases'] if is_meant(case)]
+        if cases:
+            self.publish(f'records decide {cases[-1]} {answer}')
+
+    def change_record(self, act, ground):
+        values = values_of(act.row, act.register)
         corrected = {'births': 'given_name', 'passports': 'birth_place', 'evisas': 'passport_number'}[act.register]
         attributes = {'correct': [corrected], 'adopt': ['family_name', 'mother_family_name']}.get(act.verb, [])
         command = 'correct --unlinked' if act.verb == 'adopt' else act.verb
         changes = ' '.join(f'--set {one}={values[one]}' for one in attributes)
-        return self.ask(f'records {command} {act.row.number} --type {TYPES[act.register]} {changes} {ground} --yes {OFFICE}')
+        self.ask(f'records {command} {act.row.number} --type {TYPES[act.register]} {changes} {ground} --yes {OFFICE}')
 
-    def look_at(self, step, records):
-        """Returns the register's records, with those read again that the step names."""
-        records = dict(records)
+    def read_records(self, step):
+        """Reads the records that the step names, and the status of each attestation that the register has ever had."""
+        known = self.copy.attestations.setdefault(step.register, [])
         for number in sorted({row.number for row in step.rows}):
-            if found := self.find(number, TYPES[step.register]):
-                known = records[number].statuses if number in records else {}
-                records[number] = Record(found['attributes'], known | {found['attestation_number']: None})
-        attestations = ' '.join(str(one) for record in records.values() for one in record.statuses)
-        said = self.must(f'status get {attestations} --linearizable {POST}')['statuses'] if records else []
-        statuses = {one['attestation_number']: one['status'] for one in said}
-        return {number: Record(record.attributes, {one: statuses[one] for one in record.statuses})
-                for number, record in records.items()}
+            found = self.find(number, TYPES[step.register])
+            if found and found['attestation_number'] not in known:
+                known.append(found['attestation_number'])
+        if known:
+            self.must(f'status get {" ".join(map(str, known))} --linearizable {POST}')
 
-    def colours(self, step, records):
-        """A certificate or an eVisa has the status of its attestation. The part `checks` shows the papers themselves."""
-        colours = {(number, place): 'green' if status == 'valid' else 'red' for number, record in records.items()
-                   for place, status in enumerate(record.statuses.values())}
-        zones = self.copy.papers.setdefault(step.register, {})
-        zones |= {row.zone: row.number for row in step.rows if row.zone}
+    def verify_zones(self, step):
+        zones = self.copy.papers.setdefault(step.register, [])
+        zones += [zone for zone in dict.fromkeys(row.zone for row in step.rows) if zone and zone not in zones]
         if zones:
-            write('zones.txt', ''.join(f'{zone}\n' for zone in zones))
-            verdicts = self.ask(f'verify zones.txt --lines --linearizable {POST}').objects
-            colours |= {(number, zone): COLOURS.get(verdict['answer'], 'amber')
-                        for (zone, number), verdict in zip(zones.items(), verdicts, strict=True)}
-        return colours
+            self.verify_lines(zones)

@@ -2,7 +2,7 @@
 import dataclasses
 import random
 
-from exports_plan import FAMILIES, GIVEN
+from exports_plan import FAMILIES, GIVEN, MAPPING_VERSIONS
 from register import Row
 
 NIGHTS = 5
@@ -27,6 +27,10 @@ class Source:
     owner: str  # register or police
     options: str
     name: str = ''
+    version: int = 1  # of the mapping. A job that proposes one gets version 4 by naming its source, and otherwise an older one.
+    change_limit: int = None
+    takes_over: bool = False  # A mapping of version 4 continues the unnamed sources that have sent its table.
+    has_only_statuses: bool = False
     words: tuple = USUAL_WORDS
     unread: tuple = ('Remarks',)  # the headings of empty columns
     has_personal_number: bool = True
@@ -34,15 +38,6 @@ class Source:
     has_category: bool = False  # The eVisas have a column for their type.
     reads_code: bool = False  # Otherwise the mapping says that each passport has the code P.
     proposes: bool = False  # The job lets `--propose` write its mapping anew.
-
-    @property
-    def fields(self):
-        """What tells the columns and constants of two mappings apart."""
-        return self.has_personal_number, self.reads_code
-
-    @property
-    def mapping(self):
-        return self.name, self.words, self.fields
 
 
 @dataclasses.dataclass(frozen=True)
@@ -55,9 +50,9 @@ class Export:
 
 @dataclasses.dataclass(frozen=True)
 class Act:
-    """A clerk enters or changes a record, or answers the case about its row if there is one."""
+    """A clerk enters or changes a record, or answers the case about its row or about a run past its limit."""
     register: str
-    verb: str  # add, suspend, reinstate, revoke, reissue, correct, adopt, accept or dismiss
+    verb: str  # add, suspend, reinstate, revoke, reissue, correct, adopt, accept, dismiss, apply or discard
     row: Entry  # as the clerk wants it to be
     ground: str = ''
 
@@ -67,8 +62,8 @@ class Act:
 
 
 class Register:
-    def __init__(self, name, dice, families, answers_cases):
-        self.name, self.dice, self.families, self.answers_cases = name, dice, families, answers_cases
+    def __init__(self, name, dice, families):
+        self.name, self.dice, self.families = name, dice, families
         self.people = 0
         self.rows = [self.new_row() for _ in range(3)]
         self.exports, self.alerts = [], {}  # The police's rows are kept by person.
@@ -79,8 +74,8 @@ class Register:
         self.resent = []  # unchanged rows that the next export has in any case
         self.is_full = self.chance(0.7)
         proposes = name == 'evisas' or (name == 'births' and self.chance(0.4))
-        self.source = Source('register', self.options(), 'Register' * (not proposes and self.chance(0.25)),
-                             has_category=self.chance(0.35), proposes=proposes)
+        self.source = self.with_version(Source('register', self.options(), 'Register' * (not proposes and self.chance(0.25)),
+                                               has_category=self.chance(0.35), proposes=proposes))
         self.police = self.second_list() if not proposes and self.chance(0.75) else None
 
     def chance(self, probability):
@@ -92,7 +87,17 @@ class Register:
     def second_list(self):
         """It is an extract of the same system, so it has the register's headings, or all but one."""
         words = self.dice.choice([('Lost',), ('Valid', 'Lost'), USUAL_WORDS])
-        return Source('police', self.options(), 'Police' * self.chance(0.4), words, has_personal_number=self.chance(0.75))
+        return self.with_version(Source('police', self.options(), 'Police' * self.chance(0.4), words,
+                                        has_personal_number=self.chance(0.75), has_only_statuses=self.chance(0.35)))
+
+    def with_version(self, source):
+        version = self.dice.choice(MAPPING_VERSIONS)
+        return dataclasses.replace(source, **self.version_4(source) if version == 4 else {'version': version})
+
+    def version_4(self, source):
+        """Returns the settings of such a mapping. These tables are so small that they seldom pass the default limit."""
+        return {'version': 4, 'name': source.owner.title(), 'change_limit': self.dice.choice([None, 0, 1, 2]),
+                'takes_over': self.chance(0.6)}
 
     def day(self, first_year, last_year):
         return f'{self.dice.randint(first_year, last_year)}-{self.dice.randint(1, 12):02}-{self.dice.randint(13, 28)}'
@@ -126,7 +131,7 @@ class Register:
 
     def edited(self, source):
         edits = [{'unread': ('Notes',) if 'Remarks' in source.unread else ('Remarks',)},
-                 {'unread': tuple(dict.fromkeys([*source.unread, 'Desk']))}]
+                 {'unread': tuple(dict.fromkeys([*source.unread, 'Desk']))}, self.version_4(source)]
         if not source.proposes:
             edits += [{'name': source.owner.title()}, {'words': tuple(dict.fromkeys([*source.words, 'Frozen']))}]
         if source.owner == 'register' and self.name != 'evisas':
@@ -152,10 +157,14 @@ class Register:
         return self.exports[-1]
 
     def with_mishap(self, export):
-        mishap = self.dice.choice(['repeated', 'renumbered', 'impossible_date', 'missing_row', 'old_export', 'old_export'])
+        mishap = self.dice.choice(['repeated', 'renumbered', 'impossible_date', 'missing_row', 'swapped_names',
+                                   'old_export', 'old_export'])
         row, *others = self.dice.sample(export.rows, len(export.rows))
         if mishap == 'old_export':  # Somebody sends it by hand, and forgets the job's options.
             return Export(self.name, dataclasses.replace(export.source, options=''), self.dice.choice(self.exports).rows, mishap)
+        if mishap == 'swapped_names':
+            rows = tuple(one.but(family=one.given, given=one.family) for one in export.rows)
+            return dataclasses.replace(export, rows=rows, mishap=mishap)
         rows = {'repeated': [row, row.but(state=self.dice.choice(['Valid', 'Lost']))], 'missing_row': [] if others else [row],
                 'renumbered': [row.but(number=row.number + 'A')], 'impossible_date': [row.but(born='1990-02-31')]}[mishap]
         return dataclasses.replace(export, rows=(*rows, *others), mishap=mishap)
@@ -192,8 +201,8 @@ class Register:
 
     def act(self):
         row = self.dice.choice(self.rows)
-        verb = self.dice.choice(['suspend', 'reinstate', 'revoke', 'reissue', 'correct',
-                                 *['accept', 'dismiss'] * self.answers_cases, *['adopt'] * 3 * (self.name == 'births')])
+        verb = self.dice.choice(['suspend', 'reinstate', 'revoke', 'reissue', 'correct', 'accept', 'dismiss',
+                                 *['adopt'] * 3 * (self.name == 'births')])
         if verb == 'revoke':  # The register then enters the person again.
             self.follow_ups.append(lambda: self.enter_again(row))
         if verb == 'correct' and self.name == 'births':
@@ -217,8 +226,8 @@ class Register:
 
     def dismissals(self):
         """The clerk dismisses rows that have waited. Then somebody mends the mapping, or gives the number to another child."""
-        acts = [Act(self.name, 'dismiss', row, self.dice.choice(['', 'error', 'fraud'])) for row in self.doubted
-                if self.answers_cases and self.chance(0.7)]
+        acts = [Act(self.name, 'dismiss', row, self.dice.choice(['', 'error', 'fraud']))
+                for row in self.doubted if self.chance(0.7)]
         for act in acts:
             if act.row.code == 'PP':
                 self.source = dataclasses.replace(self.source, reads_code=True)
@@ -233,22 +242,23 @@ class Register:
         steps = [*self.entries(export), export, *self.dismissals()]
         if self.police and (self.withdrawn or self.chance(0.5)):
             steps += [self.police_export(), *self.withdrawal()]
+        if any(source and source.version == 4 for source in (self.source, self.police)) and self.chance(0.5):
+            steps.append(Act(self.name, self.dice.choice(['apply', 'apply', 'discard']), self.rows[0]))
         return steps + [self.act()] * self.chance(0.5)
 
 
 class Plan:
     """`before` and `after` are the steps on each side of the upgrade."""
 
-    def __init__(self, seed, upgrades_first, version):
+    def __init__(self, seed):
         dice = random.Random(seed)
         names = [family + ending for ending in ('', 'a', 'son') for family in FAMILIES]
         self.has_approvals, self.approves_before_upgrade = dice.random() < 0.3, dice.random() < 0.7
         self.before, self.after = [], []
+        upgrades_first = dice.random() < 0.3
         for name in 'births', 'passports', 'evisas':
-            # `records cases` of 0.5.0 crashes while a case about an eVisa is open. So those come last, and stay unanswered.
-            shuns_cases = name == 'evisas' and version == (0, 5, 0)
-            register = Register(name, dice, iter(dice.sample(names, len(names))), answers_cases=not shuns_cases)
+            register = Register(name, dice, iter(dice.sample(names, len(names))))
             steps = [step for _ in range(NIGHTS) for step in register.night()]
-            upgrade = 0 if upgrades_first else 1 if shuns_cases else dice.randrange(1, len(steps) * 2 // 3)
+            upgrade = 0 if upgrades_first else dice.randrange(1, len(steps) * 2 // 3)
             self.before += steps[:upgrade]
             self.after += steps[upgrade:]

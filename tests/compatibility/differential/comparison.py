@@ -1,9 +1,7 @@
 """Compares all that the commands of two copies have answered. Only what differs between two runs of one program is left out."""
+import dataclasses
 import itertools
 import re
-import shlex
-
-from findings import Finding, kept
 
 TIME = re.compile(r'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC')
 NUMBERS_IN_TEXT = re.compile(r'(?<=attestation )\d+|(?<=attestations )\d+((, | and | to )\d+)*')
@@ -13,6 +11,13 @@ BY_CHANCE = re.compile(r'\.(\w*age_seconds|ticket|url|attestation_numbers?|repla
 QUESTION_ID = re.compile(r'\.questions\.(.+\.)?id$')  # It is the same in every run.
 # A request lists its records in the order of those numbers.
 UNORDERED = re.compile(r'\.requests\.\d+\.records$')
+
+
+@dataclasses.dataclass
+class Call:
+    line: str
+    code: int
+    objects: list  # of its JSON output
 
 
 def leaves(value, path=''):
@@ -30,20 +35,18 @@ def leaves(value, path=''):
         yield path, repr(value)
 
 
-def facts(result):
-    return {'exit code': result.code, **dict(leaves(result.objects, 'json'))}
+def facts(call):
+    return {'exit code': call.code, **dict(leaves(call.objects, 'json'))}
 
 
-def findings(stayed, upgraded):
-    """Takes the calls of both copies. It ends at the first that differs, because later differences may follow from it."""
-    for place, (old, new) in enumerate(itertools.zip_longest(stayed, upgraded)):
+def first_difference(reference, upgraded):
+    """Takes the calls of both copies, and describes the first that differs, because later ones may follow from it. Or None."""
+    for place, (old, new) in enumerate(itertools.zip_longest(reference, upgraded)):
         if not (old and new):
-            yield Finding('broken', sentence=f'only one copy has run call {place}: {shlex.join((old or new).words)}')
-            return
-        before, after = facts(old.result), facts(new.result)
+            return f'only one copy has run call {place}: {(old or new).line}'
+        before, after = facts(old), facts(new)
         if before != after:
             changes = [f'\n  {path}: {before.get(path, "nothing")} became {after.get(path, "nothing")}'
                        for path in before | after if before.get(path) != after.get(path)]
-            yield Finding('broken', sentence=f'call {place}, {shlex.join(new.words)}{"".join(changes)}')
-            return
-        yield kept('calls')
+            return f'call {place} differs: {new.line}{"".join(changes)}'
+    return None
