@@ -6,8 +6,10 @@ import re
 TIME = re.compile(r'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC')
 NUMBERS_IN_TEXT = re.compile(r'(?<=attestation )\d+|(?<=attestations )\d+((, | and | to )\d+)*')
 # Only the type of these fields' values is compared. An office shuffles each batch, so the numbers of its records are among them.
-# So is the place of a DTC's portrait, which follows a signature of varying length.
-BY_CHANCE = re.compile(r'\.(\w*age_seconds|ticket|url|attestation_numbers?|replaces|picture\.offset|ids?)(\.\d+)?$')
+# So is the place of a DTC's portrait, which follows a signature of varying length. Each election adds an entry to the ledger,
+# and chance decides whether a killed node was the leader. So the ledger's size is among them too.
+BY_CHANCE = re.compile(r'\.(\w*age_seconds|ticket|url|attestation_numbers?|replaces|picture\.offset|ids?'
+                       r'|head_size|checkpoint_size|as_of_index)(\.\d+)?$')
 QUESTION_ID = re.compile(r'\.questions\.(.+\.)?id$')  # It is the same in every run.
 # A request lists its records in the order of those numbers.
 UNORDERED = re.compile(r'\.requests\.\d+\.records$')
