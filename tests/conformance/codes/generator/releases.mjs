@@ -10,6 +10,7 @@ const CHECKED_AT = {
   '0.5.0': '2027-01-02T08:00:00Z',
   '0.6.0': '2027-01-03T17:00:00Z',
   '0.7.0': '2027-01-04T22:00:00Z',
+  '0.8.0': '2027-01-08T20:00:00Z',
 };
 
 // What the certificate of this child in the sample table of births prints.
