@@ -50,9 +50,8 @@ file(READ main.cc main)
 string(REGEX MATCHALL "\"[a-z]+\", &Measure" stages "${main}")
 list(TRANSFORM stages REPLACE "\"([a-z]+)\".*" "\\1")
 foreach(stage IN LISTS stages)
-  # These programs stand in for the released ones.
   symbolon_long_test(bench bench.${stage} ${CMAKE_SOURCE_DIR}/tests/system/own_ports $<TARGET_FILE:symbolon-bench>
-    --tiny --only ${stage} --released-0.2 ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+    --tiny --only ${stage})
   set_tests_properties(long.bench.${stage} PROPERTIES SKIP_REGULAR_EXPRESSION "\nskipped +${stage}")
 endforeach()
 # npm reaches no registry from a test's own loopback interface, so the browser's driver is installed before.

@@ -105,23 +105,6 @@ absl::Status MeasureDistantDatabase(const Options& options, const std::string& f
   return absl::OkStatus();
 }
 
-// That release has no offices, and refuses many callers.
-absl::Status MeasureBesideRelease(const Options& options, const std::string& folder, Report& report) {
-  if (options.released_0_2.empty()) {
-    report.setup.emplace_back("not compared", "registrations: --released-0.2 names no folder");
-    return absl::OkStatus();
-  }
-  ASSIGN_OR_RETURN(const auto network, SymbolonNetwork::Start(folder, 1));
-  ASSIGN_OR_RETURN(const auto agencies, TwoFollowers(*network));
-  const auto profile = [&](Side side) { return cli::Profile(folder, agencies[side], "registrar"); };
-  Served now, released;
-  RETURN_IF_ERROR(now.Start(profile(kMeasured), "--keep-years=100"));
-  RETURN_IF_ERROR(
-      released.Start(profile(kReference), "--keep-years=100", Path(options.released_0_2) / "symbolon"));
-  CompareRegistrations(options, {&now, &released}, {"SQLite", "one caller of 0.2.0", 20, 1.0 / 3, 1}, report);
-  return absl::OkStatus();
-}
-
 // Searches a second, for records drawn from the first `rows`. Each opens what it finds.
 absl::StatusOr<double> SearchRate(office::Vault& vault, uint64_t rows, bool by_number,
                                   std::mt19937_64& random) {
@@ -253,8 +236,6 @@ absl::Status MeasureNational(const Options& options, const std::string& folder, 
           [&] { return MeasureBesideSqlite(options, folder + "/registrations", report); });
   RunPart(options, "national.distant", report,
           [&] { return MeasureDistantDatabase(options, folder + "/distant", report); });
-  RunPart(options, "national.released", report,
-          [&] { return MeasureBesideRelease(options, folder + "/released", report); });
   RunPart(options, "national.tenfold", report,
           [&] { return MeasureTenfold(options, folder + "/tenfold", report); });
   return absl::OkStatus();

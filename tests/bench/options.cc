@@ -56,7 +56,7 @@ const char kUsage[] =
     "                      [--single-requests N] [--attestations N] [--read-seconds N] [--failovers N]\n"
     "                      [--sustained-seconds N] [--grow-to N] [--rows N] [--borders-seconds N]\n"
     "                      [--borders-kbit N]\n"
-    "                      [--released-0.2 DIR] [--before DIR] [--turns N] [--turn-seconds N]\n"
+    "                      [--before DIR] [--turns N] [--turn-seconds N]\n"
     "                      [--age N] [--own-percent N] [--aged DIR] [--aged-vault sqlite|postgres]\n"
     "  Measures nodes of this project, members of etcd and a gRPC echo, one after the other.\n"
     "  Groups of rows: writes, bulk, sustained, failover, learner, office, lookup, travellers, audit,\n"
@@ -65,8 +65,8 @@ const char kUsage[] =
     "  --only also takes these parts of a group:\n"
     "  aged.{make,restart,pages,upkeep,audit,operations,starts,queue}, bulk.{echo,etcd}, "
     "tagging.{background,tags},\n"
-    "  national.{registrations,distant,released,tenfold}, people.{publishing,deaths,holds,check,namesakes},\n"
-    "  audit.{export,index,pages}, tags.{search,conversion,batches,downgrade}, "
+    "  national.{registrations,distant,tenfold}, people.{publishing,deaths,holds,check,namesakes},\n"
+    "  audit.{export,index,pages}, tags.{search,conversion,batches}, "
     "versions.{ledger,large,office}.\n";
 
 bool Options::Wants(const std::string& group) const {
@@ -121,8 +121,6 @@ absl::StatusOr<Options> ParseOptions(int argc, char** argv) {
     } else if (name == "--borders-seconds") {
       ASSIGN_OR_RETURN(const uint64_t n, Number(name, value, 1, 86400));
       options.borders_seconds = static_cast<int>(n);
-    } else if (name == "--released-0.2") {
-      options.released_0_2 = value;
     } else if (name == "--before") {
       options.before = value;
     } else if (name == "--turns") {

@@ -22,7 +22,6 @@ struct Options {
   uint64_t rows = 1'000'000;      // of the table that the office publishes
   int borders_seconds = 600;      // of batches over slow links
   int borders_kbit = 2000;        // what the slow link carries in a second
-  std::string released_0_2;       // a folder with the programs of the release d1613575; empty: none
   std::string
       before;  // one with the programs that `locks`, `people`, `national` and `versions` compare with; empty: these
   uint64_t turns = 5;         // of each side of a comparison

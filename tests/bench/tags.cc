@@ -37,10 +37,6 @@ class TaggedNode {
   absl::Status Create(const Path& folder, const std::string& programs) {
     std::filesystem::create_directories(folder.parent_path());
     ASSIGN_OR_RETURN(network_, SymbolonNetwork::Start(folder, kWriters, {kAgency}));
-    return KillAndStart(programs);
-  }
-
-  absl::Status KillAndStart(const std::string& programs) {
     RETURN_IF_ERROR(cli::KillNode(network_->folder(), kAgency));
     ASSIGN_OR_RETURN(const Path program, SymbolonIn(programs));
     return RunToItsEnd({program, "network", "up", network_->folder()}, network_->folder() / "up.log");
@@ -80,7 +76,6 @@ class TaggedNode {
   }
 
   absl::StatusOr<pid_t> Pid() const { return network_->Pid(kAgency); }
-  uint64_t tags() const { return records_ * kTagsOfRecord; }
 
  private:
   std::vector<std::vector<ledger::LookupTag>> NextTags() {
@@ -132,37 +127,12 @@ absl::Status CompareTaggedBatches(const Options& options, const std::string& fol
   return nodes[kMeasured].FindTags();
 }
 
-// Each version searches at once, while a conversion may be under way, then adds tags, searches again and is killed.
-absl::Status ChangeVersions(const Options& options, const std::string& folder, Report& report) {
-  struct Term {
-    std::string programs;
-    uint64_t runs = 0;
-  };
-  // After sixteen runs, the sweep begins to split roots.
-  const Term terms[] = {{options.before, 2}, {"", 0}, {options.before, 2}, {"", 20},
-                        {options.before, 2}, {"", 2}};
-  TaggedNode node;
-  RETURN_IF_ERROR(node.Create(folder + "/network", options.before));
-  RETURN_IF_ERROR(node.Write(kWriters).status());
-  for (const Term& term : terms) {
-    RETURN_IF_ERROR(node.KillAndStart(term.programs));
-    RETURN_IF_ERROR(node.FindTags());
-    if (term.runs == 0 || options.tiny) continue;
-    for (uint64_t run = 0; run < term.runs; ++run) RETURN_IF_ERROR(node.Write(kBatchesOfRun).status());
-    RETURN_IF_ERROR(node.FindTags());
-  }
-  report.Add("tags after three upgrades and two downgrades, of which no search has missed one",
-             static_cast<double>(node.tags()), "");
-  return absl::OkStatus();
-}
-
 }  // namespace
 
 absl::Status MeasureTags(const Options& options, const std::string& folder, Report& report) {
   for (const auto& part : {std::pair("tags.search", &MeasureTagSearches),
                            {"tags.conversion", &MeasureTagConversion},
-                           {"tags.batches", &CompareTaggedBatches},
-                           {"tags.downgrade", &ChangeVersions}}) {
+                           {"tags.batches", &CompareTaggedBatches}}) {
     RunPart(options, part.first, report,
             [&] { return part.second(options, folder + "/" + part.first, report); });
   }

@@ -5,7 +5,6 @@ set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS releases.txt)
 file(STRINGS releases.txt lines)
 list(TRANSFORM lines REPLACE ".* " "" OUTPUT_VARIABLE releases)
 list(GET releases -1 newest)
-list(GET releases -2 previous)
 
 # symbolon_compatibility_test(name script releases): without releases, the script takes all.
 function(symbolon_compatibility_test name script releases)
@@ -16,19 +15,15 @@ function(symbolon_compatibility_test name script releases)
     SYMBOLON_KILL_LIBRARY=$<TARGET_FILE:kill_at_commit> SYMBOLON_RELEASES=${releases})
 endfunction()
 
-# One tour serves all releases. It opens nothing that a release has stored, so it may hash passphrases cheaply.
+# The tour opens nothing that a release has stored, so it may hash passphrases cheaply.
 symbolon_compatibility_test(interface interface "")
 symbolon_shortcuts(compatibility.interface)
 symbolon_exhaustive(compatibility.interface)
+symbolon_compatibility_test(promises promises "")
 symbolon_compatibility_test(before_vaults before_vaults "")
-symbolon_compatibility_test(differences differences "")
 symbolon_compatibility_test(differential differential "")
-symbolon_compatibility_test(differential_rule differential_rule "")
 
-foreach(line IN LISTS lines)
-  string(REGEX REPLACE " .*" "" version ${line})
-  string(REGEX REPLACE ".* " "" release ${line})
-
+foreach(release IN LISTS releases)
   foreach(script stored_data killed_upgrade)
     symbolon_compatibility_test(${script}.${release} ${script} ${release})
     # Both need the addresses of the release's nodes.
@@ -38,21 +33,8 @@ foreach(line IN LISTS lines)
   if(NOT release STREQUAL newest)
     symbolon_exhaustive(compatibility.stored_data.${release})
   endif()
-
-  if(release STREQUAL newest OR release STREQUAL previous)
-    symbolon_compatibility_test(jobs.${release} jobs ${release})
-    symbolon_exhaustive(compatibility.jobs.${release})
-  elseif(version VERSION_GREATER_EQUAL 0.3.0)
-    symbolon_long_test(versions jobs.${release}
-      ${PROJECT_SOURCE_DIR}/tests/system/own_ports ${Python3_EXECUTABLE} ${CMAKE_CURRENT_SOURCE_DIR}/jobs_test.py)
-    set_property(TEST long.jobs.${release} APPEND PROPERTY ENVIRONMENT SYMBOLON_RELEASES=${release})
-  endif()
-
-  # It builds the release.
-  symbolon_long_test(versions mixed_versions.${release} ${PROJECT_SOURCE_DIR}/scripts/mixed-versions ${release})
-  set_tests_properties(long.mixed_versions.${release} PROPERTIES RUN_SERIAL ON SKIP_RETURN_CODE 77)
-  if(version VERSION_GREATER_EQUAL 0.4.0)
-    symbolon_long_test(versions differential.${release} ${PROJECT_SOURCE_DIR}/scripts/differential ${release} --seeds 100)
-    set_tests_properties(long.differential.${release} PROPERTIES RUN_SERIAL ON TIMEOUT 14400)
-  endif()
 endforeach()
+
+# It builds the release.
+symbolon_long_test(versions mixed_versions ${PROJECT_SOURCE_DIR}/scripts/mixed-versions)
+set_tests_properties(long.mixed_versions PROPERTIES RUN_SERIAL ON)

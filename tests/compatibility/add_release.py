@@ -6,12 +6,13 @@ import sys
 import tempfile
 
 import interface
+import promises
 import questions
-import replay
 import tour_cases
 import tour_decisions
 import tour_federation
 import tour_lists
+import tour_mappings
 import tour_national
 import tour_upgraded
 from stored import Stored, pack
@@ -33,23 +34,26 @@ def not_toured(tour, source):
         shown = {word for fact in tour.facts if fact.startswith(kind) for word in re.findall(r'\w+', fact)}
         yield from (f'{kind} {name}' for name in sorted(names - shown))
     protos = ''.join(file.read_text(encoding='utf-8') for file in source.glob('proto/**/*.proto'))
-    routes = re.findall(r'(?:path [=!]=|Path\[\] =|option \((?:get|post)\) =) "(/(?!grpc\.|symbolon\.)[^"]*)"', code + protos)
+    # The routes under /api/ serve only the desk's own pages.
+    routes = re.findall(r'(?:path [=!]=|Path\[\] =|option \((?:get|post)\) =) "(/(?!grpc\.|symbolon\.|api/)[^"]*)"',
+                        code + protos)
     asked = {re.search(r' (/[^ :]*)', fact)[1] for fact in tour.facts if fact.startswith('route ')}
     asked |= {re.sub(r'[A-Z]+$', '', route) for route in asked}  # the sources have /request/ for /request/ID
     yield from (f'route {route}' for route in sorted(set(routes) - asked))
 
 
 def keep(source, folder):
-    """Fills the folder, and returns the facts of the interface."""
+    """Fills the folder, and returns the facts of the interface that the manual shows."""
     with Tour(BIN, source) as tour:
         tour.walk()
         tour.walk_national()
         gaps = list(not_toured(tour, source))
         if gaps:
             sys.exit('add steps to tests/compatibility/tour_*.py for:\n  ' + '\n  '.join(gaps))
-        facts = interface.listed(tour.facts)
+        facts = promises.documented(interface.listed(tour.facts), source)
         tour_decisions.on_a_server(tour)
         tour_lists.on_a_server(tour)
+        tour_mappings.on_a_server(tour)
         tour_cases.on_a_server(tour)
         tour_national.dump(tour)
         tour_federation.fill(tour)
@@ -58,14 +62,9 @@ def keep(source, folder):
     with Stored(BIN, folder) as stored:
         (folder / 'answers.jsonl').write_text('\n'.join(questions.answers(stored)) + '\n', encoding='utf-8')
     with Stored(BIN, folder) as stored:
-        unstable = list(stored.differences(join=True))
+        unstable = list(stored.differences())
     if unstable:
         sys.exit('the release does not repeat its own answers; see MOVING in questions.py:\n  ' + '\n  '.join(unstable))
-    replay.record(folder)
-    # Programs that use the installed headers must go on compiling.
-    for examples in (source / 'samples/examples', source / 'examples'):  # the second until release 0.2.0
-        for project in (file.parent for file in examples.glob('*/CMakeLists.txt')):
-            shutil.copytree(project, folder / 'examples' / project.name, ignore=shutil.ignore_patterns('*.md'))
     return facts
 
 
@@ -81,6 +80,6 @@ if __name__ == '__main__':
         made.mkdir()
         facts = keep(checkout, made)
         shutil.copytree(made, release)
-    interface.promise(facts)
+    write(interface.RECORDED, ''.join(f'{fact}\n' for fact in facts))
     write(interface.RELEASE_LIST, f'{read(interface.RELEASE_LIST)}{version} {release.name}\n')
     print(f'added {release}')

@@ -1,4 +1,4 @@
-"""A program's interface as a set of lines, one fact each. A later version must show every line that a release showed."""
+"""A program's interface as a set of lines, one fact each."""
 import concurrent.futures
 import functools
 import os
@@ -18,8 +18,7 @@ RELEASE_LIST = ALL_RELEASES.with_suffix('.txt')
 COMMITS = dict(map(str.split, RELEASE_LIST.read_text(encoding='utf-8').splitlines()))  # by version, the oldest first
 # SYMBOLON_RELEASES restricts a test to the releases that it names, with spaces between them.
 RELEASES = [ALL_RELEASES / name for name in os.environ.get('SYMBOLON_RELEASES', '').split() or COMMITS.values()]
-# The first file has the facts of the newest release, and the second those that only older releases have shown.
-NEWEST, OLDER = ALL_RELEASES.with_name('interface.txt'), ALL_RELEASES.with_name('older_interface.txt')
+RECORDED = ALL_RELEASES.with_name('interface.txt')  # the documented facts of the newest release
 # The keys of these objects and tables are data, and no names of the interface.
 KEYED_BY_DATA = {'attributes', 'examples[]', 'before', 'after', 'attestations_by_issuer', 'revoked_by_issuer',
                  'suspended_by_issuer', 'rejected_entries', 'lookups', 'days', 'refused_days',
@@ -28,21 +27,9 @@ KEYED_BY_DATA = {'attributes', 'examples[]', 'before', 'after', 'attestations_by
 # Programs decide by the values of these fields.
 CODES = {'answer', 'reason', 'found', 'code', 'check', 'step', 'standing', 'status', 'value', 'verdict', 'kind', 'as',
          'outcome', 'act', 'actor_kind', 'ground'}
-COUNTS = {'rows', 'attested', 'corrected', 'unchanged', 'ended', 'refused', 'keep_years'}
 TYPES = {bool: 'boolean', int: 'number', float: 'number', str: 'string', list: 'list', dict: 'object'}
-# An option that takes a value, its description, and its constraints. Without those, TEXT looks as it always did.
-OPTION_IN_WORDS = re.compile(r'^(  -\S+) (?:NUMBER|PATH|TEXT(?=\.\.\.|\s+.*\n {30}\())(\.\.\.)?\s+.*(?:\n {30}\((.*)\)$)?', re.M)
-
-
-def promised():
-    """Every fact that any release has shown."""
-    return {fact for file in (NEWEST, OLDER) for fact in file.read_text(encoding='utf-8').splitlines()}
-
-
-def promise(facts):
-    """Stores the facts of a new release, and keeps all earlier ones."""
-    for file, lines in ((OLDER, promised() - set(facts)), (NEWEST, facts)):
-        file.write_text(''.join(f'{line}\n' for line in sorted(lines)), encoding='utf-8')
+# In a help, an option has its names, the kind of its value, its description, and perhaps a line of constraints.
+OPTION = re.compile(r'^  (-\S+)( [A-Z]+\.*)?\s+.*(?:\n {30}\((.*)\)$)?', re.M)
 
 
 def lost(released, today):
@@ -81,13 +68,6 @@ def of_json(source, value):
         yield from (f'json {source}: {parent} parent' for parent in parents)
         if path.rpartition('.')[2] in CODES and isinstance(leaf, str) and re.fullmatch(r'[A-Za-z_-]+', leaf):
             yield f'code {source}: {path} = {leaf}'
-
-
-def of_values(source, value):
-    """The flags and counts of a reply, which show that the request's options had their effect."""
-    for name, leaf in value.items():
-        if isinstance(leaf, bool) or (name in COUNTS and isinstance(leaf, int)):
-            yield f'value {source}: {name} = {leaf}'
 
 
 def listed(facts):
@@ -129,7 +109,7 @@ def of_help(programs):
         if b'symbolon help --all' in done.stdout:
             done = forking.run([programs / program, 'help', '--all', *words])
         done.check_returncode()
-        return done.stdout.decode()
+        return (done.stdout + done.stderr).decode()
 
     facts, commands = set(), ['symbolon', 'symbolond']
     with concurrent.futures.ThreadPoolExecutor(2) as pool:
@@ -142,31 +122,16 @@ def of_help(programs):
     return facts
 
 
-def in_parser_notation(option):
-    """Rewrites an option and its constraints as releases up to 0.3.0 showed them, so that the facts are comparable."""
-    names, repeated, constraints = option.groups('')
-    notes = dict(note.partition(': ')[::2] for note in constraints.split('; '))
-    shape = ' TEXT'
-    if 'choices' in notes:
-        shape += ':{' + notes['choices'].replace(', ', ',') + '}'
-    if 'default' in notes:
-        shape += f'=[{notes["default"]}]' if repeated else f'={notes["default"]}'
-    return names + shape + ' ...' * bool(repeated) + ' REQUIRED' * ('required' in notes)
-
-
 def flags_in(command, text):
-    text = OPTION_IN_WORDS.sub(in_parser_notation, text)
-    text = re.sub(r'(?m)^( +-\S+(?: \S+)+?) \[(\S+)\] ', r'\1=\2', text)  # a default, as CLI11 2.4 shows it
-    for names, rest in re.findall(r'^ {2,4}(-[\w,-]+)((?: \S+)*)', halves(text)[0], re.M):
-        takes_value = re.match(r' (TEXT|U?INT|FLOAT|ENUM|FILE)\b', rest)
-        for flag in (f'{command} {name}' for name in names.split(',')):
-            if flag.endswith((' -h', ' --help')) and ' ' in command:
-                continue
-            shape = ('VALUE...' if ' ...' in rest else 'VALUE') if takes_value else 'switch'
-            yield f'flag {flag} {shape}' + ('' if 'REQUIRED' in rest else ' optional')
-            for choices in re.findall(r':\{(.*?)\}', rest):
-                yield from (f'choice {flag} {choice}' for choice in choices.split(','))
-            yield from (f'default {flag} {default}' for default in re.findall(r'=(\S+)', re.split(' Needs:| Excludes:', rest)[0]))
+    for names, value, constraints in OPTION.findall(halves(text)[0]):
+        notes = dict(note.partition(': ')[::2] for note in constraints.split('; '))
+        for flag in (f'{command} {name}' for name in re.findall(r'-[\w-]+', names) if name not in ('-h', '--help')):
+            shape = 'VALUE' + '...' * value.endswith('...') if value else 'switch'
+            yield f'flag {flag} {shape}' + ('' if 'required' in notes else ' optional')
+            if 'choices' in notes:
+                yield from (f'choice {flag} {choice}' for choice in notes['choices'].split(', '))
+            if 'default' in notes:
+                yield f'default {flag} {notes["default"]}'
 
 
 def descriptors(source):

@@ -1,4 +1,4 @@
-"""A release's programs beside today's. See scripts/mixed-versions, which sets SYMBOLON_RELEASE and SYMBOLON_RELEASED_BIN."""
+"""The last release's programs beside today's. See scripts/mixed-versions, which sets SYMBOLON_RELEASED_BIN."""
 import concurrent.futures
 import os
 import pathlib
@@ -10,17 +10,22 @@ import tempfile
 import threading
 import unittest
 
-from jobs import OFFICE, POST, birth, export
-from replay import Night
+from interface import RELEASES
 from stored import Stored
 from tour_records import AUDITOR, REGISTRAR, VERIFIER
 from workplace import PHL, THA, VOTERS, profile, write
 
-from network import BIN, FOUR_NODES, ONE_NODE, SAMPLES, Network, decide, symbolon, wait_until, write_births
+from network import BIN, ONE_NODE, RECOMMENDED, SAMPLES, Network, symbolon, wait_until, write_births
 
-RELEASE = pathlib.Path(os.environ['SYMBOLON_RELEASE'])
+RELEASE = RELEASES[-1]
 OLD, NEW = pathlib.Path(os.environ['SYMBOLON_RELEASED_BIN']).resolve(), BIN.resolve()
-KNOWS_EVISAS = RELEASE.name not in ('d1e6dca', 'd161357', '4322e32', '7c40383')
+
+
+def wait_for_more(results, writers):
+    """Waits until each writer has begun and finished two further turns, and so added to its list, or until one has failed."""
+    wanted = {name: len(so_far) + 3 for name, so_far in results.items()}  # One turn may be under way.
+    wait_until(lambda: any(writer.done() for writer in writers) or all(len(results[name]) >= wanted[name] for name in wanted),
+               'more writes')
 
 
 class MixedVersions(unittest.TestCase):
@@ -40,26 +45,6 @@ class MixedVersions(unittest.TestCase):
     def test_new_clients_against_old_nodes(self):
         self.assert_the_release_s_answers(clients=NEW, nodes=OLD)
 
-    @unittest.skipUnless(RELEASE.name == '4322e32', 'only 0.3.0 misreads the causes in a shared vault')
-    def test_a_running_old_service_undoes_no_decision(self):
-        for is_shared in False, True:
-            with self.subTest(is_shared=is_shared), Night(OLD, RELEASE) as night:
-                if is_shared:
-                    night.must(f'records migrate --to {night.new_database()} --yes {OFFICE}')
-                night.ask(f'start symbolon --json serve --http 127.0.0.1:0 --grpc 127.0.0.1:0 --token-file tokens {OFFICE}')
-                night.post('before', 'publish', {'record': {'type': 'birth', 'attributes': birth('F0', 'Early')}})
-                night.programs = NEW
-                number = night.must(f'records show A1 {OFFICE}')['attestation_number']
-                added = night.post('old', 'publish', {'record': {'type': 'birth', 'attributes': birth('F1', 'Forger')}})
-                self.assertEqual('attestationNumber' in added, not is_shared, added)
-                if not is_shared:
-                    night.post('old', 'revoke', {'attestationNumber': added['attestationNumber'], 'ground': 'fraud'})
-                    self.assertIn('needs_decision', night.ask(export('again', ('G77', 'Forger', 'ok'))).out)
-                for ground in 'lost', 'fraud':
-                    night.must(f'records suspend A1 --ground {ground} --yes {OFFICE}')
-                night.post('old', 'reinstate', {'attestationNumber': number, 'ground': 'lost'})
-                self.assertEqual(night.ask(f'verify A1.paper --linearizable {POST}').json['reason'], 'suspended')
-
     def must(self, programs, line, code=0):
         result = symbolon(*shlex.split(line), programs=programs, env=self.stored.env)
         self.assertEqual(result.code, code, f'{programs}/symbolon {line}\n{result.out}{result.err}')
@@ -73,15 +58,17 @@ class MixedVersions(unittest.TestCase):
         (batch,) = self.must(programs, f'publish {table} --mapping {mapping} {profile(agency, "registrar")}')['batches']
         return batch['first_attestation']
 
-    def upgrade(self, node):
-        where = node.parts[1:3]
-        (old,) = self.stored.net.pids(*where)
-        self.assertEqual(pathlib.Path(f'/proc/{old}/exe').resolve(), OLD / 'symbolond')
-        os.kill(old, signal.SIGTERM)
-        wait_until(lambda: not self.stored.net.pids(*where), f'{node} ends')
-        self.must(NEW, 'network up network')
-        (new,) = self.stored.net.pids(*where)
-        self.assertEqual(pathlib.Path(f'/proc/{new}/exe').resolve(), NEW / 'symbolond')
+    def upgrade(self, net, node, start):
+        """`node` is an agency and a folder in it. `start` starts the nodes that are down, with today's program."""
+        def program():
+            (pid,) = net.pids(*node)
+            return pathlib.Path(f'/proc/{pid}/exe').resolve()
+
+        self.assertEqual(program(), OLD / 'symbolond')
+        os.kill(*net.pids(*node), signal.SIGTERM)
+        wait_until(lambda: not net.pids(*node), f'{node} ends')
+        start()
+        self.assertEqual(program(), NEW / 'symbolond')
 
     def test_a_rolling_upgrade_loses_no_write_and_both_versions_audit_it(self):
         self.stored = self.enterContext(Stored(OLD, RELEASE))
@@ -93,18 +80,13 @@ class MixedVersions(unittest.TestCase):
             while not done.is_set():
                 acknowledged[agency].append(self.publish(programs, agency, 1000 + len(acknowledged[agency])))
 
-        def both_write_again():
-            so_far = {agency: len(numbers) + 1 for agency, numbers in acknowledged.items()}  # one may be under way
-            wait_until(lambda: any(writer.done() for writer in writers)
-                       or all(len(acknowledged[agency]) > count for agency, count in so_far.items()), 'more writes')
-
         with concurrent.futures.ThreadPoolExecutor(2) as pool:
             writers = [pool.submit(write_on, OLD, THA), pool.submit(write_on, NEW, PHL)]
             try:
-                both_write_again()
+                wait_for_more(acknowledged, writers)
                 for node in sorted(pathlib.Path('network').glob('*/node*/node.toml')):
-                    self.upgrade(node)
-                    both_write_again()
+                    self.upgrade(self.stored.net, node.parts[1:3], lambda: self.must(NEW, 'network up network'))
+                    wait_for_more(acknowledged, writers)
             finally:
                 done.set()
             for writer in writers:
@@ -126,47 +108,57 @@ class MixedVersions(unittest.TestCase):
         self.assertEqual(*audits)
         print(f'{len(numbers)} writes during the upgrade', flush=True)
 
-    def test_four_old_voters_are_upgraded_under_load_and_then_withstand_a_liar(self):
+    def test_four_voters_are_upgraded_one_by_one_while_both_versions_write_and_verify(self):
         net = Network()
         self.addCleanup(net.__exit__)
-        (net.folder / 'network.toml').write_text(FOUR_NODES)
+        (net.folder / 'network.toml').write_text(RECOMMENDED)
         net.must('network', 'init', '--config', net.folder / 'network.toml', '--out', net.path, programs=OLD)
         net.must('network', 'up', net.path, programs=OLD)
-        done, numbers = threading.Event(), []
-
-        def write_on():
-            while not done.is_set():
-                table, mapping = write_births(net.folder, 1, 1 + len(numbers))
-                said = net.must('publish', table, '--mapping', mapping, '--profile', net.profile(THA, 'registrar'))
-                numbers.append(said['batches'][0]['first_attestation'])
-
-        def writes_again():
-            count = len(numbers) + 1  # one may be under way
-            wait_until(lambda: writer.done() or len(numbers) > count, 'more writes')
-
         agencies = sorted(path.parts[-3] for path in net.path.glob('*/node/node.toml'))
-        with concurrent.futures.ThreadPoolExecutor(1) as pool:
-            writer = pool.submit(write_on)
+        self.assertEqual([net.status(agency)['liars_tolerable'] for agency in agencies], [1] * 4)
+        done, papers = threading.Event(), {THA: [], PHL: []}
+
+        def verdict(paper, programs, agency):
+            return symbolon('verify', paper, '--linearizable', '--profile', net.profile(agency, 'verifier'),
+                            programs=programs).json.get('reason')
+
+        def issue_and_revoke(agency, programs, partner, partners_programs):
+            """The partner checks each paper at once. Every second one is then revoked, and checked again."""
+            folder, office = net.folder / agency, ('--profile', net.profile(agency, 'registrar'))
+            folder.mkdir()
+            while not done.is_set():
+                row = 1 + len(papers[agency])
+                table, mapping = write_births(folder, 1, row)
+                net.must('publish', table, '--mapping', mapping, *office, programs=programs)
+                number, paper, reason = f'98{row:010}', folder / f'{row}.paper', 'accepted'
+                net.must('records', 'export', number, '--out', folder / f'{row}.credential', *office, programs=programs)
+                net.must('present', folder / f'{row}.credential', '--disclose', 'birth_date', '--out', paper, programs=programs)
+                self.assertEqual(verdict(paper, partners_programs, partner), reason)
+                if row % 2:
+                    net.must('records', 'revoke', number, '--yes', *office, programs=programs)
+                    reason = 'revoked'
+                    self.assertEqual(verdict(paper, partners_programs, partner), reason)
+                papers[agency].append((paper, reason))
+
+        with concurrent.futures.ThreadPoolExecutor(2) as pool:
+            writers = [pool.submit(issue_and_revoke, THA, OLD, PHL, NEW), pool.submit(issue_and_revoke, PHL, NEW, THA, OLD)]
             try:
+                wait_for_more(papers, writers)
                 for agency in agencies:
-                    writes_again()
-                    os.kill(*net.pids(agency), signal.SIGTERM)
-                    wait_until(lambda agency=agency: not net.pids(agency), f'{agency} ends')
-                    net.must('network', 'up', net.path)
-                writes_again()
-                net.must('audit', '--profile', net.profile(THA, 'auditor'), programs=OLD)
-                decide(net.path, 'tolerance', 1)
-                writes_again()
+                    self.upgrade(net, (agency, 'node'), lambda: net.must('network', 'up', net.path))
+                    wait_for_more(papers, writers)
             finally:
                 done.set()
-            writer.result()
+            for writer in writers:
+                writer.result()
 
-        self.assertEqual(numbers, list(range(len(numbers))))
-        for agency in agencies:
-            known = net.must('status', *numbers, '--linearizable', '--profile', net.profile(agency, 'verifier'))
-            self.assertEqual([row['status'] for row in known['statuses']], ['valid'] * len(numbers))
-            self.assertEqual(net.status(agency)['liars_tolerable'], 1)
-        self.assertEqual(net.audit().json['attestations'], len(numbers))
+        issued = papers[THA] + papers[PHL]
+        for programs, agency in zip((OLD, NEW) * 2, agencies):
+            self.assertEqual([(paper, verdict(paper, programs, agency)) for paper, _ in issued], issued)
+        for programs in (OLD, NEW):
+            audit = net.must('audit', '--profile', net.profile(THA, 'auditor'), programs=programs)
+            self.assertEqual(audit['attestations'], len(issued))
+        print(f'{len(issued)} papers during the upgrade', flush=True)
 
     def test_the_old_verifier_gives_new_papers_the_same_verdicts(self):
         self.stored = self.enterContext(Stored(NEW, RELEASE))
@@ -201,7 +193,7 @@ class MixedVersions(unittest.TestCase):
         for paper in ('short', *with_proof):
             same(paper, online, code=1)
 
-    def test_the_old_verifier_accepts_an_evisa_or_is_amber_if_it_knows_none(self):
+    def test_the_old_verifier_accepts_a_new_evisa(self):
         net = self.enterContext(Network(ONE_NODE.replace('"birth"', '"travel_document"')))
         office, post, seal = net.profile(THA, 'registrar'), net.profile(THA, 'verifier'), net.folder / 'seal'
         office.write_text('status_lists = "http://127.0.0.1:9/statuslists"\n' + office.read_text())
@@ -212,15 +204,8 @@ class MixedVersions(unittest.TestCase):
         net.must('sync', '--out', net.folder / 'post', '--profile', post)
         with_passport = ['--passport', SAMPLES / 'seals' / 'passport-other.txt', '--on', '2030-01-01']
         for how in ['--profile', post], ['--offline', '--trust', net.folder / 'post' / 'trust.json']:
-            net.must('verify', seal, *with_passport, *how)
-            if KNOWS_EVISAS:
-                net.must('verify', seal, *with_passport, *how, programs=OLD)
-            else:
-                verdict = symbolon('verify', seal, *how, programs=OLD).json
-                self.assertEqual((verdict['answer'], verdict['reason']), ('not_checked', 'unknown_record_type'))
-        # An old office cannot turn the record into a paper of a kind that old verifiers know.
-        old = symbolon('records', 'export', '--attestation', 0, '--out', net.folder / 'old', '--profile', office, programs=OLD)
-        self.assertGreater(old.code, 0)
+            for programs in (OLD, NEW):
+                net.must('verify', seal, *with_passport, *how, programs=programs)
 
 
 if __name__ == '__main__':

@@ -20,7 +20,7 @@ NOT_KEPT = {'sentence', 'part', 'message', 'says', 'details', 'detail', 'decisio
 # Elections add entries and make clients send again, so these differ from run to run once the nodes have started.
 MOVING = {'replayed', 'last_full_replay',
           'entries', 'accepted_entries', 'newest_entries', 'root', 'head', 'head_size', 'signed_by', 'entry_index', 'as_of_index',
-          'decided_at', 'in_force_at', 'bytes', 'heads', 'existing', 'checkpoint_size'}
+          'decided_at', 'in_force_at', 'bytes', 'heads', 'existing'}
 TIME = re.compile(r'\d{4}-\d\d-\d\d \d\d:\d\d:\d\d UTC')
 
 

@@ -6,6 +6,7 @@ import shlex
 import questions_cases
 import questions_decisions
 import questions_lists
+import questions_mappings
 import questions_visas
 from tour_national import ASK_WALLET, BORDER, PARTNER, SERVE_STATE, STATE, clerk, notice_about
 from workplace import NATIONAL, PHL, THA, profile
@@ -76,7 +77,7 @@ def tokens(ask):
 def ask_all(ask):
     ask(f'network up {NATIONAL}')
     for step in (offices, notices, wallet, tokens, questions_cases.finish_requests, questions_decisions.ask_all,
-                 questions_visas.ask_all, questions_cases.ask_all, questions_lists.ask_all):
+                 questions_visas.ask_all, questions_cases.ask_all, questions_lists.ask_all, questions_mappings.ask_all):
         step(ask)
     ask(f'log export --out new/state.jsonl {STATE}', without=['lines'])
     ask('log check new/state.jsonl --since state/log.jsonl', without=['lines'])

@@ -21,6 +21,9 @@ from opencrvs import OpenCrvs
 
 WALL_CLOCK = BIN.parent / 'lib' / 'libwall_clock.so'  # tests/system/nemesis/wall_clock.c
 HOUR = 3600
+# Releases have printed these fields, and today's programs do not. Each is a command and a path in its output.
+RETIRED = {('audit', '.seals'), ('verify', '.checkpoint_size'), ('verify', '.status.checkpoint_size'),
+           ('verify', '.status.as_of_index')}
 
 
 def pack(archive, host):
@@ -146,16 +149,18 @@ class Stored(Workplace):
             self.settle(words[2])
         return result
 
-    def differences(self, join=False):
-        """Between the release's answers and those of these programs. Those of release 0.1.0 cannot `join` searches."""
+    def differences(self):
+        """Between the release's answers and those of these programs."""
         answers = map(json.loads, read(self.release / 'answers.jsonl').splitlines())
-        for kept in with_searches_joined(answers) if join else answers:
+        for kept in with_searches_joined(answers):
             result = self.ask(kept['ask'])
             if result.code != kept['exit']:
                 yield f'{kept["ask"]}: exit {result.code}, not {kept["exit"]}: {result.out[:500]}{result.err[:500]}'
             else:
-                now = as_released(kept, result.objects)
-                yield from (f'{kept["ask"]}: {what}' for what in missing(kept['said'], now, 'output'))
+                command = kept['ask'].split()[2 if kept['ask'].startswith('wallet ') else 0]
+                for path, what in missing(kept['said'], as_released(kept, result.objects), ''):
+                    if (command, path.removeprefix('[0]')) not in RETIRED:
+                        yield f'{kept["ask"]}: output{path} {what}'
 
 
 def check_the_nodes_have_read_their_state(folder):
@@ -191,12 +196,12 @@ def with_searches_joined(answers):
 
 
 def missing(kept, now, path):
-    """Objects may have gained fields. All else must be equal."""
+    """Yields the path and the fault of each difference. Objects may have gained fields, and all else must be equal."""
     if isinstance(kept, dict) and isinstance(now, dict):
         for key, value in kept.items():
-            yield from missing(value, now[key], f'{path}.{key}') if key in now else [f'{path}.{key} is gone']
+            yield from missing(value, now[key], f'{path}.{key}') if key in now else [(f'{path}.{key}', 'is gone')]
     elif isinstance(kept, list) and isinstance(now, list) and len(kept) == len(now):
         for i, pair in enumerate(zip(kept, now)):
             yield from missing(*pair, f'{path}[{i}]')
     elif kept != now:
-        yield f'{path} is {now!r}, not {kept!r}'
+        yield path, f'is {now!r}, not {kept!r}'

@@ -26,7 +26,7 @@ class StoredData(unittest.TestCase):
                 lacks_audit_index = (pathlib.Path('decisions/audit-state').exists()
                                      and not pathlib.Path('decisions/audit-state/archive.audit-cache').exists())
                 try:
-                    differences.extend(stored.differences(join=True))
+                    differences.extend(stored.differences())
                 except AssertionError as error:
                     differences.append(f'the later questions were not asked: {error}')
                 if differences:

@@ -13,10 +13,10 @@ import tempfile
 import interface
 import tour_cases
 import tour_decisions
-import tour_desk
 import tour_federation
 import tour_ledger
 import tour_lists
+import tour_mappings
 import tour_members
 import tour_national
 import tour_offices
@@ -31,14 +31,14 @@ PORTS = 25
 STEPS = (tour_members.found, tour_servers.two_ledgers, tour_records.publish, tour_records.hand_out, tour_records.change,
          tour_records.verify, tour_records.look_up, tour_members.change_agencies, tour_servers.office, tour_servers.desk,
          tour_offices.offices, tour_offices.daily_work, tour_offices.clerks, tour_offices.clients, tour_service.serve,
-         tour_servers.desk_with_clerks, tour_members.change_nodes, tour_records.lock, tour_records.keep,
+         tour_members.change_nodes, tour_records.lock, tour_records.keep,
          tour_ledger.questions, tour_ledger.doubtful_date, tour_ledger.segments, tour_servers.web, tour_servers.grpc,
          tour_members.stop, tour_members.succeed, tour_federation.found)
 # These need none of the steps above.
 NATIONAL_STEPS = (tour_national.found, tour_national.share, tour_national.notices, tour_national.wallets, tour_national.service,
-                  tour_desk.registrar, tour_desk.clerks, tour_desk.verifier, tour_desk.auditor, tour_desk.operator,
-                  tour_rights.supervisor, tour_rights.service, tour_decisions.in_a_file, tour_cases.in_a_file,
-                  tour_lists.in_a_file, tour_visas.issue, tour_visas.check, tour_visas.service, tour_national.doctor)
+                  tour_rights.shared_desk, tour_rights.supervisor, tour_rights.service, tour_decisions.in_a_file,
+                  tour_cases.in_a_file, tour_lists.in_a_file, tour_mappings.in_a_file, tour_visas.issue, tour_visas.check,
+                  tour_visas.service, tour_national.lock, tour_national.doctor)
 
 
 def own_addresses():

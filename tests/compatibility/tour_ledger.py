@@ -1,12 +1,16 @@
 """The tour's steps for an auditor's questions, and for statuses in segments. They follow tour_records.keep."""
+import pathlib
 import subprocess
 
 import interface
-from jobs_oversight import AFTER_THE_REVOCATION, FAST_CLOCK_EXPORT
 from tour_records import AUDITOR, VERIFIER
 from workplace import THA, read
 
 STATE = '--state scratch/audit-state'
+# Three nodes of 0.6.0 have written this export. Its leader's clock was 8 hours fast for one batch, and was then set right.
+# Attestation 1 was revoked seconds later, four hours before the asked time. The head is of the next day.
+FAST_CLOCK_EXPORT = pathlib.Path(__file__).resolve().with_name('fast_clock_export.tar.xz')
+AFTER_THE_REVOCATION = '2027-01-04T07:19'
 
 
 def questions(t):

@@ -22,8 +22,8 @@ RIGHTS = ('verify', 'find', 'publish', 'print', 'correct', 'suspend', 'reinstate
 STAFF = {'ana': '--office N1', 'ben': '--office N', 'sam': '--office S', 'eva': '--role auditor'}
 ASK_WALLET = 'verify --wallet --type=birth --ask=family_name_latin,birth_date'
 # Each has a year of birth of their own, so that a death matches one person only.
-PEOPLE = ('Plain', 'Hidden', 'Dead', 'Abroad', 'Undecided', 'Holder', 'Merged', 'Released', 'Withheld', 'Stranger', 'Changed',
-          'Twice', 'Late', 'Approved', 'Secret', 'Emigrant', 'Exported', 'Served', 'Erased', 'Departed')
+PEOPLE = ('Plain', 'Hidden', 'Dead', 'Abroad', 'Undecided', 'Holder', 'Merged', 'Released', 'Withheld', 'Stranger', 'Late',
+          'Exported', 'Served', 'Erased', 'Departed')
 
 
 def clerk(name):
@@ -108,7 +108,8 @@ def share(t):
     t.must(f'clerk list {STATE}', 'shared vault')
 
     add(t, 'birth', 'Plain', f'--office N1 --restricted {STATE}')
-    add(t, 'birth', 'Hidden', f'--office N1 {STATE}')
+    for name in ('Hidden', 'Late'):
+        add(t, 'birth', name, f'--office N1 {STATE}')
     t.must(f'records unrestrict B1-Plain {STATE}')
     t.must(f'records restrict B1-Hidden {STATE}')
     t.must(f'records show B1-Plain --history --office N1 {STATE}', 'shared vault')
@@ -221,6 +222,10 @@ def service(t):
     call('may-notice', 'notice', {'notice': read('scratch/notice')})
     call('may-revoke', 'revoke', plain, 'approval needed')
     server.end()
+
+
+def lock(t):
+    t.must(f'records passphrase --new-passphrase-file state/passphrase {PARTNER}')
 
 
 def doctor(t):

@@ -61,7 +61,7 @@ def daily_work(t):
     write('scratch/record.json', json.dumps(birth(502, birth_date='2024-02-30')))
     t.case('refused', add)
     t.must(f'status set suspended {number} {BRANCH}')
-    t.must(f'status get {number} --linearizable {BRANCH}')
+    t.must(f'status {number} --linearizable {BRANCH}')
 
     header = read('branch/births.csv').splitlines()[0]
     write('scratch/branch.csv', f'{header}\n503,2024-05-06,Other,Two,M,2023-02-30,Somewhere,503\n'

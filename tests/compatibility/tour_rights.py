@@ -1,11 +1,35 @@
 """The tour's steps for supervisors, and for the service's calls that need a named token. They use the shared vault."""
 import functools
+import http.server
+import json
+import threading
 
 from tour_national import SERVE_STATE, STATE, add, clerk, notice_about
-from tour_servers import Port
+from tour_servers import Port, desk
 from workplace import NATIONAL, PHL, read, write
 
 RIGHTS = ('read', 'export', 'reissue', 'deduplicate', 'erase', 'restrict', 'deaths', 'approve')
+
+
+def shared_desk(t):
+    """Its OpenID provider only shows its configuration."""
+    class Configuration(http.server.BaseHTTPRequestHandler):
+        def do_GET(self):
+            self.send_response_only(200)
+            self.end_headers()
+            endpoints = {f'{name}_endpoint': f'{url}/{name}' for name in ('authorization', 'token', 'userinfo')}
+            self.wfile.write(json.dumps({'issuer': url, **endpoints}).encode())
+
+    server = t.enter_context(http.server.HTTPServer(('127.0.0.1', 0), Configuration))
+    url = f'http://127.0.0.1:{server.server_port}'
+    threading.Thread(target=server.serve_forever, daemon=True).start()
+    t.callback(server.shutdown)
+    write('scratch/openid.toml', f'issuer = "{url}"\nclient_id = "desk"\nclient_secret_file = "../state/passphrase"\n'
+          'scope = "openid"\nname_claim = "name"\nrole_claim = "role"\noffice_claim = "office"\nclerk_role = "clerk"\n'
+          'supervisor_role = "supervisor"\nauditor_role = "auditor"\n'
+          f'grace_minutes = 5\nrequire_auth_time = true\npost_logout_redirect_uri = "{url}"\n')
+    desk(t, f'{STATE} --shared --openid scratch/openid.toml')
+    t.accepted('openid.toml', 'scratch/openid.toml')
 
 
 def supervisor(t):

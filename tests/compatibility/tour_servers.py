@@ -9,9 +9,7 @@ import ssl
 import subprocess
 
 import interface
-from jobs_oversight import WITNESS_KEY
 from tour_members import agency_plan, check_config, symbolond
-from tour_offices import BRANCH
 from tour_records import BIRTHS, REGISTRAR, VERIFIER
 from workplace import THA, VOTERS, fetch, profile, read, write
 
@@ -20,6 +18,8 @@ from opencrvs import CLIENT, PATHS, SECRET, OpenCrvs
 
 MIRROR = f'network/{THA}/THA-DOPA-MIRROR/mirror.toml'
 OFFICE = ('symbolon', '--json', 'office', *REGISTRAR.split(), '--config', 'office/office.toml')
+# This is the cosigning key whose seed is 32 times the byte 02.
+WITNESS_KEY = 'witness.example+3176bd45+BIE5dw6ofRdfVqNUZsNMfszLjYqRtO43ol32D1uPybOU'
 STANDARD_METHODS = ['/grpc.health.v1.Health/Check', '/grpc.reflection.v1.ServerReflection/ServerReflectionInfo',
                     '/grpc.reflection.v1alpha.ServerReflection/ServerReflectionInfo']
 FORMS = '''suspend_actions = ["REVOKE_REGISTRATION"]
@@ -261,51 +261,11 @@ keep_days = 36500
     t.case('nothing to do', f'office {REGISTRAR}')
 
 
-def open_desk(t, whose):
+def desk(t, whose=VERIFIER):
+    """Its routes serve only its own pages, so they are no part of the interface."""
     server = t.start('desk.log', 'symbolon', '--json', 'desk', '--no-browser', '--listen', '127.0.0.1:0', *whose.split())
     said = server.first_with('address')
     t.note('symbolon desk', None, [said])
     address, key = re.match(r'http://(.*)/#([0-9a-f]+)', said['address']).groups()
-    port = Port(t, 'desk', address)
-    server.wait_for(lambda: json.loads(port.fetch('/api/about', {}, key)[2])['link']['snapshot_as_of'], 'the first sync')
-    return server, port, key
-
-
-def desk(t):
-    server, port, key = open_desk(t, VERIFIER)
-    port.ask('/')
-    port.ask('/hello/1234', route='/hello/NONCE')
-    port.ask('/api/about', {}, case='no key')
-    port.ask('/api/about', {}, key)
-    file = port.ask('/api/file/txt', read('papers/short').encode(), key, '/api/file/ENDING')['file']
-    port.ask('/api/read', {'file': file}, key)
-    # Whether a job has ended with the first answer depends on time. So only its end is noted.
-    status, kind, text = port.fetch('/api/run', {'command': 'verify', 'words': [file], 'about': 'a check'}, key)
-    t.facts.add(f'route desk POST /api/run: {status} {kind}')
-    job = {'job': json.loads(text)['job']}
-    wait_until(lambda: json.loads(port.fetch('/api/job', job, key)[2])['done'], 'the job of the desk')
-    port.ask('/api/job', job, key)
-    port.ask('/api/jobs', {}, key)
-    port.ask('/api/run', {'command': 'publish'}, key, case='not permitted')
-    port.ask('/api/language', {'language': 'th'}, key)
-    port.ask('/api/words', {'record_type': 'birth', 'attributes': {'sex': 'F'}, 'language': 'th'}, key)
-    port.ask('/api/provinces', {'country': 'BD', 'language': 'en'}, key)
-    port.ask('/api/agencies', {}, key)
-    status, kind, _ = port.fetch('/api/labels', {'language': 'th'}, key)  # its keys are wording
-    t.facts.add(f'route desk POST /api/labels: {status} {kind}')
-
-    def stick():
-        t.must(f'sync {VERIFIER} --out scratch/stick')
-        return {part: port.ask('/api/file/bin', pathlib.Path('scratch/stick', name).read_bytes(), key, '/api/file/ENDING')['file']
-                for part, name in (('trust', 'trust.json'), ('snapshot', 'status.snapshot'))}
-    port.ask('/api/import', stick, key, until=200)  # the desk may have synced a newer state meanwhile
-    server.end()
-
-
-def desk_with_clerks(t):
-    server, port, key = open_desk(t, BRANCH)
-    port.ask('/api/jobs', {}, key, case='not logged in')
-    token = port.ask('/api/login', {'name': 'ana', 'passphrase': read('branch/ana').strip()}, key)['token']
-    port.ask('/api/about', {}, f'{key}.{token}', case='logged in')
-    port.ask('/api/logout', {}, f'{key}.{token}')
+    server.wait_for(lambda: json.loads(fetch(address, '/api/about', {}, key)[2])['link']['snapshot_as_of'], 'the first sync')
     server.end()

@@ -1,5 +1,0 @@
-cmake_minimum_required(VERSION 3.16)
-project(verify LANGUAGES CXX)
-find_package(Symbolon 0.2 REQUIRED)
-add_executable(verify verify.cc)
-target_link_libraries(verify PRIVATE Symbolon::client)
