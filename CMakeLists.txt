@@ -15,7 +15,7 @@ set(CMAKE_CXX_FLAGS_RELEASE -O2 CACHE STRING "Flags of the build type Release")
 option(CMAKE_UNITY_BUILD "Compile the files of a module together, which is several times quicker" ON)
 
 include(scripts/cmake/Compiler.cmake)
-project(symbolon VERSION 0.8.0 LANGUAGES CXX C)
+project(symbolon VERSION 0.9.0 LANGUAGES CXX C)
 if(CMAKE_CXX_COMPILER_ID STREQUAL GNU AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 16)
   message(FATAL_ERROR "Symbolon needs GCC 16 or later, and ${CMAKE_CXX_COMPILER} is ${CMAKE_CXX_COMPILER_VERSION}. "
     "To use clang instead, run cmake again with --fresh -DSYMBOLON_PREFER_CLANG=ON.")

@@ -138,11 +138,11 @@ struct LedgerEntry {
 
 // What a node says of itself and of others. It is not signed, so it is good for advice only.
 struct NodeReport {
-  uint64_t certificate_end_ms = 0;  // 0: the node is too old to report anything
+  uint64_t certificate_end_ms = 0;  // 0: the node has not answered
   bool does_lookups = false;
   std::vector<uint16_t> untagged_types = {};  // of which its agency has batches that no look-up finds yet
   std::vector<uint64_t> old_copies = {};      // nodes that seem to run on an old copy of their data
-  // How often its durable mark had been written at its start, and by now. Both are 0 before release 0.5.0.
+  // How often its durable mark had been written at its start, and by now.
   uint64_t incarnation = 0, mark_writes = 0;
   bool is_unfit = false;  // It runs, but cannot take the place of a voter that fails.
 };
@@ -193,7 +193,7 @@ struct Warning {
   bool urgent = false;  // the node, or the network, does not do its work now
   std::string what;
   std::string remedy;
-  std::string reason = {};  // a code, such as "no_leader". Nodes of 0.2.0 and before give none
+  std::string reason = {};  // a code, such as "no_leader"
 };
 
 struct NodeState {

@@ -51,7 +51,6 @@ class Client {
                                   const std::function<void(size_t, absl::StatusOr<Verified>)>& on_reply) = 0;
   virtual absl::StatusOr<std::vector<AttestationStatus>> GetStatus(const std::vector<uint64_t>& numbers,
                                                                    Freshness freshness, AsOf* as_of) = 0;
-  // UNIMPLEMENTED from a node of release 0.1.0.
   virtual absl::StatusOr<Bytes> ReadSnapshot(SnapshotPart /*part*/) { return absl::UnimplementedError(""); }
   virtual absl::Status PutStatusList(uint64_t list, const Bytes& token) = 0;
   // This node's signed statements about at most kMaxStatements attestations, in their order; empty where there is none.

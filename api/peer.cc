@@ -143,11 +143,6 @@ class GrpcPeer final : public Peer {
     return open_;
   }
 
-  bool TellsClock() const override {
-    const std::lock_guard lock(mutex_);
-    return tells_clock_;
-  }
-
   uint64_t LastContactMs() const override {
     const std::lock_guard lock(mutex_);
     return open_ ? WallMs() : last_contact_ms_;
@@ -289,8 +284,6 @@ class GrpcPeer final : public Peer {
   std::unique_ptr<internal::DeliverCall> call_ ABSL_GUARDED_BY(mutex_);
   std::unique_ptr<grpc::Alarm> alarm_ ABSL_GUARDED_BY(mutex_);
   bool alarm_set_ ABSL_GUARDED_BY(mutex_) = false;
-  bool takes_forwards_ ABSL_GUARDED_BY(mutex_) = false;  // on the stream: the first release does not
-  bool tells_clock_ ABSL_GUARDED_BY(mutex_) = false;
   std::unique_ptr<grpc::Alarm> ping_alarm_ ABSL_GUARDED_BY(mutex_);
   bool ping_alarm_set_ ABSL_GUARDED_BY(mutex_) = false;
   bool is_ping_due_ ABSL_GUARDED_BY(mutex_) = false;
@@ -309,8 +302,6 @@ void GrpcPeer::Replied(const v1::DeliverReply& reply) {
     const std::lock_guard lock(mutex_);
     has_opened = !std::exchange(open_, true);
     if (has_opened) {
-      takes_forwards_ = reply.takes_forwards();
-      tells_clock_ = reply.tells_clock();
       opened_ = std::chrono::steady_clock::now();
       if (!ping_alarm_set_) WatchSilence();
     }
@@ -335,7 +326,7 @@ void GrpcPeer::Replied(const v1::DeliverReply& reply) {
 }
 
 void GrpcPeer::WatchSilence() {
-  ping_alarm_set_ = link_.pings && open_ && takes_forwards_ && !stopping_;
+  ping_alarm_set_ = link_.pings && open_ && !stopping_;
   if (!ping_alarm_set_) return idle_.notify_all();
   const int period_ms = link_.backoff->factors().ping * internal::kPingPeriodMs;
   ping_alarm_ = std::make_unique<grpc::Alarm>();
@@ -344,7 +335,7 @@ void GrpcPeer::WatchSilence() {
   ping_alarm_->Set(due, [this](bool) {
     {
       const std::lock_guard lock(mutex_);
-      if (open_ && takes_forwards_ && ++silent_periods_ == 1) is_ping_due_ = true;
+      if (open_ && ++silent_periods_ == 1) is_ping_due_ = true;
       if (open_ && silent_periods_ == internal::kMostSilentPeriods) CancelCalls();
     }
     WriteNext();
@@ -356,7 +347,7 @@ void GrpcPeer::WatchSilence() {
 bool GrpcPeer::ForwardOnStream(const Transaction& transaction, Done<Forwarded>& done) {
   {
     const std::lock_guard lock(mutex_);
-    if (!open_ || !takes_forwards_ || !forwards_.HasRoomFor(transaction)) return false;
+    if (!open_ || !forwards_.HasRoomFor(transaction)) return false;
     const std::chrono::milliseconds timeout(options_.forward_timeout_ms);
     forwards_.Add(transaction, std::chrono::steady_clock::now() + timeout, std::move(done));
     if (!forward_alarm_set_) WatchForwards();
@@ -553,7 +544,6 @@ class TwoLinks final : public Peer {
     Send(message);
   }
   bool Reachable() const override { return urgent_->Reachable() && bulk_->Reachable(); }
-  bool TellsClock() const override { return urgent_->TellsClock(); }
   uint64_t LastContactMs() const override {
     return std::min(urgent_->LastContactMs(), bulk_->LastContactMs());
   }

@@ -47,7 +47,7 @@ class Peer {
   virtual void FetchMembers(uint64_t /*after_index*/, const Done<MembershipState>& done) {
     done(absl::UnimplementedError("this link carries no such question"));
   }
-  // As api/client_lists.h says. A node of the first release answers PERMISSION_DENIED. `done` as above.
+  // As api/client_lists.h says. `done` as above.
   virtual void ReadClientList(const Bytes& /*digest*/, const Done<Bytes>& done) {
     done(absl::UnimplementedError(""));
   }
@@ -57,8 +57,6 @@ class Peer {
   }
   // Sends the forwarded transactions that wait for another message to travel with.
   virtual void FlushForwards() {}
-  // Whether a reachable node answers questions about its clock. Releases before 0.7.0 would log them as faults.
-  virtual bool TellsClock() const { return true; }
 };
 
 }  // namespace symbolon::api

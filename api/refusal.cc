@@ -50,10 +50,6 @@ bool IsUnknownClient(const absl::Status& status) {
   return ReasonOf(status) == kUnknownClientReason;
 }
 
-bool IsUnknownCall(const absl::Status& status) {
-  return ReasonOf(status) == kUnknownCallReason;
-}
-
 bool HasNoHeadYet(const absl::Status& status) {
   return absl::IsUnavailable(status) && std::string(status.message()).find(kNoHeadYet) != std::string::npos;
 }

@@ -26,8 +26,6 @@ bool IsRejectedAs(const absl::Status& status, ledger::Verdict verdict);
 bool IsMirror(const absl::Status& status);
 // Whether the node does not know the client. Another node may already have the client list that admits it.
 bool IsUnknownClient(const absl::Status& status);
-// Whether the node's version is too old to know the method.
-bool IsUnknownCall(const absl::Status& status);
 // Whether the node has answered that no majority has signed a head yet, as in a network that has just begun.
 bool HasNoHeadYet(const absl::Status& status);
 

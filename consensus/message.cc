@@ -59,10 +59,6 @@ std::string Text(const ApplicationMessage& m) {
 std::string Text(const ProofRequest&) {
   return "request for a proof of the term";
 }
-std::string Text(const LogRoot& m) {
-  return fmt::format("root {:02x}{:02x} of the log up to {}{}", m.root[0], m.root[1], m.last,
-                     m.is_kept ? fmt::format(", which is kept (term {})", m.kept_in) : "");
-}
 
 std::string Text(const SignRequest& m) {
   return fmt::format("sign request, named {}, certificate {}, proof {}, held {}{}", Text(m.named.in_log()),

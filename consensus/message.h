@@ -118,7 +118,7 @@ struct Removed {
 };
 
 // What the state machines of two nodes tell each other. It travels like the other messages, and Raft ignores it.
-// Where a leader names a size for a head, Message::term is that of the last entry, or 0 from a leader of 0.1.0.
+// Where a leader names a size for a head, Message::term is that of the last entry.
 struct ApplicationMessage {
   Bytes bytes;
   uint32_t rules = 0;  // the newest for entries that the sender knows
@@ -126,16 +126,6 @@ struct ApplicationMessage {
 
 // "Prove your term to me" (proofs/vote_proofs.h). Message::term is 0. Raft itself ignores it.
 struct ProofRequest {};
-
-// "My log up to `last` has this Merkle root." Only nodes of 0.1.0 need it (node/agreement/released_followers.h).
-// Raft itself ignores it.
-struct LogRoot {
-  Index last;
-  Digest root = {};
-  bool is_kept = false;     // whoever leads: the sender has signed that, or a majority has it
-  Term kept_in = Term();    // the term in which a majority had it; 0: the sender has signed or stored it
-  bool keeps_more = false;  // the sender also keeps entries after `last`
-};
 
 // A leader's rounds of signatures (docs/specification/consensus.md, "Certificates and locks"). Each part may be empty.
 struct SignRequest {
@@ -166,7 +156,7 @@ struct ProofNotice {
 using MessageBody =
     std::variant<PreVoteRequest, PreVoteReply, VoteRequest, VoteReply, AppendRequest, AppendReply, Heartbeat,
                  HeartbeatReply, ReadRequest, ReadReply, TimeoutNow, Removed, ApplicationMessage,
-                 ProofRequest, LogRoot, SignRequest, SignReply, ProofNotice>;
+                 ProofRequest, SignRequest, SignReply, ProofNotice>;
 
 struct Message {
   NodeId from;

@@ -47,8 +47,7 @@ absl::StatusOr<ledger::Trust> ReadNewestTrustFile(const std::string& file, const
 absl::Status WriteTrustFile(const std::string& file, ByteView genesis, const std::vector<Bytes>& membership,
                             ByteView head);
 
-// Whether the bundle says that the statuses beside it are kept in segments. Releases up to 0.5.0 refuse such a bundle. They must,
-// because they would take the index for a damaged snapshot, and go on without knowing any revocation.
+// Whether the bundle says that the statuses beside it are kept in segments.
 bool BundleNeedsSegments(const std::string& file);
 
 // The same of what is trusted, with its date. FailedPrecondition when the file holds a newer state of this network: it never goes
@@ -57,7 +56,7 @@ bool BundleNeedsSegments(const std::string& file);
 absl::Status RenewTrustFile(const std::string& file, const ledger::Trust& trust,
                             std::optional<bool> needs_segments = std::nullopt);
 
-// Returns a warning if member headers with so many bytes bring a trust bundle near a reader's limit, and otherwise nothing.
+// Returns a warning if member headers with so many bytes bring a trust bundle near its limit, and otherwise nothing.
 std::string WarnOfBundleSize(size_t header_bytes);
 
 uint64_t NowMs();  // milliseconds since 1970, by this machine's clock

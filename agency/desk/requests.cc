@@ -17,36 +17,6 @@
 namespace symbolon::desk {
 namespace {
 
-// A command is the operation of the same name, and its words are the field `words`, unless a row here says otherwise. The
-// first row counts whose option is given, or that names none.
-struct ReleasedForm {
-  std::string_view command;
-  std::string_view option;
-  std::string_view operation;
-  std::string_view words = "words";
-  bool is_flag = false;  // the option only selects the operation, and is no field of it
-};
-
-constexpr ReleasedForm kReleasedForms[] = {
-    {"notices show", "", "notices show", "notice"},
-    {"notices confirm", "", "notices confirm", "notice"},
-    {"notices undo", "", "notices undo", "notice"},
-    {"notices dismiss", "", "notices dismiss", "notice"},
-    {"publish", "propose", "publish propose", "file"},
-    {"publish", "check", "publish check", "file", true},
-    {"publish", "", "publish", "file"},
-    {"records waiting", "refused", "records refused"},
-    {"clerk approve", "", "clerk approve", "request"},
-    {"clerk reject", "", "clerk reject", "request"},
-    {"log check", "", "log check", "file"},
-    {"verify", "wallet", "verify wallet", "words", true},
-    {"verify", "lines", "verify lines", "file", true},
-    {"verify", "", "verify", "file"},
-    {"records add", "", "records add", "file"},
-    {"records offer", "ticket", "records finish-offer"},
-    {"records revoke", "survivor", "records deduplicate"},
-};
-
 enum class Takes : uint8_t {
   kFlag,
   kText,
@@ -219,29 +189,6 @@ absl::StatusOr<Work> DecodeOperation(std::string_view name, const Json& fields, 
   };
 }
 
-absl::StatusOr<Work> DecodeReleasedForm(std::string_view name, const Json& options, const Json& words,
-                                        const Request& request) {
-  const auto* const row = std::ranges::find_if(kReleasedForms, [&](const ReleasedForm& one) {
-    const Json given = options.value(std::string(one.option), Json::array());
-    return one.command == name && (one.option.empty() || (!given.empty() && given != false));
-  });
-  const ReleasedForm form = row == std::end(kReleasedForms) ? ReleasedForm{name, "", name} : *row;
-  Json fields = Json::object();
-  for (const auto& [option, value] : options.items()) {
-    if (value.is_number()) return app::DecodeText(value).status();  // only /api/call takes numbers
-    if (value != Json::array() && std::ranges::count(kEnvelopeOptions, option) == 0)
-      fields[FieldName(option)] = value;
-  }
-  for (const ReleasedForm& one : kReleasedForms) {
-    if (one.command != name || !one.is_flag) continue;
-    // Any other value stays, and is refused.
-    const Json given = fields.value(std::string(one.option), Json());
-    if (given.is_null() || given == (&one == row)) fields.erase(std::string(one.option));
-  }
-  if (!words.empty()) fields[std::string(form.words)] = words;
-  return DecodeOperation(form.operation, fields, options, request);
-}
-
 }  // namespace
 
 absl::StatusOr<std::string> PathOf(std::string_view file_folder, const Json& name) {
@@ -269,7 +216,7 @@ absl::StatusOr<Work> DecodeCommand(const Json& asked, const Request& request) {
   const Json words = asked.value("words", Json::array());
   if (!words.is_array()) return app::UnknownInRequest("words");
   const auto command = std::ranges::find(Commands(), name, &Command::name);
-  if (command == Commands().end()) return DecodeReleasedForm(name, options, words, request);
+  if (command == Commands().end()) return app::UnknownInRequest(name);
   RETURN_IF_ERROR(AuthorizeRequest(request, command->right));
   ASSIGN_OR_RETURN(auto arguments, ArgumentsOf(*command, options, words, request));
   return std::bind_front(request.run, arguments);

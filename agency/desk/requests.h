@@ -33,7 +33,7 @@ struct Request {
 // beside them if need be. A supervisor may add "for-office" to list, open or decide the cases of an office below.
 // PermissionDenied if the user lacks the right, and InvalidArgument for whatever is unknown.
 absl::StatusOr<Work> DecodeCall(const Json& asked, const Request& request);
-// The same for {"command": "records find", "words": ["Somchai"], "options": {"type": "birth"}}.
+// The same for a command that touches no vault, such as {"command": "ledger show", "words": ["7"], "options": {"cached": true}}.
 absl::StatusOr<Work> DecodeCommand(const Json& asked, const Request& request);
 
 // The path of a page's file. InvalidArgument for a name that leads elsewhere.

@@ -71,7 +71,7 @@ absl::Status CheckHasNotJoined(const Joining& joining) {
 
 absl::Status TakeAsFounder(Joining& joining) {
   joining.members = joining.genesis.registry;
-  if (!CostsOfTolerance(joining.members, 1, /*is_new=*/true).empty())
+  if (!CostsOfTolerance(joining.members, 1).empty())
     joining.first_proposal = joining.network / (joining.own.agency.id + ".first.proposal");
   absl::Status status = CheckGenesisFor(joining.own, joining.genesis);
   if (status.ok()) return status;

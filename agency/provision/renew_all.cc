@@ -137,13 +137,8 @@ class Round {
 
   absl::Status Answer(const ClientProfile& profile, const std::string& node) {
     ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> client, ConnectTo(profile, node, kTimeoutMs));
-    const auto renewals = client->ListRenewals();
-    if (absl::IsUnimplemented(renewals.status()) || api::IsUnknownCall(renewals.status())) {
-      return absl::UnimplementedError(
-          "its version passes no certificates on: upgrade the node. Until then: symbolon network renew FILE");
-    }
-    RETURN_IF_ERROR(renewals.status());
-    for (const api::Renewal& renewal : *renewals) {
+    ASSIGN_OR_RETURN(const std::vector<api::Renewal> renewals, client->ListRenewals());
+    for (const api::Renewal& renewal : renewals) {
       const auto key = api::SpkiDigest(renewal.certificate);
       if (!key.ok() || !admitted_.contains(*key) ||
           !api::IsDueForRenewal(renewal.certificate, authority_.certificate, now_s_))

@@ -115,15 +115,6 @@ struct BodyWriter {
     out.set_rules(rules);
   }
   void operator()(const consensus::ProofRequest&) const { out.mutable_proof_request(); }
-  void operator()(const consensus::LogRoot& b) const {
-    const auto& [last, root, is_kept, kept_in, keeps_more] = b;
-    v1::LogRoot* log_root = out.mutable_log_root();
-    log_root->set_last(last.value());
-    log_root->set_root(BytesOf(root));
-    log_root->set_is_kept(is_kept);
-    log_root->set_kept_in(kept_in.value());
-    log_root->set_keeps_more(keeps_more);
-  }
   void operator()(const consensus::SignRequest& b) const {
     const auto& [named, certificate, proof, again, held, path] = b;
     Writer positions;
@@ -285,14 +276,6 @@ absl::StatusOr<consensus::MessageBody> ReadBody(v1::ConsensusMessage& in) {
       return consensus::ApplicationMessage{std::move(*in.mutable_application()), in.rules()};
     case v1::ConsensusMessage::kProofRequest:
       return consensus::ProofRequest{};
-    case v1::ConsensusMessage::kLogRoot: {
-      consensus::LogRoot log_root{.last = Index(in.log_root().last()),
-                                  .is_kept = in.log_root().is_kept(),
-                                  .kept_in = Term(in.log_root().kept_in()),
-                                  .keeps_more = in.log_root().keeps_more()};
-      RETURN_IF_ERROR(ReadBytes(in.log_root().root(), "root", &log_root.root));
-      return log_root;
-    }
     case v1::ConsensusMessage::kSignRequest:
       return ReadSignRequest(in.sign_request());
     case v1::ConsensusMessage::kSignReply:

@@ -107,7 +107,7 @@ absl::Status Protocol::Step(Message message) {
         fmt::format("a message for node {} came to node {}: {}", message.to, id(), Describe(message)));
   }
   if (std::holds_alternative<ApplicationMessage>(message.body) ||
-      std::holds_alternative<ProofRequest>(message.body) || std::holds_alternative<LogRoot>(message.body)) {
+      std::holds_alternative<ProofRequest>(message.body)) {
     return absl::OkStatus();
   }
   RETURN_IF_ERROR(CheckMessage(message));

@@ -33,8 +33,7 @@ struct Request {
 
 struct Answer {
   int status = 0;
-  Bytes body;                // It is unpacked.
-  bool is_outdated = false;  // it has the header Symbolon-Outdated
+  Bytes body;  // It is unpacked.
 };
 
 // Asks once. Servers with https:// need a certificate that this machine trusts. Unavailable when

@@ -79,7 +79,6 @@ Wire ToWire(const Asked& request, Response response, const std::string& page_pol
   if (response.for_all_pages) out.set(wire::field::access_control_allow_origin, "*");
   out.set(wire::field::cache_control, response.is_final ? "public, max-age=31536000, immutable" : "no-cache");
   if (response.is_secret) out.set(wire::field::cache_control, "no-store");
-  if (response.is_outdated) out.set("Symbolon-Outdated", "1");
   out.set("X-Content-Type-Options", "nosniff");
   out.set("Content-Security-Policy", page_policy);
   out.set("Referrer-Policy", "no-referrer");

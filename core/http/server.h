@@ -24,7 +24,6 @@ struct Response {
   bool for_all_pages = false;
   const char* allow = "GET, HEAD";  // with 405
   bool is_secret = false;           // no cache may store it
-  bool is_outdated = false;         // sends the header Symbolon-Outdated
   uint64_t retry_after_s = 1;       // With 429, the client is told to wait so long.
 };
 

@@ -111,7 +111,6 @@ consensus::Options Agreement::MakeOptions(const storage::RaftLog& log) {
   options.certifying = MakeCertifying(
       context_->files.network, &context_->files.log_key, [this] { return KnownMembersNow(); },
       &proposing_->tail(), applying_->ledger());
-  root_at_ = [root = options.certifying.root](consensus::Index last) { return root(last, {}); };
   log_end_ = log.LastIndex();
   options.locks = log.locks();
   options.needs_proofs = config.needs_proofs;
@@ -351,11 +350,6 @@ void Agreement::FindMovedPeers(const consensus::Raft& raft) {
 
 absl::StatusOr<bool> Agreement::OnMessage(consensus::Raft& raft, consensus::Message& message) {
   RETURN_IF_ERROR(guard_.CheckLife(message));
-  // A root needs no proof of its term, because Raft ignores it.
-  if (const auto* root = std::get_if<consensus::LogRoot>(&message.body)) {
-    released_.Hear(message.from, message.term, *root);
-    return true;
-  }
   RETURN_IF_ERROR(proofs_->Admit(raft, message));
   if (std::holds_alternative<consensus::PreVoteRequest>(message.body))
     context_->complaints.OnCampaign(message.from, context_->runtime->Now());
@@ -521,9 +515,6 @@ void Agreement::OnTurn(consensus::Raft& raft) {
   }
   uses_locks_ = raft.uses_locks();
   applying_->OnApplicable(std::min(raft.commit(), raft.durable()));
-  released_.Answer(raft.commit(), root_at_, [this](consensus::NodeId node, const consensus::LogRoot& root) {
-    peers_.Send({context_->self, node, consensus::Term(), root, store_->incarnation()});
-  });
 }
 
 void Agreement::OnLeaderLies(consensus::NodeId leader, consensus::Term term) {

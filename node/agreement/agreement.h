@@ -21,7 +21,6 @@
 #include "node/agreement/event_loop.h"
 #include "node/agreement/message_guard.h"
 #include "node/agreement/peers.h"
-#include "node/agreement/released_followers.h"
 #include "node/agreement/vote_signing.h"
 #include "node/applying/applying.h"
 #include "node/context.h"
@@ -127,8 +126,6 @@ class Agreement final : public Others, private LoopListener {
 
   MessageGuard guard_;
   std::unique_ptr<consensus::VoteProofs> proofs_;
-  ReleasedFollowers released_;
-  ReleasedFollowers::RootAt root_at_;
   Callers callers_;
   Peers peers_;
   ClockExchange clocks_{context_, &peers_,

@@ -9,12 +9,7 @@ void ClockExchange::Tick(const consensus::Configuration& configuration) {
                               .includes_self = configuration.IsVoter(context_->self)};
   for (const consensus::NodeId voter : configuration.voters()) {
     const auto peer = peers_->Find(voter);
-    if (!peer || !peer->Reachable()) continue;
-    if (peer->TellsClock()) {
-      voters.askable.insert(voter.value());
-    } else {
-      ++voters.released;
-    }
+    if (peer && peer->Reachable()) voters.askable.insert(voter.value());
   }
   NetworkClock& clock = context_->clock;
   if (const auto question = clock.Tick(voters)) {

@@ -87,17 +87,10 @@ absl::Status Answering::Listen() {
   options.memory_quota_bytes = limits.grpc_memory_bytes;
   ASSIGN_OR_RETURN(server_, context_->options.make_server(std::move(options), this));
   server_->SetServing(false);  // until a leader is known
-  ASSIGN_OR_RETURN(
-      web_, Web::Start(context_, &files_,
-                       {.state = [this] { return State(); },
-                        .in_flight = [this] { return server_->in_flight(); },
-                        .is_ready = [this] { return serving_.load(); },
-                        .is_outdated =
-                            [this](uint64_t list) {
-                              // A note that cannot be read must not make a list look current.
-                              const absl::StatusOr<bool> is_outdated = outdated_lists_.IsOutdated(list);
-                              return is_outdated.value_or(!absl::IsNotFound(is_outdated.status()));
-                            }}));
+  ASSIGN_OR_RETURN(web_, Web::Start(context_, &files_,
+                                    {.state = [this] { return State(); },
+                                     .in_flight = [this] { return server_->in_flight(); },
+                                     .is_ready = [this] { return serving_.load(); }}));
   witnesses_.Start();
   return absl::OkStatus();
 }
@@ -362,8 +355,7 @@ absl::Status Answering::PutStatusList(const api::Caller& caller, uint64_t list, 
   }
   const std::string file = context_->PathInData(api::StatusListFile(list));
   // Posts would take the former list for the current one.
-  RETURN_IF_ERROR(context_->data.WriteOrKeep(file, token, DataFolder::Former::kIsRemoved));
-  return outdated_lists_.NoteArrival(agency, list);
+  return context_->data.WriteOrKeep(file, token, DataFolder::Former::kIsRemoved);
 }
 
 absl::StatusOr<Bytes> Answering::SignStatement(uint64_t attestation_number) {

@@ -18,7 +18,6 @@
 #include "node/answering/linearizable_reads.h"
 #include "node/answering/lookups.h"
 #include "node/answering/node_spans.h"
-#include "node/answering/outdated_lists.h"
 #include "node/answering/outside_witnesses.h"
 #include "node/answering/queries.h"
 #include "node/answering/snapshots.h"
@@ -143,7 +142,6 @@ class Answering final : public api::Backend, public api::NodeHistory {
   RenewalBox renewals_{context_, this};
   OutsideWitnesses witnesses_;
   const LedgerFiles files_;
-  OutdatedLists outdated_lists_{context_, applying_};
   IndexWaits waits_;
   LinearizableReads reads_;
   Submissions submissions_;

@@ -82,10 +82,7 @@ http::Response Web::AnswerStatusList(std::string_view text) const {
                   : absl::StatusOr<Bytes>(absl::NotFoundError(""));
   if (absl::IsNotFound(list.status())) return {.status = 404, .body = "there is no such list\n"};
   if (!list.ok()) return {.status = 503, .body = "the list cannot be read\n"};
-  return {.type = "application/statuslist+jwt",
-          .body = *std::move(list),
-          .for_all_pages = true,
-          .is_outdated = sources_.is_outdated(number)};
+  return {.type = "application/statuslist+jwt", .body = *std::move(list), .for_all_pages = true};
 }
 
 http::Response Web::AnswerFile(std::string_view name) const {

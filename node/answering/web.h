@@ -31,7 +31,6 @@ class Web {
     std::function<api::NodeState()> state;
     std::function<api::InFlight()> in_flight;
     std::function<bool()> is_ready;
-    std::function<bool(uint64_t list)> is_outdated;
   };
 
   // Null when the configuration has no [http]. All must outlive it.

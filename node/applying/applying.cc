@@ -148,7 +148,7 @@ void Applying::CompareClock(const ReadView& view) {
   const auto [least, most] = std::minmax(own->time_ms, median_ms);
   const uint64_t difference = most - least;
   backdates_ = difference > kTooMuchMs && own->time_ms == view.head->time_ms;
-  // Voters of releases before 0.7.0 show their clocks only in heads.
+  // Until a majority has answered a round of clocks, only the head shows theirs.
   if (!context_->clock.FollowsVoters()) context_->NoteOwnClock(difference > kTooMuchMs ? difference : 0);
 }
 

@@ -12,8 +12,6 @@ namespace {
 // A small network asks each peer so often. A large one asks so many peers a second, which are enough, because they pass lists on.
 constexpr std::chrono::milliseconds kBetweenListRounds{2000};
 constexpr int kListRoundsPerSecond = 8;
-// It counts each question as a refusal.
-constexpr std::chrono::seconds kAskReleasedNodeAgain{30};
 
 }  // namespace
 
@@ -46,10 +44,9 @@ void ListsFromPeers::Advance(uint64_t node, Link& link, MonotonicTime now) {
     if (!answer) return;
     link.asked.reset();
     if (const std::optional<absl::Status> end = link.copier.Take(*std::move(answer))) {
-      const bool keeps_none = api::IsUnknownCall(*end) || absl::IsUnimplemented(*end);
-      link.compared = link.compared || end->ok() || keeps_none;
+      link.compared = link.compared || end->ok();
       const std::chrono::milliseconds spread(1000 * links_.size() / kListRoundsPerSecond);
-      link.next = now + (keeps_none ? kAskReleasedNodeAgain : std::max(kBetweenListRounds, spread));
+      link.next = now + std::max(kBetweenListRounds, spread);
     }
   }
   if (now < link.next) return;

@@ -14,8 +14,6 @@ constexpr int64_t kLongestRoundMs = 20'000;
 constexpr int64_t kWaitForAllMs = 2000;
 // Offsets that differ by less are the same. Drift and the delays of links stay below it.
 constexpr int64_t kSameMs = 5000;
-// The middle one of so many clocks is right if only one is wrong.
-constexpr size_t kClocksToOutvoteOne = 3;
 // The year 10000. The limit keeps a liar's answer from overflowing a difference.
 constexpr uint64_t kLatestClockMs = 253'402'300'800'000;
 
@@ -103,7 +101,7 @@ std::optional<ClockMessage> NetworkClock::Tick(const Voters& voters) {
   for (const auto& [number, round] : rounds_) {
     if (number > decided_round_) Decide(number, round);
   }
-  const size_t connected = voters.askable.size() + voters.released + (voters.includes_self ? 1 : 0);
+  const size_t connected = voters.askable.size() + (voters.includes_self ? 1 : 0);
   if (connected < voters.majority || !IsRoundDue(voters)) return std::nullopt;
 
   // The middle clock is only a guess, which another voter may overrule.
@@ -168,13 +166,8 @@ void NetworkClock::Decide(uint64_t number, const Round& round) {
   } else {
     const bool is_complete = offsets.size() == voters.askable.size() + (voters.includes_self ? 1 : 0);
     if (!is_complete && MonotonicMs() - round.begun_ms < kWaitForAllMs) return;
-    if (offsets.size() + voters.released < voters.majority) return;
-    if (offsets.size() < voters.majority) {
-      is_confirmed_ = is_complete;       // Asking again would bring no more answers.
-      if (is_complete) offset_.reset();  // Beside released voters, no round would ever correct it.
-      has_agreed_ &= !is_complete;
-    } else if (!has_agreed_ && (voters.released == 0 || offsets.size() >= kClocksToOutvoteOne)) {
-      // Between two clocks, a released voter's might overrule the guess.
+    if (offsets.size() < voters.majority) return;
+    if (!has_agreed_) {
       const int64_t middle = offsets[(offsets.size() - 1) / 2];
       offset_ = middle;
       disputed_ = FindDisputed(round.offsets, middle);

@@ -27,8 +27,7 @@ class NetworkClock {
   struct Voters {
     size_t majority = 1;
     bool includes_self = false;
-    std::set<uint64_t> askable{};  // These other voters are connected, and tell their clocks.
-    size_t released = 0;           // So many others are connected, but run a release before 0.7.0.
+    std::set<uint64_t> askable{};  // These other voters are connected.
   };
 
   // `runtime` must outlive the clock. A round without a result is repeated after `retry`.

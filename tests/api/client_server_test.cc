@@ -5,6 +5,7 @@
 #include <map>
 
 #include "base/text_encoding.h"
+#include "proto/ledger.grpc.pb.h"
 #include "tests/api/test_network.h"
 
 namespace symbolon::api {
@@ -245,6 +246,15 @@ TEST_F(ClientServerTest, AnEntryThatCannotBeReadEndsTheStreamWithItsReason) {
     return absl::OkStatus();
   });
   EXPECT_TRUE(absl::IsDataLoss(status)) << status;
+}
+
+// Our own client takes the checkpoint from GetHead.
+TEST_F(ClientServerTest, TheCheckpointAlone) {
+  const auto stub = v1::LedgerReading::NewStub(network_.Channel(TestCertificates::Get().verifier));
+  grpc::ClientContext context;
+  v1::GetCheckpointReply reply;
+  ASSERT_TRUE(stub->GetCheckpoint(&context, {}, &reply).ok());
+  EXPECT_EQ(reply.checkpoint(), "checkpoint bytes");
 }
 
 TEST_F(ClientServerTest, GenesisHeadAndProofs) {

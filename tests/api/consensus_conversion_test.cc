@@ -90,8 +90,6 @@ TEST(ConsensusConversionTest, EveryKindComesOutAsItWentIn) {
       consensus::Removed{{Index(61), Term(62)}},
       consensus::ApplicationMessage{"head", 1},
       consensus::ProofRequest{},
-      consensus::LogRoot{
-          .last = Index(71), .root = Digest{7, 2}, .is_kept = true, .kept_in = Term(73), .keeps_more = true},
       consensus::SignRequest{.named = position,
                              .certificate = certificate(consensus::Claim::Kind::kAck),
                              .proof = certificate(consensus::Claim::Kind::kLock),

@@ -280,35 +280,6 @@ TEST(PeerTest, AForwardOnTheStreamEndsAsUnknownWhenItIsLateOrTheStreamEnds) {
   }
 }
 
-TEST(PeerTest, ALeaderOfTheFirstReleaseGetsACallForEachTransaction) {
-  struct Released : v1::ConsensusTransport::Service {
-    grpc::Status Deliver(grpc::ServerContext*,
-                         grpc::ServerReaderWriter<v1::DeliverReply, v1::ConsensusMessage>* stream) override {
-      stream->Write({});
-      v1::ConsensusMessage message;
-      stream->Read(&message);
-      return {grpc::StatusCode::INVALID_ARGUMENT, "a message without a body"};
-    }
-    grpc::Status Forward(grpc::ServerContext*, const v1::ForwardRequest*, v1::ForwardReply* reply) override {
-      reply->set_index(7);
-      return grpc::Status::OK;
-    }
-  } released;
-  const TlsIdentity& identity = TestCertificates::Get().server.identity;
-  grpc::SslServerCredentialsOptions tls;
-  tls.pem_key_cert_pairs = {{identity.private_key, identity.certificate_chain}};
-  int port = 0;
-  grpc::ServerBuilder builder;
-  builder.AddListeningPort("127.0.0.1:0", grpc::SslServerCredentials(tls), &port).RegisterService(&released);
-  const auto server = builder.BuildAndStart();
-  PeerOptions options;
-  options.connection = TestNetwork().Options(TestCertificates::Get().peer);
-  options.connection.address = "127.0.0.1:" + std::to_string(port);
-  const auto peer = Peer::Create(options).value();
-  ASSERT_TRUE(Eventually([&] { return peer->Reachable(); }));
-  EXPECT_EQ(StartForward(*peer).get().value().index, 7u);
-}
-
 // What a server says to a first message.
 grpc::Status Deliver(const TestNetwork& network, v1::ConsensusMessage message) {
   const auto stub = v1::ConsensusTransport::NewStub(network.Channel(TestCertificates::Get().peer));

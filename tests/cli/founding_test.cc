@@ -154,7 +154,7 @@ TEST_F(FoundingTest, AStateWithTwoOfFourVotesGetsAWarningAndNoPromise) {
       AllOf(HasSubstr("AAA holds 2 of the 4 votes (AAA-IMM, AAA-REG)"), HasSubstr("neutral"));
   const auto promise = testing::ContainsRegex("may lie|neither halt nor fork");
   EXPECT_THAT(WarningsOfMembers(registry), ElementsAre(warning));
-  EXPECT_THAT(CostsOfTolerance(registry, 1, /*is_new=*/true), Each(Not(promise)));
+  EXPECT_THAT(CostsOfTolerance(registry, 1), Each(Not(promise)));
   EXPECT_THAT(DescribeTolerance(registry), Not(promise));
   ledger::Membership members = trust_.membership();
   members.registry = std::make_shared<ledger::Registry>(registry);
@@ -168,7 +168,7 @@ TEST_F(FoundingTest, AStateWithTwoOfFourVotesGetsAWarningAndNoPromise) {
   EXPECT_TRUE(warnings_of_admitting(ledger::NodeKind::kLearner).empty());
 
   const ledger::Registry four_states = AssembleGenesis({a_, b_, c_, later_}, {"x"})->registry;
-  EXPECT_THAT(CostsOfTolerance(four_states, 1, /*is_new=*/true), Contains(promise));
+  EXPECT_THAT(CostsOfTolerance(four_states, 1), Contains(promise));
 }
 
 TEST_F(FoundingTest, FoundersChooseWhoVotes) {

@@ -51,7 +51,7 @@ class Help(unittest.TestCase):
     def test_an_unknown_command_gets_a_suggestion(self):
         for line, word, meant in (('pubish births.csv', 'pubish', 'publish'), ('help pubish', 'pubish', 'publish'),
                                   ('--json records fnid', 'fnid', 'records find'), ('recods export', 'recods', 'records'),
-                                  ('status gte 1', 'gte', 'status get'), ('records search kan', 'search', 'records find'),
+                                  ('status ste 1', 'ste', 'status set'), ('records search kan', 'search', 'records find'),
                                   ('erase 1', 'erase', 'records erase` or `symbolon notices erase'),
                                   ('records xylophone', 'xylophone', 'records --help')):
             with self.subTest(line):

@@ -67,7 +67,6 @@ const absl::Status kAway = absl::UnavailableError("away");
 TEST(AnyNodeTest, AsksTheNextNodeWhenOneCannotAnswerAndStaysThere) {
   for (const absl::Status& status :
        {kAway, absl::DeadlineExceededError("slow"),
-        // As version 0.1.0 says it.
         api::WithRefusalReason(absl::PermissionDeniedError(
             "the key of this client certificate is not registered in the ledger (key digest 00): ask")),
         absl::FailedPreconditionError("node 1 was removed from the network")}) {

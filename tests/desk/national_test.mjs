@@ -84,11 +84,11 @@ async function find(page, words) {
 async function askDirectly(desk, authorization, asked) {
   const post = async (path, body) =>
     (await fetch(`${desk}api/${path}`, { method: 'POST', headers: { authorization }, body: JSON.stringify(body) })).json();
-  let job = await post(asked.operation ? 'call' : 'run', asked);
+  let job = await post('call', asked);
   while (job.done === false) job = await post('job', { job: job.job, seen: job.progress });
   return job.objects?.at(-1) ?? job;
 }
-const show = { command: 'records show', words: ['N-1'], options: {} };
+const show = { operation: 'records show', request: { words: ['N-1'] } };
 
 test('one office registers a birth, another prints it, and a third cannot correct it', async () => {
   let page = await logIn('clerk-100');
@@ -112,9 +112,9 @@ test('one office registers a birth, another prints it, and a third cannot correc
   const authorization = await find(page, 'Jaidee');
   await page.getByText('This belongs to another office').waitFor();
   assert.equal(await button(page, 'Correct').count(), 0);
-  const correction = { command: 'records correct', words: ['N-1'], options: { set: ['family_name=Other'], yes: true } };
+  const correction = { operation: 'records correct', request: { words: ['N-1'], set: ['family_name=Other'], yes: true } };
   for (const desk of [first, second]) assert.equal((await askDirectly(desk, authorization, correction)).error.reason, 'other_office');
-  const asOwner = { ...correction, options: { ...correction.options, office: 'O100' } };
+  const asOwner = { ...correction, request: { ...correction.request, office: 'O100' } };
   assert(!(await askDirectly(second, authorization, asOwner)).ok);
   assert.equal((await askDirectly(second, authorization, show)).attributes.family_name, 'Jaidee');
 

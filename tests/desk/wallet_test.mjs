@@ -163,11 +163,11 @@ test('the clock of a phone may be ten minutes wrong', async () => {
 });
 
 test('an exported credential has iss, unless that is declined', () => {
-  const issuers = [[], ['--without-iss'], ['--with-iss']].map((more) => {
+  const issuers = [[], ['--without-iss']].map((more) => {
     office('records', 'export', KAN, '--as', 'sd-jwt', '--out', file('paper'), ...more);
     return JSON.parse(Buffer.from(readFileSync(file('paper'), 'utf8').split('.')[1], 'base64url')).iss;
   });
-  assert.deepEqual(issuers, [THA, undefined, THA]);
+  assert.deepEqual(issuers, [THA, undefined]);
 });
 
 test('a child with both parents fits a code, what was not asked for is dropped, and a divorce shows', async () => {

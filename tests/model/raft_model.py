@@ -210,7 +210,7 @@ class Node(Elections, Effects, Proofs):
 
     def on_step(self, line):
         m = line["message"]
-        if m["type"] in ("proof_request", "log_root"):
+        if m["type"] == "proof_request":
             return  # for the driver (format 4)
         if self.world:
             self.world.arrived(self, m)

@@ -13,7 +13,6 @@ class ForwardingPeer : public api::Peer {
   explicit ForwardingPeer(std::unique_ptr<api::Peer> peer) : peer_(std::move(peer)) {}
   void Send(const consensus::Message& message) override { peer_->Send(message); }
   bool Reachable() const override { return peer_->Reachable(); }
-  bool TellsClock() const override { return peer_->TellsClock(); }
   absl::Status LinkStatus() const override { return peer_->LinkStatus(); }
   void Forward(const api::Transaction& transaction, api::Done<api::Forwarded> done) override {
     peer_->Forward(transaction, std::move(done));

@@ -23,8 +23,8 @@ class NetworkClockTest : public testing::Test {
     runtime_.Pass(time);
     true_ms_ += time.count();
   }
-  std::optional<ClockMessage> Tick(const Ahead& others, size_t released = 0) {
-    NetworkClock::Voters voters{.majority = majority_, .includes_self = true, .released = released};
+  std::optional<ClockMessage> Tick(const Ahead& others) {
+    NetworkClock::Voters voters{.majority = majority_, .includes_self = true};
     for (const auto& [node, ahead_ms] : others) voters.askable.insert(node);
     return clock_.Tick(voters);
   }
@@ -33,11 +33,11 @@ class NetworkClockTest : public testing::Test {
       clock_.Hear(node, {.is_answer = true, .round = question.round, .time_ms = true_ms_ + ahead_ms});
   }
   // These other voters are connected, and answer at once.
-  void Run(milliseconds time, const Ahead& others, size_t released = 0) {
+  void Run(milliseconds time, const Ahead& others) {
     constexpr milliseconds kTick(100);
     for (; time.count() > 0; time -= kTick) {
       Pass(kTick);
-      if (const auto question = Tick(others, released)) Answer(*question, others);
+      if (const auto question = Tick(others)) Answer(*question, others);
     }
   }
   int64_t ErrorMs() const { return static_cast<int64_t>(clock_.NowMs() - true_ms_); }
@@ -106,21 +106,19 @@ TEST_F(NetworkClockTest, WhereTwoVotersDisagreeItGoesByTheEarlierUntilTheyHaveAg
   EXPECT_EQ(clock_.DisputedClock(), std::nullopt);
 }
 
-TEST_F(NetworkClockTest, TwoRightClocksOutvoteAWrongOneWhileTheFourthVoterIsAbsentOrTellsNoClock) {
+TEST_F(NetworkClockTest, TwoRightClocksOutvoteAWrongOneWhileTheFourthVoterIsAbsent) {
   majority_ = 3;
-  for (const size_t released : {0u, 1u}) {
-    for (const int64_t wrong_ms : {-72 * kHourMs, kYearMs}) {
-      SetOwnClock(0);
-      Run(seconds(1), {{2, 0}, {3, wrong_ms}}, released);
-      EXPECT_EQ(ErrorMs(), 0);
-      EXPECT_EQ(clock_.WrongClocks(), (Ahead{{3, wrong_ms}}));
-      SetOwnClock(wrong_ms);
-      Run(seconds(1), {{2, 0}, {3, 0}}, released);
-      EXPECT_TRUE(clock_.IsSettled());
-      EXPECT_EQ(ErrorMs(), 0);
-      EXPECT_EQ(clock_.WrongClocks(), (Ahead{{1, wrong_ms}}));
-      EXPECT_EQ(clock_.DisputedClock(), std::nullopt);
-    }
+  for (const int64_t wrong_ms : {-72 * kHourMs, kYearMs}) {
+    SetOwnClock(0);
+    Run(seconds(1), {{2, 0}, {3, wrong_ms}});
+    EXPECT_EQ(ErrorMs(), 0);
+    EXPECT_EQ(clock_.WrongClocks(), (Ahead{{3, wrong_ms}}));
+    SetOwnClock(wrong_ms);
+    Run(seconds(1), {{2, 0}, {3, 0}});
+    EXPECT_TRUE(clock_.IsSettled());
+    EXPECT_EQ(ErrorMs(), 0);
+    EXPECT_EQ(clock_.WrongClocks(), (Ahead{{1, wrong_ms}}));
+    EXPECT_EQ(clock_.DisputedClock(), std::nullopt);
   }
 }
 
@@ -143,19 +141,6 @@ TEST_F(NetworkClockTest, ClocksThatHaveDriftedApartOutvoteOneThatIsHoursSlow) {
   EXPECT_EQ(ErrorMs(), 0);
 }
 
-TEST_F(NetworkClockTest, ItDoesNotGuessWhileAReleasedVoterCouldDecide) {
-  Run(seconds(1), {{2, -3 * kHourMs}}, /*released=*/1);
-  EXPECT_TRUE(clock_.IsSettled());
-  EXPECT_EQ(ErrorMs(), 0);
-}
-
-TEST_F(NetworkClockTest, AfterTheOthersDowngradeItGoesByItsOwnClock) {
-  Run(seconds(1), {{2, 0}}, /*released=*/1);
-  SetOwnClock(kYearMs);
-  Run(seconds(1), {}, /*released=*/2);
-  EXPECT_EQ(ErrorMs(), kYearMs);
-}
-
 TEST_F(NetworkClockTest, ClocksThatWereWrongOneAfterTheOtherAreNoMajority) {
   Run(seconds(1), {{2, kHourMs}, {3, 0}});
   SetOwnClock(kHourMs);
@@ -172,12 +157,8 @@ TEST_F(NetworkClockTest, AnswersThatWaitedDuringAPauseDoNotSetItBack) {
   EXPECT_EQ(ErrorMs(), 0);
 }
 
-TEST_F(NetworkClockTest, BesideReleasedVotersAndAloneItGoesByItsOwnClock) {
+TEST_F(NetworkClockTest, AloneItGoesByItsOwnClock) {
   SetOwnClock(kHourMs);
-  Run(seconds(1), {}, /*released=*/2);
-  EXPECT_TRUE(clock_.IsSettled());
-  EXPECT_EQ(ErrorMs(), kHourMs);
-
   Run(seconds(1), {{2, 0}, {3, 0}});
   EXPECT_FALSE(clock_.Tick({.majority = 1, .includes_self = true}).has_value());
   EXPECT_TRUE(clock_.IsSettled());

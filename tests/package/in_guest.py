@@ -169,18 +169,18 @@ class TrainingDesk:
         with urllib.request.urlopen(request, timeout=120) as answer:
             return answer.read()
 
-    def run(self, command, *words, **options):
-        job = json.loads(self.post('run', {'command': command, 'words': words, 'options': options}))
+    def call(self, operation, **request):
+        job = json.loads(self.post('call', {'operation': operation, 'request': request}))
         while not job['done']:
             job = json.loads(self.post('job', {'job': job['job'], 'seen': job['progress']}))
         return job['objects'][-1]
 
     def verify(self, code):
-        return self.run('verify', json.loads(self.post('file/txt', code.encode()))['file'])
+        return self.call('verify', file=json.loads(self.post('file/txt', code.encode()))['file'])
 
     def print_certificate(self, folder: str) -> str:
         """Leaves certificate.pdf in the folder, and returns the code that a scanner reads from it."""
-        self.run('records certificate', '910-2567-00002', out='certificate.pdf')
+        self.call('records certificate', words=['910-2567-00002'], out='certificate.pdf')
         pathlib.Path(folder, 'certificate.pdf').write_bytes(self.post('read', {'file': 'certificate.pdf'}))
         return shell(f'cd {folder}; pdftoppm -gray -r 200 -singlefile certificate.pdf page; zbarimg --nodbus --raw -q page.pgm')
 

@@ -18,27 +18,16 @@ def output(*command):
     return subprocess.run(command, check=True, stdout=subprocess.PIPE, text=True).stdout
 
 
-def contents(folder):
-    return {file.name: file.read_bytes() for file in folder.iterdir()}
-
-
 class LibraryTest(unittest.TestCase):
     @classmethod
     def setUpClass(cls):
         folder = pathlib.Path(cls.enterClassContext(tempfile.TemporaryDirectory(prefix='symbolon-partner-')))
         output('cmake', '--install', BIN.parent, '--prefix', folder / 'usr')
         cls.programs = folder / 'usr/bin'
-        # The examples of releases are programs that were written against them.
-        current = ROOT / 'samples/examples/verify'
-        released = list(ROOT.glob('tests/compatibility/releases/*/examples/*'))
-        assert released, 'no release has an example'
-        for example in [*(one for one in released if contents(one) != contents(current)), current]:
-            for old in ('source', 'build'):
-                shutil.rmtree(folder / old, ignore_errors=True)
-            shutil.copytree(example, folder / 'source')
-            output('cmake', '-S', folder / 'source', '-B', folder / 'build', f'-DCMAKE_PREFIX_PATH={folder}/usr',
-                   '-DCMAKE_CXX_COMPILER=g++')
-            output('cmake', '--build', folder / 'build')
+        shutil.copytree(ROOT / 'samples/examples/verify', folder / 'source')
+        output('cmake', '-S', folder / 'source', '-B', folder / 'build', f'-DCMAKE_PREFIX_PATH={folder}/usr',
+               '-DCMAKE_CXX_COMPILER=g++')
+        output('cmake', '--build', folder / 'build')
         cls.example, cls.library = folder / 'build/verify', next(folder.glob('usr/**/libsymbolon.so'))
 
         source, cls.strict = folder / 'source' / next(ROOT.glob('samples/examples/verify/*.cc')).name, cls.example

@@ -43,8 +43,8 @@ class LookUpLog(national_test.State):
         desk = Desk(self.profile)
         self.addCleanup(desk.close)
         desk.log_in('Ann', SECRET)
-        self.assertEqual(desk.run('lookup', *WORDS, issuer=AGENCY, type='birth', purpose='border')['found'], 'one')
-        self.assertEqual(desk.run('verify', text=ZONE)['reason'], 'not_registered')
+        self.assertEqual(desk.call('lookup', words=WORDS, issuer=[AGENCY], type='birth', purpose='border')['found'], 'one')
+        self.assertEqual(desk.call('verify', text=ZONE)['reason'], 'not_registered')
         table = self.file('people.csv', ','.join(PERSON) + f'\n{",".join(PERSON.values())}' * 3)
         self.must('lookup', '--table', table, '--answers', self.net.folder / 'answers.csv', *ASK)
         crew = self.file('crew.csv', 'Name,Passport number,Issuing state\n'

@@ -36,12 +36,12 @@ class Upkeep(unittest.TestCase):
         turn = os.open(self.profile.parent, os.O_RDONLY)
         self.addCleanup(os.close, turn)
         fcntl.flock(turn, fcntl.LOCK_EX)
-        send = json.dumps({'command': 'records waiting', 'options': {'send': True}})
+        send = json.dumps({'operation': 'records waiting', 'request': {'send': True}})
         with ThreadPoolExecutor(12) as pages:
-            jobs = list(pages.map(lambda _: desk.post('run', send), range(36)))
+            jobs = list(pages.map(lambda _: desk.post('call', send), range(36)))
         self.assertEqual([job.get('done', job) for job in jobs], [False] * 36)
         desk.log_in('ana', PASSPHRASE)
-        self.assertEqual(len(desk.run('records find', FIRST)['records']), 1)
+        self.assertEqual(len(desk.call('records find', words=[FIRST])['records']), 1)
         self.assertEqual(desk.scan(code)[0], 'accepted')
 
     def test_a_service_follows_a_restore(self):
@@ -63,7 +63,7 @@ class Upkeep(unittest.TestCase):
         self.vault.rename(self.net.folder / 'damaged')
         files = write_births(self.net.folder, 1)
         table, mapping = (desk.post(f'file/{file.suffix[1:]}', file.read_bytes())['file'] for file in files)
-        self.assertIn('there is no vault', desk.run('publish', table, mapping=mapping, yes=True)['error']['message'])
+        self.assertIn('there is no vault', desk.call('publish', file=table, mapping=mapping, yes=True)['error']['message'])
         self.assertFalse(self.vault.exists())
 
 

@@ -373,9 +373,6 @@ void DishonestMember::MakeNoise() {
       case 7:
         body = consensus::ApplicationMessage{node::EncodeComplaint(AnyOther()), ledger::kNewestRules};
         break;
-      case 8:
-        body = consensus::LogRoot{.last = AnyIndex(), .is_kept = chance_.Chance(0.5), .kept_in = AnyTerm()};
-        break;
       default:
         break;
     }

@@ -7,8 +7,3 @@ symbolon_hot(symbolon_simulated_disk)
 symbolon_tests(storage DEPENDS symbolon_simulated_disk)
 set_property(TEST unit.storage PROPERTY COST 100)
 symbolon_exhaustive_cases(storage CrashTest.*AtAnyMoment CrashTest.Every* DamageTest.NoFlippedBit*)
-
-# A node changes between 0.5.0 and today's program, with enough tags that its index is merged.
-symbolon_long_script(versions tag_index_downgrade
-  "released=$(scripts/build-release e2e476b) && scripts/build release symbolon symbolond symbolon-bench && \
-tests/system/own_ports build/release/bin/symbolon-bench --only tags.downgrade --before $released")

@@ -137,7 +137,6 @@ class Fingerprint::Writer {
   void Put(const Removed& m) { Put(m.position); }
   void Put(const ApplicationMessage&) {}
   void Put(const ProofRequest&) {}
-  void Put(const LogRoot&) {}
   void Put(const SignRequest&) {}
   void Put(const SignReply&) {}
   void Put(const ProofNotice&) {}

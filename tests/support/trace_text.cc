@@ -161,9 +161,6 @@ std::string Body(const ApplicationMessage&) {
 std::string Body(const ProofRequest&) {
   return R"("type":"proof_request")";
 }
-std::string Body(const LogRoot& m) {
-  return fmt::format(R"("type":"log_root","last":{})", m.last);
-}
 std::string Body(const SignRequest& m) {
   return fmt::format(R"("type":"sign_request","named":{},"held":{},"path":{})", TraceText(m.named), m.held,
                      List(m.path, [](const Digest& hash) { return '"' + ToHex(hash) + '"'; }));

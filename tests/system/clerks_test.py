@@ -151,11 +151,12 @@ class Clerks(unittest.TestCase):
 
         ana, ben, eva = (post('', 'login', name=name, passphrase=f'the words of {name}')[1]['token']
                          for name in ('ana', 'ben', 'eva'))
-        export = {'command': 'records export', 'words': [number(1)], 'options': {'out': 'mine.json'}}
-        self.assertEqual([post(token, 'run', **export)[0] for token in ('', 'f' * 64, eva)], [403, 403, 403])
-        self.assertEqual(post(ana, 'run', **export | {'options': {'clerk': 'ben'}})[0], 400)
-        self.assertEqual(post(ana, 'run', command='log show')[0], 403)
-        job = post(ana, 'run', **export)[1]
+        request = {'words': [number(1)], 'out': 'mine.json'}
+        export = {'operation': 'records export', 'request': request}
+        self.assertEqual([post(token, 'call', **export)[0] for token in ('', 'f' * 64, eva)], [403, 403, 403])
+        self.assertEqual(post(ana, 'call', **export | {'request': request | {'clerk': 'ben'}})[0], 400)
+        self.assertEqual(post(ana, 'call', operation='log show')[0], 403)
+        job = post(ana, 'call', **export)[1]
         while not job['done']:
             job = post(ana, 'job', job=job['job'])[1]
         self.assertEqual(self.lines('actor', act='export'), [('ana',)])

@@ -38,8 +38,8 @@ class Desk:
         connection.close()
         return answer
 
-    def run(self, command, *words, **options):
-        return self.finish('run', {'command': command, 'words': words, 'options': options})
+    def call(self, operation, **request):
+        return self.finish('call', {'operation': operation, 'request': request})
 
     def finish(self, route, request):
         job = self.post(route, json.dumps(request))
@@ -48,7 +48,7 @@ class Desk:
         return job['objects'][-1]
 
     def verdict(self, code):
-        return self.run('verify', self.post('file/txt', code)['file'], **{'or-offline': True})
+        return self.call('verify', file=self.post('file/txt', code)['file'], or_offline=True)
 
     def scan(self, code):
         said = self.verdict(code)
@@ -106,11 +106,11 @@ class DeskScansTest(unittest.TestCase):
             self.addCleanup(desk.close)
             wait_until(lambda: desk.post('about', '{}')['link']['snapshot_as_of'], 'the snapshot')
 
-            self.assertEqual(desk.run('verify', text=code, offline=True)['reason'], 'accepted')
+            self.assertEqual(desk.call('verify', text=code, offline=True)['reason'], 'accepted')
             self.assertEqual(net.records(AGENCY, 'suspend', RECORD, '--yes').code, 0)
             net.settle()
             net.must('sync', '--profile', profile)
-            self.assertEqual(desk.run('verify', text=code, offline=True)['reason'], 'suspended')
+            self.assertEqual(desk.call('verify', text=code, offline=True)['reason'], 'suspended')
 
             self.assertEqual(net.records(AGENCY, 'reinstate', RECORD, '--yes').code, 0)
             net.settle()
@@ -129,19 +129,20 @@ class DeskScansTest(unittest.TestCase):
         with Network(ONE_NODE, up=False) as net:
             desk = Desk(net.profile(AGENCY, 'registrar'))
             self.addCleanup(desk.close)
-            for command, options in (('records revoke', {'survivor': False}), ('records revoke', {'yes': [True]}),
-                                     ('notices undo', {'attestation': False}), ('records add', {'check': 'true'}),
-                                     ('publish', {'check': 'true'}), ('verify', {'wallet': True, 'lines': True})):
-                refusal = desk.post('run', json.dumps({'command': command, 'options': options}))
-                self.assertEqual(refusal.get('code'), 'INVALID_ARGUMENT', options)
+            for operation, request in (('records deduplicate', {'survivor': False}), ('records revoke', {'yes': [True]}),
+                                       ('notices undo', {'attestation': False}), ('records add', {'check': 'true'}),
+                                       ('records show', {'profile': 'other.toml'}), ('records export', {'out': '../file'})):
+                refusal = desk.post('call', json.dumps({'operation': operation, 'request': request}))
+                self.assertEqual(refusal.get('code'), 'INVALID_ARGUMENT', request)
+            for request in ({'command': 'records backup'}, {'command': 'records show', 'words': ['1']},
+                            {'command': 'present', 'options': {'out': '../file'}},
+                            {'command': 'member list', 'options': {'profile': 'other.toml'}},
+                            {'command': 'node status', 'words': ['request.json']}):
+                self.assertEqual(desk.post('run', json.dumps(request)).get('code'), 'INVALID_ARGUMENT', request)
 
             table, mapping = (desk.post(f'file/{path.suffix[1:]}', path.read_bytes())['file']
                               for path in write_births(net.folder, 1))
-            self.assertTrue(desk.run('publish', table, mapping=mapping, check=True, correct=False)['checked_only'])
-            self.assertEqual(desk.run('verify', desk.post('file/txt', '')['file'], lines=None, wallet=False)['answer'],
-                             'unreadable')
-            request = {'file': table, 'mapping': mapping, 'propose': 'new.toml'}
-            said = desk.finish('call', {'operation': 'publish', 'request': request})
+            said = desk.call('publish', file=table, mapping=mapping, propose='new.toml')
             self.assertEqual(said['error']['message'], '--mapping excludes --propose')
 
 

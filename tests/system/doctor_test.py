@@ -195,11 +195,11 @@ class Servers(Doctor):
         standby = Postgres(self, primary=server)
         self.well('registrar')
         standby.do('kill')
-        self.named('registrar', 'no_writes', 'database', '`patronictl list`. Start its standby')
+        self.named('registrar', 'standby_away', 'database', '`patronictl list`. Start its standby')
         standby.do('again')
         self.well('registrar')
         server.do('kill')
-        self.named('registrar', 'no_vault', 'database', '`patronictl list`. Start the database')
+        self.named('registrar', 'database_away', 'database', '`patronictl list`. Start the database')
         server.do('again')
         self.well('registrar')
 

@@ -74,7 +74,7 @@ class Fallback(national_test.State):
             self.assertIn(' '.join(RECOVER[:4]), self.refusal('records', 'waiting', '--revoke-lost', '--yes', *who))
         self.assertEqual(len(self.must('clerk', 'requests')['requests']), 1)
         self.assertTrue(self.must(*RECOVER)['lost_revoked'])
-        self.assertEqual(self.run_('status', 'get', lost).json['statuses'][0]['status'], 'revoked')
+        self.assertEqual(self.run_('status', lost).json['statuses'][0]['status'], 'revoked')
         self.assertEqual(self.must('clerk', 'requests')['requests'], [])
         self.assertEqual(self.add(birth('B-2', 'Bea'), '--office=N1').code, 0)
         self.assertIn('login_needed', self.refusal('records', 'revoke', 'B-2', '--yes'))
@@ -160,7 +160,7 @@ class Fallback(national_test.State):
         # No running server knows of the erasure yet.
         revived = self.must('records', 'reissue', 'B-3', '--office=N1', '--yes')['attestation_number']
         self.assertEqual(self.must('clerk', 'list', profile=self.off)['clerks'], [])
-        self.assertEqual(self.run_('status', 'get', revived).json['statuses'][0]['status'], 'revoked')
+        self.assertEqual(self.run_('status', revived).json['statuses'][0]['status'], 'revoked')
         self.assertEqual([self.found('B-4', f'--office={code}') for code in ('N1', 'S1')], [['B-4'], []])
         self.assertEqual(self.server.sql('SELECT coalesce(replaces, id) FROM records WHERE sealed IS NULL').split(), ['3', '3'])
         waiting = self.must('records', 'waiting', '--office=N1')

@@ -35,7 +35,7 @@ class BeforeTheNodeListens(unittest.TestCase):
             print(paper, file=library.stdin, flush=True)
             return json.loads(library.stdout.readline())
         return {'library': ask_library,
-                'desk': lambda paper: desk.run('verify', desk.post('file/txt', paper)['file']),
+                'desk': lambda paper: desk.call('verify', file=desk.post('file/txt', paper)['file']),
                 'service': lambda paper: json.loads(served.ask('/v1/verify', {'code': paper})[1])}
 
     def assert_refused_and_then_served(self, net, verifiers, paper):

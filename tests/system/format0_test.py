@@ -1,21 +1,16 @@
-"""What was written by, or for, the programs of commit 305b418 (docs/upgrading.md#format-0).
+"""What the programs of commit 305b418 have left (CHANGELOG.md, "Format 0").
 
-tests/format0 holds what those programs answered to the commands of `script`, and the folder that they left: a network of one
-node, with keys that protect nothing else. To make both again, build that commit and run
-
-  SYMBOLON_BIN=/path/to/its/bin python3 tests/system/format0_test.py --keep
+tests/format0/folder.tar.xz has a network of one node, with keys that protect nothing else. Those programs have published
+births.csv, suspended the attestations 2 and 3, revoked 1, and saved all statuses in statuses.json.
 """
 import contextlib
 import json
 import pathlib
-import re
 import shutil
 import sqlite3
 import subprocess
-import sys
 import tarfile
 import tempfile
-import time
 import unittest
 
 from network import BIN, ONE_NODE, ROOT, Network, symbolon
@@ -27,119 +22,8 @@ ROWS = 6
 REVOKED, SUSPENDED = [1], [2, 3]  # attestation numbers
 
 
-def script(net, yes=('--yes',), settle=lambda: None):
-    """Commands as a user of 305b418 wrote them. Returns the exit code and the answer of each."""
-    answers, at = {}, net.folder
-    registrar, verifier, operator, auditor = (('--profile', net.profile(AGENCY, role))
-                                              for role in ('registrar', 'verifier', 'operator', 'auditor'))
-
-    def run(name, *arguments):
-        result = symbolon(*arguments)
-        answers[name] = {'code': result.code, 'json': result.json if result.objects else None}
-        settle()
-
-    publish = ('publish', TABLE, '--mapping', MAPPING, *registrar, '--out', at / 'credentials')
-    run('publish', *publish)
-    run('publish again', *publish)
-    answers['files'] = {'code': 0, 'json': {file.name: True for file in (at / 'credentials').glob('*.json')}}
-    holder = at / 'credentials' / 'birth-941256400001.json'
-    run('present', 'present', holder, '--disclose', 'birth_date', '--out', at / 'plain.presentation')
-    run('present offline', 'present', holder, '--disclose', 'sex', '--offline', *verifier, '--out', at / 'offline.presentation')
-    run('present offline alone', 'present', holder, '--disclose', 'sex', '--offline', '--out', at / 'alone.presentation')
-    offline = ('--require-status', '--offline', '--trust', net.path / 'trust.json')
-    run('verify', 'verify', at / 'plain.presentation', '--require-status', *verifier)
-    run('verify offline', 'verify', at / 'offline.presentation', *offline)
-    run('verify without status', 'verify', at / 'plain.presentation', *offline)
-    run('verify no presentation', 'verify', TABLE, *offline)
-    run('suspend', 'status', 'set', 'suspended', *SUSPENDED, 4, *registrar)
-    run('reinstate', 'status', 'set', 'valid', 4, *registrar)
-    run('revoke', 'status', 'set', 'revoked', *REVOKED, '--successor', 5, *registrar)
-    run('revoke with an unknown one', 'status', 'set', 'revoked', 0, 99, *registrar)
-    run('reinstate a revoked one', 'status', 'set', 'valid', *REVOKED, *registrar)
-    run('set as verifier', 'status', 'set', 'revoked', 0, *verifier)
-    run('set void', 'status', 'set', 'void', 0, *registrar)
-    run('get', 'status', 'get', *range(ROWS + 1), '--linearizable', *verifier)
-    run('get nothing', 'status', 'get', *verifier)
-    run('publish after changes', *publish)
-    run('node status', 'node', 'status', *operator)
-    run('member list', 'member', 'list', *operator)
-    run('export', 'export', *auditor, '--out', at / 'export')
-    run('audit', 'audit', '--bundle', at / 'export')
-    run('add-node', 'network', 'add-node', net.path, '--agency', AGENCY)
-    request, proposal = answers['add-node']['json']['request'], at / 'add.proposal'
-    run('propose', 'member', 'propose', 'add-node', '--request', request, '--kind', 'learner', *operator, '--out', proposal)
-    run('sign', 'member', 'sign', proposal, '--steward', net.path / AGENCY / 'steward' / 'steward.toml', *yes)
-    run('submit', 'member', 'submit', proposal, *operator)
-    run('trust', 'member', 'trust', *operator, '--out', at / 'trust.json')
-    return answers
-
-
-def keep():
-    with Network(ONE_NODE) as net:
-        answers = script(net, yes=(), settle=lambda: time.sleep(1.5))  # that version proves a status once it has sealed it
-        (net.folder / 'statuses.json').write_text(json.dumps(answers['get']['json'], separators=(',', ':')) + '\n')
-        net.must('network', 'down', net.path)
-        lines = ',\n'.join(f'{json.dumps(name)}: {json.dumps(answer)}' for name, answer in answers.items())
-        (KEPT / 'answers.json').write_text('{\n' + lines.replace(str(net.folder), '.').replace(str(ROOT), '.') + '\n}\n')
-        subprocess.run(['tar', '-C', net.folder, '--owner=0', '--group=0', '--exclude=symbolond.*', '--exclude=*.members',
-                        '-cJf', KEPT / 'folder.tar.xz', '.'], check=True)
-
-
-def fields(value, path=''):
-    """The paths to all values that a JSON text has."""
-    if isinstance(value, dict):
-        return {path}.union(*(fields(item, f'{path}.{name}') for name, item in value.items()))
-    return {path}.union(*(fields(item, path) for item in value)) if isinstance(value, list) else {path}
-
-
 def contents(folder):
     return {path: path.is_file() and path.read_bytes() for path in folder.rglob('*')}
-
-
-class OldPrograms(unittest.TestCase):
-    maxDiff = None
-
-    @classmethod
-    def setUpClass(cls):
-        cls.net = cls.enterClassContext(Network(ONE_NODE))
-        cls.then, cls.now = json.loads((KEPT / 'answers.json').read_text()), script(cls.net)
-
-    def test_exit_codes_are_the_same(self):
-        self.assertEqual({name: answer['code'] for name, answer in self.now.items()},
-                         {name: answer['code'] for name, answer in self.then.items()})
-
-    def test_fields_and_file_names_are_still_there(self):
-        lost = {name: fields(then['json']) - fields(self.now[name]['json']) for name, then in self.then.items()}
-        lost['verify without status'] = set()  # only a node can prove such a presentation now, so nothing of it is shown
-        self.assertEqual({name: paths for name, paths in lost.items() if paths}, {})
-
-    def test_statuses_and_counts_are_the_same(self):
-        for name, field in [('get', 'statuses'), ('suspend', 'attestation_numbers'), ('revoke', 'status'),
-                            ('publish', 'attested'), ('publish again', 'unchanged'), ('publish after changes', 'attested'),
-                            ('verify', 'attributes')]:
-            self.assertEqual(self.now[name]['json'][field], self.then[name]['json'][field], name)
-
-    def test_the_vault_knows_what_status_set_has_done(self):
-        shown = [self.net.records(AGENCY, 'show', '--attestation', number).json['standing'] for number in (0, *REVOKED)]
-        self.assertEqual(shown, ['published', 'revoked'])
-
-    def test_a_mapping_without_keep_years_warns_and_erases_nothing(self):
-        self.assertIn('no_keep_years', [warning['reason'] for warning in self.now['publish']['json']['warnings']])
-        again = self.now['publish again']['json']
-        self.assertEqual((again['expired'], again['unchanged']), (0, ROWS))
-        with vault_of(self.net) as vault:
-            self.assertEqual(vault.execute('SELECT min(keep_until) FROM batches').fetchone(), (2**63 - 1,))
-
-    def test_get_checkpoint(self):
-        client, node = self.net.path / AGENCY / 'verifier', self.net.path / AGENCY / 'node'
-        address = re.search(r'listen = "(.+)"', (node / 'node.toml').read_text())[1]
-        reply = subprocess.run(['curl', '--silent', '--noproxy', '*', '--http2', '--insecure', '--cert', client / 'tls.crt',
-                                '--key', client / 'tls.key', '-H', 'content-type: application/grpc', '-H', 'te: trailers',
-                                '--data-binary', '@-', f'https://{address}/symbolon.v1.LedgerReading/GetCheckpoint'],
-                               input=bytes(5), capture_output=True, check=True).stdout
-        # The frame of gRPC; field 1 and its length; the signed note.
-        self.assertRegex(reply,
-                         rb'(?s)^\0.{4}\x0a.{2}one\.symbolon\.example\n\d+\n\S{44}\n\n\xe2\x80\x94 one\.symbolon')
 
 
 def vault_of(net):
@@ -171,7 +55,7 @@ class OldFiles(WithOldFolder):
                 ('an export', 2, ('audit', '--bundle', old / 'export')),
                 ('a presentation', 5, (*verify, network / 'trust.json')),
                 ('a trust bundle', 2, (*verify, old / 'trust.json')),
-                ('a client profile', 2, ('status', 'get', 0, '--profile', network / AGENCY / 'verifier' / 'client.toml')),
+                ('a client profile', 2, ('status', 0, '--profile', network / AGENCY / 'verifier' / 'client.toml')),
                 ('a credential', 2, ('present', old / 'credentials' / 'birth-941256400001.json'))]:
             with self.subTest(arguments[0]):
                 result = symbolon(*arguments)
@@ -296,7 +180,4 @@ class Import(WithOldFolder):
 
 
 if __name__ == '__main__':
-    if sys.argv[1:] == ['--keep']:
-        keep()
-    else:
-        unittest.main()
+    unittest.main()

@@ -6,7 +6,7 @@ import unittest
 from network import BIN, ONE_NODE, WAIT, Network, symbolon, write_births
 
 NOT_VERIFIED, UNREADABLE = 1, 5
-TIMES = re.compile(r'\d+ s ago|\d+ min ago|"(as_of|trust_as_of)":"[^"]*"|"(age_seconds|\w*_size|as_of_index)":\d+')
+TIMES = re.compile(r'\d+ s ago|\d+ min ago|"(as_of|trust_as_of)":"[^"]*"|"(age_seconds|\w*_size)":\d+')
 
 
 class Lines(unittest.TestCase):

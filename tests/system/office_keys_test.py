@@ -89,7 +89,7 @@ class OfficeKeys(Offices):
         for ended_or_unknown in 2, 9:
             self.assertIn('no prepared key', self.said(PHL, *renew, '--activate', ended_or_unknown))
         self.assertEqual(served.error('revoke', {'attestation_number': numbers[2]})[:2], (503, 'signing_key_replaced'))
-        self.assertRegex(self.faults(second)['batch_key'], 'copy it to .*batch-3.key')
+        self.assertRegex(self.faults(second)['signing_key_replaced'], 'copy it to .*batch-3.key')
         shutil.copy(first.with_name('batch-3.key'), second.parent)
         served.call('revoke', {'attestation_number': numbers[3]})
         self.assertEqual(self.must(PHL, 'records', 'show', f'98{3:010}')['status'], 'revoked')

@@ -3,7 +3,6 @@ import json
 import shutil
 import sys
 import unittest
-import urllib.request
 
 from network import ROOT, write_births
 from postgres import Postgres
@@ -25,7 +24,7 @@ class Outdated(Office):
         return self.run_('publish', table, '--mapping', mapping, '--yes', *more)
 
     def statuses(self, numbers):
-        return ''.join(one['status'][0] for one in self.run_('status', 'get', *numbers).json['statuses'])
+        return ''.join(one['status'][0] for one in self.run_('status', *numbers).json['statuses'])
 
     def ask(self, *command):
         self.assertEqual(self.run_(*command).json['error']['reason'], 'approval_needed')
@@ -158,7 +157,7 @@ class Outdated(Office):
         self.rows('r')
         self.assertEqual(self.rows('v', '--again', *ben).json['error']['reason'], 'approval_needed')
 
-    def test_the_node_and_doctor_report_a_status_list_that_lacks_a_change(self):
+    def test_doctor_reports_a_status_list_that_lacks_a_change(self):
         lists = open_web_port(self.net) + '/statuslists'
         self.publish(100, rows=1)
         # A copy of the office has no status lists, so it signs none when it revokes.
@@ -167,22 +166,16 @@ class Outdated(Office):
         self.must('signer', 'new', '--country', 'TH')
         self.must('signer', 'lists')
 
-        def header():
-            with urllib.request.urlopen(f'{lists}/0') as answer:
-                return answer.headers['Symbolon-Outdated']
         self.go_to(61 * SECOND)
-        self.assertIsNone(header(), 'age alone does not make a list outdated')
         self.assertNotIn('list_outdated', self.faults())
 
         self.net.must('records', 'revoke', '980000000001', '--yes', '--profile', copy)
-        self.clock.set(self.clock.days + 21 * SECOND)
-        self.assertEqual(header(), '1')
-        self.go_to(self.clock.days + 40 * SECOND)
+        self.go_to(self.clock.days + 61 * SECOND)
         self.assertIn('list_outdated', self.faults())
 
         self.must('records', 'waiting', '--revoke-lost', '--yes')  # The vault must first learn of the change.
         self.must('signer', 'lists')
-        self.assertIsNone(header())
+        self.assertNotIn('list_outdated', self.faults())
         self.assertNotIn('list_outdated', self.faults())
 
     def test_the_longer_period_counts_on_a_server(self):

@@ -98,25 +98,25 @@ class Clerk(Caller):
         assert 'error' not in said or said['code'] == 'UNAVAILABLE', said
         return None if 'error' in said else said
 
-    def run(self, command, word, **options):
-        job = self.post('run', {'command': command, 'words': [word], 'options': {'yes': True, **options}})
+    def act(self, operation, **request):
+        job = self.post('call', {'operation': operation, 'request': {'yes': True, **request}})
         while job and not job['done']:
             job = self.post('job', {'job': job['job'], 'seen': job['progress']})
         if not job:
             return None
         said = job['objects'][-1]
-        if command == 'records revoke' and said.get('error', {}).get('reason') == 'revoked':
+        if operation == 'records revoke' and said.get('error', {}).get('reason') == 'revoked':
             return said  # The attempt whose answer was lost has done it.
         assert said['ok'] or said.get('error', {}).get('code') == 'UNAVAILABLE', said
         return said if said['ok'] else None
 
     def register(self, number):
         upload = self.post('file/json', birth(number, number))
-        answer = upload and self.run('records add', upload['file'], type='birth', **{'keep-years': '100'})
+        answer = upload and self.act('records add', file=upload['file'], type='birth', keep_years=100)
         return answer and answer['attestation_number']
 
     def revoke(self, number):
-        return self.run('records revoke', number)
+        return self.act('records revoke', words=[number])
 
 
 class Failover(State):

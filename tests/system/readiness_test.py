@@ -149,7 +149,7 @@ class Faults(unittest.TestCase):
         self.standby.do('kill')
         self.net.must('records', 'revoke', OTHER_NUMBER, '--yes', *self.first)
         self.primary.do('kill')
-        self.reported('database_away', 'Start the database', in_doctor='no_vault')
+        self.reported('database_away', 'Start the database')
         self.verifies()
         self.assertEqual(self.desk.api('about', {})[1]['user']['name'], 'ana')
         for status, said in (self.desk.api('login', CLERK), self.desk.call('records find', words=[NUMBER]),
@@ -169,13 +169,13 @@ class Faults(unittest.TestCase):
     @long_test
     def test_an_absent_standby_a_rotated_key_and_no_node(self):
         self.name_standby('absent')
-        self.reported('standby_away', 'Start its standby', in_doctor='no_writes')
+        self.reported('standby_away', 'Start its standby')
         self.verifies()
         self.name_standby('*')
         self.well()
 
         self.net.must('member', 'renew-key', '--steward', self.net.path / AGENCY / 'steward/steward.toml', *self.first)
-        self.reported('signing_key_replaced', 'Copy that file', in_doctor='batch_key')
+        self.reported('signing_key_replaced', 'Copy that file')
         for key in self.first[1].parent.glob('batch*'):
             shutil.copy(key, self.profile.parent)
         self.well()
@@ -203,7 +203,7 @@ class Faults(unittest.TestCase):
         postmaster = pathlib.Path(self.primary.folder, 'data/postmaster.pid').read_text().split()[0]
         self.freeze(int(postmaster))
         self.freeze(*map(int, subprocess.check_output(['pgrep', '--parent', postmaster]).split()))
-        self.reported('database_away', 'Start the database', in_doctor='no_vault')
+        self.reported('database_away', 'Start the database')
         self.verifies()
 
 

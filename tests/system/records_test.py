@@ -136,6 +136,22 @@ class Records(unittest.TestCase):
         self.assertEqual(code, 0, seen)
         self.assertIn(f"birth {record['attributes']['registration_number']} is suspended (attestation {record['attestation_number']})", seen)
 
+    def test_status_set_changes_all_of_its_attestations_or_none(self):
+        def status_set(*words, role='registrar'):
+            return symbolon('status', 'set', *words, '--profile', self.net.profile(ISSUER, role)).code
+
+        self.assertEqual(status_set('revoked', 1, '--successor', 5), 0)
+        self.assertEqual([status_set('revoked', 0, 99), status_set('valid', 1), status_set('revoked', 0, role='verifier')],
+                         [2, 2, 2])
+        self.assertEqual([self.net.records(ISSUER, 'show', '--attestation', number).json['status'] for number in (0, 1)],
+                         ['valid', 'revoked'])
+
+    def test_a_mapping_without_a_retention_period_warns_and_keeps_its_records_for_ever(self):
+        self.csv, self.mapping = write_births(self.net.folder, 1, first=21)
+        self.mapping.write_text(self.mapping.read_text().replace('keep_years = 100', ''))
+        self.assertIn('no_keep_years', [warning['reason'] for warning in self.publish()['warnings']])
+        self.assertIsNone(self.net.records(ISSUER, 'show', '980000000021').json['keep_until'])
+
     def test_a_list_is_in_the_order_of_numbers_and_a_history_has_no_ids(self):
         numbers = re.findall(r'birth (\d+)', at_terminal('', 'records', 'list', '--profile', self.registrar)[1])
         self.assertEqual((len(numbers), numbers), (20, sorted(numbers)))

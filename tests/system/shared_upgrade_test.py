@@ -49,7 +49,6 @@ class SharedUpgrade(State):
             self.assertIn(b'database_unavailable', command.communicate(timeout=WAIT)[0])
 
     def test_a_connection_of_an_older_release_cannot_act(self):
-        """tests/compatibility/mixed_versions.py shows this with the real programs."""
         self.add(birth('B-1'))
         act = 'INSERT INTO due_suspensions VALUES (0)'
         with contextlib.closing(sqlite3.connect(self.profile.with_name('records.vault'))) as older:

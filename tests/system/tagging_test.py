@@ -97,7 +97,7 @@ class Tagging(unittest.TestCase):
         os.write(person, words.read_bytes())
         host, key = read_until(r'http://([^/]+)/#(\w+)\W').groups()
         wait_until(lambda: self.check(1) == 'one', 'the tags')
-        job = post('run', command='records find', words=['980000000001'])
+        job = post('call', operation='records find', request={'words': ['980000000001']})
         while not job['done']:
             job = post('job', job=job['job'])
         self.assertEqual(job['objects'][0]['error']['reason'], 'passphrase_needed')

@@ -36,7 +36,8 @@ class SharedFile(State):
         self.assertEqual([(one['attested'], one['refused']) for one in job['objects']], [(1, 1)])
         self.assertIn('will not list the bad rows', job['warnings'][0])
         self.assertIn('will not list the bad rows', self.run_('publish', table, '--mapping', mapping, '--skip-bad').err)
-        self.assertIn('--decide', desk.run('publish', table_name, mapping=mapping_name, decide='maybe')['error']['message'])
+        refusal = desk.call('publish', file=table_name, mapping=mapping_name, decide='maybe')
+        self.assertIn('--decide', refusal['error']['message'])
 
 
 if __name__ == '__main__':

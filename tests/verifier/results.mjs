@@ -10,13 +10,10 @@ export function attempt(action) {
   }
 }
 
-// Each verifier words its own errors. The other fields repeat `head_size` for the programs of format 0.
+// Each verifier words its own errors.
 export function comparable(result) {
   if (result instanceof SymbolonError || result.error) return 'error';
   if (result.reason === 'malformed_presentation') delete result.part;
-  delete result.checkpoint_size;
-  delete result.status?.checkpoint_size;
-  delete result.status?.as_of_index;
   return result;
 }
 

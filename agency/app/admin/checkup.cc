@@ -70,7 +70,7 @@ absl::Status TryBatchKey(ClientProfile profile, const ledger::Registry& registry
 
 void CheckKeys(const ClientProfile& profile, const ledger::Trust& trust, Checkup& checkup) {
   if (const absl::Status tried = TryBatchKey(profile, trust.registry());
-      !tried.ok() && !checkup.Has("batch_key")) {
+      !tried.ok() && !checkup.Has("signing_key_replaced")) {
     checkup.Urgent("token", "batch_key", "The batch key does not sign: " + Said(tried),
                    "Plug its token in, and check its PIN file (docs/operating/deployment.md). If the key is "
                    "lost: symbolon "
@@ -356,7 +356,7 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
   if (reads_all) RETURN_IF_ERROR(CheckTokens(*vault, checkup));
   if (reads_all) RETURN_IF_ERROR(CheckOlderMappings(*vault, context.caller(), checkup));
   // Other checks report a missing seed or node.
-  if (reads_all && !checkup.Has("no_node") && !checkup.Has("no_writes") &&
+  if (reads_all && !checkup.Has("no_node") && !checkup.Has("standby_away") &&
       office::HasCardsThatAnswerAsPassports(*vault, profile, trust).value_or(false))
     checkup.Later("lookups", "cards_answer_as_passports",
                   "Cards or visas that an earlier release has published answer look-ups for the passport "
@@ -377,17 +377,6 @@ bool HasPublished(const ClientProfile& profile, const ledger::Registry& registry
          });
 }
 
-// Scripts know these faults by the reasons that `doctor` has always given them.
-Fault WithReleasedReason(Fault fault) {
-  std::string& reason = fault.warning.reason;
-  if (reason == "database_away") reason = "no_vault";
-  if (reason == "standby_away") reason = "no_writes";
-  if (reason == "signing_key_replaced") reason = "batch_key";
-  // A server stays ready meanwhile, but a revoked paper is green.
-  fault.warning.urgent |= reason == "unsent_changes";
-  return fault;
-}
-
 absl::Status CheckOffice(const ClientProfile& profile, const ledger::Trust& trust, Context& context,
                          bool reads_all, Checkup& checkup) {
   checkup.Covers("token");
@@ -401,14 +390,18 @@ absl::Status CheckOffice(const ClientProfile& profile, const ledger::Trust& trus
   } else {
     ASSIGN_OR_RETURN(quick, CheckReadiness{.probes_nodes_and_token = false}.Run(context));
   }
-  for (const Fault& fault : quick.checkup.faults()) checkup.Add(WithReleasedReason(fault));
+  for (Fault fault : quick.checkup.faults()) {
+    // A server stays ready meanwhile, but a revoked paper is green.
+    fault.warning.urgent |= fault.warning.reason == "unsent_changes";
+    checkup.Add(std::move(fault));
+  }
   CheckKeys(profile, trust, checkup);
   checkup.Covers("database");
   const bool is_new =
       !HasVault(profile) && (checkup.Has("no_node") || !HasPublished(profile, trust.registry()));
   if (is_new || !quick.is_readable) return absl::OkStatus();
   if (const absl::Status checked = CheckVault(profile, trust, context, reads_all, checkup); !checked.ok())
-    checkup.Add(WithReleasedReason(FaultOfOffice(profile, checked)));
+    checkup.Add(FaultOfOffice(profile, checked));
   return absl::OkStatus();
 }
 

@@ -47,8 +47,7 @@ class RecordView {
   Omittable<std::string> filed_as{};  // the current register number, if it differs from the printed number
   RecordId id{};
   RecordState state{};
-  // Released programs read `standing`, `suspended` and `unsent` instead of `state`. The standing is "published", "on its
-  // way" (not yet confirmed by the ledger), "about to be revoked" or "revoked".
+  // This is "published", "on its way" (not yet confirmed by the ledger), "about to be revoked" or "revoked".
   std::string standing;
   // The time of publication.
   std::string published;

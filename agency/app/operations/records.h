@@ -99,8 +99,7 @@ struct ExportRecord : RecordSelector {
   std::string as = "credential";  // or "sd-jwt" or "vds-nc"
   std::string holder_key{};       // the wallet's public key (JWK or did:jwk), for "sd-jwt"
   bool without_iss = false;       // omits the SD-JWT claim `iss`, which some wallets refuse
-  bool with_iss = false;          // This is the default; the field stays for callers of earlier releases.
-  SYMBOLON_MORE_FIELDS(RecordSelector, out, as, holder_key, with_iss, without_iss);
+  SYMBOLON_MORE_FIELDS(RecordSelector, out, as, holder_key, without_iss);
   struct Reply {
     std::string as;
     std::string file;

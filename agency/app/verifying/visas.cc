@@ -28,7 +28,7 @@ absl::StatusOr<VisasRequest::Reply> BeginVisasReply(Context& context, const Visa
                              std::vector<visas::VisaAnswer>(request.passports.size())};
 }
 
-// The cause is in the caller's own request, so it reveals no visa. Services of earlier releases do not name it.
+// The cause is in the caller's own request, so it reveals no visa.
 VisasRequest::Reply WithUnreadableNamed(const VisasRequest& request, VisasRequest::Reply reply) {
   for (size_t i = 0; i < reply.visas.size(); ++i) {
     const auto read = visas::ReadVisaQuery(request.passports[i]);

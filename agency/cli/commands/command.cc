@@ -77,11 +77,9 @@ void AddCommands(CLI::App& app, Context& context, const std::vector<std::string>
 }
 
 // The parser reads an empty number as 0, which is somebody's attestation. A script's unset variable must not select it.
-// Nor may it drop a filter or a file of an auditor's question. Released forms of `audit` go on ignoring it.
+// Nor may it drop a filter or a file of an auditor's question.
 void RefuseEmptySelectors(const CLI::App& command) {
-  const std::string& name = command.get_name();
-  const bool is_question = command.get_parent()->get_name() == "ledger" ||
-                           (name == "audit" && command.count("--at") + command.count("--prometheus") > 0);
+  const bool is_question = command.get_parent()->get_name() == "ledger" || command.get_name() == "audit";
   for (const CLI::Option* option : command.get_options()) {
     if (std::ranges::count(option->results(), std::string()) == 0) continue;
     if (option->check_lname("attestation") || option->check_lname("survivor") ||

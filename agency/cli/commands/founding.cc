@@ -107,7 +107,7 @@ Json ShowNetwork(const Console& console, const ledger::Genesis& genesis, ByteVie
       "neutral body that issues nothing";
   if (voters < 6) console.Line("               " + advice);
   const std::vector<std::string> costs =
-      newcomer.empty() ? CostsOfTolerance(members, 1, /*is_new=*/true) : std::vector<std::string>();
+      newcomer.empty() ? CostsOfTolerance(members, 1) : std::vector<std::string>();
   if (!costs.empty()) console.Line("first decision " + ledger::DescribeAction(ledger::ChangeTolerance{1}));
   for (const std::string& cost : costs) console.Line("               " + cost);
   const std::vector<std::string> warnings = WarningsOfMembers(members);

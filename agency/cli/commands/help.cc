@@ -70,7 +70,6 @@ constexpr std::string_view kHelpExamples[] = {
         "birth_date=2023-08-05 sex=F birth_subdivision=BD-13"),
     "travellers crew.csv --report report.csv",
     "visa VNM X9014002 1992-10-02 --visa-for THA",
-    "status get 158",
     "sync --out stick",
     "present kan.json --disclose family_name_latin,birth_year --out kan.presentation",
     "audit --profile auditor/client.toml --report report.json",

@@ -24,8 +24,7 @@ namespace {
 Json ToJson(const api::NodeState& s) {
   Json warnings = Json::array();
   for (const api::Warning& w : s.WarningsAndAdvice()) {
-    warnings.push_back(
-        {{"urgent", w.urgent}, {"what", w.what}, {"remedy", w.remedy}, {"reason", ReasonOfWarning(w)}});
+    warnings.push_back({{"urgent", w.urgent}, {"what", w.what}, {"remedy", w.remedy}, {"reason", w.reason}});
   }
   Json peers = Json::array();
   for (const api::PeerState& p : s.peers) {
@@ -57,7 +56,6 @@ Json ToJson(const api::NodeState& s) {
           {"applied_index", s.applied_index},
           {"attestations", s.attestation_count},
           {"head_size", s.head_size},
-          {"checkpoint_size", s.head_size},
           {"head_time", s.head_size == 0 ? Json(nullptr) : Json(TimeText(s.head_time_ms))},
           {"voters", s.voters},
           {"voters_reachable", s.voters_reachable},
@@ -244,8 +242,7 @@ absl::StatusOr<ExitCode> NodeStatus(const Console& console, const NodeStatusOpti
     console.Line(fmt::format("  {:<13} {:<9} from {} until {}", span.node, span.condition,
                              TimeText(span.from_ms), TimeText(span.until_ms)));
   }
-  if (o.history && spans.empty())
-    console.Line("  this node keeps no history: it is a mirror, or of an earlier version");
+  if (o.history && spans.empty()) console.Line("  this node keeps no history: it is a mirror");
   if (s.kind == "joining") console.Line("  no member yet, as far as this node has read the ledger");
   for (const api::Warning& warning : s.WarningsAndAdvice()) {
     const std::string text = warning.what + " " + warning.remedy;

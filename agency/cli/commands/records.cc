@@ -156,10 +156,6 @@ void AddExportRecord(CLI::App& records, Context& context) {
                         "Public key of the wallet (JWK or did:jwk), for sd-jwt");
   o.command->add_flag("--without-iss", o.request.without_iss,
                       "For sd-jwt: leave out the claim iss, which some wallets refuse.");
-  o.command
-      ->add_flag("--with-iss", o.request.with_iss,
-                 "For sd-jwt: name the agency in the claim iss. This is the default.")
-      ->excludes("--without-iss");
 }
 
 void PrintRetention(const Console& console, const app::ShowRetention::Reply& reply) {

@@ -51,13 +51,10 @@ void AddStatus(CLI::App& app, Context& context) {
   auto o = std::make_shared<StatusOptions>();
   CLI::App* status = app.add_subcommand("status", "Query or change the revocation status of attestations");
   status->require_subcommand(0, 1);
-  CLI::App* get = status->add_subcommand("get", "Query it: the same as `status NUMBER`");
-  for (CLI::App* command : {status, get}) {
-    command->add_option("NUMBER", o->set.attestations, "Attestation numbers")->check(CheckAttestationNumber);
-    command->add_option("--profile", o->office.profile, "Client profile")->capture_default_str();
-    command->add_flag("--linearizable", o->linearizable,
-                      "Linearizable read: include every change acknowledged so far");
-  }
+  status->add_option("NUMBER", o->set.attestations, "Attestation numbers")->check(CheckAttestationNumber);
+  status->add_option("--profile", o->office.profile, "Client profile")->capture_default_str();
+  status->add_flag("--linearizable", o->linearizable,
+                   "Linearizable read: include every change acknowledged so far");
   CLI::App* set =
       status->add_subcommand("set", "Revoke, suspend or reinstate your own attestations, without asking");
   set->add_option("STATUS", o->set.status, "Revoked is final")

@@ -51,7 +51,7 @@ void AddSnapshotLayout(CLI::App& command, PostSyncArguments& o) {
   command
       .add_flag_callback(
           "--no-segments", [&o] { o.layout = offline::SnapshotLayout::kWhole; },
-          "Go back to one file with all statuses, which releases up to 0.5.0 need")
+          "Go back to one file with all statuses")
       ->excludes("--segments");
 }
 

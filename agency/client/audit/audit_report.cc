@@ -96,7 +96,6 @@ Json AuditJson(const Audited& audit) {
                {"attestations_by_issuer", r.by_issuer},
                {"revoked_by_issuer", r.revoked_by_issuer},
                {"suspended_by_issuer", r.suspended_by_issuer},
-               {"seals", 0},  // only a ledger of format 0 has entries of this kind
                {"registry_version", r.registry_version},
                {"root", ToHex(r.root)},
                {"status_root", ToHex(r.status_root)},

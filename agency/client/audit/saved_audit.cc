@@ -10,9 +10,9 @@
 namespace symbolon {
 namespace {
 
-constexpr char kSavedAuditLabel[] = "symbolon interrupted audit 1";
-// Earlier releases cannot read this form, so it is written only if there is a trusted head.
-constexpr char kWithTrustedHeadLabel[] = "symbolon interrupted audit 2";
+constexpr char kLabel[] = "symbolon interrupted audit 2";
+// Releases up to 0.8.0 have written this form, which lacks the first field, if there was no trusted head.
+constexpr char kLabelWithoutTrustedHead[] = "symbolon interrupted audit 1";
 
 }  // namespace
 
@@ -20,12 +20,7 @@ absl::Status SaveAudit(const std::string& file, const SavedAudit& audit) {
   // A rejected decision may hold text that is no UTF-8.
   const std::string chronicle = audit.chronicle.dump(-1, ' ', false, Json::error_handler_t::replace);
   Writer out;
-  if (audit.trusted.empty()) {
-    out.Label(kSavedAuditLabel);
-  } else {
-    out.Label(kWithTrustedHeadLabel).Vec32(audit.trusted);
-  }
-  out.Vec32(audit.head).Vec32(audit.since).Vec32(chronicle);
+  out.Label(kLabel).Vec32(audit.trusted).Vec32(audit.head).Vec32(audit.since).Vec32(chronicle);
   ASSIGN_OR_RETURN(files::GrowingFile growing, files::GrowingFile::Create(file));
   // The auditor's part is as large as the status register: it is not copied.
   RETURN_IF_ERROR(growing.Append(out.bytes()));
@@ -40,8 +35,8 @@ absl::StatusOr<std::optional<SavedAudit>> LoadSavedAudit(const std::string& file
   const size_t size = bytes.size() - std::min(bytes.size(), sizeof(Digest));
   const ByteView content = ByteView(bytes).substr(0, size);
   Reader in(content, "interrupted audit");
-  const bool has_trusted = content.starts_with(kWithTrustedHeadLabel);
-  in.Label(has_trusted ? kWithTrustedHeadLabel : kSavedAuditLabel);
+  const bool has_trusted = content.starts_with(kLabel);
+  in.Label(has_trusted ? kLabel : kLabelWithoutTrustedHead);
   SavedAudit audit;
   if (has_trusted) audit.trusted = in.Vec32("trusted head", 0, size);
   audit.head = in.Vec32("head", 0, size);

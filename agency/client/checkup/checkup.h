@@ -62,7 +62,4 @@ void CheckSnapshot(const CheckupOptions& options, Checkup& checkup);
 void CheckBesideNode(const ClientProfile& profile, api::Client& node, const api::NodeState& state,
                      Checkup& checkup);
 
-// Returns a warning's reason code, even if the node has sent none.
-std::string ReasonOfWarning(const api::Warning& warning);
-
 }  // namespace symbolon

@@ -149,7 +149,6 @@ bool CheckOwnNode(const ClientProfile& profile, const ledger::Registry& registry
   const auto state = node.ok() ? (*node)->State() : node.status();
   if (!state.ok() || !DoubtedAgency(profile, registry, state->node_name).empty()) return false;
   for (api::Warning warning : state->warnings) {
-    warning.reason = ReasonOfWarning(warning);
     if (warning.reason == "no_quorum") warning.remedy += fmt::format(" {}", kIfMajorityIsLost);
     const std::string topic = TopicOf(warning.reason);
     checkup.Add({topic, std::move(warning)});
@@ -228,7 +227,7 @@ void CheckLookups(const ClientProfile& profile, const ledger::Registry& registry
     for (const NodeHead& head : heads) {
       if (head.node.agency != agency.id || head.node.number == 0 || !head.status.ok()) continue;
       answers = true;
-      does_them = does_them || head.report.does_lookups || head.report.certificate_end_ms == 0;
+      does_them = does_them || head.report.does_lookups;
       for (const uint16_t number : head.report.untagged_types) {
         if (const identity::RecordType* const type = identity::FindRecordType(number, 1))
           untagged.insert(type->name);

@@ -24,8 +24,7 @@ namespace {
 constexpr int64_t kAskAgainS = 60, kAskLedgerAgainS = 2, kAskSlowAgencyAgainS = 30;
 constexpr char kListWithdrawn[] = "list_withdrawn";
 
-absl::StatusOr<Bytes> Download(const std::string& uri, std::chrono::seconds within = http::Request().within,
-                               bool* is_outdated = nullptr) {
+absl::StatusOr<Bytes> Download(const std::string& uri, std::chrono::seconds within = http::Request().within) {
   ASSIGN_OR_RETURN(
       http::Answer answer,
       http::Ask({.url = uri, .within = within, .accept = "application/statuslist+jwt, */*;q=0.1"}));
@@ -34,7 +33,6 @@ absl::StatusOr<Bytes> Download(const std::string& uri, std::chrono::seconds with
         absl::UnavailableError(fmt::format("its server answers with HTTP status {}", answer.status)),
         answer.status == 404 ? kListWithdrawn : "");
   }
-  if (is_outdated != nullptr) *is_outdated = answer.is_outdated;
   return std::move(answer.body);
 }
 
@@ -194,8 +192,8 @@ ListCache::Found ListCache::Fetch(const Wanted& wanted, const Found& known) cons
     return one.token == known.token ? known.standing : AskLedger(one.list);
   };
   Found newest;
-  const absl::StatusOr<Bytes> served = Download(
-      uri, is_good && !linearizable ? renewal_.within : http::Request().within, &newest.is_marked_outdated);
+  const absl::StatusOr<Bytes> served =
+      Download(uri, is_good && !linearizable ? renewal_.within : http::Request().within);
   newest.token = served.value_or("");
   newest.list = served.ok() ? wanted.read(*served) : served.status();
   newest.standing = standing_of(newest);
@@ -212,7 +210,7 @@ ListCache::Found ListCache::Fetch(const Wanted& wanted, const Found& known) cons
   for (const Bytes& token : renewal_.ask_nodes(wanted.agency, std::move(at_hand))) {
     if (AddressOfList(token) != uri || token == newest.token || (is_withdrawn && token == known.token))
       continue;
-    Found other{token, wanted.read(token), {}, newest.is_marked_outdated};
+    Found other{token, wanted.read(token)};
     if (!other.list.ok() || (newest.list.ok() && other.list->IsOlderThan(*newest.list))) continue;
     other.standing = standing_of(other);
     // Without the ledger's word, only the list's own server can vouch for this very moment.
@@ -231,9 +229,8 @@ absl::StatusOr<StatusList> ListCache::Replace(const Wanted& wanted, absl::Status
   if (known.ok() && newest.list->IsOlderThan(*known)) return known;
   const bool is_new = std::exchange(kept.token, newest.token) != newest.token;
   kept.standing = newest.standing;
-  const bool is_confirmed = kept.standing.kind == ListStanding::kNotAsked
-                                ? !newest.is_marked_outdated
-                                : kept.standing.kind == ListStanding::kCurrent;
+  const bool is_confirmed =
+      kept.standing.kind == ListStanding::kNotAsked || kept.standing.kind == ListStanding::kCurrent;
   if (is_confirmed) kept.confirmed_s = wanted.now_s;
   // Who may not write here asks again each time.
   if (is_confirmed || is_new)

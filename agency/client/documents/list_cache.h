@@ -85,7 +85,6 @@ class ListCache {
     Bytes token;
     absl::StatusOr<StatusList> list;
     ListStanding standing{};
-    bool is_marked_outdated = false;  // by its server
   };
   using ReadList = std::function<absl::StatusOr<StatusList>(ByteView)>;
 

@@ -57,7 +57,7 @@ struct ListOnLedger {
 
 // What the ledger says about a list.
 struct ListStanding {
-  // kNotAsked: the list or the node is of release 0.5.0 or earlier, or the post is offline.
+  // kNotAsked: the list has no claim `ledger`, or the post is offline.
   enum Kind : uint8_t { kNotAsked, kNoAnswer, kOutdated, kCurrent };
   Kind kind = kNotAsked;
   uint64_t true_until_ms = 0;  // The list is known to have had every change before this time.

@@ -108,7 +108,7 @@ std::string WarningOfLookups(const ledger::Registry& now, const Action& action) 
       agency->id);
 }
 
-std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars, bool is_new) {
+std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars) {
   const size_t voters = now.voters().size();
   if (voters <= 3 * liars) return {};
   const auto may_fail = [voters](size_t f) { return ToleranceOf(voters, f).failed; };
@@ -130,14 +130,10 @@ std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t li
   costs.push_back(
       fmt::format("{}This cannot be undone. Each receipt takes one more round trip between the nodes",
                   withstands_each_state ? "One liar can then neither halt nor fork the network. " : ""));
-  if (is_new) return costs;
-  costs.emplace_back(
-      "Version 0.1.0 then refuses all papers, also older ones, online and with any newer trust bundle. "
-      "Upgrade all verifiers, desks, mirrors, learners and auditors first");
   return costs;
 }
 
-std::vector<std::string> WarningsOf(const Membership& now, const Action& action, bool is_new) {
+std::vector<std::string> WarningsOf(const Membership& now, const Action& action) {
   std::vector<std::string> warnings;
   for (const std::string& agency : AgenciesLosingTheirVote(now, action)) {
     warnings.push_back(fmt::format(
@@ -154,7 +150,7 @@ std::vector<std::string> WarningsOf(const Membership& now, const Action& action,
   WarnOfNamedClients(*now.registry, action, warnings);
   warnings.push_back(WarningOfLookups(*now.registry, action));
   if (const auto* const change = std::get_if<ledger::ChangeTolerance>(&action))
-    std::ranges::move(CostsOfTolerance(*now.registry, change->liars, is_new), std::back_inserter(warnings));
+    std::ranges::move(CostsOfTolerance(*now.registry, change->liars), std::back_inserter(warnings));
   std::erase(warnings, "");
   return warnings;
 }

@@ -19,12 +19,10 @@ std::vector<std::string> AgenciesLosingTheirVote(const ledger::Membership& now, 
 std::string WarningOfLookups(const ledger::Registry& now, const ledger::Action& action);
 
 // What the network gains and loses if so many voters may lie, in sentences. Empty if it has too few voters for that.
-// `is_new`: the network is being founded.
-std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars, bool is_new);
+std::vector<std::string> CostsOfTolerance(const ledger::Registry& now, size_t liars);
 
 // For everybody who proposes or signs it, in sentences. The members can decide it, now or after the change that is under way.
-std::vector<std::string> WarningsOf(const ledger::Membership& now, const ledger::Action& action,
-                                    bool is_new = false);
+std::vector<std::string> WarningsOf(const ledger::Membership& now, const ledger::Action& action);
 
 // Why the members cannot decide it, and what to do first. `verdict` is that of ledger::JudgeAction.
 std::string WhyNot(const ledger::Membership& now, const ledger::Action& action, ledger::Verdict verdict);

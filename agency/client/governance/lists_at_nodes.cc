@@ -21,12 +21,8 @@ constexpr int kListPatienceMs = 5'000;
 constexpr size_t kMaxListsOfAgency = 32;
 
 absl::StatusOr<std::vector<Bytes>> ReadListsOf(api::Client& node, const std::string& agency) {
-  const auto bytes = node.ReadClientList("");
-  if (api::IsUnknownCall(bytes.status())) {
-    return absl::UnimplementedError("it needs a newer version, and refuses all named clients until then");
-  }
-  RETURN_IF_ERROR(bytes.status());
-  ASSIGN_OR_RETURN(const std::vector<ledger::HeldList> index, ledger::DecodeListIndex(*bytes));
+  ASSIGN_OR_RETURN(const Bytes bytes, node.ReadClientList(""));
+  ASSIGN_OR_RETURN(const std::vector<ledger::HeldList> index, ledger::DecodeListIndex(bytes));
   std::vector<Bytes> lists;
   size_t asked = 0;
   for (const ledger::HeldList& held : index) {

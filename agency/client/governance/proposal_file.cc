@@ -94,7 +94,6 @@ absl::StatusOr<ProposalFile> ProposalFromJson(const Json& json, const std::strin
   for (const Json& item : json.value("membership", Json::array())) {
     if (!ReadBase64(item, &out.membership.emplace_back())) return wrong("field membership is not base64");
   }
-  out.is_founding = json.value("founding", Json()) == true && out.membership.empty();
   return out;
 }
 
@@ -116,12 +115,11 @@ absl::StatusOr<Json> ProposalToJson(const ProposalFile& proposal) {
                                   {"signature", ToBase64(View(signature.signature))}});
   }
   for (const Bytes& header : proposal.membership) json["membership"].push_back(ToBase64(header));
-  if (proposal.is_founding) json["founding"] = true;
   return json;
 }
 
 ProposalFile FirstProposal(const Digest& network, uint8_t liars) {
-  return {ledger::EncodeProposal({network, 0, ledger::ChangeTolerance{liars}}), {}, {}, /*is_founding=*/true};
+  return {ledger::EncodeProposal({network, 0, ledger::ChangeTolerance{liars}}), {}};
 }
 
 absl::StatusOr<ledger::Membership> MembersFor(const ProposalFile& file, const ledger::Genesis& genesis) {

@@ -26,8 +26,6 @@ struct ProposalFile {
   // them without a network.
   std::vector<Bytes> membership = {};
 
-  bool is_founding = false;  // the first decision of a new network, which has no programs of older versions
-
   // What the bytes say.
   absl::StatusOr<ledger::Proposal> Decode() const { return ledger::DecodeProposal(proposal); }
   // Returns a warning if this decision leaves the trust bundle near a reader's limit, and otherwise nothing.

@@ -88,7 +88,7 @@ absl::StatusOr<Json> DescribeProposal(const ProposalFile& file, const ledger::Me
   const bool is_possible = verdict == ledger::Verdict::kAccepted;
   const bool comes_later = verdict == ledger::Verdict::kChangeUnderWay;
   using Words = std::vector<std::string>;
-  Words warnings = is_possible || comes_later ? WarningsOf(now, proposal.action, file.is_founding) : Words();
+  Words warnings = is_possible || comes_later ? WarningsOf(now, proposal.action) : Words();
   if (std::string warning = file.BundleWarning(); !warning.empty()) warnings.push_back(std::move(warning));
   return Json{
       {"ok", true},

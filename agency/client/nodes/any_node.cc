@@ -139,20 +139,12 @@ class AnyNode final : public api::Client {
                [&](const auto& answer) { return is_linearizable ? ClaimOf(*answer) : ""; });
   }
   absl::StatusOr<Bytes> ReadSnapshot(api::SnapshotPart part) override {
-    if (part.kind != api::SnapshotPart::Kind::kMissedChange)
-      return Ask([&](api::Client& node) { return node.ReadSnapshot(part); });
-    absl::Status
-        unknown;  // During an upgrade, the node that should confirm the answer may not know the question.
-    const auto question = [&](api::Client& node) {
-      absl::StatusOr<Bytes> said = node.ReadSnapshot(part);
-      if (absl::IsInvalidArgument(said.status())) unknown = said.status();
-      return said;
-    };
-    const absl::StatusOr<Bytes> answer = Ask(question, [](const auto& said) -> std::string {
+    const auto question = [&](api::Client& node) { return node.ReadSnapshot(part); };
+    if (part.kind != api::SnapshotPart::Kind::kMissedChange) return Ask(question);
+    return Ask(question, [](const auto& said) -> std::string {
       const auto missed = api::MissedChange::Decode(*said);
       return missed.ok() ? fmt::format("missed {} {}", missed->entry, missed->time_ms) : "unreadable";
     });
-    return answer.ok() || unknown.ok() ? answer : unknown;
   }
   // Only the agency's own nodes serve its lists, also while others take its transactions.
   absl::Status PutStatusList(uint64_t list, const Bytes& token) override {

@@ -21,7 +21,7 @@ struct ProvedSnapshot {
   ledger::HeadFacts head;
 };
 
-// How a snapshot is written. Released programs read only the whole file, which is therefore what a new post gets.
+// How a snapshot is written. A new post gets the whole file.
 enum class SnapshotLayout { kAsBefore, kWhole, kSegments };
 
 // Returns "status.snapshot" in the bundle's folder. For "NAME.trust.json" it is "NAME.status.snapshot".

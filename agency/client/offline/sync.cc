@@ -251,11 +251,6 @@ class Download {
   uint64_t received_bytes_ = 0;
 };
 
-absl::Status NoSnapshotServed() {
-  return absl::UnimplementedError(
-      "the trust bundle is renewed, but the node serves no status snapshot: it needs version 0.2.0");
-}
-
 absl::StatusOr<Bytes> GetFromWeb(http::Connection& web, const std::string& url, const std::string& name) {
   ASSIGN_OR_RETURN(
       std::vector<http::Answer> answers,
@@ -264,7 +259,6 @@ absl::StatusOr<Bytes> GetFromWeb(http::Connection& web, const std::string& url, 
   if (status == 200) return std::move(answers.front().body);
   const std::string what = fmt::format("{} answers {} for {}", url, status, name);
   if (status == 416) return absl::OutOfRangeError(what);
-  if (status == 404 && name.starts_with("status/")) return NoSnapshotServed();
   return status >= 500 ? absl::UnavailableError(what)
                        : absl::InvalidArgumentError(what + ": name the HTTP port of a node or mirror");
 }
@@ -348,10 +342,7 @@ SnapshotSource SourceAt(api::Client& client) {
     RETURN_IF_ERROR(FollowMembers(client, trust).status());
     return SetDate(newest.head, client.NodeName(), trust);
   };
-  const auto read = [&client](Part part) -> absl::StatusOr<Bytes> {
-    auto bytes = client.ReadSnapshot(part);
-    return absl::IsUnimplemented(bytes.status()) ? NoSnapshotServed() : std::move(bytes);
-  };
+  const auto read = [&client](Part part) { return client.ReadSnapshot(part); };
   return {follow, read};
 }
 

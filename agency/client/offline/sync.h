@@ -71,7 +71,7 @@ struct CheckedSnapshot {
 
 // Downloads an incremental update, or else the whole snapshot in segments. Downloaded segments stay on disk, so the
 // next call resumes an interrupted download. A post that keeps segments also downloads its damaged ones. Progress
-// counts segments. With nodes of release 0.1.0 it updates the bundle, and then fails with Unimplemented.
+// counts segments.
 absl::StatusOr<Synced> SyncFrom(const SnapshotSource& source, const Post& post, const Observer& observer,
                                 CheckedSnapshot* checked = nullptr);
 // Runs SyncFrom over gRPC. The post must have a profile.

@@ -50,9 +50,6 @@ absl::StatusOr<std::map<uint64_t, Bytes>> ReadLists(api::Client& client, uint64_
   for (uint64_t bytes = 0; bytes < kMostBytes;) {
     const absl::StatusOr<Bytes> lines =
         client.ReadSnapshot({api::SnapshotPart::Kind::kStatusLists, first, fingerprints});
-    if (absl::IsInvalidArgument(lines.status()) || absl::IsUnimplemented(lines.status()))
-      return absl::UnimplementedError(
-          node + " gives its lists only on the web: if it has any, add --status-list URL");
     RETURN_IF_ERROR(lines.status());
     if (lines->empty()) return tokens;
     bytes += lines->size();
@@ -148,9 +145,9 @@ absl::Status NoteOutdatedLists(const Post& post, const ledger::Trust& trust,
   ASSIGN_OR_RETURN(const std::unique_ptr<api::Client> nodes, Connect(profile, /*timeout_ms=*/10'000));
   const auto ask = [&](const documents::ListOnLedger& list) -> absl::StatusOr<documents::ListStanding> {
     if (list.network != trust.network()) return documents::ListStanding();
-    ASSIGN_OR_RETURN(const std::optional<api::MissedChange> missed, AskForMissedChange(*nodes, list.scope));
-    if (!missed || missed->entry == 0) return documents::ListStanding();
-    return documents::ListStanding{documents::ListStanding::kOutdated, missed->time_ms};
+    ASSIGN_OR_RETURN(const api::MissedChange missed, AskForMissedChange(*nodes, list.scope));
+    if (missed.entry == 0) return documents::ListStanding();
+    return documents::ListStanding{documents::ListStanding::kOutdated, missed.time_ms};
   };
   return cache.NoteOutdatedLists(trust, now_s, ask);
 }
@@ -161,17 +158,14 @@ bool AreListsDue(absl::Time last_download, absl::Time now) {
   return now < last_download || now >= last_download + kBetweenListSyncs;
 }
 
-absl::StatusOr<std::optional<api::MissedChange>> AskForMissedChange(api::Client& node,
-                                                                    const api::ListScope& list) {
+absl::StatusOr<api::MissedChange> AskForMissedChange(api::Client& node, const api::ListScope& list) {
   constexpr int kBusyNodeMs = 10'000;
   const api::SnapshotPart question{.kind = api::SnapshotPart::Kind::kMissedChange, .scope = &list};
   absl::StatusOr<Bytes> answer = node.ReadSnapshot(question);
   for (Patience patience(kBusyNodeMs); absl::IsResourceExhausted(answer.status()) && patience.Wait();)
     answer = node.ReadSnapshot(question);
-  if (absl::IsInvalidArgument(answer.status()) || absl::IsUnimplemented(answer.status())) return std::nullopt;
   RETURN_IF_ERROR(answer.status());
-  ASSIGN_OR_RETURN(const api::MissedChange missed, api::MissedChange::Decode(*answer));
-  return missed;
+  return api::MissedChange::Decode(*answer);
 }
 
 absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profile, const std::string& node,
@@ -199,8 +193,8 @@ std::optional<std::map<uint64_t, Bytes>> RevokedSignersAtNodes(const ClientProfi
   bool has_answer = false;
   for (const auto& entries :
        AnswersOfMost(AskAllForLists(profile, trust, api::kFirstRevokedSigner, /*timeout_ms=*/3000))) {
-    has_answer = has_answer || entries.ok() || absl::IsUnimplemented(entries.status());
     if (!entries.ok()) continue;
+    has_answer = true;
     for (const auto& [number, entry] : *entries) {
       if (genuine.contains(number)) continue;
       if (const auto signer = api::ReadRevokedSigner(entry, authorities); signer.ok())
@@ -221,7 +215,7 @@ bool LearnRevokedSigners(const ClientProfile& profile, const ledger::Trust& trus
 
 bool LearnRevokedSigners(api::Client& node, const ledger::Trust& trust, documents::RevokedSigners& known) {
   const auto entries = ReadLists(node, api::kFirstRevokedSigner, {});
-  if (!entries.ok()) return absl::IsUnimplemented(entries.status());
+  if (!entries.ok()) return false;
   for (const auto& [number, entry] : *entries) known.Take(entry, trust).IgnoreError();
   known.NoteAsked();
   return true;

@@ -42,9 +42,8 @@ absl::StatusOr<std::map<uint64_t, Bytes>> ListsAtNode(const ClientProfile& profi
 std::vector<Bytes> ListsOfAgency(const ClientProfile& profile, const ledger::Trust& trust,
                                  const std::string& agency, std::vector<Bytes> at_hand);
 
-// Asks for the first change of a status that the list lacks. Returns nothing if the node runs release 0.5.0 or earlier.
-absl::StatusOr<std::optional<api::MissedChange>> AskForMissedChange(api::Client& node,
-                                                                    const api::ListScope& list);
+// Asks for the first change of a status that the list lacks.
+absl::StatusOr<api::MissedChange> AskForMissedChange(api::Client& node, const api::ListScope& list);
 
 // Returns the verified revocations of document signers by number, or nullopt if no node answers. It asks all nodes, so
 // that a single node cannot hide a revocation, and waits up to three seconds.

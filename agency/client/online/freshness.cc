@@ -138,10 +138,8 @@ documents::ListStanding FreshnessRule::StandingOf(const api::ListScope& list, ap
   const uint64_t size = NewestHead(trust).size;
   if (linearizable && !node.GetStatus({0}, {api::Freshness::Mode::kLinearizable}, nullptr).ok())
     return {kNoAnswer};
-  const auto answer = offline::AskForMissedChange(node, list);
-  if (!answer.ok()) return {kNoAnswer};
-  const std::optional<api::MissedChange>& missed = *answer;
-  if (!missed) return {kNotAsked};
+  const auto missed = offline::AskForMissedChange(node, list);
+  if (!missed.ok()) return {kNoAnswer};
   if (missed->entry != 0) return {kOutdated, missed->time_ms};
   if (std::max(missed->ledger_size, list.entry) >= size) return {kCurrent, NowMs()};
   const std::optional<ledger::TrustDate> shown = watch_->ShownBy(node.NodeName());

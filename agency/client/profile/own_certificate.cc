@@ -40,10 +40,7 @@ absl::Status FetchOrAsk(const ClientProfile& profile, const ledger::Agency& agen
   ASSIGN_OR_RETURN(std::string key, files::ReadWholeFile(profile.private_key_file, kMaxPemBytes));
   const WipeOnExit wipe(key);
   ASSIGN_OR_RETURN(std::string request, api::RequestAgain(own, key, ""));
-  absl::StatusOr<std::string> answer = node.RenewCertificate({own, std::move(request)});
-  if (api::IsUnknownCall(answer.status()))
-    return absl::UnimplementedError("its version passes no certificates on: upgrade the node");
-  ASSIGN_OR_RETURN(const std::string renewed, std::move(answer));
+  ASSIGN_OR_RETURN(const std::string renewed, node.RenewCertificate({own, std::move(request)}));
   if (renewed.empty()) return absl::OkStatus();
   RETURN_IF_ERROR(api::CheckRenewed(renewed, own, present, NowSeconds()));
   RETURN_IF_ERROR(files::WriteFileAtomically(profile.certificate_file, renewed, 0644));

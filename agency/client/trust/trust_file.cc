@@ -20,8 +20,6 @@
 namespace symbolon {
 namespace {
 
-// Release 0.5.0 and older ones read no larger bundle.
-constexpr size_t kReleasedBundleLimit = 8 << 20;
 constexpr size_t kLargeBundleBytes = 256 << 10;
 
 // Its members are verified, but its head is not.
@@ -247,17 +245,11 @@ absl::Status RenewTrustFile(const std::string& file, const ledger::Trust& trust,
 
 std::string WarnOfBundleSize(size_t header_bytes) {
   const size_t bytes = header_bytes / 3 * 4;  // They are written in base64.
-  const auto is_near = [bytes](size_t limit) { return bytes >= limit / 4 * 3; };
-  if (!is_near(kReleasedBundleLimit)) return "";
-  const std::string size = fmt::format("The trust bundle has about {:.1f} MiB, and grows with each decision",
-                                       static_cast<double>(bytes) / (1 << 20));
-  if (is_near(ledger::kMaxMemberHistoryBytes))
-    return fmt::format("{}. Above {} MiB, no post can renew it", size, ledger::kMaxMemberHistoryBytes >> 20);
+  if (bytes < ledger::kMaxMemberHistoryBytes / 4 * 3) return "";
   return fmt::format(
-      "{}. Above {} MiB, version 0.5.0 and older ones can no longer verify offline or read proposals, so "
-      "upgrade all posts, "
-      "check pages and stewards before that",
-      size, kReleasedBundleLimit >> 20);
+      "The trust bundle has about {:.1f} MiB, and grows with each decision. Above {} MiB, no post can renew "
+      "it",
+      static_cast<double>(bytes) / (1 << 20), ledger::kMaxMemberHistoryBytes >> 20);
 }
 
 }  // namespace symbolon

@@ -43,10 +43,6 @@ Json VerdictJson(const identity::PresentationResult& result) {
                       {"as_of", TimeText(f.head.time_ms)},
                       {"age_seconds", f.age_ms / 1000}};
   }
-  if (f.attestation_number) {  // the head's size, by the names of format 0
-    json["checkpoint_size"] = f.head.size;
-    if (f.status) json["status"]["as_of_index"] = json["status"]["checkpoint_size"] = f.head.size;
-  }
   if (f.revoked_at_ms) json["revoked_at"] = TimeText(*f.revoked_at_ms);
   if (!result.liars.empty()) json["liars"] = result.liars;
   if (f.holder_silent) json["holder_signed"] = false;

@@ -42,7 +42,7 @@ std::string TextIn(const Json& object, std::string_view name);
 // Sends one request to the front. Unavailable means that a retry may succeed. If the session is over, the error has the
 // reason `wallet_expired`, `wrong_codes`, `wallet_left` or `session_used`.
 absl::StatusOr<Json> CallFront(const WalletSettings& settings, const char* call, Json body);
-// Returns the problem in the front's answer to "poll". A front of release 0.7.0 or older names none.
+// Returns the problem in the front's answer to "poll".
 Problem ProblemIn(const Json& news);
 
 }  // namespace symbolon::wallet

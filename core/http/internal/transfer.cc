@@ -189,9 +189,6 @@ absl::StatusOr<bool> Transfer::OnDone(CURLcode result) {
     return Failure(fmt::format("its answer has more than {} MiB", request_->max_answer_bytes >> 20));
   if (result != CURLE_OK) return NoAnswer(result);
   answer_.status = static_cast<int>(InfoOf<long>(handle(), CURLINFO_RESPONSE_CODE));
-  curl_header* header = nullptr;
-  answer_.is_outdated =
-      SYMBOLON_CURL(easy_header)(handle(), "Symbolon-Outdated", 0, CURLH_HEADER, -1, &header) == CURLHE_OK;
   const char* const location = InfoOf<char*>(handle(), CURLINFO_REDIRECT_URL);
   if (!IsRedirect(answer_.status) || location == nullptr) return true;
   RETURN_IF_ERROR(Redirect(location));

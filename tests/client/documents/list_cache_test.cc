@@ -19,8 +19,7 @@ class ListCacheTest : public testing::Test {
   ListCacheTest() {
     server_ = Must(http::Server::Start({.listen_address = "127.0.0.1:0"}, [this](std::string_view) {
       ++asked_;
-      return http::Response{
-          .status = served_.empty() ? 503 : 200, .body = served_, .is_outdated = is_outdated_};
+      return http::Response{.status = served_.empty() ? 503 : 200, .body = served_};
     }));
     uri_ = "http://127.0.0.1:" + std::to_string(server_->port()) + "/0";
   }
@@ -44,8 +43,7 @@ class ListCacheTest : public testing::Test {
   const DocumentOffice office_;
   const std::filesystem::path folder_ = NewFolder();
   std::string uri_;
-  Bytes served_;              // empty: the server is out of order
-  bool is_outdated_ = false;  // the server sends the header Symbolon-Outdated
+  Bytes served_;  // empty: the server is out of order
   int asked_ = 0;
   std::unique_ptr<http::Server> server_;
   ListCache desk_{folder_ / "lists", true};
@@ -129,17 +127,10 @@ TEST_F(OutdatedListTest, ThereIsNoGraceIfTheHearingCannotBeStored) {
   EXPECT_EQ(GraceBegins(folder_ / "file" / "lists", kOfficeNow), 0);
 }
 
-TEST_F(ListCacheTest, ADownloadConfirmsAListUnlessItsServerCallsItOutdated) {
+TEST_F(ListCacheTest, ADownloadConfirmsAListThatNamesNoEntryOfTheLedger) {
   Serve(kOfficeNow);
-  const auto seconds_confirmed_after = [&](int64_t seconds) {
-    EXPECT_EQ(Known(desk_, kOfficeNow + seconds), kOfficeNow);
-    return static_cast<int64_t>(desk_.standing().true_until_ms / 1000) - kOfficeNow;
-  };
-  EXPECT_EQ(seconds_confirmed_after(60), 60);
-  is_outdated_ = true;
-  EXPECT_EQ(seconds_confirmed_after(120), 60);
-  is_outdated_ = false;
-  EXPECT_EQ(seconds_confirmed_after(180), 180);
+  EXPECT_EQ(Known(desk_, kOfficeNow + 60), kOfficeNow);
+  EXPECT_EQ(static_cast<int64_t>(desk_.standing().true_until_ms / 1000), kOfficeNow + 60);
 }
 
 TEST_F(ListCacheTest, AListMayEndWithWhiteSpace) {

@@ -89,7 +89,7 @@ export interface Operations {
   'records deduplicate': { request: ChangeRequest & { survivor: number | null }; reply: ChangeReply };
   'records drafts': { request: Record<string, never>; reply: { drafts: Array<{ form: string; time: string; text: string; attestation: number | null; request: number | null }> } };
   'records erase': { request: RecordSelector & { yes: boolean }; reply: ChangeReply };
-  'records export': { request: RecordSelector & { out: string; as: string; holder_key: string; with_iss: boolean; without_iss: boolean }; reply: { as: string; file: string; text?: string } };
+  'records export': { request: RecordSelector & { out: string; as: string; holder_key: string; without_iss: boolean }; reply: { as: string; file: string; text?: string } };
   'records find': { request: RecordSelector & { born: string; parent: string; in_office: string; similar: boolean; after: number; by_birth: boolean }; reply: { records: Array<RecordView>; more: boolean; next?: number; total?: number } };
   'records finish-offer': { request: { ticket: string; attestation: Array<number> }; reply: { waits?: boolean; issued?: boolean; problem?: string; problem_text?: string } };
   'records keep': { request: RecordSelector & { years: number; all: boolean; yes: boolean }; reply: { extended: number } };

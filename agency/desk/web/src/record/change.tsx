@@ -78,7 +78,6 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
   const [type, attestation] = [record.record_type, record.attestation_number!];
   const first = callIn(kept?.text);
   if (addressParts()[3] === 'adoption') first.request.adoption ??= true;
-  if (addressParts()[3] === 'unlinked') first.request.unlinked ??= true; // Release 0.6.0 has used this address.
   const draft = useDraft('records correct', kept?.form ?? `correct ${attestation}`, first, () => ({ attestation }));
   const { decide } = draft.request;
   const needsApproval = useNeedsApproval(about.user && 'correct');
