@@ -79,7 +79,6 @@ void Visit(V&, ApplicationMessage&) {}
 template <typename V>
 void Visit(V&, ProofRequest&) {}
 template <typename V>
-template <typename V>
 void Visit(V&, SignRequest&) {}
 template <typename V>
 void Visit(V&, SignReply&) {}
