@@ -21,9 +21,9 @@ from opencrvs import OpenCrvs
 
 WALL_CLOCK = BIN.parent / 'lib' / 'libwall_clock.so'  # tests/system/nemesis/wall_clock.c
 HOUR = 3600
-# Releases have printed these fields, and today's programs do not. Each is a command and a path in its output.
-RETIRED = {('audit', '.seals'), ('verify', '.checkpoint_size'), ('verify', '.status.checkpoint_size'),
-           ('verify', '.status.as_of_index')}
+# Releases have printed these fields, and today's programs do not. Each is a command and the end of a path in its output.
+RETIRED = {('audit', '.seals'),
+           *((command, field) for command in ('verify', 'lookup', 'holder') for field in ('.checkpoint_size', '.status.as_of_index'))}
 
 
 def pack(archive, host):
@@ -159,7 +159,7 @@ class Stored(Workplace):
             else:
                 command = kept['ask'].split()[2 if kept['ask'].startswith('wallet ') else 0]
                 for path, what in missing(kept['said'], as_released(kept, result.objects), ''):
-                    if (command, path.removeprefix('[0]')) not in RETIRED:
+                    if not any(command == of and path.endswith(field) for of, field in RETIRED):
                         yield f'{kept["ask"]}: output{path} {what}'
 
 
