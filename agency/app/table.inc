@@ -121,6 +121,7 @@ SYMBOLON_OPERATION(ExchangeDueNotices)
 
 // Verifying, and a registry's own software
 SYMBOLON_OPERATION(VerifyPaper)
+SYMBOLON_OPERATION(VerifyParty)
 SYMBOLON_OPERATION(VerifyCodes)
 SYMBOLON_OPERATION(VerifyLines)
 SYMBOLON_OPERATION(VerifyWallet)

@@ -54,6 +54,8 @@ std::string GreenHeadline(const identity::PresentationFacts& facts, const PaperD
 
 std::string_view DoubtInWords(PaperReason reason) {
   if (reason == PaperReason::kPassportDiffers) return "NOT AS IN THE PASSPORT";
+  if (reason == PaperReason::kMarriageEnded) return "THE MARRIAGE HAS ENDED";
+  if (reason == PaperReason::kOtherDestination) return "NOT FOR THIS STATE";
   const bool has_expired = reason == PaperReason::kRecordExpired || reason == PaperReason::kExpired;
   return has_expired ? "EXPIRED" : "NOT KNOWN TO BE VALID NOW";
 }

@@ -47,18 +47,12 @@ std::string NameOfPaper(const identity::PresentationResult& result, const PaperD
   return is_certificate ? fmt::format("{} certificate", type) : "other document";
 }
 
-// Returns what limits a paper although it is green by itself.
-std::string LimitOfPaper(const PaperDetails& details) {
-  if (details.seal && !details.seal->not_for.empty()) return "it is no visa for " + details.seal->not_for;
-  return std::string(ValidityWords(details.validity));
-}
-
 }  // namespace
 
 std::string PairInWords(const identity::PresentationResult& result, const PaperDetails& details,
                         std::string_view sentence) {
   const CheckedPair& pair = details.pair.value();
-  const std::string name = NameOfPaper(result, details), limit = LimitOfPaper(details);
+  const std::string name = NameOfPaper(result, details), limit(ValidityWords(details.validity));
   const std::string paper = pair.paper_reason == PaperReason::kAccepted && !limit.empty()
                                 ? fmt::format("The {} is genuine, but {}.", name, limit)
                                 : StateInWords(name, pair.paper_reason);

@@ -65,10 +65,8 @@ void PrintSeal(const Console& console, const identity::PresentationResult& resul
                const PaperDetails& details) {
   const seals::CheckedSeal& seal = *details.seal;
   if (result.answer() == identity::Answer::kVerified) {
-    console.Good(fmt::format("VERIFIED: {} of {}{}{}",
-                             seal.document->visa ? "a visa" : "an emergency document",
-                             seal.document->zone.issuing_state, seal.passport ? ", for this passport" : "",
-                             seal.not_for.empty() ? "" : ". IT IS NO VISA FOR " + seal.not_for));
+    console.Good(fmt::format("VERIFIED: {} of {}{}", seal.document->visa ? "a visa" : "an emergency document",
+                             seal.document->zone.issuing_state, seal.passport ? ", for this passport" : ""));
   } else {
     PrintHeadline(console, {result.reason, result.part, std::nullopt}, details);
   }

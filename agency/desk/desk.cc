@@ -203,7 +203,7 @@ class LocalDesk final : public Desk {
         language_file_(options.profile + ".language"),
         steward_file_(options.steward_file),
         link_(&application.StartSyncing()),
-        max_age_seconds_(application.options().post.max_age_seconds),
+        max_age_seconds_(application.options().post.outage_seconds()),
         profile_(std::move(profile)),
         files_(std::move(files)),
         provider_(std::move(provider)),

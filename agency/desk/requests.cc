@@ -42,7 +42,10 @@ const std::vector<Command>& Commands() {
   using enum Takes;
   constexpr Option kOut{"out", kFile};
   static const std::vector<Command> commands = {
-      {"present", kVerify, kFile, {{"disclose"}, {"offline", kFlag}, {"full", kFlag}, {"qr", kFile}, kOut}},
+      {"present",
+       kVerify,
+       kFile,
+       {{"disclose"}, {"offline", kFlag}, {"full", kFlag}, {"withhold-end", kFlag}, {"qr", kFile}, kOut}},
       {"records mend", kPublish, kFile, {{"mapping", kFile}, {"cells", kFile}, kOut, {"changes", kFile}}},
       {"member lookup-keys", kManageLookUps, kFlag, {{"budget"}, {"add"}}},
       {"audit",

@@ -7,6 +7,7 @@
 #include "base/status_macros.h"
 #include "base/version.h"
 #include "client/files.h"
+#include "client/profile/profile.h"
 #include "client/verify/paper_checker.h"
 #include "client/verify/result_json.h"
 #include "client/visas/visa_query.h"
@@ -79,12 +80,13 @@ const char* LibraryVersion() {
 struct Verifier::State {
   PaperChecker checker;
   CheckOptions options = {};
+  bool skips_passport = false;
 
   absl::StatusOr<CheckedPaper> Check(std::string_view code, const Arrival& arrival, const Chip& chip) {
     options.chip = {chip.dg1, chip.sod, chip.csca, chip.crl};
     options.seal = {
         .zones = arrival.passport + (arrival.printed_zone.empty() ? "" : "\n") + arrival.printed_zone,
-        .checks_passport = arrival.check_passport,
+        .passport_check = seals::PassportCheckOf(arrival.check_passport, skips_passport),
         .csca = chip.csca,
         .crl = chip.crl};
     ASSIGN_OR_RETURN(options.seal.day, visas::ReadArrivalDay(arrival.day));
@@ -100,13 +102,18 @@ Verifier::Verifier(VerifierOptions options) {
     if (to) to(Visible(text));
   };
   if (options.linearizable) options.trust_bundle.clear();
+  const bool has_sodium = sodium_init() >= 0;
   // Otherwise this would show only in an outage.
-  if (!options.profile.empty() && !options.trust_bundle.empty() && sodium_init() >= 0) {
+  if (!options.profile.empty() && !options.trust_bundle.empty() && has_sodium) {
     const absl::Status read = ReadTrustFile(options.trust_bundle).status();
     if (!read.ok()) note("no fallback without a trust bundle: " + std::string(read.message()));
   }
   state_ = std::make_unique<State>(State{PaperChecker({options.profile, options.trust_bundle}, note)});
   identity::VerifyOptions& limits = state_->options.limits;
+  const auto profile = LoadProfile(options.profile);  // The first check reports a failure.
+  if (!options.max_status_age && profile.ok() && profile->max_age_seconds)
+    options.max_status_age = std::chrono::seconds(*profile->max_age_seconds);
+  limits.accepts_old_status = options.max_status_age || !options.trust_bundle.empty();
   limits.max_status_age_ms = AgeMs(options.max_status_age, limits.max_status_age_ms);
   limits.max_trust_age_ms = AgeMs(options.max_trust_age, limits.max_trust_age_ms);
   limits.signatures = options.signatures;
@@ -120,6 +127,10 @@ Verifier::~Verifier() = default;
 
 void Verifier::AcceptExpired(bool accepts) {
   state_->options.accepts_expired = accepts;
+}
+
+void Verifier::SkipPassport(bool skips) {
+  state_->skips_passport = skips;
 }
 
 Verdict Verifier::Check(std::string_view code, const Chip& chip) {

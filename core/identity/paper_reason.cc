@@ -61,14 +61,22 @@ constexpr std::array kPaperReasons = std::to_array<PaperReasonInfo>({
     {PaperReason::kOtherDocument, "other_document",
      "This does not belong to the document that was shown with it."},
     {PaperReason::kPassportNeeded, "passport_needed",
-     "The visa is genuine, but it counts only with its passport."},
+     "The paper is genuine, but it counts only with its passport."},
     {PaperReason::kPassportDiffers, "passport_differs",
      "The paper is genuine, but its details differ from this passport's, or are not disclosed."},
     {PaperReason::kNotYetValid, "not_yet_valid", "The visa is genuine, but its first day has not come."},
     {PaperReason::kVisaPassportExpired, "visa_passport_expired",
      "The visa is genuine, but its passport has expired."},
     {PaperReason::kOtherDestination, "other_destination",
-     "The visa is genuine, but another state has issued it."},
+     "The visa is genuine, but it may not count in this state."},
+
+    {PaperReason::kExpiryNotDisclosed, "expiry_not_disclosed",
+     "The record is genuine, but the paper does not show when it expires."},
+    {PaperReason::kEndNotDisclosed, "end_not_disclosed",
+     "The record is genuine, but the paper does not show whether the marriage has ended."},
+    {PaperReason::kMarriageEnded, "marriage_ended", "The record is genuine, but the marriage has ended."},
+    {PaperReason::kIssuerHasLeft, "issuer_has_left",
+     "The record is genuine, but its issuer has left the network, and can no longer revoke it."},
 });
 
 }  // namespace

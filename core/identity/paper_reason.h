@@ -63,6 +63,12 @@ class PaperReason {
     kNotYetValid = 284,
     kVisaPassportExpired = 285,
     kOtherDestination = 286,
+
+    // A genuine paper that has ended, or may have.
+    kExpiryNotDisclosed = 290,
+    kEndNotDisclosed = 291,
+    kMarriageEnded = 292,
+    kIssuerHasLeft = 293,
   };
 
   constexpr PaperReason(Code code) : code_(code) {}  // NOLINT(google-explicit-constructor)

@@ -116,6 +116,10 @@ Answer PresentationResult::answer() const {
     case PaperReason::kNotYetValid:
     case PaperReason::kVisaPassportExpired:
     case PaperReason::kOtherDestination:
+    case PaperReason::kExpiryNotDisclosed:
+    case PaperReason::kEndNotDisclosed:
+    case PaperReason::kMarriageEnded:
+    case PaperReason::kIssuerHasLeft:
       return Answer::kStatusUnknown;
     case PaperReason::kNumberOnly:
     case PaperReason::kNotRegistered:

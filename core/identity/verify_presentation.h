@@ -21,6 +21,8 @@ struct VerifyOptions {
   uint64_t max_trust_age_ms =
       uint64_t{30} * 86400 * 1000;  // of the head that dates the trust, if there is one
   size_t signatures = 0;            // ledger::HeadPolicy; 0: a majority
+  // A connected check demands a status that is at most a minute old, unless this is set.
+  bool accepts_old_status = false;
 };
 
 struct DisclosedAttribute {

@@ -410,7 +410,7 @@ absl::Status CheckOffice(const ClientProfile& profile, const ledger::Trust& trus
 absl::StatusOr<RunCheckup::Reply> RunCheckup::Run(Context& context) const {
   const CheckupOptions options{
       context.profile_file(), trust,
-      max_age_seconds.value_or(context.connections().options().post.max_age_seconds)};
+      max_age_seconds.value_or(context.connections().options().post.max_age_seconds())};
   Checkup checkup;
   ClientProfile profile;
   if (options.profile_file.empty()) {

@@ -113,7 +113,7 @@ Monitor::Faults Monitor::FaultsOfVerifying() const {
     return {{"callers_unknown",
              {true, "Nobody could log in since this desk has started.", "Start the database"}}};
   const offline::LinkState link = link_.state();
-  const uint64_t max_age_ms = application_.options().post.max_age_seconds * 1000;
+  const uint64_t max_age_ms = application_.options().post.max_age_seconds() * 1000;
   // None is urgent, because verdicts go on, and say what they rest on.
   Faults faults;
   if (!link.stall.ok())

@@ -55,6 +55,11 @@ absl::Status CheckNewPassphrase(std::string_view passphrase, const Note& warn) {
 
 Application::Application(ApplicationOptions options) {
   if (options.post.trust_file.empty()) options.post.trust_file = offline::PostOf(options.profile_file).bundle;
+  // A profile that cannot be read fails the first call that needs it.
+  if (!options.post.max_age) {
+    if (const auto profile = LoadProfile(options.profile_file); profile.ok())
+      options.post.max_age = profile->max_age_seconds;
+  }
   connections_ = std::make_unique<Connections>(std::move(options));
 }
 

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "app/core/operation.h"
+#include "client/nodes/newest_head.h"
 #include "client/observer.h"
 #include "identity/verify_presentation.h"
 
@@ -31,8 +32,9 @@ namespace symbolon::app {
 struct PostOptions {
   static constexpr uint64_t kMsPerDay = 86'400'000;
 
-  // The maximum age of a status proof or snapshot.
-  uint64_t max_age_seconds = identity::VerifyOptions().max_status_age_ms / 1000;
+  // The maximum age of a status that the user has named, or else the profile. Without it, a snapshot counts for a day.
+  std::optional<uint64_t> max_age{};
+  bool accepts_outage = false;  // The user has chosen to fall back to a snapshot.
   uint64_t max_trust_age_days = identity::VerifyOptions().max_trust_age_ms / kMsPerDay;
   size_t signatures = 0;                  // how many voting nodes must have signed; 0 means a majority
   std::vector<std::string> distrusted{};  // former voting nodes, whose signatures in a QR code are ignored
@@ -43,6 +45,20 @@ struct PostOptions {
   std::string trust_file{};
   // A folder of country signing CA certificates. If it has files, passport chips are checked against them.
   std::string csca_folder{};
+
+  uint64_t max_age_seconds() const {
+    return max_age.value_or(identity::VerifyOptions().max_status_age_ms / 1000);
+  }
+  // Returns for how long a status counts while no majority of the voters answers.
+  uint64_t outage_seconds() const {
+    return limits().accepts_old_status ? max_age_seconds() : kMaxLagMs / 1000;
+  }
+  identity::VerifyOptions limits() const {
+    return {.max_status_age_ms = max_age_seconds() * 1000,
+            .max_trust_age_ms = max_trust_age_days * kMsPerDay,
+            .signatures = signatures,
+            .accepts_old_status = max_age || accepts_outage};
+  }
 };
 
 class Connections;

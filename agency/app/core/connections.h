@@ -12,6 +12,7 @@
 #include "app/core/pool.h"
 #include "base/gatherer.h"
 #include "client/offline/post_link.h"
+#include "client/passports/known_tags.h"
 #include "client/profile/profile.h"
 #include "office/executor/vault_watch.h"
 #include "office/executor/write_queue.h"
@@ -55,6 +56,7 @@ class Connections {
   offline::PostLink& StartSyncing() {
     return link_.emplace(offline::Post{options_.post.trust_file, options_.profile_file});
   }
+  passports::OpenChecks& open_checks() { return open_checks_; }
   // Closes the connections that no call uses.
   void CloseIdle();
 
@@ -116,6 +118,7 @@ class Connections {
   Pool<NodeLink> nodes_{"connections to the nodes", {.leased = 64, .idle = 4}};
   std::optional<offline::PostLink> link_;
   Pool<PaperChecker> checkers_;
+  passports::OpenChecks open_checks_;
   office::WriteQueue queue_;
   const std::unique_ptr<office::RecordReporter> reporter_, printer_;
   office::VaultWatch watch_;

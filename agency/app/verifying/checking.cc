@@ -57,6 +57,8 @@ absl::Status ReadChallenge(const PaperRequest& request, ChipFiles& chip) {
 absl::StatusOr<std::shared_ptr<PaperChecker>> LeaseChecker(Context& context, const CheckRequest& request) {
   if (request.offline && (request.or_offline || request.linearizable))
     return absl::InvalidArgumentError("--offline excludes --or-offline and --linearizable");
+  if (request.linearizable && !request.or_offline && context.connections().options().post.by_snapshot)
+    return absl::InvalidArgumentError("--linearizable excludes --by-snapshot");
   return context.connections().LeaseChecker(/*asks_nodes=*/!request.offline,
                                             request.offline || request.or_offline);
 }
@@ -81,8 +83,7 @@ absl::Status RefreshTrust(Context& context, PaperChecker& checker) {
 
 CheckOptions CheckOptionsOf(Context& context, const CheckRequest& request) {
   const PostOptions& post = context.connections().options().post;
-  CheckOptions options{.limits = {0, post.max_age_seconds * 1000,
-                                  post.max_trust_age_days * PostOptions::kMsPerDay, post.signatures},
+  CheckOptions options{.limits = post.limits(),
                        .linearizable = request.linearizable,
                        .distrusted = post.distrusted,
                        .purpose = request.purpose,
@@ -93,9 +94,8 @@ CheckOptions CheckOptionsOf(Context& context, const CheckRequest& request) {
 
 absl::StatusOr<CheckOptions> ChipOptionsOf(Context& context, const PaperRequest& request) {
   const PostOptions& post = context.connections().options().post;
-  // The service has always let the flag pass, without an effect.
-  if (post.by_snapshot && request.linearizable && !request.prefers_speed)
-    return absl::InvalidArgumentError("--linearizable excludes --by-snapshot");
+  if (request.check_passport && request.skip_passport)
+    return absl::InvalidArgumentError("--check-passport excludes --skip-passport");
   CheckOptions options = CheckOptionsOf(context, request);
   ChipFiles& chip = options.chip;
   chip = {
@@ -107,7 +107,7 @@ absl::StatusOr<CheckOptions> ChipOptionsOf(Context& context, const PaperRequest&
   chip.csca.insert(chip.csca.end(), request.csca.begin(), request.csca.end());
   if (!chip.crl.empty() && chip.csca.empty()) return absl::InvalidArgumentError("--crl requires --csca");
   options.seal = {.zones = ReadScan(request.zones),
-                  .checks_passport = request.check_passport,
+                  .passport_check = seals::PassportCheckOf(request.check_passport, request.skip_passport),
                   .csca = {request.csca.begin(), request.csca.end()},
                   .crl = chip.crl,
                   .csca_folder = post.csca_folder};

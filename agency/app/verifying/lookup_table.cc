@@ -283,6 +283,7 @@ absl::StatusOr<LookUpTable::Reply> LookUpTable::Run(Context& context) const {
     return absl::InvalidArgumentError(
         "a table is looked up at one issuer, and in one way: give --issuer and --by once");
   wish.before_asking = LookUpLog(context);
+  wish.limits = context.connections().options().post.limits();
   HideRestricted(context, wish);
   return LookUpRows(context, *this, std::move(wish));
 }

@@ -53,6 +53,7 @@ absl::StatusOr<LookUpPerson::Reply> LookUpPerson::Run(Context& context) const {
   ASSIGN_OR_RETURN(LookupWish wish, Wish());
   RETURN_IF_ERROR(AddPerson(words, wish));
   wish.before_asking = LookUpLog(context);
+  wish.limits = context.connections().options().post.limits();
   HideRestricted(context, wish);
   ASSIGN_OR_RETURN(auto findings, LookUp(context.profile(), wish));
   Reply reply{
@@ -76,15 +77,9 @@ Json CheckTravellers::Reply::json() const {
 
 ExitCode CheckTravellers::Reply::exit_code() const {
   if (!checked) return plan ? kOk : kBadInput;
-  if (std::ranges::any_of(*checked, &office::CheckedTraveller::has_problem)) return kNotVerified;
-  const bool lacks_people = std::ranges::any_of(list.remarks, [](const office::ListRemark& remark) {
-    return remark.code == "incomplete" || remark.code == "total";
-  });
-  const bool are_all_checked =
-      std::ranges::count(*checked, office::ListAnswer::kNotChecked, &office::CheckedTraveller::answer) == 0;
-  const size_t open_visas =
-      office::CountVisas(*checked, visas::kAskTheState) + office::CountVisas(*checked, visas::kNotChecked);
-  return are_all_checked && !lacks_people && open_visas == 0 ? kOk : kNotChecked;
+  const office::ListOutcome outcome = office::OutcomeOfList(list, *checked);
+  if (outcome == office::ListOutcome::kStop) return kNotVerified;
+  return outcome == office::ListOutcome::kNumbersMatch ? kOk : kNotChecked;
 }
 
 absl::StatusOr<office::TravellerList> CheckTravellers::ReadList() const {

@@ -1,5 +1,7 @@
 #include "app/verifying/papers.h"
 
+#include <functional>
+#include <ranges>
 #include <utility>
 
 #include "app/verifying/checking.h"
@@ -10,6 +12,9 @@
 
 namespace symbolon::app {
 namespace {
+
+// More codes than these may take a healthy node longer than a server waits for a silent one.
+constexpr size_t kCodesOfFamily = 32;
 
 // The files of a chip may stand where a paper does.
 absl::StatusOr<VerifyPaper> SortFiles(VerifyPaper request) {
@@ -32,7 +37,7 @@ absl::StatusOr<std::string> ShownText(const VerifyPaper& request) {
 
 // A code needs no refresh: the node's proof shows whether the members have changed, and the checker notices newer files.
 // A passport's check follows the members, too. But neither a document nor a snapshot shows that an issuer is suspended.
-absl::StatusOr<CheckedPaper> CheckText(Context& context, const VerifyPaper& request, const std::string& text,
+absl::StatusOr<CheckedPaper> CheckText(Context& context, const CheckRequest& request, const std::string& text,
                                        const CheckOptions& options) {
   ASSIGN_OR_RETURN(const auto checker, LeaseChecker(context, request));
   const bool is_passport = text.empty() || passports::LooksLikeZone(text);
@@ -54,6 +59,71 @@ absl::StatusOr<CheckedPaper> CheckText(Context& context, const VerifyPaper& requ
   // What cannot be settled offline is worth the wait for a slow link.
   RETURN_IF_ERROR(checker->Refresh());
   return checker->Check(text, options);
+}
+
+std::vector<absl::StatusOr<CheckedPaper>> CheckEachText(Context& context, const CheckRequest& request,
+                                                        const std::vector<std::string_view>& texts,
+                                                        CheckOptions options) {
+  std::vector<absl::StatusOr<CheckedPaper>> papers, together;
+  std::vector<std::string_view> of_network(std::from_range,
+                                           texts | std::views::filter(std::not_fn(seals::IsIcaoSeal)));
+  const bool is_batch = of_network.size() > 1;
+  if (is_batch) {
+    const auto checker = LeaseChecker(context, request);
+    absl::Status ready = checker.status();
+    if (ready.ok() && ((*checker)->trust() == nullptr || !request.prefers_speed))
+      ready = RefreshTrust(context, **checker);
+    options.waits_for_nodes = of_network.size() > kCodesOfFamily;
+    together =
+        ready.ok() ? (*checker)->CheckAll(of_network, options) : decltype(together)(of_network.size(), ready);
+  }
+  auto next = together.begin();
+  for (const std::string_view text : texts) {
+    papers.push_back(is_batch && !seals::IsIcaoSeal(text)
+                         ? std::move(*next++)
+                         : CheckText(context, request, std::string(text), options));
+  }
+  return papers;
+}
+
+absl::StatusOr<PartyVerdict> CheckPapers(Context& context, const CheckRequest& request,
+                                         std::span<const PartyPaper> papers, const CheckOptions& options) {
+  return CheckParty(papers, options,
+                    [&](const std::vector<std::string_view>& texts, const CheckOptions& with) {
+                      return CheckEachText(context, request, texts, with);
+                    });
+}
+
+absl::StatusOr<PartyPaper> ReadItem(Context& context, const PaperRequest& shared, const ShownItem& item) {
+  if (item.unread) return PartyPaper{.unread = item.unread};
+  PartyPaper paper{.text = item.text, .compares_holder = item.compare_holder, .is_foreign = item.is_foreign};
+  VerifyPaper alone{{{},
+                     item.chip,
+                     item.sod,
+                     item.dg2,
+                     item.dtc,
+                     shared.csca,
+                     shared.crl,
+                     shared.with_portrait,
+                     item.dg15,
+                     item.challenge,
+                     item.response},
+                    item.file};
+  if (!item.text.empty()) alone.text = item.text;
+  ASSIGN_OR_RETURN(alone, SortFiles(std::move(alone)));
+  if (alone.challenge ||
+      !(alone.chip + alone.sod + alone.dg2 + alone.dtc + alone.dg15 + alone.response).empty()) {
+    ASSIGN_OR_RETURN(const CheckOptions options, ChipOptionsOf(context, alone));
+    paper.chip = options.chip;
+  }
+  if (alone.file.empty()) return paper;
+  absl::StatusOr<std::string> shown = ShownText(alone);
+  if (!absl::IsInvalidArgument(shown.status())) RETURN_IF_ERROR(shown.status());
+  if (shown.ok() ? office::IsTravellerList(*shown) : office::IsTravellerFile(alone.file))
+    return PartyPaper{.unread = PointToTravellers().paper};
+  if (!shown.ok()) return PartyPaper{.unread = UnreadablePaper(shown.status())};
+  paper.text = *std::move(shown);
+  return paper;
 }
 
 }  // namespace
@@ -79,13 +149,28 @@ absl::StatusOr<VerifyPaper::Reply> VerifyPaper::Run(Context& context) const {
         "PRESENTATION is required: name a file, the folder of a chip, or - for a scanner");
   if (!prefers_speed && (shown.ok() ? office::IsTravellerList(*shown) : office::IsTravellerFile(file)))
     return PointToTravellers();
-  ASSIGN_OR_RETURN(CheckedPaper paper, shown.ok() ? CheckText(context, sorted, ReadScan(*shown), options)
-                                                  : UnreadablePaper(shown.status()));
+  const PartyPaper given =
+      shown.ok() ? PartyPaper{*shown} : PartyPaper{.unread = UnreadablePaper(shown.status())};
+  ASSIGN_OR_RETURN(PartyVerdict party, CheckPapers(context, sorted, {&given, 1}, options));
+  CheckedPaper& paper = *party.checks[party.worst].paper;
   // The caller expects the check of a chip. In a stream, the certificates may be meant for a later seal.
   if (!csca.empty() && !options.chip.any() && !prefers_speed && !paper.seal &&
       (paper.zone || paper.result->facts))
     return absl::InvalidArgumentError("--csca needs the files of a chip, a DTC, or a visa's seal");
   return Reply{{}, std::move(paper)};
+}
+
+absl::StatusOr<VerifyParty::Reply> VerifyParty::Run(Context& context) const {
+  ASSIGN_OR_RETURN(CheckOptions options, ChipOptionsOf(context, *this));
+  if (!check_id.empty())
+    options.known_tags =
+        context.connections().open_checks().TagsOf(context.caller().actor().name + "\n" + check_id);
+  std::vector<PartyPaper> read;
+  for (const ShownItem& item : papers) {
+    ASSIGN_OR_RETURN(read.emplace_back(), ReadItem(context, *this, item));
+  }
+  ASSIGN_OR_RETURN(PartyVerdict party, CheckPapers(context, *this, read, options));
+  return Reply{{}, std::move(party)};
 }
 
 absl::StatusOr<VerifyCodes::Reply> VerifyCodes::Run(Context& context) const {

@@ -11,6 +11,7 @@
 
 #include "app/core/operation.h"
 #include "client/verify/paper_checker.h"
+#include "client/verify/party.h"
 #include "client/verify/result_json.h"
 
 namespace symbolon::app {
@@ -41,12 +42,13 @@ struct PaperRequest : CheckRequest {
   // For a seal: the machine-readable zones of the passport and of the sealed document, the day of arrival, and the
   // destination state.
   std::string zones{}, on{}, visa_for{};
-  // With a visa or `compare_holder`, the passport's state is asked about the passport too.
-  bool check_passport = false;
-  // If true, a certificate is compared with the passport in `zones`, or with the chip, if either is given.
+  // The passport beside a visa or a certificate is checked wherever its state permits that. The first flag demands the
+  // check in any case, and the second leaves it out.
+  bool check_passport = false, skip_passport = false;
+  // If true, a certificate is compared with the passport in `zones`, or with the chip.
   bool compare_holder = false;
   SYMBOLON_MORE_FIELDS(CheckRequest, offline, linearizable, chip, sod, dg2, dtc, csca, crl, zones, on,
-                       visa_for, check_passport, compare_holder);
+                       visa_for, check_passport, skip_passport, compare_holder);
 };
 
 // Checks one paper. Without `file` and `text`, it checks the chip by itself.
@@ -60,6 +62,35 @@ struct VerifyPaper : PaperRequest {
     bool is_traveller_list = false;  // the paper is unreadable because it is a passenger or crew list
     Json json() const;
     ExitCode exit_code() const { return ExitCodeOf(paper.result->answer()); }
+  };
+  absl::StatusOr<Reply> Run(Context& context) const;
+};
+
+// One thing that was read: a text, a chip, or both if the chip is stated to be that paper's.
+struct ShownItem {
+  std::string text{};
+  File file{};  // This stands in for `text` or `dtc`, as in VerifyPaper.
+  FileOrData chip{}, sod{}, dg2{}, dtc{}, dg15{};
+  std::optional<std::string> challenge{};
+  std::string response{};
+  bool compare_holder = false;  // If true, this certificate is compared with its holder's passport.
+  // These two are described in client/verify/party.h.
+  std::optional<CheckedPaper> unread{};
+  bool is_foreign = false;
+  SYMBOLON_FIELDS(text, file, chip, sod, dg2, dtc, compare_holder);
+};
+
+// Checks all papers of a traveller or a family together.
+struct VerifyParty : PaperRequest {
+  static constexpr Policy kPolicy{"verify party", Right::kVerify, Audit::kLookUp, kIsUrgent};
+  std::vector<ShownItem> papers{};
+  // For ten minutes, a caller's requests with the same name query no office twice about a passport.
+  std::string check_id{};
+  SYMBOLON_MORE_FIELDS(PaperRequest, papers, check_id);
+  struct Reply : OwnJson {
+    PartyVerdict party{};
+    Json json() const { return PartyJson(party); }
+    ExitCode exit_code() const { return ExitCodeOf(party.verdict().result->answer()); }
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

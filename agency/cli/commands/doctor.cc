@@ -52,7 +52,7 @@ void Print(const Console& console, const app::RunCheckup::Reply& checkup) {
 
 absl::StatusOr<ExitCode> Doctor(const Console& console, DoctorOptions o) {
   if (o.office.profile.empty() && o.trust.empty()) o.office.profile = DefaultProfile();
-  const app::RunCheckup request{o.trust, o.policy.max_age_seconds, /*reads_whole_vault=*/true};
+  const app::RunCheckup request{o.trust, o.policy.max_age, /*reads_whole_vault=*/true};
   ASSIGN_OR_RETURN(const auto checkup, Session(console, o.office).Call(request));
   Print(console, checkup);
   console.Object(app::ReplyJson(checkup));

@@ -171,7 +171,7 @@ std::string MaxAgeArgument(uint64_t seconds) {
 
 absl::StatusOr<ExitCode> RunSite(const Console& console, PostSyncArguments o,
                                  const app::PostOptions& policy) {
-  const uint64_t max_age_seconds = policy.max_age_seconds;
+  const uint64_t max_age_seconds = policy.max_age_seconds();
   if (o.out.empty()) return absl::InvalidArgumentError("--out is empty: name a directory");
   if (o.is_on_demand) o.layout = offline::SnapshotLayout::kSegments;
   const offline::Post post = ChoosePost(o);

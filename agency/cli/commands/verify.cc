@@ -9,7 +9,7 @@
 #include <set>
 #include <utility>
 
-#include "app/verifying/file_verdict.h"
+#include "app/verifying/file_papers.h"
 #include "app/verifying/papers.h"
 #include "base/status_macros.h"
 #include "cli/commands/command.h"
@@ -20,6 +20,7 @@
 #include "cli/verify_seal.h"
 #include "cli/wallet_counter.h"
 #include "client/files.h"
+#include "client/judge/pairing.h"
 #include "client/profile/check_address.h"
 #include "office/pictures/file_codes.h"
 #include "office/travellers/check_list.h"
@@ -32,8 +33,8 @@ constexpr uint64_t kMaxAgeDays = uint64_t{100} * 365;
 struct VerifyArguments {
   OfficeOptions office;
   app::PaperRequest check;
-  app::File presentation;
-  bool lines = false;  // it has many
+  std::vector<app::File> files;
+  bool lines = false;  // The one file has many papers.
   std::string trust = "trust.json";
   bool require_status = false;
   bool wallet = false;
@@ -42,7 +43,7 @@ struct VerifyArguments {
   CounterOptions counter;
   std::string passport_file, zone_file;
   bool passport_follows = false;
-  bool names_passport = false;  // An option asks for a comparison with a passport.
+  bool names_passport = false;  // --passport is given.
 };
 
 // Returns nothing where the advice for other papers holds.
@@ -64,8 +65,9 @@ std::optional<std::string> NextStepWithPassport(const CheckedPaper& paper) {
                  : "inspect the document itself";
     case PaperReason::kNotYetValid:
     case PaperReason::kVisaPassportExpired:
-    case PaperReason::kOtherDestination:
       return "";
+    case PaperReason::kOtherDestination:
+      return "if it is meant for another state, name that with --visa-for";
     default:
       return paper.seal && !paper.result->facts ? std::optional("") : std::nullopt;
   }
@@ -87,6 +89,12 @@ std::string NextStep(const identity::PresentationResult& result, bool offline) {
     return "make sure that this is the challenge that the chip got, and inspect the passport itself";
   if (result.reason == PaperReason::kRecordExpired || result.reason == PaperReason::kExpired)
     return "ask for a current document";
+  if (result.reason == PaperReason::kExpiryNotDisclosed || result.reason == PaperReason::kEndNotDisclosed)
+    return "ask for the printed paper, or for a presentation that shows its end. For a check of age alone, "
+           "add --accept-expired";
+  if (result.reason == PaperReason::kMarriageEnded) return "do not accept it as proof of a current marriage";
+  if (result.reason == PaperReason::kIssuerHasLeft)
+    return "ask the issuer directly, or ask for another document";
   if (result.reason == PaperReason::kOfficesDisagree) return "ask the issuing state before you accept it";
   if (result.reason == PaperReason::kFormerNetwork || (result.reason == PaperReason::kNeedsNode && !offline))
     return "ask the holder for a certificate of today's network";
@@ -145,7 +153,7 @@ ExitCode SayPaper(const Console& console, const VerifyArguments& o, const Checke
   if (paper.chip) {
     for (const std::string& line : paper.chip->lines) console.Line(line);
   }
-  if (paper.issuer_has_left)
+  if (paper.issuer_has_left && result.reason != PaperReason::kIssuerHasLeft)
     console.Line("  Its issuer has left the network: nobody can revoke this any more.");
   if (paper.fell_back)
     console.Line("  No node with a current status has answered: this was checked offline.");
@@ -173,56 +181,114 @@ absl::StatusOr<ExitCode> SayReply(const Console& console, const VerifyArguments&
   return AsRequired(o, reply->exit_code());
 }
 
-ExitCode SayPaperInFile(const Console& console, const VerifyArguments& o, const app::PaperInFile& found) {
-  if (found.has_code) return SayPaper(console, o, found.paper, found.page);
-  const identity::PresentationResult& result = *found.paper.result;
+bool IsVerified(const PartyCheck& check) {
+  return check.paper.ok() && check.paper->result->answer() == identity::Answer::kVerified;
+}
+
+// Where a paper was found. Only PDF files and pictures have pages.
+struct Origin {
+  std::string file;
+  size_t page = 0;
+};
+
+std::string OriginInWords(const Origin& origin) {
+  return origin.page == 0 ? origin.file : fmt::format("{}, page {}", origin.file, origin.page);
+}
+
+void SayCheck(const Console& console, const VerifyArguments& o, const PartyCheck& check, bool has_code,
+              size_t page) {
+  if (!check.paper.ok()) return console.Error(check.paper.status());
+  if (has_code) {
+    SayPaper(console, o, *check.paper, page);
+    return;
+  }
+  const identity::PresentationResult& result = *check.paper->result;
   if (result.reason == PaperReason::kReaderFailed) {
     console.Doubtful("NOT CHECKED: " + result.part);
     console.Line("  This says nothing about the paper. Scan its code, or check the file on another machine.");
   } else {
     console.Doubtful("UNREADABLE: " + result.part);
   }
-  console.Object(VerdictOnPage(found.paper, found.page));
-  return AsRequired(o, ExitCodeOf(result.answer()));
+  console.Object(VerdictOnPage(*check.paper, page));
 }
 
-absl::StatusOr<ExitCode> VerifyPictureFile(const Console& console, const VerifyArguments& o,
-                                           Session& session) {
-  const auto check = [&](const std::string& code) -> absl::StatusOr<CheckedPaper> {
-    ASSIGN_OR_RETURN(auto reply, session.Call(app::VerifyPaper{o.check, /*file=*/{}, code}));
-    return std::move(reply.paper);
-  };
-  const auto codes = office::ReadCodesInFile(o.presentation, console.Watch("reading pages"));
-  std::set<size_t> failed_pages;
-  const auto say = [&](const app::PaperInFile& found) {
-    const bool is_one_of_many = codes.ok() && codes->size() > 1;
-    if (is_one_of_many) console.Line(fmt::format("Page {}:", found.page));
-    if (SayPaperInFile(console, o, found) != kOk) failed_pages.insert(found.page);
-    if (is_one_of_many) console.Line("");
-  };
-  ASSIGN_OR_RETURN(const app::FileVerdict verdict, app::JudgeFile(codes, check, say));
-  const ExitCode worst = AsRequired(o, ExitCodeOf(verdict.worst().paper.result->answer()));
-  // A page may show another paper whose code is missing or destroyed, so green says how many it covers.
+// A page may show another paper whose code is missing or destroyed, so green says how many it covers.
+void SayPages(const Console& console, const VerifyArguments& o, const app::VerifyParty& request,
+              const std::vector<Origin>& origins, const PartyVerdict& party) {
   constexpr char kOthersUnchecked[] = "Any other paper in this file was not checked.";
-  if (verdict.papers.size() == 1) {
-    if (worst == kOk) console.Line(fmt::format("Found one certificate. {}", kOthersUnchecked));
-    return worst;
+  std::set<size_t> failed_pages;
+  for (size_t i = 0; i < origins.size(); ++i) {
+    const PartyCheck& check = party.checks[party.check_of[i]];
+    if (origins.size() > 1) console.Line(fmt::format("Page {}:", origins[i].page));
+    SayCheck(console, o, check, !request.papers[i].unread, origins[i].page);
+    if (origins.size() > 1) console.Line("");
+    if (!IsVerified(check)) failed_pages.insert(origins[i].page);
   }
-  if (worst == kOk) {
-    console.Good(fmt::format("Found {} certificates, and all are verified.", verdict.papers.size()));
-    console.Line(kOthersUnchecked);
-    return kOk;
+  for (const PartyCheck& check : party.checks) {
+    if (!check.places.empty()) continue;
+    console.Line("The passport:");
+    SayCheck(console, o, check, /*has_code=*/true, /*page=*/0);
   }
+  if (IsVerified(party.checks[party.worst])) {
+    if (origins.size() == 1) return console.Line(fmt::format("Found one certificate. {}", kOthersUnchecked));
+    console.Good(fmt::format("Found {} certificates, and all are verified.", origins.size()));
+    return console.Line(kOthersUnchecked);
+  }
+  if (origins.size() == 1) return;
+  if (failed_pages.empty()) return console.Doubtful("The passport is not verified.");
   console.Doubtful(fmt::format("Not everything in this file is verified. See {} {}.",
                                failed_pages.size() == 1 ? "page" : "pages", fmt::join(failed_pages, ", ")));
-  const auto has_several = [&](size_t page) {
-    return std::ranges::count(verdict.papers, page, &app::PaperInFile::page) > 1;
-  };
+  const auto has_several = [&](size_t page) { return std::ranges::count(origins, page, &Origin::page) > 1; };
   if (std::ranges::any_of(failed_pages, has_several))
     console.Line(
         "The verdicts of one page are in no particular order. To learn which is whose, scan each paper by "
         "itself.");
-  return worst;
+}
+
+// The party's verdict comes last, where it stays on the screen.
+void SayFiles(const Console& console, const VerifyArguments& o, const app::VerifyParty& request,
+              const std::vector<Origin>& origins, const PartyVerdict& party) {
+  if (console.json()) {
+    Json json = PartyJson(party);
+    for (const Origin& origin : origins)
+      json["party"]["papers"].push_back(
+          {{"file", origin.file}, {"page", origin.page == 0 ? Json() : Json(origin.page)}});
+    return console.Object(json);
+  }
+  const auto name_of = [&](std::optional<size_t> place) {
+    return place ? OriginInWords(origins[*place]) : "the passport";
+  };
+  for (const PartyCheck& check : party.checks) {
+    console.Line(name_of(check.place_of_paper) +
+                 (check.place_of_passport ? " with " + name_of(check.place_of_passport) : "") + ":");
+    SayCheck(console, o, check, !check.place_of_paper || !request.papers[*check.place_of_paper].unread,
+             /*page=*/0);
+    console.Line("");
+  }
+  const identity::PresentationResult& worst = *party.verdict().result;
+  if (worst.answer() == identity::Answer::kVerified) return console.Good("ALL PAPERS ARE VERIFIED");
+  const std::string fault = fmt::format("{} ({})", name_of(party.at_fault()), worst.reason.name());
+  if (worst.answer() == identity::Answer::kNotVerified) return console.Bad("NOT VERIFIED: " + fault);
+  console.Doubtful("NOT ALL PAPERS ARE VERIFIED: " + fault);
+}
+
+absl::StatusOr<ExitCode> VerifyFiles(const Console& console, const VerifyArguments& o, Session& session) {
+  app::VerifyParty request{o.check};
+  std::vector<Origin> origins;
+  for (const app::File& file : o.files) {
+    std::vector<app::PaperInFile> found = {{0, {.file = file}}};
+    if (office::IsPictureFile(file)) {
+      ASSIGN_OR_RETURN(found,
+                       app::PapersInFile(office::ReadCodesInFile(file, console.Watch("reading pages"))));
+    }
+    for (auto& [page, item] : found) {
+      request.papers.push_back(std::move(item));
+      origins.push_back({file, page});
+    }
+  }
+  ASSIGN_OR_RETURN(const auto reply, session.Call(request));
+  (o.files.size() == 1 ? SayPages : SayFiles)(console, o, request, origins, reply.party);
+  return AsRequired(o, reply.exit_code());
 }
 
 // What a scanner types is long and personal: it does not appear on the screen.
@@ -269,6 +335,7 @@ absl::StatusOr<ExitCode> VerifyScans(const Console& console, const VerifyArgumen
   // A program expects one verdict for each paper. But a person scans the passport that a visa has asked for.
   const bool joins = hidden.is_person() || o.passport_follows;
   std::optional<app::VerifyPaper::Reply> waiting_visa;
+  bool is_said = false;  // The person has seen the verdict on the waiting visa.
   Scanner scanner;
   passports::ZoneJoiner joiner;
   for (bool more = true; more;) {
@@ -277,23 +344,28 @@ absl::StatusOr<ExitCode> VerifyScans(const Console& console, const VerifyArgumen
     for (const std::string& text : line ? joiner.Add(*std::move(line)) : joiner.Finish()) {
       const auto visa = std::exchange(waiting_visa, std::nullopt);
       const bool is_for_visa = visa && passports::LooksLikeZone(text);
-      if (visa && !is_for_visa) say(*visa);
+      if (visa && !is_for_visa && !is_said) say(*visa);
       scan.zones = is_for_visa ? scan.zones + "\n" + text : o.check.zones;
       if (!is_for_visa) scan.text = text;
       const auto reply = session.Call(scan);
-      if (joins && reply.ok() && reply->paper.result->reason == PaperReason::kPassportNeeded) {
-        waiting_visa = *reply;
-        console.Note("this is a visa: now scan its passport");
-      } else {
+      // A revoked visa waits too, because its passport alone would end the check with a green verdict.
+      if (!joins || !reply.ok() || !LacksPassport(reply->paper) ||
+          reply->paper.result->reason == PaperReason::kBadZone) {
         say(reply);
+        continue;
       }
+      waiting_visa = *reply;
+      is_said = hidden.is_person() && reply->paper.result->reason != PaperReason::kPassportNeeded;
+      if (is_said) say(reply);
+      console.Note(reply->paper.seal ? "this is a visa: now scan its passport"
+                                     : "now scan the holder's passport");
     }
   }
   if (scanner.is_interrupted()) {
     hidden.Restore();
     std::raise(SIGINT);
   }
-  if (waiting_visa) say(*waiting_visa);
+  if (waiting_visa && !is_said) say(*waiting_visa);
   if (!worst) worst = of_address;
   if (worst || hidden.is_person()) return worst.value_or(kOk);
   return SayPaper(console, o,
@@ -314,7 +386,10 @@ absl::StatusOr<ExitCode> VerifyWallet(const Console& console, const VerifyArgume
 }
 
 absl::StatusOr<ExitCode> Verify(const Console& console, VerifyArguments o) {
-  o.check.or_offline = !o.office.post.trust_file.empty();
+  o.office.post.accepts_outage = o.check.or_offline = !o.office.post.trust_file.empty();
+  const app::File first = o.files.empty() ? "" : o.files[0];
+  if (o.files.size() > 1 && (o.lines || std::ranges::contains(o.files, "-")))
+    return absl::InvalidArgumentError("--lines and - take no further files");
   if (o.check.offline) o.office.post.trust_file = o.trust;
   for (const std::string& file : {o.passport_file, o.zone_file}) {
     if (file.empty()) continue;
@@ -322,18 +397,16 @@ absl::StatusOr<ExitCode> Verify(const Console& console, VerifyArguments o) {
     o.check.zones += zone + "\n";
   }
   // A script's empty variable must not drop the comparison without a word.
-  if (o.names_passport && o.check.zones.empty() && o.presentation != "-" &&
-      (o.check.chip + o.check.dtc).empty())
+  if (o.names_passport && o.check.zones.empty() && first != "-" && (o.check.chip + o.check.dtc).empty())
     console.Note("warning: no passport is given, so none is compared or checked");
-  if (o.passport_follows && o.presentation != "-")
+  if (o.passport_follows && first != "-")
     return absl::InvalidArgumentError("--passport-follows is for a scanner: give - in place of a file");
   Session session(console, o.office);
   if (o.wallet) return VerifyWallet(console, o, session);
-  if (o.presentation != "-" && office::IsPictureFile(o.presentation))
-    return VerifyPictureFile(console, o, session);
-  if (!o.lines && o.presentation != "-")
-    return SayReply(console, o, session.Call(app::VerifyPaper{o.check, o.presentation}));
-  const app::File file = o.presentation == "-" ? "/dev/stdin" : o.presentation;
+  if (o.files.size() > 1 || (first != "-" && office::IsPictureFile(first)))
+    return VerifyFiles(console, o, session);
+  if (!o.lines && first != "-") return SayReply(console, o, session.Call(app::VerifyPaper{o.check, first}));
+  const app::File file = first == "-" ? "/dev/stdin" : first;
   if (office::IsTravellerFile(file)) return SayReply(console, o, app::PointToTravellers());
   if (!o.lines) return VerifyScans(console, o, session);
   const auto render = [&](app::VerifyLines::Papers papers) {
@@ -360,9 +433,14 @@ void AddSealOptions(CLI::App& verify, VerifyArguments& o) {
   verify.add_option("--on", o.check.on,
                     "With a seal: day of arrival as YYYY-MM-DD (default: today, local time)");
   verify.add_option("--visa-for", o.check.visa_for,
-                    "With an eVisa: state that must have issued it, such as THA");
-  verify.add_flag("--check-passport", o.check.check_passport,
-                  "With a visa or --compare-holder: also ask the passport's state");
+                    "With a visa: state that must have issued it, such as THA (default: your own)");
+  verify.add_flag(
+      "--check-passport", o.check.check_passport,
+      "With a visa or --compare-holder: be amber also where the passport's state permits no check");
+  verify
+      .add_flag("--skip-passport", o.check.skip_passport,
+                "With a visa or --compare-holder: do not ask the passport's state")
+      ->excludes("--check-passport");
   verify
       .add_flag("--compare-holder", o.check.compare_holder,
                 "Compare a certificate with its holder's passport, from --passport, --chip or --dtc")
@@ -377,9 +455,10 @@ void AddVerify(CLI::App& app, Context& context) {
       "verify",
       "Verify a printed certificate, a presentation, an SD-JWT credential, a seal, a visa or the "
       "machine-readable zone of a passport");
-  verify->add_option("PRESENTATION", o->presentation,
+  verify->add_option("PRESENTATION", o->files,
                      "Certificates in a PDF, PNG or JPEG file, a file with a code's text, a DTC, the folder "
-                     "of a chip, or - to read one after another from standard input (a scanner)");
+                     "of a chip, or - to read one after another from standard input (a scanner). Several "
+                     "files are the papers of one traveller or family");
   verify->add_flag("--lines", o->lines, "The file has many presentations, one on each line");
   verify
       ->add_option("--purpose", o->check.purpose,
@@ -392,7 +471,7 @@ void AddVerify(CLI::App& app, Context& context) {
       ->needs(offline);
   verify
       ->add_option("--or-offline", o->office.post.trust_file,
-                   "Trust bundle to fall back to when no node answers")
+                   "Trust bundle to fall back to when no node answers, with statuses up to --max-age old")
       ->excludes(offline);
   verify
       ->add_option("--max-trust-age", o->office.post.max_trust_age_days,
@@ -449,7 +528,7 @@ void AddVerify(CLI::App& app, Context& context) {
       ->needs(asks_wallet);
   AddCounterOptions(*verify, o->counter, asks_wallet);
   OnRun(verify, context, [o, verify](const Console& console) {
-    o->names_passport = verify->count("--passport") > 0 || o->check.check_passport || o->check.compare_holder;
+    o->names_passport = verify->count("--passport") > 0;
     return Verify(console, *o);
   });
 }

@@ -95,7 +95,7 @@ absl::Status ListCache::Take(const Bytes& token, const Issuers& all, int64_t now
     kept.standing = {};
     kept.ledger_asked_s = 0;
     RETURN_IF_ERROR(Write(NameOfList(list.agency(), uri), token,
-                          /*is_confirmed=*/false));  // It may have travelled for days.
+                          /*unconfirmed_s=*/kStatusListLifeS));  // It may have travelled for days.
   }
   taken_.insert(uri);
   return absl::OkStatus();
@@ -169,13 +169,12 @@ ListCache::Kept& ListCache::Find(const std::string& agency, const std::string& u
   return kept;
 }
 
-// The file's date says when a verifier here has last got the list from its agency.
-absl::Status ListCache::Write(const std::string& name, const Bytes& token, bool is_confirmed) const {
+// The file's date says when the list was last known to be current.
+absl::Status ListCache::Write(const std::string& name, const Bytes& token, int64_t unconfirmed_s) const {
   RETURN_IF_ERROR(KeepFile(FileOf(name), token));
-  if (is_confirmed) return absl::OkStatus();
   std::error_code ignored;
   std::filesystem::last_write_time(
-      FileOf(name), std::filesystem::file_time_type::clock::now() - std::chrono::seconds(kStatusListLifeS),
+      FileOf(name), std::filesystem::file_time_type::clock::now() - std::chrono::seconds(unconfirmed_s),
       ignored);
   return absl::OkStatus();
 }
@@ -231,10 +230,15 @@ absl::StatusOr<StatusList> ListCache::Replace(const Wanted& wanted, absl::Status
   kept.standing = newest.standing;
   const bool is_confirmed =
       kept.standing.kind == ListStanding::kNotAsked || kept.standing.kind == ListStanding::kCurrent;
-  if (is_confirmed) kept.confirmed_s = wanted.now_s;
+  const auto current_s = static_cast<int64_t>(kept.standing.true_until_ms / 1000);
+  if (is_confirmed)
+    kept.confirmed_s =
+        kept.standing.kind == ListStanding::kCurrent ? std::min(current_s, wanted.now_s) : wanted.now_s;
   // Who may not write here asks again each time.
   if (is_confirmed || is_new)
-    Write(NameOfList(wanted.agency, wanted.uri), kept.token, is_confirmed).IgnoreError();
+    Write(NameOfList(wanted.agency, wanted.uri), kept.token,
+          is_confirmed ? wanted.now_s - kept.confirmed_s : kStatusListLifeS)
+        .IgnoreError();
   return std::move(newest.list);
 }
 

@@ -104,7 +104,7 @@ class ListCache {
   Found Fetch(const Wanted& wanted, const Found& known) const;
   // Fetches the list, and keeps it if it is not older. Returns the one that counts.
   absl::StatusOr<StatusList> Replace(const Wanted& wanted, absl::StatusOr<StatusList> known, Kept& kept);
-  absl::Status Write(const std::string& name, const Bytes& token, bool is_confirmed) const;
+  absl::Status Write(const std::string& name, const Bytes& token, int64_t unconfirmed_s) const;
   int64_t TimeFor(ByteView token, int64_t now_s) const {
     return is_archive_ ? SigningTimeOfList(token) : now_s;
   }

@@ -1,6 +1,8 @@
 #pragma once
 // What a caller asks of the check of a paper.
 
+#include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <string_view>
@@ -12,6 +14,9 @@
 #include "identity/verify_presentation.h"
 
 namespace symbolon {
+namespace passports {
+class KnownTags;
+}
 
 // The paths of a chip's files as a reader saves them, each empty if not given. In place of a path, a file of the chip
 // may be a "data:" URL with base64 (RFC 2397), so that a portrait need not be written anywhere.
@@ -30,6 +35,7 @@ struct ChipFiles {
   Bytes response = {};
 
   bool any() const { return !dg1.empty() || !sod.empty() || !dg2.empty() || !dg15.empty() || !whole.empty(); }
+  auto operator<=>(const ChipFiles&) const = default;
 };
 
 inline constexpr std::string_view kBase64Mark = ";base64,";
@@ -40,12 +46,23 @@ inline bool IsDataUrl(const std::string& name) {
 
 namespace seals {
 
+// Says when the state of a passport that comes with another paper is asked.
+enum class PassportCheck : uint8_t {
+  kWherePermitted,
+  kDemanded,  // The verdict is also amber if a member state permits no check.
+  kSkipped,
+};
+inline PassportCheck PassportCheckOf(bool is_demanded, bool is_skipped) {
+  if (is_demanded) return PassportCheck::kDemanded;
+  return is_skipped ? PassportCheck::kSkipped : PassportCheck::kWherePermitted;
+}
+
 // Optional inputs for checking a seal. The passport of a certificate's holder is given in the same way.
 struct SealOptions {
   std::string zones{};  // the machine-readable zones of the passport and of the sealed document, in any order
   std::string day{};    // the day of arrival, as YYYY-MM-DD; by default today in the local time zone
-  std::string destination{};               // the state that must have issued an eVisa
-  bool checks_passport = false;            // If true, the passport is also checked with its issuing state.
+  std::string destination{};  // the state that must have issued a visa; by default the post's own
+  PassportCheck passport_check = PassportCheck::kWherePermitted;
   std::vector<std::string> csca{}, crl{};  // files or folders of country signing CAs and revocation lists
   std::string csca_folder{};               // another folder of CA certificates; ignored if it has no files
 };
@@ -59,12 +76,14 @@ struct CheckOptions {
   std::vector<std::string> distrusted = {};          // nodes whose signatures in a QR code are ignored
   std::string purpose = passports::kDefaultPurpose;  // the purpose stated to a passport's issuer
   bool waits_for_nodes = false;     // CheckAll waits for a slow node even if TrustSources::link is set
-  bool accepts_expired = false;     // a genuine but expired paper counts as verified
+  bool accepts_expired = false;     // A paper that has expired, or hides its end, counts as verified.
   BeforeAsking before_asking = {};  // called before a passport is looked up
   seals::SealOptions seal = {};
   // If true, a certificate is compared with the passport in `seal.zones` or `chip`. Otherwise only a visa takes a
   // passport, so that a caller who expects a visa never gets a certificate's verdict.
   bool compares_holder = false;
+  bool is_one_of_several = false;  // Another paper may be the visa that the options in `seal` are meant for.
+  std::shared_ptr<passports::KnownTags> known_tags = {};  // A passport that is known here costs no query.
 };
 
 }  // namespace symbolon

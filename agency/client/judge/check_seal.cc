@@ -6,6 +6,7 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "base/text_encoding.h"
 #include "client/judge/signer_report.h"
@@ -88,10 +89,10 @@ absl::Status SortZones(const std::string& text, int this_year, CheckedSeal& seal
   return absl::OkStatus();
 }
 
-VerdictPart JudgeVisa(const SealOptions& options, const CheckedSeal& seal) {
+VerdictPart JudgeVisa(const CheckedSeal& seal) {
   const auto& [zone, terms] = *seal.document;
-  // A sticker may count for a whole area, as Schengen visas do.
-  if (seal.kind == "evisa" && !options.destination.empty() && options.destination != zone.issuing_state)
+  // A sticker may count for a whole area, as Schengen visas do, so its other findings say more.
+  if (seal.kind == "evisa" && !seal.not_for.empty())
     return {PaperReason::kOtherDestination, "it is a visa for " + zone.issuing_state};
   if (seal.day < terms->valid_from)
     return {PaperReason::kNotYetValid, "its first day is " + terms->valid_from};
@@ -176,7 +177,17 @@ VerdictPart JudgeTerms(const SealOptions& options, uint64_t now_ms, const std::s
             VerdictPart::kLeading, VerdictPart::kComparison};
   if (document.zone.expiry_date < seal.day)
     return {PaperReason::kRecordExpired, "its last day was " + document.zone.expiry_date};
-  return document.visa ? JudgeVisa(options, seal) : VerdictPart{PaperReason::kAccepted};
+  return document.visa ? JudgeVisa(seal) : VerdictPart{PaperReason::kAccepted};
+}
+
+absl::Status RefuseOptionsOfVisa(const SealOptions& asked, bool compares_holder, bool is_zone) {
+  const bool has_only_passport = asked.destination.empty() && asked.day.empty();
+  if (has_only_passport && (asked.zones.empty() || (compares_holder && !is_zone))) return absl::OkStatus();
+  const std::string advice = is_zone             ? "check it without a passport, a day and a destination"
+                             : has_only_passport ? "to compare a certificate with its holder's passport, add "
+                                                   "--compare-holder, or set compare_holder in a call"
+                                                 : "check it without a day of arrival and a destination";
+  return WithReason(absl::InvalidArgumentError("this is no visa's seal: " + advice), "no_visa");
 }
 
 Json SealJson(const CheckedSeal& seal) {

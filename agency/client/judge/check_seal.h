@@ -30,7 +30,7 @@ struct CheckedSeal {
   std::optional<passports::Zone> passport{},
       printed{};  // the zones printed on the passport and on the sealed document
   Differences differences{};
-  // The verdict on the passport, if SealOptions::checks_passport was set.
+  // The verdict on the passport, if its state was to be asked.
   std::optional<identity::PresentationResult> passport_check{};
   // If an eVisa is another state's, this is the destination, or else the state of the verifier's agency.
   std::string not_for{};
@@ -46,10 +46,14 @@ absl::StatusOr<identity::PresentationResult> AuthenticateSeal(
     std::string_view text, const absl::StatusOr<const documents::CscaStore*>& signers, uint64_t now_ms,
     CheckedSeal& seal);
 
-// Compares a genuine seal with the zones, day and destination in `options`, and stores the outcome in `seal`. Returns
+// Compares a genuine seal with the zones and the day in `options`, and stores the outcome in `seal`. Returns
 // the most serious problem, or kAccepted. If `options` has no day, the day is `today`.
 VerdictPart JudgeTerms(const SealOptions& options, uint64_t now_ms, const std::string& today,
                        CheckedSeal& seal);
+
+// Call this for a paper that is no visa. It fails with the reason "no_visa" if the options show that the caller would
+// take the verdict for that on a visa.
+absl::Status RefuseOptionsOfVisa(const SealOptions& asked, bool compares_holder, bool is_zone);
 
 // Returns the object "seal" of docs/reference/json-output.md.
 Json SealJson(const CheckedSeal& seal);

@@ -29,6 +29,8 @@ struct CheckedPair {
 
 struct PaperDetails {
   std::optional<ChipReport> chip = {};
+  bool is_visa = false;
+  bool awaits_holder = false;    // It is genuine, and was to be compared with a passport, but none was given.
   bool issuer_has_left = false;  // The issuer has left the network, so nobody can revoke the paper.
   bool fell_back = false;        // Too few nodes have answered, so the offline rules have decided.
   bool by_snapshot = false;      // The status was taken from the snapshot.

@@ -69,27 +69,31 @@ PresentationResult JudgeByList(PresentationFacts facts, const documents::StatusR
   return JudgeFacts(std::move(facts), limits);
 }
 
-// Returns by how much the list may lag the ledger. `is_cut_off` is set if no majority of the voters answers.
-absl::StatusOr<uint64_t> LagOfList(StepContext& step, bool& is_cut_off) {
+// `is_cut_off` is set if no majority of the voters answers.
+absl::StatusOr<StatusAge> AgeOfList(StepContext& step, bool& is_cut_off) {
   const ListStanding& list = step.evidence.list->standing;
   const bool is_outdated = list.kind == ListStanding::kOutdated;
   const uint64_t now_ms = step.limits.now_ms;
   const uint64_t known_ms =
       is_outdated ? list.true_until_ms : std::max(list.true_until_ms, step.record().facts->head.time_ms);
-  if (list.kind == ListStanding::kNotAsked && now_ms <= known_ms + kRestOfSecondMs + kMaxLagMs) return 0;
+  const uint64_t age_ms = now_ms - std::min(now_ms, known_ms);
+  if (list.kind == ListStanding::kNotAsked && age_ms <= kMaxLagMs) return StatusAge{age_ms};
   RETURN_IF_ERROR(step.Demand(step.evidence.newest_head, questions::NewestHead{}));
   const NewestKnownHead& newest = *step.evidence.newest_head;
   is_cut_off = newest.is_cut_off;
-  if (is_cut_off && !is_outdated) return 0;
+  if (is_cut_off && !is_outdated) return StatusAge{age_ms};
   // A slow clock must not prolong an outdated list.
-  if (list.kind != ListStanding::kNotAsked)
-    return std::max({now_ms, known_ms, is_outdated ? newest.time_ms : 0}) - known_ms;
+  if (list.kind != ListStanding::kNotAsked) {
+    const uint64_t lag_ms = std::max({now_ms, known_ms, is_outdated ? newest.time_ms : 0}) - known_ms;
+    return StatusAge{lag_ms, lag_ms};
+  }
   // A status changes only by an entry, so a list stays current in a quiet network.
   const Gathered<api::AsOf>& last = step.evidence.last_entry;
   RETURN_IF_ERROR(step.Await(last, questions::LastEntry{}));
   const bool is_quiet =
       last.is_present() && last->applied_index >= newest.size && last->applied_time_ms <= known_ms;
-  return is_quiet ? 0 : newest.time_ms - std::min(newest.time_ms, known_ms);
+  const uint64_t lag_ms = is_quiet ? 0 : newest.time_ms - std::min(newest.time_ms, known_ms);
+  return StatusAge{newest.age_ms + lag_ms, lag_ms};
 }
 
 }  // namespace
@@ -119,10 +123,9 @@ absl::Status CheckSigner(StepContext& step) {
               VerdictPart::kMissing});
   } else if (signer->is_revoked) {
     step.record() = OfRevokedSigner(*step.found.notes.signer);
-  } else if (signer->is_overdue && step.evidence.post.has_bundle) {
-    step.found.details.fell_back = true;
   } else if (signer->is_overdue) {
-    step.Add({PaperReason::kTooOld, "no node has said whether its signer is revoked", VerdictPart::kMissing});
+    step.found.details.fell_back |= step.evidence.post.has_bundle;
+    step.found.is_signer_overdue = !step.evidence.post.has_bundle || !step.limits.accepts_old_status;
   }
   return absl::OkStatus();
 }
@@ -172,7 +175,9 @@ absl::Status TakeListStatus(StepContext& step) {
 }
 
 absl::Status CheckListFreshness(StepContext& step) {
-  if (!step.found.by_list || step.record().reason != PaperReason::kAccepted) return absl::OkStatus();
+  const PaperReason reason = step.record().reason;
+  if (!step.found.by_list || (reason != PaperReason::kAccepted && reason != PaperReason::kTooOld))
+    return absl::OkStatus();
   const ListStanding& list = step.evidence.list->standing;
   const bool is_outdated = list.kind == ListStanding::kOutdated;
   // A grace that has not begun yet shows that the clock was set back since.
@@ -185,15 +190,22 @@ absl::Status CheckListFreshness(StepContext& step) {
               VerdictPart::kMissing});
     return absl::OkStatus();
   }
-  if (!step.evidence.post.may_reach_nodes) return absl::OkStatus();
+  if (!step.NeedsFreshStatus()) return absl::OkStatus();
   bool is_cut_off = false;
-  ASSIGN_OR_RETURN(const uint64_t lag_ms, LagOfList(step, is_cut_off));
-  step.Add(JudgeLag(lag_ms));
+  ASSIGN_OR_RETURN(const StatusAge age, AgeOfList(step, is_cut_off));
+  step.Add(JudgeAge(age, step.limits, step.record()));
   step.found.details.fell_back |= is_cut_off;
   step.found.details.is_list_current =
-      list.kind == ListStanding::kCurrent && !is_cut_off && lag_ms <= kMaxLagMs;
+      list.kind == ListStanding::kCurrent && !is_cut_off && age.lag_ms <= kMaxLagMs;
   if (step.options.linearizable && (is_outdated || list.kind == ListStanding::kNoAnswer))
     step.Add({PaperReason::kTooOld, "its status list may lack the newest changes", VerdictPart::kMissing});
+  return absl::OkStatus();
+}
+
+// This comes after the status, because a verdict that says how old that is tells more.
+absl::Status CheckSignerFreshness(StepContext& step) {
+  if (step.found.is_signer_overdue)
+    step.Add({PaperReason::kTooOld, "no node has said whether its signer is revoked", VerdictPart::kMissing});
   return absl::OkStatus();
 }
 

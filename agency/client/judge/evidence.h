@@ -102,13 +102,15 @@ struct ChipEvidence {
 struct OfficeAnswer {
   passports::Finding finding;
   bool is_of_no_member = false;  // The post is offline, but knows that the passport's state is no member.
+  bool is_permitted = true;      // The passport's state lets this post check it.
   bool is_offline = false;       // The post has a profile, but no node has answered.
 };
 
 struct PaperEvidence {
   uint64_t now_ms = 0;  // This is the post's clock, after the last piece was gathered.
   PostState post{};
-  Gathered<std::string> today{};  // This is the date in the post's time zone, as YYYY-MM-DD.
+  bool has_awaited_connection = false;  // The judge asks for that once in a check.
+  Gathered<std::string> today{};        // This is the date in the post's time zone, as YYYY-MM-DD.
   Gathered<NodeProof> proof{};
   Gathered<std::monostate> members{};  // It is present if `post.trust` has followed the node since its proof.
   Gathered<StoredStatus> stored_status{};
@@ -127,7 +129,7 @@ struct PaperEvidence {
 // Each question is answered by the member of PaperEvidence that has its name.
 namespace questions {
 
-struct Connection {};  // The judge would rather wait for the slow link than give an open verdict.
+struct Connection {};  // The judge would rather wait for the nodes than give an open verdict.
 struct Today {};
 struct Proof {
   uint64_t number;
@@ -163,8 +165,9 @@ struct Predecessors {};
 struct Chip {};
 struct SealSigners {};
 struct Office {
-  passports::Passport passport;
-  bool is_optional = false;  // A failure does not stop the check, so the user should hear of it.
+  passports::Passport passport{};
+  bool is_optional = false;        // A failure does not stop the check, so the user should hear of it.
+  bool only_if_permitted = false;  // If the state permits no check, nobody is asked, and there is no finding.
 };
 
 }  // namespace questions

@@ -25,6 +25,7 @@ constexpr auto kOfCode = std::to_array<Step>({
     CompareChipWithRecord,
     RefuseUnlessVisa,
     CheckValidity,
+    CheckDestination,
     CompareHolder,
     LookUpPassport,
     AddChip,
@@ -40,6 +41,7 @@ constexpr auto kOfDocument = std::to_array<Step>({
     TakeStoredStatus,
     CheckListFreshness,
     CheckFreshness,
+    CheckSignerFreshness,
     CheckSignedDates,
     AwaitSlowLink,
     NameSuccessor,
@@ -53,23 +55,24 @@ constexpr auto kOfDocument = std::to_array<Step>({
     CompareChipWithRecord,
     RefuseUnlessVisa,
     CheckValidity,
+    CheckDestination,
     CompareHolder,
     LookUpPassport,
     AddChip,
     TellPairApart,
 });
 
-constexpr auto kOfWallet =
-    std::to_array<Step>({VerifySignature, CheckSigner, TakeListStatus, CheckListFreshness, CheckSignedDates,
-                         AwaitSlowLink, CompareChipWithRecord, CheckValidity, CheckWalletQuery});
+constexpr auto kOfWallet = std::to_array<Step>(
+    {VerifySignature, CheckSigner, TakeListStatus, CheckListFreshness, CheckSignerFreshness, CheckSignedDates,
+     AwaitSlowLink, CompareChipWithRecord, CheckValidity, CheckDestination, CheckWalletQuery});
 
 constexpr auto kOfIcaoSeal =
     std::to_array<Step>({AuthenticateIcaoSeal, CheckSealTerms, AuthenticateChipOfSeal, LookUpSealedZone,
-                         LookUpPassport, AddChip, TellPairApart});
+                         CheckDestination, LookUpPassport, AddChip, TellPairApart});
 
 // The chip comes first, so that a wrong file costs no query.
-constexpr auto kOfZone =
-    std::to_array<Step>({AuthenticateChipOfZone, LookUpZone, AddChip, RefuseUnlessVisa, CheckValidity});
+constexpr auto kOfZone = std::to_array<Step>(
+    {AuthenticateChipOfZone, LookUpZone, AddChip, RefuseUnlessVisa, CheckValidity, CheckDestination});
 
 constexpr auto kOfAttestation = std::to_array<Step>({ProveBareAttestation, CheckFreshness, RefuseIfCutOff});
 

@@ -22,7 +22,8 @@ struct Judgement {
   VerdictParts parts{};
   PaperDetails details{};
   std::optional<ProvedStatus> proved{};
-  // These three are about a credential or a seal.
+  // These four are about a credential or a seal.
+  bool is_signer_overdue = false;
   documents::SignerNotes notes{};
   documents::StatusReference list{};
   bool by_list = false;

@@ -1,13 +1,16 @@
 // These steps of the judge are about machine-readable zones and chips, and about the papers that come with a passport.
 
+#include <fmt/format.h>
+
 #include <algorithm>
 #include <memory>
 #include <utility>
 
-#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/judge/steps.h"
 #include "client/time_text.h"
+#include "identity/travel_documents.h"
+#include "identity/visa.h"
 
 namespace symbolon::steps {
 namespace {
@@ -53,12 +56,14 @@ struct LookedUpZone {
   }
 };
 
-absl::StatusOr<LookedUpZone> AskOffice(StepContext& step, std::string_view lines, bool is_optional = false) {
+// `how` lacks only the passport.
+absl::StatusOr<LookedUpZone> AskOffice(StepContext& step, std::string_view lines,
+                                       questions::Office how = {}) {
   absl::StatusOr<passports::Zone> zone = ReadZoneNow(step, lines);
   if (!zone.ok()) return LookedUpZone{{PaperReason::kBadZone, std::string(zone.status().message()), {}}};
-  const passports::Passport passport = passports::PassportOf(*zone);
+  const passports::Passport& passport = how.passport = passports::PassportOf(*zone);
   const auto known = step.evidence.offices.find(zone->mrz);
-  if (known == step.evidence.offices.end()) return step.Ask(questions::Office{passport, is_optional});
+  if (known == step.evidence.offices.end()) return step.Ask(std::move(how));
   RETURN_IF_ERROR(known->second.failure());
   const OfficeAnswer& answer = *known->second;
   zone->expiry_date = answer.finding.expiry_date;
@@ -86,6 +91,40 @@ bool IsChipOfHolder(StepContext& step) {
 
 bool HasGenuineSeal(const StepContext& step) {
   return step.found.seal && step.found.seal->document;
+}
+
+// It is empty if the caller names none, and the post's agency is of no state or not known.
+const std::string& DestinationOf(const StepContext& step) {
+  const std::string& named = step.options.seal.destination;
+  return named.empty() ? step.evidence.post.state : named;
+}
+
+// Returns nothing for a paper that is not known to be a visa.
+std::optional<std::string> StateOfVisa(StepContext& step) {
+  if (HasGenuineSeal(step)) {
+    const seals::SealedDocument& sealed = *step.found.seal->document;
+    return sealed.visa ? std::optional(sealed.zone.issuing_state) : std::nullopt;
+  }
+  if (const auto& zone = step.found.details.zone)
+    return zone->kind == identity::kVisaKind ? std::optional(zone->issuing_state) : std::nullopt;
+  const auto says_visa = [](const identity::DisclosedAttribute& shown) {
+    const std::string_view name = shown.slot->name;
+    return (name == "document_code" || name == "mrz") && shown.value && shown.value->starts_with('V');
+  };
+  const auto& facts = step.record().facts;
+  if (!facts || std::ranges::none_of(facts->attributes, says_visa)) return std::nullopt;
+  return identity::StateOfAgency(facts->issuer);
+}
+
+// The zone's year has two digits, so a record that matches it knows better.
+void CheckExpiryOfHoldersPassport(StepContext& step, const OfficeAnswer* answer) {
+  CheckedHolder* const holder = step.found.holder.get();
+  if (holder == nullptr) return;
+  if (answer != nullptr && answer->finding.zone_matches)
+    holder->passport_has_expired = answer->finding.expired;
+  if (holder->passport_has_expired && !step.options.accepts_expired)
+    step.Add({PaperReason::kPassportExpired, seals::kAboutPassport, VerdictPart::kMissing,
+              VerdictPart::kPassport});
 }
 
 }  // namespace
@@ -136,9 +175,7 @@ absl::Status ReadEvisaTerms(StepContext& step) {
     return absl::OkStatus();
   }
   seals::CheckedSeal seal{.kind = "evisa", .document = *visa};
-  const std::string& destination = step.options.seal.destination;
-  const std::string& expected = destination.empty() ? step.evidence.post.state : destination;
-  if (expected != visa->zone.issuing_state) seal.not_for = expected;
+  if (DestinationOf(step) != visa->zone.issuing_state) seal.not_for = DestinationOf(step);
   step.found.details.seal = step.found.seal = std::make_shared<seals::CheckedSeal>(std::move(seal));
   return absl::OkStatus();
 }
@@ -171,7 +208,7 @@ absl::Status LookUpSealedZone(StepContext& step) {
   const bool can_be_found =
       seal.kind != "evisa" && step.evidence.post.has_profile && (!seal.document->visa || seal.printed);
   if (can_be_found && AnswerOfReason(step.found.terms.reason) >= Answer::kStatusUnknown) {
-    auto found = AskOffice(step, seal.printed.value_or(seal.document->zone).mrz, /*is_optional=*/true);
+    auto found = AskOffice(step, seal.printed.value_or(seal.document->zone).mrz, {.is_optional = true});
     if (step.question) return found.status();
     if (found.ok() && (found->record.facts || found->SpeaksAgainst())) {
       step.record() = std::move(found->record);
@@ -183,21 +220,15 @@ absl::Status LookUpSealedZone(StepContext& step) {
   return absl::OkStatus();
 }
 
-// The caller would take the verdict on this paper for the verdict on a visa.
 absl::Status RefuseUnlessVisa(StepContext& step) {
-  const seals::SealOptions& asked = step.options.seal;
-  const bool is_zone = std::holds_alternative<papers::Zone>(step.paper);
-  const bool takes_passport = step.options.compares_holder && !is_zone;
-  const bool expects_visa =
-      !asked.destination.empty() || !asked.day.empty() || (!asked.zones.empty() && !takes_passport);
-  if (!expects_visa || step.ShowsEvisa() || step.found.parts.answer() < Answer::kStatusUnknown)
+  if (step.options.is_one_of_several || step.ShowsEvisa() ||
+      step.found.parts.answer() < Answer::kStatusUnknown)
     return absl::OkStatus();
-  const bool has_only_passport = asked.destination.empty() && asked.day.empty();
-  const std::string advice = is_zone             ? "check it without a passport, a day and a destination"
-                             : has_only_passport ? "to compare a certificate with its holder's passport, add "
-                                                   "--compare-holder, or set compare_holder in a call"
-                                                 : "check it without a day of arrival and a destination";
-  return WithReason(absl::InvalidArgumentError("this is no visa's seal: " + advice), "no_visa");
+  seals::SealOptions asked = step.options.seal;
+  // Other forms of a visa have a destination too, but no terms.
+  if (StateOfVisa(step)) asked.destination.clear();
+  return RefuseOptionsOfVisa(asked, step.options.compares_holder,
+                             std::holds_alternative<papers::Zone>(step.paper));
 }
 
 absl::Status CheckValidity(StepContext& step) {
@@ -210,21 +241,40 @@ absl::Status CheckValidity(StepContext& step) {
     const ledger::Agency* const issuer = step.trust().registry().FindAgency(facts->issuer);
     details.issuer_has_left = issuer != nullptr && issuer->standing == ledger::Standing::kFormer;
   }
+  if (details.issuer_has_left) step.Add({PaperReason::kIssuerHasLeft, "", VerdictPart::kMissing});
   if (step.ShowsEvisa()) return absl::OkStatus();  // Its terms go by the day of arrival.
   if (passport && passport->expired) details.validity = kHasExpired;
   const bool zone_lacks_its_end = passport && passport->zone_matches && passport->expiry_date.empty();
   if ((!is_zone || zone_lacks_its_end) && facts && details.validity.empty())
     details.validity = ValidityOf(*facts, step.limits.now_ms);
-  if (details.validity == kHasExpired && !step.options.accepts_expired)
-    step.Add({PaperReason::kRecordExpired, "", VerdictPart::kMissing});
+  if (const auto end = ReasonOfValidity(details.validity, step.options.accepts_expired))
+    step.Add({*end, "", VerdictPart::kMissing});
+  return absl::OkStatus();
+}
+
+absl::Status CheckDestination(StepContext& step) {
+  const std::optional<std::string> state = StateOfVisa(step);
+  step.found.details.is_visa = state.has_value();
+  const std::string& destination = DestinationOf(step);
+  if (!state || (!destination.empty() && destination == *state)) return absl::OkStatus();
+  step.Add({PaperReason::kOtherDestination,
+            fmt::format("it is a visa for {}{}", *state,
+                        destination.empty() ? ", and this post's state is not known" : ""),
+            VerdictPart::kMissing});
   return absl::OkStatus();
 }
 
 absl::Status CompareHolder(StepContext& step) {
   const std::string& lines = step.options.seal.zones;
   if (!step.options.compares_holder || !step.record().facts || step.ShowsEvisa() ||
-      (lines.empty() && !IsChipOfHolder(step)) || step.found.parts.answer() == Answer::kNotVerified)
+      step.found.parts.answer() == Answer::kNotVerified)
     return absl::OkStatus();
+  if (lines.empty() && !IsChipOfHolder(step)) {
+    // A travel document's own chip has been compared with its record.
+    step.found.details.awaits_holder = !step.options.chip.any();
+    if (step.found.details.awaits_holder) step.Add({PaperReason::kPassportNeeded, "", VerdictPart::kMissing});
+    return absl::OkStatus();
+  }
   RETURN_IF_ERROR(step.Demand(step.evidence.today, questions::Today{}));
   if (IsChipOfHolder(step)) RETURN_IF_ERROR(AuthenticateChipBeside(step, lines));
   const auto holder = std::make_shared<CheckedHolder>(CheckedHolder{step.found.parts.reason()});
@@ -246,19 +296,30 @@ absl::Status CompareHolder(StepContext& step) {
 absl::Status LookUpPassport(StepContext& step) {
   seals::CheckedSeal* const seal = step.found.seal.get();
   CheckedHolder* const holder = step.found.holder.get();
-  if (!step.options.seal.checks_passport || (seal == nullptr && holder == nullptr)) return absl::OkStatus();
+  const seals::PassportCheck when = step.options.seal.passport_check;
+  if (when == seals::PassportCheck::kSkipped || (seal == nullptr && holder == nullptr))
+    return absl::OkStatus();
   const std::optional<passports::Zone>& passport = seal != nullptr ? seal->passport : holder->passport;
   if (!passport) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const LookedUpZone found, AskOffice(step, passport->mrz));
-  (seal != nullptr ? seal->passport_check : holder->passport_check) = found.record;
-  step.found.details.fell_back |= found.fell_back();
-  if (found.answer != nullptr)
-    step.found.details.pair = CheckedPair{.passport_finding = found.answer->finding};
-  // Nobody can be asked about the passport of a state that is no member, so the visa alone decides.
-  if (found.record.reason == PaperReason::kAccepted || (seal != nullptr && found.IsOfNoMember()))
-    return absl::OkStatus();
-  step.Add({found.record.reason, seals::kAboutPassport,
-            found.SpeaksAgainst() ? VerdictPart::kLeading : VerdictPart::kMissing, VerdictPart::kPassport});
+  // An error must not hide a refusal. Another state's seal needs no profile, and is amber without one.
+  const bool is_demanded = when == seals::PassportCheck::kDemanded;
+  const bool may_fail =
+      step.found.parts.answer() == Answer::kNotVerified || (!is_demanded && !step.record().facts);
+  const auto found = AskOffice(step, passport->mrz, {.only_if_permitted = !is_demanded});
+  if (step.question || !found.ok()) return !step.question && may_fail ? absl::OkStatus() : found.status();
+
+  if (found->answer == nullptr || found->answer->is_permitted) {
+    (seal != nullptr ? seal->passport_check : holder->passport_check) = found->record;
+    step.found.details.fell_back |= found->fell_back();
+    if (found->answer != nullptr)
+      step.found.details.pair = CheckedPair{.passport_finding = found->answer->finding};
+    // Nobody can be asked about the passport of a state that is no member, so the visa alone decides.
+    if (found->record.reason != PaperReason::kAccepted && (seal == nullptr || !found->IsOfNoMember()))
+      step.Add({found->record.reason, seals::kAboutPassport,
+                found->SpeaksAgainst() ? VerdictPart::kLeading : VerdictPart::kMissing,
+                VerdictPart::kPassport});
+  }
+  CheckExpiryOfHoldersPassport(step, found->answer);
   return absl::OkStatus();
 }
 

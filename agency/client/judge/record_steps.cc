@@ -167,7 +167,7 @@ absl::Status LeaveOutDistrustedVoters(StepContext& step) {
 
 absl::Status CheckFreshness(StepContext& step) {
   const auto& facts = step.record().facts;
-  if (!step.evidence.post.may_reach_nodes || step.found.by_list || !MayChange(step.record()) ||
+  if (!step.NeedsFreshStatus() || step.found.by_list || !MayChange(step.record()) ||
       IsRecentHead(facts->head.time_ms, step.limits.now_ms))
     return absl::OkStatus();
   RETURN_IF_ERROR(step.Demand(step.evidence.newest_head, questions::NewestHead{}));
@@ -178,8 +178,9 @@ absl::Status CheckFreshness(StepContext& step) {
         step.Await(newer, questions::NewerStatus{*facts->attestation_number, facts->head.time_ms}));
     if (newer.is_present())
       step.found.details.by_snapshot |= ApplyNewerStatus(*newer, step.limits, step.record());
-    if (facts) step.Add(JudgeLag(facts->head, newest));
   }
+  if (MayChange(step.record()))
+    step.Add(JudgeAge(AgeOf(facts->head, newest, step.limits.now_ms), step.limits, step.record()));
   step.found.details.fell_back |= newest.is_cut_off;
   return absl::OkStatus();
 }
@@ -192,10 +193,15 @@ absl::Status RefuseIfCutOff(StepContext& step) {
 
 // What cannot be settled offline is worth the wait.
 absl::Status AwaitSlowLink(StepContext& step) {
-  if (!step.evidence.post.is_connecting) return absl::OkStatus();
+  const PostState& post = step.evidence.post;
   const Answer answer = step.found.parts.answer();
   const bool is_open = answer == Answer::kNotChecked || answer == Answer::kStatusUnknown;
-  return is_open ? step.Ask(questions::Connection{}) : absl::OkStatus();
+  if (!is_open || step.evidence.has_awaited_connection) return absl::OkStatus();
+  if (post.is_connecting) return step.Ask(questions::Connection{});
+  if (post.is_connected || !step.NeedsFreshStatus()) return absl::OkStatus();
+  // The post may have given up on one slow node, while the other voters answer.
+  RETURN_IF_ERROR(step.Demand(step.evidence.newest_head, questions::NewestHead{}));
+  return step.evidence.newest_head->is_cut_off ? absl::OkStatus() : step.Ask(questions::Connection{});
 }
 
 // The paper is refused anyway, so a node that fails now costs only this advice.
@@ -203,7 +209,8 @@ absl::Status NameSuccessor(StepContext& step) {
   constexpr uint64_t kOldForNodeMs = 600'000;  // The voters sign every ten seconds.
   const auto& facts = step.record().facts;
   if (!step.evidence.post.asks_nodes || !facts || !facts->attestation_number) return absl::OkStatus();
-  step.found.details.is_stale_online = !step.found.details.fell_back && facts->age_ms > kOldForNodeMs;
+  step.found.details.is_stale_online = !step.found.details.fell_back && facts->status &&
+                                       step.limits.now_ms > facts->head.time_ms + kOldForNodeMs;
   if (step.record().reason != PaperReason::kReplaced) return absl::OkStatus();
   const Gathered<NewestVersion>& newest = step.evidence.successor;
   RETURN_IF_ERROR(step.Await(newest, questions::Successor{*facts->attestation_number, facts->issuer}));

@@ -43,6 +43,10 @@ struct StepContext {
       found.parts.others.push_back(std::move(part));
   }
   const ledger::Trust& trust() const { return *evidence.post.trust; }
+  // Whether the status must be fresh. A post that accepts old statuses goes by their age alone during an outage.
+  bool NeedsFreshStatus() const {
+    return evidence.post.may_reach_nodes || (evidence.post.has_profile && !limits.accepts_old_status);
+  }
   bool ShowsEvisa() { return record().facts && IsEvisa(*record().facts->record_type); }
 };
 
@@ -71,6 +75,7 @@ absl::Status CheckSigner(StepContext& step);
 absl::Status ProveEvisa(StepContext& step);
 absl::Status TakeListStatus(StepContext& step);
 absl::Status CheckListFreshness(StepContext& step);
+absl::Status CheckSignerFreshness(StepContext& step);
 absl::Status CheckSignedDates(StepContext& step);
 absl::Status CheckWalletQuery(StepContext& step);
 // Returns the first part of the verdict on a document by what the post has kept of a former network.
@@ -89,6 +94,7 @@ absl::Status AuthenticateChipOfSeal(StepContext& step);
 absl::Status LookUpSealedZone(StepContext& step);
 absl::Status RefuseUnlessVisa(StepContext& step);
 absl::Status CheckValidity(StepContext& step);
+absl::Status CheckDestination(StepContext& step);
 absl::Status CompareHolder(StepContext& step);
 absl::Status LookUpPassport(StepContext& step);
 absl::Status AddChip(StepContext& step);

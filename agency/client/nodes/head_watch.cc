@@ -23,6 +23,11 @@ constexpr milliseconds kRecentHead{kRecentHeadMs};
 constexpr milliseconds kSurveyWait{2750}, kSurveyWaitInOutage{1000};
 constexpr milliseconds kSurveyHolds{10'000}, kDoubtedSurveyHolds{2000};
 constexpr int kSurveyTimeoutMs = 5000;
+constexpr milliseconds kBetweenHeads{10'000};
+
+uint64_t MsSince(steady_clock::time_point time) {
+  return std::chrono::duration_cast<milliseconds>(steady_clock::now() - time).count();
+}
 
 // If this machine's clock is ahead, a healthy node looks old too. But it has the others' entries in a moment.
 bool CatchesUp(api::Client& node, const ClientProfile& profile, uint64_t size) {
@@ -145,7 +150,21 @@ NewestKnownHead HeadWatch::Look() {
     if (steady_clock::now() < shown.last + kRecentHead || shown.head.time_ms < NowMs())
       newest.time_ms = std::max(newest.time_ms, shown.head.time_ms);
   }
+  newest.age_ms = AgeOfHeadMs(newest.time_ms);
+  // Every change reaches a majority, and the next head then shows it.
+  if (survey && survey->has_majority() && !KnowsRecentHead())
+    newest.age_ms = MsSince(survey->began - kBetweenHeads);
   return newest;
+}
+
+// A slow clock makes a head look young, but it is at least as old as this process has known it.
+uint64_t HeadWatch::AgeOfHeadMs(uint64_t time_ms) const {
+  const uint64_t now_ms = NowMs();
+  uint64_t age_ms = now_ms - std::min(now_ms, time_ms);
+  for (const auto& [node, shown] : shown_) {
+    if (shown.head.time_ms == time_ms) age_ms = std::max(age_ms, MsSince(shown.first));
+  }
+  return age_ms;
 }
 
 std::vector<std::string> HeadWatch::NodesAhead(uint64_t time_ms, bool asks_all) {

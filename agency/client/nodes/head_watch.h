@@ -77,6 +77,7 @@ class HeadWatch {
 
   void Remember(const std::string& node, const ledger::TrustDate& head) ABSL_EXCLUSIVE_LOCKS_REQUIRED(mutex_);
   bool KnowsRecentHead() const ABSL_SHARED_LOCKS_REQUIRED(mutex_);
+  uint64_t AgeOfHeadMs(uint64_t time_ms) const ABSL_SHARED_LOCKS_REQUIRED(mutex_);
   std::shared_ptr<const Survey> StartSurvey(bool must_be_new = false);
   // Waits until `is_enough` returns true under the lock, all voters have answered, or the survey times out.
   void WaitFor(const Survey& survey, const std::function<bool()>& is_enough)

@@ -5,7 +5,7 @@
 
 namespace symbolon {
 
-// The longest time by which a node, or a record's signed status, may lag the newest head.
+// The greatest age of a green status, and the longest time by which a node may lag the newest head.
 inline constexpr uint64_t kMaxLagMs = 60'000;
 // This allows for two missed heads. It is half of kMaxLagMs, so that a clock that is a little slow hides no stall.
 inline constexpr int64_t kRecentHeadMs = 30'000;
@@ -13,6 +13,8 @@ inline constexpr int64_t kRecentHeadMs = 30'000;
 struct NewestKnownHead {
   uint64_t size = 0, time_ms = 0;  // Both are 0 if no node has shown a head.
   bool is_cut_off = false;         // The head is old, and no majority of the voters answers.
+  // So long ago, this head was still the newest. If the clock disagrees with the head, a majority of the voters decides.
+  uint64_t age_ms = 0;
 };
 
 // Whether a head that was signed at `time_ms` is recent enough for a healthy node.

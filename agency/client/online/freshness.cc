@@ -42,10 +42,12 @@ FreshnessRule::FreshnessRule(ClientProfile profile, const std::string& bundle)
 // An earlier run may have seen a newer head than any node shows now. It counts unless no node answers at all.
 NewestKnownHead FreshnessRule::NewestHead(const ledger::Trust& trust) const {
   NewestKnownHead newest = watch_->Look();
-  if (newest.is_cut_off && watch_->NodesAhead(0, /*asks_all=*/false).empty()) return {.is_cut_off = true};
-  const auto& date = trust.date();
-  if (date && date->head.head.size > newest.size)
-    return {date->head.head.size, std::max(date->time_ms, newest.time_ms), newest.is_cut_off};
+  if (newest.is_cut_off && watch_->NodesAhead(0, /*asks_all=*/false).empty())
+    return {.is_cut_off = true, .age_ms = newest.age_ms};
+  if (const auto& date = trust.date(); date && date->head.head.size > newest.size) {
+    newest.size = date->head.head.size;
+    newest.time_ms = std::max(date->time_ms, newest.time_ms);
+  }
   return newest;
 }
 
@@ -135,13 +137,14 @@ absl::StatusOr<NewerStatus> FreshnessRule::SyncStatus(api::Client& node, uint64_
 documents::ListStanding FreshnessRule::StandingOf(const api::ListScope& list, api::Client& node,
                                                   const ledger::Trust& trust, bool linearizable) {
   using enum documents::ListStanding::Kind;
-  const uint64_t size = NewestHead(trust).size;
+  const NewestKnownHead newest = NewestHead(trust);
   if (linearizable && !node.GetStatus({0}, {api::Freshness::Mode::kLinearizable}, nullptr).ok())
     return {kNoAnswer};
   const auto missed = offline::AskForMissedChange(node, list);
   if (!missed.ok()) return {kNoAnswer};
   if (missed->entry != 0) return {kOutdated, missed->time_ms};
-  if (std::max(missed->ledger_size, list.entry) >= size) return {kCurrent, NowMs()};
+  if (linearizable) return {kCurrent, NowMs()};
+  if (std::max(missed->ledger_size, list.entry) >= newest.size) return {kCurrent, NowMs() - newest.age_ms};
   const std::optional<ledger::TrustDate> shown = watch_->ShownBy(node.NodeName());
   return {kCurrent, shown ? shown->time_ms : 0};
 }
@@ -165,7 +168,13 @@ absl::Status FreshnessRule::ApplyToMatches(std::vector<std::vector<PresentationR
   };
   for (std::vector<PresentationResult>& of_tag : matches) {
     for (PresentationResult& record : of_tag) {
-      if (!MayChange(record) || !(is_behind || WantsNewer(record.facts->head, newest, NowMs()))) continue;
+      if (!MayChange(record)) continue;
+      limits.now_ms = NowMs();
+      if (!is_behind && !WantsNewer(record.facts->head, newest, limits.now_ms)) {
+        const VerdictPart age = JudgeAge(AgeOf(record.facts->head, newest, limits.now_ms), limits, record);
+        record = *Join({record, {age}});
+        continue;
+      }
       RenewSnapshot(newest, record.facts->head.time_ms);
       const uint64_t number = *record.facts->attestation_number;
       LaggingMatch known{StatusInSnapshot(number, limits.signatures), newest, std::nullopt,

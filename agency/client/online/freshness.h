@@ -2,7 +2,7 @@
 // Gathers the evidence by which every online verdict is based on a recent status
 // (docs/specification/verdicts.md#freshness). client/verdict/status_rules.h has the rules.
 //
-// A status that is over a minute older than the ledger's newest signed head is replaced from a snapshot of all
+// A status that is over a minute old is replaced from a snapshot of all
 // statuses, so that no node learns which document is being checked.
 
 #include <absl/status/statusor.h>

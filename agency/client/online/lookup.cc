@@ -81,9 +81,11 @@ void JudgeAsPaper(const identity::Record& said, LookupFinding& finding) {
     if (!record.facts || IsRevoked(record)) continue;
     identity::PresentationFacts shown = *record.facts;
     finding.validity = ValidityOf(shown, NowMs());
-    const identity::Slot* const slot =
-        identity::FindSlot(*said.type, finding.by == "zone" ? "mrz" : "expiry_date");
-    if (slot != nullptr && said.values[slot->number]) shown.attributes = {{slot, said.values[slot->number]}};
+    const Bytes last_day =
+        finding.by == "zone"
+            ? identity::ExpiryOfZone(said.Get("mrz"), std::stoi(TimeText(NowMs())), shown.trait)
+            : Bytes(said.Get("expiry_date"));
+    if (!last_day.empty()) shown.attributes = {{identity::FindSlot(*said.type, "expiry_date"), last_day}};
     const std::string_view as_said = ValidityOf(shown, NowMs());
     if (finding.by == "zone" || as_said == kHasExpired) finding.validity = as_said;
     VerdictParts parts{record};
@@ -236,7 +238,7 @@ class OneIssuer {
     incomplete_ = incomplete_ || answer.incomplete;
     const bool has_kinds =
         wish_.type->name == "travel_document" && identity::FindLookupProfile(key.profile)->name == "document";
-    const TagSearch search{issuer_.id, wish_.type->type, wish_.linearizable};
+    const TagSearch search{issuer_.id, wish_.type->type, wish_.linearizable, wish_.limits};
     ASSIGN_OR_RETURN(TagFinder::Found matches, has_kinds ? finder_.FindWithVisas(search, answer, trust_)
                                                          : finder_.Find(search, answer, trust_));
     stall_.Update(matches.stall);

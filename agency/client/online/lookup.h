@@ -40,6 +40,7 @@ struct LookupWish {
   // the last `left_today`, and asks only their further spellings.
   bool defers_spellings = false;
   std::optional<uint32_t> left_for_second_round = {};
+  identity::VerifyOptions limits = {};
 };
 
 // What one issuer has about one person.

@@ -54,6 +54,8 @@ absl::StatusOr<TagFinder::Found> TagFinder::Find(const TagSearch& search, const 
     matches = client.FindTags(search.issuer, tags, mode, &as_of);
   RETURN_IF_ERROR(matches.status());
   Found found{std::vector<std::vector<PresentationResult>>(tags.size()), {}};
+  identity::VerifyOptions limits = search.limits;
+  limits.now_ms = NowMs();
   bool has_followed = false;
   for (const api::TagMatch& match : *matches) {
     if (match.tag >= tags.size())
@@ -70,6 +72,8 @@ absl::StatusOr<TagFinder::Found> TagFinder::Find(const TagSearch& search, const 
       record = read();
     }
     RETURN_IF_ERROR(record.status());
+    // A linearizable answer is current, whatever this machine's clock says.
+    if (*record && search.linearizable && MayChange(**record)) JudgeAge({}, limits, **record);
     if (*record) found.records[match.tag].push_back(**std::move(record));
   }
   if (!search.linearizable)

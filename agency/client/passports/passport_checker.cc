@@ -157,6 +157,18 @@ bool IsMemberState(const ledger::Registry& registry, const std::string& state) {
   });
 }
 
+bool PermitsCheck(const ledger::Registry& registry, const Passport& passport, const std::string& asker,
+                  const std::string& purpose) {
+  const auto permits = [&](const std::string& agency) {
+    const SortedPassports sorted = SortByState({passport}, agency, purpose, registry);
+    return !sorted.by_state.empty() &&
+           std::ranges::any_of(sorted.by_state.begin()->second.inquiry.Count(),
+                               [](const Queries& one) { return one.at_most > 0; });
+  };
+  return asker.empty() ? std::ranges::any_of(registry.agencies, permits, &ledger::Agency::id)
+                       : permits(asker);
+}
+
 // Used by one thread at a time, because an office is of one state.
 struct PassportChecker::Line {
   absl::StatusOr<LookupTags> Ask(const ledger::LookupKey& key, const std::string& purpose,
@@ -223,13 +235,17 @@ absl::StatusOr<std::vector<Finding>> PassportChecker::Check(const std::vector<Pa
     for (const auto& [state, list] : sorted.by_state) findings.SetAll(list, *obstacle);
     return findings.Take();
   }
+  KnownTags* const known = options.known_tags.get();
   for (const auto& [state, list] : sorted.by_state) {
     for (const ledger::Agency* office : list.inquiry.offices) {
-      const auto count = std::ranges::count_if(
-          list.inquiry.passports, [&](const Passport& one) { return MayHaveIssued(*office, one); });
+      const auto count = std::ranges::count_if(list.inquiry.passports, [&](const Passport& one) {
+        return MayHaveIssued(*office, one) &&
+               (known == nullptr || !known->WasAnnounced(options.purpose, one));
+      });
       if (options.before_asking && count > 0)
         RETURN_IF_ERROR(options.before_asking(*office, options.purpose, count));
     }
+    if (known != nullptr) known->NoteAnnounced(options.purpose, list.inquiry.passports);
   }
   HeadWatch& watch = finder->freshness.watch();
   const auto ask_state = [&](const StateList& list) {
@@ -239,7 +255,9 @@ absl::StatusOr<std::vector<Finding>> PassportChecker::Check(const std::vector<Pa
     const auto ask = [&](const ledger::Agency& office, const ledger::LookupKey& key,
                          const std::vector<Bytes>& inputs) -> absl::StatusOr<OfficeReply> {
       RETURN_IF_ERROR(watch.CheckInReach(office));
-      ASSIGN_OR_RETURN(const LookupTags tags, lines_.at(office.id)->Ask(key, options.purpose, inputs));
+      const auto query = [&] { return lines_.at(office.id)->Ask(key, options.purpose, inputs); };
+      ASSIGN_OR_RETURN(const LookupTags tags,
+                       known != nullptr ? known->GetOrAsk(key, options.purpose, inputs, query) : query());
       const TagSearch search{office.id, key.record_type, options.linearizable, options.limits};
       return OfficeReply{std::async(std::launch::async, find, finder, search, tags, trust), tags.left_today,
                          tags.incomplete};

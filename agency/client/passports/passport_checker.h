@@ -14,6 +14,7 @@
 #include "client/nodes/before_asking.h"
 #include "client/nodes/blind_question.h"
 #include "client/observer.h"
+#include "client/passports/known_tags.h"
 #include "client/passports/passport.h"
 #include "client/passports/state_inquiry.h"
 #include "ledger/proofs/trust.h"
@@ -27,6 +28,8 @@ struct AskOptions {
   bool linearizable = false;
   // Called before an issuer is queried. Returning an error cancels the queries.
   BeforeAsking before_asking = {};
+  // If this is set, no office is asked again for what it has answered.
+  std::shared_ptr<KnownTags> known_tags = {};
   // Called once for each passport, when its finding is final, in any order. Calls come from any thread, one at a time.
   std::function<void(size_t index, const Finding&)> on_finding = [](size_t, const Finding&) {};
 };
@@ -59,6 +62,10 @@ class PassportChecker {
   Note note_;
   std::map<std::string, std::unique_ptr<Line>> lines_;  // by agency id
 };
+
+// Whether the passport's state lets the agency `asker` check it for this purpose. If `asker` is empty, any agency counts.
+bool PermitsCheck(const ledger::Registry& registry, const Passport& passport, const std::string& asker,
+                  const std::string& purpose);
 
 // Whether the state that a zone names has an agency in the network.
 bool IsMemberState(const ledger::Registry& registry, const std::string& state);

@@ -96,10 +96,15 @@ struct Matches {
       return record.reason == PaperReason::kAccepted && record.facts->issuer == agency.id;
     });
   }
+  void Note(const std::optional<Obstacle>& met) {
+    if (!obstacle) obstacle = met;
+    if (!failure && met && met->why != Why::kNoKey && met->why != Why::kNotPermitted) failure = met;
+  }
 
   std::vector<PresentationResult> records;
-  std::optional<Obstacle> obstacle;  // the first
-  std::string untagged_at = {};      // an office that has records which this way does not find yet
+  std::optional<Obstacle> obstacle;      // the first
+  std::optional<Obstacle> failure = {};  // the first at an office that permits the query
+  std::string untagged_at = {};          // an office that has records which this way does not find yet
 };
 
 struct Open {
@@ -191,10 +196,18 @@ std::optional<Finding> AwaitingSuccessor(const Open& open) {
                  .office = office};
 }
 
+// An office that permits the query but has not answered may have revoked what another calls valid.
+Finding UnlessUnanswered(const Matches& matches, Finding finding) {
+  if (finding.outcome != Outcome::kValid || !matches.failure) return finding;
+  Finding open{.outcome = Outcome::kNotAsked};
+  Explain(*matches.failure, open);
+  return open;
+}
+
 // A correction leaves a revoked record behind, so a revoked match counts last.
 Finding Conclude(const Open& open) {
   if (const auto* record = open.zone.With(Status::kValid))
-    return UnlessDisputed(open.zone, Matched(Outcome::kValid, *record, true));
+    return UnlessUnanswered(open.zone, UnlessDisputed(open.zone, Matched(Outcome::kValid, *record, true)));
   if (const auto* record = open.zone.With(Status::kSuspended))
     return Matched(Outcome::kSuspended, *record, true);
   if (const auto* record = open.number.With(Status::kValid))
@@ -274,7 +287,7 @@ void TakeReply(OfficeReply& reply, std::span<Open* const> passports, Way& way) {
   for (size_t i = 0; i < passports.size(); ++i) {
     Matches& matches = MatchesOf(way, *passports[i]);
     if (!found.ok()) {
-      if (!matches.obstacle) matches.obstacle = way.closed;
+      matches.Note(way.closed);
       continue;
     }
     matches.records.insert(matches.records.end(), found->records[i].begin(), found->records[i].end());
@@ -321,10 +334,7 @@ void AskWithKey(const AskOffice& ask, const ledger::LookupKey& key, const std::v
                             way.office->id, way.per_day));
     }
   }
-  for (; done < all.size(); ++done) {
-    Matches& matches = MatchesOf(way, *all[done]);
-    if (!matches.obstacle) matches.obstacle = way.closed;
-  }
+  for (; done < all.size(); ++done) MatchesOf(way, *all[done]).Note(way.closed);
   for (Call& call : calls) TakeReply(call.reply, call.passports, way);
 }
 

@@ -42,7 +42,7 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
                                               [&] { return TomlTable::Parse(*text, file); }));
   RETURN_IF_ERROR(top.OnlyThese({"agency", "role", "node", "mirror", "genesis", "tls", "batch_key", "vault",
                                  "status_lists", "check_at", "check_at_code", "tag_later", "wallets",
-                                 "single_database", "visas"}));
+                                 "single_database", "visas", "max_age_seconds"}));
   const std::filesystem::path folder = std::filesystem::path(file).parent_path();
   const auto path = [&](const TomlTable& table, const char* key) -> absl::StatusOr<std::string> {
     ASSIGN_OR_RETURN(std::string relative, table.String(key));
@@ -63,6 +63,10 @@ absl::StatusOr<ClientProfile> LoadProfile(const std::string& file, Note note) {
   }
   ASSIGN_OR_RETURN(p.mirror, top.StringOr("mirror", ""));
   if (!p.mirror.empty() && p.node.empty()) return top.Error("mirror", "needs `node`, the mirror's name");
+  if (top.Has("max_age_seconds")) {
+    constexpr int64_t kCentury = int64_t{100} * 365 * 86400;
+    ASSIGN_OR_RETURN(p.max_age_seconds, top.Integer("max_age_seconds", 0, kCentury));
+  }
   ASSIGN_OR_RETURN(p.genesis_file, path(top, "genesis"));
   p.file = file;
   p.members_file = file + ".members";

@@ -5,6 +5,7 @@
 
 #include <map>
 #include <memory>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -55,6 +56,8 @@ struct ClientProfile {
   bool check_at_code = false;        // its certificates show that address as a second QR code, too
   bool tags_later = false;           // batches of several records get their look-up tags afterwards
   bool has_single_database = false;  // The shared vault has no standby on purpose.
+  // If this is set, the post accepts statuses of this age during an outage.
+  std::optional<uint64_t> max_age_seconds;
   WalletSettings wallets;
   std::map<std::string, VisaService> visa_services;  // by state
   std::string file;                                  // from which it was read

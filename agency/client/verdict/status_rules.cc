@@ -132,18 +132,29 @@ bool MayChange(const PresentationResult& record) {
 // The newest known head may itself be half a minute old, so this machine's clock has a say, too.
 bool WantsNewer(const ledger::HeadFacts& status, const NewestKnownHead& newest, uint64_t now_ms) {
   constexpr uint64_t kHealthyLagMs = 20'000;  // Two healthy nodes may differ by two heads.
-  return LagMs(status, newest) > (now_ms > status.time_ms + kMaxLagMs ? kHealthyLagMs : kMaxLagMs);
+  const auto [age_ms, lag_ms] = AgeOf(status, newest, now_ms);
+  if (lag_ms > 0 && age_ms > kMaxLagMs) return true;
+  return lag_ms > (now_ms > status.time_ms + kMaxLagMs ? kHealthyLagMs : kMaxLagMs);
 }
 
-VerdictPart JudgeLag(uint64_t lag_ms) {
-  if (lag_ms <= kMaxLagMs) return {};
+StatusAge AgeOf(const ledger::HeadFacts& status, const NewestKnownHead& newest, uint64_t now_ms) {
+  const uint64_t lag_ms = LagMs(status, newest);
+  const bool has_only_clock = newest.is_cut_off && (newest.size == 0 || status.time_ms > newest.time_ms);
+  return {has_only_clock ? now_ms - std::min(now_ms, status.time_ms) : newest.age_ms + lag_ms, lag_ms};
+}
+
+VerdictPart JudgeAge(StatusAge age, const identity::VerifyOptions& limits, PresentationResult& record) {
+  // A limit below a minute asks for a recent signature, which no head can stand in for.
+  if (limits.max_status_age_ms >= kMaxLagMs) {
+    record.facts->age_ms = age.age_ms;
+    if (record.reason == PaperReason::kTooOld) record.reason = identity::JudgeStatus(*record.facts, limits);
+  }
+  const bool lags = age.lag_ms > kMaxLagMs;
+  if (!lags && (limits.accepts_old_status || age.age_ms <= kMaxLagMs)) return {};
   return {PaperReason::kTooOld,
-          fmt::format("its status is {} behind the ledger, and no newer one could be had", AgeText(lag_ms)),
+          fmt::format("its status is {} {}, and no newer one could be had",
+                      AgeText(lags ? age.lag_ms : age.age_ms), lags ? "behind the ledger" : "old"),
           VerdictPart::kMissing};
-}
-
-VerdictPart JudgeLag(const ledger::HeadFacts& status, const NewestKnownHead& newest) {
-  return JudgeLag(LagMs(status, newest));
 }
 
 VerdictParts JudgeLaggingMatch(PresentationResult record, const LaggingMatch& known,
@@ -152,8 +163,8 @@ VerdictParts JudgeLaggingMatch(PresentationResult record, const LaggingMatch& kn
   ApplyNewerStatus(known.newer, limits, record);
   if (!record.facts) return {std::move(record)};
   if (record.reason != PaperReason::kRevoked) {
-    const VerdictPart lag = JudgeLag(record.facts->head, known.newest);
-    return {std::move(record), {lag}};
+    const VerdictPart age = JudgeAge(AgeOf(record.facts->head, known.newest, limits.now_ms), limits, record);
+    return {std::move(record), {age}};
   }
   // A correction revokes too, and the passport then lives on in a record that the lagging node lacks.
   if (known.has_successor == true) return {{PaperReason::kReplaced, record.part, std::move(record.facts)}};

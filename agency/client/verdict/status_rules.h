@@ -63,9 +63,17 @@ bool ApplyNewerStatus(const NewerStatus& newer, const identity::VerifyOptions& l
 bool MayChange(const identity::PresentationResult& record);
 // Whether a status lags so much that the post should fetch a newer one.
 bool WantsNewer(const ledger::HeadFacts& status, const NewestKnownHead& newest, uint64_t now_ms);
-// Returns the part kTooOld if the lag is over kMaxLagMs, and otherwise a green part.
-VerdictPart JudgeLag(uint64_t lag_ms);
-VerdictPart JudgeLag(const ledger::HeadFacts& status, const NewestKnownHead& newest);
+
+struct StatusAge {
+  uint64_t age_ms = 0;  // So long ago, the status was last known to hold.
+  uint64_t lag_ms = 0;  // By so much it is behind a head that a majority has signed.
+};
+// A status is as old as the newest head that shows no change to it.
+StatusAge AgeOf(const ledger::HeadFacts& status, const NewestKnownHead& newest, uint64_t now_ms);
+// Gives that age to `record`, which must have facts. Returns the part kTooOld if the status is over kMaxLagMs old, and
+// otherwise a green part. With `limits.accepts_old_status`, only the lag counts here.
+VerdictPart JudgeAge(StatusAge age, const identity::VerifyOptions& limits,
+                     identity::PresentationResult& record);
 
 // What is known about a record that a lagging node has found in a look-up.
 struct LaggingMatch {

@@ -2,6 +2,7 @@
 // Determines from the disclosed attributes whether a genuine document has expired.
 
 #include <cstdint>
+#include <optional>
 #include <string_view>
 
 #include "identity/verify_presentation.h"
@@ -13,6 +14,9 @@ namespace symbolon {
 std::string_view ValidityOf(const identity::PresentationFacts& facts, uint64_t now_ms);
 
 inline constexpr std::string_view kHasExpired = "expired";
+
+// Returns the amber reason for a result of ValidityOf, or nothing if the paper may be green.
+std::optional<PaperReason> ReasonOfValidity(std::string_view validity, bool accepts_expired);
 
 // Returns a result of ValidityOf in English, for a headline.
 std::string_view ValidityWords(std::string_view validity);

@@ -121,8 +121,7 @@ EvidenceSource::Answers EvidenceSource::AskAboutCodes(std::vector<questions::Pro
   asking_ = Background<NodeAnswers>::Start(std::bind_front(
       &AskAboutAll, link_.client(), std::move(codes), linearizable ? kAfterAllWrites : api::Freshness()));
   HeadWatch& watch = link_.freshness().watch();
-  const auto needs =
-      linearizable && !watch.IsCurrent() ? HeadWatch::Needs::kMajority : HeadWatch::Needs::kAnswer;
+  const auto needs = linearizable ? HeadWatch::Needs::kMajority : HeadWatch::Needs::kAnswer;
   if (!is_limited || watch.Await([this](auto time) { return asking_.EndsWithin(time); }, needs))
     return {asking_.Take()};
   asking_.Cancel();

@@ -61,7 +61,9 @@ class EvidenceSource::Gathering {
             PaperEvidence& evidence)
       : source_(source), link_(source.link_), paper_(paper), options_(options), evidence_(evidence) {}
 
-  absl::Status operator()(const questions::Connection&) { return link_.AwaitConnection(); }
+  absl::Status operator()(const questions::Connection&) {
+    return link_.IsStillConnecting() ? link_.AwaitConnection() : link_.Reconnect();
+  }
 
   absl::Status operator()(const questions::Today&) {
     return Set(evidence_.today, visas::LocalDay(evidence_.now_ms));
@@ -155,7 +157,7 @@ class EvidenceSource::Gathering {
   }
 
   absl::Status operator()(const questions::Office& asked) {
-    absl::StatusOr<OfficeAnswer> answer = source_.AskOffice(asked.passport, options_);
+    absl::StatusOr<OfficeAnswer> answer = source_.AskOffice(asked, options_);
     if (!answer.ok() && asked.is_optional)
       source_.note_("the issuing state was not asked: " + std::string(answer.status().message()));
     return Set(evidence_.offices[asked.passport.mrz], std::move(answer));
@@ -240,6 +242,8 @@ absl::StatusOr<SignerStanding> EvidenceSource::AskAboutSigner(const api::Revoked
     if (is_overdue)
       EndsInTime(options, [&] { is_overdue = !offline::LearnRevokedSigners(*link_.client(), trust, known); });
     is_revoked = known.Has(signer, trust);
+  } else if (!link_.sources().profile.empty() && !options.limits.accepts_old_status) {
+    is_overdue = known.IsDue(kRevokedSignersHold);
   }
   RETURN_IF_ERROR(is_revoked.status());
   return SignerStanding{*is_revoked, is_overdue};

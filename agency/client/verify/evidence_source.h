@@ -69,7 +69,9 @@ class EvidenceSource {
   void PrepareLists(const CheckOptions& options);
   absl::StatusOr<SignerStanding> AskAboutSigner(const api::RevokedSigner& signer,
                                                 const CheckOptions& options);
-  absl::StatusOr<OfficeAnswer> AskOffice(const passports::Passport& passport, const CheckOptions& options);
+  absl::StatusOr<OfficeAnswer> AskOffice(const questions::Office& asked, const CheckOptions& options);
+  // Returns the newest members that the post knows, even if no node answers.
+  absl::StatusOr<ledger::Trust> KnownMembers();
 
   const Note note_;
   NodeLink link_;

@@ -42,6 +42,10 @@ Found SumUp(const std::vector<LookupFinding>& findings) {
   if (standing.size() > 1) return Found::kSeveral;
   if (standing.size() == 1 && standing[0]->answer() == identity::Answer::kStatusUnknown)
     return Found::kInDoubt;
+  // An issuer that was to be asked may have a second record.
+  if (standing.size() == 1 && standing[0]->answer() == identity::Answer::kVerified &&
+      std::ranges::contains(findings, LookupFinding::Kind::kNotAnswered, &LookupFinding::kind))
+    return Found::kInDoubt;
   if (standing.size() == 1)
     return standing[0]->answer() == identity::Answer::kVerified ? Found::kOne : Found::kNotValid;
   if (any) return Found::kNotValid;

@@ -153,6 +153,21 @@ absl::Status NodeLink::AwaitConnection() {
   return Take(reaching_.Take());
 }
 
+absl::Status NodeLink::Reconnect() {
+  constexpr std::chrono::seconds kAfterFailure{2};  // The other papers of a batch need not wait again.
+  if (std::chrono::steady_clock::now() < next_reconnect_) return absl::OkStatus();
+  if (!reaching_.valid() || reaching_.EndsWithin({})) StartReaching();
+  const auto ends_within = [this](std::chrono::milliseconds time) {
+    if (MayWaitForSilentNode()) StartReaching();
+    return reaching_.EndsWithin(time);
+  };
+  if (freshness_->watch().Await(ends_within, HeadWatch::Needs::kMajority))
+    RETURN_IF_ERROR(Take(reaching_.Take()));
+  if (!client_) next_reconnect_ = std::chrono::steady_clock::now() + kAfterFailure;
+  if (client_ && sources_.link != nullptr) sources_.link->Wake(/*is_away=*/false);
+  return absl::OkStatus();
+}
+
 absl::Status NodeLink::RefreshInTime() {
   // Its connection is of use, but what it has learned may be hours old.
   if (reaching_.valid() && reaching_.EndsWithin({})) {

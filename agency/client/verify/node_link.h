@@ -47,6 +47,8 @@ class NodeLink {
   }
   // Waits for that attempt.
   absl::Status AwaitConnection();
+  // Tries to end a fallback to the trust bundle, and waits as long as a majority of the voters answers.
+  absl::Status Reconnect();
   // Goes on without the nodes, after `away` has said that none answers. This needs a trust bundle.
   absl::Status FallBack(const absl::Status& away) { return Take(away); }
   // Goes on with the trust bundle until the next refresh, although a node may still answer.
@@ -89,6 +91,7 @@ class NodeLink {
   std::unique_ptr<FreshnessRule> freshness_;
   Background<absl::StatusOr<ReachedNodes>> reaching_;  // an attempt to connect that took too long
   uint64_t known_silences_ = 0;                        // This was SilentNodes::count when that attempt began.
+  std::chrono::steady_clock::time_point next_reconnect_;
   // This tests whether a node answers again. It is used only without `sources_.link`.
   Background<bool> probe_;
 };

@@ -51,7 +51,8 @@ absl::StatusOr<CheckedPaper> FinishCheck(PaperJudge& judge, PaperEvidence& evide
     if (!question) break;
     ASSIGN_OR_RETURN(const bool is_answered, source.Gather(*question, judge.paper(), options, evidence));
     if (is_answered) continue;
-    evidence = {};
+    evidence = {.has_awaited_connection = evidence.has_awaited_connection ||
+                                          std::holds_alternative<questions::Connection>(*question)};
     judge.Restart();
   }
   if (judge.proved()) source.Remember(*judge.proved());

@@ -174,13 +174,17 @@ absl::StatusOr<Delivery> Courier::Take(const Partner& partner, const NoticeMessa
   }
   absl::StatusOr<identity::Presentation> shown = identity::DecodePresentationText(message.presentation);
   if (!shown.ok()) return outcome("not_valid", "its presentation cannot be read");
-  ASSIGN_OR_RETURN(const JoinedVerdict joined, VerifyOnline(*std::move(shown), trust_, *client_,
-                                                            /*linearizable=*/true, {.now_ms = NowMs()}));
-  const identity::PresentationResult& result = *joined;
+  const OnlineCheck how{.now_ms = NowMs(), .linearizable = true, .accepts_expired = true};
+  ASSIGN_OR_RETURN(const CheckedPaper checked, VerifyOnline(*std::move(shown), trust_, *client_, how));
+  const identity::PresentationResult& result = *checked.result;
   const std::string verdict(result.reason.sentence());
-  if (result.answer() == identity::Answer::kNotChecked || result.answer() == identity::Answer::kStatusUnknown)
+  // A notice reports a record, which may well be that of a divorce.
+  const bool has_only_ended =
+      result.reason == PaperReason::kMarriageEnded || result.reason == PaperReason::kIssuerHasLeft;
+  const identity::Answer answer = has_only_ended ? identity::Answer::kVerified : result.answer();
+  if (answer == identity::Answer::kNotChecked || answer == identity::Answer::kStatusUnknown)
     return absl::UnavailableError("the ledger cannot confirm it now: " + verdict);
-  if (result.answer() != identity::Answer::kVerified)
+  if (answer != identity::Answer::kVerified)
     return outcome("not_valid", "the ledger does not confirm its record: " + verdict);
   const identity::PresentationFacts& facts = *result.facts;
   if (facts.record_type == nullptr) return outcome("not_valid", "its record is of an unknown type");

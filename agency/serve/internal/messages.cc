@@ -138,8 +138,9 @@ pb::Status StatusFor(ledger::Status status) {
 absl::Status Fill(const CheckedPaper& paper, pb::Verdict& out) {
   if (paper.seal) RETURN_IF_ERROR(FillFromJson(SealJson(*paper.seal), *out.mutable_seal()));
   if (paper.holder) RETURN_IF_ERROR(FillFromJson(HolderJson(*paper.holder), *out.mutable_holder()));
-  if (paper.passport || paper.chip) {
+  if (paper.passport || paper.chip || paper.pair) {
     const Json json = PaperJson(paper);
+    if (paper.pair) RETURN_IF_ERROR(FillFromJson(json["pair"], *out.mutable_pair()));
     if (paper.passport) RETURN_IF_ERROR(FillFromJson(json["passport"], *out.mutable_passport()));
     if (paper.chip) RETURN_IF_ERROR(FillFromJson(json["chip"], *out.mutable_chip()));
   }

@@ -131,6 +131,7 @@ void Methods::AddAll() {
     return verifier_.GetState(dynamic_cast<pb::State&>(reply));
   });
   Add<app::VerifyPaper>("Verify", verifier_, &VerifierCalls::Verify);
+  Add<app::VerifyParty>("VerifyParty", verifier_, &VerifierCalls::VerifyParty);
   Add<app::VerifyCodes>("VerifyMany", verifier_, &VerifierCalls::VerifyMany);
   Add<app::CheckTravellers>("CheckList", verifier_, &VerifierCalls::CheckList);
   Add<app::LookUpPerson>("LookUp", verifier_, &VerifierCalls::LookUp);

@@ -3,12 +3,14 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
+#include <ranges>
 #include <string>
 #include <thread>
 #include <utility>
 #include <vector>
 
-#include "app/verifying/file_verdict.h"
+#include "app/verifying/file_papers.h"
 #include "app/verifying/lookups.h"
 #include "base/error_reason.h"
 #include "base/sha256.h"
@@ -23,9 +25,10 @@
 namespace symbolon::serve::internal {
 namespace {
 
-app::CheckRequest CheckOf(const std::string& purpose, bool linearizable) {
+// A snapshot is never as new as a linearizable read.
+app::CheckRequest CheckOf(const std::string& purpose, bool linearizable, bool or_offline = false) {
   return {.purpose = purpose.empty() ? passports::kDefaultPurpose : purpose,
-          .or_offline = true,
+          .or_offline = or_offline || !linearizable,
           .linearizable = linearizable,
           .prefers_speed = true};
 }
@@ -84,13 +87,6 @@ absl::Status CheckHolderRequest(const pb::VerifyRequest& request) {
   return absl::OkStatus();
 }
 
-// This is no error, because released callers may set the flag for every paper.
-void WarnOfMissingPassport(const pb::VerifyRequest& request, pb::Verdict& verdict) {
-  if (request.check_passport() && request.passport().empty() && !IsAboutChip(request) &&
-      !verdict.has_passport())
-    verdict.add_call_warnings("check_passport is set, but no passport is given, so none was checked");
-}
-
 absl::StatusOr<std::vector<office::CodeOnPage>> ReadGivenFile(const std::string& file) {
   ASSIGN_OR_RETURN(auto codes, office::ReadCodesInBytes(file, {kMaxFileBytes, kMaxFilePages}));
   if (codes.size() <= kMaxFileCodes) return codes;
@@ -98,16 +94,21 @@ absl::StatusOr<std::vector<office::CodeOnPage>> ReadGivenFile(const std::string&
       fmt::format("the file has {} codes, and the limit is {}: split it", codes.size(), kMaxFileCodes));
 }
 
-absl::Status FillPaperInFile(const app::PaperInFile& found, pb::Verdict& out) {
-  out.set_page(static_cast<uint32_t>(found.page));
-  RETURN_IF_ERROR(Fill(found.paper, out));
-  if (!found.has_code) out.set_sentence("The file could not be checked: " + out.part());
-  return absl::OkStatus();
-}
-
 // So that a caller's bytes are never taken for a path.
 std::string AsDataUrl(const std::string& bytes) {
   return bytes.empty() ? "" : "data:;base64," + ToBase64(bytes);
+}
+
+// `Request` is VerifyRequest or Paper, and `Files` is app::PaperRequest or app::ShownItem.
+template <typename Request, typename Files>
+void CopyChip(const Request& request, Files& files) {
+  files.chip = AsDataUrl(request.chip().dg1());
+  files.dg2 = AsDataUrl(request.chip().dg2());
+  files.sod = AsDataUrl(request.chip().sod());
+  files.dtc = AsDataUrl(request.chip().dtc());
+  files.dg15 = AsDataUrl(request.chip().dg15());
+  if (request.has_challenge()) files.challenge = ToHex(request.challenge());
+  files.response = ToHex(request.response());
 }
 
 void FillFailure(const absl::Status& error, pb::Verdict& out) {
@@ -118,8 +119,47 @@ void FillFailure(const absl::Status& error, pb::Verdict& out) {
   out.set_sentence(out.error().message());
 }
 
+// A stored verdict knows nothing of a later revocation. Returns whether it is no longer green for that reason.
+bool ExpireRepeated(const app::PostOptions& post, pb::Verdict& stored) {
+  const uint64_t now_s = NowMs() / 1000;
+  const uint64_t age_s = now_s - std::min<uint64_t>(now_s, stored.status_as_of().seconds());
+  if (!stored.verified() || age_s <= post.outage_seconds()) return false;
+  const PaperReason too_old = PaperReason::kTooOld;
+  stored.set_verified(false);
+  stored.set_answer(pb::ANSWER_STATUS_UNKNOWN);
+  stored.set_reason(std::string(too_old.name()));
+  stored.set_sentence(std::string(too_old.sentence()));
+  stored.set_part(
+      fmt::format("its status is {} old: check it again with a new idempotency key", AgeText(age_s * 1000)));
+  stored.set_status_age_seconds(static_cast<uint32_t>(age_s));
+  return true;
+}
+
 absl::Status FillChecked(const absl::StatusOr<CheckedPaper>& paper, pb::Verdict& out) {
   return paper.ok() ? Fill(*paper, out) : paper.status();
+}
+
+// Where a paper of a party was found.
+struct Origin {
+  std::string id;
+  size_t page = 0;
+};
+
+absl::Status FillParty(const app::VerifyParty& request, const std::vector<Origin>& origins,
+                       const PartyVerdict& party, pb::Verdict& reply) {
+  const auto fill = [&](const PartyCheck& check, std::optional<size_t> place, pb::Verdict& out) {
+    if (!check.paper.ok()) FillFailure(check.paper.status(), out);
+    if (check.paper.ok()) RETURN_IF_ERROR(Fill(*check.paper, out));
+    if (!place) return absl::OkStatus();
+    if (!origins[*place].id.empty()) out.set_id(origins[*place].id);
+    out.set_page(static_cast<uint32_t>(origins[*place].page));
+    if (request.papers[*place].unread) out.set_sentence("The file could not be checked: " + out.part());
+    return absl::OkStatus();
+  };
+  for (size_t i = 0; i < origins.size(); ++i)
+    RETURN_IF_ERROR(fill(party.checks[party.check_of[i]], i, *reply.add_papers()));
+  const PartyCheck& worst = party.checks[party.worst];
+  return fill(worst, party.at_fault().or_else([&] { return worst.place_of_paper; }), reply);
 }
 
 absl::StatusOr<office::TravellerList> ReadGivenList(const pb::CheckListRequest& request) {
@@ -185,7 +225,7 @@ absl::Status NoTrustDataError() {
 VerifierCalls::VerifierCalls(ServiceOptions options, pb::State fixed, app::Application& application)
     : options_(std::move(options)),
       fixed_(std::move(fixed)),
-      trust_file_(application.options().post.trust_file),
+      post_(application.options().post),
       link_(application.StartSyncing()),
       for_codes_("checks of codes", CodeCheckers(), kMaxGrpcCalls),
       for_other_states_("passports, lists and look-ups", kStateQueriesAtOnce, kMaxSlowWaiting) {}
@@ -194,27 +234,22 @@ template <typename Operation>
 absl::StatusOr<typename Operation::Reply> VerifierCalls::Check(Call& call, Turns& turns,
                                                                const Operation& request) {
   ASSIGN_OR_RETURN(const Turns::Turn turn, WaitForTurn(turns, call));
-  if (link().offline && !files::FileExists(trust_file_)) return NoTrustDataError();
+  if (link().offline && !files::FileExists(post_.trust_file)) return NoTrustDataError();
   absl::StatusOr<typename Operation::Reply> reply = call.Run(request);
-  if (absl::IsNotFound(reply.status()) && !files::FileExists(trust_file_)) return NoTrustDataError();
+  if (absl::IsNotFound(reply.status()) && !files::FileExists(post_.trust_file)) return NoTrustDataError();
   return reply;
 }
 
 app::PaperRequest VerifierCalls::PaperOf(const pb::VerifyRequest& request) const {
-  app::PaperRequest paper{CheckOf(request.purpose(), request.linearizable())};
-  if (!IsAboutChip(request) && !IsAboutSeal(request)) return paper;
+  app::PaperRequest paper{CheckOf(request.purpose(), request.linearizable(), request.or_offline())};
+  paper.compare_holder = request.compare_holder();
+  if (!request.has_file() && !IsAboutChip(request) && !IsAboutSeal(request)) return paper;
   paper.zones = request.passport() + (request.printed_zone().empty() ? "" : "\n") + request.printed_zone();
   paper.on = request.on();
   paper.visa_for = request.visa_for();
   paper.check_passport = request.check_passport();
-  paper.compare_holder = request.compare_holder();
-  paper.chip = AsDataUrl(request.chip().dg1());
-  paper.dg2 = AsDataUrl(request.chip().dg2());
-  paper.sod = AsDataUrl(request.chip().sod());
-  paper.dtc = AsDataUrl(request.chip().dtc());
-  paper.dg15 = AsDataUrl(request.chip().dg15());
-  if (request.has_challenge()) paper.challenge = ToHex(request.challenge());
-  paper.response = ToHex(request.response());
+  paper.skip_passport = request.skip_passport();
+  CopyChip(request, paper);
   paper.csca = options_.csca;
   paper.crl = options_.crl;
   return paper;
@@ -226,28 +261,72 @@ absl::StatusOr<CheckedPaper> VerifierCalls::CheckPaper(Call& call, const pb::Ver
   return std::move(checked.paper);
 }
 
-absl::Status VerifierCalls::VerifyFile(Call& call, const pb::VerifyRequest& request, pb::Verdict& reply) {
+absl::StatusOr<std::vector<app::PaperInFile>> VerifierCalls::ReadFile(Call& call, const std::string& file) {
   if (!options_.accepts_files) {
     return WithReason(
         absl::FailedPreconditionError("this service takes no files: start it with --accept-files, or "
                                       "give the text of the QR code in code"),
         "files_not_accepted");
   }
-  if (!ShownIn(request).empty()) return absl::InvalidArgumentError("give only one of code, seal and file");
-  pb::VerifyRequest of_code = request;
-  of_code.clear_file();
-  const auto check = [&](const std::string& code) -> absl::StatusOr<CheckedPaper> {
-    of_code.set_code(code);
-    RETURN_IF_ERROR(CheckHolderRequest(of_code));
-    return CheckPaper(call, of_code);
-  };
   ASSIGN_OR_RETURN(const Turns::Turn turn, WaitForTurn(for_files_, call));
-  ASSIGN_OR_RETURN(const app::FileVerdict verdict, app::JudgeFile(ReadGivenFile(request.file()), check));
-  for (const app::PaperInFile& found : verdict.papers)
-    RETURN_IF_ERROR(FillPaperInFile(found, *reply.add_papers()));
-  RETURN_IF_ERROR(FillPaperInFile(verdict.worst(), reply));
-  WarnOfMissingPassport(request, reply);
-  return absl::OkStatus();
+  return app::PapersInFile(ReadGivenFile(file));
+}
+
+absl::Status VerifierCalls::CheckParty(Call& call, app::VerifyParty party,
+                                       const google::protobuf::RepeatedPtrField<pb::Paper>& papers,
+                                       pb::Verdict& reply) {
+  std::vector<Origin> origins;
+  for (const pb::Paper& paper : papers) {
+    const bool has_chip = paper.chip().ByteSizeLong() > 0;
+    const int given = int{!paper.code().empty()} + int{!paper.seal().empty()} + int{paper.has_file()};
+    if (given > 1) return absl::InvalidArgumentError("give only one of code, seal and file");
+    if (given == 0 && !has_chip)
+      return absl::InvalidArgumentError("a paper is empty: give code, seal, file or chip");
+    if (paper.has_file() && has_chip)
+      return absl::InvalidArgumentError("give a file and a chip as two papers");
+    std::vector<app::PaperInFile> found = {{0, {.text = paper.code() + paper.seal()}}};
+    if (paper.has_file()) {
+      ASSIGN_OR_RETURN(found, ReadFile(call, paper.file()));
+    }
+    for (auto& [page, item] : found) {
+      CopyChip(paper, item);
+      item.compare_holder = paper.compare_holder();
+      party.papers.push_back(std::move(item));
+      origins.push_back({paper.id(), page});
+    }
+    RETURN_IF_ERROR(CheckCount(origins.size(), kMaxFileCodes, "papers"));
+  }
+  const auto is_passport = [](const app::ShownItem& item) {
+    return item.text.empty() || seals::IsIcaoSeal(ReadScan(item.text)) ||
+           passports::LooksLikeZone(ReadScan(item.text));
+  };
+  const bool may_ask_office =
+      !(party.zones + party.chip + party.dtc).empty() || std::ranges::any_of(party.papers, is_passport);
+  ASSIGN_OR_RETURN(const auto checked, Check(call, may_ask_office ? for_other_states_ : for_codes_, party));
+  return FillParty(party, origins, checked.party, reply);
+}
+
+absl::Status VerifierCalls::VerifyParty(Call& call, const pb::VerifyPartyRequest& request,
+                                        pb::Verdict& reply) {
+  if (request.papers().empty())
+    return absl::InvalidArgumentError("papers is missing: give all that was read");
+  RETURN_IF_ERROR(CheckCount(request.papers().size(), kMaxFileCodes, "papers"));
+  app::VerifyParty party{
+      {CheckOf(request.purpose(), request.linearizable(), request.or_offline())}, {}, request.check_id()};
+  party.on = request.on();
+  party.visa_for = request.visa_for();
+  party.skip_passport = request.skip_passport();
+  party.csca = options_.csca;
+  party.crl = options_.crl;
+  return CheckParty(call, std::move(party), request.papers(), reply);
+}
+
+absl::Status VerifierCalls::VerifyFile(Call& call, const pb::VerifyRequest& request, pb::Verdict& reply) {
+  google::protobuf::RepeatedPtrField<pb::Paper> papers;
+  pb::Paper& file = *papers.Add();
+  file.set_file(request.file());
+  file.set_code(ShownIn(request));
+  return CheckParty(call, {PaperOf(request)}, papers, reply);
 }
 
 absl::Status VerifierCalls::Verify(Call& call, const pb::VerifyRequest& request, pb::Verdict& reply) {
@@ -257,12 +336,11 @@ absl::Status VerifierCalls::Verify(Call& call, const pb::VerifyRequest& request,
     return absl::InvalidArgumentError("give code or seal, not both");
   if (ShownIn(request).empty() && !request.has_chip()) return CodeIsMissing(request);
   RETURN_IF_ERROR(CheckHolderRequest(request));
-  const auto check = [&]() -> absl::Status {
-    RETURN_IF_ERROR(FillChecked(CheckPaper(call, request), reply));
-    WarnOfMissingPassport(request, reply);
-    return absl::OkStatus();
-  };
-  return AsksAnOffice(request) ? call.Once("Verify", request, reply, check, /*shares_keys=*/true) : check();
+  const auto check = [&] { return FillChecked(CheckPaper(call, request), reply); };
+  if (!AsksAnOffice(request)) return check();
+  RETURN_IF_ERROR(call.Once("Verify", request, reply, check, /*shares_keys=*/true));
+  if (reply.repeated()) ExpireRepeated(post_, reply);
+  return absl::OkStatus();
 }
 
 absl::Status VerifierCalls::VerifyMany(Call& call, const pb::VerifyManyRequest& request,
@@ -272,7 +350,7 @@ absl::Status VerifierCalls::VerifyMany(Call& call, const pb::VerifyManyRequest& 
     if (!status.ok()) FillFailure(status, *reply.mutable_verdicts(i));
     reply.mutable_verdicts(i)->set_id(request.papers(i).id());
   };
-  std::vector<int> places[2];  // of the codes, by whether they are linearizable
+  std::map<std::pair<bool, bool>, std::vector<int>> places;  // of the codes, by linearizable and or_offline
   for (int i = 0; i < request.papers_size(); ++i) {
     const pb::VerifyRequest& paper = request.papers(i);
     pb::Verdict& verdict = *reply.add_verdicts();
@@ -283,12 +361,10 @@ absl::Status VerifierCalls::VerifyMany(Call& call, const pb::VerifyManyRequest& 
       finish(i, Verify(call, keyed, verdict));
       call.MoveWarningsTo(verdict);
     } else {
-      places[paper.linearizable() ? 1 : 0].push_back(i);
-      WarnOfMissingPassport(paper, verdict);
+      places[{paper.linearizable(), paper.linearizable() && paper.or_offline()}].push_back(i);
     }
   }
-  for (const std::vector<int>& group : places) {
-    if (group.empty()) continue;
+  for (const std::vector<int>& group : places | std::views::values) {
     app::VerifyCodes many{PaperOf(request.papers(group[0]))};
     for (const int i : group) many.codes.emplace_back(request.papers(i).code());
     const auto checked = Check(call, for_codes_, many);
@@ -323,7 +399,16 @@ absl::Status VerifierCalls::LookUp(Call& call, const pb::LookUpRequest& request,
     ASSIGN_OR_RETURN(const auto found, Check(call, for_other_states_, person));
     return FillFindings(found.findings, reply);
   };
-  return call.Once("LookUp", request, reply, look, /*shares_keys=*/true);
+  RETURN_IF_ERROR(call.Once("LookUp", request, reply, look, /*shares_keys=*/true));
+  if (!reply.repeated()) return absl::OkStatus();
+  for (pb::LookUpReply::Issuer& issuer : *reply.mutable_issuers()) {
+    for (pb::Verdict& record : *issuer.mutable_records()) {
+      if (!ExpireRepeated(post_, record) || reply.found() != FoundName(Found::kOne)) continue;
+      reply.set_found(std::string(FoundName(Found::kInDoubt)));
+      reply.set_in_doubt(true);
+    }
+  }
+  return absl::OkStatus();
 }
 
 absl::Status VerifierCalls::AskWallet(Call& call, const pb::AskWalletRequest& request,

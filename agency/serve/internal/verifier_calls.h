@@ -4,6 +4,7 @@
 #include <absl/status/status.h>
 #include <absl/status/statusor.h>
 
+#include "app/verifying/file_papers.h"
 #include "app/verifying/papers.h"
 #include "client/offline/post_link.h"
 #include "serve/internal/call.h"
@@ -24,6 +25,7 @@ class VerifierCalls {
   VerifierCalls(ServiceOptions options, pb::State fixed, app::Application& application);
 
   absl::Status Verify(Call& call, const pb::VerifyRequest& request, pb::Verdict& reply);
+  absl::Status VerifyParty(Call& call, const pb::VerifyPartyRequest& request, pb::Verdict& reply);
   absl::Status VerifyMany(Call& call, const pb::VerifyManyRequest& request, pb::VerifyManyReply& reply);
   absl::Status CheckList(Call& call, const pb::CheckListRequest& request, pb::CheckListReply& reply);
   absl::Status LookUp(Call& call, const pb::LookUpRequest& request, pb::LookUpReply& reply);
@@ -40,13 +42,17 @@ class VerifierCalls {
   // Checks a request that has no file.
   absl::StatusOr<CheckedPaper> CheckPaper(Call& call, const pb::VerifyRequest& request);
   absl::Status VerifyFile(Call& call, const pb::VerifyRequest& request, pb::Verdict& reply);
+  absl::StatusOr<std::vector<app::PaperInFile>> ReadFile(Call& call, const std::string& file);
+  // Adds the papers to `party`, and checks it.
+  absl::Status CheckParty(Call& call, app::VerifyParty party,
+                          const google::protobuf::RepeatedPtrField<pb::Paper>& papers, pb::Verdict& reply);
   // Waits for a slot in `turns`, and calls the operation.
   template <typename Operation>
   absl::StatusOr<typename Operation::Reply> Check(Call& call, Turns& turns, const Operation& request);
 
   const ServiceOptions options_;
   const pb::State fixed_;
-  const std::string trust_file_;
+  const app::PostOptions post_;
   const offline::PostLink& link_;
   // The concurrency limit for checks of QR codes.
   Turns for_codes_;

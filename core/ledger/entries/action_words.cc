@@ -213,8 +213,8 @@ struct Describe {
   }
   std::string operator()(const RemoveAgency& a) const {
     return fmt::format(
-        "{} leaves the network with its stewards; what it has issued stays valid, and nobody can "
-        "revoke it any more",
+        "{} leaves the network with its stewards; nobody can revoke what it has issued any more, so "
+        "checks of its papers are amber",
         a.agency);
   }
   std::string operator()(const ChangePolicy& a) const {

@@ -30,7 +30,7 @@ struct VerifierOptions {
   // used.
   bool linearizable = false;
   // The maximum ages of a signed status and of the trust bundle. If unset, the defaults of `symbolon verify` apply. A
-  // negative age counts as zero.
+  // negative age counts as zero. With neither this nor `trust_bundle`, a status counts for only a minute.
   std::optional<std::chrono::seconds> max_status_age = {};
   std::optional<std::chrono::seconds> max_trust_age = {};
   // How many voting nodes must have signed a status. A value below a majority is raised to a majority. A value above
@@ -59,8 +59,9 @@ struct Arrival {
   std::string passport = {};      // the machine-readable zone of the passport
   std::string printed_zone = {};  // the zone on a visa sticker or an emergency document
   std::string day = {};           // YYYY-MM-DD; by default today in the local time zone
-  std::string destination = {};   // the state that must have issued an eVisa
-  bool check_passport = false;    // If true, the passport is also checked with its issuing state.
+  std::string destination = {};   // the state that must have issued the visa; by default that of the profile
+  // The passport is checked wherever its state permits that. If this is true, the verdict is amber where it does not.
+  bool check_passport = false;
 };
 
 // Keeps its connection between calls. One thread at a time may use a Verifier; make one for each thread.
@@ -82,6 +83,8 @@ class Verifier {
 
   // Accepts genuine but expired papers, as `symbolon verify --accept-expired` does. Off by default.
   void AcceptExpired(bool accepts);
+  // Leaves out the check of a visa's passport, as `symbolon verify --skip-passport` does. Off by default.
+  void SkipPassport(bool skips);
 
  private:
   struct State;
