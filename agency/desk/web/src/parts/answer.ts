@@ -1,7 +1,7 @@
 // What the program's answer about a paper means to somebody who holds it (docs/specification/verdicts.md has all reasons).
 import { OTHER_LAYOUT } from '../../../../verifier/src/scan';
 import type { Json } from '../desk';
-import { hasWords, type Key, language, t, word } from '../words';
+import { duration, hasWords, type Key, language, t, word } from '../words';
 
 /** What the program would say of a picture without a code. */
 export const UNREADABLE = { answer: 'unreadable', reason: 'malformed_presentation' };
@@ -62,7 +62,7 @@ export function passportHeadline({ pair, answer }: Json): string {
 export function paperSentence(result: Json): string {
   const own = ofPaperAlone(result);
   const key = `pair.valid.${result.seal ? 'visa' : result.record_type}`;
-  if (own.answer === 'verified' && !own.validity && !own.seal?.not_for && hasWords(key)) return t(key);
+  if (own.answer === 'verified' && !own.validity && hasWords(key)) return t(key);
   // The headline for a visa that waits for its passport is an instruction, which the banner gives already.
   return own.reason === 'passport_needed' ? documentOf(result) : `${documentOf(result)}: ${headline(own)}`;
 }
@@ -84,14 +84,16 @@ export function statusInWords(result: Json, status: string): string {
   return word('status', status === 'valid' && (answer !== 'verified' || validity === 'expired') ? 'not_revoked' : status);
 }
 
-/** The answer in a few words. Green also says what the paper shows of its end. */
+/** The answer in a few words. With `--accept-expired`, green also says what the paper shows of its end. */
 export function headline(result: Json): string {
   if (blamesPassport(result)) return passportHeadline(result);
   if (['expired', 'record_expired', 'passport_expired'].includes(result.reason)) return t('answer.expired');
-  if (result.answer === 'verified' && result.seal?.not_for) return t('answer.other_state');
-  if ((result.seal || result.holder) && result.reason !== result.answer && hasWords(`answer.${result.reason}`)) return word('answer', result.reason);
-  return word('answer', (result.answer === 'verified' && result.validity) || result.answer);
+  if (result.answer === 'verified') return word('answer', result.validity || 'verified');
+  return word('answer', hasWords(`answer.${result.reason}`) ? result.reason : result.answer);
 }
+
+// A younger status is too old for another cause than its age.
+const FRESH_SECONDS = 60;
 
 /** Why it is not valid: a sentence, or nothing. */
 export function why(result: Json): string {
@@ -101,6 +103,11 @@ export function why(result: Json): string {
   if (result.trouble) return result.trouble;
   // Only a node can tell whether there is a successor.
   if (reasonOf(result) === 'revoked' && !result.revoked_at) return t('reason.revoked_or_replaced');
+  if (result.reason === 'passport_needed' && !result.seal) return t('reason.holder_needed');
+  // Beside a passport, `status` is the paper's.
+  if (result.reason === 'too_old' && !blamesPassport(result) && result.status?.age_seconds >= FRESH_SECONDS) {
+    return `${t('reason.too_old')} ${t('reason.status_age', { age: duration(result.status.age_seconds) })}`;
+  }
   const key = ['reason', 'passport.means'].map((prefix) => `${prefix}.${reasonOf(result)}`).find(hasWords);
   // The other reasons are faults of a proof, which only its maker can tell apart.
   return key ? t(key) : language === 'en' && result.sentence ? result.sentence : t('reason.bad_proof');

@@ -2,7 +2,9 @@ import { useState } from 'preact/hooks';
 import { type Json, send } from '../desk';
 import { duration, language, number, t, time, word } from '../words';
 import { hexOf } from '../reader/symbols';
+import { BadFile } from './bad_file';
 import { Portrait } from './portrait';
+import { Trouble } from './trouble';
 
 /** What a chip reader has saved, by the options of `verify` that take it. */
 export type ChipFiles = Partial<Record<'chip' | 'sod' | 'dg2' | 'dtc', Uint8Array>>;
@@ -38,6 +40,13 @@ export async function chipFilesIn(files: File[]): Promise<ChipFiles | undefined>
   return found;
 }
 
+/** The same for files that the officer has chosen as a chip's. Throws if they are none. */
+export async function chosenChip(files: File[]): Promise<ChipFiles> {
+  const chip = await chipFilesIn(files);
+  if (!chip) throw files.some(({ size }) => size === 0) ? new BadFile('empty_file') : new Error(t('chip.none'));
+  return chip;
+}
+
 /** A reader saves each chip under the same names, and an input does not report the same choice twice. */
 export function takeFiles(input: HTMLInputElement): File[] {
   const files = [...input.files!];
@@ -48,14 +57,10 @@ export function takeFiles(input: HTMLInputElement): File[] {
 /** Sends the states' certificates that the officer has chosen, for the option `csca`. */
 export const sendCertificates = () => Promise.all(certificates.map((file) => send(file, 'bin')));
 
-/** The options of `verify` for this chip. They hold its files themselves, so that the desk writes none of them. */
-export async function chipOptions(chip: ChipFiles) {
-  const options: Record<string, string | string[]> = {};
-  for (const [name, bytes] of Object.entries(chip)) {
-    options[name] = 'data:;base64,' + btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
-  }
-  if (chip.sod || chip.dtc) options.csca = await sendCertificates();
-  return options;
+/** The fields of a request for this chip. They hold its files themselves, so that the desk writes none of them. */
+export function chipOptions(chip: ChipFiles): Partial<Record<keyof ChipFiles, string>> {
+  const asData = (bytes: Uint8Array) => 'data:;base64,' + btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(''));
+  return Object.fromEntries(Object.entries(chip).map(([name, bytes]) => [name, asData(bytes)]));
 }
 
 // These mean the same to an officer.
@@ -144,13 +149,14 @@ export function ChooseCertificates({ onChosen }: { onChosen: () => void }) {
 interface Props {
   result: Json;
   checked?: ChipFiles;
-  onFiles: (files: File[]) => void;
+  onChip: (chip: ChipFiles) => void;
   /** The same chip must be checked with other certificates. */
   onAgain: () => void;
 }
 
 /** Asks for the passport's chip, and lists what was found on it. That stays folded unless it explains a doubt or a refusal. */
-export function Chip({ result: { chip, answer }, checked, onFiles, onAgain }: Props) {
+export function Chip({ result: { chip, answer }, checked, onChip, onAgain }: Props) {
+  const [error, setError] = useState<Error>();
   const isRefused = answer === 'not_verified';
   if (!chip && isRefused) return null;
   return (
@@ -162,12 +168,13 @@ export function Chip({ result: { chip, answer }, checked, onFiles, onAgain }: Pr
           <>
             <label class="button quiet">
               {t('chip.choose')}
-              <input type="file" multiple onChange={(e) => onFiles(takeFiles(e.currentTarget))} />
+              <input type="file" multiple onChange={(e) => chosenChip(takeFiles(e.currentTarget)).then(onChip, setError)} />
             </label>
             <ChooseCertificates onChosen={() => (checked?.sod || checked?.dtc) && onAgain()} />
           </>
         )}
       </details>
+      {error && <Trouble error={error} />}
       {chip && <p class="hint">{t('chip.copy')}</p>}
     </div>
   );

@@ -5,16 +5,12 @@ import { blamesPassport, why } from './answer';
 import { CertificateBesidePassport } from './beside_passport';
 import { labelOf, whose } from './catalogue';
 import type { Checked } from './check_codes';
-import type { PassportOptions } from './seal';
 
 /** Whether this is a genuine certificate that no passport or chip has been compared with. */
 const lacksPassport = ({ attributes, answer, seal, passport, chip, holder }: Json) =>
   Boolean(attributes) && answer !== 'not_verified' && !seal && !passport && !chip && !holder?.passport;
 
-/** Whether passports are compared with this certificate. Once the officer has asked for that, it holds until the next paper. */
-export const isComparing = ({ result, withPassport }: Checked) => Boolean(withPassport?.compare_holder && result.attributes) && !result.seal;
-
-const awaitsHolder = (checked: Checked) => isComparing(checked) && lacksPassport(checked.result);
+const awaitsHolder = ({ comparesHolder, result }: Checked) => Boolean(comparesHolder) && lacksPassport(result);
 
 /** Whether the officer has read the holder's passport, or is about to. */
 export const hasHolderStep = (checked: Checked) => Boolean(checked.result.holder?.passport) || awaitsHolder(checked);
@@ -40,16 +36,11 @@ export function HolderSentences({ result }: { result: Json }) {
   return <>{sentences.map((sentence) => sentence ? <p key={sentence}>{sentence}</p> : null)}</>;
 }
 
-interface Props {
-  checked: Checked;
-  onAgain: (more: PassportOptions) => void;
-}
-
-/** Asks for the passport, and then shows it beside the certificate. */
+/** Asks for the passport, unless the banner does, and then shows it beside the certificate. */
 export function HolderStep({ checked }: { checked: Checked }) {
-  const { holder, attributes } = checked.result;
+  const { holder, attributes, reason } = checked.result;
   if (holder?.passport && attributes) return <CertificateBesidePassport result={checked.result} />;
-  if (!awaitsHolder(checked)) return null;
+  if (!awaitsHolder(checked) || reason === 'passport_needed') return null;
   return (
     <p class="notice" role="status">
       {t('next.passport_needed')}
@@ -57,19 +48,10 @@ export function HolderStep({ checked }: { checked: Checked }) {
   );
 }
 
-/** The next thing that can be done with the holder's passport: to compare it, and then to check it. */
-export function OfferPassport({ checked, onAgain }: Props) {
-  const { holder, answer } = checked.result;
-  if (answer !== 'not_verified' && holder?.passport_reason === 'unchecked') {
-    return (
-      <button type="button" class="quiet" onClick={() => onAgain({ check_passport: true })}>
-        {t('seal.check_passport')}
-      </button>
-    );
-  }
+export function OfferPassport({ checked, onCompare }: { checked: Checked; onCompare: () => void }) {
   if (!lacksPassport(checked.result) || awaitsHolder(checked)) return null;
   return (
-    <button type="button" class="quiet" onClick={() => onAgain({ compare_holder: true })}>
+    <button type="button" class="quiet" onClick={onCompare}>
       {t('holder.compare')}
     </button>
   );

@@ -53,7 +53,7 @@ export function LinkBanner({ first }: { first: Link }) {
     <div class="link trouble later">
       <div role="status">
         <strong>{link.offline ? since : t('link.problem')}</strong>{' '}
-        {link.snapshot_as_of ? t('link.known', { time: time(link.snapshot_as_of) }) : t('link.unknown')} {link.too_old && t('link.too_old')}
+        {link.snapshot_as_of ? t('link.known', { time: time(link.snapshot_as_of) }) : t('link.unknown')} {link.offline && link.too_old && t('link.too_old')}
         {problem && <span class="hint">{problem}</span>}
         {problem && <InEnglish text={link.problem} />}
       </div>

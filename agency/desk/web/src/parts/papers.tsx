@@ -1,59 +1,116 @@
 // The verdicts of several pages, codes or files, as the desk and the public page show them.
 import type { ComponentChildren } from 'preact';
-import { number, t } from '../words';
+import type { Json } from '../desk';
+import { number, t, word } from '../words';
 import { blamesPassport, documentOf, headline, paperSentence, why } from './answer';
 import { whose } from './catalogue';
 import type { Paper } from './codes';
 import { Heading } from './heading';
 import { joinVerdicts } from './join';
 
-export const holderOf = ({ result }: Paper) => whose(result.attributes ?? result.passport?.zone ?? {});
+export const holderOf = ({ result }: Paper) => whose(result.attributes ?? result.passport?.zone ?? result.seal?.document ?? {});
 
 const summaryOf = ({ valid, all }: { valid: number; all: number }) => t('list.summary', { valid: number(valid), all: number(all) });
 
-/** One banner in the colour of the worst verdict, and a row for each paper. `children` are buttons. */
-export function Papers({ papers, onOpen, children }: { papers: Paper[]; onOpen?: (at: number) => void; children: ComponentChildren }) {
-  const joined = joinVerdicts(papers.map((paper, at) => ({ ...paper, at })));
+const passportBeside = ({ seal, holder }: Json) => (seal ?? holder)?.passport;
+const zoneName = (zone?: Json): string => (zone ? `${word('passport.kind', zone.kind)} ${zone.document_number}` : '');
+const paperName = (result: Json) => zoneName(result.passport?.zone) || documentOf(result);
+
+/** Names the document that the verdict is about, and says what is wrong with it. */
+export function AtFault({ paper, label }: { paper: Paper; label?: string }) {
+  const { result, from } = paper;
+  const passport = blamesPassport(result) && passportBeside(result);
+  const names = passport ? [zoneName(passport), whose(passport)] : [paperName(result) || from, holderOf(paper)];
+  return (
+    <>
+      <p class="document breakable">
+        {label && `${label}: `}
+        <bdi>{names.filter(Boolean).join(' · ')}</bdi>
+      </p>
+      <p>
+        {headline(result)}
+        {why(result) && ` · ${why(result)}`}
+      </p>
+    </>
+  );
+}
+
+interface TableProps {
+  papers: Paper[];
+  caption?: string;
+  onOpen?: (at: number) => void;
+  /** Each row names its documents, because a scan has no file name, and a visa shares its row with its passport. */
+  namesDocuments?: boolean;
+  /** No row calls anything valid. */
+  withholdsGreen?: boolean;
+}
+
+export function PaperTable({ papers, caption, onOpen, namesDocuments, withholdsGreen }: TableProps) {
+  const { worstFirst } = joinVerdicts(papers.map((paper, at) => ({ ...paper, at })));
+  const isWithheld = ({ result }: Paper) => withholdsGreen && result.answer === 'verified';
+  const remarkOn = (result: Json) => (blamesPassport(result) && !withholdsGreen ? paperSentence(result) : why(result) || (!namesDocuments && documentOf(result)));
+  return (
+    <table class="answers stacked">
+      {caption && <caption>{caption}</caption>}
+      <thead>
+        <tr>
+          <th scope="col">{t('list.result')}</th>
+          <th scope="col">{t('list.whose')}</th>
+          <th scope="col">{t('list.where')}</th>
+          {onOpen && <td />}
+        </tr>
+      </thead>
+      <tbody>
+        {worstFirst.map((paper) => (
+          <tr key={paper.at} class={isWithheld(paper) ? 'withheld' : paper.result.answer}>
+            <td>
+              <strong>{isWithheld(paper) ? t('party.withheld') : headline(paper.result)}</strong> {remarkOn(paper.result)}
+            </td>
+            <td dir="auto">
+              {holderOf(paper)}
+              {namesDocuments && <div class="hint">{[paperName(paper.result), zoneName(passportBeside(paper.result))].filter(Boolean).join(' + ')}</div>}
+            </td>
+            <td dir="auto" class="hint breakable">
+              {paper.from}
+            </td>
+            {onOpen && (
+              <td>
+                {(paper.code || paper.result.chip) && (
+                  <button type="button" class="quiet" aria-label={`${t('list.details')}: ${paper.from || paperName(paper.result)}`} onClick={() => onOpen(paper.at)}>
+                    {t('list.details')}
+                  </button>
+                )}
+              </td>
+            )}
+          </tr>
+        ))}
+      </tbody>
+    </table>
+  );
+}
+
+interface Props {
+  papers: Paper[];
+  onOpen?: (at: number) => void;
+  /** They are the papers of one traveller or family, so the banner names the document at fault. */
+  isParty?: boolean;
+  /** These are the buttons. */
+  children: ComponentChildren;
+}
+
+/** One banner in the colour of the worst verdict, and a row for each paper. */
+export function Papers({ papers, onOpen, isParty, children }: Props) {
+  const joined = joinVerdicts(papers);
+  const isGreen = joined.answer === 'verified';
   return (
     <section class={`result papers ${joined.answer}`}>
       <div class="verdict">
         <Heading of={joined.answer}>{summaryOf(joined)}</Heading>
-        <p>{t(joined.answer === 'verified' ? 'list.compare' : 'list.attention')}</p>
+        {isParty && !isGreen ? <AtFault paper={joined.worstFirst[0]} /> : <p>{t(isGreen ? 'list.compare' : 'list.attention')}</p>}
       </div>
       <div>
         <div class="choices">{children}</div>
-        <table class="answers stacked">
-          <thead>
-            <tr>
-              <th scope="col">{t('list.result')}</th>
-              <th scope="col">{t('list.whose')}</th>
-              <th scope="col">{t('list.where')}</th>
-              {onOpen && <td />}
-            </tr>
-          </thead>
-          <tbody>
-            {joined.worstFirst.map((paper) => (
-              <tr key={paper.at} class={paper.result.answer}>
-                <td>
-                  <strong>{headline(paper.result)}</strong> {blamesPassport(paper.result) ? paperSentence(paper.result) : why(paper.result) || documentOf(paper.result)}
-                </td>
-                <td dir="auto">{holderOf(paper)}</td>
-                <td dir="auto" class="hint breakable">
-                  {paper.from}
-                </td>
-                {onOpen && (
-                  <td>
-                    {(paper.code || paper.result.chip) && (
-                      <button type="button" class="quiet" aria-label={`${t('list.details')}: ${paper.from}`} onClick={() => onOpen(paper.at)}>
-                        {t('list.details')}
-                      </button>
-                    )}
-                  </td>
-                )}
-              </tr>
-            ))}
-          </tbody>
-        </table>
+        <PaperTable papers={papers} onOpen={onOpen} namesDocuments={isParty} />
       </div>
     </section>
   );

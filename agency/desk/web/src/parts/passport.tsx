@@ -2,7 +2,7 @@ import type { ComponentChildren } from 'preact';
 import type { Json } from '../desk';
 import { day, hasWords, type Key, number, readableName, t, time, word } from '../words';
 import { agencyName } from './agencies';
-import { next, statusInWords, why } from './answer';
+import { headline, next, statusInWords, why } from './answer';
 import { useCountryOf } from './attributes';
 import { labelOf } from './catalogue';
 import { Heading } from './heading';
@@ -46,7 +46,7 @@ export function whyOfOffice({ why: cause, office }: Passport): string {
 /** A chip, or a doubt about the issuer, has a reason of its own. */
 function wordsOf(result: Json, passport: Passport): { heading: string; says: string[]; step: string } {
   const key = `passport.${result.reason as string}`;
-  if (!hasWords(key)) return { heading: t(`answer.${result.answer as string}` as Key), says: [why(result)], step: next(result) };
+  if (!hasWords(key)) return { heading: headline(result), says: [why(result)], step: next(result) };
   const isRed = result.answer === 'not_verified';
   const says = [
     isRed ? t(passport.zone_matches ? 'passport.by_zone' : 'passport.by_number') : word('passport.means', result.verified && passport.expired ? 'passport_expired' : result.reason),
@@ -92,11 +92,13 @@ interface Props {
   /** The officer says that another purpose is the true one. */
   onPurpose: (purpose: string) => void;
   onNext: () => void;
+  /** These buttons follow "Next person". */
+  offers?: ComponentChildren;
   portrait?: ComponentChildren;
   children?: ComponentChildren;
 }
 
-export function PassportResult({ result, onPurpose, onNext, portrait, children }: Props) {
+export function PassportResult({ result, onPurpose, onNext, offers, portrait, children }: Props) {
   const passport = result.passport as Passport;
   const { zone, office, left_today: left } = passport;
   const state = useCountryOf(zone.issuing_state);
@@ -129,7 +131,7 @@ export function PassportResult({ result, onPurpose, onNext, portrait, children }
           ))}
         </div>
       )}
-      <NextPerson onNext={onNext} />
+      <NextPerson onNext={onNext}>{offers}</NextPerson>
       {portrait}
       <ZoneLines zone={zone} source={passport.zone_matches ? 'passport.confirmed' : isSigned ? 'passport.as_signed' : 'passport.as_read'} />
       {office && (

@@ -11,13 +11,15 @@ interface Props {
   onCode: (code: string) => void;
   /** A zone has begun, so the last answer is about somebody else. */
   onLine: () => void;
+  /** When this turns false, the page has gone on to something else, and the lines of an unfinished zone are forgotten. */
+  awaitsLine?: boolean;
   busy?: boolean;
   /** Until the first key. A phone would open its keyboard for the field. */
   hidden?: boolean;
 }
 
 /** A text field that a hand scanner types into. It listens also without the focus, unless another field has it. */
-export function Scanned({ onCode, onLine, busy, hidden }: Props) {
+export function Scanned({ onCode, onLine, awaitsLine, busy, hidden }: Props) {
   const field = useRef<HTMLInputElement>(null);
   // A scanner types faster than the page is drawn.
   const scan = useRef({ keys: '', held: [] as Line[], keyAt: -Infinity, endedAt: -Infinity, follows: false }).current;
@@ -61,6 +63,11 @@ export function Scanned({ onCode, onLine, busy, hidden }: Props) {
   // After pasting or deleting, the keys no longer say what is in the field.
   const onInput = ({ inputType }: InputEvent) => /^insertText$|Composition/.test(inputType) || (scan.keys = '');
 
+  useLayoutEffect(() => {
+    if (awaitsLine) return;
+    scan.held = [];
+    setLines(0);
+  }, [awaitsLine]);
   useEffect(() => field.current!.focus(), []);
   // The clean-up of useEffect waits for the next paint, and keys would arrive when the field is gone.
   useLayoutEffect(() => {

@@ -1,4 +1,5 @@
 // The answer about the seal of a visa or an emergency document (docs/guides/visas.md).
+import type { ComponentChildren } from 'preact';
 import type { Json } from '../desk';
 import { day, lengthOf, number, t, word } from '../words';
 import { useCountryOf } from './attributes';
@@ -8,40 +9,6 @@ import { ChooseCertificates } from './chip';
 import { PassportSentences } from './pair';
 import { expiryOf, Line, ZoneLines } from './passport';
 import { NextPerson, Origin, Verdict } from './verdict';
-
-/** What `verify` compares a seal or a certificate with. */
-export interface PassportOptions {
-  zones?: string;
-  check_passport?: boolean;
-  compare_holder?: boolean;
-}
-
-const VISA_FOR = 'visa_for';
-/** The state that must have issued an eVisa, if the officer has chosen one in this browser. */
-export const visaFor = () => localStorage.getItem(VISA_FOR) ?? '';
-export const isEvisa = (code: string) => code.includes('"symbolon.visa"');
-
-function OwnVisasOnly({ state, onChange }: { state: string; onChange: () => void }) {
-  const country = useCountryOf(state) || state;
-  const choose = (isOn: boolean) => (localStorage.setItem(VISA_FOR, isOn ? state : ''), onChange());
-  return (
-    <div class="ticks bare own-visas">
-      <label>
-        <input type="checkbox" checked={visaFor() !== ''} onChange={(event) => choose(event.currentTarget.checked)} />
-        <span>{t('seal.own_only', { state: country })}</span>
-      </label>
-    </div>
-  );
-}
-
-/** Whether this result still lacks such a zone. Any other zone begins a new check. */
-export function awaitsZone({ seal, answer }: Json, text: string, given?: PassportOptions): boolean {
-  // A red visa takes its passport too, whose green would otherwise replace it at once.
-  if (answer === 'not_verified') return ['visa', 'evisa'].includes(seal?.kind) && (seal.genuine ? !seal.passport : !given?.zones);
-  if (!seal?.genuine) return false;
-  if (seal.terms && !/^\s*V/i.test(text)) return !seal.passport;
-  return seal.kind !== 'evisa' && !seal.printed_zone_compared;
-}
 
 function stayInWords({ kind, years, months, days }: Json): string {
   if (kind !== 'period') return word('seal.stay', kind);
@@ -98,17 +65,30 @@ function Signer({ of: seal, onChosen }: { of: Json; onChosen: () => void }) {
   );
 }
 
-interface Props {
-  result: Json;
-  onAgain: (more?: PassportOptions) => void;
-  onNext: () => void;
+/** Offers to check a visa for the state that has issued it, as a carrier or an agency of no state must. */
+export function OfferDestination({ result, onChoose }: { result: Json; onChoose: (state: string) => void }) {
+  const state: string = (result.seal?.document ?? result.passport?.zone)?.issuing_state ?? result.issuer?.split('-')[0] ?? '';
+  const country = useCountryOf(state) || state;
+  if (result.reason !== 'other_destination' || !state) return null;
+  return (
+    <button type="button" class="quiet" onClick={() => onChoose(state)}>
+      {t('seal.check_for', { state: country })}
+    </button>
+  );
 }
 
-export function SealResult({ result, onAgain, onNext }: Props) {
+interface Props {
+  result: Json;
+  onAgain: () => void;
+  onNext: () => void;
+  /** These buttons follow "Next person". */
+  children?: ComponentChildren;
+}
+
+export function SealResult({ result, onAgain, onNext, children }: Props) {
   const { seal, answer } = result;
   const state: string = seal.document?.issuing_state ?? seal.header?.state ?? '';
   const country = useCountryOf(state) || state;
-  const hasPassport = seal.passport && answer !== 'not_verified';
   return (
     <section class={`result ${answer}`} aria-live="assertive">
       <Verdict result={result} of={result} ofPassport={<PassportSentences result={result} />}>
@@ -122,16 +102,9 @@ export function SealResult({ result, onAgain, onNext }: Props) {
         {seal.differences?.length > 0 && <p>{`${t('seal.differences')}: ${seal.differences.map(labelOf).join(t('register.comma'))}`}</p>}
         {result.offline && <p>{t('check.offline')}</p>}
       </Verdict>
-      <NextPerson onNext={onNext}>
-        {hasPassport && seal.passport_reason === 'unchecked' && (
-          <button type="button" class="quiet" onClick={() => onAgain({ check_passport: true })}>
-            {t('seal.check_passport')}
-          </button>
-        )}
-      </NextPerson>
-      {seal.not_for && <OwnVisasOnly state={seal.not_for} onChange={() => onAgain()} />}
+      <NextPerson onNext={onNext}>{children}</NextPerson>
       {seal.genuine && <SealFindings result={result} />}
-      {seal.signer && seal.kind !== 'other' && <Signer of={seal} onChosen={() => onAgain()} />}
+      {seal.signer && seal.kind !== 'other' && <Signer of={seal} onChosen={onAgain} />}
       {result.issuer && <Origin result={result} />}
     </section>
   );
