@@ -113,8 +113,8 @@ Monitor::Faults Monitor::FaultsOfVerifying() const {
     return {{"callers_unknown",
              {true, "Nobody could log in since this desk has started.", "Start the database"}}};
   const offline::LinkState link = link_.state();
-  const uint64_t max_age_ms = application_.options().post.max_age_seconds() * 1000;
-  // None is urgent, because verdicts go on, and say what they rest on.
+  const uint64_t max_age_ms = application_.options().post.outage_seconds() * 1000;
+  // None of these four is urgent, because verdicts go on, and say what they rest on.
   Faults faults;
   if (!link.stall.ok())
     faults["node_stalled"] = {false, std::string(link.stall.message()) + ".", "Run: symbolon doctor"};
@@ -131,10 +131,13 @@ Monitor::Faults Monitor::FaultsOfVerifying() const {
     faults["cut_off"] = {false, "No majority of the voters answers, so statuses grow old.",
                          "Run: symbolon doctor"};
   if (link.snapshot_ms && *link.snapshot_ms + max_age_ms >= NowMs()) return faults;
-  if (link.offline || link.is_cut_off)
-    return {
-        {"cannot_verify",
-         {true, "No node answers, and the status snapshot is missing or too old.", "Run: symbolon doctor"}}};
+  if (link.offline || link.is_cut_off) {
+    faults["cannot_verify"] = {true,
+                               "No majority of the voters answers, and the status snapshot is missing or too "
+                               "old, so valid papers are amber.",
+                               "Run: symbolon doctor"};
+    return faults;
+  }
   return link.contact_ms ? faults : Faults{{kNotCheckedYet, {true, "", ""}}};
 }
 

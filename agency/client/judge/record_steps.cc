@@ -75,6 +75,14 @@ absl::StatusOr<std::optional<PresentationResult>> JudgeByPredecessors(const Step
   return open;
 }
 
+// Whether a server lacks the ledger's recent word on a document's list or signer, although it has a connection.
+bool HasMissedAnswer(const StepContext& step) {
+  if (!step.evidence.post.has_bundle || step.found.parts.reason() != PaperReason::kTooOld) return false;
+  // No other node has a better list than one that lacks a change.
+  return step.found.by_list ? step.evidence.list->standing.kind != documents::ListStanding::kOutdated
+                            : step.found.is_signer_overdue || step.found.details.fell_back;
+}
+
 }  // namespace
 
 absl::Status UseSnapshotInsteadOfIssuer(StepContext& step, questions::Proof proof,
@@ -198,8 +206,8 @@ absl::Status AwaitSlowLink(StepContext& step) {
   const bool is_open = answer == Answer::kNotChecked || answer == Answer::kStatusUnknown;
   if (!is_open || step.evidence.has_awaited_connection) return absl::OkStatus();
   if (post.is_connecting) return step.Ask(questions::Connection{});
-  if (post.is_connected || !step.NeedsFreshStatus()) return absl::OkStatus();
-  // The post may have given up on one slow node, while the other voters answer.
+  if ((post.is_connected && !HasMissedAnswer(step)) || !step.NeedsFreshStatus()) return absl::OkStatus();
+  // The post may have given up on one slow or stalled node, while the other voters answer.
   RETURN_IF_ERROR(step.Demand(step.evidence.newest_head, questions::NewestHead{}));
   return step.evidence.newest_head->is_cut_off ? absl::OkStatus() : step.Ask(questions::Connection{});
 }

@@ -24,6 +24,8 @@ constexpr milliseconds kSurveyWait{2750}, kSurveyWaitInOutage{1000};
 constexpr milliseconds kSurveyHolds{10'000}, kDoubtedSurveyHolds{2000};
 constexpr int kSurveyTimeoutMs = 5000;
 constexpr milliseconds kBetweenHeads{10'000};
+// A post must leave a node that lacks entries before what that says is too old for a green verdict.
+constexpr uint64_t kLeftBehindMs = kMaxLagMs - 15'000;
 
 uint64_t MsSince(steady_clock::time_point time) {
   return std::chrono::duration_cast<milliseconds>(steady_clock::now() - time).count();
@@ -208,11 +210,12 @@ absl::Status HeadWatch::Check(api::Client& node, const std::optional<ledger::Tru
     Remember(name, *head);
   }
   const NewestKnownHead newest = Look();
-  const uint64_t size = head->head.head.size, limit_ms = head->time_ms + kMaxLagMs;
+  const uint64_t size = head->head.head.size;
   absl::Status stall;
   if (!NodesAhead(head->time_ms, /*asks_all=*/false).empty() &&
-      (newest.time_ms > limit_ms ||
-       (NowMs() > limit_ms && newest.size > size && !CatchesUp(node, profile_, newest.size)))) {
+      (newest.time_ms > head->time_ms + kMaxLagMs ||
+       (NowMs() > head->time_ms + kLeftBehindMs && newest.size > size &&
+        !CatchesUp(node, profile_, newest.size)))) {
     stall = WithReason(absl::UnavailableError(fmt::format("{} has stalled: it knows nothing after {}", name,
                                                           TimeText(head->time_ms))),
                        kNodeStalled);

@@ -146,7 +146,10 @@ documents::ListStanding FreshnessRule::StandingOf(const api::ListScope& list, ap
   if (linearizable) return {kCurrent, NowMs()};
   if (std::max(missed->ledger_size, list.entry) >= newest.size) return {kCurrent, NowMs() - newest.age_ms};
   const std::optional<ledger::TrustDate> shown = watch_->ShownBy(node.NodeName());
-  return {kCurrent, shown ? shown->time_ms : 0};
+  if (!shown) return {kCurrent, 0};
+  // This machine's clock may be wrong, so only the distance between the two heads counts.
+  const uint64_t lag_ms = newest.time_ms - std::min(newest.time_ms, shown->time_ms);
+  return {kCurrent, NowMs() - newest.age_ms - lag_ms};
 }
 
 absl::Status FreshnessRule::ApplyToMatches(std::vector<std::vector<PresentationResult>>& matches,

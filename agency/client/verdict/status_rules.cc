@@ -151,10 +151,12 @@ VerdictPart JudgeAge(StatusAge age, const identity::VerifyOptions& limits, Prese
   }
   const bool lags = age.lag_ms > kMaxLagMs;
   if (!lags && (limits.accepts_old_status || age.age_ms <= kMaxLagMs)) return {};
-  return {PaperReason::kTooOld,
-          fmt::format("its status is {} {}, and no newer one could be had",
-                      AgeText(lags ? age.lag_ms : age.age_ms), lags ? "behind the ledger" : "old"),
-          VerdictPart::kMissing};
+  std::string how_old =
+      fmt::format("its status is {} {}, and no newer one could be had",
+                  AgeText(lags ? age.lag_ms : age.age_ms), lags ? "behind the ledger" : "old");
+  // A record that is amber itself would hide this part.
+  if (record.reason == PaperReason::kTooOld && record.part.empty()) record.part = how_old;
+  return {PaperReason::kTooOld, std::move(how_old), VerdictPart::kMissing};
 }
 
 VerdictParts JudgeLaggingMatch(PresentationResult record, const LaggingMatch& known,

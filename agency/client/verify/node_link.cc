@@ -161,8 +161,8 @@ absl::Status NodeLink::Reconnect() {
     if (MayWaitForSilentNode()) StartReaching();
     return reaching_.EndsWithin(time);
   };
-  if (freshness_->watch().Await(ends_within, HeadWatch::Needs::kMajority))
-    RETURN_IF_ERROR(Take(reaching_.Take()));
+  const bool has_ended = freshness_->watch().Await(ends_within, HeadWatch::Needs::kMajority);
+  RETURN_IF_ERROR(has_ended ? Take(reaching_.Take()) : ReadBundle());
   if (!client_) next_reconnect_ = std::chrono::steady_clock::now() + kAfterFailure;
   if (client_ && sources_.link != nullptr) sources_.link->Wake(/*is_away=*/false);
   return absl::OkStatus();
