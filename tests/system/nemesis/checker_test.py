@@ -1,4 +1,4 @@
-"""What judges histories: good ones pass, and every kind of bad one is refused."""
+"""What judges histories and verdicts: good ones pass, and every kind of bad one is refused."""
 import base64
 import hashlib
 import itertools
@@ -7,6 +7,7 @@ import random
 import tempfile
 import unittest
 from pathlib import Path
+from types import SimpleNamespace
 
 import histories
 import judge
@@ -16,6 +17,7 @@ import linearizability
 import registers
 import summary
 from linearizability import IMPOSSIBLE, Call
+from verdict_judge import Check, Situation, wrong_with
 
 
 def register_step(state, op):
@@ -340,6 +342,41 @@ class Stalls(unittest.TestCase):
     def test_a_one_way_block_is_a_block(self):
         cut = [(1, 2), (2, 3), (3, 1)]
         self.assertEqual(self.stall([0, 10], FakeInjection(3, 10, blocked=cut)), 3)
+
+
+class Verdicts(unittest.TestCase):
+    GREEN, RED = {'answer': 'verified'}, {'answer': 'not_verified'}
+    OLD = {'answer': 'status_unknown', 'reason': 'too_old', 'part': 'its status is 61 s old, and no newer one could be had'}
+    OUTDATED = {**OLD, 'part': 'its status list lacks a change, and no newer one could be had'}
+
+    def wrong(self, fate, said, seconds, accepts_old_status=False, **situation):
+        check = Check(SimpleNamespace(accepts_old_status=accepts_old_status), 'service', SimpleNamespace(fate=fate), 'sd-jwt')
+        return wrong_with(Situation('fault', **situation), check, said, seconds)
+
+    def test_nothing_excuses_a_green_over_a_minute_after_its_revocation(self):
+        greens = self.GREEN, {'answer': 'ANSWER_VERIFIED', 'offline': True}, {'found': 'one'}
+        for said, situation in itertools.product(greens, ({}, {'amber': ['sd-jwt']}, {'has_majority': False})):
+            self.assertEqual([self.wrong('revoke', said, seconds, **situation) for seconds in (60, 60.1)],
+                             [None, 'a revoked paper is accepted'], (said, situation))
+
+    def test_amber_for_age_is_right_only_without_a_majority(self):
+        for fate, seconds in itertools.product(('keep', 'revoke', 'reinstate'), (1, 100)):
+            for said in self.OLD, {'found': 'in_doubt', 'records': [self.OLD]}:
+                self.assertIn('for its age', self.wrong(fate, said, seconds, amber=['sd-jwt']))
+                self.assertIsNone(self.wrong(fate, said, seconds, has_majority=False))
+
+    def test_a_list_that_lacks_a_change_is_amber_only_where_that_is_excused(self):
+        for fate, complaint in ('keep', 'a good paper is not green'), ('revoke', 'a revoked paper is not red'):
+            self.assertEqual([self.wrong(fate, self.OUTDATED, 100, amber=ways) for ways in (['sd-jwt'], ['zone'])],
+                             [None, complaint])
+
+    def test_a_good_paper_is_never_red(self):
+        self.assertEqual(self.wrong('keep', self.RED, 1, has_majority=False), 'a good paper is red')
+
+    def test_a_post_that_accepts_old_statuses_has_ninety_seconds(self):
+        for said, complaint in (self.GREEN, 'a revoked paper is accepted'), (self.OLD, 'a revoked paper is not red'):
+            self.assertEqual([self.wrong('revoke', said, seconds, accepts_old_status=True) for seconds in (89, 91)],
+                             [None, complaint])
 
 
 if __name__ == '__main__':

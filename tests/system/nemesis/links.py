@@ -29,7 +29,7 @@ def run(*command, stdin=None):
 
 
 class Links:
-    """Of nodes 1..count. All blocks and losses are between nodes; clients reach every node always."""
+    """Of nodes 1..count. All blocks and losses are between machines; clients at the hub reach every node always."""
 
     def __init__(self, folder, count):
         self._folder = pathlib.Path(folder)

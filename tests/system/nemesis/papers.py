@@ -21,6 +21,7 @@ class Paper:
 class Office:
     def __init__(self, states, node, role='registrar'):
         self.states, self.node, self.role, self.profile = states, node, role, states.profile(node, role)
+        self.state = node.agency[:3]
 
     @classmethod
     def with_lists(cls, states, node):
@@ -28,7 +29,7 @@ class Office:
         office = cls(states, node)
         office.end_service()  # It would not read the profile again.
         office.profile.write_text(f'status_lists = "{states.web.lists_of(node)}"\n' + office.profile.read_text())
-        office._must('signer', 'new', '--country', {'BGD': 'BD'}.get(node.agency[:3], node.agency[:2]))
+        office._must('signer', 'new', '--country', {'BGD': 'BD'}.get(office.state, office.state[:2]))
         return office
 
     @classmethod

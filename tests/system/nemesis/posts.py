@@ -1,35 +1,33 @@
-"""A border post, which checks papers by command and at its running service."""
+"""A border post, which checks papers by command, at its running service and at its desk."""
 import contextlib
 import json
 
 import states as five
 from states import symbolon
+from verdict_judge import colour_of
 
-FRONTS = ('command', 'service')
-COLOURS = {'verified': 'green', 'number_matches': 'green', 'one': 'green',
-           'not_verified': 'red', 'not_valid': 'red', 'not_found': 'red', 'nobody': 'red'}
-
-
-def colour_of(said):
-    if said.get('in_doubt') or said.get('inDoubt'):
-        return 'amber'
-    answer = said.get('found') or (said.get('people') or [said])[0].get('answer', '')
-    return COLOURS.get(answer.lower().removeprefix('answer_'), 'amber')
+FRONTS = ('command', 'service', 'desk')
 
 
 class Post:
-    """It always reaches all nodes. Without the web, it must get status lists from them."""
+    """Without the web, it must get status lists from the nodes."""
 
-    def __init__(self, states, node, has_web):
-        self.states, self.node, self.has_web = states, node, has_web
+    def __init__(self, states, node, has_web, accepts_old_status=False):
+        self.states, self.node, self.has_web, self.accepts_old_status = states, node, has_web, accepts_old_status
         self.profile = states.profile(node, 'verifier')
         self.lists = 'lists by web' if has_web else 'lists from nodes'
         states.end_service(node, 'verifier')  # It may run on another machine.
+        if accepts_old_status:
+            self.profile.write_text('max_age_seconds = 86400\n' + self.profile.read_text())
         with self._entered():
             self._service = states.service(node, 'verifier')
 
     def _entered(self):
         return self.states.links.entered(self.states.web.machine) if self.has_web else contextlib.nullcontext()
+
+    def open_desk(self):
+        with self._entered():
+            self.states.desk(self.node)
 
     def sync(self):
         with self._entered():
@@ -37,16 +35,21 @@ class Post:
 
     def ask(self, front, paper, way):
         with self._entered():
-            return self._ask_service(paper, way) if front == 'service' else self._ask_command(paper, way)
+            return getattr(self, f'_ask_{front}')(paper, way)
 
     def await_green(self, front, paper, way):
         five.wait_until(lambda: colour_of(self.ask(front, paper, way)) == 'green',
                         lambda: f'a valid {way} to be green at {self.node}: {self.ask(front, paper, way)}')
 
+    def finds_revoked(self, paper):
+        """Asks the ledger by command, because a service would add its own time to reconnect."""
+        said = symbolon('status', paper.attestation, '--profile', self.profile).json
+        return any(one['status'] == 'revoked' for one in said.get('statuses', []))
+
     def _ask_service(self, paper, way):
         route, request = 'verify', {'code': paper.texts[way]}
         if way == 'evisa':
-            request['passport'] = paper.passport
+            request |= {'passport': paper.passport, 'visaFor': paper.office.state}
         elif way == 'list':
             route, request = 'check-list', five.as_request(paper.texts[way])
         elif way == 'lookup':
@@ -54,11 +57,17 @@ class Post:
                                          'by': ['document'], 'purpose': 'border', 'attributes': _search_terms(paper)}
         return json.loads(self._service.ask(f'/v1/{route}', request)[1])
 
+    def _ask_desk(self, paper, way):
+        request = {'papers': [{'text': paper.texts[way]}]}
+        if way == 'evisa':
+            request = {'papers': [*request['papers'], {'text': paper.passport}], 'visa_for': paper.office.state}
+        return self.states.desk(self.node).call('verify party', **request, or_offline=True)  # Its page asks in this way.
+
     def _ask_command(self, paper, way):
         file = self.states.file(paper.texts[way])
         command = ['verify', file]
         if way == 'evisa':
-            command += ['--passport', self.states.file(paper.passport)]
+            command += ['--passport', self.states.file(paper.passport), '--visa-for', paper.office.state]
         elif way == 'list':
             command = ['travellers', file, '--yes']
         elif way == 'lookup':

@@ -1,11 +1,12 @@
 """Measures how long a revocation takes to arrive. These are two parts of waits.py."""
+import functools
 import math
 import statistics
 import time
 
 from papers import Office, revoke_during_outage
-from posts import Post, colour_of
-from states import symbolon
+from posts import Post
+from verdict_judge import colour_of
 
 RED_MARK, LEDGER_MARK = 10, 15  # seconds
 GIVE_UP = 75  # seconds; longer than the minute for which a status may be behind
@@ -43,12 +44,6 @@ def _is_red(post, paper, way):
     return lambda: colour_of(post.ask('service', paper, way)) == 'red'
 
 
-def _is_in_ledger(post, paper):
-    """Asks by command, because a service would add its own time to reconnect."""
-    command = 'status', paper.attestation, '--profile', post.profile
-    return lambda: any(one['status'] == 'revoked' for one in symbolon(*command).json.get('statuses', []))
-
-
 class Revocations:
     def __init__(self, states, issuer, with_web, without_web):
         self.states, self.office, self.without_lists = states, Office.with_lists(states, issuer), Office(states, with_web)
@@ -72,6 +67,6 @@ class Revocations:
         revoke_during_outage(self.states, papers.values())
         seconds = seconds_until({
             f"from the quorum's return to the ledger, a waiting revocation of an office {name} lists":
-            (time.monotonic(), _is_in_ledger(self.posts[1], paper)) for name, paper in papers.items()})
+            (time.monotonic(), functools.partial(self.posts[1].finds_revoked, paper)) for name, paper in papers.items()})
         self.states.await_all_well()
         return seconds

@@ -9,6 +9,7 @@ import re
 import shutil
 import sys
 import tempfile
+import threading
 
 import bed as beds
 import isolation
@@ -19,6 +20,7 @@ os.environ.setdefault('SYMBOLON_BIN', str(beds.BIN))
 os.environ.pop('SYMBOLON_FORK_SERVER', None)  # Its commands would all run in one network namespace.
 sys.path += [str(beds.ROOT / 'tests' / folder) for folder in ('system', 'service')]
 import network  # noqa: E402
+from desk_scans_test import Desk  # noqa: E402
 from lookup_test import zone  # noqa: E402
 from served import Served  # noqa: E402
 
@@ -45,7 +47,7 @@ class States:
     def __init__(self, bed):
         self.bed, self.nodes, self.links = bed, bed.nodes, bed.links
         self._numbers, self._ports = itertools.count(1), itertools.count(links.PORT + 1)
-        self.services, self.web = {}, Web(self.links, self.nodes)
+        self.services, self.desks, self.web = {}, {}, Web(self.links, self.nodes)
 
     def start(self):
         for node in self.nodes:
@@ -69,6 +71,13 @@ class States:
     def end_service(self, node, role):
         if service := self.services.pop((node, role), None):
             service.end()
+
+    def desk(self, node):
+        """Returns the desk of the node's post, and starts it unless it runs."""
+        if node not in self.desks:
+            self.desks[node] = Desk(self.profile(node, 'verifier'))
+            threading.Thread(target=self.desks[node].process.stderr.read, daemon=True).start()  # A full pipe would stop it.
+        return self.desks[node]
 
     def file(self, text):
         path = self.bed.folder / f'file-{next(self._numbers)}'
@@ -124,6 +133,14 @@ class States:
         """Drops all packets between this state and the others."""
         pairs = [pair for other in self.nodes if other != node
                  for pair in ((node.number, other.number), (other.number, node.number))]
+        self.links.block(pairs)
+        yield
+        self.links.unblock(pairs)
+
+    @contextlib.contextmanager
+    def hidden_from_web(self, nodes):
+        """Drops all packets from the web's machine to these nodes."""
+        pairs = [(self.web.machine, node.number) for node in nodes]
         self.links.block(pairs)
         yield
         self.links.unblock(pairs)
@@ -186,4 +203,5 @@ def running():
         yield states
         for service in states.services.values():
             service.end()
+        network.kill([desk.process.pid for desk in states.desks.values()])
     shutil.rmtree(folder)

@@ -12,16 +12,18 @@ import damage
 import states as five
 from papers import Office, revoke_during_outage
 from posts import FRONTS, Post
-from verdict_judge import Check, Judge
+from verdict_judge import KNOWN_WITHIN, MINUTE, Check, Judge, Situation
 
 MEMBER_FAULTS = ('disk_full', 'replaced', 'frozen', 'cut_off')
+POST_FAULTS = ('post_cut_off', 'post_alone')
 ISSUER_FAULTS = ('issuer_down', 'issuer_restarted', 'issuer_replaced', 'issuer_cut_off', 'outage')
 # The ways of showing a paper that may need its issuer's node. Codes and eVisas never do.
 BY_LOOKUP, BY_STATUS_LIST = ('zone', 'list', 'lookup'), ('sd-jwt', 'vds-nc')
 
 
 def checks_of(papers, posts):
-    return [Check(post, front, paper, way) for paper in papers for way in paper.texts for front in FRONTS for post in posts]
+    return [Check(post, front, paper, way) for paper in papers for way in paper.texts for front in FRONTS for post in posts
+            if front != 'desk' or way not in ('list', 'lookup')]
 
 
 class Run:
@@ -34,15 +36,21 @@ class Run:
         self.without_lists = Office(states, last)  # There, no renewal of a list can send a waiting change by chance.
         for office in self.town, self.without_lists:
             office.service()  # It follows the nodes' moves.
-        self.posts = {node: Post(states, node, has_web=node.number % 2 == 0) for node in states.nodes}
+        self.posts = {node: Post(states, node, has_web=node.number % 2 == 0, accepts_old_status=node == last)
+                      for node in states.nodes}
+        for post in self.posts.values():
+            post.open_desk()
 
     def round(self, fault):
         nodes = list(self.offices)
-        unwell = self.town.node if fault == 'issuer_down' else self.rng.choice(nodes)
+        choice = [node for node in nodes if self.posts[node].has_web] if fault in POST_FAULTS else nodes
+        unwell = self.town.node if fault == 'issuer_down' else self.rng.choice(choice)
         second, third = self.rng.sample([node for node in nodes if node != unwell], 2)
         print(f'{fault}: {unwell}', flush=True)
         if fault in MEMBER_FAULTS:
             self.unwell_member(fault, unwell, self.offices[second], self.posts[third])
+        elif fault in POST_FAULTS:
+            self.without_majority(fault, self.posts[unwell], self.offices[second])
         else:
             getattr(self, fault)(self.offices[unwell], self.offices[second])
 
@@ -85,10 +93,40 @@ class Run:
                 if paper.fate != 'keep':
                     paper.office.act(paper, paper.fate)
             foreign.append(office.passport('new'))
-            self.judge.watch(fault, checks_of(foreign, posts[:1]) + checks_of(own, posts), amber=BY_LOOKUP + BY_STATUS_LIST)
+            self.judge.watch(Situation(fault, amber=BY_LOOKUP + BY_STATUS_LIST),
+                             checks_of(foreign, posts[:1]) + checks_of(own, posts))
         self.states.await_all_well()
         for one in checks_of(foreign, posts[:1]):
-            self.judge.check(f'after {fault}', one)
+            self.judge.check(Situation(f'after {fault}'), one)
+
+    @contextlib.contextmanager
+    def post_cut_off(self, post):
+        """The post reaches only its own node, and that reaches no other."""
+        others = [node for node in self.states.nodes if node != post.node]
+        with self.states.cut_off(post.node), self.states.hidden_from_web(others):
+            yield
+
+    def post_alone(self, _):
+        return self.states.hidden_from_web(self.states.nodes)
+
+    def without_majority(self, fault, post, office):
+        """The post has just seen all papers green. Half of them are revoked where it cannot hear of that."""
+        papers = [make(fate) for make in (office.passport, office.visa) for fate in ('keep', 'revoke')]
+        post.sync()
+        checks = [one for one in checks_of(papers, [post]) if one.way not in BY_LOOKUP]
+        for _, *what in checks:
+            post.await_green(*what)
+        with getattr(self, fault)(post):
+            for paper in papers:
+                if paper.fate == 'revoke':
+                    office.act(paper, 'revoke')
+            # If no node answers, a command waits for each in turn, and gives no verdict.
+            self.judge.watch(Situation(fault, has_majority=False),
+                             [one for one in checks if fault != 'post_alone' or one.front != 'command'])
+        self.states.await_all_well()
+        for _, *what in (one for one in checks if one.paper.fate == 'keep'):
+            post.await_green(*what)  # Its connections need a moment to return.
+        self.judge.check_all(Situation(f'after {fault}'), checks)
 
     def show_abroad(self, office, to_revoke):
         """Returns the checks of these papers and two valid ones, at a post with the web and at one without. All were green."""
@@ -111,7 +149,7 @@ class Run:
         with self.states.down(office.node):
             for paper in unrelated:
                 paper.office.act(paper, 'revoke')
-            self.judge.watch('issuer_down', checks)
+            self.judge.watch(Situation('issuer_down'), checks)
         self.states.await_all_well()
 
     @contextlib.contextmanager
@@ -129,7 +167,7 @@ class Run:
         with self.without_service('issuer_restarted', office) as (papers, checks):
             with self.states.down(office.node):
                 office.revoke_by_command(papers)
-            self.judge.watch('issuer_restarted', checks, amber=BY_STATUS_LIST)
+            self.judge.watch(Situation('issuer_restarted', amber=BY_STATUS_LIST), checks)
 
     def issuer_replaced(self, office, _):
         """The revocation is the office's first act after the replacement. All nodes are well, so nothing may be amber."""
@@ -138,23 +176,27 @@ class Run:
             self.moved.discard(office.node)
             self.states.await_all_well()
             office.revoke_by_command(papers)
-            self.judge.watch('issuer_replaced', checks)
+            self.judge.watch(Situation('issuer_replaced'), checks)
 
     def issuer_cut_off(self, office, other_office):
         """Only posts reach the node. Its office works on the other side of the cut."""
         with self.without_service('issuer_cut_off', office) as (papers, checks), self.states.cut_off(office.node):
             with self.states.links.entered(other_office.node.number):
                 office.revoke_by_command(papers)
-            self.judge.watch('issuer_cut_off', checks, amber=BY_STATUS_LIST)
+            self.judge.watch(Situation('issuer_cut_off', amber=BY_STATUS_LIST), checks)
 
     def outage(self, office, other_office):
         """Three offices each revoke one paper while all nodes are down. Their services keep running, and get no further call."""
         papers = [office.passport('revoke'), other_office.visa('revoke'), self.without_lists.birth('revoke')]
         checks = self.show_abroad(office, papers)
         revoke_during_outage(self.states, papers)
+        # The minute counts from the revocation's entry, which may take the rest of the time in which it must be known.
+        latest, post = time.monotonic() + KNOWN_WITHIN - MINUTE, self.posts[self.without_lists.node]
+        for paper in papers:
+            five.wait_until(lambda p=paper: time.monotonic() > latest or post.finds_revoked(p), 'the revocation')
         for one in checks:
-            one.paper.changed = time.monotonic()  # The time counts from the quorum's return.
-        self.judge.watch('outage', checks)
+            one.paper.changed = min(time.monotonic(), latest)
+        self.judge.watch(Situation('outage'), checks)
         self.states.await_all_well()
 
 
@@ -162,10 +204,10 @@ def main():
     parser = argparse.ArgumentParser(prog='scripts/nemesis verdicts', description=__doc__)
     parser.add_argument('--minutes', type=float, default=0, help='default: until each fault has come once')
     parser.add_argument('--seed', type=int, default=random.randrange(1 << 32))
-    parser.add_argument('--faults', default=','.join(ISSUER_FAULTS + MEMBER_FAULTS), help='default: %(default)s')
+    parser.add_argument('--faults', default=','.join(POST_FAULTS + ISSUER_FAULTS + MEMBER_FAULTS), help='default: %(default)s')
     options = parser.parse_args()
     faults = options.faults.split(',')
-    if unknown := set(faults) - {*ISSUER_FAULTS, *MEMBER_FAULTS}:
+    if unknown := set(faults) - {*POST_FAULTS, *ISSUER_FAULTS, *MEMBER_FAULTS}:
         parser.error(f'unknown faults: {", ".join(sorted(unknown))}')
     with five.running() as states:
         print(f'seed {options.seed}')
@@ -175,6 +217,7 @@ def main():
                 break
             run.round(fault)
         print(f'{done} faults in {(time.monotonic() - began) / 60:.0f} minutes; verdicts: {dict(run.judge.counts)}')
+        print(f'the latest green came {run.judge.latest_green:.0f} s after its revocation')
         if run.judge.problems:
             sys.exit('\n'.join(f'{count} times: {what}' for what, count in sorted(run.judge.problems.items())))
     print('nothing is wrong')
