@@ -1,5 +1,6 @@
-"""What the vault has accepted reaches the ledger without a person, and a post can use its agency's second machine."""
+"""What the vault has accepted reaches the ledger without a person. A post uses a second machine, or else soon turns amber."""
 import json
+import shutil
 import unittest
 
 from lookup_test import permit, zone
@@ -18,8 +19,8 @@ class Outage(unittest.TestCase):
         self.web = open_web_port(self.net)
         self.net.publish(THA, *write_births(self.net.folder, 1))
 
-    def serve(self, profile):
-        served = Served(profile)
+    def serve(self, profile, *more):
+        served = Served(profile, *more)
         self.addCleanup(served.end)
         return served
 
@@ -41,6 +42,26 @@ class Outage(unittest.TestCase):
         net.start(THA)
         wait_until(lambda: not is_unsent(), 'the service has sent it')
         self.assertEqual(symbolon('verify', paper, '--profile', net.profile(THA, 'verifier')).json['reason'], 'revoked')
+
+    def test_only_a_post_that_has_chosen_so_is_green_after_a_minute(self):
+        net, post = self.net, self.net.profile(THA, 'verifier')
+        paper = {'code': net.present(THA, BIRTH, 'birth_date', '--offline').read_text()}
+        other = shutil.copytree(post.parent, post.parent.with_name('other')) / post.name
+        strict, lenient = self.serve(post), self.serve(other, '--max-age', '1h')
+        for served in strict, lenient:
+            wait_until(lambda s=served: s.ask('/ready/verify')[0] == 200, 'the snapshot')
+        net.kill(THA)
+        self.clock.set(62 / 86400)
+
+        verdict = strict.call('verify', paper)
+        self.assertEqual((verdict['reason'], verdict['offline']), ('too_old', True))
+        self.assertRegex(verdict['part'], r'its status is \d+ (s|min) old')
+        self.assertEqual(lenient.call('verify', paper)['reason'], 'accepted')
+        self.assertEqual([served.ask('/ready/verify')[0] for served in (strict, lenient)], [503, 200])
+
+        self.assertEqual(lenient.error('verify', {**paper, 'linearizable': True})[0], 503)
+        verdicts = [served.call('verify', {**paper, 'linearizable': True, 'orOffline': True}) for served in (strict, lenient)]
+        self.assertEqual([(one['reason'], one['offline']) for one in verdicts], [('too_old', True), ('accepted', True)])
 
     def test_a_post_verifies_although_it_cannot_store_replies(self):
         permit(self.net, THA, '--budget', 'all:all:all:border:1000')

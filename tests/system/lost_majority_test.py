@@ -61,7 +61,8 @@ class LostMajority(unittest.TestCase):
         net, post = self.net, self.on_successor('PHL-PSA', 'verifier')
         (net.folder / 'passport.txt').write_text(PASSPORT)
         net.must('records', 'certificate', 'EV2600001', '--out', net.folder / 'visa.pdf', *self.on_successor(THA, 'registrar'))
-        for paper in [net.folder / 'passport.txt'], [net.folder / 'visa.pdf', '--passport', SAMPLES / 'seals/passport-other.txt']:
+        visa = [net.folder / 'visa.pdf', '--passport', SAMPLES / 'seals/passport-other.txt', '--visa-for', 'THA']
+        for paper in [net.folder / 'passport.txt'], visa:
             self.assertEqual(net.must('verify', *paper, '--linearizable', *post)['reason'], 'accepted')
 
     def test_what_the_page_says(self):

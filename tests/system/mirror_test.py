@@ -121,7 +121,8 @@ class MirrorTest(unittest.TestCase):
                 later = {'LD_PRELOAD': str(WALL_CLOCK), 'SYMBOLON_TEST_WALL_CLOCK': str(mirror.clock)}
                 self.assertEqual(symbolon(*verify, env=later).json['reason'], 'revoked')
                 network.kill('THA-DOPA')
-                self.assertEqual(symbolon(*verify, env=later).json['reason'], 'accepted', 'the mirror is all that is left')
+                self.assertEqual([symbolon(*verify, *more, env=later).json['reason'] for more in ([], ['--max-age', '1h'])],
+                                 ['too_old', 'accepted'], 'the mirror is all that is left')
 
     def test_an_agency_works_with_its_mirror(self):
         with Network(ONE_NODE, up=False) as network:

@@ -81,7 +81,7 @@ class PostFaults(ChipMaker, unittest.TestCase):
             cls.add(f'{state} credential', export(birth, 'sd-jwt'), reason)
             cls.add(f'{state} seal', export(birth, 'vds-nc'), reason)
             cls.add(f'{state} passport', zones[passport], reason)
-        arrival = '--passport', SAMPLES / 'seals/passport-other.txt', '--on', '2030-01-01'
+        arrival = '--passport', SAMPLES / 'seals/passport-other.txt', '--on', '2030-01-01', '--visa-for', 'THA'
         cls.add('good eVisa', export('EV2600001', 'vds-nc'), 'accepted', *arrival)
         cls.add('revoked eVisa', export('EV2', 'vds-nc'), 'revoked', *arrival)
         cls.add('sticker', (SAMPLES / 'seals/visa.bin').read_bytes().hex(), 'status_unknown', '--passport',
@@ -125,11 +125,11 @@ class PostFaults(ChipMaker, unittest.TestCase):
         shutil.rmtree(self.folder)
         shutil.copytree(self.aged, self.folder)
 
-    def assert_not_false(self, name, verdict, may_be_offline=False):
+    def assert_not_false(self, name, verdict):
         expected = self.papers[name].reason
         if expected in ('accepted', 'status_unknown'):
             self.assertNotEqual(verdict.get('answer', '').lower().removeprefix('answer_'), 'not_verified', verdict)
-        elif not (may_be_offline and verdict.get('offline')):
+        else:
             self.assertNotEqual(verdict.get('reason'), 'accepted', verdict)
             self.assertNotIn(verdict.get('reason'), ('bad_signature', 'not_this_record', 'bad_head_signature'), verdict)
 
@@ -145,7 +145,7 @@ class PostFaults(ChipMaker, unittest.TestCase):
                 with self.subTest(what=what, kinds=kinds, first=first, is_lasting=is_lasting):
                     self.restore_post()
                     with self.faults.failing(kinds, first, FOR_EVER if is_lasting else first):
-                        check_under_fault(is_lasting and kinds == ANY)
+                        check_under_fault()
                     check_afterwards()
             print(f'{what}: {len(points)} points', flush=True)
 
@@ -154,11 +154,11 @@ class PostFaults(ChipMaker, unittest.TestCase):
             def run(paper=paper):
                 return self.verify(paper, env=self.faults.env)
 
-            def under_fault(may_be_offline, name=name, run=run):
+            def under_fault(name=name, run=run):
                 # The second check relies on what the first has stored.
                 for done in run(), run():
                     self.assertGreaterEqual(done.code, 0, done.err)
-                    self.assert_not_false(name, done.json, may_be_offline)
+                    self.assert_not_false(name, done.json)
             self.sweep(name, run, under_fault,
                        lambda paper=paper: self.assertEqual(self.verify(paper).json.get('reason'), paper.reason))
 
@@ -183,7 +183,7 @@ class PostFaults(ChipMaker, unittest.TestCase):
         usual_warnings = run().err
         self.assert_right_offline()
 
-        def under_fault(_):
+        def under_fault():
             """A sync that reports nothing unusual has brought every revocation."""
             done = run()
             self.assertGreaterEqual(done.code, 0, done.err)
@@ -253,7 +253,7 @@ class PostFaults(ChipMaker, unittest.TestCase):
             for last in first, FOR_EVER:
                 with self.subTest(first=first, last=last), self.faults.failing(ANY, first, last):
                     for name in names:
-                        self.assert_not_false(name, verify(name), may_be_offline=True)
+                        self.assert_not_false(name, verify(name))
                 wait_until(is_right, f'the right verdicts after the faults {first} to {last}')
 
 

@@ -70,6 +70,8 @@ class Faults(unittest.TestCase):
         (net.folder / 'ana').write_text(CLERK['passphrase'])
         net.must('clerk', 'add', 'ana', '--new-passphrase-file', net.folder / 'ana', *self.first)
         self.profile = shutil.copytree(self.first[1].parent, net.path / AGENCY / 'server') / 'client.toml'
+        # The servers thus stay ready to verify while no node answers.
+        self.profile.write_text('max_age_seconds = 3600\n' + self.profile.read_text())
         self.service, self.desk = Served(self.profile), Desk(self, self.profile)
         self.addCleanup(self.service.end)
         self.servers = self.service, self.desk

@@ -1,4 +1,5 @@
 """Verdicts, joins and audits while one member is unwell. nemesis/verdicts.py does the like in real time."""
+import concurrent.futures
 import contextlib
 import json
 import re
@@ -11,14 +12,15 @@ import threading
 import unittest
 
 from lookup_test import permit, zone
-from network import (ROOT, SAMPLES, THREE_NODES, Clock, Network, decide, symbolon, wait_for_text, wait_until,
-                     write_births)
+from network import (ROOT, SAMPLES, THREE_NODES, Clock, Network, decide, freeze, symbolon, wait_for_text,
+                     wait_until, write_births)
 from web_test import free_port, open_web_port
 
 sys.path.append(str(ROOT / 'tests' / 'service'))
 from served import Served  # noqa: E402
 
 THA, PHL, UNHCR = 'THA-DOPA', 'PHL-PSA', 'UNHCR-REG'
+DAY = 86400
 PLAN = THREE_NODES.replace('["birth"]', '["birth", "travel_document"]')
 
 
@@ -78,13 +80,83 @@ class Unwell(unittest.TestCase):
                 'mrz': lines, 'mrz_format': 'td3', 'document_code': 'P', 'issuing_state': 'THA', 'document_number': number,
                 'sex': 'F', 'family_name': 'Doe', 'expiry_date': f'20{lines[66:68]}-{lines[68:70]}-{lines[70:72]}'}}})['code']
 
+    def open_office(self):
+        """Starts the nodes. The office has status lists, and permits look-ups."""
+        web, registrar = open_web_port(self.net), self.net.profile(THA, 'registrar')
+        permit(self.net, THA, '--budget', 'all:all:all:border:1000')
+        registrar.write_text(f'status_lists = "{web}/statuslists"\n' + registrar.read_text())
+        self.net.must('signer', 'new', '--profile', registrar)
+        self.office = self.serve(THA, 'registrar')
+
+    def test_a_status_is_as_old_as_the_last_word_of_a_majority(self):
+        net, clock = self.net, self.enterContext(Clock(self.net.folder / 'clock'))
+        self.open_office()
+        papers = [self.file(self.issue('GOOD1'), 'code'), net.credential(THA, 'GOOD1', '--as', 'sd-jwt'),
+                  self.file(zone('GOOD1', state='THA'), 'passport')]
+        self.office.end()  # It would sign the list anew.
+        post, own_clock = net.profile(THA, 'verifier'), Clock(net.folder / 'clock of the post')
+
+        def verify(*more, seconds_ahead):
+            own_clock.set(clock.days + seconds_ahead / DAY)
+            return [symbolon('verify', paper, '--profile', post, *more, env=own_clock.env).json for paper in papers]
+
+        def assert_green(verdicts):
+            self.assertEqual([one['reason'] for one in verdicts], ['accepted'] * 3, verdicts)
+            return [one['status']['age_seconds'] for one in verdicts]
+        net.publish(PHL, *write_births(net.folder, 1))
+        clock.set(2)
+        # This brings a head of the new day, and changes no list.
+        self.assertEqual(net.records(PHL, 'revoke', '980000000001', '--yes').code, 0)
+        net.settle()
+        for seconds in 2 * DAY, 300, 0:
+            with self.subTest('a majority answers', seconds_ahead=seconds):
+                verdicts = verify(seconds_ahead=seconds)
+                self.assertLessEqual(max(assert_green(verdicts)), 60)
+                self.assertLess(verdicts[1]['status']['as_of'][:10], verdicts[0]['status']['as_of'][:10], verdicts)
+        net.must('sync', '--profile', post)
+
+        net.kill(PHL)
+        net.kill(UNHCR)
+        for seconds, age in (61, r'\d+ (s|min)'), (3 * DAY, '3 days'):
+            for verdict in verify(seconds_ahead=seconds):
+                self.assertEqual((verdict['answer'], verdict['reason']), ('status_unknown', 'too_old'), verdict)
+                self.assertRegex(verdict['part'], f'its status is {age} old')
+                self.assertGreaterEqual(verdict['status']['age_seconds'], seconds)
+        ages = assert_green(verify('--max-age', '1h', seconds_ahead=61))
+        self.assertGreater(min(ages), 60)
+        assert_green(verify('--or-offline', f'{post}.trust.json', seconds_ahead=61))
+        post.write_text('max_age_seconds = 3600\n' + post.read_text())
+        assert_green(verify(seconds_ahead=61))
+        self.assertEqual([one['reason'] for one in verify(seconds_ahead=3601)], ['too_old'] * 3)
+
+    def test_a_service_whose_node_is_frozen_asks_the_other_voters(self):
+        net, clock = self.net, self.enterContext(Clock(self.net.folder / 'clock'))
+        self.open_office()
+        good, revoked = map(self.issue, ('GOOD1', 'REVOKED1'))
+        wallets = [net.credential(THA, number, '--as', 'sd-jwt').read_text() for number in ('GOOD1', 'REVOKED1')]
+        net.settle()
+        # Each service meets the frozen node in its first call, and so cannot learn of it from another call.
+        folder = net.profile(PHL, 'verifier').parent
+        calls = [({'code': revoked, 'linearizable': True}, 'revoked'), ({'code': good}, 'accepted'),
+                 ({'code': wallets[0]}, 'accepted')]
+        for number in range(len(calls)):
+            shutil.copytree(folder, folder.with_name(f'post-{number}'))
+        borders = [self.serve(PHL, f'post-{number}') for number in range(len(calls))]
+        for border, (request, _) in zip(borders, calls):
+            wait_until(lambda b=border: b.ask('/ready/verify')[0] == 200, 'the snapshot')
+            self.assertEqual(border.call('verify', request)['reason'], 'accepted')
+        freeze(net.pids(PHL))
+        clock.set(90 / DAY)
+        self.office.call('revoke', {'attestationNumber': 1})
+        with concurrent.futures.ThreadPoolExecutor() as pool:
+            verdicts = list(pool.map(lambda border, call: border.call('verify', call[0]), borders, calls))
+        self.assertEqual([one['reason'] for one in verdicts], [reason for _, reason in calls], verdicts)
+        self.assertEqual([borders[2].call('verify', {'code': text})['reason'] for text in (revoked, wallets[1])], ['revoked'] * 2)
+
     def test_a_post_whose_node_has_a_full_disk(self):
         net, clock = self.net, self.enterContext(Clock(self.net.folder / 'clock'))
-        web, registrar, post = open_web_port(net), net.profile(THA, 'registrar'), ('--profile', net.profile(PHL, 'verifier'))
-        permit(net, THA, '--budget', 'all:all:all:border:1000')
-        registrar.write_text(f'status_lists = "{web}/statuslists"\n' + registrar.read_text())
-        net.must('signer', 'new', '--profile', registrar)
-        self.office = self.serve(THA, 'registrar')
+        post = '--profile', net.profile(PHL, 'verifier')
+        self.open_office()
         good, revoked, _ = map(self.issue, ('GOOD1', 'REVOKED1', 'MENDED1'))
         wallets = [net.credential(THA, number, '--as', 'sd-jwt').read_text() for number in ('GOOD1', 'REVOKED1')]
         net.settle()
@@ -101,8 +173,9 @@ class Unwell(unittest.TestCase):
         papers = revoked, zone('REVOKED1', state='THA'), wallets[1]
         self.assertEqual(list(map(on_both_interfaces, papers)), [{'accepted'}] * 3)
         self.office.call('revoke', {'attestationNumber': 1})
+        self.assertEqual(border.call('verify', {'code': revoked, 'linearizable': True})['reason'], 'revoked')
         self.office.call('correct', {'attestationNumber': 2, 'attributes': {'given_name': 'Jane'}})
-        clock.set(90 / 86400)
+        clock.set(90 / DAY)
         new = self.issue('NEW1')
         self.assertEqual(list(map(on_both_interfaces, papers)), [{'revoked'}] * 3)
         self.assertEqual(list(map(on_both_interfaces, (good, zone('GOOD1', state='THA'), wallets[0]))), [{'accepted'}] * 3)
@@ -133,7 +206,9 @@ class Unwell(unittest.TestCase):
             shutil.rmtree(snapshot) if snapshot.is_dir() else snapshot.unlink()
         self.assertEqual(verify(revoked)['reason'], 'too_old', 'it knows of a newer head, and can get no status')
         post[1].with_name('client.toml.members').unlink()
-        self.assertEqual([(said['reason'], said['offline']) for said in map(verify, (good, new))], [('accepted', True)] * 2)
+        self.assertEqual(verify(good)['reason'], 'too_old')
+        verdicts = [verify(text, '--max-age', '1h') for text in (good, new)]
+        self.assertEqual([(said['reason'], said['offline']) for said in verdicts], [('accepted', True)] * 2)
 
     def test_passports_are_checked_after_a_nat_forgets_its_connections(self):
         net = self.net
@@ -168,14 +243,14 @@ class Unwell(unittest.TestCase):
         net.publish_sample(THA, 'visas_vnm')
         wallet = [net.credential(THA, '980000000001', '--as', 'sd-jwt').rename(net.folder / 'wallet')]
         visa = [net.credential(THA, 'EV2600001', '--as', 'vds-nc'), '--passport', SAMPLES / 'seals/passport-other.txt',
-                '--on', '2030-01-01']
+                '--on', '2030-01-01', '--visa-for', 'THA']
 
         def verify(paper, *more):
             return symbolon('verify', *paper, *(more or post)).json['reason']
         self.assertEqual(verify(wallet), 'accepted')
         net.kill(THA)
         net.publish(PHL, *write_births(net.folder, 1))
-        clock.set(90 / 86400)
+        clock.set(90 / DAY)
         self.assertEqual(net.records(PHL, 'revoke', '980000000001', '--yes').code, 0)
         self.assertEqual([verify(wallet), verify(visa)], ['accepted'] * 2, "another office's entries do not matter")
         for number in '980000000001', 'EV2600001':
@@ -186,7 +261,7 @@ class Unwell(unittest.TestCase):
         net.must('network', 'up', net.path)
         net.settle()
         self.assertEqual(verify(wallet, *post, '--linearizable'), 'too_old')
-        clock.set(155 / 86400)
+        clock.set(155 / DAY)
         self.assertEqual(verify(wallet), 'too_old', 'the node still serves the old list')
         net.must('member', 'trust', *post, '--out', post[1].with_name('trust.json'))
         self.assertEqual(verify(wallet, '--offline', '--trust', post[1].with_name('trust.json')), 'too_old', 'the post remembers')
