@@ -30,7 +30,7 @@ function compare(scene, expected, where, count) {
     // A name that no node has is an error for the C++ verifier only if it can read the text.
     if (result.code === 'bad_argument' && expected.results[i].reason === 'malformed_presentation') return;
     assert.deepEqual({ where, text, result: comparable(result) }, { where, text, result: comparable(expected.results[i]) });
-    const marks = [result.reason, result.record_type, result.by_snapshot && `${result.reason} by snapshot`, result.issuer_has_left && 'issuer left'];
+    const marks = [result.reason, result.record_type, result.by_snapshot && `${result.reason} by snapshot`];
     ['inputs', ...marks.filter(Boolean)].forEach(count);
   });
 }
@@ -53,6 +53,6 @@ test('both verifiers agree on genuine and altered inputs', (t) => {
   atLeast(1000, ['accepted', 'bad_head_signature']);
   atLeast(100, ['revoked', 'suspended', 'too_old', 'bundle refused', 'snapshot refused', 'accepted by snapshot', 'revoked by snapshot']);
   atLeast(100, ['birth', 'death', 'marriage', 'identity_document', 'travel_document', 'protection_status']);
-  atLeast(5, [...Object.keys(VERDICTS).filter((reason) => reason !== 'not_supported'), 'issuer left']);
+  atLeast(5, Object.keys(VERDICTS).filter((reason) => reason !== 'not_supported'));
   atLeast(5, CHANGES.flatMap((change) => [`${change}: followed`, `${change}: refused`]));
 });

@@ -54,6 +54,8 @@ test('a missing or meaningless argument is an error, never a verdict', () => {
   fails(() => verify(code, { ...post, distrust: [1] }), 'bad_argument', /list of names/);
   fails(() => verify(code, { ...post, maxAge: 60 }), 'bad_argument', /no option "maxAge"/);
   for (const options of [false, null, { online: true }, { offline: 'false' }]) fails(() => present(code, ['sex'], options), 'bad_argument', /offline/);
+  fails(() => present(code, ['sex'], { withholdEnd: 1 }), 'bad_argument', /withholdEnd/);
+  for (const visaFor of ['', 'tha', null]) fails(() => verify(code, { ...post, visaFor }), 'bad_argument', /^visaFor/);
   fails(() => verify(undefined, post), 'bad_argument', /string/);
   fails(() => readSnapshot(new ArrayBuffer(8), trust), 'bad_argument', /Uint8Array/);
 });
@@ -137,7 +139,7 @@ test('a holder shows any part of a code, and the C++ verifier sees just that', (
     const held = [...Array(32).keys()].filter((slot) => slot === i % 32 || random.oneIn(2));
     const slots = held.filter((slot) => slot === i % 32 || random.oneIn(4));
     const names = slots.map((slot) => record.type.slots[slot]);
-    const shown = present(codeOf(record, held), [...names].reverse());
+    const shown = present(codeOf(record, held), [...names].reverse(), { withholdEnd: true });
     assert.deepEqual([shown.code, shown.disclosed], [codeOf(record, slots), names]);
     return shown;
   });
@@ -148,6 +150,43 @@ test('a holder shows any part of a code, and the C++ verifier sees just that', (
     results.map(({ attributes, status }) => [Object.keys(attributes).sort(), status.value]),
     chosen.map(({ disclosed, status }) => [[...disclosed].sort(), status]),
   );
+});
+
+/** The code that shows all of a new record, and a post that can check it. */
+function wholeCode(typeName, attributes) {
+  const own = new World(new Random(typeName), newGenesis('api.example', 3));
+  const values = Object.fromEntries(Object.entries(attributes).map(([name, text]) => [name, Buffer.from(text)]));
+  const record = own.publish('AAA-REG', newBatchKey('AAA-REG', 1), { type: RECORD_TYPES.find(({ name }) => name === typeName), values });
+  return asCode(write.presentation(own.now().paper(record, [...Array(32).keys()])));
+}
+
+test('a presentation shows its end, unless the holder withholds it', () => {
+  const zoneUntil = (day) => `P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<\nL898902C36UTO7408122F${day}9ZE184226B<<<<<10`;
+  const END = ['dissolution_date', 'dissolution_kind'];
+  const cases = [
+    ['birth', {}, 'sex', [], 'accepted', 'accepted'],
+    ['marriage', {}, 'marriage_date', END, 'accepted', 'end_not_disclosed'],
+    ['marriage', { dissolution_kind: 'divorce' }, 'marriage_date', END, 'marriage_ended', 'end_not_disclosed'],
+    ['identity_document', {}, 'sex', ['expiry_date'], 'accepted', 'expiry_not_disclosed'],
+    ['protection_status', { expiry_date: '2020-01-01' }, 'sex', ['expiry_date'], 'record_expired', 'expiry_not_disclosed'],
+    ['travel_document', { expiry_date: '2031-04-15', mrz: zoneUntil('310415') }, 'mrz', [], 'accepted', 'accepted'],
+    ['travel_document', { expiry_date: '2099-12-31', mrz: zoneUntil('<<<<<<') }, 'mrz', ['expiry_date'], 'accepted', 'expiry_not_disclosed'],
+    ['travel_document', { expiry_date: '2099-12-31', mrz: zoneUntil('991231') }, 'mrz', ['expiry_date'], 'accepted', 'record_expired'],
+  ];
+  for (const [type, attributes, name, added, ...reasons] of cases) {
+    const both = [{}, { withholdEnd: true }].map((options) => present(wholeCode(type, attributes), [name], options));
+    assert.deepEqual(both.map(({ disclosed }) => disclosed.filter((one) => one !== name)), [added, []], type);
+    assert.deepEqual(both.map((shown) => verify(shown.code, post).reason), reasons, type);
+  }
+  const narrow = present(wholeCode('marriage', {}), ['marriage_date'], { withholdEnd: true });
+  assert.deepEqual(present(narrow.code, ['marriage_date']), narrow);
+});
+
+test("a visa counts only for its issuer's state", () => {
+  const visa = wholeCode('travel_document', { document_code: 'V', expiry_date: '2031-04-15' });
+  const reasons = [undefined, 'BBB', 'AAA'].map((visaFor) => verify(visa, { ...post, visaFor }).reason);
+  assert.deepEqual(reasons, ['other_destination', 'other_destination', 'accepted']);
+  assert.equal(verify(code, { ...post, visaFor: 'BBB' }).reason, 'accepted');
 });
 
 test('a holder is told what cannot be shown, and no error quotes a value', () => {

@@ -33,6 +33,7 @@ Json CheckAtPost(const Json& post) {
   if (const absl::Status ready = checker.Refresh(); !ready.ok()) return ErrorJson(ready);
   CheckOptions options;
   options.distrusted = post.value("distrust", std::vector<std::string>());
+  options.accepts_expired = post.value("acceptExpired", false);
   identity::VerifyOptions& limits = options.limits;
   limits.signatures = post.value("signatures", limits.signatures);
   limits.max_status_age_ms = post.value("maxAgeSeconds", limits.max_status_age_ms / 1000) * 1000;

@@ -13,7 +13,7 @@ export function attempt(action) {
 // Each verifier words its own errors.
 export function comparable(result) {
   if (result instanceof SymbolonError || result.error) return 'error';
-  if (result.reason === 'malformed_presentation') delete result.part;
+  if (['malformed_presentation', 'other_destination'].includes(result.reason)) delete result.part;
   return result;
 }
 

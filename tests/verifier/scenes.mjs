@@ -184,6 +184,7 @@ function newPost(random, moments, foreign) {
   const limit = random.pick([trusted, synced]).time - 700 + random.pick([DAY, 30 * DAY, -120 * SECOND]) + random.pick([-1, 0, 1]);
   const options = {
     ...(random.oneIn(2) && { maxAgeSeconds: random.pick([1, 3600, 7 * 86400, 90 * 86400]) }),
+    ...(random.oneIn(3) && { acceptExpired: true }),
     ...(random.oneIn(8) && { maxTrustAgeSeconds: random.pick([0, 86400]) }),
     ...(random.oneIn(6) && { signatures: random.pick([1, trusted.voters.length]) }),
     ...(random.oneIn(6) && { distrust: random.some(trusted.nodes).map(({ name, number }) => random.pick([name, String(number)])) }),

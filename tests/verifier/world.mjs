@@ -11,7 +11,7 @@ export const [SECOND, HOUR, DAY] = [1000, 3_600_000, 86_400_000];
 export const [VALID, REVOKED, SUSPENDED, VOID] = [0, 1, 2, 3];
 export const SEGMENT = 2 ** 20;
 
-const VALUES = ['JAIDEE', 'ใจดี', '2024-01-12', 'M', '<b>"&\\\n\0', '\ufeffمريم \u202e😀', 'x'.repeat(300)].map((text) => Buffer.from(text));
+const VALUES = ['VALLEE', 'ใจดี', '2024-01-12', 'M', '<b>"&\\\n\0', '\ufeffمريم \u202e😀', 'x'.repeat(300)].map((text) => Buffer.from(text));
 
 export const newNode = (number, kind = 1) => ({
   number,

@@ -6,7 +6,9 @@ import { needArgument, needOptions, withErrorCode } from './error.js';
 import { readPresentation, withoutAddresses, withoutMargin, writePresentation } from './presentation.js';
 import { readScan } from './scan.js';
 import { attributesOf, climb } from './record.js';
-import type { Holding, Presented } from './types.js';
+import { timeText } from './text.js';
+import type { Facts, Holding, Presented, PresentOptions } from './types.js';
+import { END_ATTRIBUTES, expiryInZone } from './validity.js';
 
 function open(scanned: string) {
   needArgument(typeof scanned === 'string', 'the text must be a string');
@@ -29,13 +31,20 @@ export function readHolding(text: string): Holding {
   return { record_type: type.name, attributes: attributesOf(type, withValues) as Record<string, string> };
 }
 
+// There is no clock here, so the time of the attestation settles the century.
+function zoneHasExpiry({ mrz, expiry_date: expiry }: Facts['attributes'], attestedAt: bigint): boolean {
+  return Boolean(mrz && expiry) && expiryInZone(mrz!, timeText(attestedAt)) === expiry;
+}
+
 /**
- * A presentation with only the named attributes. One that the record lacks is disclosed as absent. The voters' signatures stay in
- * it, unless `offline` is false: that code is smaller, but needs a verifier with a network. Throws `bad_holding`, `bad_argument`.
+ * A presentation with the named attributes, and with the paper's end as far as `text` shows that. An attribute that the record
+ * lacks is disclosed as absent. Throws `bad_holding`, `bad_argument`.
  */
-export function present(text: string, disclose: readonly string[], options: { offline?: boolean } = {}): Presented {
-  needOptions(options, ['offline']);
-  needArgument(options.offline === undefined || typeof options.offline === 'boolean', 'offline must be true or false');
+export function present(text: string, disclose: readonly string[], options: PresentOptions = {}): Presented {
+  needOptions(options, ['offline', 'withholdEnd']);
+  for (const name of ['offline', 'withholdEnd'] as const) {
+    needArgument(options[name] === undefined || typeof options[name] === 'boolean', `${name} must be true or false`);
+  }
   const { type, held, statement } = open(text);
   needArgument(Array.isArray(disclose) && disclose.length > 0, 'name at least one attribute to disclose');
   needArgument([...disclose].every((name) => typeof name === 'string'), 'the names of attributes must be strings');
@@ -44,7 +53,9 @@ export function present(text: string, disclose: readonly string[], options: { of
     needArgument(possible.includes(name), `"${name}" cannot be shown; choose from ${possible.filter((p) => !isReserved(p)).join(', ')}`);
     needArgument(disclose.indexOf(name) === i, `"${name}" is named twice`);
   });
-  const disclosures = held.disclosures.filter(({ slot }) => disclose.includes(type.slots[slot]));
+  const isEndInZone = disclose.includes('mrz') && zoneHasExpiry(attributesOf(type, held.disclosures), statement.attestedAt);
+  const names = options.withholdEnd || isEndInZone ? disclose : [...disclose, ...END_ATTRIBUTES];
+  const disclosures = held.disclosures.filter(({ slot }) => names.includes(type.slots[slot]));
   const slots = disclosures.map(({ slot }) => slot);
   const signatures = options.offline === false ? [] : statement.signatures;
   return {

@@ -57,8 +57,10 @@ export interface VerifyOptions {
   signatures?: number | undefined;
   /** Names of nodes. A code that needs one of their signatures gives `signer_distrusted`. */
   distrust?: readonly string[] | undefined;
-  /** What is genuine, but expired, counts as verified. Default: it gives `record_expired`. */
+  /** A genuine paper that has expired, or hides its end, counts as verified. A marriage that shows its end never does. */
   acceptExpired?: boolean | undefined;
+  /** The state, such as `THA`, whose visas count here. Any other visa gives `other_destination`. Other papers ignore it. */
+  visaFor?: string | undefined;
 }
 
 /** A line of the printed certificate that the code does not confirm. */
@@ -116,11 +118,19 @@ export interface Holding {
   attributes: Record<string, string>;
 }
 
+export interface PresentOptions {
+  /** false leaves the voters' signatures out. That code is smaller, but needs a verifier with a network. */
+  offline?: boolean | undefined;
+  /** Adds neither the expiry date nor whether a marriage has ended. Without `acceptExpired`, such a code is not verified. */
+  withholdEnd?: boolean | undefined;
+}
+
 export interface Presented {
   /** For a QR code in the alphanumeric mode, which holds up to 4,296 characters: `SYMBOLON:…`. */
   code: string;
   /** For a file: `symbolon-presentation-v3:…`. */
   line: string;
+  /** The names of all that it shows, including the paper's end. */
   disclosed: string[];
   /** What the voters' signatures in it say. null: it has none, so only a verifier with a network can check it. */
   status: Status | null;

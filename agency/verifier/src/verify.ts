@@ -12,7 +12,7 @@ import { fromUtf8, timeText } from './text.js';
 import { type Members, membersOf, type Vouched } from './trust.js';
 import type { Facts, Result, Status, VerifyOptions } from './types.js';
 import { unconfirmedLines } from './unconfirmed.js';
-import { validityOf } from './validity.js';
+import { reasonOfValidity, validityOf } from './validity.js';
 import { type Reason, Refusal, VERDICTS } from './verdicts.js';
 
 const DAY_SECONDS = 86400;
@@ -35,13 +35,16 @@ function findNode(trust: Members, which: string): Node {
 
 function readOptions(options: VerifyOptions) {
   const trust = membersOf(options?.trust);
-  needOptions(options, ['trust', 'snapshot', 'now', 'maxAgeSeconds', 'maxTrustAgeSeconds', 'signatures', 'distrust', 'acceptExpired']);
+  needOptions(options, ['trust', 'snapshot', 'now', 'maxAgeSeconds', 'maxTrustAgeSeconds', 'signatures', 'distrust', 'acceptExpired', 'visaFor']);
   const { snapshot, now, maxAgeSeconds = DAY_SECONDS, maxTrustAgeSeconds = 30 * DAY_SECONDS, signatures = 0, distrust = [] } = options;
   needArgument(snapshot === undefined || snapshot instanceof SignedStatuses, 'snapshot must come from readSnapshot');
   needArgument(Array.isArray(distrust) && [...distrust].every((which) => typeof which === 'string'), 'distrust must be a list of names');
   needArgument(typeof (options.acceptExpired ?? false) === 'boolean', 'acceptExpired must be true or false');
+  const { visaFor } = options;
+  needArgument(visaFor === undefined || (typeof visaFor === 'string' && /^[A-Z]{3}$/.test(visaFor)), 'visaFor must be a country code, such as THA');
   return {
     trust,
+    visaFor,
     snapshot,
     acceptExpired: options.acceptExpired,
     now: wholeNumber(now instanceof Date ? now.getTime() : now, 'now'),
@@ -138,6 +141,13 @@ function factsOf(record: Proved, shown: Presentation, { trust, now }: Post): Fac
   };
 }
 
+/** Why a genuine record with a valid status still is not verified. */
+function judgeFacts({ issuer, issuer_has_left: hasLeft, validity, attributes }: Facts, { acceptExpired, visaFor }: Post): Reason {
+  if (hasLeft) return 'issuer_has_left';
+  const isVisa = [attributes.document_code, attributes.mrz].some((value) => value?.startsWith('V'));
+  return reasonOfValidity(validity, acceptExpired) ?? (isVisa && issuer.split('-')[0] !== visaFor ? 'other_destination' : 'accepted');
+}
+
 function verdict(reason: Reason, part = ''): Result {
   const [answer, sentence] = VERDICTS[reason];
   return { ok: answer === 'verified', verified: answer === 'verified', answer, reason, sentence, part };
@@ -149,7 +159,7 @@ function judge(shown: Presentation, post: Post): Result {
   const record = amended ?? paper;
   const facts = factsOf(record, shown, post);
   const byStatus = judgeStatus(record, post);
-  const reason = byStatus === 'accepted' && facts.validity === 'expired' && !post.acceptExpired ? 'record_expired' : byStatus;
+  const reason = byStatus === 'accepted' ? judgeFacts(facts, post) : byStatus;
   const names = record.status === 'valid' ? neededDistrusted(shown, post) : [];
   const result = names.length > 0 ? verdict('signer_distrusted', names.join(', ')) : { ...verdict(reason, record.doubt), ...facts };
   return amended ? { ...result, by_snapshot: true } : result;

@@ -13,8 +13,8 @@ const distinct = (items) => [...new Set(items)].filter(Boolean).sort();
 const CASES = JSON.parse(read('cases.json'));
 
 function sceneOf({ code, trust, snapshot, now, policy = {} }) {
-  const { max_age_seconds: maxAgeSeconds, max_trust_age_seconds: maxTrustAgeSeconds, ...others } = policy;
-  const options = { maxAgeSeconds, maxTrustAgeSeconds, ...others };
+  const { max_age_seconds: maxAgeSeconds, max_trust_age_seconds: maxTrustAgeSeconds, accept_expired: acceptExpired, ...others } = policy;
+  const options = { maxAgeSeconds, maxTrustAgeSeconds, acceptExpired, ...others };
   return { texts: [read(code).toString()], bundle: read(trust), snapshot: snapshot && read(snapshot), now: Date.parse(now), options };
 }
 

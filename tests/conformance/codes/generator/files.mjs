@@ -8,7 +8,10 @@ import releases from './releases.mjs';
 import statuses from './statuses.mjs';
 
 // The reasons that come after "the record is genuine" in docs/specification/formats.md section 10.4.
-const GENUINE = ['accepted', 'revoked', 'suspended', 'issuer_suspended', 'status_unknown', 'trust_too_old', 'head_from_future', 'too_old', 'record_expired'];
+const GENUINE = [
+  'accepted', 'revoked', 'suspended', 'issuer_suspended', 'status_unknown', 'trust_too_old', 'head_from_future', 'too_old',
+  'issuer_has_left', 'record_expired', 'expiry_not_disclosed', 'end_not_disclosed', 'marriage_ended', 'other_destination',
+];
 
 /** The contents, by their paths in the folder of the set. */
 export const FILES = new Map();

@@ -32,25 +32,49 @@ const forms = [
 
 const card = showing(records.card, 'expiry_date');
 const ending = (record) => showing(record, 'dissolution_date', 'dissolution_kind');
+const LENIENT = { accept_expired: true };
+const END_HIDDEN = { validity: 'end_not_disclosed' };
+const EXPIRY_HIDDEN = { validity: 'expiry_not_disclosed' };
+const ZONE_WITHOUT_EXPIRY = 'P<UTOERIKSSON<<ANNA<MARIA<<<<<<<<<<<<<<<<<<<\nL898902C36UTO7408122F<<<<<<0ZE184226B<<<<<16';
+
+function showingNew(typeName, attributes, ...shown) {
+  const world = later(0);
+  const record = attest(world, { typeName, attributes });
+  return statement(world.now(), record, { names: shown });
+}
 
 const recordTypes = [
   gets('accepted', 'death', 'A second agency has attested a death.', showing(records.death, 'family_name_latin', 'death_date')),
   gets('accepted', 'marriage', 'A marriage proves that it has no end.', ending(records.marriage)),
-  gets('accepted', 'marriage-end-hidden', 'A marriage does not show whether it has ended.', showing(records.divorce, 'marriage_date'), {
-    validity: 'end_not_disclosed',
-  }),
-  gets('accepted', 'marriage-ended', 'A marriage shows its dissolution.', ending(records.divorce), { validity: 'ended' }),
+  gets('end_not_disclosed', 'marriage-end-hidden', 'A marriage does not show whether it has ended.',
+    showing(records.divorce, 'marriage_date'), END_HIDDEN),
+  gets('accepted', 'marriage-end-hidden-accepted', 'The post accepts that.', showing(records.divorce, 'marriage_date'), { ...END_HIDDEN, policy: LENIENT }),
+  gets('end_not_disclosed', 'marriage-end-half-hidden', 'Only one of the two attributes of a dissolution is proved absent.',
+    showing(records.marriage, 'dissolution_date'), END_HIDDEN),
+  gets('marriage_ended', 'marriage-ended', 'A marriage shows its dissolution.', ending(records.divorce), { validity: 'ended' }),
+  gets('marriage_ended', 'marriage-ended-not-accepted', 'No policy accepts that.', ending(records.divorce), { validity: 'ended', policy: LENIENT }),
+  gets('too_old', 'marriage-ended-too-old', 'A doubt about the status is named before the end.',
+    ending(records.divorce), { validity: 'ended', now: NOON + 25 * HOUR }),
   gets('accepted', 'card-last-day', 'An identity document is shown in the last millisecond of its last day.', card, { now: MIDNIGHT - 1 }),
   gets('record_expired', 'card-expired', 'It is shown a millisecond later.', card, { now: MIDNIGHT, validity: 'expired' }),
-  gets('accepted', 'card-expiry-hidden', 'The expired document hides its last day.', showing(records.card, 'sex'), {
-    now: MIDNIGHT,
-    validity: 'expiry_not_disclosed',
-  }),
+  gets('accepted', 'card-expired-accepted', 'The post accepts expired papers.', card, { now: MIDNIGHT, validity: 'expired', policy: LENIENT }),
+  gets('expiry_not_disclosed', 'card-expiry-hidden', 'The expired document hides its last day.',
+    showing(records.card, 'sex'), { ...EXPIRY_HIDDEN, now: MIDNIGHT }),
+  gets('accepted', 'card-expiry-hidden-accepted', 'The post accepts that, as for a check of age.',
+    showing(records.card, 'sex'), { ...EXPIRY_HIDDEN, now: MIDNIGHT, policy: LENIENT }),
+  gets('accepted', 'card-never-expires', 'An identity document proves that it has no last day.', showingNew('identity_document', {}, 'expiry_date')),
   gets('accepted', 'passport', 'A travel document discloses bytes, which are shown in hexadecimal.',
     showing(records.passport, 'expiry_date', 'dg1_hash')),
   gets('record_expired', 'passport-zone-expired', 'Only the zone shows that a travel document has expired.', showing(records.oldPassport, 'mrz'), {
     validity: 'expired',
   }),
+  gets('expiry_not_disclosed', 'passport-expiry-absent', 'Its expiry date is proved absent, and the zone that has it is hidden.',
+    showing(records.oldPassport, 'expiry_date'), EXPIRY_HIDDEN),
+  gets('record_expired', 'passport-expiry-absent-zone', 'The zone is shown too.', showing(records.oldPassport, 'expiry_date', 'mrz'), { validity: 'expired' }),
+  gets('expiry_not_disclosed', 'passport-zone-without-expiry', 'The zone has fillers for the date, and the expiry date, which is over, is hidden.',
+    showingNew('travel_document', { mrz: ZONE_WITHOUT_EXPIRY, expiry_date: '2012-04-15' }, 'mrz'), EXPIRY_HIDDEN),
+  gets('other_destination', 'visa', 'A travel document is a visa, and the post names no destination.',
+    showingNew('travel_document', { document_code: 'V', expiry_date: '2031-05-20' }, 'document_code', 'expiry_date')),
   gets('accepted', 'protection-status', 'An agency without a node has attested a refugee.',
     showing(records.protection, 'status_kind', 'expiry_date')),
 ];

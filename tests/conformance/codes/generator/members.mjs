@@ -89,7 +89,10 @@ function changedAgencies() {
     gets('revoked', 'issuer-suspended-revoked', 'A suspended issuer has revoked the record.', statement(world.now(), records.death), { trust }),
     gets('record_type_not_allowed', 'batch-while-suspended', 'The voters have taken a batch of a suspended issuer.',
       proof(changed, whileSuspended), { trust }),
-    gets('accepted', 'issuer-has-left', 'The issuer has left the network since.', ofFormer, { trust }),
+    gets('issuer_has_left', 'issuer-has-left', 'The issuer has left the network since.', ofFormer, { trust }),
+    gets('issuer_has_left', 'issuer-has-left-not-accepted', 'No policy accepts that.', ofFormer, { trust, policy: { accept_expired: true } }),
+    gets('issuer_has_left', 'issuer-has-left-expiry-hidden', 'That is named before a hidden expiry date.',
+      proof(changed, records.protection), { trust, validity: 'expiry_not_disclosed' }),
     gets('trust', 'bundle-lacks-changes', 'The head of the bundle has a newer registry than its member headers.', signed, { trust: lacking }),
   ];
 }
