@@ -166,7 +166,7 @@ test('the next traveller’s lost passport is red, and is not compared with the 
   await choose(page, certificate);
   await press(page, 'Compare with a passport');
   await scan(page, an);
-  await assertShows(page, 'red', /^Same party[^]*Just read: Passport X9021003[^]*revoked/);
+  await assertShows(page, 'red', /^Same party[^]*Just read: Passport X9021003 · VAN AN NGUYEN[^]*revoked/);
   await press(page, 'Next person');
   await assertShows(page, 'red', /^Revoked\s+Passport/);
 });

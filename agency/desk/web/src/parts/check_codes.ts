@@ -68,7 +68,7 @@ export async function checkParty(papers: DeskPaper[], { checkId, purpose, destin
   const sent = places.map((place) => papers[place]);
   const items = sent.map(({ code, chip = {}, comparesHolder }) => ({ text: code, ...chipOptions(chip), compare_holder: comparesHolder }));
   const request = { papers: items, check_id: checkId, purpose, visa_for: destination, csca: await certificatesFor(sent), or_offline: true };
-  const { party }: Json = await call('verify party', request as RequestOf<'verify party'>);
+  const { party }: Json = await call('verify party', request as RequestOf<'verify party'>); // An item has only the fields that it needs.
   places.forEach((place, i) => (groups[place] = places[party.groups[i]]));
   const checks: Checked[] = party.checks.map((check: Json) => checkedOf(check, sent));
   checks.unshift(...checks.splice(party.worst, 1));

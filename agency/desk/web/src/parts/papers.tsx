@@ -8,7 +8,7 @@ import type { Paper } from './codes';
 import { Heading } from './heading';
 import { joinVerdicts } from './join';
 
-export const holderOf = ({ result }: Paper) => whose(result.attributes ?? result.passport?.zone ?? result.seal?.document ?? {});
+export const holderOf = ({ result }: Paper) => whose(result.passport?.zone ?? result.attributes ?? result.seal?.document ?? {});
 
 const summaryOf = ({ valid, all }: { valid: number; all: number }) => t('list.summary', { valid: number(valid), all: number(all) });
 
