@@ -6,7 +6,7 @@ import { copyFileSync, mkdirSync, readdirSync, readFileSync, writeFileSync } fro
 import { join } from 'node:path';
 import { test } from 'node:test';
 import { film, withCamera } from './camera.mjs';
-import { checkAccess, longTest, open, rest, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, rest, samples, startDesk, startNetwork, symbolon, withClock } from './desk.mjs';
 import { intercept, listen } from './handlers.mjs';
 import { checkLayout } from './layout.mjs';
 import { startServer } from './web_server.mjs';
@@ -112,7 +112,7 @@ test('a passport is compared with a certificate only if the officer asks for tha
   const compare = page.getByRole('button', { name: 'Compare with a passport' });
   await page.setInputFiles('input[type=file]', paper);
   await compare.click();
-  await page.getByRole('status').getByText('Use the passport reader').waitFor();
+  assert.match(await page.locator('.result.status_unknown .verdict').innerText(), /^Genuine: now read the passport[^]*not been compared[^]*Use the passport reader/);
   // Neither a refused chip file nor a second reading ends the comparison.
   await page.getByLabel('Choose the chip files').setInputFiles({ name: 'sod', mimeType: '', buffer: Buffer.from('77820004deadbeef', 'hex') });
   await page.getByRole('alert').waitFor();
@@ -123,15 +123,13 @@ test('a passport is compared with a certificate only if the officer asks for tha
   assert.match(await page.locator('.verdict').innerText(), /^Valid\s+Birth certificate[^]*The passport itself was not checked/);
   assert.equal(await page.locator('.comparison .mark').count(), 0);
   await checkAccess(page);
-  await page.getByRole('button', { name: 'Check the passport too' }).click();
-  assert.match(await page.locator('.result.not_checked .verdict').innerText(), /^The passport is not confirmed[^]*The birth certificate is valid\.[^]*Inspect the passport/);
-  await checkAccess(page);
 
   await page.getByRole('button', { name: 'Next person' }).click();
   await page.setInputFiles('input[type=file]', paper);
   await compare.waitFor();
   await readPassport();
   await page.locator('.verdict').getByText('Passport ·').waitFor();
+  await page.getByRole('status').getByText('This is a new check').waitFor();
 });
 
 test('a certificate stands beside the passport with its differences marked, and a whole name is called a name', async () => {
@@ -142,6 +140,7 @@ test('a certificate stands beside the passport with its differences marked, and 
     await page.setInputFiles('.ask input[type=file]', file);
     await page.getByRole('button', { name: 'Compare with a passport' }).click();
     await page.keyboard.type(readFileSync(join(samples, 'seals', 'passport.txt'), 'utf8'));
+    await page.getByRole('button', { name: 'Same party' }).click(); // The passport may be somebody else's.
     await page.locator('.comparison').waitFor();
   };
   await compare(paper);
@@ -236,7 +235,7 @@ test('the chip of a passport is compared with its record', async () => {
   mkdirSync(csca);
   copyFileSync(file('VN.crt'), join(csca, 'VN.crt'));
   await page.getByLabel('Choose the chip files').setInputFiles([chip(lines), sod]);
-  assert.equal(await answer(page), 'Valid, expiry not shown');
+  assert.equal(await answer(page), 'Valid');
   await unfold(page, 'Chip checks');
   assert.match(await findings(), /Certified by a state\s+Vietnam\s+Is the signer revoked\?\s+Not checked/);
 
@@ -436,7 +435,7 @@ test('an offline post says since when, knows revocations, and takes newer ones f
   symbolon('sync', '--profile', post, '--out', join(network.folder, 'new'));
   network.kill('');
 
-  const page = await open((await startDesk(post)).address);
+  const page = await open((await startDesk(post, {}, '--max-age', '3600')).address);
   const check = async (paper) => {
     await page.setInputFiles('.ask input[type=file]', paper);
     await page.getByText('Checked offline').waitFor();
@@ -455,4 +454,12 @@ test('an offline post says since when, knows revocations, and takes newer ones f
   await page.setInputFiles('.link input', stick('new'));
   await page.getByText('older than the desk’s current data').waitFor({ state: 'detached' });
   assert.equal(await check(later), 'Not valid');
+
+  // By default, a post confirms nothing by what it knew five minutes ago.
+  const clock = join(network.folder, 'clock');
+  writeFileSync(clock, BigInt64Array.of(300n * 10n ** 9n));
+  const strict = await open((await startDesk(post, withClock(clock))).address);
+  await strict.setInputFiles('.ask input[type=file]', good);
+  assert.match(await strict.locator('.result.status_unknown .verdict').innerText(), /out of date\. It is \d+ minutes old\./);
+  await strict.getByText('so papers cannot be confirmed as valid for now').waitFor();
 });

@@ -82,6 +82,7 @@ for (const [name, front, aboutPassport] of [
     const [prefixed, changed, cut] = keysFor([`]Q1${code}`, altered, code.slice(0, 300) + code.slice(303)], 'th', { caps: 1 });
     assert.match(await scan(page, [[STX, ...prefixed]], [ETX]), /^Valid[^]*JAIDEE/);
     assert.match(await scan(page, [changed], [TAB]), /^Not valid/);
+    await page.getByRole('button', { name: /Check another|Next person/ }).click(); // At the desk, only the officer ends a red check.
     assert.match(await scan(page, [cut]), /^Not readable/);
     assert.match(await scan(page, keysFor(['START', `OCR Line 1: ${zone[0]}`, `OCR Line 2: ${zone[1]}`, 'MSR Track 1:', 'END'], 'us')), aboutPassport);
 

@@ -56,33 +56,43 @@ test('an eVisa is valid with its passport alone, until it is revoked', async () 
   const clerk = await open(atOffice.address);
   const sheet = await issue(clerk);
   const officer = await open(atPost.address);
-  for (const [passport, verdict, detail] of [
-    ['passport-other.txt', 'Valid', /Visa category: Du lịch <DL>[^]*The passport itself was not checked[^]*2 \(not counted here\)[^]*45 days/],
-    ['passport.txt', 'Not valid', /belongs to another document[^]*eVisa\s+Passport[^]*Date of birth differs\s+4 March 1980\s+2 October 1992/],
-  ]) {
-    await choose(officer, sheet);
-    await sees(officer, 'Genuine: now read the passport');
-    await readPassport(officer, passport);
-    await sees(officer, verdict);
-    assert.match(await officer.locator('.result').innerText(), detail);
-    await checkAccess(officer);
-    await officer.locator('.result button').first().click();
-  }
   await choose(officer, sheet);
   await sees(officer, 'Genuine: now read the passport');
+  // Neither a misread passport nor another person's ends the wait, or settles it.
   await officer.keyboard.type(readFileSync(sample('passport-other.txt'), 'utf8').replace('800304', '800305'));
-  await sees(officer, 'The passport is not readable');
+  await officer.getByRole('alert').getByText('a check digit is wrong').waitFor();
+  await sees(officer, 'Genuine: now read the passport');
+  await checkAccess(officer);
+  await readPassport(officer, 'passport.txt');
+  await sees(officer, 'Same party, or next person?');
+  await press(officer, 'Same party');
+  await sees(officer, '0 of 2 are valid');
+  await press(officer, 'Next person');
+  await choose(officer, sheet);
+  await readPassport(officer, 'passport-other.txt');
+  await sees(officer, 'Valid');
+  assert.match(await officer.locator('.result').innerText(), /Visa category: Du lịch <DL>[^]*The passport itself was not checked[^]*2 \(not counted here\)[^]*45 days/);
+  await checkAccess(officer);
+  // This passport has the visa's number, and another date of birth with the right check digits.
+  await officer.keyboard.type('P<PHLSPECIMEN<<BEN<<<<<<<<<<<<<<<<<<<<<<<<<<\nX9014002<3PHL9210022M4012313<<<<<<<<<<<<<<06\n');
+  await officer.getByRole('button', { name: 'Details' }).first().click();
+  await sees(officer, 'Not valid');
+  assert.match(await officer.locator('.result').innerText(), /belongs to another document[^]*eVisa\s+Passport[^]*Date of birth differs\s+4 March 1980\s+2 October 1992/);
   await checkAccess(officer);
   assert.match(await checkList(clerk), /The eVisa is valid. Visa category: Du lịch <DL>. Arrival: 17 May 2039/);
 
   const abroad = await open((await startDesk(network.profile('THA-DOPA', 'verifier'))).address);
   await choose(abroad, sheet);
-  await sees(abroad, 'Genuine: now read the passport');
   await readPassport(abroad, 'passport-other.txt');
-  await sees(abroad, 'Valid, but for another state');
-  await abroad.getByLabel('Accept only the eVisas of this state: Thailand').click();
   await sees(abroad, 'Genuine, but for another state');
   await checkAccess(abroad);
+  await press(abroad, 'Check for entry to: Vietnam');
+  await sees(abroad, 'Valid');
+  // That destination holds for one party alone.
+  await press(abroad, 'Next person');
+  await choose(abroad, sheet);
+  await readPassport(abroad, 'passport-other.txt');
+  await sees(abroad, 'Genuine, but for another state');
 
   symbolon('site', '--out', join(network.folder, 'site'), '--profile', network.profile('VNM-XNC', 'verifier'));
   const visitor = await open((await serve(join(network.folder, 'site'))).address);
@@ -134,6 +144,5 @@ test('another state’s visa is read from its Data Matrix, and is genuine with a
   await choose(page, [sample('visa-altered.bin'), sample('visa.bin')]);
   await sees(page, '0 of 2 are valid');
   await readPassport(page, 'passport.txt');
-  await page.getByRole('button', { name: 'Back to the results' }).click();
   assert.deepEqual(await page.locator('.answers strong').allInnerTexts(), ['Not valid', 'Genuine, but perhaps no longer valid']);
 });
