@@ -7,6 +7,7 @@ import subprocess
 import urllib.parse
 
 import buf
+import green_notes
 from network import BIN, WAIT
 
 TOKEN, OTHER_TOKEN = 'a-token-for-the-tests', 'that-of-another-caller'
@@ -53,7 +54,9 @@ class Served:
     def call(self, route, body=None, **headers):
         status, text = self.ask(f'/v1/{route}', body, **headers)
         assert status == 200, f'{route}: {status} {text}'
-        return json.loads(text)
+        reply = json.loads(text)
+        green_notes.check_call(route, body, self.more, reply)
+        return reply
 
     def error(self, route, body=None, **headers):
         """The status, the reason or else the code, and the message."""
@@ -66,7 +69,9 @@ class Served:
         """The replies, and what has gone wrong."""
         scheme = urllib.parse.urlsplit(self.url).scheme
         done = buf.curl(*options, '-d', '@-', f'{scheme}://{self.grpc}/{method}', requests=''.join(map(json.dumps, requests)))
-        return json.loads('[' + done.stdout.replace('}\n{', '},{') + ']'), done.stderr
+        replies = json.loads('[' + done.stdout.replace('}\n{', '},{') + ']')
+        green_notes.check_call(method, requests, self.more, replies)
+        return replies, done.stderr
 
     def raw_grpc(self, data):
         """A connection on which a call of Verify has sent these bytes, and never ends."""

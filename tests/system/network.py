@@ -13,6 +13,7 @@ import time
 import unittest
 
 import forking
+import green_notes
 
 ROOT = pathlib.Path(__file__).resolve().parents[2]
 BIN = pathlib.Path(os.environ['SYMBOLON_BIN'])
@@ -38,7 +39,10 @@ class Result:
 
 def symbolon(*arguments, env=None, timeout=600, programs=BIN):
     p = forking.run([programs / 'symbolon', '--json', *map(str, arguments)], {**os.environ, **(env or {})}, timeout)
-    return Result(p.returncode, p.stdout.decode(), p.stderr.decode(errors='replace'))
+    result = Result(p.returncode, p.stdout.decode(), p.stderr.decode(errors='replace'))
+    if programs == BIN:
+        green_notes.check_command(arguments, result)
+    return result
 
 
 def start(*arguments, env=None):
