@@ -4,7 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { test } from 'node:test';
-import { checkAccess, longTest, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, longTest, open, rest, startDesk, startNetwork, symbolon } from './desk.mjs';
 
 const network = startNetwork('THA-DOPA', 'VNM-XNC');
 network.publish('THA-DOPA', 'births_tha');
@@ -83,7 +83,7 @@ test('a passenger list costs what was said, and only after a click', async () =>
   await page.getByText('Up to 3 of the 4 allowed per day.').waitFor();
   await checkAccess(page);
   await page.getByRole('button', { name: 'Check the travellers' }).click();
-  await page.getByRole('heading', { name: 'Problems: 2 of 6. Not checked: 2' }).waitFor();
+  await page.getByRole('heading', { name: 'Travellers to stop: 2 of 6' }).waitFor();
   const answers = () => page.locator('tbody strong').allTextContents();
   assert.deepEqual(await answers(), ['Not valid', 'Not found', 'Not checked', 'Not checked', 'Number matches', 'Number matches']);
   await page.getByText('A match proves only that the issuing state has a valid record with this number.').waitFor();
@@ -100,6 +100,71 @@ test('a passenger list costs what was said, and only after a click', async () =>
   await page.getByRole('button', { name: 'Check the travellers' }).click();
   await page.getByText('Today’s query limit for this office has been reached. The issuing state is assumed.').waitFor();
   assert.deepEqual(await answers(), ['Not valid', 'Not checked']);
+});
+
+/** Drops a file on an element, as a person does with the mouse. */
+async function drop(element, name, text) {
+  await rest(element.page());
+  await element.evaluate(
+    (target, [called, content]) => {
+      const dataTransfer = new DataTransfer();
+      dataTransfer.items.add(new File([content], called));
+      target.dispatchEvent(new DragEvent('drop', { dataTransfer, bubbles: true, cancelable: true }));
+    },
+    [name, text],
+  );
+}
+
+const HEADER = 'Family name,Given names,Date of birth,Passport number,Issuing state,Expiry date\n';
+
+test('a revoked eVisa of a non-member’s citizen is red and first, and all who must be stopped are in view', async () => {
+  const visa = join(network.folder, 'visa.json');
+  const holder = { family_name: 'Martin', given_name: 'Lea', sex: 'F', birth_date: '1990-02-01', passport_state: 'FRA', passport_number: '12AB34567' };
+  writeFileSync(visa, JSON.stringify({ ...holder, visa_number: 'EV1', valid_from: '2026-01-01', expiry_date: '2060-01-01', entries: 'single', stay_days: '30' }));
+  // A desk offers to check its own eVisas only if its office issues documents. Nobody here fetches the list.
+  writeFileSync(xnc, `status_lists = "https://lists.example/statuslists"\n${readFileSync(xnc, 'utf8')}`);
+  symbolon('signer', 'new', '--country', 'VN', '--profile', xnc);
+  symbolon('records', 'add', visa, '--type', 'visa', '--keep-years', '50', '--yes', '--profile', xnc);
+  symbolon('records', 'revoke', 'EV1', '--yes', '--profile', xnc);
+  const expired = ['Anna', 'Ben', 'Cleo', 'Dirk'].map((name, i) => `Vogel,${name},1980-01-01,C01X0000${i},DEU,2021-03-04\n`);
+  const file = join(network.folder, 'pax.csv');
+  writeFileSync(file, [HEADER, 'Rossi,Eva,1985-05-06,YA1234567,ITA,2060-01-01\n', ...expired, 'Martin,Lea,1990-02-01,12AB34567,FRA,2060-01-01\n'].join(''));
+
+  const page = await open((await startDesk(xnc)).address, { viewport: { width: 1280, height: 800 } });
+  await page.getByRole('link', { name: 'Check a list' }).click();
+  await page.setInputFiles('input[type=file]', file);
+  await page.getByLabel('Check eVisas too?').selectOption('VNM');
+  await page.getByRole('button', { name: 'Check the travellers' }).click();
+  await page.locator('.not_verified > .verdict').getByRole('heading', { name: 'Travellers to stop: 5 of 6' }).waitFor();
+  assert.deepEqual(await page.locator('.counts li').allInnerTexts(), ['Not valid: 1', 'Expired: 4', 'No eVisa found: 1']);
+  const rows = page.locator('.travellers tbody tr');
+  assert.match(await rows.first().and(page.locator('.not_verified')).innerText(), /^Martin Lea[^]*\sNot valid\n.*The visa was revoked/);
+  assert(await rows.nth(4).evaluate((row) => row.getBoundingClientRect().bottom <= innerHeight), 'the fifth person is in view');
+  assert.match(await page.locator('.result').innerText(), /Other travellers[^]*Rossi Eva[^]*Notes[^]*Column “Passport number”/);
+  await checkAccess(page);
+
+  const args = ['travellers', file, '--visa-for', 'VNM', '--yes', '--profile', xnc];
+  const { exit, outcome, people } = command(...args);
+  assert.deepEqual([exit, outcome, people[0].name, people[0].result], [1, 'stop', 'Martin Lea', 'not_valid']);
+  const { stdout } = spawnSync(join(process.env.SYMBOLON_BIN, 'symbolon'), args, { encoding: 'utf8' });
+  assert.match(stdout, /^✗ Travellers to stop: 5 of 6 \(not valid: 1, expired: 4, no eVisa found: 1\)\n\n✗ not valid .*Martin Lea.*was revoked[^]*number from "Passport number"/);
+});
+
+test('a file that is dropped on a report, or beside it, takes its place', async () => {
+  const page = await open(desk.address);
+  await page.getByRole('link', { name: 'Check a list' }).click();
+  const check = async (headline) => {
+    await page.getByRole('button', { name: 'Check the travellers' }).click();
+    await page.getByRole('heading', { name: headline }).waitFor();
+  };
+  await drop(page.locator('h1'), 'first.csv', HEADER + 'Rossi,Eva,1985-05-06,YA1234567,ITA,2060-01-01\n');
+  await check('Not everybody is confirmed');
+  await drop(page.locator('.verdict'), 'second.csv', HEADER + 'Vogel,Anna,1980-01-01,C01X00000,DEU,2021-03-04\n');
+  await check('Travellers to stop: 1 of 1');
+  assert.doesNotMatch(await page.locator('.result').innerText(), /Rossi|first\.csv/);
+  await drop(page.locator('header'), 'empty.csv', '');
+  await page.getByRole('alert').getByText('is empty').waitFor();
+  assert.equal(await page.locator('.result').count(), 0);
 });
 
 longTest('a PDF file is counted by its pages, and names have no filler signs', async () => {

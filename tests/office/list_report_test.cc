@@ -60,6 +60,60 @@ TEST(ListReport, TheWorstOfTwoPassportsCounts) {
               testing::ElementsAre("A! not_valid revoked"));
 }
 
+TEST(ListReport, TheWorseOfPassportAndVisaCountsOnceAndComesFirst) {
+  const TravellerList list = ListWithRows(
+      "A,P,X0,VNM\nB,P,X1,FRA\nC,P,X2,VNM\nD,P,X3,VNM\nE,P,X4,VNM\nF,P,X5,VNM\nG,P,X6,VNM\nH,P,X7,FRA\n"
+      "I,P,X8,VNM\nJ,P,X8,VNM\n");
+  std::vector<passports::Finding> findings(10, {.outcome = Outcome::kNumberOnly});
+  findings[1].outcome = findings[7].outcome = Outcome::kNoMember;
+  findings[5].outcome = Outcome::kNotRegistered;
+  findings[6].outcome = Outcome::kRevoked;
+  const visas::VisaAnswer valid{visas::kValid};
+  const auto objection = [](const char* reason) { return visas::VisaAnswer{visas::kAskTheState, reason}; };
+  std::vector<CheckedTraveller> checked = SortFindings(list, findings);
+  AddVisas(list,
+           {valid, valid, objection(""), objection("not_yet_valid"), objection("expired"),
+            objection("expired"), valid, objection("revoked"), std::nullopt, objection("suspended")},
+           {10, "2031-05-15"}, checked);
+
+  const Json report = ListReportJson(list, checked);
+  std::vector<std::string> lines;
+  for (const Json& one : report["people"]) {
+    lines.push_back(one.value("name", "") + (one["problem"] == true ? "! " : " ") + one.value("result", "") +
+                    " " + one.value("decided_by", ""));
+  }
+  EXPECT_THAT(lines,
+              testing::ElementsAre("G! not_valid passport", "H! not_valid visa", "J! not_valid visa",
+                                   "F! not_found passport", "E! expired visa", "D! visa_not_confirmed visa",
+                                   "I! conflict passport", "C no_evisa visa", "B not_checked passport",
+                                   "A number_matches passport"));
+  EXPECT_EQ(report["results"], Json({{"not_valid", 3},
+                                     {"not_found", 1},
+                                     {"expired", 1},
+                                     {"visa_not_confirmed", 1},
+                                     {"conflict", 1},
+                                     {"no_evisa", 1},
+                                     {"not_checked", 1},
+                                     {"number_matches", 1}}));
+  EXPECT_EQ(report["answers"]["not_valid"], 1) << "These count the passports alone.";
+  EXPECT_EQ(report["outcome"], "stop");
+  EXPECT_THAT(ListReportCsv(list, checked), testing::ContainsRegex(",H,[^\n]*,not_valid\r\n"));
+}
+
+TEST(ListReport, OnlyAWholeListWithoutAnOpenVisaMatches) {
+  TravellerList list = ListWithRows("A,P,X1,VNM\n");
+  const auto outcome_with = [&](const char* visa) {
+    std::vector<CheckedTraveller> checked = SortFindings(list, {{.outcome = Outcome::kNumberOnly}});
+    AddVisas(list, {visas::VisaAnswer{visa}}, {"2031-05-15"}, checked);
+    return ListReportJson(list, checked).value("outcome", "");
+  };
+  EXPECT_EQ(outcome_with(visas::kValid), "numbers_match");
+  EXPECT_EQ(outcome_with(visas::kAskTheState), "incomplete");
+  EXPECT_EQ(outcome_with(visas::kNotChecked), "incomplete");
+  list.remarks.push_back({"incomplete", "", {}});
+  EXPECT_EQ(outcome_with(visas::kValid), "incomplete");
+}
+
 TEST(ListReport, NoCellIsAFormula) {
   const TravellerList list = ListWithRows("=1+1,P,@X1,VNM\n");
   const std::string csv =
@@ -68,7 +122,7 @@ TEST(ListReport, NoCellIsAFormula) {
       csv,
       testing::EndsWith(
           "\r\n\"number_matches\",number_only,\"A valid record has this number. The name, the expiry and the "
-          "holder were not checked.\",'=1+1,,,no,VNM,'@X1,,VNM-XNC,list.csv,2\r\n"));
+          "holder were not checked.\",'=1+1,,,no,VNM,'@X1,,VNM-XNC,list.csv,2,number_matches\r\n"));
 }
 
 }  // namespace

@@ -96,10 +96,10 @@ TEST(ListVisas, EachTravellerIsAskedForOnTheirOwnDayWhichTheReportsName) {
     const Json& visa = one["visa"];
     said.push_back(visa.value("answer", "") + " " + visa.value("on", "") + visa.value("unreadable", ""));
   }
-  EXPECT_THAT(said, testing::ElementsAre("valid 2031-05-15", "ask_the_state 2031-05-16",
-                                         "not_checked 2031-05-15birth_date"));
+  EXPECT_THAT(said, testing::ElementsAre("ask_the_state 2031-05-16", "not_checked 2031-05-15birth_date",
+                                         "valid 2031-05-15"));
   EXPECT_THAT(ListReportCsv(list, checked),
-              testing::AllOf(testing::HasSubstr("visa_day"), testing::HasSubstr(",2031-05-16\r\n")));
+              testing::AllOf(testing::HasSubstr("visa_day"), testing::HasSubstr(",2031-05-16,no_evisa\r\n")));
 }
 
 }  // namespace

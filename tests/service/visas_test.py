@@ -87,6 +87,10 @@ class Visas(unittest.TestCase):
         files = [{'content': base64.b64encode(table.read_bytes()).decode()}]
         listed = at_post.call('check-list', {'files': files, 'visaFor': 'THA'})
         self.assertEqual((listed['on'], listed['visas']['valid']), ('2040-01-01', 0))
+        by_command = symbolon('travellers', table, '--yes', '--profile', self.post, '--visa-for', 'THA').json
+        for report in listed, by_command:
+            self.assertEqual([one['result'] for one in report['people']], ['no_evisa', 'no_evisa', 'not_checked'])
+            self.assertEqual((report['outcome'], report['results']['no_evisa']), ('incomplete', 2))
         # At any time, one of these two places has another date than UTC.
         for zone, hours in ('EAST-14', 14), ('WEST+12', -12):
             local = datetime.timezone(datetime.timedelta(hours=hours))

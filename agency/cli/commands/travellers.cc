@@ -22,13 +22,20 @@ struct TravellersArguments {
   std::string report;
 };
 
+void PrintListRemarks(const Console& console, std::span<const office::ListRemark> remarks) {
+  for (const office::ListRemark& remark : remarks) {
+    const bool is_about_day = remark.code.starts_with("arrival_");
+    console.Doubtful(remark.sentence + (is_about_day ? " To name the day yourself, add --on." : ""));
+  }
+}
+
 void PrintListed(const Console& console, const TravellersArguments& o, const office::TravellerList& list) {
   console.Line(fmt::format("Travellers: {}, of whom crew: {}. {}", list.travellers.size(),
                            std::ranges::count_if(list.travellers, &office::Traveller::crew),
                            fmt::join(list.journeys.empty() ? list.sources : list.journeys, "; ")));
   for (const office::ColumnsOfDocument& columns : list.columns)
     console.Line("  " + office::ColumnsSentence(list, columns));
-  for (const office::ListRemark& remark : list.remarks) console.Doubtful(remark.sentence);
+  PrintListRemarks(console, list.remarks);
   for (const office::Question& question : list.questions) {
     const auto answers_it = [&](const std::string& one) { return one.starts_with(question.id + "="); };
     if (std::ranges::any_of(o.request.answer, answers_it)) continue;
@@ -58,55 +65,82 @@ void PrintListPlan(const Console& console, const office::ListPlan& plan, const s
     console.Line("  What your agency has already used today is not known here, and counts too.");
 }
 
-void PrintListedVisa(const Console& console, const office::CheckedTraveller& one) {
-  const std::string line = fmt::format("{:<14}  Arrival on {}: {}", "", one.visa_day, SentenceOf(*one.visa));
-  if (one.visa->answer == visas::kValid) return console.Line("  " + line);
-  one.visa->reason == "revoked" || one.visa->reason == "suspended" ? console.Bad(line)
-                                                                   : console.Doubtful(line);
+std::string ResultInWords(office::TravellerResult result) {
+  if (result == office::TravellerResult::kNoEvisa) return "no eVisa found";
+  std::string name(office::TravellerResultName(result));
+  std::ranges::replace(name, '_', ' ');
+  return name;
 }
 
-void PrintListReport(const Console& console, const office::TravellerList& list,
-                     const std::vector<office::CheckedTraveller>& checked) {
-  const auto name_of = [](office::ListAnswer answer) {
-    std::string name(office::ListAnswerName(answer));
-    std::ranges::replace(name, '_', ' ');
-    return name;
-  };
-  console.Line("");
-  for (const office::CheckedTraveller& one : checked) {
-    const office::Traveller& traveller = list.travellers[one.index];
-    for (const office::CheckedDocument& document : one.documents) {
-      const office::ListedDocument& listed = document.document;
-      const bool is_plain = document.answer == office::ListAnswer::kNumberMatches && !one.has_problem() &&
-                            !listed.state_assumed && document.doubt.empty() &&
-                            !document.finding.is_kind_unknown();
-      const std::string line =
-          fmt::format("{:<14}  {:<3} {:<10}  {}{} ({}){}", name_of(document.answer),
-                      listed.state.empty() ? listed.written_state : listed.state, listed.written_number,
-                      traveller.name, traveller.crew ? ", crew" : "", office::PlaceOnList(list, traveller),
-                      is_plain ? "" : ". " + office::DocumentSentence(document));
-      if (document.answer == office::ListAnswer::kNotValid) {
-        console.Bad(line);
-      } else {
-        is_plain ? console.Line("  " + line) : console.Doubtful(line);
-      }
-    }
-    if (one.visa) PrintListedVisa(console, one);
-  }
+void PrintListOutcome(const Console& console, const office::TravellerList& list,
+                      const std::vector<office::CheckedTraveller>& checked) {
   std::vector<std::string> counts;
-  for (const office::ListAnswer answer : office::kListAnswers)
-    counts.push_back(fmt::format("{}: {}", name_of(answer),
-                                 std::ranges::count(checked, answer, &office::CheckedTraveller::answer)));
+  for (const office::TravellerResult result : office::kTravellerResults) {
+    if (const auto count = std::ranges::count(checked, result, &office::CheckedTraveller::result); count > 0)
+      counts.push_back(fmt::format("{}: {}", ResultInWords(result), count));
+  }
+  const auto with_counts = [&](std::string_view headline) {
+    return fmt::format("{} ({})", headline, fmt::join(counts, ", "));
+  };
+  switch (office::OutcomeOfList(list, checked)) {
+    case office::ListOutcome::kStop:
+      return console.Bad(with_counts(fmt::format(
+          "Travellers to stop: {} of {}",
+          std::ranges::count_if(checked, &office::CheckedTraveller::has_problem), checked.size())));
+    case office::ListOutcome::kIncomplete:
+      return console.Doubtful(with_counts("Not everybody is confirmed"));
+    case office::ListOutcome::kNumbersMatch:
+      return console.Line(with_counts("All passport numbers match"));
+  }
+}
+
+// The first line has the result, the name and the reason. Each further passport, and the eVisa, has a line below it.
+void PrintTraveller(const Console& console, const office::TravellerList& list,
+                    const office::CheckedTraveller& one, size_t result_width) {
+  const office::Traveller& traveller = list.travellers[one.index];
+  const auto number_of = [](const office::CheckedDocument& checked) {
+    const office::ListedDocument& listed = checked.document;
+    return fmt::format("{:<3} {:<10}", listed.state.empty() ? listed.written_state : listed.state,
+                       listed.written_number);
+  };
+  const auto print_below = [&](const std::string& text) {
+    console.Line(fmt::format("  {:<{}}  {}", "", result_width, text));
+  };
+  const office::CheckedDocument& first = one.documents[0];
+  const bool is_plain = one.result == office::TravellerResult::kNumberMatches &&
+                        !first.document.state_assumed && first.doubt.empty() &&
+                        !first.finding.is_kind_unknown();
+  const std::string of_visa =
+      one.visa ? fmt::format("Arrival on {}: {}", one.visa_day, SentenceOf(*one.visa)) : "";
+  const std::string reason = one.is_decided_by_visa ? of_visa : office::DocumentSentence(first);
+  const std::string line = fmt::format("{:<{}}  {}  {}{} ({}){}", ResultInWords(one.result), result_width,
+                                       number_of(first), traveller.name, traveller.crew ? ", crew" : "",
+                                       office::PlaceOnList(list, traveller), is_plain ? "" : ". " + reason);
+  if (one.result == office::TravellerResult::kNotValid) {
+    console.Bad(line);
+  } else {
+    is_plain ? console.Line("  " + line) : console.Doubtful(line);
+  }
+  for (const office::CheckedDocument& document :
+       std::span(one.documents).subspan(one.is_decided_by_visa ? 0 : 1))
+    print_below(fmt::format("{}  {}", number_of(document), office::DocumentSentence(document)));
+  if (one.visa && !one.is_decided_by_visa) print_below(of_visa);
+}
+
+void PrintListReport(const Console& console, const app::CheckTravellers::Reply& reply) {
+  const std::vector<office::CheckedTraveller>& checked = *reply.checked;
+  PrintListOutcome(console, reply.list, checked);
   console.Line("");
-  console.Line(fmt::format("Travellers with a problem: {} of {} ({})",
-                           std::ranges::count_if(checked, &office::CheckedTraveller::has_problem),
-                           checked.size(), fmt::join(counts, ", ")));
-  if (const auto [passports, visas, others] = office::CountUnchecked(list, checked);
-      passports + visas + others > 0)
-    console.Doubtful(fmt::format("Documents that were not checked: {} (passports: {}, visas: {}, others: {})",
-                                 passports + visas + others, passports, visas, others));
+  size_t result_width = 0;
+  for (const office::CheckedTraveller& one : checked)
+    result_width = std::max(result_width, ResultInWords(one.result).size());
+  for (const office::CheckedTraveller& one : checked) PrintTraveller(console, reply.list, one, result_width);
+  console.Line("");
   if (const std::string age = office::ListAgeSentence(checked); !age.empty()) console.Line(age);
   console.Line(office::kWhatAMatchProves);
+  if (!reply.visa_for.empty())
+    console.Line(fmt::format("The eVisas are those for {} on {}. This decides no boarding.", reply.visa_for,
+                             fmt::join(reply.arrivals(), ", ")));
 }
 
 // Before the budget is spent, so that no answer is lost for want of a place.
@@ -121,10 +155,12 @@ absl::StatusOr<files::GrowingFile> BeginListReport(const TravellersArguments& o)
 }
 
 absl::StatusOr<ExitCode> CheckListed(const Console& console, TravellersArguments o) {
+  // Whoever is asked to confirm must first see what was read and what it costs. With --yes, that follows the report.
+  const bool are_notes_last = o.request.yes;
   size_t printed_remarks = 0;
   o.request.read = [&] {
     absl::StatusOr<office::TravellerList> list = o.request.ReadList();
-    if (!list.ok()) return list;
+    if (!list.ok() || (are_notes_last && !list->HasOpenQuestions())) return list;
     PrintListed(console, o, *list);
     printed_remarks = list->remarks.size();
     return list;
@@ -132,23 +168,21 @@ absl::StatusOr<ExitCode> CheckListed(const Console& console, TravellersArguments
   std::optional<files::GrowingFile> report;
   o.request.or_offline = !o.office.post.trust_file.empty();
   o.request.on_plan = [&](const office::ListPlan& plan) -> absl::Status {
-    PrintListPlan(console, plan, o.request.purpose);
+    if (!are_notes_last) PrintListPlan(console, plan, o.request.purpose);
     if (o.report.empty()) return absl::OkStatus();
     ASSIGN_OR_RETURN(files::GrowingFile begun, BeginListReport(o));
     report.emplace(std::move(begun));
     return absl::OkStatus();
   };
   ASSIGN_OR_RETURN(const auto reply, Session(console, o.office).Call(o.request));
-  if (reply.checked) PrintListReport(console, reply.list, *reply.checked);
-  if (reply.checked && !reply.visa_for.empty()) {
-    const auto count = std::bind_front(office::CountVisas, std::cref(*reply.checked));
-    console.Line(fmt::format(
-        "eVisas for {} on {}: {} valid, {} to ask the state about, {} not checked. This decides no boarding.",
-        reply.visa_for, fmt::join(reply.arrivals(), ", "), count(visas::kValid), count(visas::kAskTheState),
-        count(visas::kNotChecked)));
+  if (reply.checked && !are_notes_last) console.Line("");
+  if (reply.checked) PrintListReport(console, reply);
+  if (reply.plan && are_notes_last) {
+    PrintListed(console, o, reply.list);
+    PrintListPlan(console, *reply.plan, o.request.purpose);
+  } else {
+    PrintListRemarks(console, std::span(reply.list.remarks).subspan(printed_remarks));
   }
-  for (const office::ListRemark& remark : std::span(reply.list.remarks).subspan(printed_remarks))
-    console.Doubtful(remark.sentence + " To name the day yourself, add --on.");
   console.Object(reply.json());
   if (!reply.plan)
     console.Note("nobody was asked: run the command again with one --answer for each question");

@@ -4,6 +4,7 @@
 #include <deque>
 #include <filesystem>
 #include <map>
+#include <ranges>
 #include <set>
 #include <tuple>
 
@@ -11,6 +12,7 @@
 #include "client/files.h"
 #include "identity/travel_documents.h"
 #include "office/publish/file_source.h"
+#include "office/travellers/list_visas.h"
 #include "tables/text/vocabulary.h"
 
 namespace symbolon::office {
@@ -139,6 +141,36 @@ CheckedDocument WithoutPassport(const Traveller& traveller) {
   return {.reason = traveller.row_damaged ? "bad_row" : "no_document"};
 }
 
+// The list alone can show that a passport has expired or is shared, also where no office was asked.
+TravellerResult ResultOfPassport(const CheckedDocument& checked) {
+  using enum TravellerResult;
+  if (checked.answer == ListAnswer::kNotValid) return kNotValid;
+  if (checked.answer == ListAnswer::kNotFound) return kNotFound;
+  if (checked.answer == ListAnswer::kExpired || checked.finding.expired) return kExpired;
+  if (checked.shared || checked.finding.contrary) return kConflict;
+  return checked.answer == ListAnswer::kNumberMatches ? kNumberMatches : kNotChecked;
+}
+
+// Only the issuer's own clerks get a reason. For anybody else, a revoked eVisa looks like none.
+TravellerResult ResultOfVisa(const visas::VisaAnswer& visa, const Traveller& traveller) {
+  using enum TravellerResult;
+  if (visa.answer == visas::kValid) return kNumberMatches;
+  if (visa.answer != visas::kAskTheState) return kNotChecked;
+  if (IsRevokedOrSuspended(visa)) return kNotValid;
+  if (visa.reason == "expired" || visa.reason == "passport_expired") return kExpired;
+  const bool names_visa =
+      std::ranges::contains(traveller.documents, ListedDocument::Kind::kVisa, &ListedDocument::kind);
+  return names_visa || !visa.reason.empty() ? kVisaNotConfirmed : kNoEvisa;
+}
+
+// Among hundreds from states that are no members, those whom the officer can still check must not be lost.
+void SortWorstFirst(std::vector<CheckedTraveller>& checked) {
+  std::ranges::sort(checked, {}, [](const CheckedTraveller& one) {
+    const bool is_of_no_member = one.documents[0].finding.outcome == passports::Outcome::kNoMember;
+    return std::tuple(one.result, !one.has_problem() && is_of_no_member, one.index);
+  });
+}
+
 }  // namespace
 
 absl::StatusOr<TravellerList> ReadTravellerFiles(const std::vector<std::string>& paths, ListOptions options) {
@@ -185,11 +217,14 @@ absl::StatusOr<ListPlan> PlanListCheck(const TravellerList& list, const std::str
   return plan;
 }
 
-bool CheckedTraveller::has_problem() const {
-  return answer < ListAnswer::kNotChecked || has_bad_visa ||
-         std::ranges::any_of(documents, [](const CheckedDocument& one) {
-           return one.shared || one.finding.expired || one.finding.contrary;
-         });
+ListOutcome OutcomeOfList(const TravellerList& list, const std::vector<CheckedTraveller>& checked) {
+  if (std::ranges::any_of(checked, &CheckedTraveller::has_problem)) return ListOutcome::kStop;
+  const bool lacks_people = std::ranges::any_of(list.remarks, [](const ListRemark& remark) {
+    return remark.code == "incomplete" || remark.code == "total";
+  });
+  const bool all_match = std::ranges::all_of(
+      checked, [](const CheckedTraveller& one) { return one.result == TravellerResult::kNumberMatches; });
+  return all_match && !lacks_people ? ListOutcome::kNumbersMatch : ListOutcome::kIncomplete;
 }
 
 std::vector<CheckedTraveller> SortFindings(const TravellerList& list,
@@ -218,13 +253,10 @@ std::vector<CheckedTraveller> SortFindings(const TravellerList& list,
     if (checked.documents.empty()) checked.documents.push_back(WithoutPassport(traveller));
     std::ranges::stable_sort(checked.documents, {}, &CheckedDocument::answer);
     checked.answer = checked.documents[0].answer;
+    checked.result = std::ranges::min(checked.documents | std::views::transform(ResultOfPassport));
     all.push_back(std::move(checked));
   }
-  // Among hundreds from states that are no members, those whom the officer can still check must not be lost.
-  std::ranges::stable_sort(all, {}, [](const CheckedTraveller& one) {
-    return std::tuple(!one.has_problem(), one.answer,
-                      one.documents[0].finding.outcome == passports::Outcome::kNoMember);
-  });
+  SortWorstFirst(all);
   return all;
 }
 
@@ -233,12 +265,12 @@ void AddVisas(const TravellerList& list, const std::vector<std::optional<visas::
   for (CheckedTraveller& one : checked) {
     one.visa = answers[one.index];
     one.visa_day = days[one.index];
-    const bool names_visa = std::ranges::count(list.travellers[one.index].documents,
-                                               ListedDocument::Kind::kVisa, &ListedDocument::kind) > 0;
-    one.has_bad_visa =
-        one.visa && one.visa->answer == visas::kAskTheState && (names_visa || !one.visa->reason.empty());
+    if (!one.visa) continue;
+    const TravellerResult of_visa = ResultOfVisa(*one.visa, list.travellers[one.index]);
+    one.is_decided_by_visa = of_visa < one.result;
+    one.result = std::min(one.result, of_visa);
   }
-  std::ranges::stable_sort(checked, {}, [](const CheckedTraveller& one) { return !one.has_problem(); });
+  SortWorstFirst(checked);
 }
 
 absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerList& list,

@@ -35,7 +35,7 @@ struct ListPlan {
 absl::StatusOr<ListPlan> PlanListCheck(const TravellerList& list, const std::string& purpose,
                                        PaperChecker& checker);
 
-// The report sorts the answers in this order.
+// What is known of one passport, from the worst to the best.
 enum class ListAnswer : uint8_t {
   kNotValid,       // revoked or suspended
   kNotFound,       // the office has answered, and has no record with this number
@@ -59,6 +59,22 @@ struct CheckedDocument {
   std::string_view doubt{};
 };
 
+// What is known of one traveller, from the worst to the best. The report has this order.
+enum class TravellerResult : uint8_t {
+  kNotValid,          // A passport or the eVisa is revoked or suspended.
+  kNotFound,          // An office has no record of a passport.
+  kExpired,           // A passport or the eVisa has expired, or will have by the arrival.
+  kVisaNotConfirmed,  // The eVisa starts after the arrival, or the state does not confirm a visa that the list names.
+  kConflict,          // Two offices disagree, or the list has a passport under two names.
+  kNoEvisa,           // No valid eVisa was found. The traveller may need none, or have another kind of visa.
+  kNotChecked,     // Nothing is known of a passport or of the eVisa.
+  kNumberMatches,  // All passport numbers match, and the eVisa is valid if it was asked for.
+};
+inline constexpr TravellerResult kTravellerResults[] = {
+    TravellerResult::kNotValid,         TravellerResult::kNotFound,     TravellerResult::kExpired,
+    TravellerResult::kVisaNotConfirmed, TravellerResult::kConflict,     TravellerResult::kNoEvisa,
+    TravellerResult::kNotChecked,       TravellerResult::kNumberMatches};
+
 struct CheckedTraveller {
   size_t index = 0;                             // the traveller's position in the list
   ListAnswer answer = ListAnswer::kNotChecked;  // the lowest ListAnswer among the documents
@@ -66,17 +82,26 @@ struct CheckedTraveller {
 
   std::optional<visas::VisaAnswer> visa{};  // It is set only if visas were asked for.
   std::string visa_day{};                   // the day of arrival for which `visa` holds
-  // The destination state objects to the visa, or does not confirm a visa that the list names.
-  bool has_bad_visa = false;
 
-  // Tells whether the traveller needs attention. That includes problems that are evident from the list alone: a
-  // passport that has expired, or that is also listed under another name.
-  bool has_problem() const;
+  // The worst that is known of the passports and the eVisa. Every form of the report goes by it.
+  TravellerResult result = TravellerResult::kNotChecked;
+  bool is_decided_by_visa = false;  // The eVisa's result is worse than that of the passports.
+
+  // Tells whether an officer should stop the traveller.
+  bool has_problem() const { return result < TravellerResult::kNoEvisa; }
 };
 
-// Checks all passports, which counts against the look-up quotas. Travellers with problems come first; otherwise the
-// list's order is preserved. `observer` gets the progress in travellers, on any thread. Fails with FailedPrecondition
-// while the list has open questions.
+// The result of a whole list.
+enum class ListOutcome : uint8_t {
+  kStop,          // Somebody has a problem.
+  kIncomplete,    // Somebody is not confirmed, or is missing from the list.
+  kNumbersMatch,  // Everybody has the result kNumberMatches.
+};
+ListOutcome OutcomeOfList(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
+
+// Checks all passports, which counts against the look-up quotas. The worst result comes first; otherwise the list's
+// order is preserved. `observer` gets the progress in travellers, on any thread. Fails with FailedPrecondition while
+// the list has open questions.
 absl::StatusOr<std::vector<CheckedTraveller>> CheckTravellers(const TravellerList& list,
                                                               passports::AskOptions options,
                                                               PaperChecker& checker,

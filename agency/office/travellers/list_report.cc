@@ -101,12 +101,38 @@ Json CheckedDocumentJson(const CheckedDocument& checked) {
           {"other_purposes", checked.finding.other_purposes}};
 }
 
+// Counts the listed documents that were not checked, by kind.
+Json UncheckedJson(const TravellerList& list, const std::vector<CheckedTraveller>& checked) {
+  size_t passports = 0, all_visas = 0, others = 0;
+  for (const CheckedTraveller& one : checked) {
+    const std::vector<ListedDocument>& listed = list.travellers[one.index].documents;
+    passports += std::ranges::count_if(one.documents, [](const CheckedDocument& line) {
+      return line.answer == ListAnswer::kNotChecked &&
+             line.document.kind == ListedDocument::Kind::kPassport && line.reason != "no_document" &&
+             line.reason != "bad_row";
+    });
+    const size_t visas = list.travellers[one.index].visas_of_booking +
+                         std::ranges::count(listed, ListedDocument::Kind::kVisa, &ListedDocument::kind);
+    // A further visa may be for another state.
+    all_visas += visas - (visas > 0 && one.visa && one.visa->answer != visas::kNotChecked ? 1 : 0);
+    others += std::ranges::count(listed, ListedDocument::Kind::kOther, &ListedDocument::kind);
+  }
+  return {{"passports", passports}, {"visas", all_visas}, {"others", others}};
+}
+
 }  // namespace
 
 std::string_view ListAnswerName(ListAnswer answer) {
   constexpr std::string_view kNames[] = {"not_valid", "not_found", "expired", "not_checked",
                                          "number_matches"};
   return kNames[static_cast<size_t>(answer)];
+}
+
+std::string_view TravellerResultName(TravellerResult result) {
+  constexpr std::string_view kNames[] = {"not_valid", "not_found", "expired",     "visa_not_confirmed",
+                                         "conflict",  "no_evisa",  "not_checked", "number_matches"};
+  static_assert(std::size(kNames) == std::size(kTravellerResults));
+  return kNames[static_cast<size_t>(result)];
 }
 
 std::string DocumentSentence(const CheckedDocument& checked) {
@@ -147,24 +173,6 @@ std::string ColumnsSentence(const TravellerList& list, const ColumnsOfDocument& 
     return fmt::format("Not checked ({}): {}", place, shown(columns.number));
   return fmt::format("Passports ({}): number from {}, issuing state from {}, expiry from {}", place,
                      shown(columns.number), shown(columns.state), shown(columns.expiry));
-}
-
-UncheckedDocuments CountUnchecked(const TravellerList& list, const std::vector<CheckedTraveller>& checked) {
-  UncheckedDocuments counts;
-  for (const CheckedTraveller& one : checked) {
-    const std::vector<ListedDocument>& listed = list.travellers[one.index].documents;
-    counts.passports += std::ranges::count_if(one.documents, [](const CheckedDocument& line) {
-      return line.answer == ListAnswer::kNotChecked &&
-             line.document.kind == ListedDocument::Kind::kPassport && line.reason != "no_document" &&
-             line.reason != "bad_row";
-    });
-    const size_t visas = list.travellers[one.index].visas_of_booking +
-                         std::ranges::count(listed, ListedDocument::Kind::kVisa, &ListedDocument::kind);
-    // A further visa may be for another state.
-    counts.visas += visas - (visas > 0 && one.visa && one.visa->answer != visas::kNotChecked ? 1 : 0);
-    counts.others += std::ranges::count(listed, ListedDocument::Kind::kOther, &ListedDocument::kind);
-  }
-  return counts;
 }
 
 size_t CountVisas(const std::vector<CheckedTraveller>& checked, std::string_view answer) {
@@ -208,7 +216,11 @@ Json ListJson(const TravellerList& list, const ListPlan* plan) {
 }
 
 Json ListReportJson(const TravellerList& list, const std::vector<CheckedTraveller>& checked) {
-  Json answers = Json::object(), people = Json::array();
+  constexpr std::string_view kOutcomes[] = {"stop", "incomplete", "numbers_match"};
+  Json results = Json::object(), answers = Json::object(), people = Json::array();
+  for (const TravellerResult result : kTravellerResults)
+    results[std::string(TravellerResultName(result))] =
+        std::ranges::count(checked, result, &CheckedTraveller::result);
   for (const ListAnswer answer : kListAnswers)
     answers[std::string(ListAnswerName(answer))] =
         std::ranges::count(checked, answer, &CheckedTraveller::answer);
@@ -216,7 +228,9 @@ Json ListReportJson(const TravellerList& list, const std::vector<CheckedTravelle
     const Traveller& traveller = list.travellers[one.index];
     Json documents = Json::array();
     for (const CheckedDocument& document : one.documents) documents.push_back(CheckedDocumentJson(document));
-    people.push_back({{"answer", ListAnswerName(one.answer)},
+    people.push_back({{"result", TravellerResultName(one.result)},
+                      {"decided_by", one.is_decided_by_visa ? "visa" : "passport"},
+                      {"answer", ListAnswerName(one.answer)},
                       {"problem", one.has_problem()},
                       {"name", traveller.name},
                       {"birth_date", traveller.birth_date},
@@ -233,14 +247,13 @@ Json ListReportJson(const TravellerList& list, const std::vector<CheckedTravelle
                                {"on", one.visa_day}};
     if (one.visa && one.visa->category) people.back()["visa"]["category"] = *one.visa->category;
   }
-  const UncheckedDocuments unchecked = CountUnchecked(list, checked);
-  Json report = {
-      {"answers", answers},
-      {"unchecked",
-       {{"passports", unchecked.passports}, {"visas", unchecked.visas}, {"others", unchecked.others}}},
-      {"problems", std::ranges::count_if(checked, &CheckedTraveller::has_problem)},
-      {"match_proves", kWhatAMatchProves},
-      {"people", std::move(people)}};
+  Json report = {{"outcome", kOutcomes[static_cast<size_t>(OutcomeOfList(list, checked))]},
+                 {"results", results},
+                 {"answers", answers},
+                 {"unchecked", UncheckedJson(list, checked)},
+                 {"problems", std::ranges::count_if(checked, &CheckedTraveller::has_problem)},
+                 {"match_proves", kWhatAMatchProves},
+                 {"people", std::move(people)}};
   if (const passports::Finding* const oldest = OldestStatus(checked)) {
     report["as_of"] = TimeText(oldest->record->facts->head.time_ms);
     report["status_age_seconds"] = oldest->record->facts->age_ms / 1000;
@@ -256,6 +269,7 @@ std::string ListReportCsv(const TravellerList& list, const std::vector<CheckedTr
   const bool has_visas =
       std::ranges::any_of(checked, [](const CheckedTraveller& one) { return one.visa.has_value(); });
   if (has_visas) cells.insert(cells.end(), {"visa", "visa_explanation", "visa_day"});
+  cells.emplace_back("result");
   // Without the byte order mark, Excel takes the text for a code page.
   std::string csv = "\xEF\xBB\xBF" + SpreadsheetLine(cells, ',');
   for (const CheckedTraveller& one : checked) {
@@ -276,6 +290,7 @@ std::string ListReportCsv(const TravellerList& list, const std::vector<CheckedTr
                                       std::to_string(traveller.line)};
       if (one.visa) row.insert(row.end(), {one.visa->answer, SentenceOf(*one.visa), one.visa_day});
       row.resize(cells.size());
+      row.back() = TravellerResultName(one.result);
       csv += SpreadsheetLine(row, ',');
     }
   }

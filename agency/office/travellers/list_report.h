@@ -17,6 +17,8 @@ inline constexpr char kWhatAMatchProves[] =
 
 // Returns "not_valid", "not_found", "expired", "not_checked" or "number_matches".
 std::string_view ListAnswerName(ListAnswer answer);
+// Returns the `result` of docs/reference/traveller-lists.md, such as "visa_not_confirmed".
+std::string_view TravellerResultName(TravellerResult result);
 // Explains the result of checking one document, and adds any remarks about the document.
 std::string DocumentSentence(const CheckedDocument& checked);
 // Returns "crew.xlsx, line 12", or only the line if the whole list comes from one file or sheet.
@@ -25,19 +27,13 @@ std::string PlaceOnList(const TravellerList& list, const Traveller& traveller);
 // Says from which columns one document was read.
 std::string ColumnsSentence(const TravellerList& list, const ColumnsOfDocument& columns);
 
-// The numbers of listed documents that were not checked, by kind.
-struct UncheckedDocuments {
-  size_t passports = 0, visas = 0, others = 0;
-};
-UncheckedDocuments CountUnchecked(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
-
 // Says up to what time the report reflects revocations. The text is empty if no document matched a record.
 std::string ListAgeSentence(const std::vector<CheckedTraveller>& checked);
 
 // Describes what was read, and how many queries a check would take. `plan` is null while the user has yet to answer
 // questions about how to read the list.
 Json ListJson(const TravellerList& list, const ListPlan* plan);
-// Returns the members "answers", "problems", "unchecked", "match_proves" and "people", and the age of the statuses.
+// Returns the outcome, the counts, the people and the age of the statuses.
 Json ListReportJson(const TravellerList& list, const std::vector<CheckedTraveller>& checked);
 // Returns a row for each passport and for each traveller without a passport, and then a row for each remark. A
 // spreadsheet will not interpret any cell as a formula.

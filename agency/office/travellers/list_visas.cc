@@ -59,12 +59,17 @@ struct QueriesOfDay {
 
 // "Ask the state" would be wrong while another of the traveller's passports is unchecked.
 int RankOfVisaAnswer(const visas::VisaAnswer& one) {
-  if (one.answer == visas::kValid) return 4;
+  if (one.answer == visas::kValid) return 5;
+  if (IsRevokedOrSuspended(one)) return 4;
   if (one.answer == visas::kAskTheState) return one.reason.empty() ? 1 : 3;
   return one.reason.empty() ? 2 : 0;
 }
 
 }  // namespace
+
+bool IsRevokedOrSuspended(const visas::VisaAnswer& answer) {
+  return answer.reason == "revoked" || answer.reason == "suspended";
+}
 
 // An old date, as in a reused form, would make a visa valid that has expired since. Yesterday's flight may be late.
 std::vector<std::string> SettleArrivalDays(TravellerList& list, const std::string& today) {

@@ -15,6 +15,9 @@ namespace symbolon::office {
 // remark for such days, and for unusual ones that count.
 std::vector<std::string> SettleArrivalDays(TravellerList& list, const std::string& today);
 
+// Tells whether the issuer says that it has revoked or suspended the eVisa.
+bool IsRevokedOrSuspended(const visas::VisaAnswer& answer);
+
 // Returns one answer for each query, for an arrival on the day.
 using AskAboutVisas = std::function<absl::StatusOr<std::vector<visas::VisaAnswer>>(
     const std::vector<visas::VisaQuery>&, const std::string& day)>;

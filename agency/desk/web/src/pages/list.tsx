@@ -1,4 +1,4 @@
-import { useEffect, useState } from 'preact/hooks';
+import { useEffect, useLayoutEffect, useState } from 'preact/hooks';
 import { type About, saveAs } from '../desk';
 import { headline, why } from '../parts/answer';
 import { BadFile } from '../parts/bad_file';
@@ -57,6 +57,7 @@ export function List({ about }: { about: About }) {
   const setLines = (checked?: Paper[]) => setShown((last = { lines: checked }));
   const setTravellerFiles = (files?: File[]) => setShown((last = { travellerFiles: files }));
   const [error, setError] = useState<Error>();
+  const [isCheckingList, setCheckingList] = useState(false);
 
   // The work is done in this page, and would be lost with it.
   useEffect(() => watchUnsaved(() => !!progress), [!progress]);
@@ -81,22 +82,32 @@ export function List({ about }: { about: About }) {
     setLines(found);
   };
   const start = async (chosen: FileList | null | undefined) => {
-    if (!chosen?.length || progress) return;
+    if (!chosen?.length || progress || isCheckingList) return;
+    setShown((last = {})); // The last report must not pass for that of these files, even if they cannot be read.
     setError(undefined);
     await checkAll([...chosen]).catch(setError);
     setProgress(undefined);
   };
 
-  if (travellerFiles) return <Travellers files={travellerFiles} about={about} onNext={() => setTravellerFiles(undefined)} />;
+  // A file counts wherever it is dropped, also on a report.
+  useLayoutEffect(() => {
+    const allow = (event: DragEvent) => event.preventDefault();
+    const take = (event: DragEvent) => {
+      event.preventDefault();
+      void start(event.dataTransfer?.files);
+    };
+    addEventListener('dragover', allow);
+    addEventListener('drop', take);
+    return () => {
+      removeEventListener('dragover', allow);
+      removeEventListener('drop', take);
+    };
+  });
+
+  if (travellerFiles) return <Travellers files={travellerFiles} about={about} onChecking={setCheckingList} onNext={() => setTravellerFiles(undefined)} />;
   if (lines) return <Results lines={lines} onNext={() => setLines(undefined)} />;
   return (
-    <section
-      onDragOver={(event) => event.preventDefault()}
-      onDrop={(event) => {
-        event.preventDefault();
-        void start(event.dataTransfer?.files);
-      }}
-    >
+    <section>
       <h1>{t('list.title')}</h1>
       <p>{t('list.how')}</p>
       {progress ? (

@@ -2,8 +2,10 @@
 import { call, type RequestOf } from '../call';
 import { DeskError, isAway, type Job, send } from '../desk';
 
-export const ANSWERS = ['not_valid', 'not_found', 'expired', 'not_checked', 'number_matches'] as const;
-export type ListAnswer = (typeof ANSWERS)[number];
+type ListAnswer = 'not_valid' | 'not_found' | 'expired' | 'not_checked' | 'number_matches';
+/** What is known of a traveller, from the worst to the best. */
+export const RESULTS = ['not_valid', 'not_found', 'expired', 'visa_not_confirmed', 'conflict', 'no_evisa', 'not_checked', 'number_matches'] as const;
+type Result = (typeof RESULTS)[number];
 
 export interface ListQuestion {
   id: string;
@@ -31,7 +33,8 @@ export interface ListedDocument {
 }
 
 export interface Traveller {
-  answer: ListAnswer;
+  result: Result;
+  decided_by: 'passport' | 'visa';
   problem: boolean;
   name: string;
   birth_date: string;
@@ -65,9 +68,9 @@ export interface Listed {
 }
 
 export interface ListReport extends Listed {
-  answers: Record<ListAnswer, number>;
+  outcome: 'stop' | 'incomplete' | 'numbers_match';
+  results: Record<Result, number>;
   problems: number;
-  unchecked: { passports: number; visas: number; others: number };
   as_of?: string;
   offline?: boolean;
   people: Traveller[];

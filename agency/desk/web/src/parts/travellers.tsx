@@ -1,166 +1,21 @@
 // A passenger or crew list, from what was read and what it costs to the report.
 import { useEffect, useState } from 'preact/hooks';
-import { type About, type DeskError, saveAs } from '../desk';
-import { day, hasWords, type Key, number, readableName, t, time } from '../words';
+import type { About, DeskError } from '../desk';
+import { day, type Key, number, t } from '../words';
 import { agencyName } from './agencies';
 import { type Choice, countries } from './choices';
 import { Heading } from './heading';
-import { columnName, ListColumns, OtherColumns } from './list_columns';
-import { VisaChoice, visaInWords } from './list_visas';
+import { columnName, OtherColumns } from './list_columns';
+import { Report, Summary } from './list_report';
+import { VisaChoice } from './list_visas';
 import { permissionsOf } from './lookup_rules';
 import { SelectField } from './select_field';
-import { tableFile } from './table_file';
-import { ANSWERS, checkList, type Listed, type ListedDocument, type ListQuestion, type ListReport, type ListWish, readList, type Traveller } from './traveller_list';
+import { checkList, type Listed, type ListQuestion, type ListReport, type ListWish, readList } from './traveller_list';
 import { Trouble } from './trouble';
 import { purposeName } from './whom';
 import { watchUnsaved } from './unsaved';
 
 const USUAL_PURPOSE = 'border';
-// The marks and colours of papers. A match of the number alone is never green.
-const LOOKS = { not_valid: 'not_verified', not_found: 'problem', expired: 'problem', not_checked: '', number_matches: 'number_matches' };
-// For the officer, these come to the same.
-const DOUBTS = { state: 'reading', number: 'reading', expiry: 'expiry', card: 'kind', visa: 'kind' } as const;
-const SAME_REASON: Record<string, string> = { no_office: 'no_key', no_own_node: 'no_answer', bad_answer: 'no_answer', status_in_doubt: 'no_answer' };
-
-const answerOf = ({ answer }: { answer: string }) => t(`travellers.answer.${answer}` as Key);
-
-function reasonOf(document: ListedDocument): string {
-  const key = `travellers.reason.${SAME_REASON[document.reason] ?? document.reason}`;
-  if (document.reason === 'not_searchable') return t('lookup.incomplete');
-  if (document.reason === 'offices_disagree') return t('reason.offices_disagree');
-  if (!hasWords(key) && document.answer === 'not_checked') return t('passport.means.office_not_asked');
-  return [
-    hasWords(key) && t(key),
-    document.kind_unknown && t('passport.kind_unknown'),
-    document.doubt && t(`travellers.other_${DOUBTS[document.doubt]}`),
-    document.likely_number && t('travellers.likely', { number: document.likely_number }),
-    document.expired && t('travellers.expired'),
-    document.shared && t('travellers.shared'),
-    document.state_assumed && document.issuing_state && t('travellers.assumed'),
-  ]
-    .filter(Boolean)
-    .join(' ');
-}
-
-const placeOf = ({ source, line }: Traveller, { sources }: Listed) =>
-  (sources.length > 1 ? source + t('register.comma') : '') + t('travellers.line', { line: number(line) });
-
-function remarksOf({ remarks }: Listed): string[] {
-  return remarks.map(({ code, sentence, numbers }) => {
-    const key = `travellers.remark.${code}`;
-    const all = numbers.map(number);
-    return hasWords(key) ? t(key, { first: all[0], second: all[1], all: all.join(t('register.comma')) }) : sentence;
-  });
-}
-
-function reportFile(report: ListReport): Blob {
-  const headings: Key[] = ['list.result', 'list.why', 'list.whose', 'travellers.born', 'travellers.crew', 'travellers.state', 'travellers.passport', 'issuer', 'list.where'];
-  const rows = report.people.flatMap((one) =>
-    one.documents.map((document) => [
-      answerOf(document),
-      [visaInWords(one), reasonOf(document), document.answer === 'number_matches' ? t('travellers.proves') : ''].join(' ').trim(),
-      readableName(one.name),
-      one.birth_date,
-      one.crew ? t('travellers.crew') : '',
-      document.issuing_state,
-      document.number,
-      agencyName(document.office),
-      placeOf(one, report),
-    ]),
-  );
-  return tableFile([headings.map((key) => t(key)), ...rows, ...remarksOf(report).map((remark) => headings.map((_, i) => (i === 1 ? remark : '')))]);
-}
-
-function Summary({ listed }: { listed: Listed }) {
-  return (
-    <>
-      <p>
-        <bdi>{(listed.journeys.length > 0 ? listed.journeys : listed.sources).join('; ')}</bdi>
-        {' · '}
-        {t('travellers.read', { all: number(listed.travellers), crew: number(listed.crew) })}
-      </p>
-      <ListColumns listed={listed} />
-      {remarksOf(listed).map((remark, i) => (
-        <p key={i} class={['skipped', 'describing'].includes(listed.remarks[i].code) ? 'hint' : 'trouble later'}>
-          {remark}
-        </p>
-      ))}
-    </>
-  );
-}
-
-function Group({ title, people, report }: { title: Key; people: Traveller[]; report: ListReport }) {
-  if (people.length === 0) return null;
-  return (
-    <>
-      <h2>
-        {t(title)} ({number(people.length)})
-      </h2>
-      <table class="answers travellers stacked">
-        <thead>
-          <tr>
-            <th scope="col">{t('list.result')}</th>
-            <th scope="col">{t('list.whose')}</th>
-          </tr>
-        </thead>
-        <tbody>
-          {people.flatMap((one, i) =>
-            one.documents.map((document, j) => (
-              <tr key={`${i}-${j}`} class={one.problem && document.answer !== 'not_valid' ? 'problem' : LOOKS[document.answer]}>
-                <td>
-                  <strong>{answerOf(document)}</strong>
-                  <span class="hint">{reasonOf(document)}</span>
-                  {j === 0 && one.visa && <span class={one.visa.answer === 'valid' ? 'hint' : 'hint visa'}>{visaInWords(one)}</span>}
-                </td>
-                <td>
-                  <bdi>{readableName(one.name)}</bdi>
-                  {document.number && (
-                    <span class="hint">
-                      <bdi>{`${document.issuing_state} ${document.number}`}</bdi>
-                    </span>
-                  )}
-                  <span class="hint">{[one.crew && t('travellers.crew'), placeOf(one, report)].filter(Boolean).join(' · ')}</span>
-                </td>
-              </tr>
-            )),
-          )}
-        </tbody>
-      </table>
-    </>
-  );
-}
-
-function Report({ report, onNext }: { report: ListReport; onNext: () => void }) {
-  const others = (answer: string) => report.people.filter((one) => !one.problem && one.answer === answer);
-  const unchecked = report.unchecked.passports + report.unchecked.visas + report.unchecked.others;
-  const uncheckedVisas = report.people.filter(({ visa }) => visa?.answer === 'not_checked').length;
-  const counts = { problems: number(report.problems), unchecked: number(report.answers.not_checked), all: number(report.travellers) };
-  return (
-    <section>
-      <Heading>{t('travellers.summary', counts)}</Heading>
-      {unchecked > 0 && <p><strong>{t('travellers.unchecked', { count: number(unchecked) })}</strong></p>}
-      <Summary listed={report} />
-      <p>{ANSWERS.map((answer) => `${answerOf({ answer })}: ${number(report.answers[answer])}`).join(' · ')}</p>
-      {report.as_of && <p>{t('link.known', { time: time(report.as_of) })} {report.offline && t('check.offline')}</p>}
-      {uncheckedVisas > 0 && <p class="trouble later">{`${t('travellers.visa.not_checked')} (${number(uncheckedVisas)})`}</p>}
-      <p>{t('travellers.proves')}</p>
-      <div class="choices">
-        <button type="button" onClick={() => saveAs(reportFile(report), 'report.csv')}>
-          {t('list.save')}
-        </button>
-        <button type="button" class="quiet" onClick={() => print()}>
-          {t('print')}
-        </button>
-        <button type="button" class="quiet" onClick={onNext}>
-          {t('list.next')}
-        </button>
-      </div>
-      <Group title="travellers.problems" people={report.people.filter((one) => one.problem)} report={report} />
-      <Group title="travellers.answer.not_checked" people={others('not_checked')} report={report} />
-      <Group title="travellers.answer.number_matches" people={others('number_matches')} report={report} />
-    </section>
-  );
-}
 
 function choicesOf({ kind, text, choices }: ListQuestion): Choice[] {
   if (kind === 'encoding') return choices.map(({ answer, reads }) => [answer, `${reads} (${answer})`]);
@@ -221,7 +76,15 @@ function usePurposes(agency: string): string[] {
 
 const reports = new WeakMap<File[], ListReport>(); // for somebody who comes back from another page
 
-export function Travellers({ files, about, onNext }: { files: File[]; about: About; onNext: () => void }) {
+interface Props {
+  files: File[];
+  about: About;
+  /** Is told when the queries begin and end. */
+  onChecking: (isChecking: boolean) => void;
+  onNext: () => void;
+}
+
+export function Travellers({ files, about, onChecking, onNext }: Props) {
   const [wish, setWish] = useState<ListWish>({ files, answers: {} });
   const [read, setRead] = useState<{ wish: ListWish; listed: Listed }>();
   const [done, setDone] = useState<number>();
@@ -245,8 +108,10 @@ export function Travellers({ files, about, onNext }: { files: File[]; about: Abo
   const check = async () => {
     setError(undefined);
     setDone(0);
+    onChecking(true);
     await checkList(wish, (job) => setDone(job.progress)).then((made) => (reports.set(files, made), setReport(made)), setError);
     setDone(undefined);
+    onChecking(false);
   };
 
   if (report) return <Report report={report} onNext={onNext} />;
