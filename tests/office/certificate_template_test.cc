@@ -181,6 +181,7 @@ TEST_F(CertificateTemplate, ManyPagesKeepTheirOrderAndLookAsOneAloneDoes) {
   const auto page = [&](int number) {
     CertificatePage numbered = PageOf(birth_, "th");
     numbered.attestation_number = "NUMBER" + std::to_string(number % kPages);
+    numbered.is_suspended = numbered.is_deceased = number == kPages;
     return numbered;
   };
   const auto print_all = [&](const PrintPage& print) {

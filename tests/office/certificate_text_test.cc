@@ -28,6 +28,26 @@ TEST(CertificateText, AThaiBirthIsReadInThaiAndInEnglish) {
             HasSubstr("7KQ2-M4XD-9RTB-51HC")));
 }
 
+TEST(CertificateText, OnlyADeadPersonsSheetSaysWhatACheckShowsAndWhatHeirsNeed) {
+  constexpr char kNote[] =
+      "A check shows “Not valid” (suspended), because this person has died. For heirs, the death certificate "
+      "is the proof.";
+  const identity::Record birth = SampleRecords("births_tha")[1];
+  for (const Language& language : kLanguages) {
+    CertificatePage page = PageOf(birth, std::string(language.code));
+    page.code = "A";
+    page.is_suspended = true;
+    Templates templates;
+    const SvgNode& svg = *templates.Find(*birth.type, page.language).value();
+    EXPECT_THAT(FillTemplate(svg, page).value(), Not(HasSubstr("heirs")));
+    page.is_deceased = true;
+    // A note that had to be wrapped would leave its box.
+    EXPECT_THAT(FillTemplate(svg, page).value(),
+                AllOf(HasSubstr(kNote), HasSubstr(std::string(WordFor("deceased_note", language)))))
+        << language.code;
+  }
+}
+
 TEST(CertificateText, AnArabicSheetWritesANumberAlikeInItsHeadAndItsBody) {
   const auto births = SampleRecords("births_tha");
   CertificatePage page = PageOf(births[1], "ar");

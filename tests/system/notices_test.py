@@ -112,7 +112,9 @@ class AtHome(Offices):
         history = self.must(VNM, 'records', 'show', 'B1', '--history')['history']
         self.assertIn(('suspend', 'death'), [(line['act'], line['ground']) for line in history])
         self.must(VNM, 'records', 'certificate', 'B1', '--out', self.net.folder / 'heirs.pdf')
-        self.assertIn('DECEASED', subprocess.check_output(['pdftotext', self.net.folder / 'heirs.pdf', '-'], text=True))
+        printed = subprocess.check_output(['pdftotext', self.net.folder / 'heirs.pdf', '-'], text=True)
+        self.assertIn('DECEASED', printed)
+        self.assertIn('For heirs, the death certificate is the proof.', printed)
 
         self.must(VNM, 'records', 'revoke', 'D1', '--yes')
         self.assertEqual((self.waiting(), self.statuses(birth)), ([(1, 'revoked')], ['suspended']))

@@ -389,9 +389,7 @@ absl::StatusOr<std::string> FillTemplate(const SvgNode& svg, const CertificatePa
   const auto [left, top, width] = numbers;
   Part mark;
   if (page.is_specimen || page.is_suspended) {
-    const char* const status = page.is_deceased ? "deceased_mark" : page.is_suspended ? "suspended_mark" : "";
-    ASSIGN_OR_RETURN(const SvgNode words, ParseSvg(SpecimenMark(*FindLanguage(page.language),
-                                                                page.is_specimen, status, left, top)));
+    ASSIGN_OR_RETURN(const SvgNode words, ParseSvg(SpecimenMark(page, left, top)));
     ASSIGN_OR_RETURN(mark, Filler(page, width, words).Fill(words, {}));
   }
   ASSIGN_OR_RETURN(Part part, Filler(page, width, svg, std::move(mark.svg)).Fill(svg, {}));

@@ -6,7 +6,7 @@ namespace symbolon::office {
 namespace {
 
 // In the order of kLanguages: English, Thai, Bengali, Arabic, Vietnamese, Filipino, French, Spanish, Portuguese.
-constexpr std::array<Meaning, 87> kAllLabel = {{
+constexpr std::array<Meaning, 88> kAllLabel = {{
     // Titles, by record type.
     {"birth",
      {{"Certificate of Birth", "สูติบัตร", "জন্ম সনদ", "شهادة ميلاد", "Giấy khai sinh",
@@ -285,6 +285,23 @@ constexpr std::array<Meaning, 87> kAllLabel = {{
     {"deceased_mark",
      {{"DECEASED", "เสียชีวิตแล้ว", "মৃত", "متوفّى", "ĐÃ CHẾT", "NAMATAY NA", "DÉCÉDÉ(E)", "FALLECIDO(A)",
        "FALECIDO(A)"}}},
+    // It quotes the desk's "answer.not_verified". The desk has no Vietnamese or Filipino, so these quote the English.
+    {"deceased_note",
+     {{"A check shows “Not valid” (suspended), because this person has died. For heirs, the death "
+       "certificate is the proof.",
+       "ผลการตรวจสอบจะแสดงว่า “ใช้ไม่ได้” (ถูกระงับ) เพราะบุคคลนี้เสียชีวิตแล้ว ทายาทให้ใช้มรณบัตรเป็นหลักฐาน",
+       "এই ব্যক্তি মারা গেছেন, তাই যাচাইয়ে “বৈধ নয়” (স্থগিত) দেখাবে। উত্তরাধিকারীদের জন্য প্রমাণ হলো মৃত্যু সনদ।",
+       "يُظهر التحقق «غير صالحة» (موقوفة) لأن هذا الشخص قد توفي. شهادة الوفاة هي وثيقة الإثبات للورثة.",
+       "Khi kiểm tra sẽ hiện “Not valid” (tạm đình chỉ) vì người này đã chết. Người thừa kế dùng giấy chứng "
+       "tử làm bằng chứng.",
+       "“Not valid” (suspendido) ang lalabas dahil namatay na siya. Katibayan ng Kamatayan ang patunay ng "
+       "mga tagapagmana.",
+       "Un contrôle affiche « Non valable » (suspendu) en raison du décès. Pour les héritiers, le certificat "
+       "de décès fait foi.",
+       "Al comprobarlo saldrá «No válido» (suspendido) por fallecimiento. Para heredar, la prueba es el "
+       "certificado de defunción.",
+       "A verificação mostra “Não válido” (suspenso), pois a pessoa faleceu. Para os herdeiros, a prova é a "
+       "certidão de óbito."}}},
     // On the sheets of a training network.
     {"specimen",
      {{"SPECIMEN", "ตัวอย่าง", "নমুনা", "نموذج", "BẢN MẪU", "HALIMBAWA", "SPÉCIMEN", "ESPÉCIMEN", "ESPÉCIME"}}},

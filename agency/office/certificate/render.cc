@@ -224,7 +224,10 @@ struct KeptPage {
              p.number,
              p.check_at_code,
              p.letterhead != nullptr ? &letterhead : nullptr,
-             p.is_specimen} {}
+             p.is_specimen,
+             p.is_suspended,
+             p.is_deceased,
+             p.visa_for} {}
 
   identity::Record record;
   Letterhead letterhead;

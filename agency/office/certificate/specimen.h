@@ -3,13 +3,12 @@
 
 #include <string>
 
-#include "office/certificate/words.h"
+#include "office/certificate/page.h"
 
 namespace symbolon::office {
 
-// Returns an SVG overlay for a sheet whose top left corner is at (x, y). It says "specimen", the status or both, in
-// `language` and in English. `status` is a translation key, or empty.
-std::string SpecimenMark(const Language& language, bool is_specimen, std::string_view status, double x,
-                         double y);
+// Returns an SVG overlay for a sheet whose top left corner is at (x, y). It says "specimen", the status or both, in the
+// page's language and in English. At the foot of a dead person's sheet, it also says what a check will show.
+std::string SpecimenMark(const CertificatePage& page, double x, double y);
 
 }  // namespace symbolon::office
