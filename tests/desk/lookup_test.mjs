@@ -84,6 +84,9 @@ test('a child without papers is found as the officer hears the name', async () =
   await answerOf(page, 'Bangladesh', 'one valid record').getByText('Found by: one of two family names').waitFor();
 
   await change(page);
+  await page.getByLabel('Given names').fill('สมชาย');
+  await search(page);
+  await page.getByRole('alert').getByText('Enter the name in Latin letters').waitFor();
   await page.getByLabel('Given names').fill('Галина');
   await search(page);
   assert.match(await answerOf(page, 'Bangladesh', 'Nobody found').innerText(), /searched as RAHMAN KHAN, GALINA[^]*Queries used for this search: \d/);
@@ -290,4 +293,15 @@ test('the desk that asked most stands out, and nobody can remove that', async ()
   await page.getByRole('heading', { name: 'The journal was changed' }).waitFor();
   await page.getByText('line 2 of the journal is missing').waitFor();
   await checkAccess(page);
+});
+
+test('a page that was opened during an outage recovers by itself', async () => {
+  const alone = startNetwork('THA-DOPA');
+  const page = await open((await startDesk(alone.profile('THA-DOPA', 'verifier'))).address);
+  alone.kill('THA-DOPA');
+  await page.getByRole('link', { name: 'Person without papers' }).click();
+  await page.getByRole('alert').getByText('The network is not responding').waitFor();
+  symbolon('network', 'up', alone.net);
+  await page.getByText('No office permits').waitFor();
+  assert.equal(await page.getByRole('alert').count(), 0);
 });

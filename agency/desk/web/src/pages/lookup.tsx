@@ -1,5 +1,5 @@
 import { useEffect, useState } from 'preact/hooks';
-import type { About } from '../desk';
+import { type About, isAway } from '../desk';
 import { agencyName } from '../parts/agencies';
 import { Heading } from '../parts/heading';
 import { CERTIFICATE, type Permission, permissionsOf, type Said } from '../parts/lookup_rules';
@@ -9,11 +9,30 @@ import { Trouble } from '../parts/trouble';
 import { purposeName, USUAL, Whom, type Wish, wishOf } from '../parts/whom';
 import { day, t } from '../words';
 
+const ASK_AGAIN_MS = 3_000;
+
 /** In words for the mistakes that are made most. */
 function inWords(error: Error): Error {
-  const attribute = /^(\w+): /.exec(error.message)?.[1] ?? '';
+  const attribute = /^(the names|\w+): /.exec(error.message)?.[1] ?? '';
   if (attribute.includes('name')) return new Error(t('lookup.wrong_name'));
   return attribute === 'birth_date' ? new Error(t('lookup.wrong_date')) : error;
+}
+
+/** Loads who permits this agency to search for people. During an outage, it keeps trying. */
+function usePermissions(agency: string): { all?: Permission[]; failure?: Error } {
+  const [known, setKnown] = useState<{ all?: Permission[]; failure?: Error }>({});
+  const load = () =>
+    void permissionsOf(agency).then(
+      (found) => setKnown({ all: found.filter(({ by }) => by !== CERTIFICATE) }),
+      (failure) => setKnown({ failure }),
+    );
+  useEffect(load, []);
+  useEffect(() => {
+    if (!known.failure || !isAway(known.failure)) return;
+    const timer = setTimeout(load, ASK_AGAIN_MS);
+    return () => clearTimeout(timer);
+  }, [known]);
+  return known;
 }
 
 interface AnswersProps {
@@ -46,13 +65,12 @@ function Answers({ said, wish, onNext, onChange }: AnswersProps) {
 }
 
 export function Lookup({ about }: { about: About }) {
-  const [all, setAll] = useState<Permission[]>();
+  const { all, failure } = usePermissions(about.agency);
   const [typed, setTyped] = useState<Typed>(NOTHING);
   const [chosen, setChosen] = useState(USUAL);
   const [open, setOpen] = useState(false);
   const [said, setSaid] = useState<Said>();
   const [error, setError] = useState<Error>();
-  useEffect(() => void permissionsOf(about.agency).then((found) => setAll(found.filter(({ by }) => by !== CERTIFICATE)), setError), []);
 
   const wish = wishOf(all ?? [], typed.birth_country, chosen);
   const search = (event: Event) => {
@@ -89,7 +107,7 @@ export function Lookup({ about }: { about: About }) {
           <button disabled={typed.country !== '' && typed.birth_country === ''}>{t('lookup.search')}</button>
         </form>
       )}
-      {!all && error && <Trouble error={error} />}
+      {failure && <Trouble error={failure} />}
     </section>
   );
 }
