@@ -107,8 +107,10 @@ test('the camera tells valid, revoked and altered apart, online and offline, and
   assert.deepEqual(server.asked.slice(before), []);
   const names = server.asked.map(({ name }) => name.replace(/^assets\/\w+-/, ''));
   const own = ['en.json', 'index.html', 'site.js', 'status.snapshot', 'style.css', 'symbolon-worker.js', 'trust.json', 'zxing_reader.wasm'];
-  assert.deepEqual([...new Set(names)].sort(), own);
-  const bytes = server.asked.filter(({ name }) => name !== 'status.snapshot').reduce((sum, one) => sum + one.bytes, 0);
+  // The PDF reader comes last, when the page can already check a paper.
+  assert.deepEqual(names.slice(-2), ['pdf.js', 'pdf.worker.js']);
+  assert.deepEqual([...new Set(names.slice(0, -2))].sort(), own);
+  const bytes = server.asked.slice(0, -2).filter(({ name }) => name !== 'status.snapshot').reduce((sum, one) => sum + one.bytes, 0);
   t.diagnostic(`a first visit loads ${bytes} bytes`);
   assert(bytes <= 600_000, `${bytes} bytes for ${names}`);
 
@@ -333,6 +335,9 @@ test('a page that fetches segments on demand says what its server learns, and ha
   assert.match(await check(page, revoked), /has revoked it/);
   assert.match(await check(page, file('all.txt')), /^Valid/);
   assert.equal(segmentsAskedOf(server).length, 1);
+  await server.stop();
+  await page.setInputFiles('input[type=file]', pdf);
+  await page.getByRole('alert').getByText('the first time you open a PDF').waitFor();
 });
 
 test('a newer page replaces the kept one, and an old status is not green', async () => {
@@ -351,8 +356,18 @@ test('a newer page replaces the kept one, and an old status is not green', async
   await page.reload();
   assert(await page.evaluate('globalThis.isNewer'));
   assert.match(await check(page, file('all.txt')), /^Genuine, but perhaps no longer valid[^]*This device’s clock shows/);
+});
+
+test('the first PDF is read offline, and an error from a change of language does not stay above its verdict', async () => {
+  const server = await publishSite('first-pdf');
+  const page = await visit(server);
+  await server.stop();
+  await page.reload();
+  await page.getByLabel('Language').selectOption('ar');
+  await page.getByRole('alert').getByText('not on this device yet').waitFor();
   await page.setInputFiles('input[type=file]', pdf);
-  await page.getByRole('alert').getByText('the first time you open a PDF').waitFor();
+  await page.locator('.result.verified').waitFor();
+  assert.equal(await page.getByRole('alert').count(), 0);
 });
 
 test('a holder keeps a certificate only on request, shows a part offline, and removes it', async () => {
@@ -400,6 +415,20 @@ test('a holder keeps a certificate only on request, shows a part offline, and re
   await kept.waitFor({ state: 'detached' });
   await page.reload();
   assert.equal(await kept.count(), 0);
+});
+
+test('"My certificates" offers each certificate of a PDF', async () => {
+  execFileSync('pdfunite', [pdf, revokedPdf, file('two.pdf')]);
+  const page = await visit(await publishSite('two'));
+  await page.getByRole('link', { name: 'My certificates' }).click();
+  await page.setInputFiles('input[type=file]', file('two.pdf'));
+  const offered = page.getByRole('group', { name: 'two.pdf' });
+  await offered.last().getByRole('button', { name: 'Share details' }).click();
+  await page.getByRole('alert').getByText('revoked').waitFor();
+  await page.getByRole('button', { name: 'Close' }).click();
+  await offered.first().waitFor();
+  assert.equal(new Set(await offered.locator('.named').allInnerTexts()).size, 2);
+  await checkAccess(page);
 });
 
 longTest('the page says a record in the words of the desk, and loads one language', async () => {

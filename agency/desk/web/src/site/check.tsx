@@ -104,7 +104,7 @@ export function Check({ papers, knowledge }: { papers?: Paper[]; knowledge: Know
           <p>{t('check.how')}</p>
         </Open>
       )}
-      <Scanned hidden onCode={(code) => show(papersOf([code]))} onLine={() => show(BEGUN)} />
+      <Scanned hidden awaitsLine={papers === BEGUN} onCode={(code) => show(papersOf([code]))} onLine={() => show(BEGUN)} />
     </>
   );
 }

@@ -30,7 +30,7 @@ export function Known({ knowledge, worksOffline, onRenew }: { knowledge: Knowled
   return (
     <footer aria-busy={busy}>
       <p>
-        {lists || !busy ? knownUntil(knowledge) : t('show.busy')} {lists && worksOffline && !settings.on_demand && t('site.works_offline')}
+        {lists || !busy ? knownUntil(knowledge) : t('show.busy')} {lists && worksOffline && t('site.works_offline')}
       </p>
       {progress && <p>{t('link.syncing', { done: number(progress.done), all: number(progress.all) })}</p>}
       <button type="button" class="quiet" onClick={onRenew}>

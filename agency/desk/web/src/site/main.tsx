@@ -21,19 +21,32 @@ async function prepare(): Promise<boolean> {
   return keepPage(['site.js', 'style.css', 'zxing_reader.wasm', `${language}.json`]);
 }
 
+/**
+ * Tells whether the device keeps all that a check needs. The PDF reader is larger than the rest of the page, so it is loaded after the
+ * page and the statuses. A page that fetches its statuses on demand does not work offline, and loads that reader on demand too.
+ */
+function useWorksOffline(hasStatuses: boolean): boolean {
+  const [hasPage, setHasPage] = useState(false);
+  const [hasAll, setHasAll] = useState(false);
+  const keep = (load: () => Promise<boolean>, onKept: (isKept: boolean) => void) => {
+    const attempt = () => void load().then(onKept, () => {}); // what needs a missing file says so
+    attempt();
+    addEventListener('online', attempt);
+  };
+  useEffect(() => keep(prepare, setHasPage), []);
+  const wantsPdfReader = hasPage && hasStatuses && !settings.on_demand;
+  useEffect(() => void (wantsPdfReader && keep(() => keepPage(['pdf.js', 'pdf.worker.js']), setHasAll)), [wantsPdfReader]);
+  return hasAll;
+}
+
 function Site() {
   const [knowledge, renew] = useKnowledge();
   const place = usePlace();
   const isHolder = location.hash === HOLDER;
-  const [worksOffline, setWorksOffline] = useState(false);
+  const worksOffline = useWorksOffline(knowledge.lists !== undefined);
   const [error, setError] = useState<Error>();
 
-  useEffect(() => {
-    const keep = () => prepare().then(setWorksOffline, () => {}); // what needs a missing file says so
-    void keep();
-    addEventListener('online', keep);
-  }, []);
-  useEffect(() => setError(undefined), [isHolder]);
+  useEffect(() => setError(undefined), [isHolder, history.state]);
   useEffect(() => void (document.title = `${t(isHolder ? 'site.menu_mine' : 'menu.check')} · Symbolon`), [isHolder]);
 
   // A link to the present address would change nothing.
