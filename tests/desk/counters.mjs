@@ -5,7 +5,7 @@ import { appendFileSync, existsSync, readFileSync, writeFileSync } from 'node:fs
 import { createServer } from 'node:net';
 import { dirname, join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { startNetwork, symbolon, withClock } from './desk.mjs';
+import { startEditedNetwork, symbolon, withClock } from './desk.mjs';
 import { firstLine, startProcess } from './processes.mjs';
 
 export const [THA, PHL] = ['THA-DOPA', 'PHL-PSA'];
@@ -32,7 +32,7 @@ export async function freePort() {
 }
 
 export async function startCounters() {
-  const network = startNetwork(THA, PHL, 'VNM-XNC');
+  const network = startEditedNetwork([THA, PHL, 'VNM-XNC'], (plan) => plan.replace('"marriage"', '"marriage", "identity_document"'));
   const [registrar, verifier] = [network.profile(THA, 'registrar'), network.profile(PHL, 'verifier')];
   const file = (name) => join(network.folder, name);
   const office = (...args) => symbolon(...args, '--profile', registrar);

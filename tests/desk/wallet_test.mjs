@@ -181,9 +181,18 @@ test('a child with both parents fits a code, what was not asked for is dropped, 
   for (const more of [{ registration_number: 'W-1' }, { registration_number: 'W-2', dissolution_date: '2023-04-05', dissolution_kind: 'divorce' }]) {
     writeFileSync(file('marriage'), JSON.stringify({ ...couple, ...more }));
     office('records', 'add', file('marriage'), '--type', 'marriage', '--keep-years', '100', '--yes');
-    ends.push((await check(await walletWith(more.registration_number), 'marriage_date', {}, { type: 'marriage' })).validity);
+    const married = await walletWith(more.registration_number);
+    for (const faults of [{}, { withholds: 'dissolution_date' }]) ends.push((await check(married, 'marriage_date', faults, { type: 'marriage' })).reason);
   }
-  assert.deepEqual(ends, ['end_not_disclosed', 'ended']);
+  assert.deepEqual(ends, ['accepted', 'accepted', 'marriage_ended', 'marriage_ended']);
+});
+
+test('a card that will expire is green in a check of age alone', async () => {
+  const card = { document_kind: 'national_id', document_number: 'W3', issuing_country: 'THA', issue_date: '2020-02-03', expiry_date: '2060-02-03' };
+  writeFileSync(file('card'), JSON.stringify({ ...card, family_name: 'Ida', sex: 'F', birth_date: '1990-01-02' }));
+  office('records', 'add', file('card'), '--type', 'identity_document', '--keep-years', '100', '--yes');
+  const { exit, attributes } = await check(await walletWith('W3'), 'over_18_at_issue', {}, { type: 'identity_document' });
+  assert.deepEqual([exit, attributes], [0, { over_18_at_issue: 'true' }]);
 });
 
 test('with a request certificate, the front sees only ciphertext; a document signer is not taken for one', async () => {

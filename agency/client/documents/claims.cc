@@ -91,7 +91,18 @@ std::optional<Bytes> ValueBehind(const identity::Slot& slot, const Json& claim) 
   }
 }
 
+bool IsOfDissolution(const identity::Slot& slot) {
+  return slot.name.starts_with("dissolution_");
+}
+
 }  // namespace
+
+std::optional<bool> HasMarriageEnded(const identity::Record& record) {
+  if (record.type->name != "marriage") return std::nullopt;
+  return std::ranges::any_of(record.type->slots, [&](const identity::Slot& slot) {
+    return IsOfDissolution(slot) && record.values[slot.number];
+  });
+}
 
 std::string ClaimName(const identity::Slot& slot) {
   for (const std::string_view person : kOthers) {
@@ -134,12 +145,18 @@ void ReadClaims(Json claims, identity::PresentationFacts& facts) {
   for (const char* own : {"iss", "iat", "nbf", "exp", "vct", "vct#integrity", "aka_vcts", "status", "cnf"}) {
     claims.erase(own);
   }
+  const auto ended = claims.find(kMarriageEndedClaim);
+  const bool lasts = ended != claims.end() && *ended == false;
+  if (lasts) claims.erase(ended);
   Json leaves = claims.flatten();  // {"/place_of_birth/country": "THA", "/nationalities/0": "THA"}
   for (const identity::Slot& slot : facts.record_type->slots) {
     std::string path = "/" + ClaimName(slot);
     std::replace(path.begin(), path.end(), '.', '/');
     const auto leaf = leaves.find(slot.name == "nationality" ? path + "/0" : path);
-    if (leaf == leaves.end()) continue;
+    if (leaf == leaves.end()) {
+      if (lasts && IsOfDissolution(slot)) facts.attributes.push_back({&slot, std::nullopt});
+      continue;
+    }
     if (std::optional<Bytes> value = ValueBehind(slot, *leaf)) {
       facts.attributes.push_back({&slot, std::move(value)});
       leaves.erase(leaf);

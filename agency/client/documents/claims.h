@@ -14,6 +14,12 @@
 
 namespace symbolon::documents {
 
+// Says whether a marriage has a dissolution. It is no disclosure, so the holder cannot withhold it.
+inline constexpr std::string_view kMarriageEndedClaim = "marriage_ended";
+
+// Returns the value of kMarriageEndedClaim, or nothing if the record is no marriage.
+std::optional<bool> HasMarriageEnded(const identity::Record& record);
+
 // "family_name". A claim inside another one has both names: "place_of_birth.country".
 std::string ClaimName(const identity::Slot& slot);
 
@@ -21,7 +27,7 @@ std::string ClaimName(const identity::Slot& slot);
 absl::StatusOr<std::optional<Json>> ClaimValue(const identity::Record& record, const identity::Slot& slot);
 
 // The other way round: adds what the claims say to the facts, whose type is set. Claims about the credential itself, such as
-// `exp`, are left out.
+// `exp`, are left out. If kMarriageEndedClaim is false, the attributes of a dissolution are absent in its place.
 void ReadClaims(Json claims, identity::PresentationFacts& facts);
 
 // The type of a credential (vct): "urn:symbolon:birth:1". nullptr: there is no such record type.

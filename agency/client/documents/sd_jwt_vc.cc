@@ -21,8 +21,8 @@ namespace {
 constexpr char kKeyBindingTyp[] = "kb+jwt";
 // The nonce proves freshness, so a phone's clock may be as wrong as when it received the credential.
 constexpr int64_t kKeyBindingWithinS = 600;
-const std::vector<std::string_view> kAlwaysOpen = {"iss", "nbf",           "exp",      "cnf",
-                                                   "vct", "vct#integrity", "aka_vcts", "status"};
+const std::vector<std::string_view> kAlwaysOpen = {
+    "iss", "nbf", "exp", "cnf", "vct", "vct#integrity", "aka_vcts", "status", kMarriageEndedClaim};
 
 absl::Status VcRefused(const std::string& why) {
   return absl::InvalidArgumentError("credential: " + why);
@@ -122,6 +122,7 @@ absl::StatusOr<std::string> IssueSdJwtVc(const identity::Record& record, const D
                   {"_sd_alg", "sha-256"},
                   {"_sd", hidden.digests()}};
   if (const std::optional<int64_t> expiry = ExpiryOf(record)) payload["exp"] = *expiry;
+  if (const std::optional<bool> ended = HasMarriageEnded(record)) payload[kMarriageEndedClaim] = *ended;
   if (!issuance.holder_key.empty()) {
     ASSIGN_OR_RETURN(payload["cnf"], ConfirmationOf(issuance.holder_key));
   }

@@ -1,6 +1,7 @@
 #pragma once
 // A record as a credential for wallets: SD-JWT VC (draft-ietf-oauth-sd-jwt-vc, RFC 9901). The holder can show each of its
-// attributes alone. docs/specification/documents.md section 2 has the exact form.
+// attributes alone, but cannot hide its expiry, nor whether a marriage has ended.
+// docs/specification/documents.md section 2 has the exact form.
 
 #include <absl/status/statusor.h>
 

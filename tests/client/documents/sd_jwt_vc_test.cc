@@ -12,6 +12,7 @@
 #include "client/documents/claims.h"
 #include "client/documents/jwt.h"
 #include "client/documents/sd_jwt.h"
+#include "client/verdict/validity.h"
 #include "client/wallet/query.h"
 #include "tests/client/documents/document_office.h"
 #include "tests/client/documents/select_disclosures.h"
@@ -121,6 +122,31 @@ TEST_F(SdJwtVcTest, OneOfTwoPeopleCanBeShownAlone) {
   const Json claims = Must(Verify(SelectDisclosures(marriage, {"party_2"}))).claims;
   EXPECT_EQ(claims["party_2"], Json({{"family_name", "มะลิ"}, {"sex", 2}}));
   EXPECT_FALSE(claims.contains("party_1"));
+}
+
+TEST_F(SdJwtVcTest, AHolderCannotHideWhetherAMarriageHasEnded) {
+  const auto claims_of = [&](const identity::Record& marriage) {
+    return Must(Verify(SelectDisclosures(Issue(marriage, signer_), {"marriage_date"}))).claims;
+  };
+  const auto validity_of = [](const Json& claims) {
+    identity::PresentationFacts facts;
+    facts.record_type = identity::FindRecordType("marriage");
+    ReadClaims(claims, facts);
+    return ValidityOf(facts, kOfficeNow * 1000);
+  };
+  identity::Record marriage = identity::RecordWith("marriage", {{"marriage_date", "2020-02-03"}});
+  Json lasting = claims_of(marriage);
+  EXPECT_EQ(lasting["marriage_ended"], false);
+  EXPECT_EQ(validity_of(lasting), "");
+  lasting.erase("marriage_ended");
+  EXPECT_EQ(validity_of(lasting), "end_not_disclosed");
+
+  // A date without a year gets no claim of its own.
+  marriage.values[identity::FindSlot(*marriage.type, "dissolution_date")->number] = "XXXX-XX-XX";
+  EXPECT_EQ(validity_of(claims_of(marriage)), "ended");
+
+  const std::string hidden = MakeDisclosure("marriage_ended", true);
+  EXPECT_THAT(RefusalOf({{"_sd", Hiding({hidden})}}, {hidden}), HasSubstr("marriage_ended"));
 }
 
 // Who has no father in the register must not have to show it.
