@@ -29,16 +29,18 @@ TABLE = {
     'card': ['accepted'],
     'card that never expires': ['accepted'],
     'expired card': ['record_expired expired'],
-    'expired card, without the date': ['accepted expiry_not_disclosed'],
+    'expired card, without the date': ['expiry_not_disclosed expiry_not_disclosed'],
     'expired and revoked card': ['revoked expired'],
     'expired passport, disclosing only its zone': ['record_expired expired'],
     'marriage': ['accepted'],
-    'ended marriage': ['accepted ended'],
-    'ended marriage, without its end': ['accepted end_not_disclosed'],
+    'ended marriage': ['marriage_ended ended'],
+    'ended marriage, without its end': ['end_not_disclosed end_not_disclosed'],
     'of another network': ['not_this_record', 'bad_head_signature', 'bad_head_signature'],
     # The public page reads no documents and zones, and no office can be asked offline.
     'seal of a marriage': ['accepted', 'accepted', 'not_supported'],
-    'seal of an ended marriage': ['accepted ended', 'accepted ended', 'not_supported'],
+    'seal of an ended marriage': ['marriage_ended ended', 'marriage_ended ended', 'not_supported'],
+    'SD-JWT of a marriage': ['accepted', 'accepted', 'not_supported'],
+    'SD-JWT of an ended marriage, without disclosures': ['marriage_ended ended', 'marriage_ended ended', 'not_supported'],
     'SD-JWT': ['accepted', 'accepted', 'not_supported'],
     'SD-JWT, revoked since': ['revoked', 'revoked', 'not_supported'],
     'seal, suspended since': ['suspended', 'suspended', 'not_supported'],
@@ -118,7 +120,7 @@ class Papers(unittest.TestCase):
         return file.read_text()
 
     def part(self, number, attributes):
-        return self.net.present(THA, number, attributes, '--offline').read_text().strip()
+        return self.net.present(THA, number, attributes, '--offline', '--withhold-end').read_text().strip()
 
     def file(self, text):
         file = next(self.files)
@@ -156,6 +158,8 @@ class Papers(unittest.TestCase):
             'ended marriage': self.code(marriage('M2', dissolution_date='2020-05-05', dissolution_kind='divorce')),
             'ended marriage, without its end': self.part('M2', 'marriage_date'),
             'seal of an ended marriage': self.document('M2', 'vds-nc'),
+            'SD-JWT of a marriage': self.document('M1', 'sd-jwt'),
+            'SD-JWT of an ended marriage, without disclosures': self.document('M2', 'sd-jwt').split('~')[0] + '~',
         }
         self.do('revoke', 'C4')
         return papers

@@ -205,7 +205,7 @@ class Chip(ChipMaker, unittest.TestCase):
             self.assertEqual(verify('--chip', good, '--sod', good_sod), (0, 'accepted'))
             attributes = symbolon('verify', shown, '--profile', gate).json['attributes']
             self.assertEqual(attributes, {'hash_algorithm': 'sha256', 'dg1_hash': hashlib.sha256(dg1).hexdigest(),
-                                          'sod_hash': hashlib.sha256(sod).hexdigest()})
+                                          'sod_hash': hashlib.sha256(sod).hexdigest(), 'expiry_date': '2029-05-20'})
             cloned = dg1[:-10] + bytes([dg1[-10] ^ 1]) + dg1[-9:]
             self.assertEqual(verify('--chip', self.file('clone.bin', cloned)), (1, 'dg1_mismatch'))
             self.assertEqual(verify('--sod', self.file('other.bin', self.sign(cloned))), (1, 'dg1_mismatch'))

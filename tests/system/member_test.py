@@ -254,8 +254,8 @@ class Members(unittest.TestCase):
         self.decide('remove-agency', 'KEN-CRS')
         self.assertEqual(standing(), 'former')
         self.assertGreater(publish().code, 0)
-        verified = net.must('verify', presentation, '--profile', net.profile('PHL-PSA', 'verifier'))
-        self.assertTrue(verified['verified'] and verified['issuer_has_left'])
+        checked = symbolon('verify', presentation, '--accept-expired', '--profile', net.profile('PHL-PSA', 'verifier'))
+        self.assertEqual((checked.code, checked.json['reason'], checked.json['issuer_has_left']), (4, 'issuer_has_left', True))
 
 
 if __name__ == '__main__':

@@ -115,7 +115,18 @@ class RecordTypes(unittest.TestCase):
         for form in 'credential', 'sd-jwt':
             self.records('export', record.number, '--as', form, '--out', self.folder / form, code=2 if is_visa else 0)
         self.records('export', record.number, '--as', 'vds-nc', '--out', self.folder / 'seal')
+        if not is_visa:
+            self.assert_green(record, certificate)
         self.records('offer', record.number, '--no-wait', code=2 if is_visa else 3)
+
+    def assert_green(self, record, certificate):
+        verifier, part = ('--profile', self.net.profile(THA, 'verifier')), self.folder / 'part'
+        self.net.must('present', self.folder / 'credential', '--disclose', record.day_of_issue, '--offline', '--out', part)
+        # The front serves no status lists, so the post fetches them from the node.
+        self.net.must('sync', '--out', post := self.folder / 'post', *verifier)
+        for paper in certificate, part, self.folder / 'sd-jwt', self.folder / 'seal':
+            self.assertNotIn('validity', self.net.must('verify', paper, '--offline', '--trust', post / 'trust.json'))
+        self.assertNotIn('validity', self.net.must('holder', 'report', self.folder / 'credential', *verifier))
 
     def change(self, record):
         self.records('correct', record.number, '--set', f'{record.day_of_issue}=2024-05-07', '--yes')

@@ -1,7 +1,10 @@
 #include "identity/present.h"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
+#include <algorithm>
+#include <array>
 #include <fstream>
 
 #include "base/status_macros.h"
@@ -11,8 +14,10 @@
 #include "client/files.h"
 #include "client/nodes/connect.h"
 #include "client/nodes/statements.h"
+#include "client/time_text.h"
 #include "client/verdict/validity.h"
 #include "client/verify/online.h"
+#include "identity/travel_documents.h"
 #include "office/certificate/code_path.h"
 
 namespace symbolon::cli {
@@ -21,6 +26,7 @@ namespace {
 struct PresentOptions {
   std::string credential;
   std::vector<std::string> disclose;
+  bool withholds_end = false;
   bool offline = false;
   bool full = false;
   std::string profile;
@@ -76,6 +82,39 @@ absl::StatusOr<Holding> ReadHolding(const std::string& file) {
   return Holding{{}, std::move(code), std::move(record)};
 }
 
+// A check is green only with these, even if the record has no values for them.
+constexpr auto kEndAttributes =
+    std::to_array<std::string_view>({"expiry_date", "dissolution_date", "dissolution_kind"});
+
+bool ZoneHasExpiry(const identity::Record& record) {
+  const ByteView zone = record.Get("mrz");
+  return !identity::LacksExpiry(zone) &&
+         identity::ExpiryOfZone(zone, std::stoi(TimeText(NowMs()))) == record.Get("expiry_date");
+}
+
+// Adds the attributes that show the paper's end or its absence, as far as the holding has them.
+std::vector<std::string> WithEnd(const Holding& holding, std::vector<std::string> names) {
+  if (std::ranges::contains(names, "mrz") && ZoneHasExpiry(holding.record)) return names;
+  for (const std::string_view name : kEndAttributes) {
+    const identity::Slot* const slot = identity::FindSlot(*holding.record.type, name);
+    if (slot == nullptr || std::ranges::contains(names, name)) continue;
+    if (holding.credential ||
+        std::ranges::contains(holding.code->disclosures, slot->number, &identity::Disclosure::slot))
+      names.emplace_back(name);
+  }
+  return names;
+}
+
+// Returns what ValidityOf will say to a verifier.
+std::string_view ValidityShownBy(const identity::Presentation& presentation,
+                                 const identity::RecordType& type) {
+  identity::PresentationFacts facts;
+  facts.record_type = &type;
+  for (const identity::Disclosure& d : presentation.disclosures)
+    facts.attributes.push_back({&type.slots[d.slot], d.value});
+  return ValidityOf(facts, NowMs());
+}
+
 // Without a choice the command says what there is to choose from.
 ExitCode ListAttributes(const Console& console, const identity::Record& record) {
   console.Line("choose with --disclose:");
@@ -94,9 +133,10 @@ ExitCode ListAttributes(const Console& console, const identity::Record& record) 
 absl::StatusOr<ExitCode> Present(const Console& console, const PresentOptions& o) {
   ASSIGN_OR_RETURN(const Holding holding, ReadHolding(o.credential));
   if (o.disclose.empty()) return ListAttributes(console, holding.record);
-  ASSIGN_OR_RETURN(identity::Presentation presentation,
-                   holding.credential ? identity::Present(*holding.credential, o.disclose)
-                                      : identity::Present(*holding.code, o.disclose));
+  const std::vector<std::string> names = o.withholds_end ? o.disclose : WithEnd(holding, o.disclose);
+  ASSIGN_OR_RETURN(identity::Presentation presentation, holding.credential
+                                                            ? identity::Present(*holding.credential, names)
+                                                            : identity::Present(*holding.code, names));
   const uint64_t number = std::get<ledger::SignedStatement>(presentation.proof).statement.attestation_number;
   Json status;  // null: a node must say it
   if (o.full) {
@@ -117,13 +157,21 @@ absl::StatusOr<ExitCode> Present(const Console& console, const PresentOptions& o
     disclosed.push_back(holding.record.type->slots[d.slot].name);
   }
   console.Good(fmt::format("presentation of {} attributes, {} bytes, in {}", disclosed.size(), bytes, o.out));
+  if (const auto added = std::span(names).subspan(o.disclose.size()); !added.empty()) {
+    console.Line(fmt::format("  it also shows {}, which a check needs (--withhold-end leaves that out)",
+                             fmt::join(added, " and ")));
+  }
+  const std::string_view validity = ValidityShownBy(presentation, *holding.record.type);
+  if (!validity.empty())
+    console.Doubtful(fmt::format("a check will not be green: {}", ValidityWords(validity)));
   if (!status.is_null() && status != "valid") {
     console.Bad(
         fmt::format("this record is {}, and whoever checks it will see that", status.get<std::string>()));
   }
   if (!o.offline && !o.full) console.Line("  for desks with a network (--offline is for others)");
-  console.Object(
-      {{"ok", true}, {"disclosed", disclosed}, {"bytes", bytes}, {"file", o.out}, {"status", status}});
+  Json made = {{"ok", true}, {"disclosed", disclosed}, {"bytes", bytes}, {"file", o.out}, {"status", status}};
+  if (!validity.empty()) made["validity"] = validity;
+  console.Object(made);
   return kOk;
 }
 
@@ -132,18 +180,20 @@ absl::StatusOr<ExitCode> Report(const Console& console, const PresentOptions& o)
   ASSIGN_OR_RETURN(const identity::Credential credential, ReadCredentialFile(o.credential));
   std::vector<std::string> all;
   for (const identity::Slot& slot : credential.record.type->slots) {
-    if (credential.record.values[slot.number]) all.emplace_back(slot.name);
+    if (credential.record.values[slot.number] || std::ranges::contains(kEndAttributes, slot.name))
+      all.emplace_back(slot.name);
   }
   ASSIGN_OR_RETURN(identity::Presentation everything, identity::Present(credential, all));
   ASSIGN_OR_RETURN(const ClientProfile profile, LoadProfile(o.profile, Remark));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile, *client));
-  ASSIGN_OR_RETURN(const JoinedVerdict verdict,
-                   VerifyOnline(std::move(everything), trust, *client, false, {.now_ms = NowMs()}));
-  const bool has_expired = verdict->facts && ValidityOf(*verdict->facts, NowMs()) == kHasExpired;
-  Print(console, *verdict, {.validity = has_expired ? kHasExpired : ""});
-  console.Object(VerdictJson(*verdict));
-  return ExitCodeOf(verdict->answer());
+  ASSIGN_OR_RETURN(const CheckedPaper checked,
+                   VerifyOnline(std::move(everything), trust, *client, {.now_ms = NowMs()}));
+  Print(console, *checked.result, checked);
+  Json verdict = VerdictJson(*checked.result);
+  if (!checked.validity.empty()) verdict["validity"] = checked.validity;
+  console.Object(verdict);
+  return ExitCodeOf(checked.result->answer());
 }
 
 }  // namespace
@@ -158,6 +208,10 @@ void AddPresent(CLI::App& app, Context& context) {
       present
           ->add_option("--disclose", o->disclose, "Attribute names, separated by commas (default: list them)")
           ->delimiter(',');
+  present
+      ->add_flag("--withhold-end", o->withholds_end,
+                 "Do not add the expiry date, or whether a marriage has ended. A check is then amber")
+      ->needs(disclose);
   auto* offline =
       present->add_flag("--offline", o->offline, "Include the signed status, for offline verifiers");
   auto* profile = present->add_option("--profile", o->profile, "Client profile: fetch the current status");

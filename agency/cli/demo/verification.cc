@@ -29,9 +29,9 @@ absl::StatusOr<identity::PresentationResult> AtTheDesk(const Stage& stage,
   ASSIGN_OR_RETURN(const ClientProfile profile, stage.ProfileOf(kDesk, "verifier"));
   ASSIGN_OR_RETURN(std::unique_ptr<api::Client> client, Connect(profile));
   ASSIGN_OR_RETURN(ledger::Trust trust, LoadTrust(profile, *client));
-  ASSIGN_OR_RETURN(const JoinedVerdict verdict,
-                   VerifyOnline(presentation, trust, *client, true, {.now_ms = NowMs()}));
-  return *verdict;
+  ASSIGN_OR_RETURN(const CheckedPaper checked,
+                   VerifyOnline(presentation, trust, *client, {.now_ms = NowMs(), .linearizable = true}));
+  return *checked.result;
 }
 
 absl::Status TellForgery(Stage& stage, const std::string& step, const std::string& what, PaperReason expected,

@@ -46,16 +46,17 @@ absl::Status TellVisa(Stage& stage) {
     if (Json said;
         !stage.run_command({"sync", "--profile", post.profile, "--out", stage.work / "post"}, said))
       return absl::InternalError("symbolon sync: " + said.dump());
-    ASSIGN_OR_RETURN(
-        const CheckedPaper checked,
-        PaperChecker({.bundle = post.bundle}, Remark).Check(seal, {.seal = {zone, kDayOfArrival}}));
+    const CheckOptions options{.seal = {.zones = zone, .day = kDayOfArrival, .destination = "VNM"}};
+    ASSIGN_OR_RETURN(const CheckedPaper checked,
+                     PaperChecker({.bundle = post.bundle}, Remark).Check(seal, options));
     const std::string_view reason = checked.result->reason.name();
     stage.tell.Step(step, checked.result->reason == expected, fmt::format("{}: {}", what, reason),
                     {{"reason", reason}});
     return absl::OkStatus();
   };
-  RETURN_IF_ERROR(check("visa", "the offline post reads its seal and the visitor's passport", kVisitorsZone,
-                        PaperReason::kAccepted));
+  RETURN_IF_ERROR(check("visa",
+                        "before a flight to Viet Nam, the offline post reads its seal and the passport",
+                        kVisitorsZone, PaperReason::kAccepted));
   RETURN_IF_ERROR(check("visa_other_passport", "the same seal with somebody else's passport", kStrangersZone,
                         PaperReason::kOtherDocument));
 

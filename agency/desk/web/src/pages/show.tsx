@@ -1,8 +1,8 @@
 import { useState } from 'preact/hooks';
 import { type About, newFile, read, run, send } from '../desk';
 import { Camera } from '../parts/camera';
-import { firstCode, papersInFile } from '../parts/codes';
-import { asDots, Choose, type Code, type Held, isHoldersFile, Ready } from '../parts/show_part';
+import { firstCode, type Paper, papersInFile } from '../parts/codes';
+import { asDots, type Choice, Choose, type Code, hasSeveral, type Held, isHoldersFile, NO_CHOICE, Ready, WhichCertificate } from '../parts/show_part';
 import { Trouble } from '../parts/trouble';
 import { t } from '../words';
 
@@ -16,21 +16,21 @@ async function open(text: string): Promise<HeldFile> {
   return { file, isFile: isHoldersFile(text), ...objects[0] };
 }
 
-async function makeCode(file: string, names: string[]): Promise<Code> {
+async function makeCode(file: string, { names, withholdsEnd }: Choice): Promise<Code> {
   const qr = newFile('svg');
   const make = async (offline: boolean) => {
-    const options = { disclose: names.join(','), offline, qr, out: newFile('txt') };
-    return (await run({ command: 'present', words: [file], options })).objects[0].status;
+    const options = { disclose: names.join(','), 'withhold-end': withholdsEnd, offline, qr, out: newFile('txt') };
+    return (await run({ command: 'present', words: [file], options })).objects[0];
   };
   // With what the nodes have signed about its status, as on a printed certificate. It may be too much for one code, and
   // the network may be away.
-  const status = await make(true).catch(() => make(false));
-  return { names, picture: await asDots(await (await read(qr)).text()), status };
+  const { disclosed, status } = await make(true).catch(() => make(false));
+  return { names: disclosed, picture: await asDots(await (await read(qr)).text()), status };
 }
 
-function Open({ busy, onText }: { busy: boolean; onText: (text: Promise<string>) => void }) {
+function Open({ busy, onPapers }: { busy: boolean; onPapers: (papers: Promise<Paper[]>) => void }) {
   const [camera, setCamera] = useState(false);
-  const openFile = (file: File | undefined) => file && onText(papersInFile(file).then(firstCode));
+  const openFile = (file: File | undefined) => file && onPapers(papersInFile(file));
   return (
     <section
       onDragOver={(event) => event.preventDefault()}
@@ -41,7 +41,7 @@ function Open({ busy, onText }: { busy: boolean; onText: (text: Promise<string>)
     >
       <h1>{t('show.title')}</h1>
       <p>{t('show.how')}</p>
-      {camera && <Camera onCode={(code) => (setCamera(false), onText(Promise.resolve(code)))} />}
+      {camera && <Camera onCode={(code) => (setCamera(false), onPapers(Promise.resolve([{ from: '', code }])))} />}
       <div class="choices">
         <label class="button">
           {t('show.open')}
@@ -57,9 +57,10 @@ function Open({ busy, onText }: { busy: boolean; onText: (text: Promise<string>)
 }
 
 export function Show(_: { about: About }) {
+  const [several, setSeveral] = useState<Paper[]>();
   const [held, setHeld] = useState<HeldFile>();
   const [code, setCode] = useState<Code>();
-  const [before, setBefore] = useState<string[]>([]);
+  const [before, setBefore] = useState(NO_CHOICE);
   const [error, setError] = useState<Error>();
   const [busy, setBusy] = useState(false);
 
@@ -69,23 +70,34 @@ export function Show(_: { about: About }) {
     await what().catch(setError);
     setBusy(false);
   };
-  const openText = (text: Promise<string>) => work(async () => setHeld(await open(await text)));
-  const choose = (names: string[]) =>
+  const openPapers = (found: Promise<Paper[]>) =>
     work(async () => {
-      setBefore(names);
-      setCode(await makeCode(held!.file, names));
+      const papers = await found;
+      if (hasSeveral(papers)) setSeveral(papers);
+      else setHeld(await open(firstCode(papers)));
+    });
+  const openOne = (text: string) => {
+    setSeveral(undefined);
+    return work(async () => setHeld(await open(text)));
+  };
+  const choose = (choice: Choice) =>
+    work(async () => {
+      setBefore(choice);
+      setCode(await makeCode(held!.file, choice));
     });
   const next = () => {
     setHeld(undefined);
     setCode(undefined);
-    setBefore([]);
+    setBefore(NO_CHOICE);
   };
 
   return (
     <div aria-busy={busy}>
       {error && <Trouble error={error} />}
-      {!held ? (
-        <Open busy={busy} onText={openText} />
+      {several ? (
+        <WhichCertificate papers={several} onOpen={openOne} />
+      ) : !held ? (
+        <Open busy={busy} onPapers={openPapers} />
       ) : code ? (
         <Ready held={held} code={code} onOther={() => setCode(undefined)} onNext={next} />
       ) : (

@@ -1,8 +1,11 @@
 // A holder chooses some attributes, and gets a code that shows only these.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useMemo, useRef, useState } from 'preact/hooks';
+import { validityOf } from '../../../../verifier/src/validity';
 import { type Key, t } from '../words';
+import { why } from './answer';
 import { Attributes, isCode, labelOfRow, useWords } from './attributes';
+import type { Paper } from './codes';
 import { Heading } from './heading';
 import { saveAs } from './save';
 import { withAbsentGivenNames } from './whole_name';
@@ -17,8 +20,15 @@ export interface Held {
 
 export const isHoldersFile = (text: string) => text.trimStart().startsWith('{');
 
-export interface Code {
+export interface Choice {
   names: string[];
+  withholdsEnd: boolean;
+}
+
+export const NO_CHOICE: Choice = { names: [], withholdsEnd: false };
+
+export interface Code {
+  names: string[]; // all that it shows, which may be more than was chosen
   picture: Blob;
   toSave?: Blob; // if that is another picture
   status: string | null; // null: it can be checked with a network only
@@ -60,18 +70,52 @@ function usefulSets(of: Record<string, string>): [Key, string[]][] {
   return sets.filter(([, names]) => names.length > 0);
 }
 
+/** What a check misses in a code that shows only these attributes. */
+function hiddenEnd(type: string, shown: Record<string, string | null>) {
+  const validity = validityOf(type, shown, BigInt(Date.now()));
+  return validity === 'expiry_not_disclosed' || validity === 'end_not_disclosed' ? validity : undefined;
+}
+
+/** Whether a file has more than the certificate that could be opened at once. */
+export const hasSeveral = (papers: Paper[]) => papers.some(({ code }) => code) && papers.some(({ code }) => code !== papers[0].code);
+
+interface WhichProps {
+  papers: Paper[];
+  /** Says whose certificate a code is. */
+  describe?: (code: string) => ComponentChildren;
+  onOpen: (code: string) => void;
+}
+
+/** Lists every page or code of a file, also those that cannot be read. */
+export function WhichCertificate({ papers, describe, onOpen }: WhichProps) {
+  return (
+    <section>
+      <Heading>{t('show.which')}</Heading>
+      {papers.map(({ from, code, result }) => (
+        <div key={from} class="kept" role="group" aria-label={from}>
+          {code && describe?.(code)}
+          <p class="hint" dir="auto">{from}</p>
+          {code ? <button type="button" onClick={() => onOpen(code)}>{t('menu.show')}</button> : <p>{why(result)}</p>}
+        </div>
+      ))}
+    </section>
+  );
+}
+
 interface ChooseProps {
   held: Held;
-  before: string[];
+  before: Choice;
   busy: boolean;
-  onChosen: (names: string[]) => void;
+  onChosen: (choice: Choice) => void;
 }
 
 export function Choose({ held, before, busy, onChosen }: ChooseProps) {
-  const [chosen, setChosen] = useState(new Set(before));
+  const [chosen, setChosen] = useState(new Set(before.names));
+  const [withholdsEnd, setWithholdsEnd] = useState(before.withholdsEnd);
+  const end = hiddenEnd(held.record_type, {});
   const sections = useWords(held.record_type, held.attributes);
   const record = { type: held.record_type, of: held.attributes, isDisclosure: !held.isFile };
-  const choose = (names: string[]) => onChosen(held.isFile ? withAbsentGivenNames(names, held.attributes) : names);
+  const choose = (names: string[]) => onChosen({ names: held.isFile ? withAbsentGivenNames(names, held.attributes) : names, withholdsEnd });
   const tick = (names: string[], on: boolean) => {
     const next = new Set(chosen);
     for (const name of names) next[on ? 'add' : 'delete'](name);
@@ -80,6 +124,16 @@ export function Choose({ held, before, busy, onChosen }: ChooseProps) {
   return (
     <section>
       <Heading>{t('show.what')}</Heading>
+      {end && (
+        <div class="ticks bare explained">
+          <label>
+            <input type="checkbox" checked={!withholdsEnd} onChange={(event) => setWithholdsEnd(!event.currentTarget.checked)} />
+            <span>
+              {t(end === 'end_not_disclosed' ? 'show.with_end' : 'show.with_expiry')} <span class="hint">{t('show.without_end')}</span>
+            </span>
+          </label>
+        </div>
+      )}
       <div class="choices">
         {usefulSets(held.attributes).map(([key, names]) => (
           <button type="button" key={key} disabled={busy} onClick={() => choose(names)}>
@@ -131,6 +185,7 @@ export function Ready({ held, code, children, onOther, onNext }: ReadyProps) {
   const heading = useRef<HTMLHeadingElement>(null);
   const address = useMemo(() => URL.createObjectURL(code.picture), [code.picture]);
   const shown = useMemo(() => Object.fromEntries(code.names.map((name) => [name, held.attributes[name] ?? null])), [code.names]);
+  const hidden = hiddenEnd(held.record_type, shown);
   useEffect(() => {
     heading.current?.focus();
     return () => URL.revokeObjectURL(address);
@@ -143,6 +198,11 @@ export function Ready({ held, code, children, onOther, onNext }: ReadyProps) {
       {code.status && code.status !== 'valid' && (
         <p class="trouble" role="alert">
           {t('show.not_valid', { status: t(`status.${code.status}` as Key) })}
+        </p>
+      )}
+      {hidden && (
+        <p class="trouble" role="alert">
+          {t(hidden === 'end_not_disclosed' ? 'show.hides_end' : 'show.hides_expiry')}
         </p>
       )}
       <img src={address} alt={t('show.picture')} />

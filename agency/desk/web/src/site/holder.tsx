@@ -2,11 +2,11 @@
 import { useEffect, useMemo, useState } from 'preact/hooks';
 import { encode } from 'uqr';
 import { present, readHolding } from '../../../../verifier/src/index';
-import { documentOf, why } from '../parts/answer';
+import { documentOf, unreadable, why } from '../parts/answer';
 import { useAttempt } from '../parts/attempt';
 import { whose } from '../parts/catalogue';
 import { firstCode, type Paper } from '../parts/codes';
-import { asDots, Choose, type Code, type Held, isHoldersFile, Ready } from '../parts/show_part';
+import { asDots, type Choice, Choose, type Code, hasSeveral, type Held, isHoldersFile, NO_CHOICE, Ready, WhichCertificate } from '../parts/show_part';
 import { Trouble } from '../parts/trouble';
 import { t } from '../words';
 import { withCaption } from './caption';
@@ -35,22 +35,22 @@ function drawing(text: string): string {
   return `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${size} ${size}">${paper}<path d="${squares}"/></svg>`;
 }
 
-async function makeCode(text: string, names: string[]): Promise<Code> {
-  const made = [true, false].map((offline) => present(text, names, { offline })).find(({ code }) => code.length <= MOST_CHARACTERS);
+async function makeCode(text: string, { names, withholdsEnd: withholdEnd }: Choice): Promise<Code> {
+  const made = [true, false].map((offline) => present(text, names, { offline, withholdEnd })).find(({ code }) => code.length <= MOST_CHARACTERS);
   if (!made) throw new Error(t('site.too_much'));
   const picture = await asDots(drawing(made.code));
   const toSave = await withCaption(picture, made.status ? [t('site.check_at'), home] : [t('site.check_at_office')]);
-  return { names, picture, toSave, status: made.status };
+  return { names: made.disclosed, picture, toSave, status: made.status };
 }
 
 function Part({ text, code, lists, keeping }: { text: string; code?: Code; lists?: Lists; keeping: preact.JSX.Element }) {
   const held = useMemo(() => ({ ...readHolding(text), isFile: isHoldersFile(text) }), [text]);
   const verdict = useVerdicts([text], lists)?.[0];
-  const [before, setBefore] = useState<string[]>([]);
+  const [before, setBefore] = useState(NO_CHOICE);
   const { busy, error, attempt } = useAttempt();
   // The snapshot may know better than the code.
   const status = code?.status ? (verdict?.status?.value ?? code.status) : null;
-  const choose = (names: string[]) => (setBefore(names), attempt(async () => go({ held: text, code: await makeCode(text, names) })));
+  const choose = (choice: Choice) => (setBefore(choice), attempt(async () => go({ held: text, code: await makeCode(text, choice) })));
   return (
     <div aria-busy={busy}>
       {error && <Trouble error={error} />}
@@ -97,7 +97,7 @@ function NotValid({ text, lists }: { text: string; lists?: Lists }) {
   );
 }
 
-export function Holder({ place: { held: text, code }, lists }: { place: Place; lists?: Lists }) {
+export function Holder({ place: { papers: several, held: text, code }, lists }: { place: Place; lists?: Lists }) {
   const [kept, setKept] = useState<string[]>([]);
   const { busy, error, attempt } = useAttempt();
   useEffect(() => void attempt(async () => setKept((await stored('certificates').catch(() => [])) ?? [])), []);
@@ -134,6 +134,8 @@ export function Holder({ place: { held: text, code }, lists }: { place: Place; l
     </>
   );
   const open = (papers: Paper[]) => {
+    const refused = { code: undefined, result: unreadable(t('site.no_certificate')) };
+    if (hasSeveral(papers)) return go({ papers: papers.map((paper) => (paper.code && !heldIn(paper.code) ? { ...paper, ...refused } : paper)) });
     const found = firstCode(papers);
     if (!heldIn(found)) throw new Error(t('site.no_certificate'));
     go({ held: found });
@@ -144,6 +146,8 @@ export function Holder({ place: { held: text, code }, lists }: { place: Place; l
       {error && <Trouble error={error} />}
       {text ? (
         <Part key={text} text={text} code={code} lists={lists} keeping={keeping(text)} />
+      ) : several ? (
+        <WhichCertificate papers={several} describe={(one) => <Named held={readHolding(one)} />} onOpen={(held) => go({ held })} />
       ) : (
         <>
           {kept.filter(heldIn).map((one) => (

@@ -9,7 +9,7 @@ export const HOLDER = '#mine';
 
 /** A start screen has none of them. */
 export interface Place {
-  /** What is being checked. */
+  /** What is being checked, or what the holder chooses a certificate from. */
   papers?: Paper[];
   /** The holder's open certificate, and the code that was made of it. */
   held?: string;
