@@ -62,7 +62,7 @@ TEST(ListReport, TheWorstOfTwoPassportsCounts) {
 
 TEST(ListReport, TheWorseOfPassportAndVisaCountsOnceAndComesFirst) {
   const TravellerList list = ListWithRows(
-      "A,P,X0,VNM\nB,P,X1,FRA\nC,P,X2,VNM\nD,P,X3,VNM\nE,P,X4,VNM\nF,P,X5,VNM\nG,P,X6,VNM\nH,P,X7,FRA\n"
+      "A,P,X9,VNM\nB,P,X1,FRA\nC,P,X2,VNM\nD,P,X3,VNM\nE,P,X4,VNM\nF,P,X5,VNM\nG,P,X6,VNM\nH,P,X7,FRA\n"
       "I,P,X8,VNM\nJ,P,X8,VNM\n");
   std::vector<passports::Finding> findings(10, {.outcome = Outcome::kNumberOnly});
   findings[1].outcome = findings[7].outcome = Outcome::kNoMember;

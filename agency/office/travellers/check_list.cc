@@ -167,7 +167,7 @@ TravellerResult ResultOfVisa(const visas::VisaAnswer& visa, const Traveller& tra
 void SortWorstFirst(std::vector<CheckedTraveller>& checked) {
   std::ranges::sort(checked, {}, [](const CheckedTraveller& one) {
     const bool is_of_no_member = one.documents[0].finding.outcome == passports::Outcome::kNoMember;
-    return std::tuple(one.result, !one.has_problem() && is_of_no_member, one.index);
+    return std::tuple(one.result, one.answer, !one.has_problem() && is_of_no_member, one.index);
   });
 }
 
