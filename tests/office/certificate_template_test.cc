@@ -181,7 +181,7 @@ TEST_F(CertificateTemplate, ManyPagesKeepTheirOrderAndLookAsOneAloneDoes) {
   const auto page = [&](int number) {
     CertificatePage numbered = PageOf(birth_, "th");
     numbered.attestation_number = "NUMBER" + std::to_string(number % kPages);
-    numbered.is_suspended = numbered.is_deceased = number == kPages;
+    numbered.is_suspended = numbered.is_deceased = number == kPages - 1;
     return numbered;
   };
   const auto print_all = [&](const PrintPage& print) {
@@ -194,6 +194,7 @@ TEST_F(CertificateTemplate, ManyPagesKeepTheirOrderAndLookAsOneAloneDoes) {
   };
   ASSERT_EQ(RenderPdf(templates, folder_ / "all.pdf", print_all), absl::OkStatus());
   EXPECT_EQ(numbers_in(folder_ / "all.pdf"), "1234567890");
+  EXPECT_THAT(OutputOf("pdftotext -f 9 -l 9 " + folder_ / "all.pdf" + " -"), HasSubstr("For heirs"));
   const std::vector<Bytes> each = RenderEachPdf(templates, print_all).value();
   for (size_t i = 0; i < each.size(); ++i) WriteFile(folder_ / ("each" + std::to_string(i)), each[i]);
   EXPECT_EQ(numbers_in(folder_ / "each?"), "1234567890");
