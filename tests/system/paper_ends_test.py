@@ -111,7 +111,8 @@ class Notices(Offices):
     def test_a_partner_takes_the_notice_of_a_marriage_whether_or_not_it_has_ended(self) -> None:
         self.agree(THA, VNM, '--send', 'marriage', '--country', 'VNM')
         self.agree(VNM, THA, '--receive', 'marriage')
-        for number, end in {'M1': {}, 'M2': DIVORCE}.items():
+        ends: dict[str, dict[str, str]] = {'M1': {}, 'M2': DIVORCE}
+        for number, end in ends.items():
             publish(self.net, marriage(number, party_1_nationality='VNM', **end))
             self.must(THA, 'notices', 'release', number, '--to', VNM, STATEMENT, '--requested')
         self.assertEqual(self.carry(THA, VNM), ['received', 'received'])
