@@ -175,6 +175,8 @@ class Unwell(unittest.TestCase):
         self.office.call('revoke', {'attestationNumber': 1})
         self.assertEqual(border.call('verify', {'code': revoked, 'linearizable': True})['reason'], 'revoked')
         self.office.call('correct', {'attestationNumber': 2, 'attributes': {'given_name': 'Jane'}})
+        clock.set(46 / DAY)
+        self.assertEqual(verify(revoked)['reason'], 'revoked', 'the post leaves its node before the minute is over')
         clock.set(90 / DAY)
         new = self.issue('NEW1')
         self.assertEqual(list(map(on_both_interfaces, papers)), [{'revoked'}] * 3)

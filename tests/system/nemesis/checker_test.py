@@ -361,7 +361,7 @@ class Verdicts(unittest.TestCase):
 
     def test_amber_for_age_is_right_only_without_a_majority(self):
         for fate, seconds in itertools.product(('keep', 'revoke', 'reinstate'), (1, 100)):
-            for said in self.OLD, {'found': 'in_doubt', 'records': [self.OLD]}:
+            for said in self.OLD, {'people': [{'answer': 'not_checked', 'detail': self.OLD['part']}]}:
                 self.assertIn('for its age', self.wrong(fate, said, seconds, amber=['sd-jwt']))
                 self.assertIsNone(self.wrong(fate, said, seconds, has_majority=False))
 

@@ -26,7 +26,8 @@ def colour_of(said):
 
 def is_amber_for_age(said):
     text = json.dumps(said)
-    return colour_of(said) == 'amber' and 'too_old' in text and not any(words in text for words in KNOWN_CHANGES)
+    is_too_old = 'too_old' in text or 'no newer one could be had' in text  # A list's report has only these words.
+    return colour_of(said) == 'amber' and is_too_old and not any(words in text for words in KNOWN_CHANGES)
 
 
 def wrong_with(situation, check, said, seconds):
@@ -61,7 +62,8 @@ class Judge:
         if wrong := wrong_with(situation, check, said, seconds):
             self.problems[f'{situation.name}: {wrong}: {way}, {post.lists}'] += 1
             print(f'PROBLEM: {situation.name}: {wrong}: {way} of {paper.office.node} ({paper.fate}, {seconds:.0f} s ago), by '
-                  f'{front} at {post.node}, {post.lists}, in {time.monotonic() - began:.1f} s: {json.dumps(said)[:900]}', flush=True)
+                  f'{front} at {post.node}, {post.lists}, in {time.monotonic() - began:.1f} s: {json.dumps(said)[:900]}',
+                  flush=True)
         if (colour, paper.fate, post.accepts_old_status) == ('green', 'revoke', False):
             self.latest_green = max(self.latest_green, seconds)
         self.counts['amber for age' if is_amber_for_age(said) else colour] += 1
