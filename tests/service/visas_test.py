@@ -26,6 +26,7 @@ class Visas(unittest.TestCase):
         self.must('signer', 'new', '--country', 'TH')
         self.net.publish_sample(THA, 'visas_vnm')
         self.token = self.must('clerk', 'token', 'Airline', '--may', 'visas', '--quota', 5)['token']
+        self.token_of_post = self.must('clerk', 'token', 'Post', '--may', 'visas', '--quota', 20)['token']
         self.served = Served(self.office, '--keep-years', '10', '--csca', SEALS / 'trust')
         self.addCleanup(self.served.end)
 
@@ -66,7 +67,7 @@ class Visas(unittest.TestCase):
         self.assertLessEqual(past_midnight, after - before + 1.01)
 
     def test_a_list_asks_the_service_only_with_a_destination(self):
-        self.post.with_name('visa.token').write_text(self.token)
+        self.post.with_name('visa.token').write_text(self.token_of_post)
         self.post.write_text(f'{self.post.read_text()}\n[visas.THA]\nurl = "{self.served.url}"\ntoken_file = "visa.token"\n')
         table = self.net.folder / 'flight.csv'
         table.write_text('Date of arrival,2040-01-01\nFamily name,Date of birth,Passport number,Issuing state\n'
