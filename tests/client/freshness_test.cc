@@ -19,8 +19,6 @@ class FreshnessTest : public testing::Test {
     Bytes head;
   };
 
-  void SetUp() override { ASSERT_TRUE(rule_.watch().Check(node_, {{world_.Head(), world_.now_ms}}).ok()); }
-
   identity::PresentationResult Result(ledger::Status status, uint64_t size, uint64_t age_s) const {
     identity::PresentationFacts facts;
     facts.status = status;
@@ -28,14 +26,18 @@ class FreshnessTest : public testing::Test {
     return {JudgeStatus(facts, {.now_ms = world_.now_ms}), "", facts};
   }
   std::string_view OfCode(ledger::Status status, uint64_t size, uint64_t age_s) {
-    const identity::PresentationResult record = Result(status, size, age_s);
-    return Join({record, {JudgeLag(record.facts->head, rule_.NewestHead(trust_))}})->reason.name();
+    return OfCode(Result(status, size, age_s), {world_.size, world_.now_ms}, {});
+  }
+  std::string_view OfCode(identity::PresentationResult record, const NewestKnownHead& newest,
+                          identity::VerifyOptions limits) const {
+    limits.now_ms = world_.now_ms;
+    const VerdictPart age = JudgeAge(AgeOf(record.facts->head, newest, limits.now_ms), limits, record);
+    return Join({record, {age}})->reason.name();
   }
 
   offline::StatusWorld world_{10};
   ledger::Trust trust_ = *ledger::Trust::FromGenesis(world_.members.network().genesis_bytes());
   ShowingNode node_;
-  FreshnessRule rule_{ClientProfile()};
 };
 
 TEST_F(FreshnessTest, GreenEndsAMinuteBehindAndRedStays) {
@@ -43,6 +45,18 @@ TEST_F(FreshnessTest, GreenEndsAMinuteBehindAndRedStays) {
   EXPECT_EQ(OfCode(ledger::Status::kValid, world_.size - 1, 61), "too_old");
   EXPECT_EQ(OfCode(ledger::Status::kSuspended, world_.size - 1, 600), "suspended");
   EXPECT_EQ(OfCode(ledger::Status::kValid, world_.size, 600), "accepted") << "the network is quiet";
+}
+
+TEST_F(FreshnessTest, AStatusIsAsOldAsTheNewestHeadThatShowsNoChange) {
+  const auto head = [&](uint64_t age_s) {
+    return NewestKnownHead{world_.size, world_.now_ms - age_s * 1000, /*is_cut_off=*/true, age_s * 1000};
+  };
+  const identity::PresentationResult of_last_week = Result(ledger::Status::kValid, world_.size, 7 * 86400);
+  EXPECT_EQ(OfCode(of_last_week, head(60), {}), "accepted");
+  EXPECT_EQ(OfCode(of_last_week, head(61), {}), "too_old");
+  EXPECT_EQ(OfCode(of_last_week, head(3600), {.accepts_old_status = true}), "accepted");
+  EXPECT_EQ(OfCode(Result(ledger::Status::kValid, world_.size - 1, 61), head(31), {}), "too_old");
+  EXPECT_EQ(OfCode(Result(ledger::Status::kValid, world_.size, 61), {.is_cut_off = true}, {}), "too_old");
 }
 
 TEST_F(FreshnessTest, OneNodeCannotMakeUpANewerHead) {

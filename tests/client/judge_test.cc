@@ -153,7 +153,7 @@ class Judging : public testing::Test {
   static Scene Offline(const Published& world) {
     Scene scene;
     scene.evidence = {.now_ms = kNowMs,
-                      .post = {.trust = &world.issued.trust(), .has_bundle = true},
+                      .post = {.trust = &world.issued.trust(), .state = "THA", .has_bundle = true},
                       .today = Present(TimeText(kNowMs).substr(0, 10)),
                       .members = Present(std::monostate()),
                       .stored_status = Present(StoredStatus()),
@@ -161,12 +161,14 @@ class Judging : public testing::Test {
                       .newer_status = Gathered<NewerStatus>::Missing(),
                       .last_entry = Gathered<api::AsOf>::Missing(),
                       .predecessors = Present(std::vector<FormerNetwork>())};
+    scene.options.seal.passport_check = seals::PassportCheck::kSkipped;
     return scene;
   }
 
   static Scene Online(const Published& world) {
     Scene scene = Offline(world);
     scene.evidence.post = {.trust = &world.issued.trust(),
+                           .state = "THA",
                            .has_profile = true,
                            .is_connected = true,
                            .asks_nodes = true,
@@ -346,8 +348,14 @@ class Judging : public testing::Test {
 TEST_F(Judging, ACodeByANodesProof) {
   Piece proof = Proof(births_);
   Piece clock = Clock();
+  clock[1].reason = "accepted";  // A majority shows no newer head.
   clock.push_back(
       {"clock behind", "head_from_future", [](Scene& scene) { scene.evidence.now_ms -= kHourMs; }});
+  clock.push_back(
+      {"cut off for a minute", "too_old", [](Scene& scene) {
+         scene.evidence.now_ms += kMinuteMs + 1;
+         scene.evidence.newest_head = Present(NewestKnownHead{kValidSize, kNowMs, true, kMinuteMs + 1});
+       }});
   ExpectAllCombinations(Online(births_), {Code(births_), proof, clock});
   const Piece none = {{"the ledger lacks it", "status_unknown",
                        [](Scene& scene) { scene.evidence.proof = Present(NodeProof{}); }}};
@@ -436,7 +444,7 @@ TEST_F(Judging, AnEvisaWithItsPassport) {
   without_list.evidence.list = Present(ListEvidence{absl::NotFoundError("none")});
   ExpectAllCombinations(without_list, {visa, Signer(false), Snapshot("status_unknown"), passport});
   Scene asking = Online(visas_);
-  asking.options.seal.checks_passport = true;
+  asking.options.seal.passport_check = seals::PassportCheck::kWherePermitted;
   ExpectAllCombinations(
       asking, {visa, {Signer(true)[0]}, Proof(visas_), {passport[0]}, Office(Sample("passport-other.txt"))});
 }
@@ -467,7 +475,7 @@ TEST_F(Judging, AVisaAndItsPassportEachKeepTheirOwnVerdict) {
   EXPECT_EQ(PairOn(scene, {proof[0], passport[3]}), "passport: passport_needed, bad_zone");
   EXPECT_FALSE(VerdictOn(scene, {proof[0], passport[2]}).contains("pair"));
   passport[0].apply(scene);
-  scene.options.seal.checks_passport = true;
+  scene.options.seal.passport_check = seals::PassportCheck::kWherePermitted;
   EXPECT_EQ(PairOn(scene, {proof[0], office[1]}), "passport: accepted, revoked");
   EXPECT_EQ(PairOn(scene, {proof[0], office[2]}), "passport: accepted, not_registered");
   EXPECT_EQ(PairOn(scene, {proof[2], office[1]}), "passport: too_old, revoked");
@@ -479,7 +487,8 @@ TEST_F(Judging, AVisaAndItsPassportEachKeepTheirOwnVerdict) {
 
 TEST_F(Judging, ACertificateKeepsItsVerdictBesideABadPassport) {
   Scene scene = Online(births_);
-  scene.options.compares_holder = scene.options.seal.checks_passport = true;
+  scene.options.compares_holder = true;
+  scene.options.seal.passport_check = seals::PassportCheck::kWherePermitted;
   Code(births_)[0].apply(scene);
   Proof(births_)[0].apply(scene);
   const Piece passport = Passport(Sample("passport.txt"), ""), office = Office(Sample("passport.txt"));
@@ -599,7 +608,14 @@ TEST_F(Judging, AStickerWithItsPassport) {
   Piece passport = Passport(printed + Sample("passport.txt"), printed + Sample("passport-other.txt"));
   passport[2].apply = [&](Scene& scene) { scene.options.seal.zones = printed; };
   passport.pop_back();  // A misread passport leaves the printed zone unread, too.
-  ExpectAllCombinations(Online(births_), {seal, passport, Office(printed, "status_unknown")});
+  const Piece destination = {
+      {"at its state's border", "accepted",
+       [&](Scene& scene) {
+         scene.evidence.post.state = Must(passports::ReadZone(printed, 2027)).issuing_state;
+       }},
+      {"at another border", "other_destination", [](Scene& scene) { scene.evidence.post.state = "GHA"; }},
+      {"at an unknown border", "other_destination", [](Scene& scene) { scene.evidence.post.state = ""; }}};
+  ExpectAllCombinations(Online(births_), {seal, passport, Office(printed, "status_unknown"), destination});
 }
 
 }  // namespace

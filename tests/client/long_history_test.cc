@@ -9,8 +9,6 @@
 #include "api/authorities.h"
 #include "base/text_encoding.h"
 #include "client/checkup/checkup.h"
-#include "client/governance/proposal_file.h"
-#include "client/governance/show.h"
 #include "client/trust/verified_members.h"
 #include "files/atomic_file.h"
 #include "tests/client/decided_quotas.h"
@@ -183,31 +181,13 @@ TEST_F(LongHistory, APostWithSegmentsRewritesItsBundleOnlyOnceADay) {
   EXPECT_EQ(ReadTrustFile(folder_ / "copy.json").value().date()->time_ms, world_.now_ms);
 }
 
-TEST_F(LongHistory, PostsAndProposalsWarnBeforeEightMebibytesAndWorkBeyond) {
-  const auto warnings = [&] {
-    Checkup checkup;
-    CheckSnapshot({.profile_file = "", .bundle = post_.bundle}, checkup);
-    EXPECT_THAT(checkup.faults(), ::testing::IsEmpty());
-    return checkup.warnings().size();
-  };
-  EXPECT_EQ(warnings(), 0U);
-  const size_t each = std::filesystem::file_size(post_.bundle) / 18;
-  Decide((7 << 20) / each - 18);
-  ASSERT_LT(std::filesystem::file_size(post_.bundle), 8U << 20);
-  EXPECT_EQ(warnings(), 1U);
-  Decide((3 << 19) / each);
+TEST_F(LongHistory, APostWorksWithABundleOfOverEightMebibytes) {
+  Decide((9 << 20) / (std::filesystem::file_size(post_.bundle) / 18));
   ASSERT_GT(std::filesystem::file_size(post_.bundle), 8U << 20);
-  EXPECT_EQ(warnings(), 1U);
-
-  const ledger::Membership& now = world_.members.state().membership();
-  const Path file = folder_ / "proposal";
-  ASSERT_TRUE(
-      WriteProposalFile(
-          file, {ledger::EncodeProposal({now.network, now.version, ledger::RemoveNode{3}}), {}, Headers()})
-          .ok());
-  const Json shown =
-      DescribeProposal(ReadProposalFile(file).value(), now, world_.members.network().genesis()).value();
-  EXPECT_THAT(shown["warnings"].dump(), ::testing::HasSubstr("Above 8 MiB, version 0.5.0"));
+  Checkup checkup;
+  CheckSnapshot({.profile_file = "", .bundle = post_.bundle}, checkup);
+  EXPECT_THAT(checkup.faults(), ::testing::IsEmpty());
+  EXPECT_THAT(checkup.warnings(), ::testing::IsEmpty());
 }
 
 }  // namespace

@@ -202,7 +202,7 @@ class MixedVersions(unittest.TestCase):
         net.must('records', 'correct', 'EV2600001', '--set', 'category=ท่องเที่ยว (TR)', '--yes', '--profile', office)
         net.must('records', 'export', 'EV2600001', '--as', 'vds-nc', '--out', seal, '--profile', office)
         net.must('sync', '--out', net.folder / 'post', '--profile', post)
-        with_passport = ['--passport', SAMPLES / 'seals' / 'passport-other.txt', '--on', '2030-01-01']
+        with_passport = ['--passport', SAMPLES / 'seals' / 'passport-other.txt', '--on', '2030-01-01', '--visa-for', 'THA']
         for how in ['--profile', post], ['--offline', '--trust', net.folder / 'post' / 'trust.json']:
             for programs in (OLD, NEW):
                 net.must('verify', seal, *with_passport, *how, programs=programs)

@@ -23,7 +23,8 @@ WALL_CLOCK = BIN.parent / 'lib' / 'libwall_clock.so'  # tests/system/nemesis/wal
 HOUR = 3600
 # Releases have printed these fields, and today's programs do not. Each is a command and the end of a path in its output.
 RETIRED = {('audit', '.seals'),
-           *((command, field) for command in ('verify', 'lookup', 'holder') for field in ('.checkpoint_size', '.status.as_of_index'))}
+           *((command, field) for command in ('verify', 'lookup', 'holder')
+             for field in ('.checkpoint_size', '.status.as_of_index'))}
 
 
 def pack(archive, host):
@@ -152,7 +153,7 @@ class Stored(Workplace):
     def differences(self):
         """Between the release's answers and those of these programs."""
         answers = map(json.loads, read(self.release / 'answers.jsonl').splitlines())
-        for kept in with_searches_joined(answers):
+        for kept in map(with_upgrade_steps, with_searches_joined(answers)):
             result = self.ask(kept['ask'])
             if result.code != kept['exit']:
                 yield f'{kept["ask"]}: exit {result.code}, not {kept["exit"]}: {result.out[:500]}{result.err[:500]}'
@@ -169,6 +170,20 @@ def check_the_nodes_have_read_their_state(folder):
     assert logs, f'no node has run in {folder}'
     for log in logs:
         assert 'made again' not in read(log), f'{log}:\n{read(log)}'
+
+
+def with_upgrade_steps(kept):
+    """Releases up to 0.8.0 were green where that is not safe. The changelog's options give the same answer, if any does."""
+    if not kept['ask'].startswith('verify '):
+        return kept
+    if ' --passport ' in kept['ask']:
+        return kept | {'ask': kept['ask'] + ' --skip-passport' + ' --visa-for THA' * ('--visa-for' not in kept['ask'])}
+    said = kept['said'][0] if kept['exit'] == 0 and kept['said'] else {}
+    if said.get('issuer_has_left'):
+        amber = {'ok': False, 'verified': False, 'answer': 'status_unknown', 'reason': 'issuer_has_left'}
+        return kept | {'exit': 4, 'said': [said | amber]}
+    hides_its_end = said.get('record_type') in ('identity_document', 'travel_document', 'protection_status')
+    return kept | {'ask': kept['ask'] + ' --accept-expired'} if hides_its_end else kept
 
 
 def as_released(kept, objects):

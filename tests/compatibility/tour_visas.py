@@ -32,7 +32,7 @@ def publish(table):
 
 
 def verify(name, file=None):
-    return f'verify {file or f"visas/{name}.seal"} --passport visas/passport.txt --on {day(name)}'
+    return f'verify {file or f"visas/{name}.seal"} --passport visas/passport.txt --on {day(name)} --visa-for THA'
 
 
 def write_files():

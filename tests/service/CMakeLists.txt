@@ -2,7 +2,7 @@
 set(python ${CMAKE_CURRENT_SOURCE_DIR}/run ${Python3_EXECUTABLE})
 set(environment PYTHONPATH=${CMAKE_SOURCE_DIR}/tests/system)
 symbolon_process_test(service.calls FILE service_test.py ENVIRONMENT ${environment} COMMAND ${python} service_test.py)
-foreach(name node_api clerk_calls lookup_log upkeep visas holder outage)
+foreach(name node_api clerk_calls lookup_log upkeep visas holder party outage)
   symbolon_process_test(service.${name} FILE ${name}_test.py ENVIRONMENT ${environment} COMMAND ${python} ${name}_test.py)
 endforeach()
 # Debian installs grpcio only for its own Python.

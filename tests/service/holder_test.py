@@ -54,18 +54,20 @@ class Holder(ChipMaker, unittest.TestCase):
         self.net.must('records', 'revoke', 'P2', '--yes', '--profile', self.office)
         asks = {'checkPassport': True, 'linearizable': True}
         for passport, more, said in [
-            (LOST, {}, 'accepted'),
+            (LOST, {'skipPassport': True}, 'accepted'),
             (STRANGER, {}, 'passport_differs name'),
+            (zone('P1', state='FRA'), {}, 'accepted'),
+            (zone('P1', state='FRA', days=-2), {}, 'passport_expired the passport'),
             (VALID, asks, 'accepted'),
-            (LOST, asks, 'revoked the passport'),
-            (UNKNOWN, asks, 'not_registered the passport'),
+            (LOST, {'linearizable': True}, 'revoked the passport'),
+            (UNKNOWN, {}, 'not_registered the passport'),
             (zone('P1', state='FRA'), asks, 'state_no_member the passport'),
             (VALID, {**asks, 'purpose': 'registration'}, 'office_not_asked the passport'),
             ('\n', {}, 'bad_zone'),
             (f'{VALID}\n{STRANGER}', {}, 'bad_zone'),
             ('', {'chip': self.chip(VALID)}, 'accepted'),
             ('', {'chip': self.chip(STRANGER)}, 'passport_differs name'),
-            ('', {'chip': self.chip(LOST), **asks}, 'revoked the passport'),
+            ('', {'chip': self.chip(LOST)}, 'revoked the passport'),
             ('', {'chip': {'dg1': self.chip(VALID)['dg1']}}, 'chip_not_checked'),
             (VALID, {'chip': self.chip(STRANGER)}, 'dg1_mismatch'),
         ]:
@@ -101,13 +103,14 @@ class Holder(ChipMaker, unittest.TestCase):
     def test_each_form_discloses_enough_and_the_command_judges_each_paper(self) -> None:
         spouses = {f'party_2_{name}': value for name, value in JANE.items()} | {'party_1_family_name': 'Roe', 'party_1_sex': 'M'}
         wedding = self.publish('marriage', registration_number='M1', marriage_date='2010-01-01', **ENTRY, **spouses)
-        self.assertEqual(self.compare(wedding, VALID), 'accepted')
+        self.assertEqual(self.compare(wedding, VALID, skipPassport=True), 'accepted')
         unnamed = {'birth_date': JANE['birth_date'], 'sex': 'F', **ENTRY}
         for number, (names, passport) in enumerate([({'family_name': 'Müller', 'given_name': 'Eva'}, 'MULLER<<EVA'),
                                                     ({'family_name': 'Sari'}, 'SARI'), ({'given_name': 'Dewi'}, 'DEWI')], 2):
             code = self.publish('birth', registration_number=f'B{number}', **names, **unnamed)
-            self.assertEqual(self.compare(code, zone('P5', passport)), 'accepted', passport)
+            self.assertEqual(self.compare(code, zone('P5', passport), skipPassport=True), 'accepted', passport)
 
+        self.publish_passport(VALID)
         for form in 'sd-jwt', 'vds-nc':
             document = self.net.credential(VNM, 'B1', '--as', form).read_text()
             self.assertEqual([self.compare(document, one) for one in (VALID, STRANGER)], ['accepted', 'passport_differs name'])
@@ -116,10 +119,10 @@ class Holder(ChipMaker, unittest.TestCase):
         options = ['--compare-holder', '--passport', self.file('zone.txt', VALID.encode()), '--profile', self.office]
         done = symbolon('verify', self.folder / 'three.pdf', *options)
         self.assertEqual((done.code, [json.loads(line)['reason'] for line in done.out.splitlines()]),
-                         (4, ['accepted', 'accepted', 'passport_differs']))
+                         (4, ['accepted', 'accepted', 'passport_needed']))
         birth = self.file('birth.txt', self.birth.encode())
         said = subprocess.run([BIN / 'symbolon', 'verify', birth, *options], capture_output=True, text=True, check=True).stdout
-        self.assertRegex(said, '(?s)VERIFIED, with the same name and date of birth as this passport.*namesake.*not checked')
+        self.assertRegex(said, '(?s)VERIFIED, with the same name and date of birth as this passport.*namesake')
         self.assertIn('no visa', symbolon('verify', birth, *options, '--visa-for', 'VNM').out)
         as_visa = symbolon('verify', birth, *options[1:])
         self.assertEqual((as_visa.code, as_visa.json['error']['reason']), (2, 'no_visa'))

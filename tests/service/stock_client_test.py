@@ -120,7 +120,7 @@ class StockClient(unittest.TestCase):
         papers = [{'file': self.revoked['pdf'], 'linearizable': True}, {'code': self.valid['code']},
                   {'file': self.revoked['pdf'], 'code': self.valid['code']}, {'file': self.valid['pdf'], 'compareHolder': True}]
         verdicts = self.border.call('verify-many', {'papers': papers})['verdicts']
-        self.assertEqual([one['reason'] for one in verdicts], ['revoked', 'accepted', 'error', 'error'])
+        self.assertEqual([one['reason'] for one in verdicts], ['revoked', 'accepted', 'error', 'passport_needed'])
         status, reason, message = self.office.error('verify', {'file': self.valid['pdf']})
         self.assertEqual((status, reason), (400, 'files_not_accepted'))
         self.assertIn('--accept-files', message)
@@ -224,13 +224,6 @@ class StockClient(unittest.TestCase):
         self.assertIn('MemoryDenyWriteExecute', served.log.read_text())
         verdict = served.call('verify', {'file': self.valid['pdf']})
         self.assertEqual((verdict['answer'], verdict['reason']), ('ANSWER_NOT_CHECKED', 'reader_failed'))
-
-    def test_check_passport_without_a_passport_gets_a_warning(self) -> None:
-        papers = [{'code': self.valid['code'], 'checkPassport': True}, {'file': self.valid['pdf'], 'checkPassport': True},
-                  {'code': self.valid['code']}]
-        for verdicts in ([self.border.call('verify', one) for one in papers],
-                         self.border.call('verify-many', {'papers': papers})['verdicts']):
-            self.assertEqual([(one['verified'], len(one['callWarnings'])) for one in verdicts], [(True, 1), (True, 1), (True, 0)])
 
     def test_pings_do_not_end_an_idle_stream(self) -> None:
         # By default, a server ends the connection at the third ping that comes within five minutes.

@@ -82,8 +82,8 @@ class VerdictParts(ChipMaker, unittest.TestCase):
         asks, code = '--check-passport', at(f'{GOOD}.presentation')
         # The arguments with which the part is green, red, amber and missing, while the other parts are green.
         table = {
-            'visa beside its passport': [visa(GOOD, asks), visa(BANNED, asks), visa(EARLY, asks), visa(GOOD, *without_statuses)],
-            'passport beside its visa': [visa(GOOD), visa(LOST, asks), visa(UNKNOWN, asks), visa(GOOD, asks, *unanswered)],
+            'visa beside its passport': [visa(GOOD), visa(BANNED), visa(EARLY), visa(GOOD, *without_statuses)],
+            'passport beside its visa': [visa(GOOD), visa(LOST), visa(UNKNOWN), visa(GOOD, asks, *unanswered)],
             'chip beside a visa': [visa(GOOD, *one) for one in (chip(GOOD), red_chip, amber_chip, chip(GOOD, []))],
             'chip beside its status': [chip(GOOD), red_chip, amber_chip, chip(GOOD, [])],
             'status beside its chip': [chip(EARLY), chip(LOST), chip(UNKNOWN), chip(GOOD) + unanswered],

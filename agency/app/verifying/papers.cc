@@ -94,6 +94,16 @@ absl::StatusOr<PartyVerdict> CheckPapers(Context& context, const CheckRequest& r
                     });
 }
 
+// The caller expects the check of a chip. In a stream, the certificates may be meant for a later seal.
+absl::Status RefuseUnusedCertificates(const PaperRequest& request, const PartyVerdict& party) {
+  const CheckedPaper& worst = party.verdict();
+  const auto has_seal = [](const PartyCheck& one) { return one.paper.ok() && one.paper->seal; };
+  if (request.csca.empty() || request.prefers_speed || std::ranges::any_of(party.checks, has_seal) ||
+      (!worst.zone && !worst.result->facts) || worst.result->answer() == identity::Answer::kNotVerified)
+    return absl::OkStatus();
+  return absl::InvalidArgumentError("--csca needs the files of a chip, a DTC, or a visa's seal");
+}
+
 absl::StatusOr<PartyPaper> ReadItem(Context& context, const PaperRequest& shared, const ShownItem& item) {
   if (item.unread) return PartyPaper{.unread = item.unread};
   PartyPaper paper{.text = item.text, .compares_holder = item.compare_holder, .is_foreign = item.is_foreign};
@@ -152,12 +162,8 @@ absl::StatusOr<VerifyPaper::Reply> VerifyPaper::Run(Context& context) const {
   const PartyPaper given =
       shown.ok() ? PartyPaper{*shown} : PartyPaper{.unread = UnreadablePaper(shown.status())};
   ASSIGN_OR_RETURN(PartyVerdict party, CheckPapers(context, sorted, {&given, 1}, options));
-  CheckedPaper& paper = *party.checks[party.worst].paper;
-  // The caller expects the check of a chip. In a stream, the certificates may be meant for a later seal.
-  if (!csca.empty() && !options.chip.any() && !prefers_speed && !paper.seal &&
-      (paper.zone || paper.result->facts))
-    return absl::InvalidArgumentError("--csca needs the files of a chip, a DTC, or a visa's seal");
-  return Reply{{}, std::move(paper)};
+  if (!options.chip.any()) RETURN_IF_ERROR(RefuseUnusedCertificates(*this, party));
+  return Reply{{}, *std::move(party.checks[party.worst].paper)};
 }
 
 absl::StatusOr<VerifyParty::Reply> VerifyParty::Run(Context& context) const {
@@ -170,6 +176,8 @@ absl::StatusOr<VerifyParty::Reply> VerifyParty::Run(Context& context) const {
     ASSIGN_OR_RETURN(read.emplace_back(), ReadItem(context, *this, item));
   }
   ASSIGN_OR_RETURN(PartyVerdict party, CheckPapers(context, *this, read, options));
+  if (!options.chip.any() && std::ranges::none_of(read, &ChipFiles::any, &PartyPaper::chip))
+    RETURN_IF_ERROR(RefuseUnusedCertificates(*this, party));
   return Reply{{}, std::move(party)};
 }
 

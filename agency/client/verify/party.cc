@@ -170,6 +170,10 @@ class PartyJudge {
     options_.seal.zones.clear();
     options_.chip = {};
     options_.is_one_of_several = true;
+    // A paper that is read again without its chip is still the same paper.
+    for (const auto& [one, next] : distinct_ | std::views::values | std::views::pairwise) {
+      if (!one.text.empty() && one.text == next.text) Group(one, next);
+    }
     SortOutZones();
     CheckPapersWithZones();
     for (size_t i = 0; i < zones_.size(); ++i) {

@@ -78,7 +78,7 @@ export function List({ about }: { about: About }) {
       onPage(0);
       found.push(...(await papersInFile(file, { most: Infinity, onPage })));
     }
-    await checkPapers(found, undefined, (done, of) => setProgress({ doing: 'list.checking', done, of }));
+    await checkPapers(found, (done, of) => setProgress({ doing: 'list.checking', done, of }));
     setLines(found);
   };
   const start = async (chosen: FileList | null | undefined) => {

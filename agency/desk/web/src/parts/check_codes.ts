@@ -79,16 +79,16 @@ export async function checkParty(papers: DeskPaper[], { checkId, purpose, destin
 const isOneLine = (code: string) => !/\p{Cc}/u.test(code) && readScan(code) === code;
 
 /** Gives each paper its own verdict, with one request for all plain codes. A paper whose check fails is amber, and says why. */
-export async function checkPapers(papers: Paper[], purpose?: string, onProgress?: (done: number, of: number) => void): Promise<void> {
+export async function checkPapers(papers: Paper[], onProgress?: (done: number, of: number) => void): Promise<void> {
   // Another state's seal needs the certificates that the officer has chosen.
   const plain = papers.filter(({ code }) => code && isOneLine(code) && !isIcaoSeal(code));
   const checkPlain = async () => {
     const file = await send(plain.map(({ code }) => code).join('\n'), 'txt');
-    const { objects } = await callAsJob('verify lines', { file, purpose, or_offline: true }, { onProgress: (job) => onProgress?.(job.progress, plain.length) });
+    const { objects } = await callAsJob('verify lines', { file, or_offline: true }, { onProgress: (job) => onProgress?.(job.progress, plain.length) });
     if (objects.length !== plain.length) throw new Error(t('failure.other'));
     plain.forEach((paper, i) => (paper.result = objects[i]));
   };
-  const checkOne = async (paper: Paper) => call('verify', { text: paper.code, purpose, csca: await certificatesFor([paper]), or_offline: true });
+  const checkOne = async (paper: Paper) => call('verify', { text: paper.code, csca: await certificatesFor([paper]), or_offline: true });
   if (plain.length > 0) await checkPlain().catch((error) => plain.forEach((paper) => (paper.result = failed(error))));
   for (const paper of papers) paper.result ??= await checkOne(paper).catch(failed);
 }
