@@ -31,6 +31,8 @@ TEST(LookupAnswer, OnlyOneValidRecordIsSuccess) {
       {{Has({Status::kValid})}, 0},
       {{Has({Status::kRevoked, Status::kValid})}, 0},  // the certificate was issued again
       {{Has({Status::kValid}), nobody}, 0},
+      {{Has({Status::kValid}), refused}, 0},
+      {{Has({Status::kValid}), away}, 4},
       {{nobody}, 1},
       {{Has({Status::kRevoked})}, 1},
       {{Has({Status::kSuspended})}, 1},

@@ -292,6 +292,9 @@ TEST_F(StateInquiryTest, OnlyTheStatesOwnMembersSpeakForIt) {
   EXPECT_EQ(Says("N1", "zone"), "not_registered: not_registered");
   Agency("VNM-MOFA").record_types = {kTravel};
   EXPECT_EQ(Says("N1", "zone"), "valid: accepted");
+  away_ = "VNM-XNC";
+  EXPECT_EQ(Says("N1", "zone"), "not_asked no_answer: office_not_asked")
+      << "it may have revoked the passport";
   away_ = "VNM-MOFA";
   EXPECT_EQ(Says("N1", "zone"), "not_asked no_answer: office_not_asked")
       << "the other office's no is not enough";

@@ -5,7 +5,7 @@ import unittest
 
 from chip_test import ChipMaker, data_group_1
 from lookup_test import permit, zone
-from network import BIN, ONE_NODE, SAMPLES, Network, symbolon
+from network import BIN, ONE_NODE, SAMPLES, Network, symbolon, wait_until
 from served import Served
 from verdict_parts_test import MAPPING
 
@@ -126,6 +126,18 @@ class Party(ChipMaker, unittest.TestCase):
         self.assertEqual((lost['verified'], lost['reason'], lost['id']), (False, 'revoked', 'passport'))
         for papers, words in ([], 'papers is missing'), ([{}], 'a paper is empty'), ([passport] * 101, 'at most 100'):
             self.assertIn(words, served.error('verify-party', {'papers': papers})[2])
+
+    def test_a_stored_green_is_repeated_only_as_long_as_the_post_accepts_its_status(self):
+        served = Served(self.post)
+        self.addCleanup(served.end)
+        request = {'code': (self.folder / f'{GOOD}.zone').read_text(), 'idempotencyKey': 'a-key-for-this-passport'}
+        self.assertEqual([served.call('verify', request)['verified'] for _ in range(2)], [True, True])
+        served.end()
+        served.more = '--max-age', '0s'
+        served.start()
+        wait_until(lambda: not served.call('verify', request)['verified'], 'the stored status is a second old')
+        again = served.call('verify', request)
+        self.assertEqual((again['repeated'], again['reason']), (True, 'too_old'))
 
 
 if __name__ == '__main__':
