@@ -54,7 +54,7 @@ void PrintPassportLine(const Console& console, std::string_view name, const std:
 }
 
 std::string PassportCheckInWords(const std::optional<identity::PresentationResult>& check, bool has_expired) {
-  if (!check) return "not checked: it may be lost or forged. --check-passport asks its state";
+  if (!check) return "not checked: it may be lost or forged";
   if (check->answer() == identity::Answer::kVerified)
     return has_expired ? "EXPIRED, but its state has not revoked it" : "its state has a valid record of it";
   return fmt::format("{}: {}{}",

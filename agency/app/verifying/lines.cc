@@ -118,6 +118,11 @@ uint64_t CountCodes(const std::string& path) {
   return count;
 }
 
+// A later doubt must not hide a refusal.
+ExitCode WorseOf(ExitCode earlier, ExitCode later) {
+  return earlier == kNotVerified || later == kOk ? earlier : later;
+}
+
 // Puts verdicts into words on all cores, while the caller checks the next codes.
 class VerdictPrinter {
  public:
@@ -141,7 +146,7 @@ class VerdictPrinter {
     while (!wording_.empty()) {
       const Worded worded = wording_.Take();
       worded.print();
-      if (worded.code != kOk) worst_ = worded.code;
+      worst_ = WorseOf(worst_, worded.code);
       options_.progress("checking", printed_ += worded.count, total_);
     }
   }
@@ -160,7 +165,7 @@ class VerdictPrinter {
     ExitCode worst = kOk;
     std::vector<Json> verdicts;
     for (const auto& paper : papers) {
-      if (const ExitCode code = ExitCodeOf(paper->result->answer()); code != kOk) worst = code;
+      worst = WorseOf(worst, ExitCodeOf(paper->result->answer()));
       if (!request_.render) verdicts.push_back(PaperJson(*paper));
     }
     if (request_.render) return {request_.render(papers), papers.size(), worst};

@@ -329,7 +329,7 @@ absl::StatusOr<ExitCode> VerifyScans(const Console& console, const VerifyArgumen
     if (!checked.ok()) console.Error(checked.status());  // the next one may be luckier
     const ExitCode code = checked.ok() ? *checked : ExitCodeOf(checked.status());
     std::optional<ExitCode>& counted = IsWebAddress(*scan.text) ? of_address : worst;
-    if (!counted || code != kOk) counted = code;
+    if (!counted || (code != kOk && counted != kNotVerified)) counted = code;
     console.Line("");
   };
   // A program expects one verdict for each paper. But a person scans the passport that a visa has asked for.
@@ -345,8 +345,10 @@ absl::StatusOr<ExitCode> VerifyScans(const Console& console, const VerifyArgumen
       const auto visa = std::exchange(waiting_visa, std::nullopt);
       const bool is_for_visa = visa && passports::LooksLikeZone(text);
       if (visa && !is_for_visa && !is_said) say(*visa);
-      scan.zones = is_for_visa ? scan.zones + "\n" + text : o.check.zones;
-      if (!is_for_visa) scan.text = text;
+      // A passport that is read twice still belongs to its visa.
+      const bool is_repeated = !visa && scan.zones != o.check.zones && scan.zones.ends_with("\n" + text);
+      if (!is_repeated) scan.zones = is_for_visa ? scan.zones + "\n" + text : o.check.zones;
+      if (!is_repeated && !is_for_visa) scan.text = text;
       const auto reply = session.Call(scan);
       // A revoked visa waits too, because its passport alone would end the check with a green verdict.
       if (!joins || !reply.ok() || !LacksPassport(reply->paper) ||

@@ -6,6 +6,7 @@
 #include <algorithm>
 #include <mutex>
 #include <optional>
+#include <set>
 #include <thread>
 #include <tuple>
 #include <utility>
@@ -159,11 +160,21 @@ bool IsMemberState(const ledger::Registry& registry, const std::string& state) {
 
 bool PermitsCheck(const ledger::Registry& registry, const Passport& passport, const std::string& asker,
                   const std::string& purpose) {
-  const auto permits = [&](const std::string& agency) {
-    const SortedPassports sorted = SortByState({passport}, agency, purpose, registry);
+  const auto permits_for = [&](const std::string& agency, const std::string& stated) {
+    const SortedPassports sorted = SortByState({passport}, agency, stated, registry);
     return !sorted.by_state.empty() &&
            std::ranges::any_of(sorted.by_state.begin()->second.inquiry.Count(),
                                [](const Queries& one) { return one.at_most > 0; });
+  };
+  // A mistyped purpose must not switch the check off, so whoever names one is held to all that the state permits.
+  std::set<std::string> purposes = {purpose};
+  if (purpose != kDefaultPurpose) {
+    for (const ledger::Agency* const office : OfficesOf(registry, StateCode(passport.issuing_state))) {
+      for (const ledger::LookupBudget& row : office->lookup.budgets) purposes.insert(row.purpose);
+    }
+  }
+  const auto permits = [&](const std::string& agency) {
+    return std::ranges::any_of(purposes, std::bind_front(permits_for, agency));
   };
   return asker.empty() ? std::ranges::any_of(registry.agencies, permits, &ledger::Agency::id)
                        : permits(asker);

@@ -19,6 +19,7 @@
 #include "client/verify/chip_files.h"
 #include "client/verify/paper_checker.h"
 #include "client/verify/result_json.h"
+#include "identity/travel_documents.h"
 
 namespace symbolon {
 namespace {
@@ -163,10 +164,35 @@ class PartyJudge {
     return zones;
   }
 
+  // The stated chip is that of the stated passport, however many papers come with them.
+  void AddStatedCompanions() {
+    stated_chip_ = options_.chip;
+    bool has_passport = false;
+    for (std::string& zone : StatedZones()) {
+      const absl::StatusOr<Zone> read = ReadZoneNow(zone);
+      const bool is_passport = read.ok() && read->kind != identity::kVisaKind;
+      Add({std::move(zone), is_passport ? stated_chip_ : ChipFiles()});
+      has_passport |= is_passport;
+    }
+    if (stated_chip_.any() && !has_passport) Add({"", stated_chip_});
+  }
+
+  // A stated chip that no paper claims is compared with a passport of the party, so that it cannot pass for another's.
+  void CheckZoneAlone(Distinct zone) {
+    const auto lacks_chip = [](const Distinct& other) {
+      return !other.chip.any() && !other.text.starts_with('V');
+    };
+    if (const auto passport = std::ranges::find_if(of_zones_, lacks_chip);
+        zone.text.empty() && zone.places.empty() && passport != of_zones_.end()) {
+      zone.text = passport->text;
+      zone.places = passport->places;
+    }
+    Keep(CheckOne(zone, OptionsFor(zone)), zone);
+  }
+
   absl::Status CheckSeveral() {
     const CheckOptions asked = options_;
-    for (std::string& zone : StatedZones()) Add({std::move(zone), {}});
-    if (options_.chip.any()) Add({"", options_.chip});
+    AddStatedCompanions();
     options_.seal.zones.clear();
     options_.chip = {};
     options_.is_one_of_several = true;
@@ -177,7 +203,7 @@ class PartyJudge {
     SortOutZones();
     CheckPapersWithZones();
     for (size_t i = 0; i < zones_.size(); ++i) {
-      if (!is_judged_[i]) Keep(CheckOne(of_zones_[i], OptionsFor(of_zones_[i])), of_zones_[i]);
+      if (!is_judged_[i]) CheckZoneAlone(of_zones_[i]);
     }
     const auto excuses_options = [](const PartyCheck& one) {
       return !one.paper.ok() || one.paper->is_visa || one.paper->seal ||
@@ -268,18 +294,36 @@ class PartyJudge {
       }
     }
     for (size_t i = 0; i < papers_.size(); ++i) {
-      // Names change, so a certificate is also compared with a passport that differs. But they do not form a group.
-      if (alone[i].ok() && alone[i]->awaits_holder && companions[i].passports.empty()) {
-        lacks_own_passport_ = true;
-        if (const auto closest = FindClosestPassport(*alone[i]->result->facts, zones_, unclaimed))
-          companions[i].passports = {*closest};
-      }
+      if (alone[i].ok()) AddClosestPassport(*alone[i], unclaimed, companions[i].passports);
+      if (alone[i].ok()) CompareStatedChip(*papers_[i], *alone[i]);
       if (companions[i].passports.empty() && companions[i].printed.empty()) {
         Keep(std::move(alone[i]), *papers_[i]);
       } else {
         CheckWithCompanions(*papers_[i], companions[i]);
       }
     }
+  }
+
+  // Names change, so a certificate that lacks a passport is compared with one that differs. They form no group. A
+  // marriage has two people, and a second passport must not look as if it were the spouse's.
+  void AddClosestPassport(const CheckedPaper& alone, std::span<const size_t> unclaimed,
+                          std::vector<size_t>& passports) {
+    if (!alone.awaits_holder) return;
+    const identity::PresentationFacts& facts = *alone.result->facts;
+    lacks_own_passport_ |= passports.empty();
+    if (passports.size() >= (facts.record_type->name == "marriage" ? 2U : 1U)) return;
+    if (const auto closest = FindClosestPassport(facts, zones_, unclaimed)) passports.push_back(*closest);
+  }
+
+  // A travel document's record may have the hashes of its chip, which its zone cannot show.
+  void CompareStatedChip(const Distinct& paper, const CheckedPaper& alone) {
+    const auto& facts = alone.result->facts;
+    if (!stated_chip_.any() || paper.chip.any() || alone.is_visa || alone.seal || !facts ||
+        facts->record_type->name != "travel_document")
+      return;
+    CheckOptions options = OptionsFor(paper);
+    options.chip = stated_chip_;
+    Keep(CheckOne(paper, options), paper);
   }
 
   void CheckWithCompanions(const Distinct& paper, const Companions& companions) {
@@ -340,6 +384,7 @@ class PartyJudge {
   const std::span<const PartyPaper> given_;
   CheckOptions options_;
   const CheckTexts check_;
+  ChipFiles stated_chip_;
   std::map<std::pair<std::string, ChipFiles>, Distinct> distinct_;
   std::vector<const Distinct*> papers_;  // These are all but the readable zones and chips.
   // These three have one entry for each zone: its fields, what shows it, and whether a paper's check has covered it.
