@@ -104,6 +104,8 @@ class Holder(ChipMaker, unittest.TestCase):
         spouses = {f'party_2_{name}': value for name, value in JANE.items()} | {'party_1_family_name': 'Roe', 'party_1_sex': 'M'}
         wedding = self.publish('marriage', registration_number='M1', marriage_date='2010-01-01', **ENTRY, **spouses)
         self.assertEqual(self.compare(wedding, VALID, skipPassport=True), 'accepted')
+        papers = [{'code': wedding, 'compareHolder': True}, {'code': VALID}, {'code': STRANGER}]
+        self.assertEqual(self.served.call('verify-party', {'papers': papers, 'skipPassport': True})['reason'], 'passport_differs')
         unnamed = {'birth_date': JANE['birth_date'], 'sex': 'F', **ENTRY}
         for number, (names, passport) in enumerate([({'family_name': 'Müller', 'given_name': 'Eva'}, 'MULLER<<EVA'),
                                                     ({'family_name': 'Sari'}, 'SARI'), ({'given_name': 'Dewi'}, 'DEWI')], 2):

@@ -1,5 +1,6 @@
 """The command and the service judge all papers of a traveller or a family together, and check every passport."""
 import base64
+import json
 import subprocess
 import unittest
 
@@ -72,6 +73,8 @@ class Party(ChipMaker, unittest.TestCase):
             ([f'{GOOD}.chip', *family[:3], *csca], (0, 'accepted')),
             ([f'{GOOD}.chip', *family], (3, 'chip_not_checked', f'{GOOD}.chip')),
             ([*family, 'FORGED.chip', *csca], (1, 'dg1_mismatch', f'{GOOD}.zone')),
+            ([*family[:3], '--passport', f'{GOOD}.zone', '--chip', f'{SPOUSE}.chip', *csca], (1, 'dg1_mismatch')),
+            ([family[0], family[3], '--chip', f'{SPOUSE}.chip', *csca], (1, 'dg1_mismatch', f'{GOOD}.zone')),
             ([family[0], family[3], '--visa-for', 'THA'], (4, 'other_destination', f'{GOOD}.visa')),
             ([*family[2:], *csca], (2, 'invalid_argument')),
             ([*family[2:], '--visa-for', 'VNM'], (2, 'no_visa')),
@@ -95,18 +98,21 @@ class Party(ChipMaker, unittest.TestCase):
             (['cut.visa', '--passport', f'{LOST}.zone'], (1, 'revoked')),
             ([*pair(LOST), '--skip-passport'], (0, 'accepted')),
             (pair(FOREIGNER), (0, 'accepted')),
-            ([*pair(GOOD), '--purpose', 'hotel'], (0, 'accepted')),
-            ([*pair(GOOD), '--purpose', 'hotel', '--check-passport'], (3, 'office_not_asked')),
+            ([*pair(LOST), '--purpose', 'boarder'], (3, 'office_not_asked')),
             ([*pair(GOOD), *offline, '--visa-for', 'VNM'], (3, 'office_not_asked')),
             ([*pair(FOREIGNER), *offline], (4, 'other_destination')),
             ([*pair(FOREIGNER), *offline, '--visa-for', 'VNM'], (0, 'accepted')),
         ]:
             with self.subTest(arguments):
                 self.assertEqual(self.said(*arguments), expected)
-        scans = '\n'.join((self.folder / f'{BANNED}.{kind}').read_text().strip() for kind in ('visa', 'zone'))
+        scans = '\n'.join((self.folder / f'{BANNED}.{kind}').read_text().strip() for kind in ('visa', 'zone', 'zone'))
         piped = subprocess.run([BIN / 'symbolon', '--json', 'verify', '-', '--passport-follows', '--profile', self.post],
                                input=scans, capture_output=True, text=True, check=False)
-        self.assertEqual((piped.returncode, len(piped.stdout.splitlines())), (1, 1), 'a green line follows the red one')
+        self.assertEqual([json.loads(line)['reason'] for line in piped.stdout.splitlines()], ['revoked', 'revoked'])
+
+        permit(self.net, VNM, '--budget', 'all:travel_document:all:border:0')
+        self.assertEqual(self.said(*pair(GOOD)), (0, 'accepted'))
+        self.assertEqual(self.said(*pair(GOOD), '--check-passport'), (3, 'office_not_asked'))
 
     def test_the_service_asks_once_for_a_repeated_passport_and_still_sees_its_loss(self):
         self.net.records(VNM, 'certificate', f'V{GOOD}', '--out', self.folder / 'visa.pdf')

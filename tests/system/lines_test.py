@@ -32,8 +32,8 @@ class Lines(unittest.TestCase):
         return done.returncode, TIMES.sub('', done.stdout)
 
     def test_a_long_list_gets_the_single_verdicts_in_order(self) -> None:
-        # More than two questions to the node. The last paper that is not verified gives the exit code.
-        order = [bin(i).count('1') % 4 for i in range(4500)] + [3, 2, 0]
+        # More than two questions to the node. A refusal gives the exit code, whatever follows it.
+        order = [bin(i).count('1') % 4 for i in range(4500)] + [2, 3, 0]
         for form in (['--json', 'verify'], ['verify']):
             singles = [self.verify(code, *form) for code in self.codes]
             self.assertEqual([code for code, _ in singles], [0, 0, NOT_VERIFIED, UNREADABLE])
