@@ -39,7 +39,7 @@ class VerifyOnlineTest : public ::testing::Test {
     AskedNode node({word, {}, proof, "", ""});
     ledger::Trust trust = issued_.trust();
     const uint64_t now_ms = issued_.TimeOfEntry(issued_.size());
-    return **VerifyOnline(shown, trust, node, false, {.now_ms = now_ms});
+    return *VerifyOnline(shown, trust, node, {.now_ms = now_ms})->result;
   }
   Bytes ProofNow(size_t record = 0) const { return EncodeAttestationProof(issued_.ProofOf(record)); }
 
@@ -76,9 +76,8 @@ TEST_F(VerifyOnlineTest, ANodeThatIsBehindCatchesUpForANewPaper) {
   };
   Behind node({api::AttestationStatus::kValid, {}, ProofNow(), "", ""});
   ledger::Trust trust = issued_.trust();
-  const auto result =
-      VerifyOnline(Shown(), trust, node, false, {.now_ms = issued_.TimeOfEntry(issued_.size())});
-  EXPECT_EQ((*result)->answer(), Answer::kVerified);
+  const auto result = VerifyOnline(Shown(), trust, node, {.now_ms = issued_.TimeOfEntry(issued_.size())});
+  EXPECT_EQ(result->result->answer(), Answer::kVerified);
 }
 
 TEST_F(VerifyOnlineTest, AProofOfAnotherAttestationIsRefused) {
@@ -107,7 +106,7 @@ TEST_F(VerifyOnlineTest, AFalseStatementIsEvidenceAgainstItsSigners) {
                   EncodeReceipt(issued_.ReceiptOf(issued_.size()))});
   ledger::Trust trust = issued_.trust();
   const auto result =
-      **VerifyOnline(code, trust, node, false, {.now_ms = issued_.TimeOfEntry(issued_.size())});
+      *VerifyOnline(code, trust, node, {.now_ms = issued_.TimeOfEntry(issued_.size())})->result;
   EXPECT_EQ(result.reason, PaperReason::kRevoked);
   EXPECT_EQ(result.facts->revoked_at_ms, issued_.TimeOfEntry(issued_.size()));
   EXPECT_EQ(result.liars, (std::vector<std::string>{"NODE-1", "NODE-2", "NODE-3"}));
