@@ -174,9 +174,13 @@ def check_the_nodes_have_read_their_state(folder):
 
 def with_upgrade_steps(kept):
     """Releases up to 0.8.0 were green where that is not safe. The changelog's options give the same answer, if any does."""
+    if kept['ask'].startswith('start ') and 'serve' in kept['ask'].split():
+        return kept | {'ask': kept['ask'] + ' --max-age 1d'}  # Its stored replies are hours old.
     if not kept['ask'].startswith('verify '):
         return kept
     if ' --passport ' in kept['ask']:
+        for verdict in kept['said']:
+            verdict.get('seal', {}).pop('not_for', None)
         return kept | {'ask': kept['ask'] + ' --skip-passport' + ' --visa-for THA' * ('--visa-for' not in kept['ask'])}
     said = kept['said'][0] if kept['exit'] == 0 and kept['said'] else {}
     if said.get('issuer_has_left'):
@@ -187,7 +191,9 @@ def with_upgrade_steps(kept):
 
 
 def as_released(kept, objects):
-    """Release 0.3.0 did not list the agency's own deaths that match no record, so nobody could search from them."""
+    """Leaves out what is new: a route of the right to verify, and since 0.4.0 the agency's own deaths that match no record."""
+    if kept['ask'].startswith('rights ') and '/v1/verify' in kept['said'][0]['routes']:
+        return [{'routes': [route for route in objects[0]['routes'] if route != '/v1/verify-party']}]
     if kept['ask'].startswith('notices list --all'):
         listed = {one['notice'] for one in kept['said'][0]['notices']}
         objects[0]['notices'] = [one for one in objects[0]['notices']
