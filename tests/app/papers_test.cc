@@ -89,6 +89,13 @@ WALK(VerifyPaper, kVerify, Reach::kNoVault) {
   EXPECT_TRUE(step.Shows(absl::AsciiStrToUpper(step.record().given)));
 }
 
+WALK(VerifyParty, kVerify, Reach::kNoVault) {
+  const std::string code = CodeOnPaper(step);
+  if (!step.Call({{}, {{.text = code}, {.text = code}}})) return;
+  step.Expect({{"answer", "verified"}});
+  EXPECT_TRUE(step.Shows(absl::AsciiStrToUpper(step.record().given)));
+}
+
 WALK(VerifyCodes, kVerify, Reach::kNoVault) {
   const std::string code = CodeOnPaper(step);
   const auto* const reply = step.Call({{}, {code, "no code"}});

@@ -39,6 +39,7 @@ class Visas : public Life {
     request.zones = zone_.Text();
     request.on = day_;
     request.check_passport = checks_passport;
+    request.skip_passport = !checks_passport;
     request.linearizable = true;
     return Do(request).json();
   }

@@ -234,7 +234,6 @@ test('a reader types passports, with Enter after each line', async () => {
   await page.setInputFiles('.ask input[type=file]', paper);
   await page.getByRole('button', { name: 'Compare with a passport' }).click();
   await read(expired);
-  await page.getByRole('button', { name: 'Check the passport too' }).click();
   assert.match(await verdict('status_unknown'), /^The passport has expired\s+The passport expired on 10 February 2024\.\s+The birth certificate is valid\.[^]*a current passport/);
   await checkAccess(page);
   await read(zone('X9014002'));
