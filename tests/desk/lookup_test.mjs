@@ -230,13 +230,16 @@ test('a reader types passports, with Enter after each line', async () => {
   writeFileSync(record, JSON.stringify(birth));
   symbolon('records', 'add', record, '--type', 'birth', '--keep-years', '100', '--yes', ...civil);
   symbolon('records', 'certificate', '77-9', '--out', paper, ...civil);
-  await page.getByRole('button', { name: 'Next person' }).click();
-  await page.setInputFiles('.ask input[type=file]', paper);
-  await page.getByRole('button', { name: 'Compare with a passport' }).click();
-  await read(expired);
+  const compareWith = async (passport) => {
+    await page.getByRole('button', { name: 'Next person' }).click();
+    await page.setInputFiles('.ask input[type=file]', paper);
+    await page.getByRole('button', { name: 'Compare with a passport' }).click();
+    await read(passport);
+  };
+  await compareWith(expired);
   assert.match(await verdict('status_unknown'), /^The passport has expired\s+The passport expired on 10 February 2024\.\s+The birth certificate is valid\.[^]*a current passport/);
   await checkAccess(page);
-  await read(zone('X9014002'));
+  await compareWith(zone('X9014002'));
   assert.match(await verdict('not_verified'), /^The passport is revoked\s+The birth certificate is valid\.[^]*Do not accept the passport/);
   assert.match(await page.locator('.result').innerText(), /Only the lines shown here are confirmed[^]*Birth certificate: Status\s+valid/);
   await checkAccess(page);
