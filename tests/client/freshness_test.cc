@@ -51,7 +51,8 @@ TEST_F(FreshnessTest, AStatusIsAsOldAsTheNewestHeadThatShowsNoChange) {
   const auto head = [&](uint64_t age_s) {
     return NewestKnownHead{world_.size, world_.now_ms - age_s * 1000, /*is_cut_off=*/true, age_s * 1000};
   };
-  const identity::PresentationResult of_last_week = Result(ledger::Status::kValid, world_.size, 7 * 86400);
+  const identity::PresentationResult of_last_week =
+      Result(ledger::Status::kValid, world_.size, uint64_t{7} * 86400);
   EXPECT_EQ(OfCode(of_last_week, head(60), {}), "accepted");
   EXPECT_EQ(OfCode(of_last_week, head(61), {}), "too_old");
   EXPECT_EQ(OfCode(of_last_week, head(3600), {.accepts_old_status = true}), "accepted");
