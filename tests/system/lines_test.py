@@ -49,7 +49,7 @@ class Lines(unittest.TestCase):
                 desk.stdin.write(code + '\n\n')
                 desk.stdin.flush()
                 self.assertIn(f'"answer":"{answer}"', desk.stdout.readline())
-        self.assertEqual(desk.returncode, UNREADABLE)
+        self.assertEqual(desk.returncode, NOT_VERIFIED)
 
     def test_an_endless_line_is_unreadable_and_spoils_no_other(self) -> None:
         code, said = self.verify(f'{"A" * (4 << 20)}\n{self.codes[0]}\n', '--json', 'verify', '--lines')
