@@ -193,7 +193,8 @@ TEST_F(Parties, AFailedCheckHidesNoRefusalAndLeavesNoGreen) {
 }
 
 TEST_F(Parties, NeitherOrderNorRepetitionChangesTheVerdictAndARedPaperMakesItRed) {
-  const Names all(std::from_range, papers_ | std::views::keys);
+  Names all;
+  for (const auto& [name, paper] : papers_) all.push_back(name);
   const Names red = {"birth BANNED", "passport LOST", "visa BANNED"};
   std::map<Answer, int> seen;
   for (unsigned seed = 0; seed < 60; ++seed) {

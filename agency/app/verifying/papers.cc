@@ -1,7 +1,5 @@
 #include "app/verifying/papers.h"
 
-#include <functional>
-#include <ranges>
 #include <utility>
 
 #include "app/verifying/checking.h"
@@ -65,8 +63,8 @@ std::vector<absl::StatusOr<CheckedPaper>> CheckEachText(Context& context, const 
                                                         const std::vector<std::string_view>& texts,
                                                         CheckOptions options) {
   std::vector<absl::StatusOr<CheckedPaper>> papers, together;
-  std::vector<std::string_view> of_network(std::from_range,
-                                           texts | std::views::filter(std::not_fn(seals::IsIcaoSeal)));
+  std::vector<std::string_view> of_network = texts;
+  std::erase_if(of_network, seals::IsIcaoSeal);
   const bool is_batch = of_network.size() > 1;
   if (is_batch) {
     const auto checker = LeaseChecker(context, request);

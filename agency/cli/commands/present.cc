@@ -94,12 +94,12 @@ bool ZoneHasExpiry(const identity::Record& record) {
 
 // Adds the attributes that show the paper's end or its absence, as far as the holding has them.
 std::vector<std::string> WithEnd(const Holding& holding, std::vector<std::string> names) {
-  if (std::ranges::contains(names, "mrz") && ZoneHasExpiry(holding.record)) return names;
+  if (std::ranges::count(names, "mrz") > 0 && ZoneHasExpiry(holding.record)) return names;
   for (const std::string_view name : kEndAttributes) {
     const identity::Slot* const slot = identity::FindSlot(*holding.record.type, name);
-    if (slot == nullptr || std::ranges::contains(names, name)) continue;
+    if (slot == nullptr || std::ranges::count(names, name) > 0) continue;
     if (holding.credential ||
-        std::ranges::contains(holding.code->disclosures, slot->number, &identity::Disclosure::slot))
+        std::ranges::count(holding.code->disclosures, slot->number, &identity::Disclosure::slot) > 0)
       names.emplace_back(name);
   }
   return names;
@@ -180,7 +180,7 @@ absl::StatusOr<ExitCode> Report(const Console& console, const PresentOptions& o)
   ASSIGN_OR_RETURN(const identity::Credential credential, ReadCredentialFile(o.credential));
   std::vector<std::string> all;
   for (const identity::Slot& slot : credential.record.type->slots) {
-    if (credential.record.values[slot.number] || std::ranges::contains(kEndAttributes, slot.name))
+    if (credential.record.values[slot.number] || std::ranges::count(kEndAttributes, slot.name) > 0)
       all.emplace_back(slot.name);
   }
   ASSIGN_OR_RETURN(identity::Presentation everything, identity::Present(credential, all));

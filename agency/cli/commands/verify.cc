@@ -390,7 +390,7 @@ absl::StatusOr<ExitCode> VerifyWallet(const Console& console, const VerifyArgume
 absl::StatusOr<ExitCode> Verify(const Console& console, VerifyArguments o) {
   o.office.post.accepts_outage = o.check.or_offline = !o.office.post.trust_file.empty();
   const app::File first = o.files.empty() ? "" : o.files[0];
-  if (o.files.size() > 1 && (o.lines || std::ranges::contains(o.files, "-")))
+  if (o.files.size() > 1 && (o.lines || std::ranges::count(o.files, "-") > 0))
     return absl::InvalidArgumentError("--lines and - take no further files");
   if (o.check.offline) o.office.post.trust_file = o.trust;
   for (const std::string& file : {o.passport_file, o.zone_file}) {

@@ -10,8 +10,8 @@ namespace {
 // A wrong date of birth must not keep the two apart, because together they are red.
 bool HasPassportOf(const seals::SealedDocument& visa, const passports::Zone& zone) {
   const seals::Differences found = seals::CompareWithPassport(visa, zone);
-  return !std::ranges::contains(found.decisive, "passport_number") &&
-         !std::ranges::contains(found.decisive, "passport_state");
+  return std::ranges::count(found.decisive, "passport_number") == 0 &&
+         std::ranges::count(found.decisive, "passport_state") == 0;
 }
 
 bool IsPrintedBeside(const seals::CheckedSeal& seal, const passports::Zone& zone) {

@@ -13,8 +13,8 @@ namespace {
 
 std::string_view ValidityOfMarriage(const identity::PresentationFacts& facts) {
   // This claim is left among the others only if it does not deny an end.
-  if (std::ranges::contains(facts.other_claims, documents::kMarriageEndedClaim,
-                            &std::pair<std::string, std::string>::first))
+  if (std::ranges::count(facts.other_claims, documents::kMarriageEndedClaim,
+                         &std::pair<std::string, std::string>::first) > 0)
     return "ended";
   int absent = 0;
   for (const auto& [slot, value] : facts.attributes) {

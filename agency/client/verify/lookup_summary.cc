@@ -44,7 +44,7 @@ Found SumUp(const std::vector<LookupFinding>& findings) {
     return Found::kInDoubt;
   // An issuer that was to be asked may have a second record.
   if (standing.size() == 1 && standing[0]->answer() == identity::Answer::kVerified &&
-      std::ranges::contains(findings, LookupFinding::Kind::kNotAnswered, &LookupFinding::kind))
+      std::ranges::count(findings, LookupFinding::Kind::kNotAnswered, &LookupFinding::kind) > 0)
     return Found::kInDoubt;
   if (standing.size() == 1)
     return standing[0]->answer() == identity::Answer::kVerified ? Found::kOne : Found::kNotValid;

@@ -44,6 +44,12 @@ std::optional<size_t> FirstPlace(const Distinct& paper) {
   return paper.places.empty() ? std::nullopt : std::optional(std::ranges::min(paper.places));
 }
 
+std::vector<size_t> NumbersBelow(size_t count) {
+  std::vector<size_t> numbers(count);
+  std::iota(numbers.begin(), numbers.end(), 0);
+  return numbers;
+}
+
 // Returns how bad a check is, with the worst first. An unreadable page must not hide what a readable one shows.
 auto RankOf(const PartyCheck& check) {
   constexpr Answer kFromWorst[] = {Answer::kNotVerified, Answer::kNotChecked, Answer::kStatusUnknown,
@@ -63,8 +69,7 @@ bool IsRed(const absl::StatusOr<CheckedPaper>& paper) {
 class PartyJudge {
  public:
   PartyJudge(std::span<const PartyPaper> given, CheckOptions options, CheckTexts check)
-      : given_(given), options_(std::move(options)), check_(check), group_of_(given.size()) {
-    std::ranges::iota(group_of_, 0);
+      : given_(given), options_(std::move(options)), check_(check), group_of_(NumbersBelow(given.size())) {
     if (!options_.known_tags) options_.known_tags = std::make_shared<passports::KnownTags>();
   }
 
@@ -197,8 +202,10 @@ class PartyJudge {
     options_.chip = {};
     options_.is_one_of_several = true;
     // A paper that is read again without its chip is still the same paper.
-    for (const auto& [one, next] : distinct_ | std::views::values | std::views::pairwise) {
-      if (!one.text.empty() && one.text == next.text) Group(one, next);
+    const Distinct* before = nullptr;
+    for (const Distinct& paper : distinct_ | std::views::values) {
+      if (before != nullptr && !paper.text.empty() && paper.text == before->text) Group(*before, paper);
+      before = &paper;
     }
     SortOutZones();
     CheckPapersWithZones();
@@ -249,7 +256,8 @@ class PartyJudge {
     std::vector<bool> has_printed(chips.size());
     for (const auto& [zone, paper] : printed) {
       const size_t before = zones_.size();
-      for (const auto& [i, chip] : std::views::enumerate(chips)) {
+      for (size_t i = 0; i < chips.size(); ++i) {
+        const auto& chip = chips[i];
         if (!have_one_number(zone, chip.first)) continue;
         Distinct both{paper->text, chip.second->chip, paper->places};
         std::ranges::copy(chip.second->places, std::back_inserter(both.places));
@@ -258,7 +266,8 @@ class PartyJudge {
       }
       if (zones_.size() == before) add(zone, *paper);
     }
-    for (const auto& [i, chip] : std::views::enumerate(chips)) {
+    for (size_t i = 0; i < chips.size(); ++i) {
+      const auto& chip = chips[i];
       if (!has_printed[i] || !chip.second->text.empty()) add(chip.first, *chip.second);
     }
     is_judged_.resize(zones_.size());
@@ -281,7 +290,7 @@ class PartyJudge {
   void CheckPapersWithZones() {
     std::vector<absl::StatusOr<CheckedPaper>> alone = CheckPapersAlone();
     std::vector<Companions> companions(papers_.size());
-    std::vector<size_t> unclaimed(std::from_range, std::views::iota(size_t{0}, zones_.size()));
+    std::vector<size_t> unclaimed = NumbersBelow(zones_.size());
     for (size_t i = 0; i < papers_.size(); ++i) {
       if (!alone[i].ok()) continue;
       companions[i] =
@@ -328,7 +337,7 @@ class PartyJudge {
 
   void CheckWithCompanions(const Distinct& paper, const Companions& companions) {
     const auto or_none = [&](const std::vector<size_t>& zones) {
-      std::vector<std::optional<size_t>> choices(std::from_range, zones);
+      std::vector<std::optional<size_t>> choices(zones.begin(), zones.end());
       if (choices.empty()) choices.emplace_back();
       return choices;
     };
@@ -357,8 +366,7 @@ class PartyJudge {
 
   absl::StatusOr<PartyVerdict> Conclude() {
     if (checks_.empty()) return absl::InvalidArgumentError("no paper is given");
-    std::vector<size_t> from_worst(std::from_range, std::views::iota(size_t{0}, checks_.size())),
-        in_order = from_worst;
+    std::vector<size_t> from_worst = NumbersBelow(checks_.size()), in_order = from_worst;
     std::ranges::stable_sort(from_worst, {}, [&](size_t i) { return RankOf(checks_[i]); });
     RETURN_IF_ERROR(checks_[from_worst[0]].paper.status());
     std::ranges::stable_sort(in_order, {},

@@ -159,7 +159,7 @@ TravellerResult ResultOfVisa(const visas::VisaAnswer& visa, const Traveller& tra
   if (IsRevokedOrSuspended(visa)) return kNotValid;
   if (visa.reason == "expired" || visa.reason == "passport_expired") return kExpired;
   const bool names_visa =
-      std::ranges::contains(traveller.documents, ListedDocument::Kind::kVisa, &ListedDocument::kind);
+      std::ranges::count(traveller.documents, ListedDocument::Kind::kVisa, &ListedDocument::kind) > 0;
   return names_visa || !visa.reason.empty() ? kVisaNotConfirmed : kNoEvisa;
 }
 
