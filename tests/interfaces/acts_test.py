@@ -144,10 +144,12 @@ class Acts(opencrvs_test.WithRegistry):
     def desk(self, act, number, born):
         page, pdf = self.page_of_desk, f'{number.lower()}.pdf'
         if act == 'print':
-            said = page.run('records certificate', number, out=pdf)
+            said = page.call('records certificate', words=[number], out=pdf)
+        elif act == 'add':
+            file = page.post('file/json', json.dumps(attributes(number, born)))['file']
+            said = page.call('records add', file=file, type='birth', keep_years=9, yes=True)
         else:
-            word = page.post('file/json', json.dumps(attributes(number, born)))['file'] if act == 'add' else number
-            said = page.run(f'records {act}', word, yes=True, **options_of(act, born))
+            said = page.call(f'records {act}', words=[number], yes=True, **options_of(act, born))
         return reply_of_command(said, lambda: page.fetch('read', json.dumps({'file': pdf})))
 
     def service(self, act, number, born):
