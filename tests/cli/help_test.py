@@ -53,6 +53,7 @@ class Help(unittest.TestCase):
                                   ('--json records fnid', 'fnid', 'records find'), ('recods export', 'recods', 'records'),
                                   ('status ste 1', 'ste', 'status set'), ('records search kan', 'search', 'records find'),
                                   ('erase 1', 'erase', 'records erase` or `symbolon notices erase'),
+                                  ('status get 1', 'get', 'status --help'),
                                   ('records xylophone', 'xylophone', 'records --help')):
             with self.subTest(line):
                 self.assertEqual(self.refusal(line), f'error: unknown command `{word}`: try `symbolon {meant}`\n')

@@ -86,6 +86,7 @@ class Party(ChipMaker, unittest.TestCase):
         self.assertIn(f'NOT VERIFIED: {LOST}.zone (revoked)', printed.splitlines()[-1])
 
     def test_the_passport_beside_a_visa_is_checked_wherever_that_is_permitted(self):
+        self.net.records(VNM, 'certificate', GOOD, '--out', self.folder / f'{GOOD}.pdf')
         self.net.settle()
         self.net.must('sync', '--profile', self.post, '--out', self.folder)
         offline = ['--offline', '--trust', 'trust.json']
@@ -102,6 +103,9 @@ class Party(ChipMaker, unittest.TestCase):
             ([*pair(GOOD), *offline, '--visa-for', 'VNM'], (3, 'office_not_asked')),
             ([*pair(FOREIGNER), *offline], (4, 'other_destination')),
             ([*pair(FOREIGNER), *offline, '--visa-for', 'VNM'], (0, 'accepted')),
+            ([*pair(FOREIGNER), *offline, '--own-state', 'VN'], (0, 'accepted')),
+            ([*pair(FOREIGNER), *offline, '--own-state', 'THA'], (4, 'other_destination')),
+            ([f'{GOOD}.pdf', *offline, '--own-state', 'THA'], (0, 'accepted')),
         ]:
             with self.subTest(arguments):
                 self.assertEqual(self.said(*arguments), expected)

@@ -40,6 +40,7 @@ struct PostOptions {
   std::vector<std::string> distrusted{};  // former voting nodes, whose signatures in a QR code are ignored
   bool by_snapshot = false;               // uses the local status snapshot even while nodes are reachable
   bool accepts_expired = false;
+  std::string own_state{};  // A post without a profile accepts the visas of this state.
   // The trust bundle (a file with the network's members and their keys) for offline checks. If empty, the bundle beside
   // the client profile is used.
   std::string trust_file{};

@@ -87,7 +87,8 @@ CheckOptions CheckOptionsOf(Context& context, const CheckRequest& request) {
                        .linearizable = request.linearizable,
                        .distrusted = post.distrusted,
                        .purpose = request.purpose,
-                       .accepts_expired = post.accepts_expired};
+                       .accepts_expired = post.accepts_expired,
+                       .own_state = post.own_state};
   options.before_asking = LookUpLog(context);
   return options;
 }

@@ -117,7 +117,7 @@ struct VerifyLines : PaperRequest {
   std::function<std::function<void()>(Papers)> render{};
   SYMBOLON_MORE_FIELDS(PaperRequest, file);
   struct Reply : Streamed {
-    ExitCode worst = kOk;  // the exit code of the last paper that is not verified
+    ExitCode worst = kOk;  // This is that of a refusal, or else of the last paper that is not verified.
     SYMBOLON_FIELDS();
     ExitCode exit_code() const { return worst; }
   };

@@ -223,7 +223,8 @@ std::string UnknownCommandMessage(const CLI::App& parent, const std::string& wor
     const bool is_synonym = std::ranges::count(kCommandSynonyms, words) > 0;
     const size_t edits =
         is_synonym ? 0 : LevenshteinDistance(absl::AsciiStrToLower(word), command.get_name());
-    if (edits > fewest_edits) return;
+    // Whoever wants to read must not be sent to a command that writes.
+    if (edits > fewest_edits || words == std::pair<std::string_view, std::string_view>("get", "set")) return;
     if (edits < std::exchange(fewest_edits, edits)) nearest.clear();
     nearest.push_back(FullCommandName(command));
   };

@@ -68,8 +68,8 @@ void GroupOptions(CLI::App& command) {
     group("a passport's chip", {"--chip", "--sod", "--dg2", "--dg15", "--challenge", "--response", "--dtc",
                                 "--portrait", "--csca", "--crl"});
     group("a visa, or the holder's passport",
-          {"--passport", "--passport-follows", "--zone", "--on", "--visa-for", "--check-passport",
-           "--skip-passport", "--compare-holder"});
+          {"--passport", "--passport-follows", "--zone", "--on", "--visa-for", "--own-state",
+           "--check-passport", "--skip-passport", "--compare-holder"});
     group("a wallet", {"--wallet", "--type", "--ask", "--qr", "--no-wait", "--ticket"});
   } else if (name == "publish") {
     group("proposing a mapping",

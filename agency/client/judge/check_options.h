@@ -82,6 +82,7 @@ struct CheckOptions {
   // If true, a certificate is compared with the passport in `seal.zones` or `chip`. Otherwise only a visa takes a
   // passport, so that a caller who expects a visa never gets a certificate's verdict.
   bool compares_holder = false;
+  std::string own_state = {};      // This is the post's state, if no profile tells it.
   bool is_one_of_several = false;  // Another paper may be the visa that the options in `seal` are meant for.
   std::shared_ptr<passports::KnownTags> known_tags = {};  // A passport that is known here costs no query.
 };

@@ -2,7 +2,6 @@
 
 #include <absl/strings/ascii.h>
 #include <absl/strings/match.h>
-#include <absl/strings/str_split.h>
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
@@ -74,12 +73,7 @@ PresentationResult JudgeSigner(const SealHeader& header, const SealSigner& found
 
 // A visa's own zone begins with V. An emergency document is itself the passport.
 absl::Status SortZones(const std::string& text, int this_year, CheckedSeal& seal) {
-  passports::ZoneJoiner joiner;
-  std::vector<std::string> zones;
-  for (const auto line : absl::StrSplit(text, absl::ByAnyChar("\r\n"), absl::SkipWhitespace()))
-    std::ranges::move(joiner.Add(std::string(line)), std::back_inserter(zones));
-  std::ranges::move(joiner.Finish(), std::back_inserter(zones));
-  for (const std::string& lines : zones) {
+  for (const std::string& lines : passports::SplitZones(text)) {
     ASSIGN_OR_RETURN(passports::Zone zone, passports::ReadZone(lines, this_year));
     auto& place = seal.document->visa && zone.kind != identity::kVisaKind ? seal.passport : seal.printed;
     if (place && place->mrz != zone.mrz)

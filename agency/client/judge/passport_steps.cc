@@ -96,7 +96,8 @@ bool HasGenuineSeal(const StepContext& step) {
 // It is empty if the caller names none, and the post's agency is of no state or not known.
 const std::string& DestinationOf(const StepContext& step) {
   const std::string& named = step.options.seal.destination;
-  return named.empty() ? step.evidence.post.state : named;
+  if (!named.empty()) return named;
+  return step.options.own_state.empty() ? step.evidence.post.state : step.options.own_state;
 }
 
 // Returns nothing for a paper that is not known to be a visa.

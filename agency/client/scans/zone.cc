@@ -224,4 +224,13 @@ std::vector<std::string> ZoneJoiner::Finish() {
   return {std::exchange(held_, "")};
 }
 
+std::vector<std::string> SplitZones(std::string_view text) {
+  ZoneJoiner joiner;
+  std::vector<std::string> zones;
+  for (const auto line : absl::StrSplit(std::string(text), absl::ByAnyChar("\r\n"), absl::SkipWhitespace()))
+    std::ranges::move(joiner.Add(std::string(line)), std::back_inserter(zones));
+  std::ranges::move(joiner.Finish(), std::back_inserter(zones));
+  return zones;
+}
+
 }  // namespace symbolon::passports

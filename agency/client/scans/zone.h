@@ -51,4 +51,7 @@ class ZoneJoiner {
   size_t lines_ = 0;
 };
 
+// Splits a text into the zones that it has, in their order.
+std::vector<std::string> SplitZones(std::string_view text);
+
 }  // namespace symbolon::passports

@@ -62,8 +62,11 @@ absl::StatusOr<std::vector<passports::Queries>> EvidenceSource::CountQueries(
   return passports_.Count(all, purpose, *link_.trust());
 }
 
-absl::StatusOr<ledger::Trust> EvidenceSource::KnownMembers() {
-  return link_.trust() != nullptr ? *link_.trust() : LoadTrust(link_.freshness().profile());
+absl::StatusOr<bool> EvidenceSource::AskKnownMembers(
+    absl::FunctionRef<bool(const ledger::Registry&)> question) {
+  if (link_.trust() != nullptr) return question(link_.trust()->registry());
+  ASSIGN_OR_RETURN(const ledger::Trust stored, LoadTrust(link_.freshness().profile()));
+  return question(stored.registry());
 }
 
 absl::StatusOr<OfficeAnswer> EvidenceSource::AskOffice(const questions::Office& asked,
@@ -72,18 +75,22 @@ absl::StatusOr<OfficeAnswer> EvidenceSource::AskOffice(const questions::Office& 
   const bool has_profile = !link_.sources().profile.empty();
   if (asked.only_if_permitted) {
     if (const absl::Status refreshed = link_.RefreshIfDue(); !IsAway(refreshed)) RETURN_IF_ERROR(refreshed);
-    ASSIGN_OR_RETURN(const ledger::Trust known, KnownMembers());
     const std::string asker = has_profile ? link_.freshness().profile().agency : "";
-    if (!passports::PermitsCheck(known.registry(), passport, asker, options.purpose))
-      return OfficeAnswer{.finding = {}, .is_permitted = false};
+    const auto permits = [&](const ledger::Registry& members) {
+      return passports::PermitsCheck(members, passport, asker, options.purpose);
+    };
+    ASSIGN_OR_RETURN(const bool is_permitted, AskKnownMembers(permits));
+    if (!is_permitted) return OfficeAnswer{.finding = {}, .is_permitted = false};
   }
   ASSIGN_OR_RETURN(std::vector<passports::Finding> found,
                    AskOffices({passport}, {options.purpose, options.limits, options.linearizable,
                                            options.before_asking, options.known_tags}));
   OfficeAnswer answer{.finding = std::move(found[0]), .is_offline = !link_.client() && has_profile};
   if (answer.finding.why != passports::Why::kOffline) return answer;
-  const absl::StatusOr<ledger::Trust> known = KnownMembers();
-  answer.is_of_no_member = known.ok() && !passports::IsMemberState(known->registry(), passport.issuing_state);
+  const auto lacks_state = [&](const ledger::Registry& members) {
+    return !passports::IsMemberState(members, passport.issuing_state);
+  };
+  answer.is_of_no_member = AskKnownMembers(lacks_state).value_or(false);
   return answer;
 }
 

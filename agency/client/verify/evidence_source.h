@@ -1,6 +1,7 @@
 #pragma once
 // Does all I/O of a check: it asks nodes and offices, and reads the post's files. It decides nothing about a paper.
 
+#include <absl/functional/function_ref.h>
 #include <absl/status/statusor.h>
 
 #include <functional>
@@ -70,8 +71,8 @@ class EvidenceSource {
   absl::StatusOr<SignerStanding> AskAboutSigner(const api::RevokedSigner& signer,
                                                 const CheckOptions& options);
   absl::StatusOr<OfficeAnswer> AskOffice(const questions::Office& asked, const CheckOptions& options);
-  // Returns the newest members that the post knows, even if no node answers.
-  absl::StatusOr<ledger::Trust> KnownMembers();
+  // Puts a question to the newest members that the post knows, even if no node answers.
+  absl::StatusOr<bool> AskKnownMembers(absl::FunctionRef<bool(const ledger::Registry&)> question);
 
   const Note note_;
   NodeLink link_;

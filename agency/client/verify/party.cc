@@ -1,7 +1,5 @@
 #include "client/verify/party.h"
 
-#include <absl/strings/str_split.h>
-
 #include <algorithm>
 #include <map>
 #include <memory>
@@ -154,26 +152,16 @@ class PartyJudge {
     alone.seal.zones.clear();
     alone.chip = {};
     alone.is_one_of_several = true;
-    for (const std::string& zone : StatedZones()) {
+    for (const std::string& zone : passports::SplitZones(options_.seal.zones)) {
       if (auto verdict = CheckOne({zone, {}}, alone); IsRed(verdict)) checks_.push_back({std::move(verdict)});
     }
-  }
-
-  std::vector<std::string> StatedZones() const {
-    passports::ZoneJoiner joiner;
-    std::vector<std::string> zones;
-    for (const auto line :
-         absl::StrSplit(options_.seal.zones, absl::ByAnyChar("\r\n"), absl::SkipWhitespace()))
-      std::ranges::move(joiner.Add(std::string(line)), std::back_inserter(zones));
-    std::ranges::move(joiner.Finish(), std::back_inserter(zones));
-    return zones;
   }
 
   // The stated chip is that of the stated passport, however many papers come with them.
   void AddStatedCompanions() {
     stated_chip_ = options_.chip;
     bool has_passport = false;
-    for (std::string& zone : StatedZones()) {
+    for (std::string& zone : passports::SplitZones(options_.seal.zones)) {
       const absl::StatusOr<Zone> read = ReadZoneNow(zone);
       const bool is_passport = read.ok() && read->kind != identity::kVisaKind;
       Add({std::move(zone), is_passport ? stated_chip_ : ChipFiles()});

@@ -350,7 +350,8 @@ absl::Status VerifierCalls::VerifyMany(Call& call, const pb::VerifyManyRequest& 
     if (!status.ok()) FillFailure(status, *reply.mutable_verdicts(i));
     reply.mutable_verdicts(i)->set_id(request.papers(i).id());
   };
-  std::map<std::pair<bool, bool>, std::vector<int>> places;  // of the codes, by linearizable and or_offline
+  // Codes with the same `linearizable` and `or_offline` are checked together.
+  std::map<std::pair<bool, bool>, std::vector<int>> places;
   for (int i = 0; i < request.papers_size(); ++i) {
     const pb::VerifyRequest& paper = request.papers(i);
     pb::Verdict& verdict = *reply.add_verdicts();

@@ -103,7 +103,7 @@ class ColumnChooser {
   }
 
  private:
-  // Release 0.4.0 always read these columns, and used an answer only where it had to ask. Jobs rely on that.
+  // A job's standing answer may name the wrong column of a new list, so the columns that the headings name are read too.
   void AddSecondReading(const std::vector<DocumentColumns>& by_headings, std::optional<size_t> main,
                         ChosenColumns& chosen) const {
     const ColumnIndexes numbers = ColumnsNamedAsNumber(table_),
