@@ -103,46 +103,70 @@ RowPolicy PolicyOf(const PublishOptions& options, const ImportedRow& row) {
           .changes_values = !row.has_only_status};
 }
 
-absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter* admitter,
-                                   const EndedRows& ended, const PublishOptions& options, SurveyedRow& row,
-                                   const Comparison& found, PublishSummary& summary) {
-  RowPolicy policy = PolicyOf(options, row);
+absl::StatusOr<RecordFacts> RowJudge::FactsOf(const SurveyedRow& row, const Comparison& found,
+                                              const RowPolicy& policy, const Demand& demand) {
+  RecordFacts facts;
+  if (NeedsFacts(found, policy)) {
+    ASSIGN_OR_RETURN(facts, admitter_ ? admitter_->Gather(*row.record, row.key, found) : RecordFacts());
+    ASSIGN_OR_RETURN(facts.repeats_row, found.newest ? false : ended_.Hold(row, vault_));
+    if (facts.replaces_valid_document)
+      facts.replaces_valid_document = !ended_.Have(row.record->Get("replaces_document_number"));
+  }
+  ASSIGN_OR_RETURN(facts.may_be_expired,
+                   vault_ != nullptr ? statuses_->WarnOfExpired(row, found, summary_) : false);
+  facts.changes_status = demand && demand->NeedsPerson();
+  facts.damage = NewDamage(row, found);
+  return facts;
+}
+
+absl::Status RowJudge::NoteEffects(SurveyedRow& row, const Comparison& found, const Demand& demand,
+                                   const Admission& decision) {
+  Vault& vault = *vault_;
+  RETURN_IF_ERROR(WarnOfDoubtfulVisas(vault, found, row));
+  if (demand && demand->act != Act::kReinstate && found.newest && IsEvisa(*row.record->type)) {
+    ASSIGN_OR_RETURN(const auto others,
+                     WarningsOfOtherVisas(vault, {*found.newest}, vault.log().why().ground));
+    row.doubts.insert(row.doubts.end(), others.begin(), others.end());
+  }
+  statuses_->Add(demand, row, found, decision);
+  if (row.status == RowStatus::kLeaveOut &&
+      (found.known == Known::kUnchanged || found.known == Known::kChanged))
+    row.warnings.push_back({row.line, "", identity::RejectCode::kLeftOutButValid});
+  if (decision.action == RowDecision::kRefuse || row.IsLeftOut()) return absl::OkStatus();
+  if (!row.has_only_status) NoteKept(row, found, summary_);
+  RETURN_IF_ERROR(NoteTwice(vault, row, found, decision.facts, summary_));
+  if (found.known != Known::kChanged || !decision.attests()) return absl::OkStatus();
+  const bool reinstates = demand && demand->act == Act::kReinstate && demand->remaining.empty();
+  return NoteCorrection(vault, row, found, reinstates, summary_);
+}
+
+absl::StatusOr<Admission> RowJudge::Judge(SurveyedRow& row, const Comparison& found) {
+  RowPolicy policy = PolicyOf(options_, row);
   row.is_correction = policy.correct;
   row.unmerged = found.unmerged;
-  if (row.has_only_status && ended.Outrank(row, found)) return LeaveOut(row, {});
+  if (row.has_only_status && ended_.Outrank(row, found)) return LeaveOut(row, {});
   const bool is_unknown = found.known == Known::kNew || found.known == Known::kUndecided;
   if (row.has_only_status && is_unknown && row.status != RowStatus::kLeaveOut &&
       (row.is_short || row.status == RowStatus::kValid)) {
     ASSIGN_OR_RETURN(auto warnings,
-                     vault != nullptr ? statuses->AddUnknown(row) : std::vector<RecordProblem>());
+                     vault_ != nullptr ? statuses_->AddUnknown(row) : std::vector<RecordProblem>());
     return LeaveOut(row, std::move(warnings));
   }
-  const bool needs_facts = NeedsFacts(found, policy);
-  RecordFacts facts;
-  if (needs_facts) {
-    ASSIGN_OR_RETURN(facts, vault != nullptr ? admitter->Gather(*row.record, row.key, found) : RecordFacts());
-    ASSIGN_OR_RETURN(facts.repeats_row, found.newest ? false : ended.Hold(row, vault));
-    if (facts.replaces_valid_document)
-      facts.replaces_valid_document = !ended.Have(row.record->Get("replaces_document_number"));
+  ASSIGN_OR_RETURN(const Demand demand,
+                   vault_ != nullptr ? statuses_->DemandOf(row, found, NeedsFacts(found, policy)) : Demand());
+  ASSIGN_OR_RETURN(RecordFacts facts, FactsOf(row, found, policy, demand));
+  ASSIGN_OR_RETURN(const bool is_overruled,
+                   demand ? statuses_->IsOverruled(demand, row, row.cells, RecordOfRow(found)) : false);
+  if (is_overruled) {
+    ASSIGN_OR_RETURN(auto warnings, statuses_->WarningsOfOverruled(*demand, row, RecordOfRow(found)));
+    return LeaveOut(row, std::move(warnings));
   }
-  std::optional<RowStatuses::Demand> demand;
-  if (vault != nullptr) {
-    ASSIGN_OR_RETURN(facts.may_be_expired, statuses->WarnOfExpired(row, found, summary));
-    ASSIGN_OR_RETURN(demand, statuses->DemandOf(row, found, needs_facts));
-    facts.changes_status = demand && demand->NeedsPerson();
-    ASSIGN_OR_RETURN(const bool is_overruled,
-                     statuses->IsOverruled(demand, row, row.cells, RecordOfRow(found)));
-    if (is_overruled) {
-      ASSIGN_OR_RETURN(auto warnings, statuses->WarningsOfOverruled(*demand, row, RecordOfRow(found)));
-      return LeaveOut(row, std::move(warnings));
-    }
-    if (found.known == Known::kOtherPerson &&
-        (row.status == RowStatus::kSuspended || row.status == RowStatus::kRevoked))
-      RETURN_IF_ERROR(statuses->AddRefused(row, row.cells, options.changes_statuses, summary).status());
-  }
-  facts.damage = NewDamage(row, found);
+  if (found.known == Known::kOtherPerson &&
+      (row.status == RowStatus::kSuspended || row.status == RowStatus::kRevoked))
+    RETURN_IF_ERROR(statuses_->AddRefused(row, row.cells, options_.changes_statuses).status());
+
   Admission decision = Admit(*row.record, row.warnings, found, std::move(facts), policy);
-  policy.is_past_limit = vault != nullptr && !statuses->limit().AllowsDecision(row, found, decision);
+  policy.is_past_limit = vault_ != nullptr && !statuses_->limit().AllowsDecision(row, found, decision);
   if (policy.is_past_limit)
     decision = Admit(*row.record, row.warnings, found, std::move(decision.facts), policy);
   if (row.IsLeftOut()) row.warnings.clear();
@@ -152,23 +176,7 @@ absl::StatusOr<Admission> JudgeRow(Vault* vault, RowStatuses* statuses, Admitter
   row.is_kept_refused = decision.is_answered;
   row.may_be_misread = found.has_other_names && found.before && !decision.is_answered &&
                        row.record->Get("birth_date") != found.before->record.Get("birth_date");
-  if (vault == nullptr) return decision;
-  RETURN_IF_ERROR(WarnOfDoubtfulVisas(*vault, found, row));
-  if (demand && demand->act != Act::kReinstate && found.newest && IsEvisa(*row.record->type)) {
-    ASSIGN_OR_RETURN(const auto others,
-                     WarningsOfOtherVisas(*vault, {*found.newest}, vault->log().why().ground));
-    row.doubts.insert(row.doubts.end(), others.begin(), others.end());
-  }
-  statuses->Add(demand, row, found, decision, summary);
-  if (row.status == RowStatus::kLeaveOut &&
-      (found.known == Known::kUnchanged || found.known == Known::kChanged))
-    row.warnings.push_back({row.line, "", identity::RejectCode::kLeftOutButValid});
-  if (decision.action == RowDecision::kRefuse || row.IsLeftOut()) return decision;
-  if (!row.has_only_status) NoteKept(row, found, summary);
-  RETURN_IF_ERROR(NoteTwice(*vault, row, found, decision.facts, summary));
-  const bool reinstates = demand && demand->act == Act::kReinstate && demand->remaining.empty();
-  if (found.known == Known::kChanged && decision.attests())
-    RETURN_IF_ERROR(NoteCorrection(*vault, row, found, reinstates, summary));
+  if (vault_ != nullptr) RETURN_IF_ERROR(NoteEffects(row, found, demand, decision));
   return decision;
 }
 

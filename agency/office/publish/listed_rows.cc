@@ -9,7 +9,6 @@
 #include "office/rules/holder.h"
 #include "office/vault/records/number_shape.h"
 #include "office/vault/sources/publications.h"
-#include "office/vault/sources/row_sources.h"
 
 namespace symbolon::office {
 namespace {
@@ -49,11 +48,6 @@ absl::StatusOr<ListedRows> ListedRows::Read(Vault& vault, const Mapping& mapping
                                             std::vector<std::string> headings) {
   ListedRows rows(vault, mapping, source, std::move(headings));
   ASSIGN_OR_RETURN(rows.unconfirmed_, rows.memory_.MarksOf({}));
-  ASSIGN_OR_RETURN(const KnownSources known, RowSources(vault).Known(*mapping.type, {}));
-  const bool has_run_unlisted =
-      std::ranges::any_of(known.have_run_unlisted, [&](SourceId id) { return source.MayHaveHadId(id); });
-  ASSIGN_OR_RETURN(Listings listings, rows.memory_.ListingsOf(source, has_run_unlisted));
-  rows.source_.listings = std::make_shared<const Listings>(std::move(listings));
   if (mapping.statuses.empty()) return rows;
   ASSIGN_OR_RETURN(rows.marks_, rows.memory_.MarksOf(source));
   if (!source.is_declared) return rows;

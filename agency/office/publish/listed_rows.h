@@ -22,8 +22,6 @@ class ListedRows {
   static absl::StatusOr<ListedRows> Read(Vault& vault, const Mapping& mapping, const Source& source,
                                          std::vector<std::string> headings);
 
-  // Returns the source with its listing.
-  const Source& source() const { return source_; }
   // Tells whether this suspended or revoked row has taken effect on the record before, and is no new act. A suspending
   // row is a new act if its source has run without it since. `is_withheld` says that a revocation of the record waits.
   absl::StatusOr<bool> IsRepeated(const ImportedRow& row, const TableRow& cells, RecordId id,

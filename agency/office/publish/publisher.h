@@ -1,10 +1,10 @@
 #pragma once
 // Publishing a registry's file: every row attested exactly once, however often and wherever it is interrupted.
 //
-//   1. finish what earlier programs had begun, and erase the records whose time is over
-//   2. read the whole file and refuse it if any row is bad (or note the bad rows, with skip_bad); ask before records are
-//      corrected; nothing is sent yet
-//   3. read the rows again that are not in the vault yet, or are different there; they go into batches
+//   read     the mapping, and find the table's source (table_source.h)
+//   plan     what each row would do, which changes no record (plan_table.h)
+//   approve  the plan, by the person who runs it and by a second clerk (approve_plan.h)
+//   apply    it, which reads the new and changed rows a second time (apply_plan.h)
 //
 // Both readings use all cores. Memory: three batches, about 6 bytes for each row, and 4 for each record of the vault.
 

@@ -55,6 +55,9 @@ struct Survey {
   // It stays the same if the file is only sorted, or saved in another way. Only a mapping with a limit gets it.
   uint32_t checksum_of_cells = 0;
   std::vector<uint64_t> trail;  // for FileSource::Follow
+
+  // So many bad rows only wait for a decision or an answer.
+  uint64_t waiting() const { return held + unanswered.size(); }
 };
 
 absl::StatusOr<Mapping> LoadMapping(const PublishOptions& options);

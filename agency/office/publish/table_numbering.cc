@@ -8,7 +8,7 @@
 #include "base/status_macros.h"
 #include "office/admission/known.h"
 #include "office/publish/file_source.h"
-#include "office/publish/row_statuses.h"
+#include "office/publish/lines_text.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/search/people_index.h"
 

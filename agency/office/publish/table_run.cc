@@ -6,7 +6,7 @@
 
 #include "base/status_macros.h"
 #include "client/files.h"
-#include "office/publish/row_statuses.h"
+#include "office/publish/lines_text.h"
 #include "office/publish/table_source.h"
 #include "office/rules/undo.h"
 #include "office/vault/records/number_shape.h"

@@ -17,6 +17,7 @@
 #include "office/vault/cases/cases.h"
 #include "office/vault/sources/mapping_store.h"
 #include "office/vault/sources/publications.h"
+#include "office/vault/sources/row_memory.h"
 #include "office/vault/sources/row_sources.h"
 #include "tables/importer.h"
 
@@ -178,6 +179,11 @@ absl::StatusOr<TableSource> TableSource::Find(Vault& vault, const PublishOptions
                                       : GuessSource(vault, options, mapping, found.headings_, found.known_));
   if (const auto own = found.known_.declared.find(found.source_.name); own != found.known_.declared.end())
     own->second.has_lost_limit = !mapping.HasLimit();
+  const bool has_run_unlisted = std::ranges::any_of(
+      found.known_.have_run_unlisted, [&](SourceId id) { return found.source_.MayHaveHadId(id); });
+  ASSIGN_OR_RETURN(Listings listings,
+                   RowMemory(vault, *mapping.type).ListingsOf(found.source_, has_run_unlisted));
+  found.source_.listings = std::make_shared<const Listings>(std::move(listings));
   return found;
 }
 

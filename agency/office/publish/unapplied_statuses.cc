@@ -5,7 +5,7 @@
 #include <algorithm>
 
 #include "base/status_macros.h"
-#include "office/publish/row_statuses.h"
+#include "office/publish/lines_text.h"
 #include "office/vault/cases/cases.h"
 
 namespace symbolon::office {

@@ -80,7 +80,7 @@ FAULTS = {
         fixed_history('lost_and_restricted', 'the look-up of the returned birth is not green'),
     ),
     'a dry run skips the vault': Fault(
-        'office/publish/check_file.cc', r'comparer \?', 'false ?',
+        'office/publish/check_file.cc', r'if \(vault == nullptr\)', 'if (true)',
         world('a dry run says something else'),
     ),
     'status lists wait for a command': Fault(
@@ -92,11 +92,11 @@ FAULTS = {
         world('(an SD-JWT has another verdict|a seal is)'),
     ),
     'a status in a table is passed over': Fault(
-        'office/publish/row_statuses.cc', r'statuses.to_revoke.push_back\(newest\);', '',
+        'office/publish/apply_statuses.cc', r'decisions.to_revoke.push_back\(newest\);', '',
         world('`publish`: false green code: it is revoked'),
     ),
     "the executor stops a table that lifts the office's suspension": Fault(
-        'office/publish/row_statuses.cc', r'Liftable\(stored.causes\), statuses\)', 'stored.causes, statuses)',
+        'office/publish/apply_statuses.cc', r'LiftableByTable\(author, stored.causes\)', 'stored.causes',
         world('has not passed admission'),
     ),
     'lost rows are published as new': Fault(

@@ -1,4 +1,4 @@
-#include "office/publish/survey_steps.h"
+#include "office/publish/report_survey.h"
 
 #include "base/status_macros.h"
 #include "office/admission/known.h"
@@ -7,19 +7,6 @@
 #include "office/publish/unsearchable.h"
 
 namespace symbolon::office {
-
-void PrepareComparison(const RowComparer& comparer, SurveyedRow& row) {
-  row.keys = comparer.KeysOf(*row.record, row.key);
-  row.stored = AsStored(*row.record, row.key);
-}
-
-absl::Status ExpectSurveyed(RowComparer& comparer, std::span<const SurveyedRow> rows) {
-  std::vector<RowComparer::Expected> good;
-  for (const SurveyedRow& row : rows) {
-    if (row.ok()) good.push_back({&*row.record, row.key, &row.keys});
-  }
-  return comparer.Expect(good);
-}
 
 absl::Status ReportSurvey(Vault* vault, Survey& survey, const Mapping& mapping,
                           const ledger::LookupRules& lookups, PublishSummary& summary) {
@@ -30,7 +17,7 @@ absl::Status ReportSurvey(Vault* vault, Survey& survey, const Mapping& mapping,
   summary.rows = survey.good;
   summary.refused = survey.bad;
   summary.is_stopped = survey.unreadable;
-  summary.has_blocking_rows = survey.bad > (survey.unreadable ? 0 : survey.held + survey.unanswered.size());
+  summary.has_blocking_rows = survey.bad > (survey.unreadable ? 0 : survey.waiting());
   summary.kept_refused = survey.kept_refused;
   summary.left_out = survey.left_out;
   summary.refusals = std::move(survey.refusals);

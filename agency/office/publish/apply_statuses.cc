@@ -1,0 +1,73 @@
+#include "office/publish/apply_statuses.h"
+
+#include <algorithm>
+
+#include "base/status_macros.h"
+#include "office/admission/known.h"
+#include "office/admission/people_check.h"
+#include "office/publish/row_statuses.h"
+#include "office/rules/admit.h"
+#include "office/vault/cases/cases.h"
+#include "office/vault/records/causes.h"
+#include "office/vault/sources/survivors.h"
+
+namespace symbolon::office {
+namespace {
+
+// A duplicate without a link to its survivor can tell of its suspension only by a case for each record of that event.
+absl::Status TellSurvivorsOf(Vault& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+  if (version.standing == Standing::kValid) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::optional<RecordId> survivor, CurrentSurvivorOf(vault, id));
+  // The source may only have got a name, or an edited mapping, since it suspended the record.
+  ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, id));
+  const bool is_news = std::ranges::none_of(suspension.causes, [&](const Cause& one) {
+    return one.kind == Cause::kTable &&
+           (one.source.empty() || vault.log().author().source.HasId(IdOfSource(one.source)));
+  });
+  return survivor || !is_news ? absl::OkStatus() : OpenCasesForSurvivors(vault, id);
+}
+
+absl::Status AddToDecisions(Vault& vault, const PlannedStatus& change, RecordId newest,
+                            StatusDecisions& decisions) {
+  const Author& author = vault.log().author();
+  if (change.act == Act::kRevoke) {
+    decisions.to_revoke.push_back(newest);
+    return absl::OkStatus();
+  }
+  if (change.act == Act::kReinstate) {
+    ASSIGN_OR_RETURN(const StoredVersion stored, ReadToMakeValid(vault, newest));
+    AdmitLifting(stored, LiftableByTable(author, stored.causes), decisions);
+    return absl::OkStatus();
+  }
+  decisions.to_suspend.push_back(
+      {newest, {change.is_provisional ? ProvisionalCause(author.source) : author.TableCause()}});
+  return TellSurvivorsOf(vault, newest);
+}
+
+}  // namespace
+
+// Two rows may be one record. Then the one that is not valid counts. And others may have a reason of their own by now.
+absl::Status ApplyStatuses(Vault& vault, const StatusChanges& statuses, Act act, const ApplyStep& step,
+                           ConcurrentChanges& concurrent) {
+  std::vector<const PlannedStatus*> all;
+  for (const PlannedStatus& one : statuses.changes) {
+    if (one.act == act) all.push_back(&one);
+  }
+  std::ranges::stable_sort(all, {}, &PlannedStatus::effect);
+  for (size_t next = 0; next < all.size(); next += ledger::kMaxStatusChanges) {
+    StatusDecisions decisions;
+    for (const PlannedStatus* const one :
+         std::span(all).subspan(next, std::min<size_t>(all.size() - next, ledger::kMaxStatusChanges))) {
+      ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(one->id));
+      const bool has_changed = concurrent.HasChanged(one->id) || concurrent.HasChanged(newest);
+      if (act == Act::kReinstate && (has_changed || statuses.not_valid.contains(one->id))) continue;
+      RETURN_IF_ERROR(AddToDecisions(vault, *one, newest, decisions));
+    }
+    RETURN_IF_ERROR(step(ChangePlan{std::move(decisions)}).status());
+    RETURN_IF_ERROR(concurrent.LetOthersWork());
+  }
+  return absl::OkStatus();
+}
+
+}  // namespace symbolon::office

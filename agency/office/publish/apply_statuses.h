@@ -1,0 +1,17 @@
+#pragma once
+// Carries out the changes of status that a table's plan has.
+
+#include <absl/status/status.h>
+
+#include "office/executor/executor.h"
+#include "office/publish/concurrent_changes.h"
+#include "office/publish/status_changes.h"
+
+namespace symbolon::office {
+
+// Applies the changes of the kind `act`, for the source of the vault's present author. Call it to revoke and suspend
+// before the table's rows are attested, and to reinstate afterwards, so that no outdated version is valid in between.
+absl::Status ApplyStatuses(Vault& vault, const StatusChanges& statuses, Act act, const ApplyStep& step,
+                           ConcurrentChanges& concurrent);
+
+}  // namespace symbolon::office

@@ -1,0 +1,171 @@
+#include "office/publish/plan_table.h"
+
+#include <algorithm>
+
+#include "base/status_macros.h"
+#include "office/publish/column_questions.h"
+#include "office/publish/judge_row.h"
+#include "office/publish/row_comparer.h"
+#include "office/publish/table_numbering.h"
+#include "office/publish/visa_rows.h"
+#include "tables/record_rules.h"
+
+namespace symbolon::office {
+namespace {
+
+class TablePlanner {
+ public:
+  TablePlanner(Vault& vault, const TableInput& table, const PlanRequest& request, const EndedRows& ended,
+               TablePlan& plan)
+      : vault_(vault),
+        table_(table),
+        request_(request),
+        plan_(plan),
+        comparer_(vault),
+        visas_(vault, table.options, table.mapping),
+        numbering_(vault, table.options, table.mapping),
+        statuses_(vault, table.source, plan.listed, table.limit, plan.statuses),
+        judge_(table.options, ended, plan.summary, vault, statuses_) {}
+
+  absl::Status Run() {
+    SurveyHooks hooks;
+    hooks.prepare = [&](SurveyedRow& row) {
+      row.keys = comparer_.KeysOf(*row.record, row.key);
+      row.stored = AsStored(*row.record, row.key);
+    };
+    hooks.expect = std::bind_front(&TablePlanner::Expect, this);
+    hooks.refused = [&](const ImportedRow& row, const TableRow& cells) {
+      return statuses_.AddRefused(row, cells, table_.options.changes_statuses);
+    };
+    hooks.between = [&](uint64_t rows, uint64_t total) {
+      comparer_.Pause();
+      return request_.between(rows, total);
+    };
+    ASSIGN_OR_RETURN(plan_.survey, SurveyFile(table_.options.file, table_.mapping,
+                                              std::bind_front(&TablePlanner::PlanRow, this), hooks));
+    for (const auto& [place, line] : plan_.survey.unanswered) plan_.rows.is_planned[place] = false;
+    plan_.rows.count -= plan_.survey.unanswered.size();
+    numbering_.Finish(plan_.survey, plan_.summary);
+    for (const RecordId id : statuses_.revoked_again()) plan_.run.AddRevoked(id);
+    RETURN_IF_ERROR(plan_.run.EndSurvey(table_.mapping, plan_.survey));
+    plan_.statuses.Report(plan_.summary);
+    return ApplyEarlierAnswer(&vault_, table_.mapping, plan_.survey);
+  }
+
+ private:
+  absl::Status Expect(std::span<const SurveyedRow> rows) {
+    RETURN_IF_ERROR(request_.on_rows(rows));
+    std::vector<RowComparer::Expected> good;
+    for (const SurveyedRow& row : rows) {
+      if (row.ok()) good.push_back({&*row.record, row.key, &row.keys});
+    }
+    return comparer_.Expect(good);
+  }
+
+  // Returns the reason to refuse a good row, or "".
+  absl::StatusOr<std::string> PlanRow(SurveyedRow& row) {
+    ASSIGN_OR_RETURN(Comparison found,
+                     comparer_.Compare(*row.record, row.key, row.keys, row.stored, row.status));
+    RETURN_IF_ERROR(visas_.Review(*row.record, row.key, row.status, found));
+    RETURN_IF_ERROR(numbering_.Review(row, found));
+    ASSIGN_OR_RETURN(const Admission decision, judge_.Judge(row, found));
+    RETURN_IF_ERROR(plan_.run.Add(row, found, decision));
+    RETURN_IF_ERROR(plan_.notes.Add(row, found, decision, PolicyOf(table_.options, row)));
+    row.is_new = found.known == Known::kNew;
+    if (decision.action == RowDecision::kRefuse) return std::string(decision.reason);
+
+    if (row.IsLeftOut()) {
+      plan_.new_not_valid[Act::kRevoke] += decision.action == RowDecision::kEnd;
+    } else {
+      Count(row, found, decision);
+      KeepFindings(row, found, decision);
+    }
+    if (row.is_short) return "";  // It is never attested, so it is not read again.
+    RETURN_IF_ERROR(PlanSecondReading(row, found));
+    if (!found.newest || !table_.limit.Withholds(Act::kRevoke))
+      RETURN_IF_ERROR(plan_.revoked_rows.Note(row, found));
+    return "";
+  }
+
+  void Count(const SurveyedRow& row, const Comparison& found, const Admission& decision) {
+    const bool has_ended = found.known == Known::kEnded || found.known == Known::kRevokedInRegister;
+    plan_.forecast.to_attest += decision.attests();
+    plan_.forecast.unchanged += decision.action == RowDecision::kKeep && !decision.needs_case();
+    plan_.forecast.ended += has_ended;
+    if (row.is_short) ++(has_ended ? plan_.ended : plan_.unchanged);
+  }
+
+  // Keeps what the second reading and an approver need to know of the row.
+  void KeepFindings(const SurveyedRow& row, const Comparison& found, const Admission& decision) {
+    RowsToAttest& rows = plan_.rows;
+    // Earlier rows may yet make it a new version.
+    const auto bar = std::ranges::find_if(row.warnings, BarsNewVersion, &Refusal::reason);
+    if (bar != row.warnings.end() && found.known != Known::kUnchanged) rows.findings[row.line].bars = {*bar};
+    if (!decision.objections.empty() && !decision.overrides()) return;
+    if (decision.overrides()) rows.decided.push_back(row.line);
+    if (rows.decided.size() <= kMaxShown) ShowOverrides(decision, plan_.overrides);
+    if (decision.facts.ShapeVersion()) rows.findings[row.line].facts = decision.facts;
+    if (!decision.attests()) return;
+    if (row.status == RowStatus::kSuspended && !found.before) ++plan_.new_not_valid[Act::kSuspend];
+    if (plan_.intent && found.before) plan_.intent->AddCorrection(*found.newest, *found.before, *row.record);
+    if (plan_.intent && !found.before) plan_.intent->AddNew(*row.record, row.AsRegistered());
+  }
+
+  // An unchanged row is not read again, unless its credential is wanted.
+  absl::Status PlanSecondReading(const SurveyedRow& row, const Comparison& found) {
+    const bool may_end = row.status == RowStatus::kRevoked &&
+                         (found.known == Known::kNew || found.known == Known::kUndecided ||
+                          (found.known == Known::kEnded && table_.options.again));
+    if (row.IsLeftOut() && !may_end) return absl::OkStatus();
+    if (found.known == Known::kUnchanged && table_.options.out.empty()) {
+      ASSIGN_OR_RETURN(const bool is_counted, IsInBatches(vault_, *found.newest, request_.finished));
+      plan_.unchanged += !is_counted;
+      return absl::OkStatus();
+    }
+    RowsToAttest& rows = plan_.rows;
+    rows.is_planned.resize(row.place);
+    rows.is_planned.push_back(true);
+    rows.is_stranger.resize(row.place);
+    rows.is_stranger.push_back(found.is_stranger);
+    ++rows.count;
+    rows.new_versions += found.known == Known::kNew || found.known == Known::kChanged;
+    return absl::OkStatus();
+  }
+
+  Vault& vault_;
+  const TableInput& table_;
+  const PlanRequest& request_;
+  TablePlan& plan_;
+  RowComparer comparer_;
+  VisaRows visas_;
+  TableNumbering numbering_;
+  RowStatuses statuses_;
+  RowJudge judge_;
+};
+
+}  // namespace
+
+absl::StatusOr<TablePlan> PlanTable(Vault& vault, const TableInput& table, const PlanRequest& request) {
+  ASSIGN_OR_RETURN(ListedRows listed,
+                   ListedRows::Read(vault, table.mapping, table.source.source(), table.source.headings()));
+  TablePlan plan{.listed = std::move(listed),
+                 .revoked_rows = RevokedRows(&vault, table.options),
+                 .run = TableRun(vault, table.options),
+                 .notes = TableNotes(vault, table.source, table.mapping.keep_years)};
+  if (request.needs_intent) plan.intent.emplace();
+  ASSIGN_OR_RETURN(plan.rows.first_unseen, vault.records().NextId());
+  RETURN_IF_ERROR(plan.revoked_rows.Begin(table.mapping));
+  ASSIGN_OR_RETURN(const EndedRows ended, EndedRows::Read(table.options.file, table.mapping));
+  RETURN_IF_ERROR(TablePlanner(vault, table, request, ended, plan).Run());
+  return plan;
+}
+
+absl::StatusOr<bool> IsInBatches(Vault& vault, RecordId id, std::span<const PublishedBatch> batches) {
+  if (batches.empty()) return false;
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+  return std::ranges::any_of(batches, [&](const PublishedBatch& batch) {
+    return version.attestation && *version.attestation - batch.first_attestation < batch.count;
+  });
+}
+
+}  // namespace symbolon::office
