@@ -64,7 +64,7 @@ void PrintQuestions(const Console& console, const office::Proposal& proposal,
     if (!question.open) continue;
     for (const std::string& line : QuestionLines(console, question)) console.Line(line);
   }
-  if (proposal.version > office::kLastUnlimitedVersion && !AsksForSource(proposal))
+  if (!AsksForSource(proposal))
     console.Line(fmt::format("  Beside those answers, give {}.", OptionsOfSource(proposal)));
 }
 
@@ -222,11 +222,10 @@ absl::Status ProposeMappingFile(const Console& console, const OfficeOptions& cal
   console.Object(app::ReplyJson(reply));
   PrintProposal(console, options, reply);
   const bool is_job = !options.answer.empty() || !MayAskAboutMapping(console, options);
-  if (is_job && options.source.empty() && reply.proposal.version > office::kLastUnlimitedVersion &&
-      !AsksForSource(reply.proposal))
+  if (is_job && options.source.empty() && !AsksForSource(reply.proposal))
     console.Doubtful(
-        fmt::format("Add {} to a job that proposes every night. Otherwise it loses its limit when the export "
-                    "loses a column",
+        fmt::format("Add {} to a job that proposes every night. Otherwise it stops with a question when the "
+                    "export's columns change",
                     OptionsOfSource(reply.proposal)));
   console.Line(fmt::format("Then: symbolon publish {} --mapping {} --check", options.file.c_str(),
                            options.propose.c_str()));

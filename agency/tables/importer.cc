@@ -307,7 +307,7 @@ void RecordReader::ReadRow(RowInWork& row) const {
 
 void RecordReader::NoteDamage(RowInWork& row) const {
   for (const Refusal& warning : row.warnings) {
-    if (warning.is_only_advice || std::ranges::count(kWarningsOfDamage, warning.reason) == 0) continue;
+    if (std::ranges::count(kWarningsOfDamage, warning.reason) == 0) continue;
     const auto is_its_column = [&](const std::string& column) {
       return warning.reason == identity::RejectCode::kCutLine
                  ? positions_.at(column) + 1 == table_->header().fields.size()

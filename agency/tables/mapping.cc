@@ -10,6 +10,7 @@
 #include "identity/canonical/register_number.h"
 #include "identity/canonical/value.h"
 #include "identity/validate.h"
+#include "tables/mapping_meaning.h"
 #include "tables/short_row.h"
 #include "tables/source_names.h"
 #include "tables/text/cell_guess.h"
@@ -33,8 +34,6 @@ absl::StatusOr<std::string> Comparable(const TomlTable& at, const std::string& f
 }
 
 absl::Status ReadType(const TomlTable& file, Mapping& mapping) {
-  ASSIGN_OR_RETURN(const int64_t own_version, file.Integer("version", 1, kNewestMappingVersion));
-  mapping.version = static_cast<int>(own_version);
   ASSIGN_OR_RETURN(const std::string name, file.String("record_type"));
   ASSIGN_OR_RETURN(const int64_t version, file.IntegerOr("record_version", 1, 255, 1));
   const identity::RecordType* newest = identity::FindRecordType(name);
@@ -51,23 +50,34 @@ absl::Status ReadType(const TomlTable& file, Mapping& mapping) {
   return absl::OkStatus();
 }
 
-absl::Status ReadNameOfSource(const TomlTable& file, Mapping& mapping) {
+// Earlier versions need no name, and their proposals have stated those of unnamed sources.
+absl::Status ReadNameOfSource(const TomlTable& file, int64_t version, Mapping& mapping) {
   ASSIGN_OR_RETURN(mapping.source, file.StringOr("source", ""));
   if (mapping.source.size() > 200 || std::ranges::any_of(mapping.source, [](uint8_t c) { return c < ' '; }))
     return file.Error("source", "must be one line of at most 200 bytes");
-  if (mapping.HasLimit() && absl::StripAsciiWhitespace(mapping.source).empty())
-    return file.Error("source", "must name the register or list in version 4, as in source = \"Police\"");
+  if (version < kMappingVersion && !file.Has("former_source")) return absl::OkStatus();
   const std::string plain = absl::AsciiStrToLower(absl::StripAsciiWhitespace(mapping.source));
-  if (mapping.HasLimit() && IsUnnamed(plain))
-    return file.Error("source", "must be a name of your own in version 4. Give this text as former_source");
-  if (mapping.HasLimit() && plain == absl::AsciiStrToLower(kOpenCrvsSource))
+  if (plain.empty()) return file.Error("source", "must name the register or list, as in source = \"Police\"");
+  if (IsUnnamed(plain))
+    return file.Error("source", "must be a name of your own. Give this text as former_source");
+  if (plain == absl::AsciiStrToLower(kOpenCrvsSource))
     return file.Error("source", "is the name of the connector to OpenCRVS. Choose another one");
   return absl::OkStatus();
 }
 
+// Gives a mapping of an earlier version the settings with which it reads the values that it has always read.
+void ConvertVersion(int64_t version, Mapping& mapping) {
+  if (mapping.source.empty()) mapping.source = NameOfUnnamedSource(mapping);
+  for (FieldMapping& field : mapping.fields) {
+    field.remove_dit |= version < 4 && field.remove_titles == true;
+    field.may_be_of_passport = version < 3 && IsEvisa(*mapping.type) && field.slot->name == "expiry_date";
+    std::optional<EstimateColumn>& marks = field.drop_below_year_if;
+    if (version < 2 && marks && marks->estimated.size() == 1 && marks->exact.empty()) marks->exact = {"*"};
+  }
+}
+
 absl::Status ReadFormerSources(const TomlTable& file, Mapping& mapping) {
   if (!file.Has("former_source")) return absl::OkStatus();
-  if (!mapping.HasLimit()) return file.Error("former_source", "needs version = 4");
   const absl::StatusOr<std::string> one = file.String("former_source");
   const absl::StatusOr<std::vector<std::string>> all =
       one.ok() ? std::vector{*one} : file.Strings("former_source");
@@ -82,7 +92,6 @@ absl::Status ReadFormerSources(const TomlTable& file, Mapping& mapping) {
 
 absl::Status ReadChangeLimit(const TomlTable& file, Mapping& mapping) {
   if (!file.Has("change_limit")) return absl::OkStatus();
-  if (!mapping.HasLimit()) return file.Error("change_limit", "needs version = 4");
   ASSIGN_OR_RETURN(const int64_t limit, file.Integer("change_limit", 0, 1'000'000'000));
   mapping.change_limit = static_cast<uint64_t>(limit);
   return absl::OkStatus();
@@ -213,6 +222,9 @@ absl::Status ReadTypeSettings(const TomlTable& table, FieldMapping& field) {
       return table.Error(name, "is only for names");
     ASSIGN_OR_RETURN(*setting, table.BooleanOr(name, false));
   }
+  ASSIGN_OR_RETURN(field.remove_dit, table.BooleanOr("remove_dit", false));
+  if (field.remove_dit && field.remove_titles != true)
+    return table.Error("remove_dit", "needs remove_titles = true");
   if (table.Has("unit")) {
     if (field.slot->name != "stay_days" || field.constant || table.Has("values"))
       return table.Error("unit", "is only for a column of stay_days without a table of values");
@@ -275,9 +287,10 @@ absl::StatusOr<FieldMapping> ReadField(const TomlTable& fields, const identity::
   if (field.slot->presence == identity::Presence::kReserved)
     return fields.Error(slot_name, "is reserved; it cannot be mapped");
   ASSIGN_OR_RETURN(const TomlTable table, fields.Table(slot_name));
-  RETURN_IF_ERROR(table.OnlyThese({"column", "columns", "join", "const", "from", "values", "format",
-                                   "calendar", "lang", "drop_below_year_if", "encoding", "placeholders",
-                                   "utc_offset", "keep_day_if", "remove_titles", "refuse_signs", "unit"}));
+  RETURN_IF_ERROR(
+      table.OnlyThese({"column", "columns", "join", "const", "from", "values", "format", "calendar", "lang",
+                       "drop_below_year_if", "encoding", "placeholders", "utc_offset", "keep_day_if",
+                       "remove_titles", "remove_dit", "refuse_signs", "unit"}));
   if (table.Has("placeholders")) {
     ASSIGN_OR_RETURN(field.placeholders, ComparableList(table, "placeholders"));
   }
@@ -521,10 +534,11 @@ absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string&
                                   "csv", "placeholders", "fields", "status", "columns", "source",
                                   "only_statuses", "change_limit", "former_source"}));
   Mapping mapping;
+  ASSIGN_OR_RETURN(const int64_t version, file.Integer("version", 1, kMappingVersion));
   RETURN_IF_ERROR(ReadType(file, mapping));
   ASSIGN_OR_RETURN(const int64_t years, file.IntegerOr("keep_years", 1, 200, 0));
   mapping.keep_years = static_cast<uint64_t>(years);
-  RETURN_IF_ERROR(ReadNameOfSource(file, mapping));
+  RETURN_IF_ERROR(ReadNameOfSource(file, version, mapping));
   RETURN_IF_ERROR(ReadFormerSources(file, mapping));
   RETURN_IF_ERROR(ReadChangeLimit(file, mapping));
   ASSIGN_OR_RETURN(const TomlTable csv,
@@ -538,6 +552,7 @@ absl::StatusOr<Mapping> ParseMapping(const std::string& toml, const std::string&
   if (mapping.only_statuses && mapping.statuses.empty())
     return file.Error("only_statuses", "needs a column of statuses under [status]");
   RETURN_IF_ERROR(ReadKnownColumns(file, mapping));
+  ConvertVersion(version, mapping);
   FindGuessedDate(toml, mapping);
   mapping.open_lines = LinesWith(toml, kRequiredQuestion);
   return mapping;

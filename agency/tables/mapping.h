@@ -20,10 +20,8 @@ namespace symbolon::office {
 
 inline constexpr size_t kMaxMappingBytes = 1 << 20;
 
-// A released mapping keeps its meaning, so a stricter reading of rows needs a new version.
-inline constexpr int kNewestMappingVersion = 4;
-// This is the last version whose source may be guessed, and whose runs have no limit.
-inline constexpr int kLastUnlimitedVersion = 3;
+// ParseMapping converts the files of earlier versions, so no other code knows them.
+inline constexpr int kMappingVersion = 4;
 
 inline bool HoldsDate(const identity::Slot& slot) {
   return slot.type == identity::ValueType::kDate || slot.type == identity::ValueType::kPartialDate ||
@@ -90,11 +88,14 @@ struct FieldMapping {
 
   std::optional<EstimateColumn> drop_below_year_if;
   std::optional<bool> remove_titles;  // Without this setting, a title in a name gets a warning.
-  std::optional<TimeUnit> unit;       // What the numbers of a visa's stay count; the default is days.
+  bool remove_dit = false;       // Removing titles also cuts a name such as "Valdrin dit Lacombe" at "dit".
+  std::optional<TimeUnit> unit;  // What the numbers of a visa's stay count; the default is days.
   // Whether a name with a sign that no name has is refused, or only gets a warning. Without it, a person is asked.
   std::optional<bool> refuse_signs;
   // A proposal chose this date of registration, and its comment is still there.
   bool is_guessed_by_cells = false;
+  // A proposal may have taken this expiry date of a visa from its passport, without a question.
+  bool may_be_of_passport = false;
 
   // The field's name in reports: its column, several columns joined by '+', or for a constant the
   // slot's name.
@@ -125,18 +126,12 @@ struct Mapping {
   std::vector<size_t> open_lines;  // with kRequiredQuestion
   KnownColumns known_columns{};    // of the table that it was made for
   bool lists_columns = false;      // no mapping of a release before 0.4.0 does
-  std::string source{};            // names the register or list that its tables come from; may be empty
-  bool only_statuses = false;      // its tables change no value, and publish no valid record
-  int version = 1;
+  std::string
+      source{};  // It names the register or list that its tables come from, perhaps by NameOfUnnamedSource.
+  bool only_statuses = false;                 // its tables change no value, and publish no valid record
   std::optional<uint64_t> change_limit{};     // It replaces the default limit of a run.
   std::vector<std::string> former_sources{};  // These unnamed sources get the name in `source`.
 
-  // Whether the mapping is the source that it names, without any guess, and its runs have a limit.
-  bool HasLimit() const { return version > kLastUnlimitedVersion; }
-  // Whether a row is refused for a cell that versions 1 and 2 publish with a warning.
-  bool RefusesDoubtfulCells() const { return version >= 3; }
-  // Whether the removal of titles keeps a legal surname such as "Valdrin dit Lacombe".
-  bool KeepsLegalSurnames() const { return version >= 4; }
   KnownColumn Known(const std::string& column) const;
   // InvalidArgument (`open_questions`) if it has open lines.
   absl::Status CheckAnswered(const std::string& file_name) const;

@@ -200,9 +200,7 @@ class RowMapper::Row {
       return one.column == column && one.reason == identity::RejectCode::kLooksLikeNone;
     };
     if (std::ranges::any_of(warnings_, is_given)) return;
-    warnings_.push_back({.column = column,
-                         .reason = identity::RejectCode::kLooksLikeNone,
-                         .is_only_advice = !mapper_.mapping_.HasLimit()});
+    warnings_.push_back({.column = column, .reason = identity::RejectCode::kLooksLikeNone});
   }
 
   // An export may divide "Père inconnu" like a name. The word for "unknown" is then a placeholder, and the other one stays.
@@ -272,19 +270,11 @@ class RowMapper::Row {
         continue;
       }
       reading_.may_be_new.set(field.slot->number);
-      reading_.unforeseen[field.slot->number] =
-          IsStrict() || field.slot->name == "mrz_format" || IsContradictedByZone(*field.slot);
+      reading_.unforeseen.set(field.slot->number);
       record_.values[field.slot->number] = *stated;
       Warn(field.ReportedColumn(), identity::RejectCode::kNotForeseen);
     }
   }
-
-  bool IsContradictedByZone(const identity::Slot& slot) const {
-    return std::ranges::count(CompareWithZone(record_).contradicted, &slot) > 0;
-  }
-
-  // Version 1 only warns of some doubts, because release 0.4.0 published such rows.
-  bool IsStrict() const { return mapper_.mapping_.version >= 2; }
 
   // Reduces `date` to its year if the row's `mark` says that it is estimated, or may say so.
   void ApplyEstimateMark(const FieldMapping& field, const Bytes& mark, Bytes& date) {
@@ -292,11 +282,6 @@ class RowMapper::Row {
     const std::optional<bool> is_estimated = marks.IsEstimated(mark);
     if (is_estimated == false || date.ends_with("-XX-XX")) return;
     if (!is_estimated) Warn(marks.column, identity::RejectCode::kNotForeseen);
-    // Releases before 0.5.0 knew only one text, and took all others for exact dates.
-    if (!is_estimated && !IsStrict() && marks.estimated.size() == 1 && marks.exact.empty()) {
-      reading_.has_equivalent.set(field.slot->number);
-      return;
-    }
     reading_.unforeseen[field.slot->number] = !is_estimated;
     reading_.may_be_new[field.slot->number] = ColumnKey(mark) != ColumnKey(marks.estimated[0]);
     reading_.stated_dates[field.slot->number] = std::exchange(date, date.substr(0, 4) + "-XX-XX");
@@ -325,7 +310,7 @@ class RowMapper::Row {
     if (written.family_name.empty() && written.given_name.empty())
       written = {passport_number_, ValueOf(*holder.family), ValueOf(*holder.given)};
     for (const auto [slot, reason] : DoubtsAboutPassport(record_, written)) {
-      const bool refuses = RulesOutPassport(reason, written) && mapper_.mapping_.RefusesDoubtfulCells();
+      const bool refuses = RulesOutPassport(reason, written);
       refuses ? Refuse(*slot, ColumnBehind(slot), reason) : Warn(ColumnBehind(slot), reason);
     }
   }
@@ -338,8 +323,7 @@ class RowMapper::Row {
       Warn(ColumnBehind(slot), identity::RejectCode::kNameNotInMrz);
     if (!identity::HasExpiryOutsideZone(record_)) return;
     const identity::Slot& expiry = *identity::FindSlot(*record_.type, "expiry_date");
-    IsStrict() ? Refuse(expiry, Reported(expiry), identity::RejectCode::kMrzContradicts)
-               : Warn(Reported(expiry), identity::RejectCode::kMrzContradicts);
+    Refuse(expiry, Reported(expiry), identity::RejectCode::kMrzContradicts);
   }
 
   std::string Reported(const identity::Slot& slot) const {
@@ -381,7 +365,7 @@ class RowMapper::Row {
       return;
     const bool is_name = HoldsName(*field.slot);
     if (is_name && !field.remove_titles.has_value() &&
-        identity::WithoutTitles(text, mapper_.mapping_.KeepsLegalSurnames()) != text)
+        identity::WithoutTitles(text, /*keeps_dit=*/true) != text)
       Warn(column, identity::RejectCode::kTitleInName);
     if (HasDamagedLetters(text)) {
       Warn(column, identity::RejectCode::kDamagedLetters);
@@ -396,7 +380,7 @@ class RowMapper::Row {
 
   Bytes WithTitlesRemoved(const FieldMapping& field, const std::string& column, const Bytes& text) {
     const ByteView whole = identity::WithoutTitles(text, /*keeps_dit=*/true);
-    const ByteView name = mapper_.mapping_.KeepsLegalSurnames() ? whole : identity::WithoutTitles(text);
+    const ByteView name = field.remove_dit ? identity::WithoutTitles(text) : whole;
     if (name != whole) Warn(column, identity::RejectCode::kSurnameCut);
     if (name != text) reading_.may_be_new.set(field.slot->number);
     return Bytes(name);
@@ -424,8 +408,7 @@ class RowMapper::Row {
     const CellContent content =
         is_value && !HoldsDate(*field.slot) ? CellContent::kText : ContentOf(*field.slot);
     if (const auto spoilt = WhySpoilt(*text, KindOf(column), content)) return refuse(*spoilt);
-    if (!field.values && mapper_.mapping_.RefusesDoubtfulCells() && HoldsName(*field.slot) &&
-        IsStructuredData(*text))
+    if (!field.values && HoldsName(*field.slot) && IsStructuredData(*text))
       return refuse(identity::RejectCode::kBadCharacter);
     if (field.refuse_signs == true && HasSignOfNoName(*text))
       return refuse(identity::RejectCode::kSignInName);
@@ -520,9 +503,9 @@ class RowMapper::Row {
   void SetStay(const FieldMapping& field, const Bytes& raw) {
     const std::optional<StayLength> stay = ReadStay(raw, field.unit.value_or(TimeUnit::kDays));
     const bool is_in_doubt = stay && !stay->names_unit && mapper_.stay_may_have_other_unit_;
-    if (!stay || (is_in_doubt && mapper_.mapping_.RefusesDoubtfulCells()))
+    if (!stay || is_in_doubt)
       return Refuse(*field.slot, field.ReportedColumn(), identity::RejectCode::kBadStay);
-    if (is_in_doubt || stay->is_rounded) Warn(field.ReportedColumn(), identity::RejectCode::kBadStay);
+    if (stay->is_rounded) Warn(field.ReportedColumn(), identity::RejectCode::kBadStay);
     record_.values[field.slot->number] = std::to_string(stay->days);
   }
 

@@ -25,8 +25,7 @@ struct Refusal {
   // Empty if the whole row is refused.
   std::string column;
   identity::RejectCode reason = identity::RejectCode::kBadEncoding;
-  uint64_t earlier_line = 0;    // of kDuplicateKey, kSamePerson and the like: the row that has the same
-  bool is_only_advice = false;  // This warning holds no row back, even if it is among kWarningsOfDamage.
+  uint64_t earlier_line = 0;  // of kDuplicateKey, kSamePerson and the like: the row that has the same
 
   // The name for reports.
   std::string_view reason_code() const { return identity::ReasonName(reason); }

@@ -16,7 +16,7 @@ Sources = Mapping[str, pathlib.Path]
 STORAGE = ('office/vault/', 'office/executor/', 'office/admission/', 'office/publish/', 'office/changes/', 'office/answers/',
            'office/undo/', 'office/tagging/', 'office/format0/')
 JUDGE = ('client/judge/', 'client/verdict/')
-OFFICE_RULES = ('office/model/', 'office/rules/', 'office/older_mappings/')
+OFFICE_RULES = ('office/model/', 'office/rules/')
 # These verify signatures, but also load private keys from files and tokens. So the .cc files that pure code calls may include
 # them, but neither pure code nor its headers may.
 SIGNING = ('client/documents/p256_key.h', 'client/documents/signer.h')

@@ -13,6 +13,7 @@
 #include "app/admin/metrics_page.h"
 #include "app/admin/readiness.h"
 #include "app/core/context.h"
+#include "app/tasks/queue.h"
 #include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "client/documents/list_cache.h"
@@ -27,10 +28,11 @@
 #include "files/atomic_file.h"
 #include "ledger/members/offices.h"
 #include "office/executor/lookup_tags.h"
+#include "office/model/waiting_changes.h"
 #include "office/national/token_reach.h"
-#include "office/publish/older_sources.h"
 #include "office/signer.h"
 #include "office/tagging/old_number_tags.h"
+#include "office/vault/cases/run_memories.h"
 #include "office/vault/database/sqlite.h"
 #include "office/vault/maintenance/rekeying.h"
 #include "office/vault/notices/notice_keys.h"
@@ -46,7 +48,6 @@ constexpr uint64_t kBackupDays = 7, kMsOfOneDay = 86'400'000;
 constexpr int64_t kListWarningS = int64_t{2} * 86400;
 // All lists of one run say when it began, and the vault notes when each was handed over.
 constexpr int64_t kSigningS = 120;
-constexpr char kOlderMapping[] = "older_mapping";
 constexpr std::string_view kProbe = "symbolon/doctor/v1";  // no transaction and no token begins like this
 
 std::string Said(const absl::Status& status) {
@@ -222,25 +223,27 @@ absl::Status CheckTokens(office::Vault& vault, Checkup& checkup) {
   return absl::OkStatus();
 }
 
-absl::Status CheckOlderMappings(office::Vault& vault, const Principal& caller, Checkup& checkup) {
-  constexpr uint64_t kDaysInUse = 90;
-  constexpr size_t kMostSources = 10;
-  const office::OfficeLog::As as(vault.log(), {caller.actor()});
-  ASSIGN_OR_RETURN(const auto sources,
-                   office::OlderSourcesInUse(vault, NowMs() - kDaysInUse * kMsOfOneDay, kMostSources));
-  if (sources.empty()) return absl::OkStatus();
-  std::string remedy = "Replace `version` and `source` in each mapping file (docs/guides/mapping.md).";
-  for (const auto& [table, code, lines] : sources) {
-    remedy += fmt::format("\nFor {}{}, write:", table, code.empty() ? "" : " of office " + code);
-    for (const std::string& line :
-         std::vector<std::string>(absl::StrSplit(lines.Text(), '\n', absl::SkipEmpty())))
-      remedy += "\n  " + line;
-  }
-  checkup.Warn(
-      "database", kOlderMapping,
-      "Some tables are published with a mapping before version 4, so one spoilt export can replace or revoke "
-      "all their records.",
-      remedy);
+absl::Status CheckHeldTables(office::Vault& vault, const Principal& caller, Checkup& checkup) {
+  uint64_t valid = 0;
+  RETURN_IF_ERROR(office::ForEachRunMemory(
+      vault, [&](const identity::RecordType& type, office::OfficeId owner, const office::RunMemory& memory) {
+        const office::WaitingChanges waiting = office::WaitingChanges::Of(memory, type);
+        if (!waiting.is_answered && (office::HasWholeVault(caller.actor()) || owner == caller.actor().office))
+          valid += waiting.not_suspended;
+        return absl::OkStatus();
+      }));
+  if (valid > 0)
+    checkup.Urgent("database", "held_table",
+                   fmt::format("A held table revokes or suspends records that are still valid: {}.", valid),
+                   "symbolon records cases");
+  return absl::OkStatus();
+}
+
+absl::Status CheckDecisions(Context& context, Checkup& checkup) {
+  RETURN_IF_ERROR(context.OpenVault({.any_network = true}));
+  ASSIGN_OR_RETURN(const DecisionCount decisions, CountDecisions(context));
+  if (decisions.count > 0)
+    checkup.Warn("database", "decisions_wait", decisions.Sentence() + ".", "symbolon records cases");
   return absl::OkStatus();
 }
 
@@ -351,10 +354,10 @@ absl::Status CheckVault(const ClientProfile& profile, const ledger::Trust& trust
   RETURN_IF_ERROR(CheckBackup(*vault, checkup));
   RETURN_IF_ERROR(CheckKeysAndMappings(*vault, checkup));
   RETURN_IF_ERROR(CheckColumnQuestions(*vault, context.caller(), checkup));
+  RETURN_IF_ERROR(CheckHeldTables(*vault, context.caller(), checkup));
   RETURN_IF_ERROR(CheckUndoing(*vault, context.caller(), checkup));
   RETURN_IF_ERROR(CheckRetention(*vault, context.caller(), reads_all, checkup));
   if (reads_all) RETURN_IF_ERROR(CheckTokens(*vault, checkup));
-  if (reads_all) RETURN_IF_ERROR(CheckOlderMappings(*vault, context.caller(), checkup));
   // Other checks report a missing seed or node.
   if (reads_all && !checkup.Has("no_node") && !checkup.Has("standby_away") &&
       office::HasCardsThatAnswerAsPassports(*vault, profile, trust).value_or(false))
@@ -400,8 +403,9 @@ absl::Status CheckOffice(const ClientProfile& profile, const ledger::Trust& trus
   const bool is_new =
       !HasVault(profile) && (checkup.Has("no_node") || !HasPublished(profile, trust.registry()));
   if (is_new || !quick.is_readable) return absl::OkStatus();
-  if (const absl::Status checked = CheckVault(profile, trust, context, reads_all, checkup); !checked.ok())
-    checkup.Add(FaultOfOffice(profile, checked));
+  absl::Status checked = CheckVault(profile, trust, context, reads_all, checkup);
+  if (checked.ok() && reads_all) checked = CheckDecisions(context, checkup);
+  if (!checked.ok()) checkup.Add(FaultOfOffice(profile, checked));
   return absl::OkStatus();
 }
 
@@ -421,11 +425,9 @@ absl::StatusOr<RunCheckup::Reply> RunCheckup::Run(Context& context) const {
     if (profile.batch_key_id != 0)
       RETURN_IF_ERROR(CheckOffice(profile, members, context, reads_whole_vault, checkup));
   }
-  Reply reply{checkup.faults().empty(), checkup.topics(), {}, {}, {}, MetricsOfCheckup(checkup, profile)};
+  Reply reply{checkup.faults().empty(), checkup.topics(), {}, {}, MetricsOfCheckup(checkup, profile)};
   for (const auto& [topic, warning] : checkup.faults()) reply.faults.push_back({warning, topic});
-  // A job may raise an alarm for any warning, and an upgrade alone must not cause one.
-  for (const auto& [topic, warning] : checkup.warnings())
-    (warning.reason == kOlderMapping ? reply.advice : reply.warnings).push_back({warning, topic});
+  for (const auto& [topic, warning] : checkup.warnings()) reply.warnings.push_back({warning, topic});
   return reply;
 }
 

@@ -26,9 +26,8 @@ struct RunCheckup {
     std::vector<std::string> topics;
     std::vector<Finding> faults;
     std::vector<Finding> warnings;  // They change neither `ok` nor the exit code.
-    std::vector<Finding> advice;    // Nothing is wrong, but another setting would be safer.
     std::string metrics;            // the faults for Prometheus
-    SYMBOLON_FIELDS(ok, topics, faults, warnings, advice);
+    SYMBOLON_FIELDS(ok, topics, faults, warnings);
     ExitCode exit_code() const { return ok ? kOk : kNotVerified; }
   };
   absl::StatusOr<Reply> Run(Context& context) const;

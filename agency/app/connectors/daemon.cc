@@ -156,8 +156,16 @@ class ConnectorDaemon {
     if (file.empty()) return absl::OkStatus();
     ASSIGN_OR_RETURN(const auto done, application_.Call(watcher_, PublishWatchedFile{*folder_, file},
                                                         OptionsFor(kFolderPart)));
-    output_.good(fmt::format("{}: {} published, {} before", done.file, done.attested, done.unchanged));
-    if (done.refused > 0) output_.bad(fmt::format("{} bad rows: see {}", done.refused, done.refused_file));
+    if (done.held) {
+      output_.bad(
+          fmt::format("{} is held, and nothing of it was published: see {}", done.file, done.refused_file));
+    } else {
+      output_.good(fmt::format("{}: {} published, {} before", done.file, done.attested, done.unchanged));
+      if (done.refused > 0) output_.bad(fmt::format("{} bad rows: see {}", done.refused, done.refused_file));
+    }
+    if (done.past_limit_case != 0)
+      output_.doubtful(
+          fmt::format("case {} waits for a decision: see `symbolon records cases`", done.past_limit_case));
     if (!done.twice_file.empty())
       output_.doubtful(fmt::format("somebody seems to be registered twice: see {}", done.twice_file));
     if (!done.warnings_file.empty())

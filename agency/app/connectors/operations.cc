@@ -126,9 +126,16 @@ absl::StatusOr<PublishWatchedFile::Reply> PublishWatchedFile::Run(Context& conte
     return context.View(IdsIn(twice), IfWithheld::kNumberOnly).status();
   };
   ASSIGN_OR_RETURN(const auto done, folder.Publish(file, context.registrar(), context.vault(), view));
-  return Reply{
-      done.refused == 0, done.attested,   done.unchanged,    done.refused, Path(file).filename().string(),
-      done.refused_file, done.twice_file, done.warnings_file};
+  return Reply{done.refused == 0 && !done.held,
+               done.attested,
+               done.unchanged,
+               done.refused,
+               Path(file).filename().string(),
+               done.refused_file,
+               done.twice_file,
+               done.warnings_file,
+               done.held,
+               done.past_limit_case};
 }
 
 }  // namespace symbolon::app

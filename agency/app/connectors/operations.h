@@ -112,7 +112,9 @@ struct PublishWatchedFile {
     uint64_t attested = 0, unchanged = 0, refused = 0;
     // `twice_file` lists the people who seem to be registered twice.
     std::string file, refused_file, twice_file, warnings_file;
-    SYMBOLON_FIELDS(ok, file, attested, unchanged, refused, twice_file, warnings_file);
+    bool held = false;
+    uint64_t past_limit_case = 0;
+    SYMBOLON_FIELDS(ok, file, attested, unchanged, refused, twice_file, warnings_file, held, past_limit_case);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

@@ -27,7 +27,7 @@ absl::StatusOr<bool> AnswersClosedCase(office::Vault& vault, office::CaseFinder&
                                        const office::ApprovalRequest& request) {
   const office::Intent& intent = request.intent;
   if (intent.is_whole || (intent.act != office::Act::kRevoke && !OverridesObjection(request) &&
-                          !office::ConfirmsChanges(intent)))
+                          !office::AnswersQuestionOfSource(intent)))
     return false;
   ASSIGN_OR_RETURN(const KeptCall call, KeptCall::Load(vault, request.asker, request.number));
   if (call.operation != "records decide") return false;
@@ -52,7 +52,9 @@ bool PublishesHeldRow(const office::ApprovalRequest& request, const office::Case
 bool WouldSettle(const office::ApprovalRequest& request, const office::Case& one) {
   using office::Act;
   if (one.row) return PublishesHeldRow(request, one);
-  if (one.reason == office::kCasePastLimit) return office::ConfirmsChanges(request.intent, one.id);
+  if (one.reason == office::kCasePastLimit || one.reason == office::kCaseReplacedDocuments ||
+      one.reason == office::kCaseReturnedRow)
+    return office::AnswersQuestionOfSource(request.intent, one.id);
   const office::Intent& intent = request.intent;
   if (!intent.records.Has(one.record) &&
       (!office::IsDuplicateCase(one.id) || !intent.records.Has(one.against)))

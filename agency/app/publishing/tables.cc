@@ -81,13 +81,11 @@ absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::s
   if (!context.caller().office_code().empty() || !office::HasWholeVault(context.caller().actor()))
     in_folder.clear();
   if (absl::Status opened = context.OpenVault({.any_network = true}); !opened.ok()) {
-    // The desk then asks for the passphrase. Otherwise a known table would become another source.
-    const std::string reason(ReasonOf(opened));
-    if (known.is_for_person && (reason == "passphrase_needed" || reason == "wrong_passphrase")) return opened;
+    // A known table would become another source. The desk asks for the passphrase.
+    if (known.source.empty()) return opened;
     context.options().warn("the answers in the vault are not used: " + std::string(opened.message()));
     if (!in_folder.empty())
       in_folder = office::CurrentMappingFiles(context.profile_file(), VaultPlace(context.profile()));
-    known.finds_source = false;  // The table may be that of a source in the vault.
     return office::ProposeForFile(file, known, in_folder);
   }
   office::MappingStore store(context.vault());
@@ -101,10 +99,10 @@ absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::s
   return proposal;
 }
 
-absl::Status RememberMapping(Context& context, const TableRequest& request) {
+absl::Status RememberMapping(Context& context, const TableRequest& request, uint64_t publication) {
   office::MappingStore store(context.vault());
   const office::OfficeId own = context.vault().log().office();
-  ASSIGN_OR_RETURN(const auto edit, office::RememberingOf(request.file, request.mapping));
+  ASSIGN_OR_RETURN(const auto edit, office::RememberingOf(request.file, request.mapping, publication));
   RETURN_IF_ERROR(store.Change(own, edit));
   if (own != office::kWholeAgency) return absl::OkStatus();
   office::StoredMappings added;
@@ -180,7 +178,7 @@ absl::Status ReportTwice(Context& context, const std::vector<office::Twice>& twi
 
 absl::Status ReportOutcome(Context& context, const office::PublishSummary& s, TableReport& report) {
   static_cast<office::TableOutcome&>(report) = static_cast<const office::TableOutcome&>(s);
-  report.ok = (s.refused == 0 || !s.refused_file.empty()) && s.past_limit_case == 0;
+  report.ok = (s.refused == 0 || !s.refused_file.empty()) && !s.held;
   report.is_stopped = s.is_stopped;
   report.has_blocking_rows = s.has_blocking_rows;
   report.kept_count = s.kept.size();
@@ -339,7 +337,6 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
   ASSIGN_OR_RETURN(known.country, CountryOfAgency(context));
   RETURN_IF_ERROR(ReadChoices(*this, known));
   known.is_for_person = for_person;
-  known.finds_source = for_person || known.answers.contains("source");
   known.issued_types = IssuedTypesOf(context, /*asks_node=*/false);
   ASSIGN_OR_RETURN(office::ReviewedProposal table, ProposeWithAnswers(context, *this, known, said));
   // The members may have allowed the type since this computer last asked.
@@ -421,10 +418,17 @@ absl::StatusOr<TableReport> PublishTable::Run(Context& context) const {
   if (const absl::Status kept = KeepBadRows(context, *this, summary); !kept.ok())
     call.warn("`records waiting` will not list the bad rows: " + std::string(kept.message()));
   RETURN_IF_ERROR(ReportOutcome(context, summary, report));
-  if (!report.applied) return report;
   context.registrar().Unlock();  // others need not wait while the table is read once more
-  if (const absl::Status kept = RememberMapping(context, *this); !kept.ok())
+  if (const absl::Status kept =
+          report.applied ? RememberMapping(context, *this, summary.publication) : absl::OkStatus();
+      !kept.ok())
     call.warn("the mapping is not remembered: " + std::string(kept.message()));
+  if (context.caller().channel() != Channel::kTerminal) return report;
+  if (const absl::StatusOr<DecisionCount> decisions = CountDecisions(context); decisions.ok()) {
+    report.decisions = *decisions;
+  } else {
+    call.warn("the tasks that wait were not counted: " + std::string(decisions.status().message()));
+  }
   return report;
 }
 

@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "app/core/record_view.h"
+#include "app/tasks/queue.h"
 #include "client/observer.h"
 #include "office/model/table_outcome.h"
 #include "tables/proposal/column_review.h"
@@ -62,8 +63,9 @@ struct TableReport : office::TableOutcome {
   std::vector<Row> kept;
   // Rows whose person seems to be published under another number. They set `attributes` and `other_number`.
   std::vector<Row> twice;
+  Omittable<DecisionCount> decisions{};  // After a command has published, so many tasks wait for a clerk.
   SYMBOLON_MORE_FIELDS(office::TableOutcome, ok, checked_only, statuses, refusals, twice, unchecked_guesses,
-                       publication);
+                       publication, decisions);
   ExitCode exit_code() const { return ok ? kOk : kBadInput; }
 };
 
@@ -74,7 +76,7 @@ struct TableRequest {
   // `name` is the table's name in the task list. `decide` is the status to give to rows that wait for a clerk's
   // decision: "valid", "suspended" or "revoked".
   std::string type{}, name{}, decide{};
-  std::string source{};  // It makes a proposal write version 4, for the source of this name.
+  std::string source{};  // the name that a proposal gives its source
   // The user's choices for a proposed mapping, as COLUMN=ATTRIBUTE, ATTRIBUTE:TEXT=VALUE and QUESTION=ANSWER.
   std::vector<std::string> column{}, value{}, answer{};
   std::optional<uint64_t> keep_years{};  // the retention period
@@ -102,7 +104,7 @@ struct TableRequest {
 struct ProposeMapping : TableRequest {
   static constexpr Policy kPolicy{"publish propose", Right::kPublish, Audit::kNone};
   bool check = false;  // accepted, but ignored
-  // A person sees the proposal and answers its questions, so a new source gets version 4. A job leaves it unset.
+  // A person sees the proposal and answers its questions about this very table. A job leaves it unset.
   bool for_person = false;
   // The person is asked about columns (tables/proposal/column_review.h), and has given the answers in `reading`.
   bool by_columns = false;

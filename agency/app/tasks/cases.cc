@@ -14,6 +14,7 @@
 #include "office/admission/vault_check.h"
 #include "office/answers/answer_case.h"
 #include "office/answers/confirm_changes.h"
+#include "office/answers/status_answers.h"
 #include "office/executor/begin.h"
 #include "office/rules/admission_words.h"
 #include "office/rules/unapplied_case.h"
@@ -24,7 +25,7 @@ namespace symbolon::app {
 namespace {
 
 constexpr size_t kCasesOnPage = 50;
-constexpr std::string_view kAccept = "accept", kDismiss = "dismiss";
+constexpr std::string_view kAccept = "accept", kDismiss = "dismiss", kKeepPublished = "keep-published";
 
 // The cases of one kind offer the same answers.
 enum class CaseKind : uint8_t {
@@ -32,6 +33,8 @@ enum class CaseKind : uint8_t {
   kOtherValues,
   kTwoSources,
   kPastLimit,
+  kReplacedDocuments,
+  kReturnedRow,
   kDuplicate,
   kSurvivor,
   kUnsealed,
@@ -55,9 +58,18 @@ constexpr AnswerOfKind kCaseAnswers[] = {
     {CaseKind::kTwoSources, "same-source", kAccept, "Treat both tables as one source from now on."},
     {CaseKind::kTwoSources, "different-sources", kDismiss, "Keep treating the tables as different sources."},
     {CaseKind::kPastLimit, "apply", kAccept,
-     "Confirm these changes. Then publish their table again, which makes them."},
+     "The changes are right. Their table goes through when it is published again."},
+    {CaseKind::kPastLimit, kKeepPublished, kKeepPublished,
+     "Keep the published values of one attribute. The table's next run counts its other changes afresh."},
     {CaseKind::kPastLimit, "discard", kDismiss,
-     "Close this case, because the table was wrong. Then publish the right one."},
+     "The table was wrong. Forget its rows, and lift its provisional suspensions."},
+    {CaseKind::kReplacedDocuments, "suspend-replaced", kAccept, "Suspend all these documents."},
+    {CaseKind::kReplacedDocuments, "keep-valid", kDismiss, "Keep them valid."},
+    {CaseKind::kReturnedRow, "lift", kAccept,
+     "Lift this suspension, because the list comes in several parts. All of them come within the days that "
+     "you state."},
+    {CaseKind::kReturnedRow, "keep-suspended", kDismiss,
+     "Keep the record suspended, because it was reported anew."},
     {CaseKind::kDuplicate, "one-person", kAccept, "Keep one record, and revoke the other."},
     {CaseKind::kDuplicate, "two-people", kDismiss, "Keep both records."},
     {CaseKind::kSurvivor, "keep-status", kDismiss, "Leave the record's status as it is."},
@@ -76,6 +88,8 @@ CaseKind KindOfCase(const office::Case& one) {
   }
   if (one.reason == office::kCaseOtherSource) return CaseKind::kTwoSources;
   if (one.reason == office::kCasePastLimit) return CaseKind::kPastLimit;
+  if (one.reason == office::kCaseReplacedDocuments) return CaseKind::kReplacedDocuments;
+  if (one.reason == office::kCaseReturnedRow) return CaseKind::kReturnedRow;
   if (one.reason == office::kCaseDuplicate) return CaseKind::kDuplicate;
   if (one.reason == office::kCaseDuplicateEnded) return CaseKind::kSurvivor;
   if (one.reason == office::kCaseUnsealed) return CaseKind::kUnsealed;
@@ -115,6 +129,12 @@ absl::Status DescribeChanges(Context& context, const office::Case& question, Sho
   shown.changes = changes.waiting;
   shown.sentence = fmt::to_string(fmt::join(changes.waiting.Sentences(), " "));
   shown.evidence.clear();
+  const office::WaitingChanges& waiting = changes.waiting;
+  std::erase_if(shown.answers, [&](const CaseAnswer& answer) {
+    return answer.same_as != kDismiss &&
+           (waiting.is_answered || (answer.word == kKeepPublished && waiting.attributes.empty()));
+  });
+  if (!waiting.needs_table) shown.answers.front().sentence = "The changes are right. Make them now.";
   std::vector<RecordId> ids;
   ids.reserve(changes.examples.size());
   for (const auto& example : changes.examples) ids.push_back(example.record);
@@ -122,11 +142,23 @@ absl::Status DescribeChanges(Context& context, const office::Case& question, Sho
   shown.examples.emplace();
   for (const auto& [act, id, row] : changes.examples) {
     if (!views.contains(id)) continue;
-    shown.examples->push_back({std::string(ActName(act)), views.at(id)});
+    shown.examples->push_back({std::string(act), views.at(id)});
     if (row)
       shown.examples->back().row = {std::string(row->record.type->name), row->AsRegistered(),
                                     AttributesOf(row->record)};
   }
+  return absl::OkStatus();
+}
+
+absl::Status DescribeReplaced(Context& context, const office::Case& question, ShownCase& shown) {
+  constexpr size_t kMostShown = 100;
+  ASSIGN_OR_RETURN(std::vector<RecordId> ids, office::DocumentsOfCase(context.vault(), question, SIZE_MAX));
+  shown.evidence.clear();
+  shown.document_count = ids.size();
+  ids.resize(std::min(ids.size(), kMostShown));
+  ASSIGN_OR_RETURN(const auto views, context.ViewById(ids, IfWithheld::kSkip));
+  shown.documents.emplace();
+  for (const auto& [id, view] : views) shown.documents->push_back(view);
   return absl::OkStatus();
 }
 
@@ -146,6 +178,8 @@ absl::StatusOr<ShownCase> DescribeCase(Context& context, const office::Case& one
   if (views.contains(one.record)) shown.record.emplace(views.at(one.record));
   if (views.contains(one.against) && one.against != one.record) shown.against.emplace(views.at(one.against));
   if (one.reason == office::kCasePastLimit) RETURN_IF_ERROR(DescribeChanges(context, one, shown));
+  if (one.reason == office::kCaseReplacedDocuments) RETURN_IF_ERROR(DescribeReplaced(context, one, shown));
+  if (one.reason == office::kCaseReturnedRow) shown.evidence.clear();
   if (one.reason == office::kCaseEndedElsewhere) {
     const office::UnappliedCase words = office::DescribeUnapplied(one);
     std::tie(shown.sentence, shown.origin) = std::tie(words.sentence, words.origin);
@@ -175,6 +209,13 @@ absl::Status CheckNoRequestWaits(Context& context, uint64_t id) {
                     "request_waits");
 }
 
+absl::StatusOr<bool> LetsTableThrough(office::Vault& vault, uint64_t id, const std::string& same_as) {
+  ASSIGN_OR_RETURN(const office::Case one, office::FindCase(vault, id));
+  if (one.reason != office::kCasePastLimit || same_as == kDismiss) return false;
+  ASSIGN_OR_RETURN(const office::ChangesOfCase changes, office::ChangesOf(vault, one));
+  return changes.waiting.needs_table;
+}
+
 }  // namespace
 
 std::vector<std::string> AllAnswerWords() {
@@ -200,6 +241,7 @@ absl::StatusOr<ListCases::Reply> ListCases::Run(Context& context) const {
   for (const office::Case& one : all) {
     ASSIGN_OR_RETURN(reply.cases.emplace_back(), DescribeCase(context, one, views, waiting));
   }
+  ASSIGN_OR_RETURN(reply.tasks, after == 0 ? ListOtherDecisions(context) : std::vector<TaskRow>());
   return reply;
 }
 
@@ -221,9 +263,11 @@ absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {
         "if two records are about one person, name the attestation that stays with --survivor. No other "
         "answer has a "
         "survivor");
+  if (!attribute.empty() && same_as != kKeepPublished)
+    return absl::InvalidArgumentError(
+        "nothing was changed: only the answer keep-published has an --attribute");
   if (context.caller().channel() == Channel::kDesk) RETURN_IF_ERROR(CheckNoRequestWaits(context, id));
-  // An earlier release that shares the vault may finish the request, and knows only "accept" and "dismiss".
-  context.SaveIfApprovalNeeded(DecideCase{id, same_as, survivor});
+  context.SaveIfApprovalNeeded(*this);
   RETURN_IF_ERROR(context.OpenRegistrar());
   RETURN_IF_ERROR(office::BeginPublishing(context.registrar(), context.vault()).status());
   if (office::IsDuplicateCase(id)) {
@@ -231,11 +275,11 @@ absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {
     RETURN_IF_ERROR(office::AnswerDuplicateCase(context.registrar(), context.vault(), id, survivor));
     return Reply{id, survivor};
   }
-  ASSIGN_OR_RETURN(const auto attested,
-                   office::AnswerCase(context.registrar(), context.vault(), id,
-                                      accepts ? office::Case::kAccepted : office::Case::kDismissed));
-  if (answer == "apply")
-    context.options().note("The changes are confirmed. Publish their table again to make them.");
+  office::ClerksAnswer given{accepts ? office::Case::kAccepted : office::Case::kDismissed, {}, days};
+  if (same_as == kKeepPublished) given.kept_attribute = attribute;
+  ASSIGN_OR_RETURN(const bool needs_table, LetsTableThrough(context.vault(), id, same_as));
+  ASSIGN_OR_RETURN(const auto attested, office::AnswerCase(context.registrar(), context.vault(), id, given));
+  if (needs_table) context.options().note("The table's rows take effect when it is published again.");
   return Reply{id, attested};
 }
 

@@ -8,12 +8,13 @@
 
 #include "app/core/operation.h"
 #include "app/core/record_view.h"
-#include "office/model/run_memory.h"
+#include "app/tasks/queue.h"
+#include "office/model/waiting_changes.h"
 
 namespace symbolon::app {
 
 // An answer that a case offers. `word` says what it does, such as "keep-refused", and `sentence` explains that.
-// `same_as` is "accept" or "dismiss", whichever has the same effect on this case.
+// `same_as` is "accept" or "dismiss", whichever has the same effect on this case. Otherwise it repeats `word`.
 struct CaseAnswer {
   std::string word, same_as, sentence;
   bool needs_survivor = false;
@@ -29,11 +30,11 @@ struct ShownCase {
     Attributes attributes;  // the values that accepting the case would publish
     SYMBOLON_FIELDS(record_type, number, attributes);
   };
-  // One of the changes that a case `past_limit` asks about. `act` is correct, revoke or reinstate.
+  // One of the changes that a case `past_limit` asks about. `act` is correct, revoke, reinstate, suspend or misfit.
   struct Example {
     std::string act;
     RecordView record;
-    std::optional<Row> row{};  // the values after a correction
+    std::optional<Row> row{};  // the values of a correction or a misfit
     SYMBOLON_FIELDS(act, record, row);
   };
   uint64_t id = 0;
@@ -50,22 +51,27 @@ struct ShownCase {
   // Only a case `past_limit` has these.
   Omittable<office::WaitingChanges> changes{};
   Omittable<std::vector<Example>> examples{};
+  // A case `replaced_documents` has the number of those documents, and the first 100.
+  Omittable<uint64_t> document_count{};
+  Omittable<std::vector<RecordView>> documents{};
   // A case `ended_in_other_register` says which status its table gives the record, and why that was not applied:
   // other_office, shifted_row, doubtful_row, unconfirmed, overruled, or unknown if an earlier release has opened it.
   Omittable<std::string> status_in_table{}, not_applied{};
   SYMBOLON_FIELDS(id, time, reason, sentence, evidence, origin, can_accept, answers, row, record, against,
-                  requests, changes, examples, status_in_table, not_applied);
+                  requests, changes, examples, document_count, documents, status_in_table, not_applied);
 };
 
-// Lists up to 50 open cases, the oldest first, and then the possible duplicates, the newest first.
+// Lists all that waits for a decision. A page has up to 50 open cases, the oldest first, and then the possible duplicates, the
+// newest first.
 struct ListCases {
   static constexpr Policy kPolicy{"records cases", Right::kDecideCases, Audit::kView};
   uint64_t after = 0;
   SYMBOLON_FIELDS(after);
   struct Reply {
     std::vector<ShownCase> cases;
-    Omittable<uint64_t> next{};  // Pass this as `after` to get the next page.
-    SYMBOLON_FIELDS(cases, next);
+    Omittable<uint64_t> next{};    // Pass this as `after` to get the next page.
+    std::vector<TaskRow> tasks{};  // The first page has the result of ListOtherDecisions.
+    SYMBOLON_FIELDS(cases, next, tasks);
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };
@@ -90,7 +96,9 @@ struct DecideCase {
   std::string answer{};  // a word of ShownCase::answers, or "accept" or "dismiss"
   // When a duplicate is accepted, this record is kept and the other record is revoked.
   std::optional<AttestationNumber> survivor{};
-  SYMBOLON_FIELDS(id, answer, survivor);
+  std::string attribute{};  // With `keep-published`, this attribute keeps its values.
+  uint64_t days = 0;        // With `lift`, the source sends all parts of its list within so many days.
+  SYMBOLON_FIELDS(id, answer, survivor, attribute, days);
   struct Reply {
     uint64_t id = 0;
     std::optional<AttestationNumber> attestation_number;  // the attestation of an accepted row

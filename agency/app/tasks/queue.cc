@@ -13,6 +13,8 @@
 #include "office/registering/given_records.h"
 #include "office/rules/unapplied_case.h"
 #include "office/vault/approvals/approvals.h"
+#include "office/vault/records/recovery_notes.h"
+#include "office/vault/sources/mapping_store.h"
 #include "office/vault/staff/drafts.h"
 #include "office/waiting/duplicate_cases.h"
 #include "office/waiting/waiting.h"
@@ -216,7 +218,43 @@ absl::Status MarkPrintsToReview(office::Vault& vault, TaskRows& rows) {
   return absl::OkStatus();
 }
 
+absl::StatusOr<TaskRows> OtherDecisionRows(Context& context, size_t most) {
+  RETURN_IF_ERROR(CatchUpNotices(context).status());
+  office::Vault& vault = context.vault();
+  ASSIGN_OR_RETURN(TaskRows rows, NoticeRows(vault, most));
+  ASSIGN_OR_RETURN(const auto requests, WaitingRequests(vault, most));
+  for (const office::ApprovalRequest& one : requests) rows.push_back(RowOfRequest(one, vault.log().actor()));
+  ASSIGN_OR_RETURN(const office::ColumnQuestions questions, office::MappingStore(vault).Questions());
+  for (const office::ColumnQuestion& one : questions)
+    rows.push_back({"column", "column", 0, TimeText(one.time_ms), one.column, one.table});
+  office::RecoveryNotes notes(vault);
+  ASSIGN_OR_RETURN(const auto undecided, notes.Undecided());
+  ASSIGN_OR_RETURN(const auto holds, notes.Holds());
+  if (!undecided.empty() || !holds.empty()) rows.push_back({"recovery", "recovery", 0, TimeText(NowMs())});
+  return rows;
+}
+
 }  // namespace
+
+absl::StatusOr<std::vector<TaskRow>> ListOtherDecisions(Context& context) {
+  ASSIGN_OR_RETURN(TaskRows rows, OtherDecisionRows(context, kTasksOnPage));
+  ASSIGN_OR_RETURN(office::Waiting waiting, office::Waiting::Open(context.vault(), NowMs()));
+  if (!rows.empty()) RETURN_IF_ERROR(NamePeopleOfTasks(context, waiting, rows));
+  return rows;
+}
+
+std::string DecisionCount::Sentence() const {
+  return fmt::format("{}{} {} for a decision", more ? "At least " : "", count,
+                     count == 1 ? "task waits" : "tasks wait");
+}
+
+absl::StatusOr<DecisionCount> CountDecisions(Context& context) {
+  constexpr size_t kMostCounted = 100;
+  ASSIGN_OR_RETURN(const TaskRows others, OtherDecisionRows(context, kMostCounted));
+  ASSIGN_OR_RETURN(const std::vector<office::Case> cases,
+                   office::ListAllCases(context.vault(), 0, kMostCounted));
+  return DecisionCount{others.size() + cases.size(), std::max(others.size(), cases.size()) >= kMostCounted};
+}
 
 absl::StatusOr<CountQueue::Reply> CountQueue::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenProfile());

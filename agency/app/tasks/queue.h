@@ -44,6 +44,22 @@ struct TaskRow {
                   refused, why);
 };
 
+// Returns the tasks that wait for a decision and are no case: requests for approval and notices, at most kTasksOnPage of each,
+// with their people's names. The kind "column" is a column that may be a status, and "recovery" an unfinished recovery.
+absl::StatusOr<std::vector<TaskRow>> ListOtherDecisions(Context& context);
+
+struct DecisionCount {
+  uint64_t count = 0;
+  bool more = false;  // Counting has stopped early.
+  SYMBOLON_FIELDS(count, more);
+
+  // Returns a sentence such as "3 tasks wait for a decision".
+  std::string Sentence() const;
+};
+
+// Counts those tasks and the cases. It shows no names and logs nothing.
+absl::StatusOr<DecisionCount> CountDecisions(Context& context);
+
 // Counts the tasks of each kind. It shows no names and logs nothing, so pages can poll it.
 struct CountQueue {
   static constexpr Policy kPolicy{"tasks counts", Right::kManageOffice, Audit::kNone};

@@ -39,11 +39,6 @@ void Print(const Console& console, const app::RunCheckup::Reply& checkup) {
     console.Doubtful("warning: " + warning.what);
     console.Line("    " + warning.remedy);
   }
-  for (const auto& advice : checkup.advice) {
-    console.Doubtful("advice: " + advice.what);
-    for (const std::string& line : std::vector<std::string>(absl::StrSplit(advice.remedy, '\n')))
-      console.Line("    " + line);
-  }
   const size_t count = checkup.faults.size();
   const char* const well =
       checkup.warnings.empty() ? "all is well" : "all is well, apart from the warnings above";

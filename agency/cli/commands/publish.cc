@@ -10,6 +10,7 @@
 #include "cli/confirm.h"
 #include "cli/office.h"
 #include "cli/propose.h"
+#include "office/model/case.h"
 #include "office/model/held_record.h"
 #include "office/rules/admit.h"
 
@@ -47,7 +48,7 @@ uint64_t HeldRows(const app::TableReport& s) {
 }
 
 bool IsPastLimit(const office::ReasonSum& sum) {
-  return sum.reason == office::kPastLimit;
+  return sum.reason == office::kCasePastLimit;
 }
 
 bool CanSkipBadRows(const app::TableReport& s) {
@@ -184,6 +185,15 @@ ExitCode PrintBadTable(const Console& console, const std::string& file, const ap
   return s.exit_code();
 }
 
+void PrintHeldTable(const Console& console, const std::string& file, const app::TableReport& s) {
+  PrintSums(console, s.sums);
+  const std::string question =
+      s.past_limit_case == 0 ? "" : fmt::format(" Case {} asks about it.", s.past_limit_case);
+  console.Bad(fmt::format("{} is held, and nothing of it was published.{}", file, question));
+  if (s.statuses.suspended > 0)
+    console.Doubtful(Rows(s.statuses.suspended, "record was", "records were") + " suspended provisionally");
+}
+
 absl::StatusOr<ExitCode> Check(const Console& console, Session& session, const PublishArguments& o,
                                const MappingDialogue& dialogue) {
   ASSIGN_OR_RETURN(const auto s, session.Call(app::CheckTable{o.publish}));
@@ -278,17 +288,16 @@ absl::StatusOr<ExitCode> Run(const Console& console, PublishArguments o) {
   ASSIGN_OR_RETURN(auto s, session.Call(app::PublishTable{o.publish}));
   console.Object(app::ReplyJson(s));
   ForgetWhatWasShown(shown, s);
-  if (s.refused > 0 && s.refused_file.empty()) return PrintBadTable(console, o.publish.file, s);
-  std::vector<office::ReasonSum> question;
-  std::ranges::copy_if(s.sums, std::back_inserter(question), IsPastLimit);
-  std::erase_if(s.sums, IsPastLimit);
-  PrintResult(console, s, /*explains_bad_rows=*/shown.refused != s.refused);
-  if (!o.publish.out.empty()) console.Line("  credentials in " + o.publish.out);
-  if (!question.empty()) {
-    console.Bad(fmt::format("{}: some changes were not made, and wait in case {}", o.publish.file,
-                            s.past_limit_case));
-    PrintSums(console, question);
+  if (s.held) {
+    PrintHeldTable(console, o.publish.file, s);
+  } else if (s.refused > 0 && s.refused_file.empty()) {
+    PrintBadTable(console, o.publish.file, s);
+  } else {
+    PrintResult(console, s, /*explains_bad_rows=*/shown.refused != s.refused);
+    if (!o.publish.out.empty()) console.Line("  credentials in " + o.publish.out);
   }
+  if (s.decisions && s.decisions->count > 0)
+    console.Doubtful(s.decisions->Sentence() + ": symbolon records cases");
   return s.exit_code();
 }
 
@@ -305,10 +314,7 @@ void AddPublish(CLI::App& app, Context& context) {
   publish
       ->add_option("--propose", o->publish.propose, "Write a mapping file for this table; publishes nothing")
       ->excludes(mapping);
-  publish
-      ->add_option(
-          "--source", o->publish.source,
-          "Name of the register or list, for --propose: the mapping gets version 4, whose runs have a limit")
+  publish->add_option("--source", o->publish.source, "Name of the register or list, for --propose")
       ->check([](const std::string& name) { return name.empty() ? "needs a name" : ""; })
       ->excludes(mapping);
   publish->add_option("--column", o->publish.column, "COLUMN=ATTRIBUTE: map a column for --propose");

@@ -103,6 +103,12 @@ std::string TitleWithAttestation(const app::RecordView& record) {
              : record.Title();
 }
 
+std::string_view OptionOfAnswer(const app::CaseAnswer& answer) {
+  if (answer.needs_survivor) return " --survivor ATTESTATION";
+  if (answer.word == "keep-published") return " --attribute ATTRIBUTE";
+  return answer.word == "lift" ? " --days DAYS" : "";
+}
+
 void PrintAnswersTo(const Console& console, const app::ShownCase& one) {
   if (one.status_in_table && one.record && one.record->attestation_number) {
     const char* const verb = *one.status_in_table == "revoked" ? "revoke" : "suspend";
@@ -113,13 +119,46 @@ void PrintAnswersTo(const Console& console, const app::ShownCase& one) {
     console.Line("  If the record must change, do that with the commands of `symbolon records` instead.");
   for (const app::CaseAnswer& answer : one.answers) {
     console.Line("  " + answer.sentence);
-    console.Line(fmt::format("    symbolon records decide {} {}{}", one.id, answer.word,
-                             answer.needs_survivor ? " --survivor ATTESTATION" : ""));
+    console.Line(
+        fmt::format("    symbolon records decide {} {}{}", one.id, answer.word, OptionOfAnswer(answer)));
+  }
+}
+
+void PrintOtherDecision(const Console& console, const app::TaskRow& task) {
+  std::vector<std::string> whose = {task.record_type, task.number};
+  for (const auto& [attribute, name] : task.names) {
+    if (!attribute.ends_with("_latin") || task.names.count(attribute.substr(0, attribute.rfind('_'))) == 0)
+      whose.push_back(name);
+  }
+  std::erase(whose, "");
+  const auto print = [&](const std::string& title, const std::string& sentence, const std::string& command) {
+    console.Doubtful(fmt::format("{}  {}  {}", title, task.time, fmt::join(whose, " ")));
+    console.Line("  " + sentence);
+    console.Line("    symbolon " + command);
+  };
+  if (task.kind == "approval") {
+    print(fmt::format("request {}", task.id),
+          fmt::format("This request to {} waits for an approval, or to be finished.", task.topic),
+          "clerk requests");
+  } else if (task.status == "to_compare") {
+    print(fmt::format("notice {}", task.id),
+          "A death or another event may concern some of your records, or has been cancelled. Their papers "
+          "stay as they are until you decide.",
+          "notices list");
+  } else if (task.kind == "notice") {
+    print("notice for " + task.topic, "This notice leaves only when you release it.", "notices list");
+  } else if (task.kind == "column") {
+    print("column",
+          fmt::format("The column \"{}\" of {} may say whether a record is valid.", task.topic, task.title),
+          "records waiting");
+  } else {
+    print("recovery", "A recovery waits for your decisions.", "records waiting");
   }
 }
 
 void PrintCases(const Console& console, const app::ListCases::Reply& reply) {
-  if (reply.cases.empty()) console.Good("no case waits");
+  for (const app::TaskRow& task : reply.tasks) PrintOtherDecision(console, task);
+  if (reply.cases.empty() && reply.tasks.empty()) console.Good("no case waits");
   for (const app::ShownCase& one : reply.cases) {
     console.Doubtful(fmt::format("case {}  {}  {}", one.id, one.time, one.origin));
     console.Line("  " + (one.row ? one.explanation : one.sentence));
@@ -138,6 +177,12 @@ void PrintCases(const Console& console, const app::ListCases::Reply& reply) {
       console.Line(fmt::format("  for example, {}: {}", act, TitleWithAttestation(record)));
       if (row) PrintValuesOfRow(console, *row, record);
     }
+    if (one.documents) {
+      for (const app::RecordView& document : *one.documents)
+        console.Line("  document: " + TitleWithAttestation(document));
+      if (*one.document_count > one.documents->size())
+        console.Line(fmt::format("  and {} more", *one.document_count - one.documents->size()));
+    }
     for (const app::OpenRequest& request : one.requests) console.Line("  " + OpenRequestText(request));
     PrintAnswersTo(console, one);
   }
@@ -152,8 +197,9 @@ void PrintVaultChecked(const Console& console, const app::CheckRecords::Reply& r
 }
 
 void AddCases(CLI::App& records, Context& context) {
-  auto& list = AddOperation<app::ListCases>(
-      records, context, "cases", "List held rows, conflicts and other questions for a clerk", PrintCases);
+  auto& list = AddOperation<app::ListCases>(records, context, "cases",
+                                            "List all that waits for a decision: cases, deaths and approvals",
+                                            PrintCases);
   list.command->add_option("--after", list.request.after, "Go on where the previous page has ended");
   const auto print = [](const Console& console, const app::DecideCase::Reply& reply) {
     console.Good(fmt::format("case {} is closed", reply.id));
@@ -169,12 +215,16 @@ void AddCases(CLI::App& records, Context& context) {
           "ANSWER", decide.request.answer,
           "A word that `records cases` offers for this case. Or accept, which publishes the held row or says "
           "that two sources or records are the same or that a table's changes are right, or dismiss, which "
-          "changes no record")
+          "publishes nothing")
       ->required()
       ->check(CLI::IsMember(app::AllAnswerWords()));
   decide.command->add_option_function<uint64_t>(
       "--survivor", [&decide](uint64_t number) { decide.request.survivor = app::AttestationNumber(number); },
       "Of two duplicates, keep this attestation and revoke the other");
+  decide.command->add_option("--attribute", decide.request.attribute,
+                             "With keep-published: the attribute whose published values stay");
+  decide.command->add_option("--days", decide.request.days,
+                             "With lift: within how many days the source sends all parts of its list");
   AddReasonOptions(*decide.command, decide.office);
   AddOperation<app::CheckRecords>(records, context, "check",
                                   "Open a case for each valid record that would not be admitted today",

@@ -10,11 +10,11 @@
 #include "office/rules/holder.h"
 #include "office/vault/audit/log_export.h"
 #include "office/vault/cases/cases.h"
+#include "office/vault/cases/replaced_documents.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/records/number_shape.h"
 #include "office/vault/records/read_ahead.h"
 #include "office/vault/records/recovery_notes.h"
-#include "office/vault/search/renewals.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/survivors.h"
 

@@ -56,14 +56,11 @@ absl::Status AddListings(Vault& vault, const Source& source, RecordId id, TableC
   ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault.records().AllVersions(id));
   SlotSet stated_earlier;
   bool is_listed = listings.present.Has(versions);
-  const bool is_first_row = !is_listed;
   for (const Listing& earlier : listings.earlier) {
     stated_earlier |= earlier.StatedOf(versions);
     is_listed |= earlier.Has(versions);
   }
-  tables.never_listed = ~listings.present.StatedOf(versions);
-  if (source.is_declared) tables.never_listed &= ~stated_earlier;
-  if (is_first_row) tables.perhaps_listed = stated_earlier;
+  tables.never_listed = ~(listings.present.StatedOf(versions) | stated_earlier);
   if (!is_listed && listings.unlisted_until_ms != 0) {
     ASSIGN_OR_RETURN(const Version first, vault.records().Get(std::ranges::min(versions)));
     if (first.time_ms <= listings.unlisted_until_ms) tables.perhaps_listed.set();
@@ -77,8 +74,7 @@ absl::Status AddTableChanges(Vault& vault, const identity::Record& row, RecordId
   const Source& source = vault.log().author().source;
   const auto would_change = [&](const identity::Slot& slot) {
     const uint8_t at = slot.number;
-    const bool may_be_meant =
-        row.values[at] || !source.unmapped[at] || source.dropped[at] || held.standing != Standing::kValid;
+    const bool may_be_meant = row.values[at] || !source.unmapped[at] || held.standing != Standing::kValid;
     return may_be_meant && slot.presence != identity::Presence::kDerived &&
            row.values[at] != held.record.values[at];
   };

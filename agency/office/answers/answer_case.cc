@@ -8,6 +8,7 @@
 #include "office/admission/admitter.h"
 #include "office/admission/known.h"
 #include "office/answers/confirm_changes.h"
+#include "office/answers/status_answers.h"
 #include "office/executor/executor.h"
 #include "office/publish/table_intent.h"
 #include "office/vault/cases/cases.h"
@@ -32,7 +33,6 @@ absl::StatusOr<Author> AuthorOfAnswer(Vault& vault, const Case& one) {
   ASSIGN_OR_RETURN(const KnownSources known, KnownSourcesOf(vault, *one.row->record.type));
   author.source = SourceNamed(one.source, known);
   author.source.unmapped = one.unmapped;
-  author.source.dropped = one.dropped;
   return author;
 }
 
@@ -148,6 +148,18 @@ absl::Status KeepRecordOfCase(Vault& vault, const Case& one) {
   return Executor::ApplyLocal(vault, plan);
 }
 
+// Returns nothing if the answer only closes its case, or is about a held row.
+std::optional<absl::Status> AnswerAboutSource(Registrar& registrar, Vault& vault, const Case& one,
+                                              const ClerksAnswer& answer) {
+  const bool accepts = answer.state == Case::kAccepted;
+  if (one.reason == kCaseReplacedDocuments)
+    return AnswerReplacedDocuments(registrar, vault, one, answer.state);
+  if (one.reason == kCaseReturnedRow && accepts) return LiftReturnedRow(registrar, vault, one, answer.days);
+  if (one.reason != kCasePastLimit) return std::nullopt;
+  if (answer.kept_attribute) return KeepPublishedValues(vault, one, *answer.kept_attribute);
+  return accepts ? ConfirmChanges(registrar, vault, one) : DiscardChanges(registrar, vault, one);
+}
+
 }  // namespace
 
 absl::StatusOr<identity::Record> ValuesIfAccepted(Vault& vault, const Case& one) {
@@ -161,7 +173,8 @@ absl::StatusOr<identity::Record> ValuesIfAccepted(Vault& vault, const Case& one)
 }
 
 absl::StatusOr<std::optional<AttestationNumber>> AnswerCase(Registrar& registrar, Vault& vault, uint64_t id,
-                                                            Case::State answer) {
+                                                            const ClerksAnswer& given) {
+  const Case::State answer = given.state;
   ASSIGN_OR_RETURN(const Case one, Cases(vault).Get(id));
   if (answer == Case::kAccepted && one.reason == kCaseUnknownNumber)
     return absl::InvalidArgumentError(
@@ -169,11 +182,18 @@ absl::StatusOr<std::optional<AttestationNumber>> AnswerCase(Registrar& registrar
   if (answer == Case::kAccepted && !CanAccept(one))
     return absl::InvalidArgumentError(
         "this case offers no row: suspend or revoke its record, or give the answer that it lists");
+  constexpr uint64_t kMostDays = 366;
+  if ((one.reason == kCaseReturnedRow && answer == Case::kAccepted) != (given.days > 0) ||
+      given.days > kMostDays)
+    return absl::InvalidArgumentError(
+        "nothing was changed: the answer lift needs --days, from 1 to 366, within which the source sends all "
+        "parts of its "
+        "list. No other answer has it");
   ASSIGN_OR_RETURN(Author author, AuthorOfAnswer(vault, one));
   const OfficeLog::As as(vault.log(), std::move(author));
   std::optional<AttestationNumber> attested;
-  if (one.reason == kCasePastLimit) {
-    RETURN_IF_ERROR(AnswerQuestionOfRun(vault, registrar.Now(), one, answer));
+  if (const std::optional<absl::Status> answered = AnswerAboutSource(registrar, vault, one, given)) {
+    RETURN_IF_ERROR(*answered);
     return attested;
   }
   if (one.row && answer == Case::kAccepted) {

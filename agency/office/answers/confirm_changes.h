@@ -1,31 +1,44 @@
 #pragma once
-// Shows and answers a case `past_limit`, which asks whether a source may make more changes than its limit allows.
+// Shows and answers a case `past_limit`, which asks about the held rows of a source's tables.
 
+#include <absl/status/statusor.h>
+
+#include <memory>
+#include <string>
 #include <vector>
 
-#include "office/model/approval.h"
+#include "office/executor/registrar.h"
 #include "office/model/case.h"
-#include "office/model/run_memory.h"
-#include "office/vault/vault.h"
+#include "office/model/waiting_changes.h"
 
 namespace symbolon::office {
 
 struct ChangesOfCase {
   struct Example {
-    Act act = Act::kCorrect;
+    std::string_view act;  // It is correct, revoke, reinstate, suspend or misfit.
     RecordId record{};
-    std::shared_ptr<const HeldRecord> row{};  // the values after a correction
+    std::shared_ptr<const HeldRecord> row{};  // the values of a correction or a misfit
   };
   WaitingChanges waiting{};
   std::vector<Example> examples{};  // Check the access to each record before you show it.
 };
 
 absl::StatusOr<ChangesOfCase> ChangesOf(Vault& vault, const Case& question);
-// Tells whether this is the intent to confirm the changes of that case, or with the id 0, of any.
-bool ConfirmsChanges(const Intent& intent, uint64_t case_id = 0);
 
-// Closes the case, and changes no record. Accepting it lets any later run of the source make these changes, and needs the
-// approval that making them would need.
-absl::Status AnswerQuestionOfRun(Vault& vault, uint64_t now_ms, const Case& question, Case::State answer);
+// Each of the three answers closes the case, and needs the approvals of its effects.
+
+// "The changes are right." Any later run of the source makes them without counting them. The changes that a watched folder
+// has withheld are made at once.
+absl::Status ConfirmChanges(Registrar& registrar, Vault& vault, const Case& question);
+// "Keep the published values" of one attribute. It may be empty if the rows change only one. The next run counts the other
+// changes afresh.
+absl::Status KeepPublishedValues(Vault& vault, const Case& question, const std::string& attribute);
+// "The table was wrong." Its rows are forgotten, and its provisional suspensions are lifted.
+absl::Status DiscardChanges(Registrar& registrar, Vault& vault, const Case& question);
+
+// Tells whether this is the intent of an answer to that case about a source, or with the id 0, to any.
+bool AnswersQuestionOfSource(const Intent& intent, uint64_t case_id = 0);
+// Returns the Intent::content of an answer to a case about a source.
+Bytes ContentOfAnswer(uint64_t case_id, Case::State answer);
 
 }  // namespace symbolon::office

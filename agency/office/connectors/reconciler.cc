@@ -23,6 +23,7 @@
 #include "office/vault/outbox/tag_limits.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/sources/row_sources.h"
+#include "tables/mapping_meaning.h"
 
 namespace symbolon::office {
 namespace {

@@ -11,6 +11,7 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "files/atomic_file.h"
+#include "office/model/case.h"
 #include "office/publish/survey.h"
 #include "office/waiting/waiting.h"
 
@@ -82,6 +83,12 @@ std::string OtherWarnings(const PublishSummary& summary) {
     if (way.has_key) text += way.Sentence() + "\n";
   }
   return text.empty() ? text : "These rows were published, but may have mistakes.\n" + text;
+}
+
+// Empty: no row of the table is held.
+std::string QuestionOfHeldRows(const PublishSummary& summary) {
+  const auto question = std::ranges::find(summary.sums, kCasePastLimit, &ReasonSum::reason);
+  return question == summary.sums.end() ? "" : question->sentence + "\n";
 }
 
 // For the people of the office. Empty: nobody.
@@ -177,9 +184,11 @@ absl::StatusOr<PublishSummary> WatchedFolder::Publish(
   options.file = file;
   options.mapping_file = settings_.mapping_file;
   options.skip_bad = true;
-  options.changes_statuses = false;
+  options.is_unattended = true;
   const Path twice = Below(kPublishing) / (kTwicePrefix + Path(file).stem().string() + ".txt");
   PublishCallbacks callbacks;
+  // Its only changes of status are provisional, or were confirmed in a case.
+  callbacks.ask = [](const PublishSummary&, const std::string&) { return absl::OkStatus(); };
   // Written first: what is published is not new to the next try, so that one would not find it.
   callbacks.on_checked = [&](const PublishSummary& checked) -> absl::Status {
     RETURN_IF_ERROR(view(checked.twice));
@@ -195,8 +204,8 @@ absl::StatusOr<PublishSummary> WatchedFolder::Publish(
   }
   ASSIGN_OR_RETURN(Waiting waiting, Waiting::Open(vault, NowMs()));
   RETURN_IF_ERROR(waiting.NoteTable(Path(file).filename().string(), settings_.mapping_file, summary));
-  if (summary.refused > 0 && summary.refused_file.empty()) {  // the whole file is refused
-    std::string why;
+  if (summary.held || (summary.refused > 0 && summary.refused_file.empty())) {  // nothing of it is published
+    std::string why = QuestionOfHeldRows(summary);
     for (const Refused& refused : summary.refusals)
       why += fmt::format("line {}, {}\n", refused.line, refused.Text());
     summary.refused_file = Path(file).replace_extension(".txt").string();
@@ -205,9 +214,9 @@ absl::StatusOr<PublishSummary> WatchedFolder::Publish(
   if (!summary.refused_file.empty()) {
     ASSIGN_OR_RETURN(summary.refused_file, MoveTo(Below(kRefused), summary.refused_file));
   }
-  const Path to = Below(summary.refused > 0 ? kRefused : kDone);
-  if (const std::string text = OtherWarnings(summary);
-      !text.empty() && summary.attested + summary.unchanged > 0) {
+  const Path to = Below(summary.refused > 0 || summary.held ? kRefused : kDone);
+  if (const std::string text = QuestionOfHeldRows(summary) + OtherWarnings(summary);
+      !text.empty() && summary.applied) {
     const Path warnings = Below(kPublishing) / (kWarningsPrefix + Path(file).stem().string() + ".txt");
     RETURN_IF_ERROR(files::WriteFileAtomically(warnings.string(), text, 0600));
     ASSIGN_OR_RETURN(summary.warnings_file, MoveTo(to, warnings));

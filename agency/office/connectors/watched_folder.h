@@ -5,7 +5,7 @@
 //   folder/publishing/births.csv       while it is being published; after a crash, that goes on
 //   folder/done/births.csv             all rows are published
 //   folder/done/twice-births.txt       beside it, here or in refused/: who seems to be registered twice
-//   folder/refused/births.csv          some rows are bad, and
+//   folder/refused/births.csv          it is held past its limit, or some rows are bad, and
 //   folder/refused/refused-births.csv  these are the bad ones, with reasons. Correct them and put the file into the folder.
 
 #include <absl/status/statusor.h>

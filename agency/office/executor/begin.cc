@@ -111,7 +111,7 @@ absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault) {
   const char* const repeat =
       lost.batches.empty() ? " If `status set` or `records revoke --survivor` was interrupted, repeat it."
                            : "";
-  return absl::FailedPreconditionError(fmt::format(
+  const absl::Status stopped = absl::FailedPreconditionError(fmt::format(
       "{} {} If there is no second office: is {} an old copy of the vault, or a new one? Then bring back the "
       "right one, or a backup (symbolon records restore). Have you just restored your newest backup? Then "
       "publish the whole register with --revoke-lost. If it is the right vault, somebody else has your key: "
@@ -120,6 +120,7 @@ absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault) {
       "--revoke-lost lists "
       "everything, and asks before it revokes what the vault lacks",
       WhatIsLost(lost) + repeat, kSecondOffice, vault.file()));
+  return WithReason(stopped, kLostAttestations);
 }
 
 absl::StatusOr<Begun> BeginPublishing(Registrar& registrar, Vault& vault, const AskAboutLost& revoke_lost) {

@@ -25,7 +25,9 @@ struct Begun {
 // Returns "in 2 batches signed at TIME, TIME", by the ledger's clock. `lost` must have a batch.
 std::string WhenSigned(const Lost& lost);
 
-// Fails with FailedPrecondition if the office's keys have signed anything that the vault lacks. That happens if a
+inline constexpr char kLostAttestations[] = "lost_attestations";
+
+// Fails with FailedPrecondition (kLostAttestations) if the office's keys have signed anything that the vault lacks. That happens if a
 // second office uses the keys, the vault is an old copy, or a key was stolen.
 absl::Status CheckNothingLost(Registrar& registrar, const Vault& vault);
 

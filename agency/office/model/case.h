@@ -11,7 +11,7 @@
 namespace symbolon::office {
 
 // Values of Case::reason:
-// - other_source: Two mappings disagree about statuses or values, and may be one source.
+// - other_source: An earlier release has asked whether two mappings are one source.
 // - birth_was_fraud: The birth record of a valid document's holder was revoked or suspended for fraud.
 // - ended_in_other_register: A table lists the record as revoked or suspended, but may not change it.
 // - sealed_but_found: The civil registry OpenCRVS has made the record confidential, but other agencies still find it.
@@ -21,14 +21,17 @@ namespace symbolon::office {
 // - duplicate: Two records seem to be about the same person.
 // - duplicate_ended: The record was kept in place of a duplicate, whose status a table has changed.
 // - visa_may_have_ended: A revoked or suspended row may be about this visa, or about another with its number.
-// - past_limit: A source's run has withheld more changes than its limit allows (office/model/run_memory.h).
+// - past_limit: Rows of a source's tables are held, because a table was past its limit (office/model/run_memory.h).
+// - replaced_documents: A source has published renewals of documents that are still valid.
+// - returned_row: A suspending row has left its list and returned, and has suspended what a clerk had reinstated.
 // The case of a held row instead has the name of its first objection (office/model/objection.h).
 inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[] = "birth_was_fraud",
                       kCaseEndedElsewhere[] = "ended_in_other_register",
                       kCaseSealedButFound[] = "sealed_but_found", kCaseUnsealed[] = "unsealed",
                       kCaseHolderDied[] = "holder_died", kCaseRevived[] = "revived",
                       kCaseDuplicate[] = "duplicate", kCaseDuplicateEnded[] = "duplicate_ended",
-                      kCaseVisaMayHaveEnded[] = "visa_may_have_ended", kCasePastLimit[] = "past_limit";
+                      kCaseVisaMayHaveEnded[] = "visa_may_have_ended", kCasePastLimit[] = "past_limit",
+                      kCaseReplacedDocuments[] = "replaced_documents", kCaseReturnedRow[] = "returned_row";
 
 // A list of statuses suspends or revokes a number that no record has, and its row is too short to be published. The case
 // holds that row, and cannot be accepted.
@@ -57,7 +60,7 @@ struct Case {
   std::shared_ptr<const HeldRecord> row{};
   Objections objections{};  // `evidence` has them as text.
   std::string source{};
-  SlotSet unmapped{}, dropped{};         // as in Source
+  SlotSet unmapped{};                    // as in Source
   Cause::Kind ground = Cause::kUnknown;  // the ground of the table, if the row is suspended
   uint64_t keep_years = 0;
   // `may_return` allows the row to republish a revoked or erased record.

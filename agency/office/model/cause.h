@@ -48,12 +48,15 @@ struct Cause {
   Kind ground = kUnknown;
   // A survivor inherits a table's cause from its duplicate. This is then the duplicate's attestation number.
   std::optional<uint64_t> duplicate{};
+  // A table's cause stands in for a revocation or suspension that waits for a person.
+  bool is_provisional = false;
 
   // Returns what a clerk sees and names in place of `source`, such as "Police (for duplicate 12)".
   std::string Reference() const {
+    if (is_provisional) return source + kProvisional;
     return duplicate ? source + kForDuplicate + std::to_string(*duplicate) + ")" : source;
   }
-  static constexpr char kForDuplicate[] = " (for duplicate ";
+  static constexpr char kForDuplicate[] = " (for duplicate ", kProvisional[] = " (provisional)";
 
   // Returns the cause of a clerk's suspension with this Why::ground.
   static Cause OfGround(std::string_view ground, const std::string& reference = "") {
@@ -63,6 +66,10 @@ struct Cause {
   static Cause OfTable(const std::string& source, Kind ground = kUnknown) {
     return {kTable, 0, source, ground};
   }
+  // It has no ground, because any valid row must lift it, and a bad table must not raise suspicions of fraud.
+  static Cause Provisional(const std::string& source) { return {kTable, 0, source, kNoGround, {}, true}; }
+  // Returns the cause of a document that a renewal has replaced. No table lifts it.
+  static Cause OfReplacement() { return {kNoGround, 0, "replaced by a newer document"}; }
 
   auto operator<=>(const Cause& other) const { return Key() <=> other.Key(); }
   bool operator==(const Cause& other) const { return Key() == other.Key(); }

@@ -46,13 +46,14 @@ struct Objection {
     kNotForeseen,
     kRevoked,        // A clerk brings the record back with `records reissue`.
     kDoubtfulValue,  // A value that would replace another draws a warning of damage.
+    kRestored,       // The source has cancelled this entry, and lists it as valid again.
   };
   // Cases, the log and JSON have these names.
-  static constexpr std::array<std::string_view, kDoubtfulValue + 1> kNames = {
+  static constexpr std::array<std::string_view, kRestored + 1> kNames = {
       "other_twin",       "conflict",      "new_reading",         "erased_number",
       "uncertain_number", "other_names",   "dissolution_removed", "after_death",
       "rests_on_fraud",   "repeats_ended", "revoked_by_other",    "repeats_row",
-      "not_foreseen",     "revoked",       "doubtful_value"};
+      "not_foreseen",     "revoked",       "doubtful_value",      "restored"};
 
   Kind kind = kOtherTwin;
   Evidence evidence{};

@@ -1,45 +1,98 @@
 #pragma once
-// What an office remembers of the runs of a source whose mapping has version 4. A run may make only a few corrections,
-// revocations and lifted suspensions. Past that limit, they wait for a person (docs/specification/office.md#the-limit-of-a-run).
+// What an office remembers of one source's runs. A run may make only a few changes of each kind. A table with more is held
+// whole until a person has answered its question (docs/specification/office.md#the-limit-of-a-run).
 
+#include <array>
 #include <cstdint>
 #include <map>
+#include <optional>
+#include <set>
+#include <span>
 #include <string>
 #include <tuple>
 #include <vector>
 
-#include "client/field_list.h"
 #include "office/model/act.h"
+#include "office/model/ids.h"
 
 namespace symbolon::office {
 
-// A change that a row has asked for, and that was not applied.
-struct WithheldChange {
-  // Vaults store these numbers. A closed change is no longer asked about, but its suspension may still stand.
-  enum State : uint8_t { kWaiting, kConfirmed, kClosed };
+inline constexpr uint64_t kMsOfHour = 3'600'000;
+// Runs within this time share one allowance, so nightly runs never do.
+inline constexpr uint64_t kAllowanceSharedMs = 20 * kMsOfHour;
+inline constexpr uint64_t kMostAllowanceDays = 31;
 
-  uint64_t number = 0;           // a hash of the row's number
-  Act act = Act::kCorrect;       // It is kCorrect, kRevoke or kReinstate.
-  uint64_t values = 0;           // a hash of what would change, so that a confirmation covers nothing else
-  SlotSet changed{}, removed{};  // A correction gives these attributes a value, and removes those.
+// What one row of a table asks for. It has hashes, and no personal data.
+struct RowChange {
+  // Vaults store the numbers of these enums. The limit counts each of the first five kinds by itself.
+  enum Kind : uint8_t {
+    kCorrection,
+    kRevocation,
+    kLifting,
+    kSuspension,
+    kMisfit,
+    kNewRow,
+    kProvisional,  // No row asks for the record's provisional suspension any longer, but none has lifted it.
+  };
+  static constexpr size_t kCountedKinds = kMisfit + 1;
+  // A confirmed change is not counted again. A released one is, and both only wait for their table to come again.
+  enum State : uint8_t { kWaiting, kConfirmed, kReleased };
+  // How the source has suspended the record meanwhile, if the row would revoke or suspend it.
+  enum Meanwhile : uint8_t { kNotSuspended, kProvisionally, kSuspendedBefore };
+
+  struct Attribute {
+    uint8_t slot = 0;
+    bool is_removed = false;
+    uint64_t mark = 0;  // as MarkOfChangedValue gives it
+    bool operator==(const Attribute&) const = default;
+  };
+
+  uint64_t number = 0;  // a hash of the row's number
+  Kind kind = kCorrection;
+  uint64_t values = 0;  // a hash of what would change, so that a confirmation covers nothing else
+  RecordId record{};    // This is the version that would change, or kNoRecord.
+  std::vector<Attribute> attributes{};  // of a correction
+
+  // The following are set once the row is held.
   State state = kWaiting;
-  // The source has suspended the record only in place of this revocation.
-  bool has_suspended = false;
+  Meanwhile meanwhile = kNotSuspended;
+  bool needs_table =
+      true;  // Otherwise the rest of its table was applied, and a confirmation makes this change at once.
+  uint32_t table = 0;    // its place in RunMemory::held_tables
   uint64_t example = 0;  // the id under which Cases keeps the row to show it, or 0
-  uint64_t version = 0;  // This version of the record would have been revoked.
 
-  auto Key() const { return std::tuple(number, act, values); }
-  bool operator==(const WithheldChange&) const = default;
+  auto Key() const { return std::tuple(number, kind, values); }
+  bool EndsRecord() const { return (kind == kRevocation || kind == kSuspension) && record != kNoRecord; }
+  // Returns the act whose rule for approvals covers the change. A misfit or a new row has none of its own.
+  std::optional<Act> act() const;
+  bool operator==(const RowChange&) const = default;
+};
+
+// A table's name, with the time of its run.
+struct DatedTable {
+  std::string name{};
+  uint64_t time_ms = 0;
+  bool operator==(const DatedTable&) const = default;
+};
+
+// Why a table's rows are held.
+struct HoldReason {
+  uint64_t records = 0;  // The office has so many of the table's type.
+  uint64_t limit = 0;
+  // If the table equals an earlier one, this is the time of that run, and `later` is a run whose changes it would take back.
+  uint64_t earlier_ms = 0;
+  DatedTable later{};
+  bool operator==(const HoldReason&) const = default;
 };
 
 struct RunMemory {
-  // The changes that one run has made without a confirmation. They count until `until_ms`.
-  struct Tally {
-    Act act = Act::kCorrect;
-    uint64_t until_ms = 0, count = 0;
-    bool operator==(const Tally&) const = default;
+  // A change that a run has made without a confirmation. It counts until `until_ms`, and only once if its run is repeated.
+  struct Counted {
+    RowChange::Kind kind = RowChange::kCorrection;
+    uint64_t mark = 0, until_ms = 0;
+    bool operator==(const Counted&) const = default;
   };
-  // A table, with the time of its first run, and the publication of that run or 0.
+  // An applied table, with the time of its first run, and the publication of that run or 0.
   struct Table {
     uint32_t checksum = 0;
     uint64_t time_ms = 0, publication = 0;
@@ -47,42 +100,44 @@ struct RunMemory {
   };
 
   std::string source{};
-  std::vector<Tally> tallies{};
-  std::vector<Table> tables{};             // the oldest first
-  std::vector<WithheldChange> withheld{};  // in the order of their keys
-  // These describe the last run that has withheld a change: its table's name, the office's records of the type, the limit, and
-  // whether the table was an earlier one.
-  std::string origin{};
-  uint64_t records = 0, limit = 0;
-  bool is_earlier_table = false;
+  std::vector<Table> tables{};  // the oldest first
+  uint64_t last_table_ms = 0;   // A held or refused table does not count.
+  // The runs until this time share an allowance of so many days.
+  uint64_t shared_until_ms = 0, shared_days = 0;
+  std::vector<Counted> counted{};
+  std::set<uint64_t> misfits{};  // Applied runs have had the misfits with these marks.
+  std::set<uint64_t>
+      kept_values{};  // A clerk has kept the published value against the changes with these marks.
 
-  // Returns how many changes of this kind count at that time.
-  uint64_t Counted(Act act, uint64_t now_ms) const;
+  std::vector<RowChange> held{};  // in the order of their keys
+  std::vector<DatedTable> held_tables{};
+  HoldReason reason{};      // of the last held table
+  bool is_overdue = false;  // A table has come without some rows that are confirmed or released.
+
+  // A clerk has said that the source sends all parts of its list within so many days. It is 0 if each table is the whole list.
+  uint64_t parts_days = 0;
+  std::map<uint64_t, uint64_t>
+      last_listed_ms{};  // by the numbers whose suspending rows a table has lacked since
+
+  std::set<RecordId> replaced{};  // The source has published renewals of these documents.
+
+  // Returns for how many days a run at this time has an allowance.
+  uint64_t AllowanceDays(uint64_t now_ms) const;
+  // Returns the held rows that the case `past_limit` is about: those that wait, or else those that are overdue.
+  std::vector<const RowChange*> InQuestion() const;
+  // Returns the held row with the same key, or null.
+  const RowChange* FindHeld(const RowChange& change) const;
+  std::span<const RowChange> HeldFor(uint64_t number) const;
   bool operator==(const RunMemory&) const = default;
 };
 
-// Sums up the changes that wait for a confirmation. It has no personal data.
-struct WaitingChanges {
-  struct Attribute {
-    std::string name;
-    uint64_t changed = 0, removed = 0;  // in so many records
-    SYMBOLON_FIELDS(name, changed, removed);
-  };
+// Tells whether a person has confirmed exactly this change.
+inline bool IsConfirmed(const RunMemory& memory, const RowChange& change) {
+  const RowChange* const held = memory.FindHeld(change);
+  return held != nullptr && held->state == RowChange::kConfirmed;
+}
 
-  std::string source{}, record_type{};
-  uint64_t records = 0;  // The office has so many of this type.
-  uint64_t limit = 0;
-  bool is_earlier_table = false;  // The source has sent the same table before.
-  uint64_t corrections = 0, revocations = 0, reinstatements = 0;
-  std::vector<Attribute> attributes{};  // of the corrections
-  SYMBOLON_FIELDS(source, record_type, records, limit, is_earlier_table, corrections, revocations,
-                  reinstatements, attributes);
-
-  static WaitingChanges Of(const RunMemory& memory, const identity::RecordType& type);
-  uint64_t count() const { return corrections + revocations + reinstatements; }
-  // Returns why the changes wait, and then what they would do, such as "The father's given name would be removed from 40 of
-  // 40 births."
-  std::vector<std::string> Sentences() const;
-};
+// Returns how many changes of each kind a source may make, unless its mapping has `change_limit`.
+uint64_t DefaultAllowance(uint64_t records, uint64_t days);
 
 }  // namespace symbolon::office

@@ -1,6 +1,6 @@
 #pragma once
-// A source is a register, a list or a connector that supplies records to an office. Suspensions go by its name, which
-// rests on no guess. Values and revocations go by its id, which a mapping shares with those that it seems to be an edit of.
+// A source is a register, a list or a connector that supplies records to an office. Suspensions go by its name. Values and
+// revocations go by its id, which earlier releases have let the edits of an unnamed mapping share.
 // office/rules/known_sources.h says which names are one source.
 
 #include <bitset>
@@ -34,21 +34,16 @@ struct Listings;
 
 struct Source {
   std::string name{};  // It is empty for a clerk's own act, a form, and a call of the service.
-  // The values of these lineages count as its own, such as that from before it was named. They may be guessed.
+  // The values of these lineages count as its own, such as that from before it was named.
   std::set<std::string> aliases{};
   SlotSet unmapped{};                          // The present mapping does not read these attributes.
-  SlotSet dropped{};                           // An earlier mapping of the same table did read these ones.
   std::set<std::string> joined{};              // A clerk or a mapping has called these sources the same.
   std::shared_ptr<const Listings> listings{};  // It is set only while a table is read.
-  SlotSet once_read{};       // Even a Latin name stays if it is among these attributes, and no longer mapped.
-  bool is_declared = false;  // A mapping of version 4 has named the source, so nothing about it is guessed.
-  std::set<SourceId>
-      may_follow{};  // It may be an edit of these sources, although nothing of theirs counts as its own.
+  SlotSet once_read{};  // Even a Latin name stays if it is among these attributes, and no longer mapped.
 
   bool IsJob() const { return !name.empty(); }
   bool HasName(const std::string& other) const { return other == name || joined.contains(other); }
   bool HasId(SourceId id) const;
-  bool MayHaveHadId(SourceId id) const { return HasId(id) || may_follow.contains(id); }
   bool operator==(const Source&) const = default;
 };
 

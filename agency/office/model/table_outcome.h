@@ -69,10 +69,11 @@ struct TableOutcome {
   bool applied = false;  // The good rows have taken effect, even if others were refused.
   // So many revocations and suspensions of published records were not applied.
   uint64_t not_revoked = 0, not_suspended = 0;
-  uint64_t past_limit_case = 0;  // If the run has withheld changes, this case asks about them.
+  bool held = false;  // The table is past its limit. It has changed nothing but provisional suspensions.
+  uint64_t past_limit_case = 0;  // If rows of this table are held, this case asks about them.
   SYMBOLON_FIELDS(rows, attested, corrected, still_suspended, unchanged, ended, left_out, revoked_attested,
                   revoked_unconfirmed, expired, refused, sums, warnings, unsearchable, refused_file, batches,
-                  applied, not_revoked, not_suspended, kept_refused, past_limit_case);
+                  applied, not_revoked, not_suspended, kept_refused, held, past_limit_case);
 };
 
 // Counts the records of a publication by what undoing it does to them.

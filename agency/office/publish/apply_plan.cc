@@ -7,7 +7,10 @@
 #include "office/publish/approve_plan.h"
 #include "office/publish/column_questions.h"
 #include "office/publish/credential_folder.h"
+#include "office/publish/held_rows.h"
 #include "office/publish/retention_warnings.h"
+#include "office/publish/run_limit.h"
+#include "office/publish/table_source.h"
 #include "office/tagging/tag_published.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/records/causes.h"
@@ -19,19 +22,20 @@ namespace {
 absl::Status ChangeRecords(const PublishingOffice& office, const TableInput& table, TablePlan& plan,
                            const Intent& intent, const Steps& attest) {
   const auto steps = [&](const ApplyStep& step) -> absl::Status {
-    RETURN_IF_ERROR(table.limit.Begin(plan.run.name()));
-    RETURN_IF_ERROR(table.source.Note());
+    RETURN_IF_ERROR(UseAllowance(office.vault, table, plan));
+    RETURN_IF_ERROR(HoldRows(office.vault, table, plan));
+    RETURN_IF_ERROR(NoteSource(office.vault, table.mapping));
     RETURN_IF_ERROR(plan.listed.StoreUnconfirmed());
     for (const Act act : {Act::kRevoke, Act::kSuspend})
-      RETURN_IF_ERROR(ApplyStatuses(office.vault, plan.statuses, act, step, office.concurrent));
+      RETURN_IF_ERROR(ApplyStatuses(office.vault, plan.statuses, act, step, &office.concurrent));
     if (attest) RETURN_IF_ERROR(attest(step));
-    return ApplyStatuses(office.vault, plan.statuses, Act::kReinstate, step, office.concurrent);
+    return ApplyStatuses(office.vault, plan.statuses, Act::kReinstate, step, &office.concurrent);
   };
   RETURN_IF_ERROR(Executor(office.registrar).ApplyInSteps(intent, [&](const ApplyStep& step) -> absl::Status {
     ASSIGN_OR_RETURN(plan.summary.publication, plan.run.CarryOut(office.registrar.Now(), step, steps));
     return absl::OkStatus();
   }));
-  plan.statuses.WarnOfOtherCauses(table.source.source().name, table.source.Questions(""), plan.summary);
+  plan.statuses.WarnOfOtherCauses(plan.summary);
   return absl::OkStatus();
 }
 
@@ -39,6 +43,11 @@ absl::Status ChangeRecords(const PublishingOffice& office, const TableInput& tab
 absl::Status ReportStatuses(Vault& vault, TablePlan& plan, const std::string& why = "") {
   plan.statuses.Report(plan.summary);
   plan.statuses.unapplied.Report(plan.summary, why);
+  const absl::flat_hash_set<RecordId> ended = plan.statuses.Ended();
+  for (const auto& [id, row] : plan.statuses.returned) {
+    if (ended.contains(id) && !plan.unchanged_records.contains(id))
+      RETURN_IF_ERROR(UnappliedStatuses::AskAboutReturned(vault, id, row, plan.run.name()));
+  }
   return plan.statuses.unapplied.OpenCases(vault, plan.run.name());
 }
 
@@ -72,9 +81,11 @@ absl::Status ApplyPlan(const PublishingOffice& office, const TableInput& table, 
 
   RETURN_IF_ERROR(plan.notes.Store(plan.run.name(), summary.publication));
   const absl::flat_hash_set<RecordId> ended = plan.statuses.Ended();
-  RETURN_IF_ERROR(plan.listed.Store([&](RecordId id) { return !is_reduced || ended.contains(id); },
-                                    /*is_refused=*/false));
-  RETURN_IF_ERROR(table.limit.Finish(plan.run.name(), summary));
+  const auto has_changed = [&](RecordId id) {
+    return !plan.unchanged_records.contains(id) && (!is_reduced || ended.contains(id));
+  };
+  RETURN_IF_ERROR(plan.listed.Store(has_changed, /*is_refused=*/false));
+  RETURN_IF_ERROR(FinishRun(vault, table, plan));
   RETURN_IF_ERROR(ReportStatuses(vault, plan));
   RETURN_IF_ERROR(OpenCasesForCorrectedFraud(vault, plan));
   plan.revoked_rows.Report(summary);
@@ -93,18 +104,45 @@ absl::Status ApplyPlan(const PublishingOffice& office, const TableInput& table, 
 absl::Status ApplyEndings(const PublishingOffice& office, const TableInput& table, TablePlan& plan,
                           bool is_confirmed) {
   absl::Status applied;
-  if (is_confirmed) applied = ChangeRecords(office, table, plan, IntentOfEndings(table, plan), nullptr);
+  if (is_confirmed) applied = ChangeRecords(office, table, plan, IntentOfEndings(plan), nullptr);
   if (plan.OnlyDiffers() || ReasonOf(applied) != "approval_needed") RETURN_IF_ERROR(applied);
   const bool is_applied = is_confirmed && applied.ok();
 
   if (plan.OnlyDiffers() && (is_confirmed || plan.survey.waits_for_clerk))
     RETURN_IF_ERROR(plan.notes.Store(plan.run.name(), plan.summary.publication));
-  if (plan.statuses.changes.empty() || is_applied)
-    RETURN_IF_ERROR(table.limit.Finish(plan.run.name(), plan.summary));
+  const bool is_finished = plan.statuses.changes.empty() || is_applied;
   if (!is_applied) plan.statuses.Drop([](const PlannedStatus&) { return true; }, std::nullopt);
   const absl::flat_hash_set<RecordId> ended = plan.statuses.Ended();
-  RETURN_IF_ERROR(plan.listed.Store([&](RecordId id) { return ended.contains(id); }, /*is_refused=*/true));
+  const auto has_changed = [&](RecordId id) {
+    return !plan.unchanged_records.contains(id) && ended.contains(id);
+  };
+  RETURN_IF_ERROR(plan.listed.Store(has_changed, /*is_refused=*/true));
+  if (is_finished) RETURN_IF_ERROR(FinishRun(office.vault, table, plan));
   return ReportStatuses(office.vault, plan, std::string(applied.message()));
+}
+
+// A held table is no run, so its suspensions belong to no publication. A missing approval is not its main news.
+absl::Status HoldPlan(const PublishingOffice& office, const TableInput& table, TablePlan& plan,
+                      bool is_confirmed) {
+  PublishSummary& summary = plan.summary;
+  summary.held = true;
+  summary.corrected = summary.still_suspended = 0;
+  summary.twice.clear();
+  RETURN_IF_ERROR(DeclareSource(office.vault, table.mapping));
+  RETURN_IF_ERROR(HoldRows(office.vault, table, plan));
+  absl::Status suspended;
+  if (is_confirmed && !plan.statuses.changes.empty()) {
+    suspended = Executor(office.registrar).ApplyInSteps(IntentOfEndings(plan), [&](const ApplyStep& step) {
+      return ApplyStatuses(office.vault, plan.statuses, Act::kSuspend, step, nullptr);
+    });
+  }
+  if (!is_confirmed || !suspended.ok()) StatusChanges().Report(summary);
+  if (ReasonOf(suspended) == "approval_needed") {
+    summary.sums.push_back({"", "statuses_not_applied", std::string(suspended.message())});
+    suspended = absl::OkStatus();
+  }
+  RETURN_IF_ERROR(FinishRun(office.vault, table, plan));
+  return suspended;
 }
 
 }  // namespace symbolon::office

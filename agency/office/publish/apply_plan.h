@@ -15,4 +15,9 @@ absl::Status ApplyPlan(const PublishingOffice& office, const TableInput& table, 
 absl::Status ApplyEndings(const PublishingOffice& office, const TableInput& table, TablePlan& plan,
                           bool is_confirmed);
 
+// Stores the rows of a table that is past its limit, and the question about them. With `is_confirmed`, it makes the plan's
+// provisional suspensions. It changes nothing else.
+absl::Status HoldPlan(const PublishingOffice& office, const TableInput& table, TablePlan& plan,
+                      bool is_confirmed);
+
 }  // namespace symbolon::office

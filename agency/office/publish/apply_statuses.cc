@@ -28,20 +28,27 @@ absl::Status TellSurvivorsOf(Vault& vault, RecordId id) {
   return survivor || !is_news ? absl::OkStatus() : OpenCasesForSurvivors(vault, id);
 }
 
-absl::Status AddToDecisions(Vault& vault, const PlannedStatus& change, RecordId newest,
-                            StatusDecisions& decisions) {
-  const Author& author = vault.log().author();
+// A revocation or suspension ends the provisional suspension that has stood in for it.
+absl::Status AddLifting(Vault& vault, const PlannedStatus& change, RecordId newest,
+                        StatusDecisions& decisions) {
+  ASSIGN_OR_RETURN(const StoredVersion stored, ReadToMakeValid(vault, newest));
+  Causes lifted = LiftableByTable(vault.log().author(), stored.causes);
+  if (change.is_provisional || change.act != Act::kReinstate)
+    std::erase_if(lifted, [](const Cause& cause) { return !cause.is_provisional; });
+  if (change.is_replaced) decisions.to_suspend.push_back({newest, {Cause::OfReplacement()}});
+  AdmitLifting(stored, lifted, decisions);
+  return absl::OkStatus();
+}
+
+absl::Status AddEnding(Vault& vault, const PlannedStatus& change, RecordId newest,
+                       StatusDecisions& decisions) {
   if (change.act == Act::kRevoke) {
     decisions.to_revoke.push_back(newest);
     return absl::OkStatus();
   }
-  if (change.act == Act::kReinstate) {
-    ASSIGN_OR_RETURN(const StoredVersion stored, ReadToMakeValid(vault, newest));
-    AdmitLifting(stored, LiftableByTable(author, stored.causes), decisions);
-    return absl::OkStatus();
-  }
+  const Author& author = vault.log().author();
   decisions.to_suspend.push_back(
-      {newest, {change.is_provisional ? ProvisionalCause(author.source) : author.TableCause()}});
+      {newest, {change.is_provisional ? Cause::Provisional(author.source.name) : author.TableCause()}});
   return TellSurvivorsOf(vault, newest);
 }
 
@@ -49,10 +56,11 @@ absl::Status AddToDecisions(Vault& vault, const PlannedStatus& change, RecordId 
 
 // Two rows may be one record. Then the one that is not valid counts. And others may have a reason of their own by now.
 absl::Status ApplyStatuses(Vault& vault, const StatusChanges& statuses, Act act, const ApplyStep& step,
-                           ConcurrentChanges& concurrent) {
+                           ConcurrentChanges* concurrent) {
   std::vector<const PlannedStatus*> all;
   for (const PlannedStatus& one : statuses.changes) {
-    if (one.act == act) all.push_back(&one);
+    if (one.act == act || (act == Act::kReinstate && one.meanwhile == RowChange::kProvisionally))
+      all.push_back(&one);
   }
   std::ranges::stable_sort(all, {}, &PlannedStatus::effect);
   for (size_t next = 0; next < all.size(); next += ledger::kMaxStatusChanges) {
@@ -60,12 +68,13 @@ absl::Status ApplyStatuses(Vault& vault, const StatusChanges& statuses, Act act,
     for (const PlannedStatus* const one :
          std::span(all).subspan(next, std::min<size_t>(all.size() - next, ledger::kMaxStatusChanges))) {
       ASSIGN_OR_RETURN(const RecordId newest, vault.records().NewestVersionOf(one->id));
-      const bool has_changed = concurrent.HasChanged(one->id) || concurrent.HasChanged(newest);
-      if (act == Act::kReinstate && (has_changed || statuses.not_valid.contains(one->id))) continue;
-      RETURN_IF_ERROR(AddToDecisions(vault, *one, newest, decisions));
+      const bool has_changed =
+          concurrent != nullptr && (concurrent->HasChanged(one->id) || concurrent->HasChanged(newest));
+      if (one->act == Act::kReinstate && (has_changed || statuses.not_valid.contains(one->id))) continue;
+      RETURN_IF_ERROR((act == Act::kReinstate ? AddLifting : AddEnding)(vault, *one, newest, decisions));
     }
     RETURN_IF_ERROR(step(ChangePlan{std::move(decisions)}).status());
-    RETURN_IF_ERROR(concurrent.LetOthersWork());
+    if (concurrent != nullptr) RETURN_IF_ERROR(concurrent->LetOthersWork());
   }
   return absl::OkStatus();
 }

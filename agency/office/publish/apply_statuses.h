@@ -11,7 +11,8 @@ namespace symbolon::office {
 
 // Applies the changes of the kind `act`, for the source of the vault's present author. Call it to revoke and suspend
 // before the table's rows are attested, and to reinstate afterwards, so that no outdated version is valid in between.
+// With `concurrent`, other programs work between two batches.
 absl::Status ApplyStatuses(Vault& vault, const StatusChanges& statuses, Act act, const ApplyStep& step,
-                           ConcurrentChanges& concurrent);
+                           ConcurrentChanges* concurrent);
 
 }  // namespace symbolon::office

@@ -19,6 +19,13 @@ std::string DecisionText(const TableInput& table, const TablePlan& plan) {
       plan.rows.decided.size(), ledger::StatusName(*table.options.decision), LinesText(plan.rows.decided));
 }
 
+void LeaveOutApproved(const TablePlan& plan, Intent& intent) {
+  for (const auto& [act, count] : plan.limit.approved) {
+    if (intent.counts.contains(act) && !plan.limit.is_held)
+      intent.counts[act] -= std::min(intent.counts[act], count);
+  }
+}
+
 Intent IntentWithStatuses(const TableInput& table, const TablePlan& plan, const StatusChanges& statuses) {
   if (!plan.intent) return {};
   const uint64_t exported = table.options.out.empty() ? 0 : plan.survey.good;
@@ -31,7 +38,7 @@ Intent IntentWithStatuses(const TableInput& table, const TablePlan& plan, const 
   statuses.AddTo(intent);
   for (const auto& [act, count] : plan.new_not_valid) intent.counts[act] += count;
   plan.revoked_rows.AddTo(intent);
-  table.limit.ReduceCounts(intent);
+  LeaveOutApproved(plan, intent);
   if (plan.rows.decided.empty()) return intent;
   intent.counts[ActOf(*table.options.decision)] += plan.rows.decided.size();
   intent.shown.push_back(DecisionText(table, plan));
@@ -65,11 +72,11 @@ Intent IntentOfPlan(const TableInput& table, const TablePlan& plan) {
   return IntentWithStatuses(table, plan, plan.statuses);
 }
 
-Intent IntentOfEndings(const TableInput& table, const TablePlan& plan) {
+Intent IntentOfEndings(const TablePlan& plan) {
   if (!plan.intent) return {};
   Intent intent = TableIntent().Finish(plan.survey.digest, 0, 0);
   plan.statuses.AddTo(intent);
-  table.limit.ReduceCounts(intent);
+  LeaveOutApproved(plan, intent);
   return intent;
 }
 

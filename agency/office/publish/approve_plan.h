@@ -18,7 +18,7 @@ std::vector<std::string> QuestionsOf(const TableInput& table, const TablePlan& p
 
 // These return what an approval of the whole plan is bound to, and of a plan that only revokes and suspends.
 Intent IntentOfPlan(const TableInput& table, const TablePlan& plan);
-Intent IntentOfEndings(const TableInput& table, const TablePlan& plan);
+Intent IntentOfEndings(const TablePlan& plan);
 
 // Drops the changes of status that are in doubt, if an approval covers all but those. Returns whether it has.
 absl::StatusOr<bool> KeepToApproval(Vault& vault, uint64_t now_ms, const TableInput& table, TablePlan& plan);

@@ -74,7 +74,7 @@ class RowAttester {
         plan_(plan),
         keep_until_ms_(keep_until_ms),
         step_(step),
-        comparer_(office.vault),
+        comparer_(office.vault, table.memory.kept_values),
         visas_(office.vault, table.options, table.mapping) {}
 
   // Records are made ready ahead of their turn, on all cores.
@@ -137,10 +137,8 @@ class RowAttester {
   }
 
   // Earlier rows can change what a row is. But `again` and a decision hold only for the lines that the question has named.
-  // The statuses that it has named are applied apart from the rows.
   RowPolicy PolicyAsConfirmed(const ImportedRow& row) const {
     RowPolicy policy = PolicyOf(table_.options, row);
-    policy.changes_statuses = false;
     policy.again &= std::ranges::binary_search(plan_.run.brought_back(), row.line);
     if (row.status != RowStatus::kRevoked && !std::ranges::binary_search(plan_.rows.decided, row.line))
       policy.decision.reset();
@@ -152,15 +150,17 @@ class RowAttester {
     const RowPolicy policy = PolicyAsConfirmed(row);
     const bool has_changed = found.newest && office_.concurrent.HasChanged(*found.newest);
     if (found.is_erased && found.may_be_another && policy.decision && !has_changed) found = DoubtOfErased();
+    // An earlier row of the table has published this record, so the plan lacks this row's status.
+    if (row.status > RowStatus::kValid && found.newest >= plan_.rows.first_unseen &&
+        (found.known == Known::kUnchanged || found.known == Known::kChanged))
+      return {{RowDecision::kRefuse, "status_changed"}};
     const auto planned = plan_.rows.findings.find(row.line);
-    RowsToAttest::Findings findings =
-        planned == plan_.rows.findings.end() ? RowsToAttest::Findings() : planned->second;
-    findings.facts.changed_meanwhile = has_changed;
-    // An earlier row of the table has published this record, and the plan could not know that.
-    findings.facts.changes_status = row.status > RowStatus::kValid &&
-                                    found.newest >= plan_.rows.first_unseen &&
-                                    (found.known == Known::kUnchanged || found.known == Known::kChanged);
-    return Admit(row.ready->held->record, findings.bars, found, std::move(findings.facts), policy);
+    const RowsToAttest::Findings none,
+        &findings = planned == plan_.rows.findings.end() ? none : planned->second;
+    Admission decision = Admit(row.ready->held->record, findings.bars, found, findings.facts, policy);
+    if (has_changed && (decision.attests() || decision.version))
+      return {{RowDecision::kRefuse, kChangedMeanwhile}};
+    return decision;
   }
 
   absl::Status TakeRow(RowToPublish& row) {

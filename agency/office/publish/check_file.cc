@@ -3,9 +3,13 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/publish/column_questions.h"
+#include "office/publish/held_rows.h"
 #include "office/publish/judge_row.h"
 #include "office/publish/plan_table.h"
 #include "office/publish/report_survey.h"
+#include "office/publish/run_limit.h"
+#include "office/publish/table_source.h"
+#include "office/vault/cases/run_memories.h"
 
 namespace symbolon::office {
 namespace {
@@ -45,19 +49,22 @@ absl::StatusOr<PublishSummary> CheckFile(const PublishOptions& options, Vault* v
   }};
   if (vault == nullptr) return CheckRowsAlone(options, mapping, lookups, request);
 
-  ASSIGN_OR_RETURN(TableSource source, TableSource::Find(*vault, options, mapping));
-  ASSIGN_OR_RETURN(RunLimit limit, RunLimit::Read(*vault, mapping, NowMs()));
-  const OfficeLog::As from_source(vault->log(), AuthorFrom(*vault, source.source()));
-  ASSIGN_OR_RETURN(TablePlan plan, PlanTable(*vault, {options, mapping, source, limit}, request));
+  ASSIGN_OR_RETURN(Source source, FindSource(*vault, mapping));
+  ASSIGN_OR_RETURN(const RunMemory memory,
+                   RunMemories(*vault, *mapping.type, vault->log().office()).Of(source.name));
+  const OfficeLog::As from_source(vault->log(), AuthorFrom(*vault, std::move(source)));
+  const TableInput table{options, mapping, memory, NowMs()};
+  ASSIGN_OR_RETURN(TablePlan plan, PlanTable(*vault, table, request));
   PublishSummary& summary = plan.summary;
   summary.to_attest = plan.forecast.to_attest;
   summary.unchanged = plan.forecast.unchanged;
   summary.ended = plan.forecast.ended;
   RETURN_IF_ERROR(ReportSurvey(vault, plan.survey, mapping, lookups, summary));
-  RETURN_IF_ERROR(limit.EndSurvey(plan.survey, plan.run.checksum(), plan.survey.unreadable).status());
-  if (limit.HasSeenRecords()) RETURN_IF_ERROR(source.WarnOfUnnamedSources(mapping, summary.warnings));
-  limit.Forecast(summary);
-  plan.statuses.WarnOfOtherCauses(source.source().name, source.Questions(""), summary);
+  plan.only_ends = plan.survey.unreadable;
+  RETURN_IF_ERROR(CheckLimit(*vault, table, plan));
+  if (plan.changes.records > 0) RETURN_IF_ERROR(WarnOfUnnamedSources(*vault, mapping, summary.warnings));
+  ForecastHold(plan, summary);
+  plan.statuses.WarnOfOtherCauses(summary);
   plan.revoked_rows.Report(summary);
   return std::move(summary);
 }

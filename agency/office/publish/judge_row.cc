@@ -4,6 +4,8 @@
 #include "office/admission/known.h"
 #include "office/admission/other_visas.h"
 #include "office/rules/admission_words.h"
+#include "office/vault/cases/replaced_documents.h"
+#include "office/vault/records/filings.h"
 #include "tables/text/damaged_letters.h"
 
 namespace symbolon::office {
@@ -27,7 +29,7 @@ void NoteKept(const ImportedRow& row, const Comparison& found, PublishSummary& s
 }
 
 // Each pair is told once: with both numbers if the other record is published, and by the lines if both are new.
-absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, const RecordFacts& people,
+absl::Status NoteTwice(Vault& vault, SurveyedRow& row, const Comparison& found, const RecordFacts& people,
                        PublishSummary& summary) {
   std::optional<Bytes> other;
   RecordId other_id{};
@@ -40,6 +42,10 @@ absl::Status NoteTwice(Vault& vault, ImportedRow& row, const Comparison& found, 
   if (found.known != Known::kNew || other) {
     std::erase_if(row.warnings,
                   [](const auto& warning) { return warning.reason == identity::RejectCode::kSamePerson; });
+  }
+  if (other && found.known == Known::kNew) {
+    ASSIGN_OR_RETURN(const OfficeId owner, Filings(vault).OwnerOf(other_id));
+    if (owner == vault.log().office()) row.repeats = other_id;
   }
   if (other && summary.twice.size() < kMaxShown)
     summary.twice.push_back({row.line, other_id, {row.key, *row.record}, *std::move(other)});
@@ -99,22 +105,23 @@ RowPolicy PolicyOf(const PublishOptions& options, const ImportedRow& row) {
           .status = row.status,
           .reading = row.reading,
           .entrance = RowPolicy::kTable,
-          .changes_statuses = options.changes_statuses,
           .changes_values = !row.has_only_status};
 }
 
 absl::StatusOr<RecordFacts> RowJudge::FactsOf(const SurveyedRow& row, const Comparison& found,
-                                              const RowPolicy& policy, const Demand& demand) {
+                                              const RowPolicy& policy) {
   RecordFacts facts;
   if (NeedsFacts(found, policy)) {
     ASSIGN_OR_RETURN(facts, admitter_ ? admitter_->Gather(*row.record, row.key, found) : RecordFacts());
     ASSIGN_OR_RETURN(facts.repeats_row, found.newest ? false : ended_.Hold(row, vault_));
     if (facts.replaces_valid_document)
       facts.replaces_valid_document = !ended_.Have(row.record->Get("replaces_document_number"));
+    // No job makes a replaced document valid again.
+    ASSIGN_OR_RETURN(const bool is_replaced, found.returning ? IsReplaced(*vault_, *row.record) : false);
+    if (is_replaced) facts.causes.insert(Cause::OfReplacement());
   }
   ASSIGN_OR_RETURN(facts.may_be_expired,
                    vault_ != nullptr ? statuses_->WarnOfExpired(row, found, summary_) : false);
-  facts.changes_status = demand && demand->NeedsPerson();
   facts.damage = NewDamage(row, found);
   return facts;
 }
@@ -141,9 +148,10 @@ absl::Status RowJudge::NoteEffects(SurveyedRow& row, const Comparison& found, co
 }
 
 absl::StatusOr<Admission> RowJudge::Judge(SurveyedRow& row, const Comparison& found) {
-  RowPolicy policy = PolicyOf(options_, row);
+  const RowPolicy policy = PolicyOf(options_, row);
   row.is_correction = policy.correct;
   row.unmerged = found.unmerged;
+  row.repeats = kNoRecord;
   if (row.has_only_status && ended_.Outrank(row, found)) return LeaveOut(row, {});
   const bool is_unknown = found.known == Known::kNew || found.known == Known::kUndecided;
   if (row.has_only_status && is_unknown && row.status != RowStatus::kLeaveOut &&
@@ -154,7 +162,7 @@ absl::StatusOr<Admission> RowJudge::Judge(SurveyedRow& row, const Comparison& fo
   }
   ASSIGN_OR_RETURN(const Demand demand,
                    vault_ != nullptr ? statuses_->DemandOf(row, found, NeedsFacts(found, policy)) : Demand());
-  ASSIGN_OR_RETURN(RecordFacts facts, FactsOf(row, found, policy, demand));
+  ASSIGN_OR_RETURN(RecordFacts facts, FactsOf(row, found, policy));
   ASSIGN_OR_RETURN(const bool is_overruled,
                    demand ? statuses_->IsOverruled(demand, row, row.cells, RecordOfRow(found)) : false);
   if (is_overruled) {
@@ -163,12 +171,9 @@ absl::StatusOr<Admission> RowJudge::Judge(SurveyedRow& row, const Comparison& fo
   }
   if (found.known == Known::kOtherPerson &&
       (row.status == RowStatus::kSuspended || row.status == RowStatus::kRevoked))
-    RETURN_IF_ERROR(statuses_->AddRefused(row, row.cells, options_.changes_statuses).status());
+    RETURN_IF_ERROR(statuses_->AddRefused(row, row.cells).status());
 
   Admission decision = Admit(*row.record, row.warnings, found, std::move(facts), policy);
-  policy.is_past_limit = vault_ != nullptr && !statuses_->limit().AllowsDecision(row, found, decision);
-  if (policy.is_past_limit)
-    decision = Admit(*row.record, row.warnings, found, std::move(decision.facts), policy);
   if (row.IsLeftOut()) row.warnings.clear();
   row.doubts = decision.warnings;
   if (row.has_only_status && !decision.attests()) ForgetDoubtsOfValues(row);

@@ -35,7 +35,7 @@ class RowJudge {
   using Demand = std::optional<RowStatuses::Demand>;
 
   absl::StatusOr<RecordFacts> FactsOf(const SurveyedRow& row, const Comparison& found,
-                                      const RowPolicy& policy, const Demand& demand);
+                                      const RowPolicy& policy);
   // Queues the row's status, and reports what the row does to the vault's records.
   absl::Status NoteEffects(SurveyedRow& row, const Comparison& found, const Demand& demand,
                            const Admission& decision);

@@ -1,11 +1,14 @@
 #include "office/publish/listed_rows.h"
 
 #include <algorithm>
+#include <filesystem>
 
 #include "base/sha256.h"
 #include "base/status_macros.h"
 #include "identity/travel_documents.h"
 #include "office/model/by_hand.h"
+#include "office/publish/file_source.h"
+#include "office/publish/kept_values.h"
 #include "office/rules/holder.h"
 #include "office/vault/records/number_shape.h"
 #include "office/vault/sources/publications.h"
@@ -22,11 +25,16 @@ bool LiftsCauseOfRevoked(const RecordEvent& event, const RecordHistory& history)
          });
 }
 
-}  // namespace
-
-uint64_t MarkOfNumber(const ImportedRow& row) {
-  return MarkOfValue(Sha256(WithoutSpelling(row.key) + "\n" + identity::SeriesOf(*row.record)));
+// A pipe can be read only once, and the survey says what is wrong with a file that cannot be read.
+std::vector<std::string> HeadingsOfTable(const std::string& file, const Mapping& mapping) {
+  if (std::error_code ignored; std::filesystem::is_other(file, ignored)) return mapping.Columns();
+  const auto source = FileSource::Open(file);
+  if (!source.ok()) return {};
+  const auto table = OpenTableFor(mapping, (*source)->AsTable());
+  return table.ok() ? (*table)->header().fields : std::vector<std::string>();
 }
+
+}  // namespace
 
 void ListedRows::Versions::Add(RecordId id) {
   if (bits_.size() <= id.value()) bits_.resize(id.value() + 1);
@@ -44,13 +52,13 @@ IdRanges ListedRows::Versions::Ranges() const {
   return ranges;
 }
 
-absl::StatusOr<ListedRows> ListedRows::Read(Vault& vault, const Mapping& mapping, const Source& source,
-                                            std::vector<std::string> headings) {
-  ListedRows rows(vault, mapping, source, std::move(headings));
+absl::StatusOr<ListedRows> ListedRows::Read(Vault& vault, const std::string& file, const Mapping& mapping,
+                                            const RunMemory& runs) {
+  const Source& source = vault.log().author().source;
+  ListedRows rows(vault, mapping, source, HeadingsOfTable(file, mapping), runs);
   ASSIGN_OR_RETURN(rows.unconfirmed_, rows.memory_.MarksOf({}));
   if (mapping.statuses.empty()) return rows;
   ASSIGN_OR_RETURN(rows.marks_, rows.memory_.MarksOf(source));
-  if (!source.is_declared) return rows;
   // The marks under a former name count until the source has its own for that number.
   RowMarks former;
   for (const std::string& name : source.joined) {
@@ -62,10 +70,17 @@ absl::StatusOr<ListedRows> ListedRows::Read(Vault& vault, const Mapping& mapping
   return rows;
 }
 
+// Half a day is added, because the parts need not come in the same order each night.
+bool ListedRows::WasAbsent(uint64_t number) const {
+  if (std::ranges::count(marks_.at(number), kWasAbsent) == 0) return false;
+  const auto last = runs_.last_listed_ms.find(number);
+  return runs_.parts_days == 0 || last == runs_.last_listed_ms.end() ||
+         runs_.last_table_ms > last->second + (24 * runs_.parts_days + 12) * kMsOfHour;
+}
+
 std::optional<uint32_t> ListedRows::FindStored(const ImportedRow& row, const MarksOfRow& marks) const {
-  const auto stored = marks_.find(MarkOfNumber(row));
-  return stored == marks_.end() ? std::nullopt
-                                : marks.FindIn(stored->second, row.status.value_or(RowStatus::kValid));
+  const auto stored = marks_.find(MarkOfNumber(row.key, *row.record));
+  return stored == marks_.end() ? std::nullopt : marks.FindIn(stored->second);
 }
 
 uint32_t ListedRows::MarkOfRow(const ImportedRow& row, const TableRow& cells) const {
@@ -74,37 +89,38 @@ uint32_t ListedRows::MarkOfRow(const ImportedRow& row, const TableRow& cells) co
 }
 
 // If an undo or the source itself has taken the status back, no clerk has decided against the row.
-absl::StatusOr<bool> ListedRows::IsRepeated(const ImportedRow& row, const TableRow& cells, RecordId id,
-                                            bool is_withheld) {
-  if (!marks_.contains(MarkOfNumber(row)) || !FindStored(row, marker_.Of(row, cells))) return false;
-  NoteEnding(row, cells, std::nullopt);
+// A paper can be lost twice, with the same row. But a row that revokes again would end what a clerk has restored, for ever.
+absl::StatusOr<ListedRows::Repetition> ListedRows::RepetitionOf(const ImportedRow& row, const TableRow& cells,
+                                                                RecordId id) {
+  const uint64_t number = MarkOfNumber(row.key, *row.record);
+  if (!marks_.contains(number) || !FindStored(row, marker_.Of(row, cells))) return Repetition::kNewAct;
+  const bool has_been_absent = row.status == RowStatus::kSuspended && WasAbsent(number);
+  const Repetition against_clerk = has_been_absent ? Repetition::kReturned : Repetition::kOverruled;
+  if (!has_been_absent) NoteEnding(row, cells, std::nullopt);
   ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
   const auto last = std::find_if(history.rbegin(), history.rend(), [&](const RecordEvent& event) {
     if (row.status == RowStatus::kRevoked && LiftsCauseOfRevoked(event, history)) return false;
     // Undoing a revocation leaves the suspension that the source had made before, and has asked for since.
-    if (event.kind == RecordEvent::kRevoked && event.is_undone &&
-        (row.status == RowStatus::kSuspended || is_withheld))
+    if (event.kind == RecordEvent::kRevoked && event.is_undone && row.status == RowStatus::kSuspended)
       return false;
     return event.kind != RecordEvent::kCorrected && source_.HasName(event.source_name);
   });
-  if (last == history.rend()) return history.empty() || !history.front().is_undone;
+  if (last == history.rend())
+    return history.empty() || !history.front().is_undone ? against_clerk : Repetition::kNewAct;
   // A clerk's run of the table may have another office, and so has not cleared these marks.
   const bool has_returned =
       last->kind == RecordEvent::kReturned && last->publication != 0 && last->office != vault_.log().office();
-  return !last->is_undone && last->kind != RecordEvent::kReinstated && !has_returned;
+  return last->is_undone || last->kind == RecordEvent::kReinstated || has_returned ? Repetition::kNewAct
+                                                                                   : against_clerk;
 }
 
 bool ListedRows::IsUnconfirmed(const ImportedRow& row) const {
-  return unconfirmed_.contains(MarkOfNumber(row));
+  return unconfirmed_.contains(MarkOfNumber(row.key, *row.record));
 }
 
 void ListedRows::NoteValid(const ImportedRow& row) {
-  if (!marks_.empty() && marks_.contains(MarkOfNumber(row))) present_marks_.try_emplace(MarkOfNumber(row));
-}
-
-void ListedRows::DoubtValid(const ImportedRow& row) {
-  const auto present = present_marks_.find(MarkOfNumber(row));
-  if (present != present_marks_.end() && present->second.empty()) present->second = marks_.at(present->first);
+  if (!marks_.empty() && marks_.contains(MarkOfNumber(row.key, *row.record)))
+    present_marks_.try_emplace(MarkOfNumber(row.key, *row.record));
 }
 
 void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, bool is_attested) {
@@ -113,12 +129,12 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
   if ((is_valid && found.known != Known::kOtherPerson) || found.is_erased) NoteValid(row);
   if (row.has_only_status && row.status == RowStatus::kSuspended &&
       (found.known == Known::kNew || found.known == Known::kUndecided))
-    newly_unconfirmed_[MarkOfNumber(row)] = {0};
+    newly_unconfirmed_[MarkOfNumber(row.key, *row.record)] = {0};
   if (row.has_only_status || row.status == RowStatus::kLeaveOut) return;
   if (is_valid && !unconfirmed_.empty() && IsUnconfirmed(row) &&
       (is_attested || found.known == Known::kUnchanged ||
        (found.before && !found.has_other_names && NamesHolder(*row.record, found.before->record))))
-    confirmed_.try_emplace(MarkOfNumber(row));
+    confirmed_.try_emplace(MarkOfNumber(row.key, *row.record));
   const std::optional<HeldRecord>& held = found.returning ? found.returning->held : found.before;
   if (found.known == Known::kUnchanged && !found.before) listed_.Add(*found.newest);
   if (!held || !found.newest || found.has_other_names || found.is_other_twin) return;
@@ -133,14 +149,13 @@ void ListedRows::NoteValues(const ImportedRow& row, const Comparison& found, boo
   for (uint8_t slot = 0; !is_attested && slot < identity::kSlotCount; ++slot) {
     const bool differs = found.known != Known::kUnchanged && stated.values[slot] != held->record.values[slot];
     // A row that waits for its confirmation does not take back what the source has stated before.
-    if (differs && source_.is_declared && found.merge.conflicts.empty() && !held->tables.never_listed[slot])
-      continue;
+    if (differs && found.merge.conflicts.empty() && !held->tables.never_listed[slot]) continue;
     // An empty cell is not silent either while it waits as a conflict with a clerk's correction.
     if (stated.values[slot] ? differs : is_ending || (differs && held->tables.never_listed[slot]))
       unstated.set(slot);
   }
   // The record's history shows what a row has changed, and forgets it if the run is undone.
-  for (uint8_t slot = 0; is_attested && source_.is_declared && slot < identity::kSlotCount; ++slot) {
+  for (uint8_t slot = 0; is_attested && slot < identity::kSlotCount; ++slot) {
     if (held->tables.never_listed[slot] && stated.values[slot] != held->record.values[slot])
       unstated.set(slot);
   }
@@ -159,10 +174,12 @@ void ListedRows::NoteEnding(const ImportedRow& row, const TableRow& cells,
   has_read_row_ = true;
   const MarksOfRow marks = marker_.Of(row, cells);
   const std::optional<uint32_t> known = FindStored(row, marks);
-  if (waits_for && !known) {
-    waiting_marks_.push_back({*waits_for, MarkOfNumber(row), marks.ToStore(known)});
+  const uint64_t number = MarkOfNumber(row.key, *row.record);
+  const bool is_new_act = !known || (row.status == RowStatus::kSuspended && WasAbsent(number));
+  if (waits_for && is_new_act) {
+    waiting_marks_.push_back({*waits_for, number, marks.ToStore(known)});
   } else {
-    AddPresent(MarkOfNumber(row), marks.ToStore(known));
+    AddPresent(number, marks.ToStore(known));
   }
 }
 
@@ -176,7 +193,13 @@ void ListedRows::NoteAbsentRows() {
   for (const auto& [number, marks] : marks_) {
     if (present_marks_.contains(number) || std::ranges::count(marks, kWasAbsent) > 0) continue;
     (present_marks_[number] = marks).push_back(kWasAbsent);
+    newly_absent_.push_back(number);
   }
+}
+
+void ListedRows::NoteLastListed(RunMemory& runs) const {
+  std::erase_if(runs.last_listed_ms, [&](const auto& one) { return present_marks_.contains(one.first); });
+  for (const uint64_t number : newly_absent_) runs.last_listed_ms[number] = runs.last_table_ms;
 }
 
 absl::Status ListedRows::StoreUnconfirmed() {
@@ -190,7 +213,7 @@ absl::Status ListedRows::Store(const std::function<bool(RecordId)>& has_changed,
   if (has_read_row_ || !is_refused) NoteAbsentRows();
   for (auto& [number, marks] : present_marks_) {
     // Without any mark, those under a former name would count again.
-    if (marks.empty() && source_.is_declared && !source_.joined.empty()) marks.push_back(kWasAbsent);
+    if (marks.empty() && !source_.joined.empty()) marks.push_back(kWasAbsent);
   }
   absl::erase_if(present_marks_, [&](const auto& one) {
     return marks_.contains(one.first) && marks_.at(one.first) == one.second;

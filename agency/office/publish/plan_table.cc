@@ -21,10 +21,10 @@ class TablePlanner {
         table_(table),
         request_(request),
         plan_(plan),
-        comparer_(vault),
+        comparer_(vault, table.memory.kept_values),
         visas_(vault, table.options, table.mapping),
         numbering_(vault, table.options, table.mapping),
-        statuses_(vault, table.source, plan.listed, table.limit, plan.statuses),
+        statuses_(vault, plan.listed, table.memory, plan.statuses),
         judge_(table.options, ended, plan.summary, vault, statuses_) {}
 
   absl::Status Run() {
@@ -35,7 +35,9 @@ class TablePlanner {
     };
     hooks.expect = std::bind_front(&TablePlanner::Expect, this);
     hooks.refused = [&](const ImportedRow& row, const TableRow& cells) {
-      return statuses_.AddRefused(row, cells, table_.options.changes_statuses);
+      absl::StatusOr<bool> reaches = statuses_.AddRefused(row, cells);
+      if (reaches.value_or(false) && !row.is_shifted) plan_.changes.AddListed(table_.memory, row);
+      return reaches;
     };
     hooks.between = [&](uint64_t rows, uint64_t total) {
       comparer_.Pause();
@@ -48,6 +50,7 @@ class TablePlanner {
     numbering_.Finish(plan_.survey, plan_.summary);
     for (const RecordId id : statuses_.revoked_again()) plan_.run.AddRevoked(id);
     RETURN_IF_ERROR(plan_.run.EndSurvey(table_.mapping, plan_.survey));
+    plan_.changes.ForgetReturns(plan_.run.LeftEnded());
     plan_.statuses.Report(plan_.summary);
     return ApplyEarlierAnswer(&vault_, table_.mapping, plan_.survey);
   }
@@ -71,6 +74,7 @@ class TablePlanner {
     ASSIGN_OR_RETURN(const Admission decision, judge_.Judge(row, found));
     RETURN_IF_ERROR(plan_.run.Add(row, found, decision));
     RETURN_IF_ERROR(plan_.notes.Add(row, found, decision, PolicyOf(table_.options, row)));
+    plan_.changes.AddRow(table_.memory, row, found, decision);
     row.is_new = found.known == Known::kNew;
     if (decision.action == RowDecision::kRefuse) return std::string(decision.reason);
 
@@ -82,8 +86,7 @@ class TablePlanner {
     }
     if (row.is_short) return "";  // It is never attested, so it is not read again.
     RETURN_IF_ERROR(PlanSecondReading(row, found));
-    if (!found.newest || !table_.limit.Withholds(Act::kRevoke))
-      RETURN_IF_ERROR(plan_.revoked_rows.Note(row, found));
+    RETURN_IF_ERROR(plan_.revoked_rows.Note(row, found));
     return "";
   }
 
@@ -147,11 +150,11 @@ class TablePlanner {
 
 absl::StatusOr<TablePlan> PlanTable(Vault& vault, const TableInput& table, const PlanRequest& request) {
   ASSIGN_OR_RETURN(ListedRows listed,
-                   ListedRows::Read(vault, table.mapping, table.source.source(), table.source.headings()));
+                   ListedRows::Read(vault, table.options.file, table.mapping, table.memory));
   TablePlan plan{.listed = std::move(listed),
                  .revoked_rows = RevokedRows(&vault, table.options),
                  .run = TableRun(vault, table.options),
-                 .notes = TableNotes(vault, table.source, table.mapping.keep_years)};
+                 .notes = TableNotes(vault, table.mapping.keep_years)};
   if (request.needs_intent) plan.intent.emplace();
   ASSIGN_OR_RETURN(plan.rows.first_unseen, vault.records().NextId());
   RETURN_IF_ERROR(plan.revoked_rows.Begin(table.mapping));

@@ -7,7 +7,6 @@
 
 #include "base/status_macros.h"
 #include "office/certificate/provinces.h"
-#include "office/older_mappings/continued_source.h"
 #include "office/publish/column_questions.h"
 #include "office/publish/file_source.h"
 #include "office/publish/proposed_source.h"
@@ -68,19 +67,6 @@ absl::StatusOr<bool> CoversAllCodes(Vault* vault, Mapping& before, const TableSa
   return IsFirstSinceUpgrade(*vault, before, NameOfAnsweredMapping(columns));
 }
 
-// The proposal gets version 4 only if it continues a mapping of that version.
-absl::Status GuessSourceOfJob(Vault* vault, const std::vector<Remembered>& earlier,
-                              const ProposalOptions& options, Proposal& proposal) {
-  ASSIGN_OR_RETURN(const KnownSources known,
-                   vault != nullptr ? KnownSourcesOf(*vault, *proposal.type) : KnownSources());
-  proposal.version = std::min(proposal.version, kLastUnlimitedVersion);
-  ContinueSource(known, earlier, options.before != nullptr, options.answers, proposal);
-  const auto continued =
-      std::ranges::find(earlier, proposal.source, [](const Remembered& one) { return one.mapping.source; });
-  if (continued != earlier.end() && continued->mapping.HasLimit()) proposal.TakeSourceOf(continued->mapping);
-  return absl::OkStatus();
-}
-
 }  // namespace
 
 absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions options,
@@ -93,9 +79,7 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
   if (const auto said = options.answers.find("type");
       said != options.answers.end() && options.record_type.empty())
     options.record_type = said->second;
-  std::vector<Remembered> earlier;
   if (before && (options.record_type.empty() || options.record_type == before->mapping.type->name)) {
-    earlier = {*before};
     options.before = &before->mapping;
     options.before_is_answered = before->is_answered;
     ASSIGN_OR_RETURN(options.before_covers_all_codes, CoversAllCodes(vault, before->mapping, table));
@@ -106,17 +90,11 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
     }
   } else if (!remembered.empty()) {
     ASSIGN_OR_RETURN(const Proposal guess, ProposeMapping(table, options));
-    earlier = MappingsThatFit(remembered, guess);
-    KeepColumnsUnread(earlier, guess, options);
+    KeepColumnsUnread(MappingsThatFit(remembered, guess), guess, options);
     AddWhatWasSaid(remembered, guess, options);
   }
   options.only_statuses = options.before != nullptr && options.before->only_statuses;
-  const bool follows_older = options.before != nullptr && !options.before->HasLimit();
-  if (!options.source.empty() || (options.finds_source && !follows_older))
-    return ProposeWithSource(table, options, AllRemembered(remembered), vault);
-  ASSIGN_OR_RETURN(Proposal proposal, ProposeMapping(std::move(table), options));
-  RETURN_IF_ERROR(GuessSourceOfJob(vault, earlier, options, proposal));
-  return proposal;
+  return ProposeWithSource(table, options, AllRemembered(remembered), vault);
 }
 
 absl::StatusOr<std::vector<NumberedRecord>> FirstRecords(const std::string& file, const Mapping& mapping) {

@@ -18,9 +18,8 @@ constexpr std::string_view kSameSource = "same:", kNewSource = "new", kNewList =
 
 struct EarlierSource {
   std::string name{}, last_table{};
-  const Mapping* mapping = nullptr;  // the newest remembered one, if any
-  std::vector<std::string>
-      former_sources{};  // A mapping of version 4 states these to continue an unnamed source.
+  const Mapping* mapping = nullptr;           // the newest remembered one, if any
+  std::vector<std::string> former_sources{};  // A mapping states these to continue an unnamed source.
 };
 using EarlierSources = std::vector<EarlierSource>;
 
@@ -40,18 +39,22 @@ absl::StatusOr<EarlierSources> ListEarlierSources(Vault& vault, const std::vecto
   }
   for (const Remembered& one : remembered) {
     if (one.mapping.type->name != type.name) continue;
-    ASSIGN_OR_RETURN(const Version4Lines lines, one.mapping.HasLimit()
-                                                    ? Version4Lines{one.mapping.source}
-                                                    : LinesForVersion4(vault, one.mapping, ""));
-    const std::string& name = lines.former_sources.empty() ? lines.source : lines.former_sources.front();
-    if (name.empty()) continue;
-    auto source = std::ranges::find(all, name, &EarlierSource::name);
-    if (source == all.end()) source = all.insert(source, {name});
-    if (source->mapping == nullptr) *source = {name, source->last_table, &one.mapping, lines.former_sources};
-    // Only a mapping of version 4 has the limit, and the older one may still run beside it.
-    if (one.mapping.HasLimit() && !source->mapping->HasLimit()) source->mapping = &one.mapping;
+    ASSIGN_OR_RETURN(const std::vector<std::string> names, NamesToContinue(vault, one.mapping));
+    if (names.empty()) continue;
+    auto source = std::ranges::find(all, names.front(), &EarlierSource::name);
+    if (source == all.end()) source = all.insert(source, {names.front()});
+    if (source->mapping != nullptr) continue;
+    source->mapping = &one.mapping;
+    if (IsUnnamed(names.front())) source->former_sources = names;
   }
   return all;
+}
+
+// Returns a name such as "birth register 5f0c21ab". Its checksum differs with the office, and with `key`.
+std::string MadeUpSourceName(const Proposal& proposal, OfficeId office, const std::string& key) {
+  return fmt::format("{} {} {}", absl::StrReplaceAll(std::string(proposal.type->name), {{"_", " "}}),
+                     proposal.only_statuses ? "list" : "register",
+                     ToHex(Sha256(fmt::format("{} {}", office, key))).substr(0, 8));
 }
 
 // The headings keep two tables apart that are proposed before either is published.
@@ -59,7 +62,7 @@ std::string UnusedSourceName(const Proposal& proposal, OfficeId office, const Ea
   std::vector<std::string> headings;
   std::ranges::transform(proposal.table.columns, std::back_inserter(headings), &SampleColumn::written);
   for (std::string key = NameOfAnsweredMapping(headings);; key += '+') {
-    std::string name = MadeUpSourceName(*proposal.type, proposal.only_statuses, office, key);
+    std::string name = MadeUpSourceName(proposal, office, key);
     if (FindEarlier(taken, name) == nullptr) return name;
   }
 }
@@ -103,12 +106,26 @@ absl::StatusOr<bool> IsTakenOver(Vault* vault, const std::string& former, const 
   return SourceNamed(former, known).HasName(options.source);
 }
 
+// An unnamed source gets a name, because each edit of its mapping would make it another one.
+absl::Status ContinueSourceOf(Vault* vault, const Mapping& before, Proposal& proposal) {
+  proposal.TakeSourceOf(before);
+  if (!IsUnnamed(before.source)) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<std::string> names,
+                   vault != nullptr ? NamesToContinue(*vault, before) : std::vector<std::string>());
+  if (!names.empty() && !IsUnnamed(names.front())) {
+    proposal.source = names.front();
+  } else {
+    proposal.source =
+        MadeUpSourceName(proposal, vault != nullptr ? vault->log().office() : kWholeAgency, before.source);
+    proposal.former_sources = names;
+  }
+  return absl::OkStatus();
+}
+
 absl::Status NameSource(Vault* vault, const std::vector<Remembered>& remembered,
                         const ProposalOptions& options, Proposal& proposal) {
-  if (options.source.empty() && options.before != nullptr) {
-    proposal.TakeSourceOf(*options.before);
-    return absl::OkStatus();
-  }
+  if (options.source.empty() && options.before != nullptr)
+    return ContinueSourceOf(vault, *options.before, proposal);
   ASSIGN_OR_RETURN(EarlierSources sources, vault != nullptr
                                                ? ListEarlierSources(*vault, remembered, *proposal.type)
                                                : EarlierSources());
@@ -129,7 +146,6 @@ absl::Status NameSource(Vault* vault, const std::vector<Remembered>& remembered,
   for (const std::string& former : chosen != nullptr ? chosen->former_sources : std::vector<std::string>()) {
     if (std::ranges::count(proposal.former_sources, former) == 0) proposal.former_sources.push_back(former);
   }
-  proposal.version = kNewestMappingVersion;
   proposal.source = options.source.empty() && !IsUnnamed(same) ? same : options.source;
   if (proposal.source.empty())
     proposal.source =
@@ -138,13 +154,6 @@ absl::Status NameSource(Vault* vault, const std::vector<Remembered>& remembered,
 }
 
 }  // namespace
-
-std::string MadeUpSourceName(const identity::RecordType& type, bool only_statuses, OfficeId office,
-                             const std::string& key) {
-  return fmt::format("{} {} {}", absl::StrReplaceAll(std::string(type.name), {{"_", " "}}),
-                     only_statuses ? "list" : "register",
-                     ToHex(Sha256(fmt::format("{} {}", office, key))).substr(0, 8));
-}
 
 absl::StatusOr<Proposal> ProposeWithSource(const TableSample& table, ProposalOptions options,
                                            const std::vector<Remembered>& remembered, Vault* vault) {

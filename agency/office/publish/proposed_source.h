@@ -1,5 +1,5 @@
 #pragma once
-// Gives a proposal the source that a mapping of version 4 must name (docs/reference/tables.md#the-source-of-a-proposal).
+// Gives a proposal the source that a mapping must name (docs/reference/tables.md#the-source-of-a-proposal).
 
 #include <absl/status/statusor.h>
 
@@ -11,11 +11,7 @@
 
 namespace symbolon::office {
 
-// Returns a name such as "birth register 5f0c21ab". Its checksum differs with the office, and with `key`.
-std::string MadeUpSourceName(const identity::RecordType& type, bool only_statuses, OfficeId office,
-                             const std::string& key);
-
-// Proposes a mapping of version 4. Its source is the one that `options` name, or that of the mapping which they follow.
+// Proposes a mapping. Its source is the one that `options` name, or that of the mapping which they follow.
 // Otherwise it is a new one, and the proposal asks whether that is right if the office has others. `vault` may be null.
 absl::StatusOr<Proposal> ProposeWithSource(const TableSample& table, ProposalOptions options,
                                            const std::vector<Remembered>& remembered, Vault* vault);

@@ -3,6 +3,7 @@
 
 #include <absl/status/status.h>
 
+#include <filesystem>
 #include <functional>
 #include <optional>
 #include <string>
@@ -24,9 +25,15 @@ struct PublishOptions {
   bool correct = false;   // rows that have changed replace what was published; otherwise they are bad
   bool again = false;     // publish also what was revoked or erased
   std::optional<ledger::Status> decision{};  // about the rows that wait for one; otherwise they are bad
-  bool changes_statuses = true;  // as the rows say, after PublishCallbacks::ask; otherwise such rows are bad
+  // Nobody can confirm a change of status, so each waits in a case. Records are only suspended provisionally meanwhile.
+  bool is_unattended = false;
   bool guesses_confirmed = false;  // by a person, although the mapping has open lines
   bool attest_revoked = false;     // the confirmation that RevokedRows needs
+
+  // Returns the name by which publications and cases call the table.
+  std::string TableName() const {
+    return name.empty() ? std::filesystem::path(file).filename().string() : name;
+  }
 };
 
 struct PublishCallbacks {

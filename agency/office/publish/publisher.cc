@@ -1,7 +1,10 @@
 #include "office/publish/publisher.h"
 
+#include <fmt/format.h>
+
 #include <filesystem>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "office/admission/admitter.h"
 #include "office/executor/begin.h"
@@ -10,10 +13,14 @@
 #include "office/publish/approve_plan.h"
 #include "office/publish/column_questions.h"
 #include "office/publish/credential_folder.h"
+#include "office/publish/held_rows.h"
 #include "office/publish/plan_table.h"
 #include "office/publish/report_survey.h"
+#include "office/publish/run_limit.h"
+#include "office/publish/table_source.h"
 #include "office/publish/unsearchable.h"
 #include "office/tagging/tag_published.h"
+#include "office/vault/cases/run_memories.h"
 #include "office/vault/notices/protected_people.h"
 #include "office/vault/records/filings.h"
 
@@ -54,10 +61,9 @@ absl::Status AskAboutPlan(const PublishingOffice& office, const TableInput& tabl
   });
 }
 
-// Returns whether the revocations and suspensions of a refused table are to be applied.
+// Returns whether the revocations and suspensions of a refused or held table are to be applied.
 absl::StatusOr<bool> AskAboutEndings(const PublishingOffice& office, TablePlan& plan) {
   if (plan.statuses.changes.empty()) return plan.run.JoinsRevocation();
-  plan.statuses.Report(plan.summary);
   const std::string question = plan.statuses.Question();
   bool is_confirmed = true;
   RETURN_IF_ERROR(office.concurrent.LetOthersWork([&] {
@@ -65,16 +71,6 @@ absl::StatusOr<bool> AskAboutEndings(const PublishingOffice& office, TablePlan& 
     return absl::OkStatus();
   }));
   return is_confirmed;
-}
-
-absl::Status PublishEndings(const PublishingOffice& office, const TableInput& table, TablePlan& plan) {
-  const bool had_changes = !plan.statuses.changes.empty();
-  plan.statuses.KeepOnlyEndings(/*only_certain=*/!plan.OnlyDiffers());
-  // The table lifts nothing, but it shows that its source still runs. So no later list is an edit of it.
-  if (plan.OnlyDiffers() && had_changes && plan.statuses.changes.empty())
-    RETURN_IF_ERROR(table.source.Note());
-  ASSIGN_OR_RETURN(const bool is_confirmed, AskAboutEndings(office, plan));
-  return ApplyEndings(office, table, plan, is_confirmed);
 }
 
 absl::Status PublishWhole(const PublishingOffice& office, const TableInput& table, TablePlan& plan) {
@@ -87,32 +83,52 @@ absl::Status PublishWhole(const PublishingOffice& office, const TableInput& tabl
   return ApplyPlan(office, table, plan);
 }
 
-// Returns nothing, and has changed no record, if a further kind of change is past the limit.
-absl::StatusOr<std::optional<PublishSummary>> PublishWithinLimit(const PublishingOffice& office,
-                                                                 const TableInput& table,
-                                                                 const Begun& begun) {
+// With `is_stopped`, the table only revokes and suspends, as if it were refused.
+absl::StatusOr<PublishSummary> PlanAndApply(const PublishingOffice& office, const TableInput& table,
+                                            bool is_stopped) {
   Vault& vault = office.vault;
-  const OfficeLog::As from_source(vault.log(), AuthorFrom(vault, table.source.source()));
   ASSIGN_OR_RETURN(TablePlan plan, PlanPublication(office, table));
-  table.limit.ForgetReturns(plan.run.LeftEnded());
-  RETURN_IF_ERROR(plan.notes.TellOfOtherRecords());
-  const bool is_refused = plan.IsRefused(table.options);
-  ASSIGN_OR_RETURN(const bool is_past_limit,
-                   table.limit.EndSurvey(plan.survey, plan.run.checksum(), is_refused));
-  if (is_past_limit) return std::nullopt;
+  plan.survey.unreadable |= is_stopped;
+  plan.only_ends = is_stopped || plan.IsRefused(table.options);
+  if (plan.only_ends) plan.statuses.KeepOnlyEndings(/*only_certain=*/!plan.OnlyDiffers());
+  RETURN_IF_ERROR(CheckLimit(vault, table, plan));
+  WithholdStatuses(table, plan);
 
   PublishSummary& summary = plan.summary;
-  summary.expired = begun.expired;
-  summary.batches = begun.batches;
-  for (const PublishedBatch& batch : begun.batches) summary.attested += batch.count;
+  summary.batches.assign(office.finished.begin(), office.finished.end());
+  for (const PublishedBatch& batch : office.finished) summary.attested += batch.count;
   summary.ended = plan.ended;
-  RETURN_IF_ERROR(OpenColumnQuestions(vault, table.options, table.mapping, plan.survey));
+  if (!plan.limit.is_held) {
+    RETURN_IF_ERROR(plan.notes.TellOfOtherRecords());
+    RETURN_IF_ERROR(OpenColumnQuestions(vault, table.options, table.mapping, plan.survey));
+  }
   const auto lookups = LookupRulesOf(office.registrar.trust(), office.registrar.profile().agency);
   RETURN_IF_ERROR(ReportSurvey(&vault, plan.survey, table.mapping, lookups, summary));
-  if (table.limit.HasSeenRecords())
-    RETURN_IF_ERROR(table.source.WarnOfUnnamedSources(table.mapping, summary.warnings));
-  RETURN_IF_ERROR(is_refused ? PublishEndings(office, table, plan) : PublishWhole(office, table, plan));
+  if (plan.changes.records > 0) RETURN_IF_ERROR(WarnOfUnnamedSources(vault, table.mapping, summary.warnings));
+
+  if (plan.limit.is_held || plan.only_ends) {
+    ASSIGN_OR_RETURN(const bool is_confirmed, AskAboutEndings(office, plan));
+    RETURN_IF_ERROR((plan.limit.is_held ? HoldPlan : ApplyEndings)(office, table, plan, is_confirmed));
+  } else {
+    RETURN_IF_ERROR(PublishWhole(office, table, plan));
+  }
   return std::move(summary);
+}
+
+// A vault that lacks attestations publishes nothing, but the papers that it has must not stay green for that. Returns
+// `stopped`, with what the table has done.
+absl::Status EndRecordsDespite(const absl::Status& stopped, const PublishingOffice& office,
+                               const TableInput& table) {
+  if (table.mapping.statuses.empty()) return stopped;
+  absl::StatusOr<PublishSummary> summary = PlanAndApply(office, table, /*is_stopped=*/true);
+  std::string done =
+      "The table's revocations and suspensions were not applied either, so those papers stay valid";
+  if (summary.ok() && summary->not_revoked + summary->not_suspended == 0 && !summary->held)
+    done = fmt::format("Of the records that the vault has, the table has revoked {} and suspended {}",
+                       summary->status_counts[Act::kRevoke], summary->status_counts[Act::kSuspend]);
+  if (summary.ok() && summary->held) done = "The table is past its limit too: see `symbolon records cases`";
+  return WithReason(absl::Status(stopped.code(), fmt::format("{}. {}", std::string(stopped.message()), done)),
+                    kLostAttestations);
 }
 
 }  // namespace
@@ -126,21 +142,25 @@ absl::StatusOr<PublishSummary> Publish(Registrar& registrar, Vault& vault, const
   ASSIGN_OR_RETURN(const Mapping mapping, LoadMappingWithAnswers(options, &vault));
   if (!options.guesses_confirmed) RETURN_IF_ERROR(mapping.CheckAnswered(options.mapping_file));
   if (!options.out.empty()) RETURN_IF_ERROR(PrepareCredentialFolder(options.out));
-  ASSIGN_OR_RETURN(RunLimit limit, RunLimit::Read(vault, mapping, registrar.Now()));
-  ASSIGN_OR_RETURN(TableSource source, TableSource::Find(vault, options, mapping));
-  std::optional<OfficeLog::As> from_source(std::in_place, vault.log(), AuthorFrom(vault, source.source()));
-  ASSIGN_OR_RETURN(const Begun begun, BeginPublishing(registrar, vault, callbacks.revoke_lost));
-  from_source.reset();
-  for (;;) {
-    const bool may_overwrite =
-        options.correct || options.again || options.decision || !mapping.statuses.empty();
-    ConcurrentChanges concurrent(registrar, vault, may_overwrite);
-    TableSource fresh = source;
-    ASSIGN_OR_RETURN(std::optional<PublishSummary> summary,
-                     PublishWithinLimit({registrar, vault, concurrent, callbacks, begun.batches},
-                                        {options, mapping, fresh, limit}, begun));
-    if (summary) return *std::move(summary);
-  }
+  ASSIGN_OR_RETURN(const Source source, FindSource(vault, mapping));
+  const OfficeLog::As from_source(vault.log(), AuthorFrom(vault, source));
+  const absl::StatusOr<Begun> begun = BeginPublishing(registrar, vault, callbacks.revoke_lost);
+  if (ReasonOf(begun.status()) != kLostAttestations) RETURN_IF_ERROR(begun.status());
+  RunMemories memories(vault, *mapping.type, vault.log().office());
+  RETURN_IF_ERROR(memories.Gather(source));
+  ASSIGN_OR_RETURN(const RunMemory memory, memories.Of(source.name));
+
+  const bool may_overwrite =
+      options.correct || options.again || options.decision || !mapping.statuses.empty();
+  ConcurrentChanges concurrent(registrar, vault, may_overwrite);
+  const TableInput table{options, mapping, memory, registrar.Now()};
+  if (!begun.ok())
+    return EndRecordsDespite(begun.status(), {registrar, vault, concurrent, callbacks, {}}, table);
+  ASSIGN_OR_RETURN(
+      PublishSummary summary,
+      PlanAndApply({registrar, vault, concurrent, callbacks, begun->batches}, table, /*is_stopped=*/false));
+  summary.expired = begun->expired;
+  return summary;
 }
 
 }  // namespace symbolon::office

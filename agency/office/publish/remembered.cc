@@ -44,12 +44,7 @@ absl::Status WriteIfChanged(const std::string& file, const std::string& text) {
 
 absl::StatusOr<Remembered> ParseRemembered(const StoredMapping& stored) {
   ASSIGN_OR_RETURN(Mapping mapping, ParseMapping(stored.text, "the remembered mapping"));
-  const bool is_answered = stored.name.ends_with(kAnsweredEnding);
-  std::vector<std::string> headings;
-  for (const auto& [key, column] : mapping.known_columns) headings.push_back(column.name);
-  return Remembered{std::move(mapping), is_answered,
-                    is_answered ? stored.name : NameOfAnsweredMapping(headings),
-                    stored.text.find(kAnsweredWords) != std::string::npos};
+  return Remembered{std::move(mapping), stored.name.ends_with(kAnsweredEnding)};
 }
 
 // Whether the table has all columns of the field, and no other field needs one of them.
@@ -77,6 +72,18 @@ void AddTexts(const FieldMapping& said, bool is_answered, const TableSample& tab
     if (value != said.values->end() && !HasNoWord(text))
       options.chosen_values.emplace(std::pair(std::string(said.slot->name), text), value->second);
   }
+}
+
+// Each proposal has other checksums of its table's codes, but they stand before the fields.
+StoredMapping Replacing(const StoredMapping& former, StoredMapping next) {
+  const auto reading = [](std::string_view text) {
+    return text.substr(std::min(text.find("[fields"), text.size()));
+  };
+  if (reading(former.text) == reading(next.text))
+    return {next.name, next.text, "", former.publication, former.former_name, former.former_text};
+  next.former_name = former.name;
+  next.former_text = former.text;
+  return next;
 }
 
 }  // namespace
@@ -139,7 +146,6 @@ void AddWhatWasSaid(const StoredMappings& stored, const Proposal& guess, Proposa
   for (const Remembered& earlier : AllRemembered(stored)) {
     const Mapping& mapping = earlier.mapping;
     if (mapping.type != guess.type) continue;
-    options.version = std::min(options.version, mapping.version);
     for (const FieldMapping& said : mapping.fields) {
       const ProposedField* now = guess.FieldFor(*said.slot);
       if (now != nullptr && now->columns == said.columns) {
@@ -160,7 +166,8 @@ void AddWhatWasSaid(const StoredMappings& stored, const Proposal& guess, Proposa
 }
 
 absl::StatusOr<std::function<void(StoredMappings&)>> RememberingOf(const std::string& table_file,
-                                                                   const std::string& mapping_file) {
+                                                                   const std::string& mapping_file,
+                                                                   uint64_t publication) {
   ASSIGN_OR_RETURN(Bytes text, files::ReadWholeFile(mapping_file, kMaxMappingBytes));
   ASSIGN_OR_RETURN(const Mapping mapping, ParseMapping(text, mapping_file));
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(table_file));
@@ -168,19 +175,23 @@ absl::StatusOr<std::function<void(StoredMappings&)>> RememberingOf(const std::st
   bool is_answered = true;
   for (size_t at = 0; (at = text.find(kOpenQuestion, at)) != Bytes::npos; is_answered = false)
     text.erase(at, text.find('\n', at) - at);
-  const StoredMapping added{MappingNameFor(table->header().fields, is_answered), text};
+  const StoredMapping added{MappingNameFor(table->header().fields, is_answered), text, "", publication};
   return [added, answered = MappingNameFor(table->header().fields, true),
-          only_statuses = mapping.only_statuses, source = NameOfMapping(mapping)](StoredMappings& all) {
+          only_statuses = mapping.only_statuses, source = mapping.source](StoredMappings& all) {
     // A register with the same headings must not be proposed as a list of statuses.
     const auto is_of_register = [&](const StoredMapping& one) {
       if (one.name != added.name && one.name != answered) return false;
       const absl::StatusOr<Remembered> before = ParseRemembered(one);
-      return before.ok() && !before->mapping.only_statuses && NameOfMapping(before->mapping) != source;
+      return before.ok() && !before->mapping.only_statuses && before->mapping.source != source;
     };
     if (only_statuses && std::ranges::any_of(all, is_of_register)) return;
-    std::erase_if(all,
-                  [&](const StoredMapping& one) { return one.name == added.name || one.name == answered; });
-    all.insert(all.begin(), added);
+    const auto is_replaced = [&](const StoredMapping& one) {
+      return one.name == added.name || one.name == answered;
+    };
+    const auto former = std::ranges::find_if(all, is_replaced);
+    StoredMapping next = former == all.end() ? added : Replacing(*former, added);
+    std::erase_if(all, is_replaced);
+    all.insert(all.begin(), std::move(next));
   };
 }
 

@@ -40,9 +40,10 @@ void KeepColumnsUnread(const std::vector<Remembered>& earlier, const Proposal& g
 // Returns the name under which a mapping for these columns is remembered, if it has no open question.
 std::string NameOfAnsweredMapping(const std::vector<std::string>& columns);
 
-// Returns the edit that adds this mapping to an office's. Comments that show cells of the table are not kept.
+// Returns the edit that adds this mapping to an office's, after the publication with that number, or 0. Comments that show cells of the table are not kept.
 absl::StatusOr<std::function<void(StoredMappings&)>> RememberingOf(const std::string& table_file,
-                                                                   const std::string& mapping_file);
+                                                                   const std::string& mapping_file,
+                                                                   uint64_t publication);
 
 // Reads the folder `mappings` beside this file, where releases before 0.4.0 remembered them.
 StoredMappings MappingFilesBeside(const std::string& profile_file);

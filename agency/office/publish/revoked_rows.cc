@@ -12,6 +12,7 @@
 #include "office/vault/outbox/tag_limits.h"
 #include "office/vault/records/number_shape.h"
 #include "office/vault/records/recovery_notes.h"
+#include "tables/mapping_meaning.h"
 
 namespace symbolon::office {
 namespace {

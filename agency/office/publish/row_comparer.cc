@@ -6,6 +6,7 @@
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "office/admission/former_numbers.h"
+#include "office/publish/kept_values.h"
 #include "office/publish/short_rows.h"
 #include "office/vault/records/number_shape.h"
 
@@ -124,6 +125,12 @@ absl::StatusOr<Comparison> RowComparer::Compare(identity::Record& record, ByteVi
   if (!may_know) return Comparison{Known::kNew, {}, {}, false, /*is_stranger=*/true};
   RETURN_IF_ERROR(CompleteShortRow(vault_, record, number));
   ASSIGN_OR_RETURN(Comparison found, CompareWithVault(vault_, record, number, status));
+  if (const std::optional<identity::Record> kept = WithKeptValues(kept_, number, record, found)) {
+    record = *kept;
+    ASSIGN_OR_RETURN(found, CompareWithVault(vault_, record, number, status));
+    if (!found.unmerged) found.unmerged = std::make_shared<const identity::Record>(*kept);
+    return found;
+  }
   if (reads_ahead && found.known == Known::kUnchanged && found.newest) {
     credit_ = std::min(credit_ + 1, kMostCredit);
     RETURN_IF_ERROR(ReadAround(*found.newest));

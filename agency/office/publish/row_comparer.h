@@ -20,7 +20,8 @@ Bytes AsStored(const identity::Record& record, ByteView number);
 // Not thread-safe.
 class RowComparer {
  public:
-  explicit RowComparer(Vault& vault) : vault_(vault) {}
+  // `kept` has the marks of the changes against which a clerk has kept the published values (kept_values.h).
+  RowComparer(Vault& vault, std::set<uint64_t> kept) : vault_(vault), kept_(std::move(kept)) {}
 
   // Returns the hashes that Compare needs. To save time, it hashes only the register number as long as the table's
   // recent rows were unchanged. Thread-safe.
@@ -58,6 +59,7 @@ class RowComparer {
   absl::Status BeginReading(const identity::RecordType& type);
 
   Vault& vault_;
+  const std::set<uint64_t> kept_;
   std::optional<RecordSearch::Reading> reading_;
   std::vector<Bytes> shapes_;           // the formats of the register numbers in `reading_`
   std::deque<Window> windows_;          // the newest first

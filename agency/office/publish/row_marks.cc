@@ -25,9 +25,7 @@ uint64_t MarkOfSlots(const identity::Record& record, std::span<const identity::S
 
 }  // namespace
 
-// A paper can be lost twice, with the same row. But a row that revokes again would end what a clerk has restored, for ever.
-std::optional<uint32_t> MarksOfRow::FindIn(std::span<const uint32_t> stored, RowStatus status) const {
-  if (status == RowStatus::kSuspended && std::ranges::count(stored, kWasAbsent) > 0) return std::nullopt;
+std::optional<uint32_t> MarksOfRow::FindIn(std::span<const uint32_t> stored) const {
   const auto same = as_read ? std::ranges::find(stored, *as_read) : stored.end();
   if (same != stored.end() && same != stored.begin()) return *(same - 1);
   return std::ranges::count(stored, of_cells) > 0 ? std::optional(of_cells) : std::nullopt;

@@ -19,7 +19,7 @@ struct MarksOfRow {
       as_read{};  // of the values as they are read, and of the unread cells; a refused row has none
 
   // If the stored marks of the row's number have this row, returns the mark of its cells when it was first stored.
-  std::optional<uint32_t> FindIn(std::span<const uint32_t> stored, RowStatus status) const;
+  std::optional<uint32_t> FindIn(std::span<const uint32_t> stored) const;
   // Returns the marks to store for this row. `first` is the result of FindIn.
   std::vector<uint32_t> ToStore(std::optional<uint32_t> first) const;
 };

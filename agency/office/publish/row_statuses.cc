@@ -9,10 +9,12 @@
 #include "office/admission/former_numbers.h"
 #include "office/admission/known.h"
 #include "office/admission/people_check.h"
+#include "office/publish/kept_values.h"
 #include "office/publish/refused_rows.h"
 #include "office/rules/admit.h"
 #include "office/rules/guarantees.h"
 #include "office/rules/holder.h"
+#include "office/vault/cases/replaced_documents.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/recovery_notes.h"
 
@@ -30,11 +32,6 @@ bool NamesItsHolder(const ImportedRow& row, const Comparison& found) {
   return found.before && !found.is_other_twin && NamesHolder(stated, found.before->record);
 }
 
-// A row that is somebody else's, or that waits without a record, says nothing about the status under its number.
-bool IsAboutItsRecord(const Comparison& found, const Admission& admission) {
-  return admission.action != RowDecision::kRefuse || found.known == Known::kChanged;
-}
-
 }  // namespace
 
 // A record whose addition was undone counts as new, but may still be suspended by another table.
@@ -47,11 +44,6 @@ Causes LiftableByTable(const Author& author, Causes causes) {
   return LiftableCauses(std::move(causes), {author.source, author.why.ground});
 }
 
-// It has no ground, because any valid row must lift it, and a bad table must not raise suspicions of fraud.
-Cause ProvisionalCause(const Source& source) {
-  return Cause::OfTable(source.name, Cause::kNoGround);
-}
-
 absl::StatusOr<Causes> RowStatuses::OwnCauses(const ImportedRow& row, RecordId id) {
   if (!by_table_) {
     ASSIGN_OR_RETURN(const std::vector<RecordId> ids, SuspendedBy(vault_, {Cause::kTable}));
@@ -59,17 +51,10 @@ absl::StatusOr<Causes> RowStatuses::OwnCauses(const ImportedRow& row, RecordId i
   }
   if (!by_table_->contains(id)) return Causes();
   ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault_, id));
-  if (row.status != RowStatus::kValid) return LiftableCauses(suspension.causes, {source_.source()});
+  const Causes of_source = LiftableCauses(suspension.causes, {vault_.log().author().source});
+  if (row.status != RowStatus::kValid) return of_source;
   Causes own = LiftableByTable(vault_.log().author(), suspension.causes);
-  for (const Cause& cause : suspension.causes) {
-    if (cause.kind != Cause::kTable || own.contains(cause)) continue;
-    if (!cause.source.empty()) RETURN_IF_ERROR(source_.NoteDisagreement(cause.source, id));
-    if (LiftableCauses({cause}, {source_.source()}).empty()) {
-      queue_.not_lifted[cause.source].push_back(row.line);
-    } else {
-      queue_.with_graver_ground.insert(row.line);
-    }
-  }
+  if (own != of_source) queue_.with_graver_ground.insert(row.line);
   return own;
 }
 
@@ -88,22 +73,34 @@ std::optional<RowStatuses::Demand> RowStatuses::DemandWhileRevoked(RowStatus sta
 absl::StatusOr<std::optional<RowStatuses::Demand>> RowStatuses::DemandOfCause(const ImportedRow& row,
                                                                               RecordId id, bool stays_red) {
   ASSIGN_OR_RETURN(const Causes own, OwnCauses(row, id));
+  Causes ordinary = own;
+  std::erase_if(ordinary, [](const Cause& cause) { return cause.is_provisional; });
+  const RowChange::Meanwhile meanwhile = own != ordinary ? RowChange::kProvisionally
+                                         : own.empty()   ? RowChange::kNotSuspended
+                                                         : RowChange::kSuspendedBefore;
   if (row.status != RowStatus::kValid && !own.empty()) queue_.not_valid.insert(id);
-  if (row.status == RowStatus::kRevoked) return Demand{.act = Act::kRevoke, .own = own};
+  if (row.status == RowStatus::kRevoked) return Demand{.act = Act::kRevoke, .meanwhile = meanwhile};
   const bool lifts = row.status == RowStatus::kValid && !own.empty();
-  if (!lifts && (row.status != RowStatus::kSuspended || !AddsTo(vault_.log().author().TableCause(), own)))
+  if (!lifts &&
+      (row.status != RowStatus::kSuspended || !AddsTo(vault_.log().author().TableCause(), ordinary)))
     return std::nullopt;
-  if (lifts && row.has_only_status && listed_.IsUnconfirmed(row)) {
+  if (lifts && row.has_only_status && !ordinary.empty() && listed_.IsUnconfirmed(row)) {
     queue_.unconfirmed.insert(row.line);
     return std::nullopt;
   }
-  if (!lifts && !own.empty()) return Demand{Act::kSuspend, StatusEffect::kOnlyNoted};
+  if (!lifts && !ordinary.empty()) return Demand{Act::kSuspend, StatusEffect::kOnlyNoted};
   ASSIGN_OR_RETURN(const StoredVersion stored, lifts ? ReadToMakeValid(vault_, id) : ReadStored(vault_, id));
   StatusDecisions unused;
-  Causes remaining = AdmitLifting(stored, own, unused, Standing::kValid);
-  const auto kind =
-      remaining.empty() && !stays_red ? StatusEffect::kChangesStatus : StatusEffect::kBesideOtherCause;
-  return Demand{lifts ? Act::kReinstate : Act::kSuspend, kind, std::move(remaining), own};
+  Demand demand{.act = lifts ? Act::kReinstate : Act::kSuspend,
+                .remaining = AdmitLifting(stored, own, unused, Standing::kValid),
+                .meanwhile = lifts ? RowChange::kNotSuspended : meanwhile,
+                .is_provisional = lifts && ordinary.empty()};
+  if (lifts && !demand.is_provisional && stored.held) {
+    ASSIGN_OR_RETURN(demand.is_replaced, IsReplaced(vault_, stored.held->record));
+  }
+  if (!demand.remaining.empty() || stays_red || demand.is_replaced)
+    demand.effect = StatusEffect::kBesideOtherCause;
+  return demand;
 }
 
 absl::StatusOr<std::optional<RowStatuses::Demand>> RowStatuses::DemandOf(const ImportedRow& row,
@@ -161,14 +158,18 @@ absl::StatusOr<bool> RowStatuses::IsOverruled(const std::optional<Demand>& deman
                                               const TableRow& cells, RecordId id) {
   if (!demand || demand->act == Act::kReinstate || demand->effect == StatusEffect::kOnlyNoted) return false;
   // The row has only suspended the record so far, and no clerk has taken that back.
-  ASSIGN_OR_RETURN(const bool is_withheld, limit_.HasWithheldRevoking(row, id));
-  if (is_withheld && !demand->own.empty()) return false;
-  ASSIGN_OR_RETURN(const bool is_repeated, listed_.IsRepeated(row, cells, id, is_withheld));
-  if (is_repeated) limit_.NoteStatus(row);
-  if (is_repeated)
-    queue_.unapplied.AddRepeated(id, demand->act,
-                                 {row.line, NotApplied::kOverruled, listed_.MarkOfRow(row, cells)});
-  return is_repeated;
+  if (demand->meanwhile != RowChange::kNotSuspended &&
+      !runs_.HeldFor(MarkOfNumber(row.key, *row.record)).empty())
+    return false;
+  ASSIGN_OR_RETURN(const ListedRows::Repetition repetition, listed_.RepetitionOf(row, cells, id));
+  if (repetition == ListedRows::Repetition::kNewAct) return false;
+  const UnappliedStatuses::Row repeated{row.line, NotApplied::kOverruled, listed_.MarkOfRow(row, cells)};
+  if (repetition == ListedRows::Repetition::kReturned) {
+    queue_.returned.try_emplace(id, repeated);
+    return false;
+  }
+  queue_.unapplied.AddRepeated(id, demand->act, repeated);
+  return true;
 }
 
 absl::StatusOr<std::vector<RecordProblem>> RowStatuses::WarningsOfOverruled(const Demand& demand,
@@ -202,23 +203,7 @@ void RowStatuses::Add(std::optional<Demand> demand, const RowInWork& row, const 
   if (admission.attests() && ((found.newest && found.known == Known::kEnded) || (demand && found.returning)))
     queue_.returning.insert(id);
   listed_.NoteValues(row, found, admission.attests());
-  // Otherwise the night after an old file would repeat what a clerk has overruled, as if it were new.
-  if (limit_.IsPast() && row.status == RowStatus::kValid && !row.has_only_status && !demand &&
-      !queue_.with_graver_ground.contains(row.line) &&
-      (found.known == Known::kUnchanged || found.known == Known::kChanged) &&
-      (admission.action != RowDecision::kRefuse || admission.reason == kPastLimit))
-    listed_.DoubtValid(row);
-  if (admission.reason == kStatusChanged && source_.source().is_declared && demand &&
-      demand->act != Act::kReinstate)
-    queue_.unapplied.Add(id, demand->act,
-                         {row.line, NotApplied::kUnconfirmed, listed_.MarkOfRow(row, row.cells)});
-  // A revoked record whose return waits for a clerk is listed all the same.
-  if (found.returning && admission.reason == kNeedsDecision && row.status &&
-      row.status <= RowStatus::kSuspended)
-    limit_.NoteStatus(row);
   if (!admission.applies_status) return;
-  if (row.status && row.status != RowStatus::kLeaveOut && (demand || IsAboutItsRecord(found, admission)))
-    limit_.NoteStatus(row);
   if (row.status == RowStatus::kSuspended || row.status == RowStatus::kRevoked) {
     const bool holds = found.known == Known::kUnchanged || found.known == Known::kChanged ||
                        (found.known == Known::kEnded && !found.is_erased);
@@ -253,30 +238,25 @@ absl::Status RowStatuses::AddRefusedOfRevoked(const ImportedRow& row, const Tabl
   return absl::OkStatus();
 }
 
-absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const TableRow& cells,
-                                             bool changes_statuses) {
+absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const TableRow& cells) {
   if (row.status == RowStatus::kValid) {
     if (!row.is_shifted) listed_.NoteValid(row);
     return false;
   }
   ASSIGN_OR_RETURN(const RecordsOfRefusedRow meant, FindRecordsOfRefusedRow(vault_, row, cells));
-  const bool is_reached = meant.is_certain && changes_statuses;
   bool holds = meant.has_ended || !meant.ids.empty();
-  if (changes_statuses && meant.ids.empty() && meant.revoked.size() == 1)
+  if (meant.ids.empty() && meant.revoked.size() == 1)
     RETURN_IF_ERROR(AddRefusedOfRevoked(row, cells, meant.revoked[0]));
   for (const RecordId id : meant.ids) {
     ASSIGN_OR_RETURN(std::optional<Demand> demand, DemandOfCause(row, id, /*stays_red=*/false));
     ASSIGN_OR_RETURN(const bool is_overruled, IsOverruled(demand, row, cells, id));
     if (is_overruled) return true;
-    if (is_reached) listed_.NoteEnding(row, cells, demand ? std::optional(id) : std::nullopt);
-    if (is_reached) limit_.NoteStatus(row);
+    if (meant.is_certain) listed_.NoteEnding(row, cells, demand ? std::optional(id) : std::nullopt);
     if (!demand || demand->effect == StatusEffect::kOnlyNoted) continue;
-    if (is_reached) {
+    if (meant.is_certain) {
       Queue(*std::move(demand), row, {.id = id, .is_certain = true, .is_in_doubt = true});
     } else {
-      const NotApplied why = meant.is_certain   ? NotApplied::kUnconfirmed
-                             : meant.is_misread ? NotApplied::kShiftedRow
-                                                : NotApplied::kDoubtfulRow;
+      const NotApplied why = meant.is_misread ? NotApplied::kShiftedRow : NotApplied::kDoubtfulRow;
       queue_.unapplied.Add(id, demand->act, {row.line, why, listed_.MarkOfRow(row, cells)});
       holds = false;
     }
@@ -285,15 +265,10 @@ absl::StatusOr<bool> RowStatuses::AddRefused(const ImportedRow& row, const Table
 }
 
 void RowStatuses::Queue(Demand demand, const ImportedRow& row, PlannedStatus change) {
-  const auto is_inherited = [](const Cause& cause) { return cause.duplicate.has_value(); };
-  if (demand.act == Act::kReinstate &&
-      !limit_.AllowsLifting(row, change.id, std::ranges::any_of(demand.own, is_inherited)))
-    return;
-  if (demand.act == Act::kRevoke && !limit_.AllowsRevoking(row, change.id, !demand.own.empty())) {
-    if (!AddsTo(ProvisionalCause(source_.source()), demand.own)) return;
-    change.is_provisional = true;
-    demand.act = Act::kSuspend;
-  }
+  change.number = MarkOfNumber(row.key, *row.record);
+  change.meanwhile = demand.meanwhile;
+  change.is_provisional = demand.is_provisional;
+  change.is_replaced = demand.is_replaced;
   change.act = demand.act;
   change.effect = demand.effect;
   change.line = row.line;

@@ -11,9 +11,9 @@
 
 #include "office/publish/listed_rows.h"
 #include "office/publish/publish_options.h"
-#include "office/publish/run_limit.h"
 #include "office/publish/status_changes.h"
-#include "office/publish/table_source.h"
+#include "office/publish/survey.h"
+#include "office/rules/admit.h"
 
 namespace symbolon::office {
 
@@ -24,19 +24,13 @@ class RowStatuses {
     Act act = Act::kSuspend;
     StatusEffect effect = StatusEffect::kChangesStatus;
     Causes remaining{};  // With kBesideOtherCause, these are the other causes.
-    Causes own{};        // For a revocation, these are the source's own causes.
-
-    // A job that may not change statuses must refuse the row.
-    bool NeedsPerson() const {
-      return effect == StatusEffect::kChangesStatus ||
-             (effect == StatusEffect::kBesideOtherCause && act == Act::kReinstate);
-    }
+    // The following are as in PlannedStatus.
+    RowChange::Meanwhile meanwhile = RowChange::kNotSuspended;
+    bool is_provisional = false, is_replaced = false;
   };
 
-  RowStatuses(Vault& vault, TableSource& source, ListedRows& listed, RunLimit& limit, StatusChanges& queue)
-      : vault_(vault), source_(source), listed_(listed), limit_(limit), queue_(queue) {}
-
-  RunLimit& limit() { return limit_; }
+  RowStatuses(Vault& vault, ListedRows& listed, const RunMemory& runs, StatusChanges& queue)
+      : vault_(vault), listed_(listed), runs_(runs), queue_(queue) {}
 
   // Returns what the row demands, if anything. `may_return` says that the row asks to publish a revoked record again.
   absl::StatusOr<std::optional<Demand>> DemandOf(const ImportedRow& row, const Comparison& found,
@@ -51,7 +45,7 @@ class RowStatuses {
            const Admission& admission);
   // Takes a row that is refused for a mistake, or as another person's. Returns true if its suspension or revocation reaches
   // its record all the same, or holds already. Otherwise the records that it may mean are noted as unapplied.
-  absl::StatusOr<bool> AddRefused(const ImportedRow& row, const TableRow& cells, bool changes_statuses);
+  absl::StatusOr<bool> AddRefused(const ImportedRow& row, const TableRow& cells);
   // Returns the revoked records that such rows revoke too.
   const std::vector<RecordId>& revoked_again() const { return revoked_again_; }
   // Tells whether a clerk has taken back what this very row has done before. The row then only gets a case.
@@ -64,20 +58,17 @@ class RowStatuses {
   absl::StatusOr<std::vector<RecordProblem>> AddUnknown(const ImportedRow& row);
 
  private:
-  // Returns the record's causes of suspension that this table may lift. For a valid row, it also remembers the causes
-  // that other sources' tables have set.
+  // Returns the record's causes of suspension that this table may lift.
   absl::StatusOr<Causes> OwnCauses(const ImportedRow& row, RecordId id);
   // These work like DemandOf, for a record that stays revoked, and for any other.
   std::optional<Demand> DemandWhileRevoked(RowStatus status, const StoredVersion& revoked);
   absl::StatusOr<std::optional<Demand>> DemandOfCause(const ImportedRow& row, RecordId id, bool stays_red);
   absl::Status AddRefusedOfRevoked(const ImportedRow& row, const TableRow& cells, RecordId id);
-  // Past the limit, it queues a suspension in place of a revocation, and no reinstatement.
   void Queue(Demand demand, const ImportedRow& row, PlannedStatus change);
 
   Vault& vault_;
-  TableSource& source_;
   ListedRows& listed_;
-  RunLimit& limit_;
+  const RunMemory& runs_;
   StatusChanges& queue_;
   // By record and act, these are the places of the queued suspensions and revocations.
   std::map<std::pair<RecordId, Act>, size_t> endings_;
@@ -93,8 +84,5 @@ RecordId RecordOfRow(const Comparison& found);
 
 // Returns those of a record's causes that the author's table may lift.
 Causes LiftableByTable(const Author& author, Causes causes);
-
-// Returns the cause with which a source suspends a record while its revocation waits.
-Cause ProvisionalCause(const Source& source);
 
 }  // namespace symbolon::office

@@ -7,7 +7,6 @@
 
 #include "office/publish/lines_text.h"
 #include "office/rules/suspension.h"
-#include "office/vault/cases/cases.h"
 
 namespace symbolon::office {
 namespace {
@@ -52,14 +51,16 @@ absl::flat_hash_set<RecordId> StatusChanges::Ended() const {
 }
 
 std::string StatusChanges::Question() const {
+  const bool is_provisional = std::ranges::any_of(
+      changes, [](const PlannedStatus& one) { return one.is_provisional && one.act == Act::kSuspend; });
   std::vector<std::string> parts;
   for (const auto& [act, lines] : ByAct(changes, StatusEffect::kChangesStatus, &PlannedStatus::line)) {
-    parts.push_back(fmt::format("{} {} will be {} ({})", lines.size(),
-                                lines.size() == 1 ? "record" : "records",
-                                act == Act::kRevoke    ? "revoked for ever"
-                                : act == Act::kSuspend ? "suspended"
-                                                       : "valid again",
-                                LinesText(lines)));
+    parts.push_back(
+        fmt::format("{} {} will be {} ({})", lines.size(), lines.size() == 1 ? "record" : "records",
+                    act == Act::kRevoke    ? "revoked for ever"
+                    : act == Act::kSuspend ? (is_provisional ? "suspended provisionally" : "suspended")
+                                           : "valid again",
+                    LinesText(lines)));
   }
   return parts.empty() ? "" : fmt::format("By their status in the table, {}.", fmt::join(parts, "; "));
 }
@@ -94,26 +95,23 @@ void StatusChanges::Report(PublishSummary& summary) const {
   }
 }
 
-void StatusChanges::WarnOfOtherCauses(const std::string& source, const std::vector<Case>& questions,
-                                      PublishSummary& summary) const {
-  const auto warn = [&](const char* reason, const std::set<uint64_t>& lines, const char* sentence) {
+void StatusChanges::WarnOfOtherCauses(PublishSummary& summary) const {
+  const auto warn = [&](const std::set<uint64_t>& lines, const char* sentence) {
     if (!lines.empty())
-      summary.warnings.push_back(SumOfLines(reason, sentence, std::vector(lines.begin(), lines.end())));
+      summary.warnings.push_back(
+          SumOfLines("other_cause", sentence, std::vector(lines.begin(), lines.end())));
   };
-  std::set<uint64_t> in_question;
-  for (const auto& [other, lines] : not_lifted) {
-    if (std::ranges::count(questions, QuestionAboutSources(source, other).evidence, &Case::evidence) > 0)
-      in_question.insert(lines.begin(), lines.end());
-  }
-  warn(kCaseOtherSource, in_question,
-       "These records stay suspended, because a table with another mapping has suspended them. Say in "
-       "`symbolon records cases` whether that was this register, and publish again.");
-  warn("other_cause", with_graver_ground,
+  warn(with_graver_ground,
        "These records stay suspended for fraud, a death or a court order, because the ground `lost` lifts "
        "none of those.");
-  warn("other_cause", unconfirmed,
+  warn(unconfirmed,
        "These records stay suspended, because only this list knows them, and it carries only statuses. Its "
        "next run lifts them once a register has listed them as valid.");
+  std::set<uint64_t> replaced;
+  for (const PlannedStatus& one : changes) {
+    if (one.is_replaced) replaced.insert(one.line);
+  }
+  warn(replaced, "These documents stay suspended, because newer ones have replaced them.");
   if (remaining.empty()) return;
   summary.warnings.push_back(
       {"", "other_cause",

@@ -13,6 +13,7 @@
 #include <vector>
 
 #include "office/model/act.h"
+#include "office/model/run_memory.h"
 #include "office/publish/publish_summary.h"
 #include "office/publish/unapplied_statuses.h"
 
@@ -30,11 +31,15 @@ struct PlannedStatus {
   Act act = Act::kSuspend;
   StatusEffect effect = StatusEffect::kChangesStatus;
   uint64_t line = 0;
+  uint64_t number = 0;      // the row's MarkOfNumber
   bool is_certain = false;  // A row plainly names the record's holder.
   // Releases up to 0.6.0 may neither have made this change nor shown it to an approver. Its row is in doubt, or it only
   // adds a cause to a suspended record.
   bool is_in_doubt = false;
-  bool is_provisional = false;  // The suspension stands in for a change that waits for a person.
+  bool is_provisional = false;  // It only adds or lifts a provisional suspension.
+  // A revocation or suspension takes the place of the source's provisional one.
+  RowChange::Meanwhile meanwhile = RowChange::kNotSuspended;
+  bool is_replaced = false;  // A renewal has replaced this document, so it stays suspended for that.
   // Only the first kMaxShown changes of a status have their row. `whose` describes it to an approver.
   std::shared_ptr<const NumberedRecord> row{};
   std::string whose{};
@@ -49,8 +54,8 @@ struct StatusChanges {
   // The valid rows on these lines lift nothing, because of the table's ground, or because only a list of statuses knows
   // their records.
   std::set<uint64_t> with_graver_ground{}, unconfirmed{};
-  // The valid rows on these lines lift nothing, because the source with this name has suspended their records.
-  std::map<std::string, std::vector<uint64_t>> not_lifted{};
+  // These rows had left their list, and now suspend what a clerk has reinstated.
+  std::map<RecordId, UnappliedStatuses::Row> returned{};
   Causes remaining{};  // These causes outlast the table's reinstatements.
 
   // Drops the reinstatements of a refused table. With `only_certain`, it also drops the changes by rows that do not
@@ -68,8 +73,7 @@ struct StatusChanges {
   // Sets the summary's counts and examples of changed statuses.
   void Report(PublishSummary& summary) const;
   // Warns of records that stay suspended although their rows are valid.
-  void WarnOfOtherCauses(const std::string& source, const std::vector<Case>& questions,
-                         PublishSummary& summary) const;
+  void WarnOfOtherCauses(PublishSummary& summary) const;
 };
 
 }  // namespace symbolon::office

@@ -205,15 +205,6 @@ void NoteDoubts(const RecordReader& records, Survey& survey) {
 }
 
 Refused AsWarning(const ColumnChange& change, uint64_t line) {
-  const auto warning = [&](const char* reason, const std::string& what) {
-    return Refused{line, change.column, reason, what + " Propose the mapping again."};
-  };
-  if (change.kind == ColumnChange::kNew)
-    return warning("new_column", "This column is new or newly filled, and is not read.");
-  if (change.kind == ColumnChange::kVanished)
-    return warning("vanished_column", "The table no longer has this column.");
-  if (change.kind == ColumnChange::kNewCodes)
-    return warning("new_codes", "This column has new codes, and is not read.");
   Refused status = AsRefused({line, change.column, identity::RejectCode::kStatusNotRead});
   if (change.first_line > 0) status.why += fmt::format(" See line {}.", change.first_line);
   return status;
@@ -224,7 +215,6 @@ void NoteColumnChanges(const RecordReader& records, const std::vector<ColumnChan
   survey.columns = records.table().header().fields;
   for (const ColumnChange& change : changes) {
     Note(records, nullptr, AsWarning(change, records.table().header().line), survey.warnings, survey.odd);
-    if (change.kind != ColumnChange::kMayBeStatus) continue;
     survey.questions[change.column] = change.codes;
     survey.columns.resize(std::max(survey.columns.size(), change.position + 1));
     for (const auto& [place, line] : change.new_rows) {
@@ -305,7 +295,7 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
     for (SurveyedRow& row : rows) {
       const WipeOnExit wipe(row.stored);
       if (&row != &rows.back()) records->Expect((&row)[1]);
-      if (mapping.HasLimit()) survey.checksum_of_cells += ChecksumOfRow(row.cells);
+      survey.checksum_of_cells += ChecksumOfRow(row.cells);
       const bool counts_as_valid = row.ok() && row.status <= RowStatus::kValid;
       RETURN_IF_ERROR(records->FindRepeated(row));
       std::string other;
@@ -324,8 +314,6 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
       }
       if (row.ok() && other.empty()) {
         NoteGoodRow(*records, mapping, row, survey);
-      } else if (other == kPastLimit) {
-        ++survey.past_limit;
       } else if (row.status == RowStatus::kLeaveOut) {  // a draft need not be complete
         ++survey.left_out;
       } else {
@@ -333,7 +321,7 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
       }
     }
     const double share = std::min(source->share_read(), 1.0);
-    return hooks.between(survey.good + survey.bad + survey.left_out + survey.past_limit,
+    return hooks.between(survey.good + survey.bad + survey.left_out,
                          share > 0 ? static_cast<uint64_t>(static_cast<double>(cut) / share) : 0);
   };
   RETURN_IF_ERROR(pipeline.Run(*records));

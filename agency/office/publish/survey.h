@@ -34,15 +34,14 @@ struct Survey {
   std::optional<uint64_t> first_unread_line;  // From here on, rows may not even have been read.
   bool waits_for_clerk = false;               // One of those needs its case, although the table is refused.
   uint64_t left_out = 0;                      // by their status
-  uint64_t past_limit = 0;  // So many rows are neither good nor bad, because their changes wait for a person.
-  std::vector<Refused> refusals;         // the first kMaxShown of each sum
-  std::vector<ReasonSum> sums;           // of all refusals
-  std::vector<Refused> odd;              // about good rows, likewise
-  std::vector<ReasonSum> warnings;       // of all these
-  std::vector<BadRow> bad_rows;          // all
-  std::vector<NumberedRecord> examples;  // the first good ones
-  std::vector<Bytes> example_numbers;    // their numbers, as the register writes them
-  std::optional<identity::Record> seen;  // of the good rows, as NoteAttributes gathers it
+  std::vector<Refused> refusals;              // the first kMaxShown of each sum
+  std::vector<ReasonSum> sums;                // of all refusals
+  std::vector<Refused> odd;                   // about good rows, likewise
+  std::vector<ReasonSum> warnings;            // of all these
+  std::vector<BadRow> bad_rows;               // all
+  std::vector<NumberedRecord> examples;       // the first good ones
+  std::vector<Bytes> example_numbers;         // their numbers, as the register writes them
+  std::optional<identity::Record> seen;       // of the good rows, as NoteAttributes gathers it
   std::vector<std::string>
       columns;  // as DistinctNames gives them, up to the last that is named or in question
   std::map<std::string, ColumnCodes> questions;  // the columns with unexplained texts that may be a status
@@ -52,7 +51,7 @@ struct Survey {
   // The file as a whole has a problem (IsOfWholeFile): there are no good rows to go on with.
   bool unreadable = false;
   Digest digest{};
-  // It stays the same if the file is only sorted, or saved in another way. Only a mapping with a limit gets it.
+  // It stays the same if the file is only sorted, or saved in another way.
   uint32_t checksum_of_cells = 0;
   std::vector<uint64_t> trail;  // for FileSource::Follow
 
@@ -72,6 +71,7 @@ struct SurveyedRow : RowInWork {
   std::string objections;             // likewise: why it waits
   bool is_kept_refused = false;       // likewise: a clerk has answered its case
   bool may_be_misread = false;  // likewise: only its personal number fits its record, so it stops the table
+  RecordId repeats{};  // likewise: the office's valid record that this new row repeats under another number
   bool status_applies = false;  // SurveyHooks::refused has said so
   bool is_correction = false;   // for the RowCheck to set, if the job may replace the record's values
 };

@@ -12,9 +12,11 @@
 #include "office/publish/doubtful_values.h"
 #include "office/rules/guarantees.h"
 #include "office/rules/hold.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/offices/offices.h"
 #include "office/vault/sources/survivors.h"
+#include "office/vault/tasks/refusal_store.h"
 
 namespace symbolon::office {
 
@@ -36,39 +38,78 @@ absl::Status TableNotes::AddForSurvivor(const ImportedRow& row, const Comparison
   }
   // A suspension that the duplicate has already is no news. The clerk has seen it, or has had its case.
   const bool is_known = row.status == RowStatus::kSuspended && found.returning &&
-                        !LiftableCauses(found.returning->causes, {source_.source()}).empty();
+                        !LiftableCauses(found.returning->causes, {source()}).empty();
   if (!row.status || is_known) return absl::OkStatus();
   if (row.status == RowStatus::kSuspended) suspended_duplicates_.emplace_back(*ended, *row.record);
-  return AddCasesOfSurvivor(vault_, *ended, &*row.record, source_.source(), *row.status, for_others_);
+  return AddCasesOfSurvivor(vault_, *ended, &*row.record, source(), *row.status, for_others_);
 }
 
-absl::Status TableNotes::AddDisagreements(const Comparison& found) {
-  if (!found.before || !IsUnnamed(source_.source().name)) return absl::OkStatus();
-  for (const ValueChange& change : found.before->tables.changes) {
-    const bool stands_against = found.merge.kept[change.slot] || found.merge.conflicts.contains(change.slot);
-    if (stands_against && IsUnnamed(change.source) && !source_.source().HasId(change.by) &&
-        &change == LastChangeOf(*found.before, change.slot))
-      RETURN_IF_ERROR(source_.NoteDisagreement(change.source, *found.newest));
+absl::StatusOr<std::vector<Case>> TableNotes::CasesWithNumberOf(const ImportedRow& row,
+                                                                const Comparison& found) {
+  if (!held_numbers_) {
+    ASSIGN_OR_RETURN(held_numbers_, Cases(vault_).HeldNumbers());
   }
+  if (held_numbers_->empty()) return std::vector<Case>();
+  const uint64_t key = vault_.hashes().NumberKey(*row.record->type, row.key,
+                                                 found.before ? found.before->office : std::nullopt);
+  return std::ranges::binary_search(*held_numbers_, key) ? Cases(vault_).WithNumber(key)
+                                                         : std::vector<Case>();
+}
+
+absl::Status TableNotes::AddRestored(const ImportedRow& row, const Comparison& found,
+                                     const RowPolicy& policy) {
+  if (found.known != Known::kEnded || row.has_only_status) return absl::OkStatus();
+  if (row.status == RowStatus::kRevoked) {
+    ASSIGN_OR_RETURN(const std::vector<Case> earlier, CasesWithNumberOf(row, found));
+    for (const Case& one : earlier) {
+      if (HasObjection(one.objections, Objection::kRestored) && source().HasName(one.source))
+        settled_.push_back(one.id);
+    }
+  }
+  const bool is_own = !found.revoked_by.empty() &&
+                      std::ranges::all_of(found.revoked_by, [&](SourceId id) { return source().HasId(id); });
+  if (row.status != RowStatus::kValid || policy.again || !is_own || found.is_erased || HasOtherNames(found) ||
+      counted_cases_ >= kMostCasesOfTable)
+    return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::vector<Case> earlier, CasesWithNumberOf(row, found));
+  if (std::ranges::count(earlier, Case::kDismissed, &Case::state) > 0) return absl::OkStatus();
+  Case& one =
+      held_.emplace_back(CaseOfRow({.number = row.key, .record = *row.record, .written = row.written}, found,
+                                   {{}, {{Objection::kRestored}}}, {.again = true}, vault_.log().author()));
+  one.origin = fmt::format(", line {}", row.line);
+  one.keep_years = keep_years_;
+  ++counted_cases_;
+  return absl::OkStatus();
+}
+
+absl::Status TableNotes::AddSettledRefusals(const ImportedRow& row) {
+  if (!refusals_) {
+    refusals_.emplace();
+    RefusalStore store(vault_.storage().database(), vault_.key());
+    ASSIGN_OR_RETURN(const std::vector<uint64_t> ids,
+                     store.Of(vault_.log().actor(), {.most = kMostCasesOfTable}));
+    for (const uint64_t id : ids) {
+      ASSIGN_OR_RETURN(const std::optional<Unpublished> head, store.Head(id));
+      if (!head || head->kind != Unpublished::kRows) continue;
+      ASSIGN_OR_RETURN(const std::vector<uint64_t> numbers, store.NumbersOf(id));
+      for (const uint64_t number : numbers) refusals_->emplace(number, id);
+    }
+  }
+  if (refusals_->empty() || row.has_only_status) return absl::OkStatus();
+  const auto [first, end] = refusals_->equal_range(vault_.hashes().NumberKey(*row.record->type, row.key));
+  settled_refusals_.insert(settled_refusals_.end(), first, end);
   return absl::OkStatus();
 }
 
 absl::Status TableNotes::AddSettledConflicts(const ImportedRow& row, const Comparison& found) {
   if ((found.known != Known::kUnchanged && found.known != Known::kChanged) || !found.merge.conflicts.empty())
     return absl::OkStatus();
-  if (!held_numbers_) {
-    ASSIGN_OR_RETURN(held_numbers_, Cases(vault_).HeldNumbers());
-  }
-  if (held_numbers_->empty()) return absl::OkStatus();
-  const uint64_t key = vault_.hashes().NumberKey(*row.record->type, row.key,
-                                                 found.before ? found.before->office : std::nullopt);
-  if (!std::ranges::binary_search(*held_numbers_, key)) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::vector<Case> earlier, Cases(vault_).WithNumber(key));
+  ASSIGN_OR_RETURN(const std::vector<Case> earlier, CasesWithNumberOf(row, found));
   for (const Case& one : earlier) {
     // A narrower table of the same source says nothing about the values in conflict.
     if (one.state == Case::kOpen && IsAboutSomeValues(one) && one.IsOfSeries(*row.record) &&
-        source_.source().HasId(IdOfSource(one.source)) &&
-        (one.unmapped.none() || (source_.source().unmapped & ~one.unmapped).none()))
+        source().HasId(IdOfSource(one.source)) &&
+        (one.unmapped.none() || (source().unmapped & ~one.unmapped).none()))
       settled_.push_back(one.id);
   }
   return absl::OkStatus();
@@ -76,7 +117,7 @@ absl::Status TableNotes::AddSettledConflicts(const ImportedRow& row, const Compa
 
 absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, const Admission& admission,
                              const RowPolicy& policy) {
-  const std::string& source = source_.source().name;
+  const std::string& source = this->source().name;
   if (auto plan = PlanLastRow(found); plan && !row.IsLeftOut()) last_rows_.push_back(*std::move(plan));
   if (found.of_other_office && row.status == RowStatus::kValid) {
     Case over{.reason = kCaseEndedElsewhere,
@@ -87,7 +128,8 @@ absl::Status TableNotes::Add(const ImportedRow& row, const Comparison& found, co
     if (known) for_others_.to_withdraw.push_back(std::move(over));
   }
   RETURN_IF_ERROR(AddForSurvivor(row, found));
-  if (!row.IsLeftOut() && !admission.overrides()) RETURN_IF_ERROR(AddDisagreements(found));
+  RETURN_IF_ERROR(AddRestored(row, found, policy));
+  if (admission.action != RowDecision::kRefuse) RETURN_IF_ERROR(AddSettledRefusals(row));
   for (const RecordId visa : found.doubtful_visas) {
     for_others_.to_open.push_back({.reason = kCaseVisaMayHaveEnded,
                                    .record = visa,
@@ -143,18 +185,19 @@ absl::Status TableNotes::OfferReturn(Case duplicate) {
 absl::Status TableNotes::Store(const std::string& table, uint64_t publication) {
   for (const LastRowPlan& plan : last_rows_) RETURN_IF_ERROR(Executor::ApplyLocal(vault_, plan));
   for (const uint64_t id : settled_) RETURN_IF_ERROR(Cases(vault_).Remove(id));
+  for (const auto& [number, refusal] : settled_refusals_)
+    RETURN_IF_ERROR(RefusalStore(vault_.storage().database(), vault_.key()).RemoveNumberOf(refusal, number));
   for (Case& one : duplicates_) RETURN_IF_ERROR(OfferReturn(std::move(one)));
   CaseChanges of_returned;
   for (const auto& [duplicate, values] : suspended_duplicates_)
     RETURN_IF_ERROR(
-        AddCasesOfSurvivor(vault_, duplicate, &values, source_.source(), RowStatus::kSuspended, of_returned));
+        AddCasesOfSurvivor(vault_, duplicate, &values, source(), RowStatus::kSuspended, of_returned));
   RETURN_IF_ERROR(of_returned.Apply(vault_));
   for (Case& one : held_) {
     one.origin.insert(0, table);
     one.publication = publication;
     RETURN_IF_ERROR(Cases(vault_).Open(one));
   }
-  for (const Case& question : source_.Questions(table)) RETURN_IF_ERROR(Cases(vault_).Open(question));
   return absl::OkStatus();
 }
 

@@ -7,7 +7,6 @@
 
 #include "office/admission/survivor_cases.h"
 #include "office/publish/survey.h"
-#include "office/publish/table_source.h"
 #include "office/rules/admit.h"
 #include "office/vault/vault.h"
 
@@ -16,8 +15,7 @@ namespace symbolon::office {
 // Not thread-safe.
 class TableNotes {
  public:
-  TableNotes(Vault& vault, TableSource& source, uint64_t keep_years)
-      : vault_(vault), source_(source), keep_years_(keep_years) {}
+  TableNotes(Vault& vault, uint64_t keep_years) : vault_(vault), keep_years_(keep_years) {}
 
   // Call this for each good row, during the first pass over the table.
   absl::Status Add(const ImportedRow& row, const Comparison& found, const Admission& admission,
@@ -31,15 +29,20 @@ class TableNotes {
  private:
   // If the row is about a duplicate, prepares or withdraws a case for the record that was kept in its place.
   absl::Status AddForSurvivor(const ImportedRow& row, const Comparison& found);
-  // Prepares to ask whether another unnamed mapping, whose values stand against the row's, is the same source.
-  absl::Status AddDisagreements(const Comparison& found);
   // Prepares to remove the row's conflict, if its source no longer gives the values that were in conflict.
   absl::Status AddSettledConflicts(const ImportedRow& row, const Comparison& found);
+  // Prepares the case about a valid row whose entry its source has cancelled, or withdraws it if the row is cancelled again.
+  absl::Status AddRestored(const ImportedRow& row, const Comparison& found, const RowPolicy& policy);
+  // Prepares to take the refused rows with this good row's number off the list of tasks.
+  absl::Status AddSettledRefusals(const ImportedRow& row);
+  // Returns the open and the answered cases of held rows with this row's number.
+  absl::StatusOr<std::vector<Case>> CasesWithNumberOf(const ImportedRow& row, const Comparison& found);
   // Gives the duplicate's valid row a case if a table has revoked the survivor, because the person has no record then.
   absl::Status OfferReturn(Case duplicate);
 
+  const Source& source() const { return vault_.log().author().source; }
+
   Vault& vault_;
-  TableSource& source_;
   const uint64_t keep_years_;
   std::vector<Case> held_;        // the rows that stay unpublished until a clerk decides
   std::vector<Case> duplicates_;  // the valid rows of revoked duplicates
@@ -49,7 +52,10 @@ class TableNotes {
   std::optional<std::vector<uint64_t>> held_numbers_;  // Cases::HeldNumbers, loaded on first use
   // The data source's latest values for attributes that a clerk or another source has changed.
   std::vector<LastRowPlan> last_rows_;
-  std::vector<uint64_t> settled_;  // the ids of conflict cases whose rows no longer conflict
+  std::vector<uint64_t> settled_;  // the ids of cases whose rows no longer ask for what they did
+  // The ids of the refusals of earlier tables, by the hashes of their rows' numbers. They are loaded on first use.
+  std::optional<std::multimap<uint64_t, uint64_t>> refusals_;
+  std::vector<std::pair<uint64_t, uint64_t>> settled_refusals_;
   // The number of cases that count towards the limit per table. The cases from AddForSurvivor have no limit.
   size_t counted_cases_ = 0;
 };

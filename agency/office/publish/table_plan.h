@@ -8,13 +8,12 @@
 #include "office/publish/listed_rows.h"
 #include "office/publish/publish_options.h"
 #include "office/publish/revoked_rows.h"
-#include "office/publish/run_limit.h"
+#include "office/publish/row_changes.h"
 #include "office/publish/status_changes.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/publish/table_notes.h"
 #include "office/publish/table_run.h"
-#include "office/publish/table_source.h"
 
 namespace symbolon::office {
 
@@ -22,8 +21,8 @@ namespace symbolon::office {
 struct TableInput {
   const PublishOptions& options;
   const Mapping& mapping;
-  TableSource& source;
-  RunLimit& limit;
+  const RunMemory& memory;  // of its source, as it was when the run began
+  uint64_t now_ms;
 };
 
 // The rows that are read a second time, because they are new or changed. A plan keeps two bits for each row of its table,
@@ -45,6 +44,12 @@ struct RowsToAttest {
   bool Has(uint64_t place) const { return place < is_planned.size() && is_planned[place]; }
 };
 
+struct LimitOfPlan {
+  bool is_held = false;
+  HoldReason reason{};
+  std::map<Act, uint64_t> approved{};  // So many of the plan's changes need no further approval.
+};
+
 // All that publishing a table would do. Making it changes no record.
 struct TablePlan {
   ListedRows listed;
@@ -56,6 +61,12 @@ struct TablePlan {
   PublishSummary summary{};
   RowsToAttest rows{};
   StatusChanges statuses{};
+  RowChanges changes{};
+  bool only_ends = false;  // The table is refused, so it only revokes and suspends.
+  LimitOfPlan limit{};
+  // These changes of status wait for a person, and so these records do not get them.
+  absl::flat_hash_set<RowChanges::Key> withheld{};
+  absl::flat_hash_set<RecordId> unchanged_records{};
 
   // The following describe the rows to an approver. `intent` is set only if it was asked for.
   std::optional<TableIntent> intent{};
@@ -69,7 +80,7 @@ struct TablePlan {
     uint64_t to_attest = 0, unchanged = 0, ended = 0;
   } forecast{};
 
-  // Tells whether bad rows stop the good ones. Such a table only suspends and revokes.
+  // Tells whether bad rows stop the good ones.
   bool IsRefused(const PublishOptions& options) const {
     return survey.unreadable ? survey.bad > 0 : !options.skip_bad && survey.bad > survey.waiting();
   }

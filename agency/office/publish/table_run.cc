@@ -7,7 +7,6 @@
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "office/publish/lines_text.h"
-#include "office/publish/table_source.h"
 #include "office/rules/undo.h"
 #include "office/vault/records/number_shape.h"
 #include "office/vault/sources/publications.h"
@@ -32,7 +31,7 @@ absl::Status TableRun::Add(const ImportedRow& row, const Comparison& found, cons
 
 absl::Status TableRun::EndSurvey(const Mapping& mapping, Survey& survey) {
   publication_.type = mapping.type;
-  publication_.name = NameOfTable(options_);
+  publication_.name = options_.TableName();
   // The counts tell mappings apart that read the same file's statuses differently.
   publication_.source =
       (suspended_rows_ << 16 ^ survey.left_out) << 16 | uint64_t{survey.digest[0]} << 8 | survey.digest[1];
@@ -83,12 +82,12 @@ absl::StatusOr<bool> TableRun::JoinsRevocation() const {
   return false;
 }
 
-std::multiset<RecordId> TableRun::LeftEnded() const {
-  std::multiset<RecordId> ids;
+std::set<uint64_t> TableRun::LeftEnded() const {
+  std::set<uint64_t> lines;
   for (const EndedRow& row : ended_) {
-    if (row.ending != chosen_group_) ids.insert(row.version);
+    if (row.ending != chosen_group_) lines.insert(row.line);
   }
-  return ids;
+  return lines;
 }
 
 std::string TableRun::Question() const {

@@ -30,8 +30,8 @@ class TableRun {
   const std::vector<uint64_t>& brought_back() const { return brought_back_; }
   // Tells whether a row revokes a record that only others have revoked so far.
   absl::StatusOr<bool> JoinsRevocation() const;
-  // Returns the records of the groups that were not chosen.
-  std::multiset<RecordId> LeftEnded() const;
+  // Returns the lines of the groups that were not chosen.
+  std::set<uint64_t> LeftEnded() const;
   // Returns how many of the republished rows replace a record whose retention period is over.
   uint64_t superseded() const { return superseded_; }
   const std::string& name() const { return publication_.name; }

@@ -20,6 +20,11 @@ Case CaseOfUnapplied(Vault& vault, RecordId id, Act act, uint32_t mark) {
           .source = mark == 0 ? vault.log().author().source.name : ""};
 }
 
+// Release 0.7.0 took a paper's second loss for a repeated row, and offered no other answer than to keep it valid.
+bool MayHaveMissedReturn(const Case& known, Act act) {
+  return act == Act::kSuspend && DescribeUnapplied(known).why == "unknown";
+}
+
 }  // namespace
 
 void UnappliedStatuses::Add(RecordId id, Act act, const Row& row, bool needs_case) {
@@ -28,9 +33,19 @@ void UnappliedStatuses::Add(RecordId id, Act act, const Row& row, bool needs_cas
 }
 
 absl::StatusOr<bool> UnappliedStatuses::IsAnswered(Vault& vault, RecordId id, Act act, uint32_t mark) {
-  ASSIGN_OR_RETURN(const std::optional<Case::State> known,
-                   Cases(vault).StateOf(CaseOfUnapplied(vault, id, act, mark)));
-  return known.value_or(Case::kOpen) != Case::kOpen;
+  ASSIGN_OR_RETURN(const std::optional<Case> known,
+                   Cases(vault).FindEqual(CaseOfUnapplied(vault, id, act, mark)));
+  return known && known->state != Case::kOpen && !MayHaveMissedReturn(*known, act);
+}
+
+absl::Status UnappliedStatuses::AskAboutReturned(Vault& vault, RecordId id, const Row& row,
+                                                 const std::string& table) {
+  Case one = CaseOfUnapplied(vault, id, Act::kSuspend, row.mark);
+  one.reason = kCaseReturnedRow;
+  one.source = vault.log().author().source.name;
+  one.origin = fmt::format("{}, line {}", table, row.line);
+  RETURN_IF_ERROR(Cases(vault).Withdraw(one));  // An answer to an earlier return says nothing about this one.
+  return Cases(vault).Open(one);
 }
 
 absl::Status UnappliedStatuses::OpenCases(Vault& vault, const std::string& table) const {
@@ -39,8 +54,9 @@ absl::Status UnappliedStatuses::OpenCases(Vault& vault, const std::string& table
   for (const auto& [change, row] : to_ask_) {
     Case one = CaseOfUnapplied(vault, change.first, change.second, row.mark);
     one.origin = OriginOfUnapplied(table, row.line, row.why);
-    ASSIGN_OR_RETURN(const std::optional<Case::State> known, Cases(vault).StateOf(one));
-    if (known) continue;
+    ASSIGN_OR_RETURN(const std::optional<Case> known, Cases(vault).FindEqual(one));
+    if (known && (row.why != NotApplied::kOverruled || !MayHaveMissedReturn(*known, change.second))) continue;
+    if (known) RETURN_IF_ERROR(Cases(vault).Withdraw(one));
     RETURN_IF_ERROR(Cases(vault).Open(one));
     if (++open == kMostCasesOfTable) break;
   }

@@ -25,6 +25,8 @@ class UnappliedStatuses {
   void AddRepeated(RecordId id, Act act, const Row& row) { to_ask_.try_emplace({id, act}, row); }
   // Tells whether a clerk has answered the case about that row.
   static absl::StatusOr<bool> IsAnswered(Vault& vault, RecordId id, Act act, uint32_t mark);
+  // Opens the case `returned_row` about a suspending row that has overridden a clerk's reinstatement.
+  static absl::Status AskAboutReturned(Vault& vault, RecordId id, const Row& row, const std::string& table);
   UnknownNumbers& unknown_numbers() { return unknown_numbers_; }
   // Opens the cases. One about a known row is not opened again if its source gets another name.
   absl::Status OpenCases(Vault& vault, const std::string& table) const;

@@ -31,10 +31,9 @@ bool SpeaksOfStatus(const Mapping& mapping, const ColumnChange& change) {
 }  // namespace
 
 bool IsOrdinaryChange(const Mapping& mapping, const ColumnChange& change) {
-  if (change.kind != ColumnChange::kMayBeStatus) return mapping.HasLimit() || NamesEditing(change.column);
   if (SpeaksOfStatus(mapping, change)) return false;
-  // Once a mapping of version 4 has said where the status is, no other column is suspected for its shape.
-  return (mapping.HasLimit() && !mapping.statuses.empty()) || NamesEditing(change.column);
+  // Once a mapping has said where the status is, no other column is suspected for its shape.
+  return !mapping.statuses.empty() || NamesEditing(change.column);
 }
 
 }  // namespace symbolon::office

@@ -30,7 +30,8 @@ constexpr std::array<std::string_view, Objection::kNames.size()> kObjectionSente
     "list. If "
     "the row is right, propose the mapping again",
     "This record was revoked",
-    "The row would replace a published value with one that looks damaged, or that seems to mean \"none\""};
+    "The row would replace a published value with one that looks damaged, or that seems to mean \"none\"",
+    "The source has cancelled this entry, and now lists it as valid again"};
 
 std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const RecordFacts& facts) {
   std::vector<RecordProblem> warnings;
@@ -82,6 +83,12 @@ std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const Record
 std::string_view CaseSentence(std::string_view reason) {
   if (reason == kCaseDuplicate) return "These two records seem to be about one person";
   if (reason == kCasePastLimit) return "A table would make changes that a person must confirm";
+  if (reason == kCaseReplacedDocuments)
+    return "This source has published renewals, and the documents that they replace are still valid";
+  if (reason == kCaseReturnedRow)
+    return "A clerk had reinstated this record. Its row then was missing from a table, came back, and has "
+           "suspended it "
+           "again. Either the paper was reported anew, or the list comes in several parts";
   if (reason == kCaseHolderDied)
     return "This record is valid, but a clerk has confirmed its holder's death for another record";
   if (reason == kCaseRevived)
@@ -119,10 +126,6 @@ std::string_view CaseSentence(std::string_view reason) {
 }
 
 std::string_view RowSentence(std::string_view reason) {
-  if (reason == kStatusChanged)
-    return "This status would revoke, suspend or reinstate a published record. A person must confirm that: "
-           "publish these rows "
-           "with the command or at the desk.";
   if (reason == kReasonOtherPerson) {
     return "This number already belongs to another person's record. Is a part of the number missing, such as "
            "the year, the book or a former office's code? If an earlier table was wrong, undo it: symbolon "

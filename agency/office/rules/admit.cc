@@ -270,15 +270,10 @@ Admission AdmitRow(const Applicant& row, std::span<const Refusal> warnings, cons
   const bool is_decided = policy.status == RowStatus::kValid ? policy.decision == ledger::Status::kValid
                                                              : policy.decision.has_value();
   if (row.facts.may_be_expired && !is_decided) return {{RowDecision::kRefuse, kNeedsDecision}};
-  if (row.facts.changes_status && !policy.changes_statuses) return {{RowDecision::kRefuse, kStatusChanged}};
-  Admission admission = policy.is_past_limit ? Admission{{RowDecision::kRefuse, kPastLimit}}
-                                             : AdmitValues(row, warnings, policy);
-  if (row.facts.changed_meanwhile && (admission.attests() || admission.version))
-    return {{RowDecision::kRefuse, kChangedMeanwhile}};
+  Admission admission = AdmitValues(row, warnings, policy);
   const bool is_in_doubt = admission.action == RowDecision::kRefuse && row.facts.damage;
   const bool may_name_another = !admission.attests() && MayNameAnother(row);
-  admission.applies_status =
-      policy.status != RowStatus::kValid || (policy.changes_statuses && !may_name_another && !is_in_doubt);
+  admission.applies_status = policy.status != RowStatus::kValid || (!may_name_another && !is_in_doubt);
   return admission;
 }
 
@@ -379,7 +374,6 @@ Case CaseOfRow(HeldRecord row, const Comparison& found, const Admission& admissi
           .objections = admission.objections,
           .source = author.source.name,
           .unmapped = author.source.unmapped,
-          .dropped = author.source.dropped,
           .ground = Cause::OfGround(author.why.ground).kind,
           .is_suspended = CarriesSuspension(found, policy),
           .may_return = policy.again && found.known == Known::kEnded,

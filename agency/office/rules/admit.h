@@ -33,9 +33,7 @@ struct RowPolicy {
   // A table's `decision` does not cover a row that a clerk has refused. A form gets Admission::refusal.
   enum Entrance : uint8_t { kSingleRecord, kTable, kForm };
   Entrance entrance = kSingleRecord;
-  bool changes_statuses = true;  // If this is false, a row is refused if its status would change its record.
-  bool changes_values = true;    // It is false for a list that carries only statuses.
-  bool is_past_limit = false;    // The row may neither replace nor end a record or number.
+  bool changes_values = true;  // It is false for a list that carries only statuses.
 };
 
 // The following constants are the reasons for refusing a row.
@@ -49,14 +47,8 @@ inline constexpr char kReasonOtherPerson[] = "other_person";
 // The row would change its record to describe a person who has another record, as when twins swap their numbers.
 inline constexpr char kOtherTwin[] = "other_twin";
 inline constexpr char kNeedsDecision[] = "needs_decision";
-// The row's status would change a published record, and nobody is there to confirm that.
-inline constexpr char kStatusChanged[] = "status_changed";
-
 // Another program has changed the row's record while the table was being published.
 inline constexpr char kChangedMeanwhile[] = "changed_meanwhile";
-
-// The row's change is one of more than a run may make, and waits for a person (office/publish/run_limit.h).
-inline constexpr char kPastLimit[] = "past_limit";
 
 // This warning says that a row does not bring back what a clerk may have revoked or erased.
 inline constexpr char kEndedByClerk[] = "ended_by_clerk";
@@ -109,9 +101,7 @@ struct RecordFacts {
   std::optional<RecordId> duplicate{};  // A valid record of the same event.
   std::vector<RecordId> to_compare{};   // Possible duplicates, which are stored with the new version.
 
-  // The row's status would change its record; it may be about a record whose retention has ended; and another program
-  // has changed its record while the table was being published.
-  bool changes_status = false, may_be_expired = false, changed_meanwhile = false;
+  bool may_be_expired = false;  // The row may be about a record whose retention has ended.
 
   // Tells whether these facts affect the row's new version, rather than only causing warnings.
   bool ShapeVersion() const {

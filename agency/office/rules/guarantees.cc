@@ -27,7 +27,7 @@ bool HasLostLatinColumn(const identity::Slot& latin, const Source& source) {
          lost[latin.name.ends_with("given_name_latin") ? latin.number - 1 : latin.number + 1];
 }
 
-// A Latin name follows its original. A mended mapping takes back what its own table has put there.
+// A Latin name follows its original.
 bool IsSilentAbout(const identity::Slot& slot, const HeldRecord& held, const identity::Record& after,
                    const Source& source) {
   const uint8_t at = slot.number;
@@ -39,8 +39,7 @@ bool IsSilentAbout(const identity::Slot& slot, const HeldRecord& held, const ide
                                                          : after.values[at].has_value();
   if (is_stated || IsFromUndoneTable(held, at)) return false;
   if (!source.unmapped[at]) return !after.values[at] && !HasStatedValue(source, held, at);
-  return !(((is_latin && !HasLostLatinColumn(slot, source)) || source.dropped[at]) &&
-           IsValueOf(source, held, at));
+  return !is_latin || HasLostLatinColumn(slot, source) || !IsValueOf(source, held, at);
 }
 
 // A register whose last row had the values from after the adoption has nothing left to disclose.

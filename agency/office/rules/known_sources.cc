@@ -5,8 +5,6 @@
 namespace symbolon::office {
 namespace {
 
-using SourceLinks = std::vector<std::pair<std::string, std::string>>;
-
 // Two names are never one source, so a chain of links ends at a name.
 std::set<std::string> LinkedSources(const std::string& name, const SourceLinks& links) {
   std::set<std::string> found;
@@ -23,57 +21,44 @@ std::set<std::string> LinkedSources(const std::string& name, const SourceLinks& 
 }
 
 Source SourceWithLinks(const std::string& name, const KnownSources& known) {
-  SourceLinks stated, likely;
-  for (const auto& [one, other, are_same] : known.answers) {
-    if (are_same) stated.insert(stated.end(), {{one, other}, {other, one}});
-  }
+  SourceLinks stated = known.continues, likely = known.shares_values;
   if (const auto own = known.declared.find(name); own != known.declared.end()) {
-    for (const std::string& former : own->second.former_names) stated.emplace_back(name, former);
+    for (const std::string& former : own->second) stated.emplace_back(name, former);
   }
   for (const auto& [from, to] : stated) likely.emplace_back(LineageOf(from), LineageOf(to));
-  for (const KnownMapping& one : known.mappings) likely.emplace_back(one.source, one.former_name);
   return {
       .name = name, .aliases = LinkedSources(LineageOf(name), likely), .joined = LinkedSources(name, stated)};
 }
 
-// Returns "" if the name belongs to no source of version 4.
-std::string DeclaredNameOf(const std::string& name, const KnownSources& known) {
-  if (!IsUnnamed(name)) return known.declared.contains(name) ? name : "";
-  for (const auto& [own, declared] : known.declared) {
-    if (SourceWithLinks(own, known).HasName(name)) return own;
+// Returns the name itself, unless it is that of an unnamed source which a named one has taken over.
+std::string PresentNameOf(const std::string& name, const KnownSources& known) {
+  if (!IsUnnamed(name)) return name;
+  for (const auto& [own, former_names] : known.declared) {
+    if (!IsUnnamed(own) && SourceWithLinks(own, known).HasName(name)) return own;
   }
-  return "";
+  return name;
 }
 
 }  // namespace
 
-bool BelongsToDeclared(const std::string& name, const KnownSources& known) {
-  return !DeclaredNameOf(name, known).empty();
-}
-
 Source SourceNamed(const std::string& name, const KnownSources& known) {
-  const std::string declared = DeclaredNameOf(name, known);
-  Source source = SourceWithLinks(declared.empty() ? name : declared, known);
-  for (std::set<std::string>* const names : {&source.aliases, &source.joined}) {
-    std::erase_if(*names, [&](const std::string& other) {
-      const std::string owner = DeclaredNameOf(other, known);
-      // Two sources may have taken over parts of one lineage, whose values the vault cannot tell apart.
-      const bool is_shared = names == &source.aliases && !declared.empty();
-      return !owner.empty() && owner != declared && !is_shared;
-    });
+  Source source = SourceWithLinks(PresentNameOf(name, known), known);
+  const auto is_of_another = [&](const std::string& other) {
+    const std::string owner = PresentNameOf(other, known);
+    return owner != source.name && !IsUnnamed(owner) && known.declared.contains(owner);
+  };
+  std::erase_if(source.joined, is_of_another);
+  // Two named sources may have taken over parts of one lineage, whose values the vault cannot tell apart.
+  if (IsUnnamed(source.name)) std::erase_if(source.aliases, is_of_another);
+  for (const auto& [id, slots] : known.slots) {
+    if (source.HasId(id)) source.once_read |= slots;
   }
-  if (declared.empty()) return source;
-  source.is_declared = true;
-  source.once_read = known.declared.at(declared).slots | SlotsOnceRead(source, known);
   return source;
 }
 
-SlotSet SlotsOnceRead(const Source& source, const KnownSources& known) {
-  SlotSet slots;
-  for (const KnownMapping& one : known.mappings) {
-    if (source.HasId(IdOfSource(one.source))) slots |= one.slots;
-  }
-  return slots;
+Source SourceOfMapping(const std::string& stated, const KnownSources& known) {
+  const auto guessed = known.source_of_mapping.find(stated);
+  return SourceNamed(guessed == known.source_of_mapping.end() ? stated : guessed->second, known);
 }
 
 }  // namespace symbolon::office

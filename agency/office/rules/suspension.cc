@@ -170,6 +170,7 @@ Causes CausesForSurvivor(const StoredVersion& duplicate, const StoredVersion& su
     if (is_other_paper && (cause.kind == Cause::kLost || cause.kind == Cause::kTable)) continue;
     if (cause.kind == Cause::kTable && !cause.source.empty() && !cause.duplicate)
       cause.duplicate = attestation % kOfPredecessor;
+    cause.is_provisional = false;  // No question about the duplicate could lift it.
     if (!survivor.causes.contains(cause)) causes.insert(std::move(cause));
   }
   return causes == Causes{Cause{Cause::kRestore}} ? Causes() : causes;

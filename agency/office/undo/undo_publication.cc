@@ -18,6 +18,7 @@
 #include "office/vault/records/filings.h"
 #include "office/vault/records/recovery_notes.h"
 #include "office/vault/sources/lifted_grounds.h"
+#include "office/vault/sources/mapping_store.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/survivors.h"
 
@@ -248,6 +249,7 @@ absl::Status Undoing::CarryOut(Registrar& registrar, const UndoPreview& preview,
       RETURN_IF_ERROR(registrar.LetOthersWork());
     }
     RETURN_IF_ERROR(Cases(vault_).EndRowsOf(publication_.number));
+    RETURN_IF_ERROR(MappingStore(vault_).ForgetReadingOf(publication_.office, publication_.number));
     if (!is_complete_) return absl::OkStatus();
     // An undone publication cannot be undone again, so nothing else would end its request.
     return FinishApproved(vault_, vault_.log().author().request, [&] {

@@ -121,6 +121,7 @@ absl::Status Waiting::Keep(const Unpublished& head, const identity::RecordType* 
 
 absl::Status Waiting::NoteTable(const std::string& name, const std::string& mapping_file,
                                 const PublishSummary& summary) {
+  if (summary.held) return absl::OkStatus();
   const std::string whole = "file:" + name;
   if (summary.refused > 0 && summary.refused_file.empty()) {
     const std::string reason = summary.sums.empty() ? "" : summary.sums.front().reason;
@@ -219,7 +220,7 @@ absl::StatusOr<Unpublished> Waiting::RefusedInFull(uint64_t id) {
   return all;
 }
 
-// With fewer than two records if it is settled.
+// With fewer than two records if it needs no answer now.
 absl::StatusOr<PossibleDuplicate> Waiting::Pair(uint64_t id) {
   ASSIGN_OR_RETURN(const std::optional<StoredPair> found, lists_.pairs().Get(id));
   if (!found) return PossibleDuplicate{id};
@@ -240,6 +241,7 @@ absl::StatusOr<PossibleDuplicate> Waiting::Pair(uint64_t id) {
                            ? is_valid || IsRestricted(*stored.held)
                            : is_valid && (pair.records.empty() ||
                                           AreStillAlike(pair.records[0].second.record, stored.held->record));
+    pair.may_return |= stored.version.standing == Standing::kValid && stored.suspended;
     if (stays) pair.records.emplace_back(stored.version, *std::move(stored.held));
   }
   return pair;
@@ -257,7 +259,7 @@ absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most, 
   for (size_t i = 0; i < ids.size() && all.size() < most; ++i) {
     ASSIGN_OR_RETURN(PossibleDuplicate pair, Pair(ids[i]));
     if (pair.records.size() < 2) {
-      settled.push_back(ids[i]);
+      if (!pair.may_return) settled.push_back(ids[i]);
     } else {
       std::erase_if(pair.records, [&](const auto& one) { return !MaySee(actor(), one.second); });
       if (pair.records.size() > 1) all.push_back(std::move(pair));
@@ -269,7 +271,7 @@ absl::StatusOr<std::vector<PossibleDuplicate>> Waiting::Duplicates(size_t most, 
   ASSIGN_OR_RETURN(Transaction transaction, lists_.Begin());
   for (const uint64_t id : settled) {
     ASSIGN_OR_RETURN(const PossibleDuplicate pair, Pair(id));
-    if (pair.records.size() < 2) RETURN_IF_ERROR(lists_.pairs().Remove(id));
+    if (pair.records.size() < 2 && !pair.may_return) RETURN_IF_ERROR(lists_.pairs().Remove(id));
   }
   RETURN_IF_ERROR(transaction.Commit());
   return all;

@@ -25,6 +25,7 @@ struct PossibleDuplicate {
   uint64_t id = 0;
   uint64_t time_ms = 0;
   std::vector<std::pair<Version, HeldRecord>> records{};
+  bool may_return = false;  // One of its records is only suspended, so the pair may need an answer later.
 };
 
 // Shows only the tasks of the actor's office. `vault` must outlive it, and be in no transaction. Not thread-safe.

@@ -57,27 +57,21 @@ bool IsOrdinaryAttribute(const SampleColumn& column, size_t rows) {
          std::ranges::none_of(column.values, prevails);
 }
 
-ColumnChange::Kind JudgeColumn(const SampleColumn& column, size_t rows, const ColumnCodes& codes,
-                               const Mapping& mapping) {
+bool MayHaveBecomeStatus(const SampleColumn& column, size_t rows, const ColumnCodes& codes,
+                         const Mapping& mapping) {
   const KnownColumn known = mapping.Known(column.name);
-  const auto if_listed = [&](ColumnChange::Kind kind) {
-    return mapping.lists_columns ? kind : ColumnChange::kNone;
-  };
-  if (codes.empty() && known.name.empty() && NumberOfUnnamed(column.name) == 0)
-    return if_listed(ColumnChange::kNew);
-  if (CoversCodes(known.codes, codes)) return ColumnChange::kNone;
+  if (CoversCodes(known.codes, codes)) return false;
   const auto is_new_word = [&](const std::string& code) {
     return IsWordCode(code) && !known.codes.contains(code);
   };
-  if (known.is_in_question || std::ranges::any_of(codes, is_new_word)) return ColumnChange::kMayBeStatus;
+  if (known.is_in_question || std::ranges::any_of(codes, is_new_word)) return true;
   // Whoever saw several codes, and one in each row, knew what the column is. Remarks and a single code do not show that.
   const bool is_understood = known.codes.empty() ? !mapping.lists_columns && IsOrdinaryAttribute(column, rows)
                                                  : known.codes.size() > 1 && !known.codes.contains("") &&
                                                        !NamesStatus(MeaningOf(column.name));
   // An export of cancellations alone has a date or a remark in every row, which hides the shape.
   const bool is_suspect = !known.codes.empty() || (!known.name.empty() && codes.size() <= 2);
-  if (!is_understood && (is_suspect || MayBeStatus(column, rows))) return ColumnChange::kMayBeStatus;
-  return if_listed(known.codes.empty() ? ColumnChange::kNew : ColumnChange::kNewCodes);
+  return !is_understood && (is_suspect || MayBeStatus(column, rows));
 }
 
 }  // namespace
@@ -115,7 +109,7 @@ bool HasUnansweredStatus(const SampleColumn& column, size_t rows, const Proposal
   const ColumnCodes codes = CodesOfSample(column, rows);
   if (!options.HasAccountedFor() || options.before_covers_all_codes)
     return std::ranges::any_of(codes, IsWordCode);
-  return JudgeColumn(column, rows, codes, *options.before) == ColumnChange::kMayBeStatus;
+  return MayHaveBecomeStatus(column, rows, codes, *options.before);
 }
 
 void DescribeColumns(const std::vector<SampleColumn>& as_read, const ProposalOptions& options,
@@ -127,8 +121,7 @@ void DescribeColumns(const std::vector<SampleColumn>& as_read, const ProposalOpt
     ColumnCodes codes = is_read ? ColumnCodes() : CodesOfSample(column, rows);
     if (const Mapping* const before = options.before) {
       // A job gives the same answers every night, so they say nothing about a first "Cancelled". Publishing asks about it.
-      if (before->HasLimit() && !options.is_for_person && !proposal.HasStatusIn(column.name))
-        std::erase_if(codes, IsWordCode);
+      if (!options.is_for_person && !proposal.HasStatusIn(column.name)) std::erase_if(codes, IsWordCode);
       if (options.HasAccountedFor()) codes.merge(before->Known(column.name).codes);
     }
     const auto is_none = [](const auto& value) { return IsNone(value.first); };
@@ -192,15 +185,9 @@ std::vector<ColumnChange> ColumnWatch::Finish() {
   std::vector<ColumnChange> changes;
   for (Column& column : columns_) {
     const ColumnCodes codes = WithEmptyCell(column.change.codes, column.sample, rows_);
-    column.change.kind = JudgeColumn(column.sample, rows_, codes, mapping_);
     column.change.codes = CodesToKeep(codes, /*are_codes=*/true);
-    if (column.change.kind != ColumnChange::kNone) changes.push_back(std::move(column.change));
-  }
-  KnownColumns gone = mapping_.known_columns;
-  for (const std::string& name : DistinctNames(header_)) gone.erase(ColumnKey(name));
-  for (const auto& [key, known] : gone) {
-    if (!known.name.empty() && NumberOfUnnamed(known.name) == 0)
-      changes.push_back({ColumnChange::kVanished, known.name});
+    if (MayHaveBecomeStatus(column.sample, rows_, codes, mapping_))
+      changes.push_back(std::move(column.change));
   }
   return changes;
 }

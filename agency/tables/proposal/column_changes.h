@@ -28,9 +28,8 @@ bool HasUnansweredStatus(const SampleColumn& column, size_t rows, const Proposal
 void DescribeColumns(const std::vector<SampleColumn>& as_read, const ProposalOptions& options,
                      Proposal& proposal);
 
+// A column that the mapping does not read, and whose new texts may be a status.
 struct ColumnChange {
-  enum Kind : uint8_t { kNone, kNew, kVanished, kNewCodes, kMayBeStatus };
-  Kind kind = kNone;
   std::string column{};
   size_t position = 0;
   ColumnCodes codes{};

@@ -54,6 +54,7 @@ std::vector<std::string> SettingsOf(const ProposedField& field) {
     if (!marks->exact.empty()) all.push_back("keep_day_if = " + TomlList(marks->exact));
   }
   if (field.remove_titles) all.push_back(fmt::format("remove_titles = {}", *field.remove_titles));
+  if (field.remove_dit) all.emplace_back("remove_dit = true");
   if (field.refuse_signs) all.push_back(fmt::format("refuse_signs = {}", *field.refuse_signs));
   if (field.unit) all.push_back("unit = " + TomlString(NameOf(*field.unit)));
   if (field.slot->type == identity::ValueType::kBytes) all.emplace_back("encoding = \"hex\"");
@@ -107,7 +108,6 @@ std::string StatusTables(const Proposal& proposal) {
   std::string text =
       fmt::format("\n# For each column with a status: which texts mean {}.\n[status]{}\n",
                   fmt::join(kRowStatusNames, ", "), CommentFor(proposal, Question::Kind::kUnused));
-  if (!proposal.statuses.empty()) text += fmt::format("{}\n", kAnsweredWords);
   for (const StatusMapping& status : proposal.statuses) {
     text += fmt::format("[status.{}]\n", TomlString(status.column));
     for (const auto& [from, to] : status.values) {
@@ -131,8 +131,7 @@ std::string SourceLines(const Proposal& proposal) {
   const auto asked = std::ranges::find(proposal.questions, Question::Kind::kSource, &Question::kind);
   const std::string comment =
       asked != proposal.questions.end() && asked->is_required ? CommentFor({&*asked}) : "";
-  std::string text;
-  if (!proposal.source.empty()) text += fmt::format("source = {}{}\n", TomlString(proposal.source), comment);
+  std::string text = fmt::format("source = {}{}\n", TomlString(proposal.source), comment);
   if (!proposal.former_sources.empty())
     text += fmt::format("former_source = {}\n", TomlList(proposal.former_sources));
   if (proposal.change_limit) text += fmt::format("change_limit = {}\n", *proposal.change_limit);
@@ -167,7 +166,7 @@ std::string MappingText(const Proposal& proposal) {
       "version = {}\nrecord_type = {}{}\n{}"
       "keep_years = {}   # a guess: for how many years does your law allow you to keep these records?\n\n"
       "{}[placeholders]   # texts that mean \"none\"\nvalues = {}\n\n[fields]\n",
-      proposal.version, TomlString(proposal.type->name), CommentFor(proposal, Question::Kind::kType), top,
+      kMappingVersion, TomlString(proposal.type->name), CommentFor(proposal, Question::Kind::kType), top,
       proposal.keep_years, (proposal.table.is_workbook ? "" : csv) + KnownColumnsTable(proposal),
       TomlList(proposal.placeholders));
   for (const Question& question : proposal.questions) {

@@ -270,9 +270,6 @@ bool AreTwoSpellings(const ColumnFacts& one, const ColumnFacts& other, const Tab
 // A mapping that has published titles keeps them until somebody answers, and its rows get a warning.
 absl::Status AskAboutTitles(const ProposalOptions& options, Proposal& proposal) {
   Question question{.kind = Question::Kind::kTitles, .id = "titles", .answer = "remove"};
-  // A proposal that names its source gets version 4 afterwards.
-  const bool keeps_dit = proposal.version > kLastUnlimitedVersion || !options.source.empty() ||
-                         (options.finds_source && options.before == nullptr);
   std::vector<ProposedField*> with_titles;
   for (ProposedField& field : proposal.fields) {
     const bool is_name =
@@ -281,7 +278,7 @@ absl::Status AskAboutTitles(const ProposalOptions& options, Proposal& proposal) 
     for (const SampleColumn& column : proposal.table.columns) {
       if (std::ranges::count(field.columns, column.name) == 0) continue;
       const auto titled = std::ranges::find_if(column.values, [&](const auto& value) {
-        return identity::WithoutTitles(value.first, keeps_dit) != value.first;
+        return identity::WithoutTitles(value.first, /*keeps_dit=*/true) != value.first;
       });
       if (titled == column.values.end()) continue;
       if (identity::WithoutTitles(question.text).empty()) question.text = titled->first;
@@ -290,10 +287,13 @@ absl::Status AskAboutTitles(const ProposalOptions& options, Proposal& proposal) 
     }
   }
   if (with_titles.empty()) return absl::OkStatus();
-  question.choices = {{"remove", std::string(identity::WithoutTitles(question.text, keeps_dit))},
+  question.choices = {{"remove", std::string(identity::WithoutTitles(question.text, /*keeps_dit=*/true))},
                       {"keep", question.text}};
   RETURN_IF_ERROR(question.Take(options.answers));
-  for (ProposedField* const field : with_titles) field->remove_titles = question.answer == "remove";
+  for (ProposedField* const field : with_titles) {
+    field->remove_titles = question.answer == "remove";
+    field->remove_dit &= question.answer == "remove";
+  }
   proposal.Ask(std::move(question), *with_titles.front());
   return absl::OkStatus();
 }

@@ -25,10 +25,6 @@ namespace {
 
 constexpr size_t kMostRelativesAsked = 5;  // in each column; the others get their warning
 
-bool IsDue(const Question& question, const ProposalOptions& options) {
-  return options.is_for_person || options.answers.contains(question.id);
-}
-
 // Returns the texts of the field's column that would be published.
 std::vector<std::string> NamesIn(const std::string& column, const ProposedField& field,
                                  const Proposal& proposal) {
@@ -56,7 +52,7 @@ absl::Status AskAboutUnknownRelatives(const std::string& column, const ProposalO
                       .text = text,
                       .choices = {{"yes"}, {"no"}},
                       .answer = "yes"};
-    if (!IsDue(question, options) || ++asked > kMostRelativesAsked) continue;
+    if (++asked > kMostRelativesAsked) continue;
     RETURN_IF_ERROR(question.Take(options.answers));
     if (question.answer == "yes") field.placeholders.push_back(text);
     proposal.Ask(std::move(question), field);
@@ -66,7 +62,6 @@ absl::Status AskAboutUnknownRelatives(const std::string& column, const ProposalO
 
 absl::Status AskAboutSigns(const ProposalOptions& options, Proposal& proposal) {
   Question question{.kind = Question::Kind::kTitles, .id = "titles:signs", .answer = "refuse"};
-  if (!IsDue(question, options)) return absl::OkStatus();
   std::vector<ProposedField*> with_signs;
   for (ProposedField& field : proposal.fields) {
     if (field.refuse_signs.has_value() && !options.answers.contains(question.id)) continue;
@@ -96,7 +91,7 @@ absl::Status AskAboutSigns(const ProposalOptions& options, Proposal& proposal) {
 absl::Status AskAboutOddities(const ProposalOptions& options, Proposal& proposal) {
   for (ProposedField& field : proposal.fields) {
     // AskForWhatIsNeeded() raises that question.
-    field.column_is_guess |= field.is_guessed_by_cells && options.is_for_person;
+    field.column_is_guess |= field.is_guessed_by_cells;
     for (const std::string& column : field.columns)
       RETURN_IF_ERROR(AskAboutUnknownRelatives(column, options, field, proposal));
   }

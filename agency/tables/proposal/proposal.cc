@@ -76,8 +76,8 @@ class Proposer {
     const identity::Slot* sex = identity::FindSlot(*result_.type, "sex");
     if (sex == nullptr || result_.FieldFor(*sex) != nullptr) return;
     for (const ColumnFacts& facts : columns_) {
-      const bool is_free = facts.column->usable && result_.FieldOf(facts.column->name) == nullptr &&
-                           !(facts.is_chosen && options_.is_for_person);
+      const bool is_free =
+          facts.column->usable && result_.FieldOf(facts.column->name) == nullptr && !facts.is_chosen;
       if (is_free && HasSexes(*facts.column, *sex))
         return result_.Add(CandidateFrom(facts, {sex, false}).field);
     }
@@ -113,7 +113,7 @@ class Proposer {
     }
     // The column is free again once a person has said that the wedding's day counts.
     const auto said = options_.answers.find("attribute:" + std::string(missing->name));
-    if (options_.is_for_person && said != options_.answers.end() && said->second.starts_with("same:")) return;
+    if (said != options_.answers.end() && said->second.starts_with("same:")) return;
     ProposedField field = CandidateFrom(*found, {missing, false}).field;
     field.is_guessed_by_cells =
         missing->name == "registration_date" && !SuggestsRegistration(found->column->name);
@@ -144,7 +144,7 @@ class Proposer {
       field.values =
           TranslateCells(facts.column->values, *guess.slot, Country(), options_.find_provinces, field.sure);
       // The heading's language is unknown, and "Slovensko" only begins like Slovenia.
-      if (facts.is_chosen && options_.is_for_person && HoldsCountry(*guess.slot)) DropSimilarStates(field);
+      if (facts.is_chosen && HoldsCountry(*guess.slot)) DropSimilarStates(field);
       if (guess.slot->type == identity::ValueType::kSex)
         GuessSexCodes(field.values, result_.table.Language());
       candidate.understood = UnderstoodPart(*facts.column, field);
@@ -256,7 +256,6 @@ void Proposal::Ask(Question question, ProposedField& about) {
 }
 
 void Proposal::TakeSourceOf(const Mapping& earlier) {
-  version = earlier.version;
   source = earlier.source;
   former_sources = earlier.former_sources;
   change_limit = earlier.change_limit;
@@ -282,9 +281,7 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   result.questions = result.table.questions;
   for (SampleColumn& column : result.table.columns)
     column.usable |= !column.name.empty() && options.chosen.contains(column.name);
-  // A job keeps the reading that it has always had.
-  std::map<std::string, std::string> month_languages;
-  if (options.is_for_person) month_languages = TranslateMonths(options.country, result.table);
+  const std::map<std::string, std::string> month_languages = TranslateMonths(options.country, result.table);
   const std::vector<SampleColumn> as_read = result.table.columns;
   ASSIGN_OR_RETURN(std::vector<ColumnMeaning> meanings, MeaningsOfColumns(options, result));
   ASSIGN_OR_RETURN(const std::vector<Question> nones, EmptyPlaceholders(options.answers, result.table));
@@ -299,7 +296,6 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   }
   RETURN_IF_ERROR(ChooseType(options, columns, result));
   result.keep_years = UsualYears(*result.type);
-  result.version = options.before != nullptr ? options.before->version : options.version;
   result.only_statuses = options.only_statuses;
   const bool is_visa = IsEvisa(*result.type);
   if (is_visa) ChooseNamedLastDay(columns);

@@ -35,6 +35,7 @@ struct ProposedField {
   std::vector<size_t> questions{};          // positions in Proposal::questions
   std::optional<int> utc_offset{};
   std::optional<bool> remove_titles{};
+  bool remove_dit = false;
   std::optional<TimeUnit> unit{};
   bool column_is_guess = false;      // A person is asked to confirm the column.
   bool is_guessed_by_cells = false;  // It is the date of registration, although its heading does not say so.
@@ -47,13 +48,11 @@ struct Proposal {
   // The columns fit this type better, but the agency may not issue it. It is usually null.
   const identity::RecordType* forbidden_type = nullptr;
   uint64_t keep_years = 0;  // always a guess: the law of the country decides
-  // Before version 4, it is the source that the proposal continues, unless the mapping has that name anyway.
-  std::string source{};
   // These four are as in Mapping.
+  std::string source{};
   std::vector<std::string> former_sources{};
   std::optional<uint64_t> change_limit{};
   bool only_statuses = false;
-  int version = kLastUnlimitedVersion;
   std::vector<std::string> placeholders;
   std::vector<ProposedField> fields;  // in slot order
   std::string ef_sod;                 // the column with the chip's security object; empty for none
@@ -72,7 +71,7 @@ struct Proposal {
   const SampleColumn* OnlyColumnOf(const ProposedField& field) const;
   void Add(ProposedField field);
   void Ask(Question question, ProposedField& about);
-  // Copies the version of `earlier`, and all that it says about its source.
+  // Copies all that `earlier` says about its source.
   void TakeSourceOf(const Mapping& earlier);
 };
 
@@ -81,8 +80,6 @@ struct Remembered {
   Mapping mapping;
   // No question was open in it. Version 0.1.0 asked none, so its files may have wrong guesses that nobody has seen.
   bool is_answered = false;
-  std::string layout{};             // NameOfAnsweredMapping of its table's headings, as far as they are known
-  bool has_answered_words = false;  // It has the comment kAnsweredWords.
 };
 
 struct ProposalOptions {
@@ -97,14 +94,9 @@ struct ProposalOptions {
   // The same about texts: {attribute, text} and the value.
   std::map<std::pair<std::string, std::string>, std::string> chosen_values{};
   uint64_t keep_years = 0;  // 0: a guess
-  // Remembered mappings pass their version on, because a job may propose its mapping every night.
-  int version = kLastUnlimitedVersion;
-  // A person sees the guesses, so they need not be those that released jobs rely on.
+  // A person gives the answers while they see this very table. A job gives the same ones every night.
   bool is_for_person = false;
-  // With either of these two, ProposeForFile writes version 4. The first finds a name, and leaves a remembered older mapping
-  // as it is. The second states the name.
-  bool finds_source = false;
-  std::string source{};
+  std::string source{};  // It is empty unless the caller states the name.
   // The table is a list of statuses, which needs few attributes.
   bool only_statuses = false;
   // The mapping file with which the office has published such a table before. It counts more than a guess, and less than what
@@ -126,12 +118,8 @@ struct ProposalOptions {
 
 absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions& given);
 
-// Adds the status words that are answered although the table lacks them. Returns all answered words, by column.
-std::vector<StatusMapping> AddAnsweredWords(const Answers& answers, Proposal& proposal);
-
-// This comment tells a proposal from those of releases that left such texts out.
-inline constexpr std::string_view kAnsweredWords =
-    "# Answered texts are listed even if this table lacks them.";
+// Adds the status words that are answered although the table lacks them.
+void AddAnsweredWords(const Answers& answers, Proposal& proposal);
 
 // The mapping file. Comments say what has to be checked or filled in.
 std::string MappingText(const Proposal& proposal);

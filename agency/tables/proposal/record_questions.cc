@@ -128,10 +128,9 @@ absl::Status AskAboutType(const std::vector<ColumnFacts>& columns, const Proposa
 // An unknown word has no guess: "valid" may publish a draft, and "leave_out" keeps a used visa valid. Of a register's codes,
 // such as 0 and 1, the most frequent is taken to be valid. So is an empty cell under a heading such as "Cancelled on".
 std::optional<RowStatus> GuessStatus(const std::string& text, const CountedTexts& texts,
-                                     const SampleColumn& column, const ProposalOptions& options,
-                                     const Proposal& proposal) {
+                                     const SampleColumn& column, const Proposal& proposal) {
   // A lost document may be found again.
-  if (options.is_for_person && SaysCell(text, "is_lost")) return RowStatus::kSuspended;
+  if (SaysCell(text, "is_lost")) return RowStatus::kSuspended;
   if (MeansNever(text) || (text.empty() && NamesCancellation(column.name))) return RowStatus::kValid;
   const bool is_letter =
       text.size() == 1 && absl::ascii_isalpha(text[0]) && !IsYes(text) && !SaysCell(text, "no");
@@ -155,8 +154,7 @@ absl::Status AskAboutStatuses(const SampleColumn& column, const ColumnFacts& fac
     const std::optional<RowStatus> known = said.values.contains(text) ? said.values.at(text)
                                            : MeansNever(text)         ? std::nullopt
                                                                       : said.Find(text);
-    const std::optional<RowStatus> guess =
-        known ? known : GuessStatus(text, texts, column, options, proposal);
+    const std::optional<RowStatus> guess = known ? known : GuessStatus(text, texts, column, proposal);
     Question question{.kind = Question::Kind::kStatus,
                       .id = "status:" + column.name + ":" + text,
                       .column = column.name,
@@ -236,22 +234,18 @@ bool AreRegisteredAsInfants(const Proposal& proposal) {
 }
 
 // "*" would hide the words of later tables, so it counts only where it is asked for.
-std::vector<StatusMapping> AddAnsweredWords(const Answers& answers, Proposal& proposal) {
-  std::vector<StatusMapping> all;
+void AddAnsweredWords(const Answers& answers, Proposal& proposal) {
   for (StatusMapping& status : proposal.statuses) {
     const std::string start = "status:" + status.column + ":";
-    StatusMapping& answered = all.emplace_back(StatusMapping{status.column, {}});
     for (const auto& [id, answer] : answers) {
       const auto* const meaning = std::ranges::find(kRowStatusNames, answer);
       if (!id.starts_with(start) || meaning == std::end(kRowStatusNames)) continue;
       const std::string word = id.substr(start.size());
       const identity::Canonical<Bytes> text = identity::CanonicalText(word);
-      if (status.values.contains(word) || (text.ok() && *text == word && word != StatusMapping::kAnyText))
-        answered.values[word] = static_cast<RowStatus>(meaning - kRowStatusNames);
+      if (text.ok() && *text == word && word != StatusMapping::kAnyText)
+        status.values.emplace(word, static_cast<RowStatus>(meaning - kRowStatusNames));
     }
-    status.values.insert(answered.values.begin(), answered.values.end());
   }
-  return all;
 }
 
 std::string SomeTextsOf(const SampleColumn& column) {

@@ -30,6 +30,7 @@ ProposedField FieldFrom(const FieldMapping& said, const TableSample& table) {
   std::erase_if(field.values, [](const auto& value) { return HasNoWord(value.first); });
   for (const auto& [text, value] : field.values) field.said_values.insert(text);
   field.remove_titles = said.remove_titles;
+  field.remove_dit = said.remove_dit;
   field.refuse_signs = said.refuse_signs;
   field.is_guessed_by_cells = said.is_guessed_by_cells;
   field.unit = said.unit;

@@ -124,10 +124,9 @@ void DoubtLastDay(const std::vector<ColumnFacts>& columns, const ProposalOptions
   ProposedField& field = *FieldNamed("expiry_date", proposal);
   const bool is_likely =
       is_short ? follows_first_day || !has_periods : follows_first_day && !has_periods && !mentions_periods;
-  // Before version 3, proposals took a passport's expiry without a question if the visa had only a period.
-  const bool may_stay = field.is_remembered
-                            ? options.before->version >= 3 || is_short || follows_first_day || !has_periods
-                            : MeansLastDay(last->meaning) && is_likely && !has_later_dates;
+  const bool may_stay = field.is_remembered ? !options.before->Find(*field.slot)->may_be_of_passport ||
+                                                  is_short || follows_first_day || !has_periods
+                                            : MeansLastDay(last->meaning) && is_likely && !has_later_dates;
   field.column_is_guess = !field.is_remembered || !options.before_is_answered;
   if (!may_stay) RemoveField("expiry_date", proposal);
 }
@@ -265,10 +264,9 @@ void KeepNationality(const ProposalOptions& options, Proposal& proposal) {
   const identity::Slot& slot = *identity::FindSlot(*proposal.type, "nationality");
   const ProposedField* const state = proposal.FieldFor(*identity::FindSlot(*proposal.type, "passport_state"));
   const ProposedField* const own = proposal.FieldFor(slot);
-  // Records that an older mapping has published lack the nationality, and would all have changed.
-  const bool was_older =
-      options.before != nullptr && options.before->HasLimit() && options.before->Find(slot) == nullptr;
-  if (proposal.version < 3 || was_older || state == nullptr || state->columns.size() != 1 ||
+  // Records that were published without the nationality would all have changed.
+  const bool was_left_out = options.before != nullptr && options.before->Find(slot) == nullptr;
+  if (was_left_out || state == nullptr || state->columns.size() != 1 ||
       MeaningOf(state->columns[0]).what != "nationality" ||
       (own != nullptr && own->columns != state->columns))
     return;

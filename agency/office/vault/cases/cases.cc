@@ -14,6 +14,8 @@
 #include "office/rules/jurisdiction.h"
 #include "office/rules/merge.h"
 #include "office/vault/base/vault_storage.h"
+#include "office/vault/cases/replaced_documents.h"
+#include "office/vault/cases/run_memories.h"
 #include "office/vault/database/queries.h"
 #include "office/vault/database/schema.h"
 #include "office/vault/database/vault_format.h"
@@ -35,7 +37,7 @@ constexpr char kLastCase[] = "last case";
 // A held row has no secret. The stored case uses that place for what release 0.5.0 did not know, and ignores there.
 identity::RecordSecret EncodeRowNotes(const Case& one) {
   Writer out;
-  out.U32(static_cast<uint32_t>(one.unmapped.to_ulong())).U32(static_cast<uint32_t>(one.dropped.to_ulong()));
+  out.U32(static_cast<uint32_t>(one.unmapped.to_ulong())).U32(0);
   out.U8(one.ground).U64(one.values_mark).U64(one.series_mark).U8(one.refuses_only_values ? 1 : 0);
   identity::RecordSecret notes;
   std::ranges::copy(out.bytes(), notes.data());
@@ -45,7 +47,7 @@ identity::RecordSecret EncodeRowNotes(const Case& one) {
 void DecodeRowNotes(const identity::RecordSecret& notes, Case& one) {
   Reader in(notes.view(), "notes of a held row");
   one.unmapped = in.U32("unmapped");
-  one.dropped = in.U32("dropped");
+  in.U32("unused");
   one.ground = static_cast<Cause::Kind>(std::min<uint8_t>(in.U8("ground"), Cause::kDeath));
   one.values_mark = in.U64("values");
   one.series_mark = in.U64("series");
@@ -133,6 +135,13 @@ absl::StatusOr<std::optional<Case::State>> Cases::StateOf(const Case& one) {
   return database_.Integer<Case::State>("SELECT state FROM cases WHERE mark = ?", mark);
 }
 
+absl::StatusOr<std::optional<Case>> Cases::FindEqual(const Case& one) {
+  ASSIGN_OR_RETURN(const uint64_t mark, MarkOf(one));
+  ASSIGN_OR_RETURN(const auto id, database_.Integer("SELECT id FROM cases WHERE mark = ?", mark));
+  if (!id) return std::nullopt;
+  return Read(*id);
+}
+
 absl::Status Cases::Open(const Case& one) {
   ASSIGN_OR_RETURN(Transaction transaction, Transaction::Begin(database_));
   ASSIGN_OR_RETURN(const uint64_t mark, MarkOf(one));
@@ -141,7 +150,7 @@ absl::Status Cases::Open(const Case& one) {
     // Accepting a row from release 0.5.0 would empty the attributes that its source does not map.
     absl::StatusOr<Case> same = Read(*known);
     if (same.ok() && same->state == Case::kOpen && same->unmapped != one.unmapped) {
-      std::tie(same->unmapped, same->dropped, same->ground) = std::tie(one.unmapped, one.dropped, one.ground);
+      std::tie(same->unmapped, same->ground) = std::tie(one.unmapped, one.ground);
       RETURN_IF_ERROR(
           database_.Run("UPDATE cases SET sealed = ? WHERE id = ?", SealCase(vault_.key(), *same), *known));
     }
@@ -155,7 +164,10 @@ absl::Status Cases::Open(const Case& one) {
   for (const Case& old : earlier) {
     if (old.state == Case::kDismissed || one.state == Case::kDismissed) continue;
     if (old.row && identity::SeriesOf(old.row->record) != identity::SeriesOf(one.row->record)) continue;
-    if (old.source == one.source && old.office == stored.office) RETURN_IF_ERROR(Remove(old.id));
+    const Source& acting = vault_.log().author().source;
+    const bool has_same_source =
+        old.source == one.source || (one.source == acting.name && acting.HasName(old.source));
+    if (has_same_source && old.office == stored.office) RETURN_IF_ERROR(Remove(old.id));
   }
   RETURN_IF_ERROR(Insert(stored, mark, number));
   return transaction.Commit();
@@ -191,7 +203,7 @@ absl::StatusOr<std::optional<Case>> Cases::Example(uint64_t id) {
   return newest == one->record ? std::optional(*one) : std::nullopt;
 }
 
-absl::StatusOr<uint64_t> Cases::QuestionOfSource(const std::string& source, const identity::RecordType& type,
+absl::StatusOr<uint64_t> Cases::QuestionOfSource(const Case& question, const identity::RecordType& type,
                                                  OfficeId office) {
   ASSIGN_OR_RETURN(
       const std::vector<uint64_t> ids,
@@ -200,7 +212,7 @@ absl::StatusOr<uint64_t> Cases::QuestionOfSource(const std::string& source, cons
                          office));
   for (const uint64_t id : ids) {
     ASSIGN_OR_RETURN(const Case one, Read(id));
-    if (one.reason == kCasePastLimit && one.source == source &&
+    if (one.reason == question.reason && one.source == question.source &&
         one.evidence.starts_with(std::string(type.name) + " "))
       return id;
   }
@@ -227,21 +239,21 @@ std::vector<uint64_t> Cases::KeysOf(const identity::RecordType& type, ByteView n
 }
 
 // A name may contain a comma, but an unnamed source has none.
-absl::StatusOr<std::vector<SourceAnswer>> Cases::SourceAnswers() {
+absl::StatusOr<SourceLinks> Cases::SameSources() {
   ASSIGN_OR_RETURN(
       const std::vector<uint64_t> ids,
-      database_.Integers("SELECT id FROM cases WHERE state IN (1, 2) AND office = ? AND record + 0 = 0 "
+      database_.Integers("SELECT id FROM cases WHERE state = 2 AND office = ? AND record + 0 = 0 "
                          "AND number + 0 IS NULL",
                          vault_.log().office()));
-  std::vector<SourceAnswer> answers;
+  SourceLinks links;
   for (const uint64_t id : ids) {
     ASSIGN_OR_RETURN(const Case one, Read(id));
     const size_t comma = IsUnnamed(one.evidence) ? one.evidence.find(", ") : one.evidence.rfind(", ");
-    if (one.reason == kCaseOtherSource && comma != std::string::npos)
-      answers.push_back(
-          {one.evidence.substr(0, comma), one.evidence.substr(comma + 2), one.state == Case::kAccepted});
+    if (one.reason != kCaseOtherSource || comma == std::string::npos) continue;
+    const std::string first = one.evidence.substr(0, comma), second = one.evidence.substr(comma + 2);
+    links.insert(links.end(), {{first, second}, {second, first}});
   }
-  return answers;
+  return links;
 }
 
 absl::StatusOr<std::vector<uint64_t>> Cases::HeldNumbers() {
@@ -288,11 +300,20 @@ absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
     one.objections = DecodeObjections(one.evidence);
     *id = kNoRecord;  // The office's own record or row still needs an answer.
   }
+  if (one.reason == kCaseReplacedDocuments) {
+    ASSIGN_OR_RETURN(const RunMemory memory, MemoryOfQuestion(vault_, one));
+    ASSIGN_OR_RETURN(const std::vector<RecordId> valid, DocumentsInForce(vault_, memory.replaced, 1));
+    return !valid.empty();
+  }
   if (one.row || one.record == kNoRecord || one.reason == kCaseSealedButFound) return true;
   // A clerk answers the other cases by acting on the record.
   const absl::StatusOr<HeldRecord> held = vault_.records().Record(one.record);
   if (absl::IsNotFound(held.status())) return false;
   RETURN_IF_ERROR(held.status());
+  if (one.reason == kCaseReturnedRow) {
+    ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault_, one.record));
+    return held->standing == Standing::kValid && suspension.causes.contains(Cause::OfTable(one.source));
+  }
   if (one.reason == kCaseUnsealed) return held->is_restricted;
   if (one.reason == kCaseDuplicateEnded && one.evidence == kDuplicateIsValid)
     return held->standing == Standing::kValid ? HasInheritedCause(vault_, one) : false;
@@ -457,7 +478,8 @@ absl::Status Cases::TakeOver(VaultWithSearch& source, const MergedVault& merged)
     absl::StatusOr<Case> one = other.Read(id);
     if (absl::IsNotFound(one.status())) continue;
     RETURN_IF_ERROR(one.status());
-    if (one->reason == kCasePastLimit) continue;  // TakeOverRunMemories opens it anew.
+    // TakeOverRunMemories opens these anew.
+    if (one->reason == kCasePastLimit || one->reason == kCaseReplacedDocuments) continue;
     for (RecordId* const record : {&one->record, &one->against}) {
       if (*record != kNoRecord) *record += merged.offset;
     }
@@ -465,11 +487,6 @@ absl::Status Cases::TakeOver(VaultWithSearch& source, const MergedVault& merged)
     RETURN_IF_ERROR(Open(*one));
   }
   return absl::OkStatus();
-}
-
-Case QuestionAboutSources(const std::string& one, const std::string& other) {
-  return {.reason = kCaseOtherSource,
-          .evidence = fmt::format("{}, {}", std::min(one, other), std::max(one, other))};
 }
 
 absl::Status OpenCasesForFraud(VaultWithSearch& vault, const std::vector<RecordId>& ids) {
@@ -542,8 +559,8 @@ absl::Status OpenCasesForDeath(VaultWithSearch& vault, RecordId id) {
 }
 
 absl::StatusOr<KnownSources> KnownSourcesOf(VaultWithSearch& vault, const identity::RecordType& type) {
-  ASSIGN_OR_RETURN(std::vector<SourceAnswer> answers, Cases(vault).SourceAnswers());
-  return RowSources(vault).Known(type, std::move(answers));
+  ASSIGN_OR_RETURN(SourceLinks same, Cases(vault).SameSources());
+  return RowSources(vault).Known(type, std::move(same));
 }
 
 }  // namespace symbolon::office

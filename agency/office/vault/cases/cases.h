@@ -24,19 +24,21 @@ class Cases {
   absl::StatusOr<uint64_t> AddExample(Case one);
   // Returns the example, or nothing if it has been destroyed or its record has a newer version. It checks no access.
   absl::StatusOr<std::optional<Case>> Example(uint64_t id);
-  // Returns the id of an office's open case `past_limit` about this source, or 0.
-  absl::StatusOr<uint64_t> QuestionOfSource(const std::string& source, const identity::RecordType& type,
+  // Returns the id of an office's open case with the reason and the source of `question`, or 0.
+  absl::StatusOr<uint64_t> QuestionOfSource(const Case& question, const identity::RecordType& type,
                                             OfficeId office);
   // Returns the state of the stored case that equals `one`, if there is such a case.
   absl::StatusOr<std::optional<Case::State>> StateOf(const Case& one);
+  // Returns that case itself. It checks no access.
+  absl::StatusOr<std::optional<Case>> FindEqual(const Case& one);
   // Returns the cases, including dismissed cases, of all held rows whose register number has this keyed hash. It does
   // not check access rights.
   absl::StatusOr<std::vector<Case>> WithNumber(uint64_t key);
   // Returns the hashes under which the acting office has stored the cases of a row, or the offices that it has succeeded.
   std::vector<uint64_t> KeysOf(const identity::RecordType& type, ByteView number,
                                std::optional<OfficeId> office = {});
-  // Returns the office's answers to the cases `other_source`.
-  absl::StatusOr<std::vector<SourceAnswer>> SourceAnswers();
+  // Links the sources that the office's clerks have called the same in cases `other_source`, in both directions.
+  absl::StatusOr<SourceLinks> SameSources();
   // Returns the keyed hashes of the register numbers of all held rows, in ascending order.
   absl::StatusOr<std::vector<uint64_t>> HeldNumbers();
   // Lists the open cases of the actor's office after the id `after`, the oldest first.
@@ -86,9 +88,6 @@ class Cases {
 
 // Destroys the cases that have expired. A dismissed case stays.
 absl::Status RemoveExpiredCases(Database& database, uint64_t now_ms);
-
-// Returns the case that asks whether two sources are the same. At least one of them must be unnamed.
-Case QuestionAboutSources(const std::string& one, const std::string& other);
 
 // Call this for records that are suspected of fraud. For each birth record among them, it opens a case for every
 // valid document that states the birth's register number or the child's personal number.

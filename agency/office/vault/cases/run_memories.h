@@ -1,5 +1,6 @@
 #pragma once
-// Stores the RunMemory of each source, and keeps exactly one case `past_limit` open for it while changes wait.
+// Stores the RunMemory of each source. It keeps exactly one case `past_limit` open for a source with held rows, and one case
+// `replaced_documents` for one that has published renewals.
 
 #include <functional>
 
@@ -18,24 +19,32 @@ class RunMemories {
 
   // Returns an empty memory for a source that has not run yet.
   absl::StatusOr<RunMemory> Of(const std::string& source);
-  // Edits a memory in one transaction. If other changes wait afterwards, a new case replaces the open one, so that no late answer
-  // confirms what its case has not shown. Returns the id of the open case, or 0 if nothing waits.
+  // Edits a memory in one transaction. If a case would ask about other rows or documents afterwards, a new one replaces it, so
+  // that no late answer covers what its case has not shown. Returns the id of the open case `past_limit`, or 0.
   absl::StatusOr<uint64_t> Change(const std::string& source,
                                   const std::function<absl::Status(RunMemory&)>& edit);
-  // Returns the id of the case about this memory, or 0.
-  absl::StatusOr<uint64_t> CaseOf(const RunMemory& memory);
+  // Moves the memories under the source's other names into its own.
+  absl::Status Gather(const Source& source);
 
  private:
   std::string SettingOf(const std::string& source) const;
-  Case QuestionOf(const RunMemory& memory) const;
+  // Replaces the source's case of that reason, unless it is about the same things. `before` and `now` describe those, and are
+  // empty if there are none. Returns the id of the open case, or 0.
+  absl::StatusOr<uint64_t> UpdateCase(Case question, const Bytes& before, const Bytes& now);
 
   VaultWithSearch& vault_;
   const identity::RecordType& type_;
   OfficeId office_;
 };
 
-// Returns the record type that a case `past_limit` is about.
+// Returns the memory behind one of those cases, and the record type that it is about.
+absl::StatusOr<RunMemory> MemoryOfQuestion(VaultWithSearch& vault, const Case& question);
 absl::StatusOr<const identity::RecordType*> TypeOfQuestion(const Case& question);
+
+// Calls `take` with the memory of each source of all offices.
+absl::Status ForEachRunMemory(
+    VaultWithSearch& vault,
+    const std::function<absl::Status(const identity::RecordType&, OfficeId, RunMemory)>& take);
 
 // Asks again about the confirmed changes of all offices, because a restored vault may lack the table that has replaced them.
 absl::Status WithdrawConfirmations(VaultWithSearch& vault);

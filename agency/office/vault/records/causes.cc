@@ -35,7 +35,9 @@ void WriteGrounds(const Causes& causes, Writer& out) {
 }
 
 // The vault stores Cause::Reference.
-void DecodeDuplicate(Cause& cause) {
+void DecodeReference(Cause& cause) {
+  cause.is_provisional = cause.source.ends_with(Cause::kProvisional);
+  if (cause.is_provisional) cause.source.resize(cause.source.size() - std::strlen(Cause::kProvisional));
   const size_t end = cause.source.find(Cause::kForDuplicate);
   if (end == std::string::npos) return;
   Cause decoded = cause;
@@ -61,7 +63,7 @@ absl::Status AddCauseSources(VaultWithRecords& vault, RecordIdentity record, Sus
     }
     if (cause.kind == Cause::kTable && grounds.contains(cause.source))
       cause.ground = grounds.at(cause.source);
-    if (cause.kind == Cause::kTable) DecodeDuplicate(cause);
+    if (cause.kind == Cause::kTable) DecodeReference(cause);
     if (is_lifted) suspension.lifted.insert(cause);
     if (is_lifted || !kinds.contains({cause.kind})) continue;
     if (seen.insert(cause.kind).second) suspension.causes.erase({cause.kind});

@@ -36,7 +36,9 @@ absl::StatusOr<StoredMappings> MappingStore::Read(const std::string& list) {
   ASSIGN_OR_RETURN(const Bytes text, vault_.storage().SealedSetting(list, VaultKey::Sealed::kMappings));
   StoredMappings all;
   for (const Json& one : text.empty() ? Json::array() : ParseJson(text))
-    all.push_back({TextField(one, "name"), TextField(one, "text"), TextField(one, "why")});
+    all.push_back({TextField(one, "name"), TextField(one, "text"), TextField(one, "why"),
+                   one.value("publication", uint64_t{0}), TextField(one, "former_name"),
+                   TextField(one, "former_text")});
   return all;
 }
 
@@ -48,7 +50,12 @@ absl::Status MappingStore::Update(const std::string& list, const Edit& edit) {
   if (all == before) return absl::OkStatus();
   Json json = Json::array();
   for (const StoredMapping& one : all)
-    json.push_back({{"name", one.name}, {"text", one.text}, {"why", one.why_unassigned}});
+    json.push_back({{"name", one.name},
+                    {"text", one.text},
+                    {"why", one.why_unassigned},
+                    {"publication", one.publication},
+                    {"former_name", one.former_name},
+                    {"former_text", one.former_text}});
   const std::string text = json.dump(-1, ' ', false, Json::error_handler_t::replace);
   RETURN_IF_ERROR(vault_.storage().SetSealedSetting(list, VaultKey::Sealed::kMappings, text));
   return transaction.Commit();
@@ -60,6 +67,15 @@ absl::StatusOr<StoredMappings> MappingStore::Of(OfficeId office) {
 
 absl::Status MappingStore::Change(OfficeId office, const Edit& edit) {
   return Update(MappingsSetting(office), edit);
+}
+
+absl::Status MappingStore::ForgetReadingOf(OfficeId office, uint64_t publication) {
+  return Change(office, [&](StoredMappings& all) {
+    const auto brought = std::ranges::find(all, publication, &StoredMapping::publication);
+    if (brought == all.end()) return;
+    *brought = {brought->former_name, brought->former_text};
+    if (brought->name.empty()) all.erase(brought);
+  });
 }
 
 absl::StatusOr<StoredMappings> MappingStore::Unassigned() {
@@ -83,7 +99,7 @@ absl::StatusOr<size_t> MappingStore::Give(OfficeId office, const StoredMappings&
   StoredMappings conflicts;
   RETURN_IF_ERROR(Change(office, [&](StoredMappings& all) {
     for (const StoredMapping& one : mappings) {
-      if (std::ranges::count(all, one.name, &StoredMapping::name) == 0) all.push_back(one);
+      if (std::ranges::count(all, one.name, &StoredMapping::name) == 0) all.push_back({one.name, one.text});
       if (std::ranges::count(all, one) == 0) conflicts.push_back({one.name, one.text, why});
     }
   }));

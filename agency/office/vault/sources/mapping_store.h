@@ -37,6 +37,8 @@ class MappingStore {
 
   absl::StatusOr<StoredMappings> Of(OfficeId office);
   absl::Status Change(OfficeId office, const Edit& edit);
+  // Takes back the reading of columns that an undone publication has brought (StoredMapping::publication).
+  absl::Status ForgetReadingOf(OfficeId office, uint64_t publication);
 
   absl::StatusOr<StoredMappings> Unassigned();
   // Gives an unassigned mapping to these offices, replacing their mappings for the same columns. If `offices` is

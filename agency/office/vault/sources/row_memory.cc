@@ -81,7 +81,7 @@ absl::StatusOr<Listings> RowMemory::ListingsOf(const Source& source, bool has_ru
   for (const std::string& name : names) {
     uint64_t id = 0, unmapped = 0;
     std::istringstream(name) >> id >> unmapped;
-    if (!source.MayHaveHadId(id)) continue;
+    if (!source.HasId(id)) continue;
     const std::string setting = fmt::format("{} {}", start, name);
     Listing& one = setting == SettingOfListing(source) ? all.present : all.earlier.emplace_back();
     ASSIGN_OR_RETURN(one, ReadListing(setting));

@@ -11,6 +11,7 @@
 #include "office/vault/base/vault_storage.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_memory.h"
+#include "office/vault/upgrade/guessed_sources.h"
 
 namespace symbolon::office {
 namespace {
@@ -26,51 +27,12 @@ std::string MappingsOfSources(const identity::RecordType& type, OfficeId office)
   return fmt::format("mappings of sources {} {}", type.name, office);
 }
 
-absl::StatusOr<std::vector<KnownMapping>> ReadKnownMappings(VaultWithRecords& vault,
-                                                            const std::string& setting) {
-  ASSIGN_OR_RETURN(const Bytes text, vault.storage().SealedSetting(setting, VaultKey::Sealed::kMappings));
-  std::vector<KnownMapping> all;
-  for (const Json& one : text.empty() ? Json::array() : ParseJson(text))
-    all.push_back({TextField(one, "name"), TextField(one, "headings"),
-                   one.value("status_words", std::set<std::string>()), one.value("slots", uint64_t{0}),
-                   TextField(one, "source"), TextField(one, "former_name"), one.value("dropped", uint64_t{0}),
-                   one.value("has_alternated", false), one.value("has_own_causes", false),
-                   one.value("may_follow", std::set<std::string>())});
-  return all;
-}
-
-// Another program may have added mappings since `changed` was read. Those stay.
-absl::Status AddKnownMappings(VaultWithRecords& vault, const std::string& setting,
-                              const std::vector<KnownMapping>& changed) {
-  ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
-  ASSIGN_OR_RETURN(const std::vector<KnownMapping> before, ReadKnownMappings(vault, setting));
-  std::vector<KnownMapping> all = before;
-  for (const KnownMapping& one : changed) {
-    const auto same = std::ranges::find_if(all, [&](KnownMapping stored) {
-      stored.former_name = one.former_name;
-      stored.dropped = one.dropped;
-      stored.may_follow = one.may_follow;
-      stored.has_alternated = one.has_alternated;
-      return stored == one;
-    });
-    (same == all.end() ? all.emplace_back() : *same) = one;
-  }
-  if (all == before) return transaction.Commit();
-  Json json = Json::array();
-  for (const KnownMapping& one : all)
-    json.push_back({{"name", one.name},
-                    {"headings", one.headings},
-                    {"status_words", one.status_words},
-                    {"slots", one.slots.to_ullong()},
-                    {"source", one.source},
-                    {"former_name", one.former_name},
-                    {"dropped", one.dropped.to_ullong()},
-                    {"has_alternated", one.has_alternated},
-                    {"has_own_causes", one.has_own_causes},
-                    {"may_follow", one.may_follow}});
-  RETURN_IF_ERROR(vault.storage().SetSealedSetting(
-      setting, VaultKey::Sealed::kMappings, json.dump(-1, ' ', false, Json::error_handler_t::replace)));
-  return transaction.Commit();
+absl::Status CopyGuessedSources(VaultWithRecords& source, const std::string& from, VaultWithRecords& vault,
+                                const std::string& to) {
+  ASSIGN_OR_RETURN(const Bytes more, source.storage().SealedSetting(from, VaultKey::Sealed::kMappings));
+  if (more.empty()) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const Bytes own, vault.storage().SealedSetting(to, VaultKey::Sealed::kMappings));
+  return vault.storage().SetSealedSetting(to, VaultKey::Sealed::kMappings, JoinGuessedSources(own, more));
 }
 
 std::string SettingOfDeclared(const identity::RecordType& type, OfficeId office) {
@@ -81,8 +43,7 @@ absl::StatusOr<DeclaredSources> ReadDeclared(VaultWithRecords& vault, const std:
   ASSIGN_OR_RETURN(const Bytes text, vault.storage().SealedSetting(setting, VaultKey::Sealed::kMappings));
   DeclaredSources all;
   for (const Json& one : text.empty() ? Json::array() : ParseJson(text))
-    all[TextField(one, "name")] = {one.value("former_names", std::set<std::string>()),
-                                   one.value("slots", uint64_t{0}), one.value("has_lost_limit", false)};
+    all[TextField(one, "name")] = one.value("former_names", std::set<std::string>());
   return all;
 }
 
@@ -91,18 +52,11 @@ absl::Status AddDeclared(VaultWithRecords& vault, const std::string& setting, co
   ASSIGN_OR_RETURN(Transaction transaction, vault.Begin());
   ASSIGN_OR_RETURN(const DeclaredSources before, ReadDeclared(vault, setting));
   DeclaredSources all = before;
-  for (const auto& [name, one] : more) {
-    all[name].former_names.insert(one.former_names.begin(), one.former_names.end());
-    all[name].slots |= one.slots;
-    all[name].has_lost_limit = one.has_lost_limit;
-  }
+  for (const auto& [name, former_names] : more) all[name].insert(former_names.begin(), former_names.end());
   if (all == before) return transaction.Commit();
   Json json = Json::array();
-  for (const auto& [name, one] : all)
-    json.push_back({{"name", name},
-                    {"former_names", one.former_names},
-                    {"slots", one.slots.to_ullong()},
-                    {"has_lost_limit", one.has_lost_limit}});
+  for (const auto& [name, former_names] : all)
+    json.push_back({{"name", name}, {"former_names", former_names}});
   RETURN_IF_ERROR(vault.storage().SetSealedSetting(
       setting, VaultKey::Sealed::kMappings, json.dump(-1, ' ', false, Json::error_handler_t::replace)));
   return transaction.Commit();
@@ -110,30 +64,28 @@ absl::Status AddDeclared(VaultWithRecords& vault, const std::string& setting, co
 
 }  // namespace
 
-absl::StatusOr<KnownSources> RowSources::Known(const identity::RecordType& type,
-                                               std::vector<SourceAnswer> answers) {
+absl::StatusOr<KnownSources> RowSources::Known(const identity::RecordType& type, SourceLinks same) {
   const OfficeId office = vault_.log().office();
-  KnownSources known;
-  ASSIGN_OR_RETURN(known.mappings, ReadKnownMappings(vault_, MappingsOfSources(type, office)));
-  known.answers = std::move(answers);
+  KnownSources known{.continues = std::move(same)};
+  ASSIGN_OR_RETURN(known.declared, ReadDeclared(vault_, SettingOfDeclared(type, office)));
   ASSIGN_OR_RETURN(const std::vector<Run> runs, RunsAt(type, office));
   for (const Run& run : runs) {
-    known.have_run.insert(run.id);
+    known.slots[run.id] |= run.slots;
     if (run.is_of_0_5_0) known.have_run_unlisted.insert(run.id);
   }
-  for (const KnownMapping& one : known.mappings) {
-    if (!one.has_own_causes) known.have_run_unlisted.insert(IdOfSource(one.source));
-  }
-  ASSIGN_OR_RETURN(known.declared, ReadDeclared(vault_, SettingOfDeclared(type, office)));
+  ASSIGN_OR_RETURN(const Bytes guesses, vault_.storage().SealedSetting(MappingsOfSources(type, office),
+                                                                       VaultKey::Sealed::kMappings));
+  AddGuessedSources(guesses, known);
   return known;
 }
 
-absl::Status RowSources::Note(const identity::RecordType& type, const Source& source,
-                              const KnownSources& known) {
+absl::Status RowSources::Declare(const identity::RecordType& type, const std::string& name,
+                                 const std::set<std::string>& former_names) {
+  return AddDeclared(vault_, SettingOfDeclared(type, vault_.log().office()), {{name, former_names}});
+}
+
+absl::Status RowSources::Note(const identity::RecordType& type, const Source& source) {
   const OfficeId office = vault_.log().office();
-  if (!known.mappings.empty())
-    RETURN_IF_ERROR(AddKnownMappings(vault_, MappingsOfSources(type, office), known.mappings));
-  RETURN_IF_ERROR(AddDeclared(vault_, SettingOfDeclared(type, office), known.declared));
   Settings settings(vault_.storage().database());
   const std::string name = fmt::format("{0} {1} {1} {2}", PrefixOfSources(type, office),
                                        IdOfSource(source.name), (~source.unmapped).to_ullong());
@@ -219,7 +171,7 @@ absl::Status RowSources::KeepLastRows(HeldRecord& next) {
     }
   }
   // A narrower list that publishes a record after an undo drops the wrong table's values, and decides nothing about them.
-  LeaveBehind(*old, old->standing == Standing::kEnded ? source.unmapped : source.dropped, others, next);
+  LeaveBehind(*old, old->standing == Standing::kEnded ? source.unmapped : SlotSet(), others, next);
   return absl::OkStatus();
 }
 
@@ -231,8 +183,8 @@ absl::Status RowSources::TakeOver(VaultWithRecords& source, OfficeId from, Offic
     for (const auto& [name, value] : noted)
       RETURN_IF_ERROR(
           Settings(vault_.storage().database()).Set(PrefixOfSources(*type, to) + " " + name, value));
-    ASSIGN_OR_RETURN(const auto mappings, ReadKnownMappings(source, MappingsOfSources(*type, from)));
-    if (!mappings.empty()) RETURN_IF_ERROR(AddKnownMappings(vault_, MappingsOfSources(*type, to), mappings));
+    RETURN_IF_ERROR(
+        CopyGuessedSources(source, MappingsOfSources(*type, from), vault_, MappingsOfSources(*type, to)));
     ASSIGN_OR_RETURN(const DeclaredSources declared, ReadDeclared(source, SettingOfDeclared(*type, from)));
     RETURN_IF_ERROR(AddDeclared(vault_, SettingOfDeclared(*type, to), declared));
   }

@@ -15,10 +15,13 @@ class RowSources {
  public:
   explicit RowSources(VaultWithRecords& vault) : vault_(vault) {}
 
-  // Returns what the acting office knows of its sources of this type, together with its clerks' answers about them.
-  absl::StatusOr<KnownSources> Known(const identity::RecordType& type, std::vector<SourceAnswer> answers);
-  // Stores that this source of the acting office has run today, and what its mapping has added to `known`.
-  absl::Status Note(const identity::RecordType& type, const Source& source, const KnownSources& known = {});
+  // Returns what the acting office knows of its sources of this type, of which its clerks have called some the `same`.
+  absl::StatusOr<KnownSources> Known(const identity::RecordType& type, SourceLinks same);
+  // Stores that this source of the acting office has run today.
+  absl::Status Note(const identity::RecordType& type, const Source& source);
+  // Stores the source's name, with the unnamed sources that it takes over.
+  absl::Status Declare(const identity::RecordType& type, const std::string& name,
+                       const std::set<std::string>& former_names);
   // Fills in `held.tables` from the history of the record with this version.
   absl::Status AddTableChanges(RecordId id, HeldRecord& held);
   // Fills in `next.behind` and `next.changes`. Call it while the version that `next` replaces can still be read.

@@ -97,6 +97,14 @@ absl::Status RefusalStore::RemoveNumber(uint64_t number) {
   return database_.Run("DELETE FROM refused WHERE number = ?", number);
 }
 
+absl::StatusOr<std::vector<uint64_t>> RefusalStore::NumbersOf(uint64_t id) {
+  return database_.Integers("SELECT number FROM refused WHERE refusal = ? AND number + 0 IS NOT NULL", id);
+}
+
+absl::Status RefusalStore::RemoveNumberOf(uint64_t id, uint64_t number) {
+  return database_.Run("DELETE FROM refused WHERE number = ? AND refusal + 0 = ?", number, id);
+}
+
 absl::Status RefusalStore::RemoveNumberOfCase(uint64_t case_id) {
   return database_.Run("DELETE FROM refused WHERE number = (SELECT number FROM cases WHERE id = ?)", case_id);
 }

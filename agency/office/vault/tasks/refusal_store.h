@@ -67,6 +67,9 @@ class RefusalStore {
   absl::StatusOr<std::string> RowsOf(uint64_t id);
 
   absl::Status Remove(uint64_t id);
+  // These return the hashes of a refusal's register numbers, and remove its rows with one of them.
+  absl::StatusOr<std::vector<uint64_t>> NumbersOf(uint64_t id);
+  absl::Status RemoveNumberOf(uint64_t id, uint64_t number);
   // These remove the rows with this mark, and those with this hash of a register number.
   absl::Status RemoveMark(uint64_t mark);
   absl::Status RemoveNumber(uint64_t number);

@@ -155,8 +155,10 @@ absl::Status RecordWriter::MarkSuspended(AttestationNumber attestation, bool sus
 absl::StatusOr<Causes> RecordWriter::UpdateCauses(Act act, const CauseChange& change) {
   ASSIGN_OR_RETURN(Suspension suspension, SuspensionOf(vault_, change.id));
   auto& [causes, lifted] = suspension;
+  // A provisional suspension belongs to no publication, so nothing undoes it, and no later table takes it back.
   const auto is_change_of_table = [&](const Cause& cause) {
-    return cause.kind == Cause::kTable && suspension.causes.contains(cause) != (act == Act::kSuspend);
+    return cause.kind == Cause::kTable && !cause.is_provisional &&
+           suspension.causes.contains(cause) != (act == Act::kSuspend);
   };
   if (std::ranges::any_of(change.causes, is_change_of_table))
     RETURN_IF_ERROR(Publications(vault_).Note(
@@ -172,7 +174,7 @@ absl::StatusOr<Causes> RecordWriter::UpdateCauses(Act act, const CauseChange& ch
   const uint64_t publication = log_.author().publication;
   for (const Cause& cause : change.causes) {
     if (act != Act::kReinstate || !causes.contains(cause)) continue;
-    if (publication != 0 && publication != Author::kUndoing)
+    if (publication != 0 && publication != Author::kUndoing && !cause.is_provisional)
       RETURN_IF_ERROR(NoteLiftedGround(database_, publication, record, causes.find(cause)->ground));
     lifted.insert(causes.extract(cause));
   }
