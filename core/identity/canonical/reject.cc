@@ -127,8 +127,8 @@ constexpr std::array kReasons = std::to_array<Reason>({
      "This name has a sign that no name has, such as *, / or [. Its Latin form drops the sign and joins the "
      "words beside it, so look-ups may not find the person. Correct the name, or give each part a column."},
     {RejectCode::kSurnameCut, "surname_cut",
-     "remove_titles has cut this name at \"dit\", although what follows may belong to the legal surname. A "
-     "mapping of version 4 keeps it."},
+     "remove_titles has cut this name at \"dit\", although what follows may belong to the legal surname. To "
+     "keep it, propose the mapping again, and delete remove_dit from it."},
     {RejectCode::kGuessedDate, "guessed_date",
      "This column is read as the date of registration only because it has dates. If that is right, delete "
      "the comment \"please check\" from that line of the mapping. Otherwise name the right column there."},
