@@ -42,7 +42,8 @@ std::map<std::string, std::string> DrawBirth(uint64_t number) {
           {"birth_country", "THA"}};
 }
 
-const char kBirthsMapping[] = R"(version = 1
+const char kBirthsMapping[] = R"(version = 4
+source = "Civil register"
 record_type = "birth"
 keep_years = 100
 [fields]

@@ -23,7 +23,9 @@ namespace symbolon::bench {
 namespace {
 
 // No mother and no personal number help to tell namesakes apart.
-constexpr char kPeopleMapping[] = R"(version = 1
+constexpr char kPeopleMapping[] = R"(version = 4
+source = "Civil register"
+change_limit = 1000000000
 record_type = "{}"
 keep_years = 100
 [status.status]

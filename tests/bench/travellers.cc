@@ -20,7 +20,8 @@ namespace {
 constexpr const char* kStates[] = {"THA", "PHL", "VNM", "BGD", "KEN"};
 constexpr int kRegistered = 1000;
 
-constexpr char kPassportMapping[] = R"(version = 1
+constexpr char kPassportMapping[] = R"(version = 4
+source = "Passport office"
 record_type = "travel_document"
 keep_years = 20
 [fields]

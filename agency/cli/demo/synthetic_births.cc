@@ -52,7 +52,8 @@ absl::Status WriteSyntheticBirths(const std::string& csv_file, uint64_t rows, ui
 }
 
 std::string SyntheticBirthsMapping() {
-  return R"(version = 1
+  return R"(version = 4
+source = "Synthetic births"
 record_type = "birth"
 record_version = 1
 keep_years = 110

@@ -112,7 +112,8 @@ absl::StatusOr<Mapping> MappingOf(const EventForm& form, uint64_t keep_years) {
     return value.dump(-1, ' ', false, documents::Json::error_handler_t::replace);
   };
   std::string text = fmt::format(
-      "version = 1\nrecord_type = \"{}\"\nkeep_years = {}\n[fields.registration_number]\ncolumn = \"{}\"\n",
+      "version = 4\nsource = \"Forms of OpenCRVS\"\nrecord_type = \"{}\"\nkeep_years = {}\n"
+      "[fields.registration_number]\ncolumn = \"{}\"\n",
       form.type->name, keep_years, kRegistrationNumber);
   for (const auto& [attribute, ids] : form.fields) {
     text += fmt::format("[fields.{}]\ncolumns = {}\n", attribute, quoted(ids));
