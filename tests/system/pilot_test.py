@@ -63,7 +63,7 @@ class Pilot(unittest.TestCase):
 
     def test_the_drill(self) -> None:
         # A block that is added to the page fails here until somebody types it.
-        publish, verify, revoke, see_red, lose_node, sign, replace, restore, spoil, see_green, audit = steps(PAGE)
+        publish, verify, revoke, see_red, lose_node, sign, replace, restore, spoil, see_green, audit, erase = steps(PAGE)
         issuer, partner, *others = members = self.found()
         self.wait_for_four_voters(members, tolerance=1)
 
@@ -87,15 +87,14 @@ class Pilot(unittest.TestCase):
         partner.shell.type(*see_red)
         for member in members:
             member.shell.type(*audit)
-        self.end_the_pilot(issuer, partner, members)
+        self.end_the_pilot(issuer, partner, members, erase[0])
 
-    def end_the_pilot(self, issuer: Member, partner: Member, members: list[Member]) -> None:
-        """As the page's last section says, an erased record's certificate is red, and a forgotten one becomes amber."""
-        issuer.shell.type(f'symbolon records certificate 19719960999000003 --out {partner.folder}/forgotten.pdf\n'
-                          'printf "%s\\n" 20239913999000001 20199927999000002 > numbers.txt\n'
-                          'xargs -n 1 symbolon records erase --yes < numbers.txt')
-        partner.shell.type('check forgotten.pdf\ncheck second.pdf    # exits with 1\n'
-                           'symbolon sync --profile $NET/$ID/verifier --out post')
+    def end_the_pilot(self, issuer: Member, partner: Member, members: list[Member], erase: str) -> None:
+        """As the page's last section says, an erased record's certificate is red, and one whose end a post never learns becomes amber."""
+        issuer.shell.type(f'symbolon records certificate 19719960999000003 --out {partner.folder}/forgotten.pdf')
+        partner.shell.type('check forgotten.pdf\nsymbolon sync --profile $NET/$ID/verifier --out post')
+        issuer.shell.type(erase)
+        partner.shell.type('check second.pdf    # exits with 1\ncheck forgotten.pdf    # exits with 1')
         for member in members:
             member.shell.type('symbolon network down $NET')
         offline = 'symbolon verify --offline --trust post/trust.json'
