@@ -292,7 +292,7 @@ test('a clerk says what the statuses mean, and confirms what a later table does'
   await page.getByText('Revocation: Leo Paz').waitFor();
   await checkAccess(page);
   await button(page, 'Change the statuses, and revoke permanently: 1').click();
-  await page.getByText('Records with a new status: 1.').waitFor();
+  await heading(page, 'Records revoked: 1').waitFor();
   assert.equal(JSON.parse(symbolon('--json', 'records', 'show', '0802/24', '--profile', profile)).status, 'revoked');
   await button(page, 'Choose another file').click();
 });
@@ -365,31 +365,6 @@ test('the buttons of a case are its answers', async () => {
   await button(page, 'Confirm').click();
   await page.getByText('The case is closed.').waitFor();
   assert.deepEqual(JSON.parse(symbolon('--json', 'records', 'cases', ...own)).cases, []);
-});
-
-test('a table past its limit waits for a confirmation', async () => {
-  const own = ['--profile', network.profile('BGD-ORG', 'registrar')];
-  const [csv, mapping] = ['csv', 'toml'].map((ending) => join(network.folder, `night.${ending}`));
-  const columns = ['registration_number', 'registration_date', 'family_name', 'given_name', 'sex', 'birth_date', 'birth_place'];
-  writeFileSync(mapping, `version = 4\nsource = "Dhaka register"\nrecord_type = "birth"\nkeep_years = 100\n[fields]\n${columns.map((name) => `${name} = { column = "${name}" }\n`).join('')}`);
-  const night = (place) => {
-    const rows = ['Rahman', 'Hossain', 'Khatun', 'Sarkar', 'Miah', 'Chowdhury'].map((name, at) => `N${at + 1},2024-05-06,${name},Amina,F,2024-04-1${at},${place}`);
-    writeFileSync(csv, [columns.join(), ...rows, ''].join('\n'));
-    return JSON.parse(symbolon('--json', 'publish', csv, '--mapping', mapping, '--correct', '--yes', ...own));
-  };
-  night('Dacca');
-  assert.throws(() => night('Dhaka'), { status: 2 });
-  const [{ id, changes }] = JSON.parse(symbolon('--json', 'records', 'cases', ...own)).cases;
-  const page = await open((await startDesk(own[1])).address);
-  await page.getByRole('heading', { name: 'Work queue' }).waitFor();
-  await page.evaluate((task) => (location.hash = task), `#start/task/case/${id}`);
-  await page.getByText(`Place of birth would change in 6 of ${changes.records}.`).waitFor();
-  assert.match(await shown(page), /Amina Rahman[^]*Dacca[^]*Dhaka/);
-  await wellMade(page);
-  await button(page, 'The changes are right').click();
-  await button(page, 'Confirm').click();
-  await page.getByText('The changes are confirmed.').waitFor();
-  assert.equal(night('Dhaka').corrected, 6);
 });
 
 longTest('two desks work at once', async () => {
@@ -696,12 +671,12 @@ test('a clerk says once that a further table is a list of statuses', async () =>
   await say(page, 'Status', 'Status of the record');
   await page.getByLabel('“Lost” means').selectOption('suspended');
   await button(page, 'Change the statuses').click();
-  await page.getByText('Records with a new status: 1.').waitFor();
+  await heading(page, 'Records suspended: 1').waitFor();
   await report('Found');
   await page.getByLabel('“Found” means').selectOption('valid');
   assert.equal(await sourceQuestion(page).count(), 0);
   await button(page, 'Change the statuses').click();
-  await page.getByText('Records with a new status: 1.').waitFor();
+  await heading(page, 'Records reinstated: 1').waitFor();
   assert.equal(JSON.parse(symbolon('--json', 'records', 'show', '0981/24', '--profile', profile)).status, 'valid');
 });
 

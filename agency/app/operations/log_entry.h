@@ -14,6 +14,10 @@ struct LogEntry {
   std::vector<std::string> numbers{};  // the register numbers of its records that the caller may see
   std::string actor_office{};          // the code of the actor's current office
   std::string office_then{};           // the code of the actor's office when the line was written
+  // Only the history of one record has the following members.
+  std::string table{};        // the table that has published, corrected or revoked the record
+  std::string kept_number{};  // the register number of the record that was kept in place of this duplicate
+  bool is_undo = false;       // The record was revoked because its publication was undone.
 };
 
 // Serializes `entry.line` in the format of a log export, and adds the other members of `entry`.

@@ -5,6 +5,7 @@ export type ChangeReply = { attestation_number?: number; replaces?: number; stat
 export type ChangeRequest = RecordSelector & { yes: boolean };
 export type CheckRequest = { purpose: string; or_offline: boolean };
 export type DeathCandidate = { attestation_number: number; record_type: string; number: string; office: OfficeName | null; attributes: Record<string, string>; match: boolean; by_name_only: boolean; sex_differs: boolean; suspended: boolean; marked: boolean; similar: boolean; expired: boolean };
+export type DecisionCount = { count: number; more: boolean };
 export type Delivery = { file: string; partner: string; outcome: string; why: string };
 export type DispatchRequest = { id: Array<number>; to: string };
 export type Done = Record<string, never>;
@@ -34,11 +35,11 @@ export type RecoveryTasks = { restoring: boolean; undecided_count: number; undec
 export type RefusedInput = { item: string; id: number; time: string; kind: string; by: string; name: string; reason: string; rows: number; not_kept: number; restricted: boolean; keep_years: number };
 export type RequestView = { request: number; time: string; clerk: string; act: string; counts: Record<string, number>; ground: string; reason: string; ids: string; more_records: number; records: Array<{ id: number; record_type: string; number: string; attributes: Record<string, string>; number_as_registered: string }>; shown: Array<string>; carries_out: boolean; approver: string; new_records: Array<{ record_type: string; attributes: Record<string, string> }>; may_finish: boolean; unlinked: boolean; status: string; adoption: boolean };
 export type RotationPrice = { records: number; batches: number; keys: number; tags: number; disk_bytes: number; seconds: number };
-export type ShownCase = { id: number; time: string; reason: string; sentence: string; evidence: string; origin: string; can_accept: boolean; answers: Array<CaseAnswer>; row: { record_type: string; number: string; attributes: Record<string, string> } | null; record: RecordView | null; against: RecordView | null; requests: Array<OpenRequest>; changes?: WaitingChanges; examples?: Array<{ act: string; record: RecordView; row: { record_type: string; number: string; attributes: Record<string, string> } | null }>; status_in_table?: string; not_applied?: string };
+export type ShownCase = { id: number; time: string; reason: string; sentence: string; evidence: string; origin: string; can_accept: boolean; answers: Array<CaseAnswer>; row: { record_type: string; number: string; attributes: Record<string, string> } | null; record: RecordView | null; against: RecordView | null; requests: Array<OpenRequest>; changes?: WaitingChanges; examples?: Array<{ act: string; record: RecordView; row: { record_type: string; number: string; attributes: Record<string, string> } | null }>; document_count?: number; documents?: Array<RecordView>; status_in_table?: string; not_applied?: string };
 export type ShownItem = { text: string; file: string; chip: string; sod: string; dg2: string; dtc: string; compare_holder: boolean };
 export type StaffName = { name: string };
-export type TableOutcome = { rows: number; attested: number; corrected: number; still_suspended: number; unchanged: number; ended: number; left_out: number; revoked_attested: number; revoked_unconfirmed: number; expired: number; refused: number; sums: Array<ReasonSum>; warnings: Array<ReasonSum>; unsearchable: Array<Unsearchable>; refused_file: string; batches: Array<PublishedBatch>; applied: boolean; not_revoked: number; not_suspended: number; kept_refused: number; past_limit_case: number };
-export type TableReport = TableOutcome & { ok: boolean; checked_only: boolean; statuses: { revoked: number; suspended: number; reinstated: number }; refusals: Array<{ line: number; column: string; reason: string; earlier_line?: number; whose?: string; value?: string }>; twice: Array<{ line: number; attributes?: Record<string, string>; before?: Record<string, string>; after?: Record<string, string>; is_second?: boolean; act?: string; corrected?: string; other_number?: string }>; unchecked_guesses: number; publication?: number };
+export type TableOutcome = { rows: number; attested: number; corrected: number; still_suspended: number; unchanged: number; ended: number; left_out: number; revoked_attested: number; revoked_unconfirmed: number; expired: number; refused: number; sums: Array<ReasonSum>; warnings: Array<ReasonSum>; unsearchable: Array<Unsearchable>; refused_file: string; batches: Array<PublishedBatch>; applied: boolean; not_revoked: number; not_suspended: number; kept_refused: number; held: boolean; past_limit_case: number };
+export type TableReport = TableOutcome & { ok: boolean; checked_only: boolean; statuses: { revoked: number; suspended: number; reinstated: number }; refusals: Array<{ line: number; column: string; reason: string; earlier_line?: number; whose?: string; value?: string }>; twice: Array<{ line: number; attributes?: Record<string, string>; before?: Record<string, string>; after?: Record<string, string>; is_second?: boolean; act?: string; corrected?: string; other_number?: string }>; unchecked_guesses: number; publication?: number; decisions?: DecisionCount };
 export type TableRequest = { file: string; mapping: string; propose: string; type: string; name: string; decide: string; source: string; column: Array<string>; value: Array<string>; answer: Array<string>; keep_years: number | null; skip_bad: boolean; correct: boolean; again: boolean; yes: boolean; attest_revoked: boolean };
 export type TaggedRecords = { tagged: number; before: number };
 export type TaskChanges = { send: boolean; dismiss: Array<string>; yes: boolean; revoke_lost: boolean };
@@ -48,7 +49,7 @@ export type Tasks = OfficeAlerts & { refused: Array<RefusedInput>; more_refused:
 export type UndecidedRecord = RecordNumbers & { change: string };
 export type UndoOutcome = { revoked: number; restored: number; suspended: number; reinstated: number; erased: number; unchanged: number; missing: number; kept_adoptions: number };
 export type Unsearchable = { by: string; missing: Array<string> };
-export type WaitingChanges = { source: string; record_type: string; records: number; limit: number; is_earlier_table: boolean; corrections: number; revocations: number; reinstatements: number; attributes: Array<{ name: string; changed: number; removed: number }> };
+export type WaitingChanges = { source: string; record_type: string; records: number; limit: number; tables: Array<{ name: string; time: string }>; is_earlier_table: boolean; earlier_time: string; later_table: { name: string; time: string }; is_answered: boolean; needs_table: boolean; corrections: number; revocations: number; reinstatements: number; suspensions: number; misfits: number; new_rows: number; provisional: number; not_suspended: number; attributes: Array<{ name: string; changed: number; removed: number }> };
 
 export interface Operations {
   'clerk approve': { request: { request: number | null; yes: boolean }; reply: ChangeReply & { request: number; carried_out: boolean; second_part?: string } };
@@ -60,7 +61,7 @@ export interface Operations {
   'clerk reject': { request: { request: number | null }; reply: { request: number } };
   'clerk request': { request: { request: number }; reply: RequestView & { check: FormCheck | null; survivor: RecordView | null; operation: string; options: unknown; lacks_approver?: boolean } };
   'clerk requests': { request: { after: number; page_size: number }; reply: { requests: Array<RequestView>; next?: number; lapsed: Array<LapsedView> } };
-  'doctor': { request: Record<string, never>; reply: { ok: boolean; topics: Array<string>; faults: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }>; warnings: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }>; advice: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }> } };
+  'doctor': { request: Record<string, never>; reply: { ok: boolean; topics: Array<string>; faults: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }>; warnings: Array<{ topic: string; urgent: boolean; reason: string; what: string; remedy: string }> } };
   'estimate rotation': { request: Record<string, never>; reply: RotationPrice & { has_other_offices: boolean } };
   'log check': { request: { file: string; since: string }; reply: LogExport };
   'log export': { request: { out: string; head: string; id: number | null; actor: string; act: string; from: string; to: string; by_office: string; number: string }; reply: LogExport };
@@ -82,11 +83,11 @@ export interface Operations {
   'publish': { request: { file: string; mapping: string; propose: string; type: string; name: string; decide: string; source: string; column: Array<string>; value: Array<string>; answer: Array<string>; keep_years: number | null; skip_bad: boolean; correct: boolean; again: boolean; yes: boolean; attest_revoked: boolean }; reply: TableReport };
   'records add': { request: { file: string; type: string; keep_years: number | null; check: boolean; restricted: boolean; decide: string; yes: boolean; attributes: string }; reply: FormCheck & { ok: boolean; attestation_number: number | null; is_new: boolean; keep_years: number; same_person: string | null; agency_years: number } };
   'records case': { request: { id: number }; reply: ShownCase };
-  'records cases': { request: { after: number }; reply: { cases: Array<ShownCase>; next?: number } };
+  'records cases': { request: { after: number }; reply: { cases: Array<ShownCase>; next?: number; tasks: Array<TaskRow> } };
   'records certificate': { request: { words: Array<string>; attestation: Array<string>; published: string; withhold_suspended: boolean; out: string; language: string; check_at: string }; reply: { pages: number; offline: boolean; file: string; withheld: number; to_review: Array<number> } };
   'records check-correction': { request: RecordSelector & { set: Array<string>; to_correct: boolean }; reply: FormCheck };
   'records correct': { request: ChangeRequest & { set: Array<string>; unlinked: boolean; decide: string; adoption: boolean }; reply: ChangeReply };
-  'records decide': { request: { id: number; answer: string; survivor: number | null }; reply: { id: number; attestation_number: number | null } };
+  'records decide': { request: { id: number; answer: string; survivor: number | null; attribute: string; days: number }; reply: { id: number; attestation_number: number | null } };
   'records deduplicate': { request: ChangeRequest & { survivor: number | null }; reply: ChangeReply };
   'records drafts': { request: Record<string, never>; reply: { drafts: Array<{ form: string; time: string; text: string; attestation: number | null; request: number | null }> } };
   'records erase': { request: RecordSelector & { yes: boolean }; reply: ChangeReply };

@@ -1,9 +1,10 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { RequestOf } from '../call';
-import { type About, DeskError, finish, type Job, jobs, type Json, read, saveAs, send } from '../desk';
+import { type About, DeskError, finish, type Job, type Json, read, saveAs, send } from '../desk';
+import { Action } from '../parts/actions';
 import { Edited, type Edits, type Mending, MendingContext, SaveCorrections, withEdit } from '../parts/cells';
 import { countOpen, Meanings } from '../parts/meanings';
-import { takePageRequest } from '../parts/page_request';
+import { finishAt, type Outcome, takePageRequest } from '../parts/page_request';
 import { Corrections, DecideRows, Examples, freshIn, haveLostZeros, Kept, mayBeOlder, Problems, Statuses, statusesIn, type Sum, totals, Twice } from '../parts/findings';
 import { Folded } from '../parts/folded';
 import { Tick } from '../parts/form';
@@ -13,10 +14,13 @@ import { type Publication, Publications, Undo } from '../parts/publications';
 import { Renumber } from '../parts/renumber';
 import { NOTHING_SAID, type Said } from '../parts/proposal';
 import { Heading } from '../parts/heading';
+import { lastTableJob, type SentTable } from '../parts/sent_table';
 import { keptRows, look, type Source, type Table } from '../parts/table_check';
 import { Trouble } from '../parts/trouble';
 import { contentOf, discardDraft, loadDrafts, saveDraft } from '../parts/drafts';
 import { callWithVault, jobWithVault } from '../parts/vault';
+import { CaseTask } from '../queue/case';
+import { renewCounts } from '../queue/counts';
 import { counted, number, t, whyOf } from '../words';
 
 // What the page shows when somebody comes back from another page.
@@ -40,10 +44,14 @@ const LEFT = 'left';
 type OnFile = (file: File | undefined) => void;
 
 function FileButton({ label, quiet, onFile }: { label: string; quiet?: boolean; onFile: OnFile }) {
+  const take = (input: HTMLInputElement) => {
+    onFile(input.files?.[0]);
+    input.value = ''; // Otherwise the browser would not report a file of the same name.
+  };
   return (
     <label class={quiet ? 'button quiet' : 'button'}>
       {label}
-      <input type="file" accept=".csv,.txt,.tsv,.xlsx,.xls,.ods,text/csv" onChange={(e) => onFile(e.currentTarget.files?.[0])} />
+      <input type="file" accept=".csv,.txt,.tsv,.xlsx,.xls,.ods,text/csv" onChange={(e) => take(e.currentTarget)} />
     </label>
   );
 }
@@ -65,8 +73,9 @@ interface ReviewProps {
   onEdit: Mending['onEdit'];
   onPublish: (options: RequestOf<'publish'>) => void;
   onFile: OnFile;
+  onCancel: () => void;
 }
-function Review({ table, busy, onSay, onEdit, onPublish, onFile }: ReviewProps) {
+function Review({ table, busy, onSay, onEdit, onPublish, onFile, onCancel }: ReviewProps) {
   const { proposal } = table;
   const isRenumbered = table.checked?.sums.some(({ reason }) => reason === 'new_numbering');
   const checked = isRenumbered ? undefined : table.checked;
@@ -151,6 +160,7 @@ function Review({ table, busy, onSay, onEdit, onPublish, onFile }: ReviewProps) 
             </button>
           )}
           <FileButton label={t('register.other')} quiet={!(canCorrect && mayBeOlder(checked) && fresh === 0)} onFile={onFile} />
+          <Action label={t('wallet.cancel')} disabled={busy} onClick={onCancel} />
         </div>
       </section>
     </MendingContext.Provider>
@@ -179,25 +189,58 @@ async function leftOut(result: Json): Promise<Blob> {
   return new Blob(['\ufeff', text], { type: 'text/csv' });
 }
 
+/** Names what a run has mainly done. */
+function headingOf({ attested, statuses, revoked_attested: asRevoked }: Json): string {
+  if (attested > 0) return counted('register.attested', attested);
+  const kinds = (['revoked', 'suspended', 'reinstated'] as const).filter((kind) => statuses[kind] > 0);
+  if (kinds.length > 0) return kinds.map((kind) => t(`register.${kind}`, { count: number(statuses[kind]) })).join(' · ');
+  return asRevoked > 0 ? t('register.as_revoked', { count: number(asRevoked) }) : t('register.no_change');
+}
+
+interface HeldProps {
+  id: number;
+  onPublish: () => void;
+  onClosed: (outcome: Outcome) => void;
+  onFile: OnFile;
+}
+/** Asks the question about a held table. An answer that lets it through publishes it. */
+function HeldTable({ id, onPublish, onClosed, onFile }: HeldProps) {
+  const again = (
+    <section>
+      <Heading>{t('limit.held')}</Heading>
+      <p>{t('limit.answered')}</p>
+      <Action label={t('limit.again')} look="primary" onClick={onPublish} />
+    </section>
+  );
+  return (
+    <>
+      {id > 0 ? <CaseTask id={id} ifClosed={again} onDone={(outcome) => (outcome.releasedCase ? onPublish() : onClosed(outcome))} /> : again}
+      <section>
+        <p>{t('limit.later')}</p>
+        <FileButton label={t('register.other')} quiet onFile={onFile} />
+      </section>
+    </>
+  );
+}
+
 function Published({ result, onFile }: { result: Json; onFile: OnFile }) {
   const save = async () => saveAs(await leftOut(result), t('register.refused_name') + '.csv');
+  const warns = (wanted: string) => (result.warnings as Sum[]).some(({ reason }) => reason === wanted);
   const certificates = (result.batches as Json[]).map(({ first_attestation: first, count }) => `${first}-${first + count - 1}`);
   return (
     <section>
-      <Heading>
-        {counted('register.attested', result.attested)}
-      </Heading>
+      <Heading>{headingOf(result)}</Heading>
       <p class="breakable" dir="auto">{result.name}</p>
-      {result.past_limit_case > 0 && (
+      {warns('question_waits') && (
         <p class="notice">
-          {t('case.past_limit')} <a href={`#start/task/case/${result.past_limit_case}`}>{t('limit.open')}</a>
+          {t('limit.still_waits')} <a href="#start/case">{t('limit.open')}</a>
         </p>
       )}
       {result.corrected > 0 && <p>{counted('register.corrected', result.corrected)}</p>}
       {result.still_suspended > 0 && <p>{t('register.still_suspended', { count: number(result.still_suspended) })}</p>}
-      {statusesIn(result) > 0 && <p>{t('register.statuses_done', { count: number(statusesIn(result)) })}</p>}
-      {result.revoked_attested > 0 && <p>{t('register.as_revoked', { count: number(result.revoked_attested) })}</p>}
-      {(result.warnings as Sum[]).some(({ reason }) => reason === 'other_cause') && <p class="notice">{t('why.other_cause')}</p>}
+      {result.attested > 0 && statusesIn(result) > 0 && <p>{t('register.statuses_done', { count: number(statusesIn(result)) })}</p>}
+      {result.revoked_attested > 0 && result.attested + statusesIn(result) > 0 && <p>{t('register.as_revoked', { count: number(result.revoked_attested) })}</p>}
+      {warns('other_cause') && <p class="notice">{t('why.other_cause')}</p>}
       {result.unchanged > 0 && <p>{counted('register.unchanged', result.unchanged)}</p>}
       {result.attested > 0 && (
         <Print label={counted('register.print', result.attested)} attestations={certificates} name={`${t('register.certificates_name')}-${result.batches[0].first_attestation}`} />
@@ -251,11 +294,12 @@ export function Register(_: { about: About }) {
     if (mine === latest.current) setBusy(false);
     setJob(undefined);
   };
-  const show = ({ job: number, objects, about }: { job: number; objects: Json[]; about: Json }) => {
+  const show = ({ job: number, objects, about }: { job: number; objects: Json[]; about: SentTable }) => {
     const published = objects[objects.length - 1];
-    if (!published.ok && !published.applied) throw new DeskError(t('register.meanwhile'));
+    if (!published.ok && !published.applied && !published.held) throw new DeskError(t('register.meanwhile'));
     void discardDraft(TABLE_DRAFT);
-    keep({ result: { ...published, name: about.name, mended: about.mended, job: number } });
+    keep({ result: { ...published, name: about.name, mended: about.mended, job: number, sent: about } });
+    renewCounts();
   };
 
   // Publishing goes on when the page is closed.
@@ -263,13 +307,12 @@ export function Register(_: { about: About }) {
     const requested = takePageRequest('register');
     if (requested) {
       undo(undefined);
-      void begin(() => keptRows(requested.refused, requested.name)).then(() => setReady(true));
+      void ('again' in requested ? sendTable(requested.again) : begin(() => keptRows(requested.refused, requested.name))).then(() => setReady(true));
       return;
     }
-    void Promise.all([jobs(), loadDrafts()]).then(([all, drafts]) => {
+    void Promise.all([lastTableJob(), loadDrafts()]).then(([mine, drafts]) => {
       const kept = drafts.find(({ form }) => form === TABLE_DRAFT);
       if (kept && !last.table) setUnfinished(contentOf<TableDraft>(kept));
-      const mine = all.filter((one) => one.about?.page === 'register').pop();
       const isNews = mine && (!mine.done || (!last.table && !last.result && sessionStorage.getItem(LEFT) !== String(mine.job)));
       if (isNews) {
         void attempt(async () => {
@@ -319,15 +362,23 @@ export function Register(_: { about: About }) {
     edits.current = withEdit(edits.current, table!.cells!, line, column, text);
     lookAgain();
   };
-  const publish = (options: RequestOf<'publish'>) =>
+  const sendTable = (about: SentTable) =>
     attempt(async () => {
-      const { name, file, mapping, mended, kept, decide } = table!;
-      const request = { file: mended?.out ?? file, mapping, name, yes: true, decide: decide || '', ...options };
-      const about = { page: 'register', name, mended };
       setJob({ job: 0, about, done: false, exit: 0, progress: 0, total: 0 });
-      show(await jobWithVault('publish', request, { about, onProgress: setJob }));
+      show(await jobWithVault('publish', about.request, { about, onProgress: setJob }));
       // What is still wrong has become a new item.
-      if (kept) await callWithVault('records waiting', { dismiss: [kept.item], without_records: true });
+      if (about.item && !last.result.held) await callWithVault('records waiting', { dismiss: [about.item], without_records: true });
+    });
+  const publish = (options: RequestOf<'publish'>) => {
+    const { name, file, mapping, mended, kept, decide } = table!;
+    const request = { file: mended?.out ?? file, mapping, name, yes: true, decide: decide || '', ...options };
+    return sendTable({ page: 'register', name, request, mended, item: kept?.item });
+  };
+  const cancel = () =>
+    attempt(async () => {
+      leave();
+      setUnfinished(undefined);
+      await discardDraft(TABLE_DRAFT);
     });
 
   return (
@@ -347,10 +398,12 @@ export function Register(_: { about: About }) {
           {table && !earlier && <p class="notice">{t('question.first')}</p>}
           {table?.proposal && !isUndone && <Meanings proposal={table.proposal} onSay={say} />}
         </>
+      ) : result?.held ? (
+        <HeldTable id={result.past_limit_case} onPublish={() => sendTable(result.sent)} onClosed={(outcome) => (leave(), finishAt('register', outcome))} onFile={open} />
       ) : result ? (
         <Published result={result} onFile={open} />
       ) : table ? (
-        <Review table={table} busy={busy} onSay={say} onEdit={edit} onPublish={publish} onFile={open} />
+        <Review table={table} busy={busy} onSay={say} onEdit={edit} onPublish={publish} onFile={open} onCancel={cancel} />
       ) : (
         ready && <Choose onFile={open} />
       )}

@@ -10,6 +10,7 @@ import { Heading } from '../parts/heading';
 import { NoticeView } from '../parts/notice';
 import { addressParts, finishAt, goTo, type Outcome, takePageRequest } from '../parts/page_request';
 import { PrintAll } from '../parts/print_all';
+import { finishTask } from '../parts/sent_table';
 import { Pager } from '../parts/table';
 import { Trouble } from '../parts/trouble';
 import { callIfUnlocked, callWithVault } from '../parts/vault';
@@ -88,7 +89,7 @@ async function findRow(kind: string, id: number): Promise<TaskRow | undefined> {
 function Task({ kind, id }: { kind: string; id: number }) {
   const { value: row, busy } = useLoad(async () => takePageRequest('task') ?? findRow(kind, id));
   const [address] = useState(location.hash);
-  const onDone = (outcome?: Outcome) => void (location.hash === address && finishAt(lastQueue, outcome));
+  const onDone = (outcome?: Outcome) => void (location.hash === address && finishTask(lastQueue, outcome));
   if (busy) return <div aria-busy />;
   if (row?.refused) return <RefusedTask row={row} onDone={onDone} />;
   if (row && ['returned', 'lapsed'].includes(row.status)) return <ReturnedTask row={row} onDone={onDone} />;

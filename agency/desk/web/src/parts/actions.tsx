@@ -39,8 +39,14 @@ export function Dialog({ title, onClose, children }: { title: string; onClose: (
 }
 export const closeDialog = () => document.querySelector<HTMLDialogElement>('dialog[open]')?.close();
 
+interface FinalActionProps extends ActionProps {
+  yes?: string;
+  /** A field among the children still needs a value. */
+  isIncomplete?: boolean;
+  children: ComponentChildren;
+}
 /** Asks once more. `children` say what will happen. */
-export function FinalAction({ label, look = 'quiet final', yes = t('final.yes'), disabled, onClick, children }: ActionProps & { yes?: string; children: ComponentChildren }) {
+export function FinalAction({ label, look = 'quiet final', yes = t('final.yes'), disabled, isIncomplete, onClick, children }: FinalActionProps) {
   const [isAsking, setAsking] = useState(false);
   return (
     <>
@@ -50,7 +56,7 @@ export function FinalAction({ label, look = 'quiet final', yes = t('final.yes'),
           <FinalWarning>{children}</FinalWarning>
           <div class="choices">
             <Action label={t('wallet.cancel')} onClick={closeDialog} />
-            <Action label={yes} look="danger" onClick={() => (closeDialog(), onClick())} />
+            <Action label={yes} look="danger" disabled={isIncomplete} onClick={() => (closeDialog(), onClick())} />
           </div>
         </Dialog>
       )}

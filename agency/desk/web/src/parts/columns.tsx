@@ -6,6 +6,7 @@ import type { Choice } from './choices';
 import { ColumnWords, nameOfValue, valuesOf } from './column_words';
 import { type ColumnChoice, hasOpenColumn, type OnSay, type Proposal, type ReviewedColumn, withAnswer, withChoice, withConfirmation } from './proposal';
 import { QuestionField } from './questions';
+import { whyNoPeriod } from './retention';
 import { SelectField } from './select_field';
 
 interface Props {
@@ -94,21 +95,24 @@ export function useUnfolded(proposal: Proposal): boolean {
 }
 
 function Years({ proposal, onSay }: Props) {
+  const { wrong_years: wrong } = proposal;
   return (
     <div class="field">
       <label for="years">
         <strong>{t('register.years')}</strong>
         <span class="hint">{t('register.years_hint')}</span>
+        {wrong !== undefined && <span class="mistake" role="alert">{whyNoPeriod(wrong)}</span>}
       </label>
       <input
         id="years"
         type="number"
         min="1"
         max="200"
-        value={proposal.keep_years.value}
+        value={wrong ?? proposal.keep_years.value}
+        aria-invalid={wrong !== undefined}
         onChange={(e) => {
           const years = e.currentTarget.value;
-          if (Number(years) >= 1) onSay((said) => ({ ...said, 'keep-years': years }));
+          onSay((said) => ({ ...said, 'keep-years': years }));
         }}
       />
     </div>

@@ -60,19 +60,19 @@ export interface ComparedRow {
 }
 
 /** `children` are further rows. */
-export function TwoColumns({ titles, rows, children }: { titles: ComponentChildren[]; rows: ComparedRow[]; children?: ComponentChildren }) {
+export function TwoColumns({ titles, subject = t('differences.what'), rows, children }: { titles: ComponentChildren[]; subject?: string; rows: ComparedRow[]; children?: ComponentChildren }) {
   return (
     <table class="comparison" aria-label={t('differences')}>
       <thead>
         <tr>
-          <th scope="col">{t('differences.what')}</th>
+          <th scope="col">{subject}</th>
           <th scope="col">{titles[0]}</th>
           <th scope="col">{titles[1]}</th>
         </tr>
       </thead>
       <tbody>
-        {rows.map(({ label, cells, differs, contradicts, isMarked }) => (
-          <tr key={label} class={differs ? (contradicts ? 'differs contradicts' : 'differs') : undefined}>
+        {rows.map(({ label, cells, differs, contradicts, isMarked }, at) => (
+          <tr key={at} class={differs ? (contradicts ? 'differs contradicts' : 'differs') : undefined}>
             <th scope="row">
               {label} {isMarked && <span class="mark">{t('notices.differs')}</span>}
             </th>
@@ -144,4 +144,12 @@ export function Comparison({ sides: stated, onlyDifferences = false }: { sides: 
 export function Changes({ type, before, after, isPast }: { type: string; before: Side['attributes']; after: Side['attributes']; isPast?: boolean }) {
   const [published, next] = isPast ? [t('differences.earlier'), t('differences.now')] : [t('differences.before'), t('differences.after')];
   return <Comparison onlyDifferences sides={[{ title: published, type, attributes: before }, { title: next, type, attributes: after }]} />;
+}
+
+/** Shows how one attribute changes in several records. */
+export function ChangedValues({ type, name, of }: { type: string; name: string; of: { label: string; before: Side['attributes']; after: Side['attributes'] }[] }) {
+  const slot = slotsOf(type).find((one) => one.name === name)!;
+  const cell = (attributes: Side['attributes']) => <Value side={{ title: '', type, attributes }} slot={slot} />;
+  const rows = of.map(({ label, before, after }) => ({ label, cells: [cell(before), cell(after)], differs: false, contradicts: false, isMarked: false }));
+  return <TwoColumns titles={[t('differences.before'), t('differences.after')]} subject={t('queue.person')} rows={rows} />;
 }

@@ -1,7 +1,7 @@
 // Fields with their errors, and the summary of these, as in the GOV.UK Design System.
 import type { ComponentChildren } from 'preact';
 import { useEffect, useRef } from 'preact/hooks';
-import { hasWords, t } from '../words';
+import { hasWords, number, t } from '../words';
 import type { Choice } from './choices';
 
 export interface Mistake {
@@ -15,6 +15,9 @@ export function whyOfField(reason: string): string {
   const key = [`field.${reason}`, `why.${reason}`].find(hasWords);
   return t(key ?? 'field.wrong');
 }
+
+/** Says why this is no whole number from 1 to `most`, or nothing if it is one. */
+export const whyNotInRange = (text: string, most: number) => (/^[1-9]\d*$/.test(text) && Number(text) <= most ? '' : t('field.range', { least: number(1), most: number(most) }));
 
 /** Takes the focus, and leads to each field. */
 export function ErrorSummary({ mistakes }: { mistakes: Mistake[] }) {

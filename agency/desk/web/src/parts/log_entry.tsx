@@ -24,10 +24,15 @@ export interface Line {
   reason_destroyed: boolean;
   approver: string;
   merged_from?: string; // the line is in the log of that office's former vault
+  // Only a record's history has these.
+  table?: string;
+  kept_number?: string;
+  is_undo?: boolean;
 }
 
 const ABOUT_A_PERSON = ['remove_clerk', 'move_clerk', 'set_passphrase', 'lock_out']; // their detail is a name
 const MOST_RANGES = 20;
+const FIRST_CASE_OF_DUPLICATES = 1_000_000_000;
 /** The detail of a list is the operation that has shown it. One that no page calls keeps its name, which is its command's. */
 const LISTS: Record<string, Key> = {
   'tasks queue': 'menu.start',
@@ -55,8 +60,19 @@ function causesIn(detail: string): string {
   return [changed, causes && t('cause.remains', { causes })].filter(Boolean).join(' · ');
 }
 
+/** "case 12: accepted", "notice 3: confirmed by hand" */
+function decisionIn(detail: string): string {
+  const [, kind, id, how] = /^(case|notice) (\d+): (.*)$/.exec(detail) ?? [];
+  if (!kind) return detail;
+  if (kind === 'case' && Number(id) >= FIRST_CASE_OF_DUPLICATES) return t(how === 'accepted' ? 'log.one_person' : 'case.answer.two-people');
+  return `${t(kind === 'case' ? 'log.case' : 'log.notice', { number: id })}: ${word('log.settled', how.replace(/ /g, '_'))}`;
+}
+
 /** The details that the log has for these acts, in the page's language. */
-function detailOf({ act, detail }: Line): string {
+function detailOf({ act, detail, kept_number: kept, is_undo: isUndo }: Line): string {
+  if (kept) return t('log.duplicate_of', { number: `\u2066${kept}\u2069` });
+  if (isUndo) return t('act.undo');
+  if (act === 'settle') return decisionIn(detail);
   const [first, , above] = detail.split(' ');
   if (act === 'list') return detail in LISTS ? t(LISTS[detail]) : detail;
   if (act === 'look_up') return `${first} · ${word('purpose', detail.split(' ')[1])} · ${number(Number(above))}`;
@@ -124,9 +140,10 @@ export function Entry({ line, inHistory }: { line: Line; inHistory?: boolean }) 
       <div>
         <p>
           <strong>{word('act', line.act)}</strong>
-          {line.detail && ' · '}
+          {(line.detail || line.is_undo) && ' · '}
           <bdi>{detailOf(line)}</bdi>
         </p>
+        {line.table && <p class="breakable">{t('case.origin', { origin: `\u2068${line.table}\u2069` })}</p>}
         {!inHistory && <RecordsOf line={line} />}
         <SayWhy ground={line.ground} reason={line.reason} />
         {line.reason_destroyed && <p class="hint">{t('log.reason_destroyed')}</p>}

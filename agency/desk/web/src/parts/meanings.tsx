@@ -10,7 +10,7 @@ const isOfColumns = ({ kind }: Question) => kind === 'attribute' || kind === 'va
 
 /** How many questions a person has not answered yet. All open columns count as one. */
 export function countOpen(proposal: Proposal): number {
-  return proposal.questions.filter((one) => one.open && !isOfColumns(one)).length + countOpenWords(proposal) + Number(hasOpenColumn(proposal));
+  return proposal.questions.filter((one) => one.open && !isOfColumns(one)).length + countOpenWords(proposal) + Number(hasOpenColumn(proposal)) + Number(proposal.wrong_years !== undefined);
 }
 
 export function Meanings({ proposal, onSay }: { proposal: Proposal; onSay: OnSay }) {

@@ -1,5 +1,6 @@
 // Moves between pages. What one page asks another to show is in no address, and so in no history.
 import type { TaskRow } from '../operations';
+import type { SentTable } from './sent_table';
 
 /** Tells the clerk what the last step has achieved. */
 export interface Outcome {
@@ -7,10 +8,12 @@ export interface Outcome {
   warnings?: string[];
   /** The attestation of a certificate that can be printed now. */
   toPrint?: number | null;
+  /** The table that this case has held can now be published. */
+  releasedCase?: number;
 }
 
 interface PageRequests {
-  register: { refused: number; name: string };
+  register: { refused: number; name: string } | { again: SentTable };
   new: { refused: number; type: string };
   notices: { death: number } | { release: number; partner: string };
   task: TaskRow;

@@ -39,6 +39,7 @@ export interface ReviewedColumn {
 export interface Proposal {
   record_type: string;
   keep_years: { value: number };
+  wrong_years?: string; // what a person has typed in its place, if that is no retention period
   columns: Column[];
   constants: Record<string, string>;
   missing: string[];

@@ -69,9 +69,11 @@ export function Undo({ of, earlier, chooseEarlier, onDone, onBack }: UndoProps) 
   const isDone = found?.ok && !found.checked_only;
   useEffect(() => void (isDone && onDone()), [isDone]);
   const effects = (Object.keys(EFFECTS) as (keyof typeof EFFECTS)[]).filter((name) => found?.[name]);
+  const hasActs = effects.some((name) => !['', 'missing'].includes(EFFECTS[name]));
+  const outcome = !found?.missing ? 'undo.done' : hasActs ? 'undo.partly' : 'register.no_change';
   return (
     <section class="task" aria-busy={busy}>
-      <Heading of={isDone}>{t(isDone ? 'undo.done' : 'undo.title')}</Heading>
+      <Heading of={isDone}>{t(isDone ? outcome : 'undo.title')}</Heading>
       <Described of={of} />
       {earlier && <p class="breakable">{`${t('undo.earlier')}: \u2068${earlier.name}\u2069`}</p>}
       <ul>
@@ -84,6 +86,7 @@ export function Undo({ of, earlier, chooseEarlier, onDone, onBack }: UndoProps) 
       </ul>
       <p>{t('undo.means')}</p>
       <p class="hint">{t('undo.hidden')}</p>
+      {isDone && found.missing > 0 && <p class="notice">{t('undo.later')}</p>}
       {!isDone && !!found?.missing && (
         <div class="notice">
           <p>{t('undo.needs_table')}</p>

@@ -4,7 +4,7 @@ import type { Operations, RecordView } from '../operations';
 import { day, number, t, word } from '../words';
 import { useAttempt } from './attempt';
 import { whose } from './catalogue';
-import { TextEntry, Tick } from './form';
+import { TextEntry, Tick, whyNotInRange } from './form';
 import { goTo } from './page_request';
 import { Trouble } from './trouble';
 import { callWithVault } from './vault';
@@ -12,7 +12,7 @@ import { callWithVault } from './vault';
 const MOST_YEARS = 200;
 
 /** Says why this is no retention period, or nothing if it is one. */
-export const whyNoPeriod = (years: string) => (/^[1-9]\d*$/.test(years) && Number(years) <= MOST_YEARS ? '' : t('field.range', { least: number(1), most: number(MOST_YEARS) }));
+export const whyNoPeriod = (years: string) => whyNotInRange(years, MOST_YEARS);
 
 const keptUntil = ({ keep_until: until }: RecordView) => (until ? t('retention.until', { day: day(until.slice(0, 10)) }) : t('retention.for_ever'));
 

@@ -3,6 +3,7 @@ import { newFile, run, send } from '../desk';
 import type { Cells, Edits, MendedFiles } from './cells';
 import { type Checked, type Held, heldIn } from './findings';
 import { hasOpenColumn, type Proposal, type Question, type Said, withoutAnswers } from './proposal';
+import { whyNoPeriod } from './retention';
 import { callWithVault } from './vault';
 
 export interface Source {
@@ -35,11 +36,12 @@ export async function keptRows(refused: number, name: string): Promise<Source> {
 async function propose(file: string, mapping: string, { column = {}, value = {}, reading, answer, type, 'keep-years': years }: Said): Promise<Proposal> {
   const pairs = (all: Record<string, string>) => Object.entries(all).flatMap(([what, is]) => is.split('\n').map((one) => `${what}=${one}`));
   const said = { reading, column: pairs(column), value: pairs(value), answer: pairs(type ? { ...answer, type } : answer) };
-  const request = { file, propose: mapping, for_person: true, by_columns: true, keep_years: years ? Number(years) : null, ...said };
+  const isWrong = years !== undefined && !!whyNoPeriod(years);
+  const request = { file, propose: mapping, for_person: true, by_columns: true, keep_years: years && !isWrong ? Number(years) : null, ...said };
   const proposal = (await callWithVault('publish propose', request)) as Proposal;
   // The columns stand in for the question "unused", and they also show a type that nobody had to name.
   const isAsked = ({ id, open }: Question) => id !== 'unused' && (id !== 'type' || open || !!type);
-  return { ...proposal, questions: proposal.questions.filter(isAsked), readings: reading.length };
+  return { ...proposal, questions: proposal.questions.filter(isAsked), readings: reading.length, wrong_years: isWrong ? years : undefined };
 }
 
 async function mend({ file, mapping }: Table, edits: Edits, files?: MendedFiles): Promise<Cells> {

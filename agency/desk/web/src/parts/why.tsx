@@ -17,7 +17,14 @@ export function causeName(text: string): string {
 }
 export const causeNames = (causes: string[]) => causes.map(causeName).join(' · ');
 
-export const sourceName = (source: string) => source.replace('unnamed mapping ', '#').replace(/\(for duplicate \d+\)$/, `(${t('cause.of_duplicate')})`);
+/** Translates the parts of a source's name, or of a cause's reference, that the program has made up. */
+export const sourceName = (source: string) =>
+  source
+    .replace('unnamed mapping ', '#')
+    .replace(/^[a-z ]+ (register|list) ([0-9a-f]{8})\b/, (_, kind: 'register' | 'list', id) => t(`cause.unnamed_${kind}`, { id }))
+    .replace(/\(for duplicate \d+\)$/, `(${t('cause.of_duplicate')})`)
+    .replace(/\(provisional\)$/, `(${t('cause.provisional')})`)
+    .replace(/^replaced by a newer document$/, t('cause.replaced'));
 
 export function AskWhy({ why, onChange }: { why: Why; onChange: (why: Why) => void }) {
   return (

@@ -1,4 +1,5 @@
 // One case: why it waits, the two records side by side, and the clerk's answer.
+import type { VNode } from 'preact';
 import type { RequestOf } from '../call';
 import type { DeskError } from '../desk';
 import type { CaseAnswer, ShownCase } from '../operations';
@@ -12,17 +13,53 @@ import { objectionsIn, sentenceOf } from '../parts/objections';
 import { goTo, type Outcome } from '../parts/page_request';
 import { Trouble } from '../parts/trouble';
 import { callWithVault } from '../parts/vault';
+import { sourceName } from '../parts/why';
 import { KeepOne, numbersOf } from '../record/duplicate';
 import { OpenRequests } from '../record/open_tasks';
-import { type Key, t, time, word } from '../words';
-import { WaitingChanges } from './waiting_changes';
+import { type Key, number, t, time, word } from '../words';
+import { KeepPublished, LiftReturnedRow } from './answers';
+import { RecordLink, WaitingChanges } from './waiting_changes';
 
 /** What the clerk is told before an answer is final. Any other answer only closes the case. */
-const CONSEQUENCES: Record<string, Key> = { publish: 'case.publish_what', 'take-row': 'case.publish_what', 'keep-refused': 'case.keep_refused_what', 'same-source': 'case.same_source_what', apply: 'limit.apply_what', discard: 'limit.discard_what' };
+const CONSEQUENCES: Record<string, Key> = {
+  publish: 'case.publish_what',
+  'take-row': 'case.publish_what',
+  'keep-refused': 'case.keep_refused_what',
+  'same-source': 'case.same_source_what',
+  'suspend-replaced': 'case.suspend_replaced_what',
+  apply: 'limit.apply_what',
+  discard: 'limit.discard_what',
+};
+
+/** Whether the case is about what a source sends, and not about one row or one record's values. */
+export const isAboutSource = ({ reason }: ShownCase) => ['past_limit', 'replaced_documents', 'returned_row'].includes(reason);
+
+/** Says what this answer has achieved. */
+export function outcomeOfAnswer({ id, changes }: ShownCase, answer: string): Outcome {
+  if (answer === 'discard') return { said: t('limit.discarded') };
+  if (!changes?.needs_table) return { said: t('case.closed') };
+  return { said: t(answer === 'keep-published' ? 'limit.kept' : 'limit.confirmed'), releasedCase: id };
+}
+
+function Documents({ of: { documents = [], document_count: count = 0 } }: { of: ShownCase }) {
+  return (
+    <>
+      <ul class="rows">
+        {documents.map((one) => (
+          <li key={one.id}>
+            <RecordLink record={one} />
+          </li>
+        ))}
+      </ul>
+      {count > documents.length && <p>{t('approvals.more', { count: number(count - documents.length) })}</p>}
+    </>
+  );
+}
 
 /** Compares the case's row, or else its record, with each of the other records. */
 export function Evidence({ of: one }: { of: ShownCase }) {
-  if (one.changes) return <WaitingChanges of={one} />;
+  if (one.changes) return <WaitingChanges changes={one.changes} examples={one.examples ?? []} />;
+  if (one.documents) return <Documents of={one} />;
   const { row, record, against } = one;
   const held: Side[] = row ? [{ title: t('differences.after'), type: row.record_type, attributes: { ...row.attributes, [numberOf(row.record_type)]: row.number } }] : [];
   const [subject, ...others] = [...held, ...[record, against].flatMap((one) => (one ? [sideOf(one)] : []))];
@@ -42,24 +79,40 @@ function whyItWaits({ reason, evidence, row, against, status_in_table, not_appli
   return row && reason !== 'unknown_number' ? objectionsIn(evidence, !against) : sentenceOf(reason);
 }
 
-export function CaseTask({ id, forOffice, onDone }: { id: number; forOffice?: string; onDone: (outcome: Outcome) => void }) {
+function titleOf({ row, record, changes, document_count: documents }: ShownCase): string {
+  const subject = row ?? record;
+  if (subject) return whose(subject.attributes);
+  if (documents !== undefined) return `${t('case.replaced_title')}: ${number(documents)}`;
+  return t(changes ? (changes.needs_table ? 'limit.held' : 'limit.title') : 'case.title');
+}
+
+interface CaseProps {
+  id: number;
+  forOffice?: string;
+  /** This stands in for a case that is no longer open. */
+  ifClosed?: VNode;
+  onDone: (outcome: Outcome) => void;
+}
+export function CaseTask({ id, forOffice, ifClosed, onDone }: CaseProps) {
   const { value: one, busy, error, attempt } = useLoad(() => callWithVault('records case', { id }, { forOffice }));
+  if (ifClosed && (error as DeskError | undefined)?.reason === 'waits_no_more') return ifClosed;
   if (!one) return error ? <Trouble error={error} /> : <div aria-busy />;
   const { row, record, against, reason } = one;
   const asked = (failure: DeskError) => {
     if (failure.reason !== 'approval_needed') throw failure;
     return { said: t('trouble.approval_needed') };
   };
-  const decide = (answer: RequestOf<'records decide'>, said: string) =>
-    attempt(() => callWithVault('records decide', { id, ...answer }, { forOffice }).then((reply) => ({ said, toPrint: row && reply.attestation_number }), asked).then(onDone));
-  const subject = row ?? record;
+  const decide = (answer: RequestOf<'records decide'>, outcome = outcomeOfAnswer(one, answer.answer!)) =>
+    attempt(() => callWithVault('records decide', { id, ...answer }, { forOffice }).then((reply) => ({ ...outcome, toPrint: row && reply.attestation_number }), asked).then(onDone));
   // While a request would settle the case, a clerk approves or rejects that instead.
   const answers = one.requests.length > 0 ? [] : one.answers;
   const withSurvivor = answers.find((answer) => answer.needs_survivor);
   const button = ({ word: answer, same_as }: CaseAnswer) => {
+    if (answer === 'keep-published') return <KeepPublished key={answer} of={one} disabled={busy} onKeep={(attribute) => decide({ answer, attribute })} />;
+    if (answer === 'lift') return <LiftReturnedRow key={answer} disabled={busy} onLift={(days) => decide({ answer, days })} />;
     const accepts = same_as === 'accept';
     return (
-      <FinalAction key={answer} label={word('case.answer', answer)} look={accepts ? 'quiet final' : 'quiet'} disabled={busy} onClick={() => decide({ answer }, t(accepts && row ? 'new.done' : answer === 'apply' ? 'limit.confirmed' : 'case.closed'))}>
+      <FinalAction key={answer} label={word('case.answer', answer)} look={accepts ? 'quiet final' : 'quiet'} disabled={busy} onClick={() => decide({ answer }, accepts && row ? { said: t('new.done') } : undefined)}>
         <p>{t(CONSEQUENCES[answer] ?? 'queue.dismiss_what')}</p>
         {accepts && row && record && <p>{t('records.correct_what')}</p>}
       </FinalAction>
@@ -67,19 +120,21 @@ export function CaseTask({ id, forOffice, onDone }: { id: number; forOffice?: st
   };
   return (
     <section aria-busy={busy}>
-      <p class="caption">{t(`queue.status.${reason === 'duplicate' ? reason : row && one.can_accept ? 'held' : 'to_review'}`)}</p>
-      <Heading dir="auto">{subject ? whose(subject.attributes) : t(one.changes ? 'limit.title' : 'case.title')}</Heading>
-      <p class="hint breakable">
-        {time(one.time)}
-        {one.origin && ` · ${t('case.origin', { origin: `\u2068${one.origin}\u2069` })}`}
-      </p>
+      <p class="caption">{t(`queue.status.${reason === 'duplicate' ? reason : (row && one.can_accept) || one.changes ? 'held' : 'to_review'}`)}</p>
+      <Heading dir="auto">{titleOf(one)}</Heading>
+      {!one.changes && (
+        <p class="hint breakable">
+          {time(one.time)}
+          {one.origin && ` · ${t('case.origin', { origin: `\u2068${sourceName(one.origin)}\u2069` })}`}
+        </p>
+      )}
       {error && <Trouble error={error} />}
       {!one.changes && <p class="notice">{whyItWaits(one)}</p>}
       {one.not_applied && <p>{t('case.if_table_is_right')}</p>}
       {reason === 'duplicate_ended' && <p>{t('case.duplicate_status', { status: word('records', `status_${one.evidence}`) })}</p>}
       <OpenRequests requests={one.requests} />
       {withSurvivor && record && against ? (
-        <KeepOne pair={[against, record]} busy={busy} onKeep={(kept, revoked) => decide({ answer: withSurvivor.word, survivor: kept.attestation_number }, t('duplicate.done', numbersOf(kept, revoked)))} />
+        <KeepOne pair={[against, record]} busy={busy} onKeep={(kept, revoked) => decide({ answer: withSurvivor.word, survivor: kept.attestation_number }, { said: t('duplicate.done', numbersOf(kept, revoked)) })} />
       ) : (
         <Evidence of={one} />
       )}

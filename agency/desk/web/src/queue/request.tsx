@@ -22,10 +22,10 @@ import { SayCorrectionKind } from '../record/correction_kind';
 import { valuesIn } from '../record/draft';
 import { Doubts } from '../record/form';
 import { type Key, number, readableName, t, time, word } from '../words';
-import { Evidence } from './case';
+import { Evidence, isAboutSource, outcomeOfAnswer } from './case';
 import { renewCounts } from './counts';
 
-/** `conflict` is the case that the request would accept, if that replaces a record or confirms a table's changes. */
+/** `conflict` is the case that the request would answer, if that replaces a record or is about a source. */
 type Request = ReplyOf<'clerk request'> & { conflict?: ShownCase };
 
 async function loadRequest(id: number): Promise<Request> {
@@ -61,18 +61,26 @@ function inWords(line: string): string {
 
 const isCorrection = ({ act, carries_out, records }: Request) => act === 'correct' && carries_out && records.length > 0;
 
+const answersSource = ({ conflict }: Request) => !!conflict && isAboutSource(conflict);
+
+function answerOf({ options, conflict }: Request): string {
+  const { answer } = options as Json;
+  return conflict!.answers.find((one) => one.word === answer || one.same_as === answer)?.word ?? answer;
+}
+
 const overridesOf = ({ shown }: Request) => [...new Set(shown.filter((line) => line.startsWith(OVERRIDES)))].map((line) => line.slice(OVERRIDES.length));
 
 /** Returns the lines that no comparison shows. */
 function linesOf(asked: Request): string[] {
-  if (asked.conflict?.changes) return [];
   const isCompared = (line: string) => isCorrection(asked) || (asked.conflict && line.includes(' → ')) || (asked.new_records.length === 1 && line.startsWith('+ ')) || (asked.survivor && /^(attestation \d|survivor:)/.test(line));
   const options = Object.entries(asked.options ?? {}).filter(([name, value]) => value && String(value) && !SHOWN_OPTIONS.includes(name));
+  const ofOptions = options.map(([name, value]) => word('option', name) + (value === true ? '' : `: ${value}`));
+  if (answersSource(asked)) return [`${t('case.answer')}: ${word('case.answer', answerOf(asked))}`, ...ofOptions];
   return [
     ...asked.records.map((one) => `\u2068${whose(one.attributes)}\u2069 · ${word('type', one.record_type)} · \u2066${one.number_as_registered}\u2069`),
     ...(asked.more_records > 0 ? [t('approvals.more', { count: number(asked.more_records) })] : []),
     ...asked.shown.filter((line) => !line.startsWith(OVERRIDES) && !isCompared(line)).map(inWords),
-    ...options.map(([name, value]) => word('option', name) + (value === true ? '' : `: ${value}`)),
+    ...ofOptions,
   ];
 }
 
@@ -108,14 +116,15 @@ function Values({ asked }: { asked: Request }) {
 }
 
 /** Carries out the caller's approved request. A certificate or an export is saved as a file. */
-async function finish({ request, act, survivor, conflict }: Request): Promise<Outcome> {
+async function finish(asked: Request): Promise<Outcome> {
+  const { request, act, survivor } = asked;
   const out = newFile(act === 'print' ? 'pdf' : 'json');
   const { ok, operation, result }: Json = await call('clerk finish', { request, out });
   if (result.past_limit_case) return { said: t('case.past_limit') };
   if (!ok) throw new DeskError(whyOfField(result.refusals?.[0]?.reason));
   if (result.file) saveAs(await read(out), `${request}.${act === 'print' ? 'pdf' : result.as === 'credential' ? 'json' : 'txt'}`);
   if (operation === 'records decide' && !survivor && result.attestation_number !== null) return { said: t('new.done'), toPrint: result.attestation_number };
-  if (conflict?.changes) return { said: t('limit.confirmed') };
+  if (asked.conflict?.changes) return outcomeOfAnswer(asked.conflict, answerOf(asked));
   if (operation !== 'records add') return { said: t('approvals.done', { number: request }) };
   return { said: `${t('new.done')}: \u2068${whose(result.attributes)}\u2069`, toPrint: result.attestation_number };
 }
@@ -141,7 +150,7 @@ export function RequestTask({ id, onDone }: { id: number; onDone: (outcome: Outc
   const isOwn = ['asked', 'approved'].includes(asked.status);
   const waits = ['asked', 'to_approve'].includes(asked.status) || carriesOut; // A change of staff may have failed after its approval.
   const people = [...asked.new_records, ...asked.records];
-  const isAboutOne = people.length === 1 && asked.more_records === 0 && !asked.conflict?.changes;
+  const isAboutOne = people.length === 1 && asked.more_records === 0 && !answersSource(asked);
   const counts = Object.entries(asked.counts).map(([one, count]) => `${actName(one)}: ${number(count)}`);
   const look = isFinal(act) || overridesOf(asked).length > 0 ? 'danger' : 'primary';
   const approve = async () => {

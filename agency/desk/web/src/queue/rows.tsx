@@ -6,6 +6,7 @@ import { contentOf } from '../parts/drafts';
 import { goTo, sendTo } from '../parts/page_request';
 import { type Column, Table } from '../parts/table';
 import { type Colour, Tag } from '../parts/tag';
+import { sourceName } from '../parts/why';
 import { addressOfDraft, attributesIn, callIn } from '../record/draft';
 import { age, type Key, t, time, word } from '../words';
 import { actName } from './request';
@@ -27,6 +28,8 @@ const STATUSES: Record<string, [Colour, next: Key]> = {
   print: ['blue', 'print'],
 };
 
+const CASES_OF_SOURCES: Record<string, Key> = { past_limit: 'limit.title', replaced_documents: 'case.replaced_title' };
+
 /** Only its draft says who a new record is about. */
 export function named(row: TaskRow): TaskRow {
   const { request } = callIn(row.draft);
@@ -35,13 +38,14 @@ export function named(row: TaskRow): TaskRow {
   return { ...row, names, record_type: request.type, number: names[numberOf(request.type)] ?? '' };
 }
 
-export const subjectOf = ({ names, number, title }: TaskRow) => whose(names) || number || title || t('queue.nameless');
+export const subjectOf = ({ names, number, title }: TaskRow) => whose(names) || number || sourceName(title) || t('queue.nameless');
 
 function taskOf({ kind, topic, record_type: type }: TaskRow): string {
   const [form] = topic.split(' ');
   const isChange = (kind === 'approval' && topic !== 'publish') || (kind === 'draft' && type && form !== 'new');
   if (type) return isChange ? `${word('type', type)} · ${actName(form)}` : word('type', type);
   if (kind === 'approval') return actName(topic);
+  if (kind === 'case' && topic in CASES_OF_SOURCES) return t(CASES_OF_SOURCES[topic]);
   return kind === 'notice' ? t('queue.kind.notice') : word('menu', form === 'letterhead' ? form : 'register');
 }
 
