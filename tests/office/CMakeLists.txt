@@ -26,7 +26,7 @@ set(world_on_postgres ${CMAKE_SOURCE_DIR}/scripts/postgres run $<TARGET_FILE:sym
 symbolon_test(office.simulation_of_world symbolon-world-sim 0 60)
 symbolon_test(office.simulation_of_fixed_histories symbolon-world-sim --fixed)
 symbolon_test(office.simulation_of_guarantees symbolon-world-sim --guarantees 0 20)
-symbolon_test(office.simulation_of_guarantees_without_limit symbolon-world-sim --guarantees --version-3 0)
+symbolon_test(office.simulation_of_guarantees_without_limit symbolon-world-sim --guarantees --no-limit 0 3)
 set_property(TEST office.simulation_of_guarantees_without_limit PROPERTY PASS_REGULAR_EXPRESSION "more than the limit allows")
 symbolon_test(office.simulation_of_world_on_postgres ${world_on_postgres} 0 6)
 symbolon_test(office.simulation_of_guarantees_on_postgres ${world_on_postgres} --guarantees 0 3)

@@ -23,6 +23,7 @@ std::string WhyRowsWait(const WaitingChanges& changes) {
   std::vector<std::string> names;
   names.reserve(changes.tables.size());
   for (const auto& [name, time] : changes.tables) names.push_back(fmt::format("{} of {}", name, time));
+  if (names.size() > 2) names = {fmt::format("{} tables up to {}", names.size(), names.back())};
   const std::string tables =
       fmt::format("{} from the source \"{}\"", fmt::join(names, " and "), changes.source);
   if (changes.is_answered)

@@ -159,7 +159,8 @@ absl::StatusOr<bool> RowStatuses::IsOverruled(const std::optional<Demand>& deman
   if (!demand || demand->act == Act::kReinstate || demand->effect == StatusEffect::kOnlyNoted) return false;
   // The row has only suspended the record so far, and no clerk has taken that back.
   if (demand->meanwhile != RowChange::kNotSuspended &&
-      !runs_.HeldFor(MarkOfNumber(row.key, *row.record)).empty())
+      std::ranges::any_of(runs_.HeldFor(MarkOfNumber(row.key, *row.record)),
+                          [&](const RowChange& held) { return held.act() == demand->act; }))
     return false;
   ASSIGN_OR_RETURN(const ListedRows::Repetition repetition, listed_.RepetitionOf(row, cells, id));
   if (repetition == ListedRows::Repetition::kNewAct) return false;

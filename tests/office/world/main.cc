@@ -52,8 +52,8 @@ constexpr uint64_t kForAllOperations = 60;
 
 class Run {
  public:
-  Run(bool of_guarantees, int newest_version, Sweep* sweep)
-      : of_guarantees_(of_guarantees), newest_version_(newest_version), sweep_(sweep) {}
+  Run(bool of_guarantees, bool lifts_limit, Sweep* sweep)
+      : of_guarantees_(of_guarantees), lifts_limit_(lifts_limit), sweep_(sweep) {}
 
   void Take(uint64_t seed, bool prints_steps) {
     if (sweep_ != nullptr) {
@@ -101,7 +101,7 @@ class Run {
     if (!of_guarantees_) return RunHistory(seed, folder_, database_, coverage_, sweep_);
     History history;
     history.violation = Play(seed, folder_, database_, history.trace, [&](Stage& stage) {
-      stage.newest_version = newest_version_;
+      stage.lifts_limit = lifts_limit_;
       guarantees::Live(stage, seed, reached_);
     });
     return history;
@@ -167,7 +167,7 @@ class Run {
   }
 
   const bool of_guarantees_;
-  const int newest_version_;
+  const bool lifts_limit_;
   Sweep* const sweep_;
   const std::filesystem::path folder_ = Folder();
   const std::string database_ = Database();
@@ -179,7 +179,7 @@ class Run {
 
 int Main(std::vector<std::string> words) {
   const bool of_guarantees = std::erase(words, "--guarantees") > 0;
-  const int newest_version = std::erase(words, "--version-3") > 0 ? 3 : 4;
+  const bool lifts_limit = std::erase(words, "--no-limit") > 0;
   std::optional<Sweep> sweep;
   if (words.size() > 2 && words[0] == "--sweep") {
     const bool has_only = words.size() > 4 && words[2] == "--only";
@@ -189,7 +189,7 @@ int Main(std::vector<std::string> words) {
   UseSeededRandomness();
   if (words.empty() || words.size() > 2 || sodium_init() < 0) {
     fmt::print(stderr,
-               "usage: symbolon-world-sim [--guarantees [--version-3] | --sweep CALLS [--only OPERATION]] "
+               "usage: symbolon-world-sim [--guarantees [--no-limit] | --sweep CALLS [--only OPERATION]] "
                "SEED | FIRST END "
                "| --seconds SECONDS\n"
                "       symbolon-world-sim --fixed [NAME]\n");
@@ -201,7 +201,7 @@ int Main(std::vector<std::string> words) {
     return 1;
   }
   if (words[0] == "--fixed") return PlayFixed(words.size() == 2 ? words[1] : "") ? 0 : 1;
-  Run run(of_guarantees, newest_version, sweep ? &*sweep : nullptr);
+  Run run(of_guarantees, lifts_limit, sweep ? &*sweep : nullptr);
   if (words[0] == "--seconds") {
     run.TakeFor(std::chrono::seconds(std::stoull(words.at(1))), std::random_device()());
   } else if (words.size() == 1) {

@@ -96,7 +96,7 @@ FAULTS = {
         world('`publish`: false green code: it is revoked'),
     ),
     "the executor stops a table that lifts the office's suspension": Fault(
-        'office/publish/apply_statuses.cc', r'LiftableByTable\(author, stored.causes\)', 'stored.causes',
+        'office/publish/apply_statuses.cc', r'LiftableByTable\(.*, stored.causes\)', 'stored.causes',
         world('has not passed admission'),
     ),
     'lost rows are published as new': Fault(
@@ -147,12 +147,16 @@ FAULTS = {
         world('lost protection: a notice has arrived'),
     ),
     "the limit forgets a day's earlier runs": Fault(
-        'office/publish/run_limit.cc', r'now_ms_ \+ kApprovalWindowMs', 'now_ms_',
+        'office/publish/run_limit.cc', r'until_ms > now_ms && ', 'until_ms < now_ms && ',
         guarantees('more than the limit allows'),
     ),
     'a confirmation past the limit covers any values': Fault(
-        'office/publish/run_limit.cc', r'one.Key\(\) == change.Key\(\)', 'one.act == change.act',
+        'office/publish/row_changes.cc', r'change.values = MarkOfValue\(Sha256\(plain\)\);', '',
         guarantees('more than the limit allows'),
+    ),
+    'a later table replaces all held rows': Fault(
+        'office/publish/held_rows.cc', r'plan.changes.listed.contains\(row.number\)', 'true',
+        guarantees('is forgotten'),
     ),
     'an approval is used up before its change is stored': Fault(
         'office/vault/approvals/approval_use.cc', r'(  RETURN_IF_ERROR\(UseUpApproval\(vault, request\)\);\n)[^}]*',

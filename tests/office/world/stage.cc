@@ -2,7 +2,9 @@
 
 #include "app/admin/migration.h"
 #include "app/admin/staff.h"
+#include "files/atomic_file.h"
 #include "office/vault/database/postgres.h"
+#include "tables/mapping_meaning.h"
 #include "tests/office/world/history.h"
 #include "tests/office/world/machine.h"
 
@@ -11,12 +13,13 @@ namespace {
 
 constexpr uint64_t kKeepYears = 80;
 
-std::string MappingOf(const std::string& type, const Values& example, const Layout& layout, int version) {
+std::string MappingOf(const std::string& type, const Values& example, const Layout& layout,
+                      bool lifts_limit) {
   std::string text = fmt::format("version = {}\nrecord_type = '{}'\nrecord_version = 1\nkeep_years = {}\n",
-                                 version, type, kKeepYears);
-  if (version >= 4 && layout.change_limit) text += fmt::format("change_limit = {}\n", *layout.change_limit);
-  if (version >= 4 && !layout.former_source.empty())
-    text += fmt::format("former_source = '{}'\n", layout.former_source);
+                                 layout.version, type, kKeepYears);
+  if (const auto limit = lifts_limit ? 1000 : layout.change_limit)
+    text += fmt::format("change_limit = {}\n", *limit);
+  if (!layout.former_source.empty()) text += fmt::format("former_source = '{}'\n", layout.former_source);
   if (layout.only_statuses) text += "only_statuses = true\n";
   if (!layout.name.empty()) text += fmt::format("source = '{}'\n", layout.name);
   text += fmt::format("[csv]\nencoding = 'utf-8'\ndelimiter = ','\n[status.{}]\n", layout.heading);
@@ -67,11 +70,10 @@ app::PublishTable Stage::Table(const std::string& type, const std::vector<TableR
     text += "\n" + layout.prefix + row.status;
     for (const auto& [name, value] : row.values) text += "," + value;
   }
-  return {{.file = home.Write(layout.heading + ".csv", text + "\n"),
-           .mapping =
-               home.Write(layout.heading + ".toml",
-                          MappingOf(type, rows[0].values, layout, std::min(layout.version, newest_version))),
-           .yes = true}};
+  return {
+      {.file = home.Write(layout.heading + ".csv", text + "\n"),
+       .mapping = home.Write(layout.heading + ".toml", MappingOf(type, rows[0].values, layout, lifts_limit)),
+       .yes = true}};
 }
 
 std::optional<app::ShowRecord::Reply> Stage::Show(const Entry& entry) {
@@ -82,6 +84,11 @@ std::optional<app::ShowRecord::Reply> Stage::Show(const Entry& entry) {
 
 std::vector<app::ShownCase> Stage::Cases(const std::string& office) {
   return Must(home.Ask(app::ListCases(), office)).cases;
+}
+
+std::string UnnamedSourceOf(const app::PublishTable& table) {
+  const std::string mapping = Must(files::ReadWholeFile(table.mapping, 1 << 20));
+  return office::NameOfUnnamedSource(Must(office::ParseMapping(mapping, "")));
 }
 
 app::RecordSelector SelectorOf(const Entry& entry) {

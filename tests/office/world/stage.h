@@ -10,8 +10,6 @@
 
 namespace symbolon::world {
 
-inline constexpr int kDefaultLimit = 5;
-
 // Describes a source's table and its mapping.
 struct Layout {
   std::string heading = "status";  // This names the status column.
@@ -22,14 +20,8 @@ struct Layout {
   std::string dropped{};        // The table has this attribute's column, but the mapping does not read it.
   bool only_statuses = false;
   int version = 1;
-  // Only version 4 states these.
   std::optional<int> change_limit{};
   std::string former_source{};
-
-  // Returns the limit of its runs in an office with few records, or nothing if it has none.
-  std::optional<int> Limit() const {
-    return version < 4 ? std::nullopt : std::optional(change_limit.value_or(kDefaultLimit));
-  }
 };
 
 struct TableRow {
@@ -81,12 +73,14 @@ class Stage {
   std::optional<Federation> federation;
   Site home;
   Border border;
-  int newest_version = 4;  // A mapping of a later version is written as one of this version.
+  bool lifts_limit = false;  // Every mapping is written with a limit that no table reaches.
 
  private:
   std::string& trace_;
 };
 
+// Returns the name under which the office knows the table's mapping, which states none.
+std::string UnnamedSourceOf(const app::PublishTable& table);
 app::RecordSelector SelectorOf(const Entry& entry);
 // Names the entry's record for a change.
 app::ChangeRequest The(const Entry& entry);

@@ -8,7 +8,7 @@
 namespace symbolon::world {
 namespace {
 
-constexpr int kWeeks = 53, kWeekOfNaming = 44, kMostQuestions = 3;
+constexpr int kWeeks = 53, kWeekOfNaming = 9;
 constexpr const char* kFamilies[] = {"Bui",  "Chau",  "Dang",   "Giang", "Hoang", "Kieu",
                                      "Lam",  "Mac",   "Nghiem", "Ong",   "Phan",  "Quan",
                                      "Tieu", "Vuong", "Trinh",  "Doan",  "Luu",   "Thach"};
@@ -68,13 +68,16 @@ void ASingleRegisterHasAQuietYear(Stage& stage) {
   std::mt19937_64 random(1);
   std::vector<Line> lines;
   Layout layout;
-  int questions = 0;
+  std::string unnamed_as;
   for (int week = 0; week < kWeeks; ++week) {
     bool returns_some = false;
     for (Line& line : lines) returns_some |= Edit(line, random);
     if (week % 3 == 0) lines.push_back(NewBirth(week / 3));
-    if (week % 5 == 4) layout.has_extra_word = !layout.has_extra_word;
-    if (week == kWeekOfNaming) layout.name = "Town";
+    if (week == kWeekOfNaming) {
+      layout.name = "Town";
+      layout.former_source = unnamed_as;
+    }
+    if (week >= kWeekOfNaming && week % 5 == 4) layout.has_extra_word = !layout.has_extra_word;
     stage.Trace(fmt::format("week {}: name='{}' extra_word={:d} again={:d}", week, layout.name,
                             layout.has_extra_word, returns_some));
 
@@ -84,13 +87,8 @@ void ASingleRegisterHasAQuietYear(Stage& stage) {
     app::PublishTable table = stage.Table("birth", rows, layout);
     table.correct = true;
     table.again = returns_some;
-    app::TableReport report = stage.Do("", table);
-    // A clerk says that the edited mapping is the register's. The question may come once for each pair of mappings.
-    for (const app::ShownCase& one : stage.Cases("")) {
-      if (one.reason != "other_source" || ++questions > kMostQuestions) continue;
-      stage.Do("", app::DecideCase{one.id, "same-source"});
-      report = stage.Do("", table);
-    }
+    if (week == 0) unnamed_as = UnnamedSourceOf(table);
+    const app::TableReport report = stage.Do("", table);
     for (const app::ShownCase& one : stage.Cases(""))
       Demand(false, fmt::format("week {} opens the case {}", week, one.reason));
     Demand(report.ok, fmt::format("the export of week {} is refused", week));

@@ -88,12 +88,13 @@ void SendDoubtfulTable(Town& town) {
   Job job{.source = source.title,
           .rows = {{entry->id, {doubtful.rows.back().values, status, cells}}},
           .ground = status == Status::kValid ? "" : source.ground,
-          .edition = EditionOfMapping(source),
           .is_table = true,
           .corrects = true,
-          .only_statuses = source.layout.only_statuses};
+          .only_statuses = source.layout.only_statuses,
+          .is_doubtful = true,
+          .other_rows = static_cast<int>(doubtful.rows.size()) - 1};
   RunTable(town, source, entry->office, table, job);
-  job.is_applied = false;
+  job.is_applied = job.is_read = false;
   town.judge->SeeAfterDoubtfulTable(job, town.Look());
 }
 
@@ -124,7 +125,7 @@ void OverruleSources(Town& town) {
     town.judge->NoteLifting(entry->id, source);
   }
   town.judge->SeeAfterClerk(town.Look());
-  Source& overruled = *std::ranges::find(town.sources, source.substr(0, source.find('/')), &Source::title);
+  Source& overruled = *std::ranges::find(town.sources, SourceOfCause(source), &Source::title);
   if (overruled.editions.contains(entry->id) && !town.OneIn(4)) SendNightly(town, overruled, *entry);
 }
 

@@ -48,20 +48,8 @@ void Judge::NoteReinstatement(int record, const std::string& ground) {
 
 void Judge::NoteReturn(int record) {
   decisions_[record].revokers.clear();
-  decisions_[record].limited.clear();
   decisions_[record].is_overruled_anew = true;
   decisions_[record].refused_returns.clear();
-}
-
-void Judge::NoteNaming(const std::string& source, const std::string& edition) {
-  const auto rename = [&](auto& by_lister) {
-    if (auto former = by_lister.extract(source + edition)) by_lister.emplace(source, former.mapped());
-  };
-  for (Decisions& decided : decisions_) {
-    rename(decided.suspensions);
-    rename(decided.ending_rows);
-    rename(decided.absences);
-  }
 }
 
 void Judge::NoteDuplicate(int duplicate, int survivor) {
@@ -71,7 +59,6 @@ void Judge::NoteDuplicate(int duplicate, int survivor) {
   kept.is_restricted |= ended.is_restricted;
   for (const auto& suspension : ended.suspensions) {
     if (suspension.first != kOpenCrvs) kept.suspensions.insert(suspension);
-    if (suspension.first.ends_with(kPastLimit)) kept.put_back.insert(suspension.first);
   }
 }
 
@@ -132,7 +119,7 @@ void Judge::CheckReturn(const Job& job, int record, const View& now) {
   if (seen.status == Status::kRevoked) {
     const bool must_ask = job.again && !job.only_statuses && job.is_applied && !may_lift &&
                           decided.refused_returns.empty() && job.rows.at(record).status == Status::kValid;
-    Demand(!must_ask || job.rows.at(record).is_refused || HasCaseAbout(now, record) || job.is_past_limit,
+    Demand(!must_ask || job.rows.at(record).is_refused || HasCaseAbout(now, record),
            "2: --again meets another's revocation, and opens no case; " + seen.title);
     return;
   }
@@ -143,7 +130,6 @@ void Judge::CheckReturn(const Job& job, int record, const View& now) {
            "2: a job brings back what a clerk has kept revoked; " + seen.title);
   }
   decided.revokers.clear();
-  decided.limited.clear();
   decided.refused_returns.clear();
   decided.survivor.reset();
 }
@@ -155,9 +141,8 @@ void Judge::CheckChangedValues(const Job& job, int record, const Seen& now) cons
     const std::string value = now.ValueOf(name),
                       what = fmt::format("; {}, {} from '{}' to '{}'", now.title, name,
                                          view_.records[record].ValueOf(name), value);
-    const bool is_repair = name == job.dropped && value.empty() && decided.authors.at(name) == job.source;
-    Demand(is_repair || row.contains(name), "1: a source changes an attribute that it does not map" + what);
-    Demand(is_repair || row.at(name) == value, "1: a record gets a value that its row does not have" + what);
+    Demand(row.contains(name), "1: a source changes an attribute that it does not map" + what);
+    Demand(row.at(name) == value, "1: a record gets a value that its row does not have" + what);
     if (job.is_clerks_word) continue;
     Demand(!job.only_statuses, "1: a list of statuses changes a value" + what);
     const bool has_stated =
@@ -181,41 +166,54 @@ void Judge::CheckChangedValues(const Job& job, int record, const Seen& now) cons
   }
 }
 
-// The guarantees are no excuse for doing nothing. A correction applies if nobody else has changed a value, and after an adoption it waits.
-void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) {
+bool Judge::IsTooGrave(const Job& job, int record) const {
+  const auto& suspensions = decisions_[record].suspensions;
+  return job.ground == "lost" && suspensions.contains(job.source) && IsGrave(suspensions.at(job.source));
+}
+
+bool Judge::IsUndisputed(const Job& job, int record) const {
+  return IsOnly(job.source, decisions_[record].editors);
+}
+
+Values Judge::AwaitedValues(const Job& job, int record, const View& view) const {
   const Decisions& decided = decisions_[record];
-  const Seen& seen = now.records[record];
-  if (!job.is_table || job.only_statuses || !job.corrects || !job.is_applied || !seen.IsLive() ||
-      !decided.dismissed.empty() || job.rows.at(record).is_refused ||
-      job.rows.at(record).status == Status::kRevoked)
-    return;
-  const auto ending = decided.ending_rows.find(job.Lister());
-  if (ending != decided.ending_rows.end() && ending->second == job.rows.at(record).cells &&
-      !(job.rows.at(record).status == Status::kSuspended && decided.suspensions.contains(job.Lister())))
-    return;  // A clerk has overruled this row.
-  // A correction that links the record to an ended or forged one is held, and the guarantees say nothing about holds.
+  const Seen& seen = view.records[record];
+  const Row& row = job.rows.at(record);
+  if (!job.is_table || job.only_statuses || !job.corrects || !job.is_read || !seen.IsLive() ||
+      !decided.dismissed.empty() || row.is_refused || row.status == Status::kRevoked)
+    return {};
+  const auto ending = decided.ending_rows.find(job.source);
+  if (ending != decided.ending_rows.end() && ending->second == row.cells &&
+      !(row.status == Status::kSuspended && decided.suspensions.contains(job.source)))
+    return {};  // A clerk has overruled this row.
+  // A correction that links the record to an ended or forged one waits in a case, and the guarantees say nothing about that.
   const auto is_hold = [&](const auto& one) {
     return one.second.record == record && !one.second.row.empty() &&
            (one.second.reason == "repeats_ended" || one.second.reason == "rests_on_fraud");
   };
-  if (std::ranges::any_of(now.cases, is_hold)) return;
-  Values row = job.rows.at(record).values;
-  if (decided.authors.contains(job.dropped) && decided.authors.at(job.dropped) == job.source)
-    row[job.dropped] = "";
+  if (std::ranges::any_of(view.cases, is_hold)) return {};
+  Values awaited;
   const auto last = decided.listed.find(job.source);
-  for (const auto& [name, value] : row) {
+  for (const auto& [name, value] : row.values) {
     // A row that was held before its record existed has supplied no value.
     const bool was_stated = decided.stated.contains(job.source) && last != decided.listed.end() &&
                             last->second.contains(name) && last->second.at(name) == seen.ValueOf(name);
-    if (seen.ValueOf(name) == value || (value.empty() && name != job.dropped && !was_stated)) continue;
+    if (seen.ValueOf(name) != value && (!value.empty() || was_stated) &&
+        !limits_.MayBeKept(job.source, name, value))
+      awaited[name] = value;
+  }
+  return awaited;
+}
+
+// The guarantees are no excuse for doing nothing. A correction applies if nobody else has changed a value, and after an adoption it waits.
+void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) const {
+  const Decisions& decided = decisions_[record];
+  const Seen& seen = now.records[record];
+  const auto last = decided.listed.find(job.source);
+  for (const auto& [name, value] : AwaitedValues(job, record, now)) {
     const std::string what =
         fmt::format("; {}, {} is '{}', and not '{}'", seen.title, name, seen.ValueOf(name), value);
-    if (job.is_past_limit && IsOnly(job.source, decided.editors) &&
-        seen.attestation == view_.records[record].attestation) {
-      findings_.left_out.emplace(record, Change::kCorrection);
-      return;
-    }
-    Demand(!IsOnly(job.source, decided.editors), "1: an undisputed correction is not applied" + what);
+    Demand(!IsUndisputed(job, record), "1: an undisputed correction is not applied" + what);
     const bool is_news = !value.empty() && !decided.replacers.contains({name, value}) &&
                          last != decided.listed.end() && last->second.at(name) != value;
     Demand(!decided.is_adopted || decided.followers.contains(job.source) || !is_news ||
@@ -227,7 +225,7 @@ void Judge::CheckAwaitedValues(const Job& job, int record, const View& now) {
 void Judge::CheckSurvivor(const Job& job, int record, const View& now) const {
   const Decisions& decided = decisions_[record];
   if (!decided.survivor || job.rows.at(record).status != Status::kSuspended ||
-      decided.suspensions.contains(job.Lister()))
+      decided.suspensions.contains(job.source))
     return;
   const Seen& kept = now.records[*decided.survivor];
   if (kept.status != Status::kValid || !decisions_[*decided.survivor].dismissed.empty()) return;
@@ -241,8 +239,7 @@ bool Judge::RepeatsRowsAbout(const Job& job, const std::set<int>& records) const
     const bool is_about_them =
         records.contains(row.first) || (decided.survivor && records.contains(*decided.survivor));
     // A suspending row that returns to its list is a new act, if a clerk has lifted its suspension.
-    const bool returns =
-        decided.absences.contains(job.Lister()) && !decided.suspensions.contains(job.Lister());
+    const bool returns = decided.absences.contains(job.source) && !decided.suspensions.contains(job.source);
     return !is_about_them || (!returns && decided.last_rows.contains(job.source) &&
                               decided.last_rows.at(job.source) == row.second);
   });
@@ -252,13 +249,13 @@ bool Judge::NewlySuspendsDuplicateOf(const Job& job, int survivor) const {
   return std::ranges::any_of(job.rows, [&](const auto& row) {
     const Decisions& decided = decisions_[row.first];
     return decided.survivor == survivor && row.second.status == Status::kSuspended &&
-           !decided.suspensions.contains(job.Lister());
+           !decided.suspensions.contains(job.source);
   });
 }
 
 void Judge::CheckNewCases(const Job& job, const View& now) {
   for (const auto& [id, open] : now.cases) {
-    // A mapping that has got its first name may be another list, whose suspension no clerk has dismissed.
+    // No clerk has dismissed this suspension.
     if (open.reason == "duplicate_ended" && NewlySuspendsDuplicateOf(job, open.record)) continue;
     if (open.record < 0 || (view_.cases.contains(id) && view_.cases.at(id) == open)) continue;
     const Seen& seen = view_.records[open.record];
@@ -286,14 +283,11 @@ void Judge::NoteRow(const Job& job, int record, const Seen& now) {
   decided.last_rows.insert_or_assign(job.source, row);
   const bool is_taken =
       std::ranges::all_of(row.values, [&](const auto& one) { return now.ValueOf(one.first) == one.second; });
-  if (is_taken || !(job.is_past_limit || row.is_refused)) decided.listed[job.source] = row.values;
+  if (is_taken || !row.is_refused) decided.listed[job.source] = row.values;
   std::erase_if(decided.refused_values,
                 [&](const auto& one) { return one.first == job.source && one.second != row.values; });
   if (now.status == Status::kAbsent) return;
   NoteValues(job.source, record, now);
-  // A mended mapping only withdraws its value, and says nothing against it.
-  std::erase_if(decided.replacers,
-                [&](const auto& one) { return one.first.first == job.dropped && one.second == job.source; });
   std::erase_if(decided.only_by_hand, [&](const std::string& name) {
     return row.values.contains(name) && row.values.at(name) == now.ValueOf(name);
   });
@@ -308,44 +302,22 @@ void Judge::NoteRow(const Job& job, int record, const Seen& now) {
 // A refused table lifts nothing. A row with a mistake need not.
 void Judge::NoteValidRow(const Job& job, int record, const Seen& now) {
   Decisions& decided = decisions_[record];
-  const Seen& before = view_.records[record];
-  // A table that is past the limit may be an old one, so a clerk's decision against a later row outlasts it.
-  if (!job.is_past_limit || job.only_statuses || job.rows.at(record).is_refused || !before.IsLive() ||
-      before.IsSuspendedBy(job.source)) {
-    decided.ending_rows.erase(job.Lister());
-    decided.absences.erase(job.Lister());
-  }
-  decided.limited.erase(job.source);
+  decided.ending_rows.erase(job.source);
+  decided.absences.erase(job.source);
   const bool is_in_doubt = job.rows.at(record).is_refused && now.causes == view_.records[record].causes;
   if (!job.is_applied || is_in_doubt) return;
-  const std::string stand_in = job.source + kPastLimit;
-  const auto own = decided.suspensions.find(job.Lister());
-  const bool is_too_grave = own != decided.suspensions.end() && job.ground == "lost" && IsGrave(own->second);
-  const bool waits = job.is_past_limit && now.IsSuspendedBy(job.source) && !is_too_grave;
-  if (decided.put_back.contains(stand_in) && decided.suspensions.contains(stand_in)) {
-    findings_.may_count.insert(record);
-    if (waits && now.IsLive()) findings_.left_out.emplace(record, Change::kLifting);
-    if (waits) return;
-  }
-  decided.put_back.erase(stand_in);
-  reached_.Note(Reached::kValidRowRestores, decided.suspensions.erase(stand_in) > 0);
-  if (own == decided.suspensions.end() || is_too_grave) return;
-  if (waits) {
-    if (now.IsLive()) findings_.left_out.emplace(record, Change::kLifting);
-    return;
-  }
-  findings_.lifted.insert(record);
-  decided.suspensions.erase(own);
+  reached_.Note(Reached::kValidRowRestores, decided.suspensions.erase(job.source + kProvisional) > 0);
+  if (!IsTooGrave(job, record)) decided.suspensions.erase(job.source);
 }
 
 // A suspending row that has left its list is a new act when it returns.
 void Judge::NoteAbsences(const Job& job, bool is_whole_run) {
   for (int record = 0; record < std::ssize(decisions_); ++record) {
     Decisions& decided = decisions_[record];
-    for (const auto& [lister, cells] : decided.ending_rows) {
-      if (!job.rows.contains(record) && lister.starts_with(job.source) && cells.contains("suspended {"))
-        decided.absences[lister] |= is_whole_run && lister == job.Lister();
-    }
+    const auto ending = decided.ending_rows.find(job.source);
+    if (!job.rows.contains(record) && ending != decided.ending_rows.end() &&
+        ending->second.contains("suspended {"))
+      decided.absences[job.source] |= is_whole_run;
   }
 }
 
@@ -356,19 +328,17 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
   if (now.records[record].status == Status::kAbsent || !row.status) return;
   decided.doubtful_revokers.erase(job.source);
   if (row.status == Status::kValid) return NoteValidRow(job, record, now.records[record]);
-  const auto absence = decided.absences.extract(job.Lister());
+  const auto absence = decided.absences.extract(job.source);
   const Seen &before = view_.records[record], &seen = now.records[record];
   const bool has_acted = seen.status != before.status || seen.causes != before.causes;
   // A bad row with somebody else's name does not replace what the source has said of a revoked record.
   if (row.is_refused && !before.IsLive() && row.values.contains("family_name") &&
-      row.values.at("family_name") != seen.ValueOf("family_name") &&
-      decided.ending_rows.contains(job.Lister()))
+      row.values.at("family_name") != seen.ValueOf("family_name") && decided.ending_rows.contains(job.source))
     return;
   const bool is_repeated =
-      job.is_table && std::exchange(decided.ending_rows[job.Lister()], row.cells) == row.cells;
-  const bool holds = row.status == Status::kRevoked
-                         ? !decided.revokers.empty() || decided.limited.contains(job.source)
-                         : decided.suspensions.contains(job.Lister());
+      job.is_table && std::exchange(decided.ending_rows[job.source], row.cells) == row.cells;
+  const bool holds =
+      row.status == Status::kRevoked ? !decided.revokers.empty() : decided.suspensions.contains(job.source);
   const bool was_overruled = is_repeated && !holds && before.IsLive();
   const bool returns = absence && (absence.mapped() || has_acted);
   reached_.Note(Reached::kRowReturns, was_overruled && returns);
@@ -377,32 +347,21 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
            "2: a clerk has overruled a row, and its repetition opens no case; " + seen.title);
     return;
   }
-  const bool is_limited = row.status == Status::kRevoked && job.is_past_limit && seen.IsLive();
   // A spoilt row may no longer be clearly about its record.
-  const bool shows_suspension =
-      (is_limited || (row.status == Status::kSuspended && job.limit)) && seen.IsSuspendedBy(job.source);
+  const bool shows_suspension = row.status == Status::kSuspended && seen.IsSuspendedBy(job.source);
   if (row.is_refused && !has_acted && HasCaseAbout(now, record) && !holds && !shows_suspension) return;
   // The queue shows the case of such a row only while its record is valid.
   const bool names_another =
       row.values.contains("family_name") && row.values.at("family_name") != seen.ValueOf("family_name");
   if (row.is_refused && names_another && row.status == Status::kRevoked && !has_acted && !holds &&
-      !is_limited && seen.status == Status::kSuspended) {
+      seen.status == Status::kSuspended) {
     decided.doubtful_revokers.insert(job.source);
     return;
   }
-  if (is_limited) {
-    if (!decided.suspensions.contains(job.source + kPastLimit))
-      decided.put_back.erase(job.source + kPastLimit);
-    findings_.left_out.emplace(record, Change::kRevocation);
-    decided.suspensions.emplace(job.source + kPastLimit, "");
-    decided.limited.insert(job.source);
-    return;
-  }
   if (row.status == Status::kRevoked) decided.revokers.insert(job.source);
-  // A revocation may take the suspension along that has stood in for it.
-  if (!seen.IsLive()) decided.put_back.insert(job.source + kPastLimit);
-  if (!seen.IsLive() && !seen.IsSuspendedBy(job.source)) decided.suspensions.erase(job.source + kPastLimit);
-  if (row.status == Status::kSuspended) decided.suspensions.emplace(job.Lister(), job.ground);
+  if (row.status == Status::kSuspended) decided.suspensions.emplace(job.source, job.ground);
+  // The row's own act takes the place of its provisional suspension.
+  if (has_acted) decided.suspensions.erase(job.source + kProvisional);
 }
 
 void Judge::NoteValues(const std::string& author, int record, const Seen& now) {
@@ -459,28 +418,21 @@ void Judge::SeeAfterClerk(const View& now) {
   view_ = now;
 }
 
-void Judge::SeeAfterAnswer(const View& now) {
-  for (size_t one = 0; one < decisions_.size(); ++one) {
-    Demand(now.records[one].attestation == view_.records[one].attestation,
-           "limit: an answer replaces a certificate; " + now.records[one].title);
-  }
-  SeeAfterClerk(now);
-}
-
 void Judge::SeeAfterUndoing(const Job& job, const Memory& before, const View& now) {
   for (const auto& [record, row] : job.rows) {
     Demand(now.records[record].values == before.view.records[record].values,
            "an undoing does not restore a value; " + now.records[record].title);
     Decisions& decided = decisions_[record] = before.decisions[record];
-    if (row.status != Status::kRevoked || !view_.records[record].IsLive())
-      decided.put_back.insert(job.source + kPastLimit);
+    // A run that has settled a provisional suspension has settled it for good.
+    if (!now.records[record].IsProvisionalBy(job.source))
+      decided.suspensions.erase(job.source + kProvisional);
     // The source has still sent that row, and has stated those of its values that the record had anyway.
     for (const auto& [name, value] : FilledIn(row.values)) {
       if (now.records[record].ValueOf(name) == value) decided.stated[job.source].insert(name);
     }
-    if (row.status == Status::kSuspended) decided.absences.erase(job.Lister());
+    if (row.status == Status::kSuspended) decided.absences.erase(job.source);
     std::erase_if(decided.ending_rows,
-                  [&](const auto& one) { return one.first == job.Lister() && one.second != row.cells; });
+                  [&](const auto& one) { return one.first == job.source && one.second != row.cells; });
   }
   CheckStatuses(now);
   limits_.NoteUndoing(job);
@@ -493,13 +445,13 @@ void Judge::SeeAfterAccepting(uint64_t id, const View& now) {
   const int record = view_.cases.at(id).record;
   SeeAfterJob({.source = asked.source,
                .rows = {{record, {asked.rows.at(record).values}}},
-               .dropped = asked.dropped,
                .restricts = asked.restricts,
                .is_clerks_word = true},
               now);
 }
 
 void Judge::SeeAfterDoubtfulTable(const Job& job, const View& now) {
+  if (job.is_held) return SeeAfterHeldTable(job, now);
   const auto& [record, row] = *job.rows.begin();
   for (size_t one = 0; one < decisions_.size(); ++one) {
     Demand(now.records[one].values == view_.records[one].values,
@@ -508,12 +460,13 @@ void Judge::SeeAfterDoubtfulTable(const Job& job, const View& now) {
   for (const auto& [name, value] : FilledIn(row.values)) decisions_[record].stated[job.source].insert(name);
   NoteStatus(job, record, now);
   NoteAbsences(job, /*is_whole_run=*/false);
-  limits_.SeeAfterJob(job, std::exchange(findings_, {}), view_, now);
+  limits_.SeeAfterJob(job, {}, view_, now);
   CheckStatuses(now);
   view_ = now;
 }
 
 void Judge::SeeAfterJob(const Job& job, const View& now) {
+  if (job.is_held) return SeeAfterHeldTable(job, now);
   for (int record = 0; record < std::ssize(decisions_); ++record) {
     const Seen &before = view_.records[record], &seen = now.records[record];
     if (!job.rows.contains(record)) {
@@ -539,7 +492,7 @@ void Judge::SeeAfterJob(const Job& job, const View& now) {
     NoteStatus(job, record, now);
   }
   if (job.is_table) NoteAbsences(job, job.is_applied && !job.rows.empty());
-  limits_.SeeAfterJob(job, std::exchange(findings_, {}), view_, now);
+  limits_.SeeAfterJob(job, {}, view_, now);
   CheckStatuses(now);
   view_ = now;
 }

@@ -9,12 +9,14 @@ namespace symbolon::world::guarantees {
 inline constexpr char kClerk[] = "clerk", kOpenCrvs[] = "OpenCRVS";
 // All acts here have one user, who may take back their own error with a table.
 inline constexpr char kClerkInError[] = "clerk, in error";
-// A suspension with this suffix stands in for a revocation.
-inline constexpr char kPastLimit[] = "/past the limit";
+
+inline std::string SourceOfCause(const std::string& cause) {
+  return cause.substr(0, cause.find(kProvisional));
+}
 
 // What has been decided about one record. People and sources go by the names in Job::source.
 struct Decisions {
-  // Each key is a source, a source and kPastLimit, or kClerk and a ground. The value is the ground.
+  // Each key is a source, a source and kProvisional, or kClerk and a ground. The value is the ground.
   std::map<std::string, std::string> suspensions;
   std::set<std::string> revokers;
   // The last row of these sources may have revoked the record, which was suspended then. It needs a case once it is valid.
@@ -26,10 +28,8 @@ struct Decisions {
   std::map<std::string, std::string> ending_rows;
   // By source, a run has lacked that row, which suspends. The value says whether that run has surely counted as one.
   std::map<std::string, bool> absences;
-  // These suspensions of the limit were put back or inherited, or their record has been revoked. Lifting them may count.
-  std::set<std::string> put_back;
   std::set<std::string>
-      limited;  // The limit has turned the last revoked row of these sources into a suspension.
+      overruled_provisional;  // A clerk has lifted a provisional suspension of these sources.
   std::map<std::string, std::set<std::string>> stated;  // by source: the attributes that it has given a value
 
   std::map<std::string, std::string> authors;                            // These have set each present value.
@@ -38,7 +38,7 @@ struct Decisions {
   std::set<std::string>
       only_by_hand;  // A clerk has corrected these attributes, and no source has followed yet.
   std::map<std::string, Row> last_rows;  // by source
-  std::map<std::string, Values> listed;  // by source: its last row that no limit has left out
+  std::map<std::string, Values> listed;  // by source: its last row without a mistake
 
   bool is_overruled_anew = false;         // A clerk has overruled a source since the last answer about that.
   bool is_refused = false;                // A clerk has dismissed its held row for fraud.
@@ -84,17 +84,17 @@ class Judge {
   void NoteLifting(int record, const std::string& source) {
     decisions_[record].is_overruled_anew = true;
     decisions_[record].suspensions.erase(source);
-    decisions_[record].limited.erase(source.substr(0, source.find('/')));
+    if (source.ends_with(kProvisional))
+      decisions_[record].overruled_provisional.insert(SourceOfCause(source));
   }
   void NoteReturn(int record);
-  // The source's unnamed mapping, which had only this edition, gets the source's name.
-  void NoteNaming(const std::string& source, const std::string& edition);
   void NoteDuplicate(int duplicate, int survivor);
   void NoteDismissal(uint64_t id, const std::string& ground);
 
   void SeeAfterClerk(const View& now);
-  // The answer to the limit's question changes no record.
+  // An answer that lets held rows through changes no record.
   void SeeAfterAnswer(const View& now);
+  void SeeAfterDiscard(const std::string& source, const View& now);
   // The job was the only act since `before`.
   void SeeAfterUndoing(const Job& job, const Memory& before, const View& now);
   void SeeAfterAccepting(uint64_t id, const View& now);
@@ -109,10 +109,18 @@ class Judge {
     Status status;
   };
 
+  void SeeAfterHeldTable(const Job& job, const View& now);
+  void NoteHeldRow(const Job& job, int record, std::set<Item>& held) const;
+  // Whether the job's ground is too slight to lift its source's suspension.
+  bool IsTooGrave(const Job& job, int record) const;
+  // Whether nobody else has changed a value of the record.
+  bool IsUndisputed(const Job& job, int record) const;
+  // Returns the values that the row asks for, and that the record lacks in `view`.
+  Values AwaitedValues(const Job& job, int record, const View& view) const;
   void CheckPublication(const Job& job, int record, const View& now);
   void CheckReturn(const Job& job, int record, const View& now);
   void CheckChangedValues(const Job& job, int record, const Seen& now) const;
-  void CheckAwaitedValues(const Job& job, int record, const View& now);
+  void CheckAwaitedValues(const Job& job, int record, const View& now) const;
   void CheckSurvivor(const Job& job, int record, const View& now) const;
   // Whether the job says nothing new about these records and their duplicates.
   bool RepeatsRowsAbout(const Job& job, const std::set<int>& records) const;
@@ -128,7 +136,6 @@ class Judge {
   View view_;  // before the act that is being judged
   std::vector<Decisions> decisions_;
   std::map<uint64_t, Question> questions_;  // by case
-  Findings findings_;                       // about the job that is being judged
   LimitJudge limits_;
   Reached& reached_;
 };

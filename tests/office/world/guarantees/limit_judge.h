@@ -1,7 +1,8 @@
 #pragma once
-// Checks the limit on the runs of a source whose mapping has version 4, and the question that stands for what a run has left out.
-// It counts what users see. Where they cannot tell whether a change waits, it demands neither.
+// Checks the limit on a source's runs, and the question that stands for its held rows. It counts what users see. Where they
+// cannot tell whether a row counts or is held, it demands neither.
 
+#include <tuple>
 #include <vector>
 
 #include "tests/office/world/guarantees/reached.h"
@@ -9,22 +10,17 @@
 
 namespace symbolon::world::guarantees {
 
-// Each of these is counted by itself.
-enum class Change : uint8_t { kCorrection, kRevocation, kLifting };
+// The limit counts each of these by itself, but for new rows.
+enum class Change : uint8_t { kCorrection, kRevocation, kLifting, kSuspension, kMisfit, kNewRow };
 // A change of the record of one entry.
 using Item = std::pair<int, Change>;
-
-// What the judge of the guarantees has concluded about a run.
-struct Findings {
-  std::set<Item> left_out{};  // Only the limit excuses that these changes are not made.
-  std::set<int> may_count{};  // These records have lost a suspension that may have been an ordinary one.
-  std::set<int> lifted{};     // These records have lost an ordinary suspension of the source.
-};
+// This stands for the entry of a row that is about none.
+inline constexpr int kOtherRow = -1;
 
 // Each method throws if a rule is broken.
 class LimitJudge {
  public:
-  // A change that waits, or that a person has confirmed.
+  // A row that is held, or that a person has let through.
   struct Waiting {
     std::set<Values> rows;  // A correction takes its values from one of these.
     bool is_sure = false;
@@ -35,34 +31,46 @@ class LimitJudge {
   explicit LimitJudge(Reached& reached) : reached_(reached) {}
 
   const Question& QuestionOf(const std::string& source) { return accounts_[source].asked; }
+  // Whether a clerk may have kept the published value against this one.
+  bool MayBeKept(const std::string& source, const std::string& name, const std::string& value) const;
+  // Whether a person may have let a row through that suspends or revokes the record.
+  bool MayHaveLetEndingThrough(const std::string& source, int record) const;
 
   void NoteHours(int hours) { hour_ += hours; }
-  // The person has `read` the question as it was then. If the answer `is_late`, a run has come in between.
-  void NoteConfirmation(const std::string& source, const Question& read, bool is_late);
-  void NoteDiscard(const std::string& source) { accounts_[source].asked.clear(); }
+  // These note the three answers. `view` has the records as they are published.
+  void NoteConfirmation(const std::string& source);
+  void NoteKeeping(const std::string& source, const std::string& name, const View& view);
+  void NoteDiscard(const std::string& source);
+  // The source's next table may list any record, although the judge is told of none.
+  void NoteUnknownRows(const std::string& source);
   // The job's publication, which was the newest of its source, is undone.
   void NoteUndoing(const Job& job);
 
-  void SeeAfterJob(const Job& job, const Findings& findings, const View& before, const View& now);
+  // If the table is held, `held` has the changes that it would surely have made.
+  void SeeAfterJob(const Job& job, const std::set<Item>& held, const View& before, const View& now);
   void SeeAfterClerk(const View& before, const View& now);
 
  private:
-  // Of one kind of change in one run, at least and at most so many count.
+  // These records have surely counted in a run, and at most so many changes have.
   struct Count {
     int hour = 0;
-    Change change{};
-    int least = 0, most = 0;
+    std::set<int> surely{};
+    int most = 0;
   };
-  // Runs are numbered from 1.
+  // Runs are numbered from 1. A held table is none.
   struct Account {
-    Question asked, confirmed;
-    std::vector<Count> counts;
+    Question asked, confirmed, released;  // A released row is counted afresh.
+    std::map<Change, std::vector<Count>> counts;
+    std::vector<Count> provisional;
     int runs = 0;
     bool has_published = false;
     std::map<std::string, int> first_sent, first_published;  // the run, by the text of its table
     std::map<int, int> last_touched;                         // by entry: the last run that has changed it
     // By entry and attribute, or kSuspension: the run whose correction or ordinary suspension still stands.
     std::map<std::pair<int, std::string>, int> standing;
+    std::set<std::pair<std::string, std::string>> may_be_kept;  // attributes, with the values of rows
+    // These are surely kept: an entry, an attribute, its published value, and the row's.
+    std::set<std::tuple<int, std::string, std::string, std::string>> kept;
   };
   class Run;
 

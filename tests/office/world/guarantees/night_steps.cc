@@ -1,4 +1,4 @@
-// Sources with a limit send whole exports, sound and spoilt, and people answer the question about them.
+// Sources send whole exports, sound and spoilt, and people answer the question about them.
 
 #include <algorithm>
 #include <span>
@@ -11,14 +11,12 @@
 namespace symbolon::world::guarantees {
 namespace {
 
-// Null if no source of the neighbours' records has a limit.
-Source* DrawLimitedSource(Town& town) {
+Source& DrawSourceOfNeighbours(Town& town) {
   std::vector<Source*> urn;
   for (Source& source : town.sources) {
-    if (source.layout.Limit() && Covers(source, town.entries.back()))
-      urn.insert(urn.end(), source.is_register ? 3 : 1, &source);
+    if (Covers(source, town.entries.back())) urn.insert(urn.end(), source.is_register ? 3 : 1, &source);
   }
-  return urn.empty() ? nullptr : town.OneOf(urn);
+  return *town.OneOf(urn);
 }
 
 // A list has only published records. A register gains its last two neighbours when it `grows`.
@@ -45,10 +43,10 @@ void KeepSome(Town& town, std::vector<Line>& lines) {
   std::erase_if(lines, [&](const Line&) { return town.OneIn(2); });
 }
 
-// Most nights come after the limit's 24 hours, and some within them. No sum of these hours is 24.
+// Most nights come after the limit's 20 hours, and some within them. No sum of these hours is 20.
 void AwaitNight(Town& town) {
   if (!town.OneIn(3))
-    town.LetHoursPass(town.OneOf(std::array{7, 7, 13, 13, 23, 23, 26, 26, 26, 26, 26, 26, 35 * 24}));
+    town.LetHoursPass(town.OneOf(std::array{7, 7, 12, 19, 21, 23, 26, 26, 26, 26, 26, 26, 35 * 24}));
 }
 
 void SendSound(Town& town, Source& source, const std::vector<Line>& lines, Flags flags) {
@@ -89,7 +87,7 @@ std::optional<uint64_t> QuestionOf(const Town& town, const Source& source) {
 }
 
 void SetApprovalRules(Town& town, bool off) {
-  for (const char* const act : {"correct", "revoke", "reinstate"})
+  for (const char* const act : {"correct", "revoke", "reinstate", "suspend"})
     Must(town.stage.home.Ask(app::SetApprovalRule{.act = act, .off = off}));
 }
 
@@ -141,31 +139,85 @@ std::vector<Line> SpoiltExport(Town& town, Source& source) {
   return lines;
 }
 
-// A run may come between the reading of the question and its confirmation.
+void Discard(Town& town, const Source& source, uint64_t id) {
+  town.stage.Do(town.judge->view().scopes.at(id).office, app::DecideCase{id, "discard"});
+  town.judge->SeeAfterDiscard(source.title, town.Look());
+}
+
+// A passport's names must fit its zone, so only an attribute without such ties is kept.
+bool KeepPublished(Town& town, const Source& source, const std::string& office, const app::ShownCase& shown) {
+  for (const auto& attribute : shown.changes.value().attributes) {
+    if (attribute.name != "birth_place" && attribute.name != "father_family_name") continue;
+    town.stage.Trace("a clerk keeps the published " + attribute.name);
+    town.stage.Do(office,
+                  app::DecideCase{.id = shown.id, .answer = "keep-published", .attribute = attribute.name});
+    town.judge->limits().NoteKeeping(source.title, attribute.name, town.judge->view());
+    town.judge->SeeAfterAnswer(town.Look());
+    return true;
+  }
+  return false;
+}
+
+// A run may come between the reading of the question and its confirmation, which then covers nothing that the run has changed.
 void Answer(Town& town, Source& source) {
   const std::optional<uint64_t> id = QuestionOf(town, source);
   if (!id) return;
   const std::string office = town.judge->view().scopes.at(*id).office;
-  LimitJudge& judge = town.judge->limits();
-  if (town.OneIn(4)) {
-    town.stage.Do(office, app::DecideCase{*id, "discard"});
-    town.reached.Note(Reached::kDiscard);
-    judge.NoteDiscard(source.title);
-    return town.judge->SeeAfterAnswer(town.Look());
-  }
-  const LimitJudge::Question read = judge.QuestionOf(source.title);
-  const bool is_late = town.OneIn(4);
+  const app::ShownCase shown = town.stage.Do(office, app::ShowCase{*id});
+  const office::WaitingChanges& waiting = shown.changes.value();
+  if (town.OneIn(4) || waiting.is_answered) return Discard(town, source, *id);
+  if (town.OneIn(3) && KeepPublished(town, source, office, shown)) return;
   const auto meanwhile = [&] {
-    if (is_late) SendSpoilt(town, source, SpoiltExport(town, source), kNightly);
+    if (town.OneIn(4)) SendSpoilt(town, source, SpoiltExport(town, source), kNightly);
   };
-  const bool needs_approval = town.OneIn(4);
+  const bool needs_approval =
+      waiting.corrections + waiting.revocations + waiting.reinstatements + waiting.suspensions > 0 &&
+      town.OneIn(4);
   if (!needs_approval) meanwhile();
   const bool is_done = needs_approval ? ConfirmWithApproval(town, office, *id, meanwhile)
                                       : town.stage.Try(office, app::DecideCase{*id, "apply"}).ok();
-  Demand(is_done || is_late, "limit: the question cannot be confirmed; " + source.title);
-  town.reached.Note(Reached::kChangedSinceRead, read != judge.QuestionOf(source.title));
-  if (is_done) judge.NoteConfirmation(source.title, read, is_late);
+  const bool has_changed = QuestionOf(town, source) != id;
+  Demand(is_done || has_changed, "limit: the question cannot be confirmed; " + source.title);
+  Demand(!is_done || !has_changed, "limit: a confirmation covers what nobody has read; " + source.title);
+  town.reached.Note(Reached::kChangedSinceRead, has_changed);
+  if (is_done) town.judge->limits().NoteConfirmation(source.title);
   town.judge->SeeAfterAnswer(town.Look());
+}
+
+// The births of more neighbours than the limit allows come under new numbers, or under each other's. The rows are about no
+// entry, so a clerk discards them at once.
+void SendMisfits(Town& town, Source& source) {
+  std::vector<TableRow> rows;
+  for (const Entry& entry : town.entries) {
+    const Seen& seen = town.SeenOf(entry);
+    Values row = entry.Row(false);
+    const auto is_as_registered = [&](const char* name) { return seen.ValueOf(name) == row[name]; };
+    if (entry.neighbour > 0 && seen.is_birth && seen.status == Status::kValid &&
+        std::ranges::all_of(std::array{"given_name", "family_name", "birth_date", "personal_number"},
+                            is_as_registered))
+      rows.push_back({row});
+  }
+  if (!source.is_register ||
+      std::ssize(rows) <= std::max(source.layout.change_limit.value_or(kDefaultLimit), 1))
+    return;
+  const bool is_renumbered = town.OneIn(2);
+  town.stage.Trace(is_renumbered ? "the register is renumbered" : "the numbers are shifted by a row");
+  const std::string key = town.entries.back().Key();
+  for (size_t i = 0; i < rows.size(); ++i) {
+    if (is_renumbered) rows[i].values[key].insert(0, "9");
+    if (!is_renumbered && i > 0) std::swap(rows[i - 1].values[key], rows[i].values[key]);
+  }
+  app::PublishTable table = town.stage.Table(source.type, rows, source.layout);
+  table.correct = !town.OneIn(3);
+  table.skip_bad = true;
+  Job job{.source = source.title, .is_table = true, .other_rows = static_cast<int>(rows.size())};
+  RunTable(town, source, town.north, table, job);
+  // If the table shows a new way of numbering, it is refused before anything is counted.
+  Demand(!job.is_applied && !job.has_succeeded, "limit: a table of misfits is applied; " + source.title);
+  town.reached.Note(Reached::kMisfitsHeld, job.is_held);
+  town.judge->limits().NoteUnknownRows(source.title);
+  town.judge->SeeAfterJob(job, town.Look());
+  if (job.is_held) Discard(town, source, QuestionOf(town, source).value());
 }
 
 // The run is undone with the table that has the records' former values.
@@ -205,7 +257,9 @@ void SpoiltNight(Town& town, Source& source) {
       if (town.OneIn(2)) line.values["sex"] = "?!";
     }
   }
-  const size_t part = town.OneIn(4) ? std::max(*source.layout.Limit() - town.Below(2), 1) : lines.size();
+  const size_t part = town.OneIn(4)
+                          ? std::max(source.layout.change_limit.value_or(kDefaultLimit) - town.Below(2), 1)
+                          : lines.size();
   for (size_t first = 0; first < std::min(lines.size(), 3 * part); first += part) {
     if (first > 0 && town.OneIn(3)) town.LetHoursPass(7);
     const auto some = std::span(lines).subspan(first, std::min(part, lines.size() - first));
@@ -233,8 +287,8 @@ void AnswerAndRepeat(Town& town, Source& source) {
 }
 
 template <void (*Take)(Town&, Source&)>
-void WithLimitedSource(Town& town) {
-  if (Source* const source = DrawLimitedSource(town)) Take(town, *source);
+void WithSource(Town& town) {
+  Take(town, DrawSourceOfNeighbours(town));
 }
 
 }  // namespace
@@ -249,10 +303,11 @@ void ExportNeighbours(Town& town) {
 }
 
 std::vector<Step> NightSteps() {
-  return {{12, WithLimitedSource<SpoiltNight>},
-          {9, WithLimitedSource<SoundNight>},
-          {5, WithLimitedSource<AnswerAndRepeat>},
-          {2, WithLimitedSource<SpoilAndUndo>}};
+  return {{12, WithSource<SpoiltNight>},
+          {9, WithSource<SoundNight>},
+          {5, WithSource<AnswerAndRepeat>},
+          {2, WithSource<SendMisfits>},
+          {2, WithSource<SpoilAndUndo>}};
 }
 
 }  // namespace symbolon::world::guarantees

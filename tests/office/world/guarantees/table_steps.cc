@@ -3,7 +3,6 @@
 #include <fmt/ranges.h>
 
 #include "files/atomic_file.h"
-#include "office/older_mappings/mapping_name.h"
 #include "tests/office/world/guarantees/town.h"
 
 namespace symbolon::world::guarantees {
@@ -105,36 +104,22 @@ void ListAnotherPerson(Town& town) {
   town.stage.Trace(fmt::format("{} has a stranger under the number of the {}", source.title, entry->Title()));
   app::PublishTable table = town.stage.Table(source.type, {{row}}, source.layout);
   table.correct = table.skip_bad = true;
-  Job job{.source = source.title, .is_table = true};
+  Job job{.source = source.title, .is_table = true, .other_rows = 1};
   RunTable(town, source, entry->office, table, job);
   town.judge->SeeAfterJob(job, town.Look());
 }
 
-// A source keeps all that it has decided, by stating its name or its former one.
-void MoveToVersion4(Town& town, Source& source) {
-  if (source.was_renamed) return;
+// A mapping gains or loses a word, or a column. It first gets a name, and states its former one to keep all that it has decided.
+void EditLayout(Town& town, Source& source) {
   if (source.layout.name.empty()) {
-    if (source.was_edited || source.unnamed_as.empty()) return;
-    town.judge->NoteNaming(source.title, EditionOfMapping(source));
-    town.reached.Note(Reached::kFormerSource);
+    town.reached.Note(Reached::kFormerSource, !source.unnamed_as.empty());
     source.layout.name = source.title;
     source.layout.former_source = source.unnamed_as;
   }
-  source.layout.version = 4;
-}
-
-// A mapping gains or loses a word, gets a name or version 4, or is mended.
-void EditLayout(Town& town, Source& source) {
-  if (town.has_limits && !source.layout.Limit() && town.OneIn(2)) MoveToVersion4(town, source);
-  source.was_edited = true;
   const int way = town.Below(5);
   if (way < 3) source.layout.has_extra_word = !source.layout.has_extra_word;
-  // A new name that also reads fewer attributes cannot be told from another office's narrower list.
-  if (way == 3 && source.layout.name.empty() && source.layout.dropped.empty()) {
-    source.layout.name = source.title;
-    source.was_renamed = true;
-  }
-  if (way == 4 && town.has_silence && !source.was_renamed && !source.omitted.contains("birth_place"))
+  if (way == 3) source.layout.version = 4;
+  if (way == 4 && town.has_silence && !source.omitted.contains("birth_place"))
     source.layout.dropped = "birth_place";
 }
 
@@ -190,11 +175,6 @@ std::vector<Values>& EditionsOf(Source& source, const Entry& entry) {
   return editions;
 }
 
-std::string EditionOfMapping(const Source& source) {
-  const auto& layout = source.layout;
-  return layout.name.empty() ? fmt::format("/{:d}{}", layout.has_extra_word, layout.dropped) : "";
-}
-
 std::string CellsOf(const TableRow& row) {
   Values values = row.values;
   // A number without its leading zero is only written in another way.
@@ -210,29 +190,30 @@ Line PresentLine(Source& source, const Entry& entry) {
 
 void RunTable(Town& town, Source& source, const std::string& office, const app::PublishTable& table,
               Job& job) {
-  job.limit = source.layout.Limit();
+  job.limit = source.layout.change_limit.value_or(kDefaultLimit);
   job.table = Must(files::ReadWholeFile(table.file, kMostBytes));
   const app::TableReport report = town.stage.Do(office, table, job.ground);
   for (const auto& refusal : report.refusals) {
     town.stage.Trace(fmt::format("    line {} is refused: {}", refusal.line, refusal.reason));
     // The rows are in the order of their entries, and begin in line 2.
-    if (job.is_spoilt && refusal.reason != "past_limit" && refusal.line >= 2)
+    if ((job.is_spoilt || report.held) && job.other_rows == 0 && refusal.line >= 2)
       std::next(job.rows.begin(), static_cast<int>(refusal.line - 2))->second.is_refused = true;
   }
-  job.is_applied = report.ok || report.applied;
-  job.is_past_limit = std::ranges::count(report.sums, "past_limit", &office::ReasonSum::reason) > 0;
+  job.is_held = report.held;
+  job.is_applied = !job.is_held && (report.ok || report.applied);
+  job.refusals = static_cast<int>(report.refusals.size());
+  job.is_read = job.is_held ? table.skip_bad || job.refusals == 0 : job.is_applied;
   job.has_succeeded = report.exit_code() == kOk;
   job.publication = report.publication.value_or(0);
-  if (job.publication != 0 && source.layout.name.empty()) {
-    const std::string mapping = Must(files::ReadWholeFile(table.mapping, kMostBytes));
-    source.unnamed_as = office::NameOfMapping(Must(office::ParseMapping(mapping, "")));
+  if (source.layout.name.empty()) {
+    source.unnamed_as = UnnamedSourceOf(table);
     town.titles[source.unnamed_as] = source.title;
   }
   for (const office::ReasonSum& sum : report.sums) {
     if (sum.reason == "past_limit") town.stage.Trace("    " + sum.sentence);
   }
-  town.stage.Trace(fmt::format("    applied={:d} past_limit={:d} publication={}", job.is_applied,
-                               job.is_past_limit, job.publication));
+  town.stage.Trace(
+      fmt::format("    applied={:d} held={:d} publication={}", job.is_applied, job.is_held, job.publication));
 }
 
 Job SendLines(Town& town, Source& source, const std::vector<Line>& lines, Flags flags) {
@@ -242,8 +223,6 @@ Job SendLines(Town& town, Source& source, const std::vector<Line>& lines, Flags 
       flags.corrects = flags.again = false;
   }
   Job job{.source = source.title,
-          .dropped = source.layout.Limit() ? "" : source.layout.dropped,
-          .edition = EditionOfMapping(source),
           .is_table = true,
           .corrects = flags.corrects,
           .again = flags.again,
@@ -254,9 +233,9 @@ Job SendLines(Town& town, Source& source, const std::vector<Line>& lines, Flags 
       fmt::format("{} sends a table: version={} limit={} only_statuses={:d} name='{}' extra_word={:d} "
                   "dropped='{}' omitted={} correct={:d} "
                   "skip_bad={:d} again={:d} decide={:d}",
-                  source.title, source.layout.version, source.layout.Limit().value_or(-1), job.only_statuses,
-                  source.layout.name, source.layout.has_extra_word, source.layout.dropped, source.omitted,
-                  flags.corrects, flags.skips_bad, flags.again, flags.decides_valid));
+                  source.title, source.layout.version, source.layout.change_limit.value_or(kDefaultLimit),
+                  job.only_statuses, source.layout.name, source.layout.has_extra_word, source.layout.dropped,
+                  source.omitted, flags.corrects, flags.skips_bad, flags.again, flags.decides_valid));
   std::vector<TableRow> rows;
   for (const auto& [entry, values, status] : lines) {
     rows.push_back({values, NameOf(status)});

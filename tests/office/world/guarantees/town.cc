@@ -1,6 +1,5 @@
 #include "tests/office/world/guarantees/town.h"
 
-#include <absl/strings/match.h>
 #include <fmt/ranges.h>
 
 #include "tests/office/world/guarantees/history.h"
@@ -49,15 +48,6 @@ std::set<int> RecordsIn(const app::ShownCase& shown) {
   return records;
 }
 
-// A clerk must be able to tell which source a question is about.
-std::string SourceOf(const app::ShownCase& shown, const std::vector<Source>& sources) {
-  const auto source = std::ranges::find_if(sources, [&](const Source& one) {
-    return absl::StrContains(shown.sentence + shown.evidence + shown.origin, one.title);
-  });
-  Demand(source != sources.end(), "limit: a question names no source; " + shown.evidence);
-  return source->title;
-}
-
 }  // namespace
 
 std::string Summary(const Values& row) {
@@ -83,9 +73,9 @@ Town::Town(Stage& place, uint64_t seed, Reached& counts) : stage(place), reached
   has_differing_lists = !OneIn(3);
   has_seals = OneIn(3);
   has_silence = OneIn(3);
-  has_limits = !OneIn(3);
+  has_neighbours = !OneIn(3);
   AddSources();
-  if (has_limits) AddLimits();
+  if (has_neighbours) AddNeighbours();
   stage.OpenOffices();
   judge.emplace(Look(), reached);
 }
@@ -98,9 +88,9 @@ void Town::AddSources() {
              {"Police", "travel_document", {"alert", "a_"}},
              {"Tribunal", "travel_document", {"order", "o_"}}};
   for (Source& source : sources) {
-    if (OneIn(source.is_register ? 4 : 2)) source.layout.name = source.title;
+    if (OneIn(2)) source.layout.name = source.title;
     source.layout.has_extra_word = OneIn(2);
-    source.layout.version = OneIn(2) ? 1 : 3;
+    source.layout.version = source.layout.name.empty() ? OneOf(std::array{1, 3}) : OneOf(std::array{1, 4, 4});
     if (source.is_register) continue;
     source.layout.only_statuses = OneIn(4);
     if (source.layout.only_statuses && OneIn(2))
@@ -115,14 +105,9 @@ void Town::AddSources() {
 }
 
 // A small limit needs few neighbours, which keeps most histories quick.
-void Town::AddLimits() {
+void Town::AddNeighbours() {
   const std::optional<int> limit = OneIn(4) ? std::nullopt : std::optional(OneOf(std::array{0, 1, 2, 2}));
-  for (Source& source : sources) {
-    source.layout.change_limit = limit;
-    if (OneIn(source.is_register ? 8 : 3)) continue;
-    source.layout.name = source.title;
-    source.layout.version = 4;
-  }
+  for (Source& source : sources) source.layout.change_limit = limit;
   for (int neighbour = 1; neighbour <= limit.value_or(kDefaultLimit) + 4; ++neighbour) {
     Entry entry{static_cast<int>(entries.size()), kStranger, entries[focus_].kind};
     entry.office = north;
@@ -169,8 +154,13 @@ std::string Town::NewName() {
   return fmt::format("V{}{}", kSyllables[names_ % kCount], kSyllables[names_ / kCount % kCount]);
 }
 
+std::string Town::TitleOf(const std::string& name) const {
+  const std::string source = SourceOfCause(name);
+  return titles.contains(source) ? titles.at(source) + name.substr(source.size()) : name;
+}
+
 Seen Town::LookAt(const Entry& entry) {
-  Seen seen{entry.Title(), entry.office, !entry.IsDocument()};
+  Seen seen{entry.Title(), entry.office, !entry.IsDocument(), entry.neighbour > 0};
   const auto shown = stage.Show(entry);
   if (!shown) return seen;
   seen.status = StatusNamed(shown->status.value());
@@ -178,9 +168,9 @@ Seen Town::LookAt(const Entry& entry) {
   seen.is_restricted = shown->restricted;
   const app::AttestationNumber attestation = shown->attestation_number.value();
   seen.attestation = attestation.value();
-  for (const app::CauseSource& one : shown->sources.value_or(std::vector<app::CauseSource>()))
-    seen.causes.insert(one.cause + " " +
-                       (titles.contains(one.reference) ? titles.at(one.reference) : one.reference));
+  for (const app::CauseSource& one : shown->sources.value_or(std::vector<app::CauseSource>())) {
+    if (!one.reference.empty()) seen.causes.insert(one.cause + " " + TitleOf(one.reference));
+  }
   const bool is_new =
       SeenOf(entry).status == Status::kAbsent || seen.attestation != SeenOf(entry).attestation;
   // The border is asked only after a change, because that takes most of the time.
@@ -208,7 +198,7 @@ View Town::Look() {
   for (const std::string& office : std::set{north, entries[kSecondBirth].office}) {
     for (const app::ShownCase& shown : stage.Cases(office)) {
       if (shown.reason == "past_limit") {
-        view.questions.emplace(shown.id, SourceOf(shown, sources));
+        view.questions.emplace(shown.id, TitleOf(shown.changes.value().source));
       } else {
         view.cases.emplace(shown.id, Describe(shown));
       }
@@ -232,7 +222,7 @@ void Live(Stage& stage, uint64_t seed, Reached& reached) {
     if (entry.neighbour == 0 && town.OneIn(entry.id == Town::kSecondBirth ? 3 : 2))
       ExportPlainly(town, entry);
   }
-  if (town.has_limits) {
+  if (town.has_neighbours) {
     ExportNeighbours(town);
     for (const Step& step : NightSteps()) urn.insert(urn.end(), step.weight, step);
   }

@@ -32,8 +32,7 @@ struct Source {
   std::map<int, std::vector<Values>> editions{};  // Each entry's present row is the last.
   std::map<int, Status> statuses{};
   std::vector<std::vector<Line>> exports{};  // of its sound nights
-  std::string unnamed_as{};  // The office knows its unnamed mapping by this name, once that has published.
-  bool was_edited = false, was_renamed = false;
+  std::string unnamed_as{};  // The office knows its unnamed mapping by this name, once that has run.
 };
 
 // A birth in OpenCRVS.
@@ -46,8 +45,8 @@ struct Event {
 class Town {
  public:
   using Filter = std::function<bool(const Seen&)>;
-  // These are the entries. The child's second birth may belong to the office S. If sources have limits, the births or the
-  // passports of some neighbours follow.
+  // These are the entries. The child's second birth may belong to the office S. The births or the passports of
+  // some neighbours may follow.
   enum Id : uint8_t { kBirth, kSecondBirth, kPassport, kCard, kMothersBirth, kMothersPassport };
 
   Town(Stage& place, uint64_t seed, Reached& counts);
@@ -77,12 +76,14 @@ class Town {
   std::string north = "N";  // This office keeps all records but those of S.
   // Each history leaves some hazards out, so that the others get their turn.
   bool has_statuses = true, has_differing_lists = true, has_seals = true;
-  bool has_limits = true;   // Some mappings have version 4.
-  bool has_silence = true;  // Some sources lack attributes.
+  bool has_neighbours = true;  // Registers send whole exports.
+  bool has_silence = true;     // Some sources lack attributes.
 
  private:
   void AddSources();
-  void AddLimits();
+  void AddNeighbours();
+  // Puts a source's title in place of the name of its unnamed mapping.
+  std::string TitleOf(const std::string& name) const;
   Seen LookAt(const Entry& entry);
 
   std::mt19937_64 random_;
@@ -108,7 +109,6 @@ Source& RegisterOf(Town& town, const Entry& entry);
 Source& DrawList(Town& town, const Entry& entry);
 // Returns the rows that the source has had for this entry. It has at least one.
 std::vector<Values>& EditionsOf(Source& source, const Entry& entry);
-std::string EditionOfMapping(const Source& source);
 std::string CellsOf(const TableRow& row);
 Line PresentLine(Source& source, const Entry& entry);
 // Runs the table, and adds the source's limit and the reply to the job.

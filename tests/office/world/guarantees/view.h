@@ -16,14 +16,23 @@ inline const char* NameOf(Status status) {
   return kStatusNames[static_cast<int>(status)];
 }
 
+// The limit of a mapping without `change_limit`, in an office with few records.
+inline constexpr int kDefaultLimit = 5;
+// A source's name has this suffix in its provisional suspensions.
+inline constexpr char kProvisional[] = " (provisional)";
+
+inline std::string CauseOfTable(const std::string& source) {
+  return "table " + source;
+}
+
 // A record as `records show` and a border post report it.
 struct Seen {
   std::string title{}, office{};
-  bool is_birth = false;
+  bool is_birth = false, is_neighbour = false;
   Status status = Status::kAbsent;
   Values values{};
   uint64_t attestation = 0;
-  std::multiset<std::string> causes{};  // of its suspension, each as "CAUSE SOURCE"
+  std::multiset<std::string> causes{};  // of its suspension that name a source, each as "CAUSE SOURCE"
   bool is_restricted = false;
   Status paper = Status::kAbsent;                 // the verdict of its newest code
   bool is_found = false, is_found_green = false;  // by a look-up
@@ -31,10 +40,9 @@ struct Seen {
   bool IsLive() const { return status == Status::kValid || status == Status::kSuspended; }
   // Returns an empty text if the record lacks the attribute.
   std::string ValueOf(const std::string& name) const { return values.contains(name) ? values.at(name) : ""; }
-  bool IsSuspendedBy(const std::string& source) const {
-    return std::ranges::any_of(
-        causes, [&](const std::string& cause) { return cause.find(" " + source) != std::string::npos; });
-  }
+  // A provisional suspension does not count here.
+  bool IsSuspendedBy(const std::string& source) const { return causes.contains(CauseOfTable(source)); }
+  bool IsProvisionalBy(const std::string& source) const { return IsSuspendedBy(source + kProvisional); }
 };
 
 inline std::set<std::string> ChangedAttributes(const Seen& before, const Seen& now) {
@@ -71,7 +79,7 @@ struct Row {
   Values values;  // The source states these attributes. An empty one asks for removal.
   std::optional<Status> status{};
   std::string cells{};      // of a table's row, read or unread
-  bool is_refused = false;  // The reply has found a mistake in this row of a spoilt export.
+  bool is_refused = false;  // The reply has found a mistake in this row of a spoilt or held table.
   bool operator==(const Row& other) const {
     return values == other.values && status == other.status && cells == other.cells;
   }
@@ -82,23 +90,20 @@ struct Job {
   std::string source;         // who really sends it, whatever its mapping says
   std::map<int, Row> rows{};  // by entry
   std::string ground{};
-  std::string dropped{};  // A mended mapping before version 4 withdraws this attribute.
-  std::string edition{};  // An unnamed mapping lifts only the suspensions of the same edition.
   bool is_table = false, corrects = false, again = false, decides_valid = false, restricts = false;
   bool only_statuses = false;   // Its mapping says that it carries no values.
   bool is_clerks_word = false;  // A clerk has accepted this very row, or has given it with --decide valid.
   // The reply says whether the job's good rows have taken effect, and whether a single record has got a warning.
   bool is_applied = true, was_warned = false;
 
-  std::optional<int> limit{};  // An older mapping has none.
-  std::string table{};         // It is equal for equal files.
-  bool is_spoilt = false;
-  // The reply says whether the run is past its limit, whether it exits with 0, and which publication it has made.
-  bool is_past_limit = false, has_succeeded = false;
+  int limit = 0;
+  std::string table{};  // It is equal for equal files.
+  bool is_spoilt = false, is_doubtful = false;
+  int other_rows = 0;  // The table has so many rows besides `rows`.
+  // The reply says whether the table is held, whether no bad row has stopped it, and whether the job exits with 0.
+  bool is_held = false, is_read = true, has_succeeded = false;
+  int refusals = 0;
   uint64_t publication = 0;
-
-  // Returns the name under which its suspensions and its repeated rows count.
-  std::string Lister() const { return source + edition; }
 };
 
 }  // namespace symbolon::world::guarantees
