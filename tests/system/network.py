@@ -340,11 +340,11 @@ def replace_node(network, agency, *more):
 
 
 def write_births(folder, rows, first=1):
-    """A CSV of `rows` births and its mapping; returns their paths."""
+    """A CSV of `rows` births and its mapping; returns their paths. Every 28th child seems the same, so the mapping has no limit."""
     csv, mapping = folder / 'births.csv', folder / 'births.mapping.toml'
     with csv.open('w') as f:
         f.write('number,registered,family,given,sex,born,place,person\n')
         for i in range(first, first + rows):
             f.write(f'98{i:010},2024-05-06,Family,Given,F,2023-01-{1 + i % 28:02},Somewhere,7{i:012}\n')
-    mapping.write_text(MAPPING)
+    mapping.write_text(MAPPING.replace('\nversion = 1', '\nversion = 4\nsource = "Namesakes"\nchange_limit = 1_000_000_000'))
     return csv, mapping

@@ -191,6 +191,18 @@ class Interrupted(unittest.TestCase):
                 shown = network.present('THA-DOPA', f'98{number:010}', 'birth_year,family_name')
                 network.must('verify', shown, '--profile', network.profile('PHL-PSA', 'verifier'), '--linearizable')
 
+    def test_a_first_table_is_not_held_for_repeating_what_it_has_published(self):
+        with Network(ONE_NODE) as network:
+            csv, mapping = write_births(network.folder, 1000)
+            mapping.write_text(MAPPING)  # It has the default limit.
+            registrar = network.profile('THA-DOPA', 'registrar')
+            with start('publish', csv, '--mapping', mapping, '--profile', registrar, '--batch-size', 10) as p:
+                wait_until(lambda: p.poll() is not None or has_batch(registrar.with_name('records.vault')), 'a batch in the vault')
+                p.kill()
+                p.communicate()
+            again = network.publish('THA-DOPA', csv, mapping)
+            self.assertEqual((again.code, attestations(network)), (0, 1000), again.out[:1000])
+
     @long_test
     def test_by_ctrl_c(self):
         self.run_again_and_again(signal.SIGINT, 1)

@@ -67,7 +67,6 @@ class TokenTest(unittest.TestCase):
         net, registrar = self.net, self.net.profile(AGENCY, 'registrar')
         self.found(f'{self.token}&module-path={BIN.parent}/lib/libsmall_token.so')
         table, mapping = write_births(net.folder, 3001)
-        mapping.write_text('change_limit = 3000' + mapping.read_text())
         self.assertEqual(net.publish(AGENCY, table, mapping).code, 0)
         old = net.present(AGENCY, '980000003000')
         table.write_text(table.read_text().replace('Somewhere', 'Elsewhere', 3000))

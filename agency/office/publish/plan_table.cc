@@ -8,6 +8,7 @@
 #include "office/publish/row_comparer.h"
 #include "office/publish/table_numbering.h"
 #include "office/publish/visa_rows.h"
+#include "office/vault/sources/publications.h"
 #include "tables/record_rules.h"
 
 namespace symbolon::office {
@@ -51,11 +52,30 @@ class TablePlanner {
     for (const RecordId id : statuses_.revoked_again()) plan_.run.AddRevoked(id);
     RETURN_IF_ERROR(plan_.run.EndSurvey(table_.mapping, plan_.survey));
     plan_.changes.ForgetReturns(plan_.run.LeftEnded());
+    RETURN_IF_ERROR(ExcuseRepeatsOfInterruptedRuns());
     plan_.statuses.Report(plan_.summary);
     return ApplyEarlierAnswer(&vault_, table_.mapping, plan_.survey);
   }
 
  private:
+  // An interrupted run of this table has passed the limit with the rows that repeat each other, and has published some of them.
+  // If no row finds its record, another mapping reads other numbers from the table.
+  absl::Status ExcuseRepeatsOfInterruptedRuns() {
+    if (plan_.changes.changes.empty() || plan_.changes.records == 0) return absl::OkStatus();
+    Publications publications(vault_);
+    ASSIGN_OR_RETURN(const std::vector<Publication> runs,
+                     publications.OfTable(plan_.run.checksum(), table_.memory.last_table_ms));
+    for (const Publication& run : runs) {
+      if (run.state != Publication::kInterrupted) continue;
+      ASSIGN_OR_RETURN(const std::vector<RecordId> published, publications.VersionsOf(run.number));
+      for (RowChanges::OnLine& one : plan_.changes.changes) {
+        if (one.change.kind == RowChange::kMisfit && std::ranges::binary_search(published, one.change.record))
+          one.is_counted = false;
+      }
+    }
+    return absl::OkStatus();
+  }
+
   absl::Status Expect(std::span<const SurveyedRow> rows) {
     RETURN_IF_ERROR(request_.on_rows(rows));
     std::vector<RowComparer::Expected> good;
