@@ -191,7 +191,10 @@ def with_upgrade_steps(kept):
 
 
 def as_released(kept, objects):
-    """Leaves out what is new: a route of the right to verify, and since 0.4.0 the agency's own deaths that match no record."""
+    """Leaves out what is new: a route of the right to verify, a case's answer, and the agency's own deaths that match no record."""
+    if kept['ask'].startswith('post /v1/list-cases '):
+        for case in objects[0].get('cases', []):
+            case['answers'] = [one for one in case['answers'] if one['word'] != 'keep-published']
     if kept['ask'].startswith('rights ') and '/v1/verify' in kept['said'][0]['routes']:
         return [{'routes': [route for route in objects[0]['routes'] if route != '/v1/verify-party']}]
     if kept['ask'].startswith('notices list --all'):

@@ -72,23 +72,30 @@ class Statuses(unittest.TestCase):
         inbox.mkdir()
         self.write(['a,', 'r,', 'a,void', 'r,'])
         (inbox / 'later.csv').write_text(self.table.read_text().replace('Tila', 'Tila,Huomautus'))
-        with start('office', '--watch', inbox, '--mapping', self.mapping, '--profile', self.profile) as office:
-            wait_until((inbox / 'refused/later.csv').exists, 'the watched folder')
-            office.kill()
-        self.assertEqual(self.statuses(), 'sv-v')
-        self.assertIn('Huomautus', (inbox / 'refused/warnings-later.txt').read_text())
+        self.watch(inbox, 'later.csv')
+        self.assertEqual(self.statuses(), 'ss-s')
+        self.assertIn('Huomautus', (inbox / 'done/warnings-later.txt').read_text())
         self.assertEqual(len(self.questions()), 1)
-        by_hand = self.net.publish(THA, inbox / 'refused/refused-later.csv', self.mapping, '--yes')
-        self.assertEqual(by_hand.json['statuses']['revoked'], 2)
+        self.net.must('records', 'decide', self.held_rows(), 'apply', '--profile', self.profile)
         self.assertEqual((self.publish('aaaa', '--yes').code, self.statuses()), (0, 'sr-r'))
 
         # Only a person lifts the table's cause, also beside a clerk's.
         self.publish('s')
         self.write('a', inbox / 'lift.csv')
+        self.watch(inbox, 'lift.csv')
+        self.assertIn('table', self.net.records(THA, 'show', number(0)).json['causes'])
+        self.assertIn('symbolon records cases', (inbox / 'done/warnings-lift.txt').read_text())
+
+    def watch(self, inbox, name):
         with start('office', '--watch', inbox, '--mapping', self.mapping, '--profile', self.profile) as office:
-            wait_until((inbox / 'refused/lift.csv').exists, 'the refusal')
-            office.kill()
-        self.assertIn('A person must confirm', (inbox / 'refused/refused-lift.csv').read_text())
+            try:
+                wait_until(lambda: any((inbox / folder / name).exists() for folder in ('done', 'refused')), 'the watched folder')
+            finally:
+                office.kill()
+
+    def held_rows(self):
+        (case,) = (one['id'] for one in self.net.records(THA, 'cases').json['cases'] if one['reason'] == 'past_limit')
+        return case
 
     def questions(self):
         items = [one['item'] for one in self.net.records(THA, 'waiting').json['columns']]
@@ -105,10 +112,10 @@ class Statuses(unittest.TestCase):
         self.profile.with_name('mappings').mkdir()
         (self.profile.with_name('mappings') / f'{name}.answered.toml').write_text(WITHOUT_STATUS)
 
-    def required_questions_and_years(self):
+    def required_questions_and_years(self, *more):
         proposed = self.net.folder / 'proposed.toml'
         proposed.unlink(missing_ok=True)
-        said = self.net.must('publish', self.table, '--propose', proposed, '--profile', self.profile)
+        said = self.net.must('publish', self.table, '--propose', proposed, '--profile', self.profile, *more)
         return [one['id'] for one in said['questions'] if one['open'] and one['required']], said['keep_years']['value']
 
     def test_a_stored_answer_that_no_column_holds_a_status_lasts_until_a_cancellation(self):
@@ -118,15 +125,19 @@ class Statuses(unittest.TestCase):
         self.publish(['a', 'void'])
         self.assertEqual(len(self.questions()), 1)
 
-    def test_a_proposal_uses_a_stored_mapping_also_beside_offices_or_a_locked_vault(self):
+    def test_a_proposal_uses_a_stored_mapping_also_beside_offices_or_a_passphrase(self):
         self.leave_answered_mapping()
         offices, passphrase = self.net.folder / 'offices.csv', self.net.folder / 'passphrase'
         offices.write_text('code,name\nN,North\n')
         passphrase.write_text('a long enough passphrase')
         self.publish('abab')
-        for change in ('clerk', 'offices', offices), ('records', 'passphrase', '--new-passphrase-file', passphrase):
-            self.net.must(*change, '--profile', self.profile)
-            self.assertEqual(self.required_questions_and_years(), ([], 110), change)
+        self.net.must('clerk', 'offices', offices, '--profile', self.profile)
+        self.assertEqual(self.required_questions_and_years(), ([], 110))
+        self.net.must('records', 'passphrase', '--new-passphrase-file', passphrase, '--profile', self.profile)
+        self.assertEqual(self.required_questions_and_years('--passphrase-file', passphrase), ([], 110))
+        # Without its vault, a proposal cannot tell which source it continues.
+        locked = symbolon('publish', self.table, '--propose', self.net.folder / 'locked.toml', '--profile', self.profile)
+        self.assertEqual(locked.json['error']['reason'], 'passphrase_needed')
 
     def test_a_number_is_found_and_printed_as_registered(self):
         self.propose(*ANSWERS)

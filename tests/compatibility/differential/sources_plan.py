@@ -27,7 +27,7 @@ class Source:
     owner: str  # register or police
     options: str
     name: str = ''
-    version: int = 1  # of the mapping. A job that proposes one gets version 4 by naming its source, and otherwise an older one.
+    version: int = 1  # of the mapping. A job that proposes one gives --source only if this is 4.
     change_limit: int = None
     takes_over: bool = False  # A mapping of version 4 continues the unnamed sources that have sent its table.
     has_only_statuses: bool = False
@@ -242,7 +242,7 @@ class Register:
         steps = [*self.entries(export), export, *self.dismissals()]
         if self.police and (self.withdrawn or self.chance(0.5)):
             steps += [self.police_export(), *self.withdrawal()]
-        if any(source and source.version == 4 for source in (self.source, self.police)) and self.chance(0.5):
+        if self.chance(0.5):
             steps.append(Act(self.name, self.dice.choice(['apply', 'apply', 'discard']), self.rows[0]))
         return steps + [self.act()] * self.chance(0.5)
 
