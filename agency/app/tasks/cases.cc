@@ -220,7 +220,9 @@ absl::StatusOr<bool> LetsTableThrough(office::Vault& vault, uint64_t id, const s
 
 std::vector<std::string> AllAnswerWords() {
   std::vector<std::string> words = {std::string(kAccept), std::string(kDismiss)};
-  for (const AnswerOfKind& one : kCaseAnswers) words.emplace_back(one.word);
+  for (const AnswerOfKind& one : kCaseAnswers) {
+    if (std::ranges::count(words, one.word) == 0) words.emplace_back(one.word);
+  }
   return words;
 }
 

@@ -292,7 +292,7 @@ class OneIssuer {
       } else if (!person.asked) {
         finding.kind = Kind::kRefused;
         finding.why = absl::PermissionDeniedError(
-            fmt::format("{} has no key for such a look-up of a {}", issuer_.id, wish_.type->name));
+            fmt::format("{} has not permitted such a look-up of a {}", issuer_.id, wish_.type->name));
       }
       if (!person.records.empty() && wish_.profiles[0]->is_certificate())
         finding.confirmed = identity::CertificateLines(*wish_.type);
