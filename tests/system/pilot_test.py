@@ -90,7 +90,7 @@ class Pilot(unittest.TestCase):
         self.end_the_pilot(issuer, partner, members, erase[0])
 
     def end_the_pilot(self, issuer: Member, partner: Member, members: list[Member], erase: str) -> None:
-        """As the page's last section says, an erased record's certificate is red, and one whose end a post never learns becomes amber."""
+        """An erased record's certificate is red. At a post that never learns of its end, it becomes amber."""
         issuer.shell.type(f'symbolon records certificate 19719960999000003 --out {partner.folder}/forgotten.pdf')
         partner.shell.type('check forgotten.pdf\nsymbolon sync --profile $NET/$ID/verifier --out post')
         issuer.shell.type(erase)
