@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
+import { zone } from './zone.mjs';
 
 const network = startNetwork('THA-DOPA', 'VNM-XNC');
 const button = (page, name) => page.getByRole('button', { name, exact: true });
@@ -155,6 +156,17 @@ test('a wrong table leaves neither a question nor its reading of the columns', a
   assert.deepEqual(office.run('records', 'cases').cases, []);
 });
 
+test('a table with exchanged numbers is held, and shows which records it repeats', async () => {
+  const withMother = (at) => ({ mother_family_name: FAMILIES[at], mother_given_name: 'Salma', mother_personal_number: `700${at}` });
+  const { page } = await withPublished(births(6, withMother));
+  await choose(page, births(6, (at) => ({ ...withMother(at), registration_number: `700${at}`, mother_personal_number: `N${at + 1}` })));
+  await page.getByText('the whole table will be held').waitFor();
+  await press(page, 'Publish 6 records');
+  await page.getByText('Rows that do not fit the published records: 6.').waitFor();
+  assert.match(await shown(page), /Does not fit this record: Amina Rahman, N1[^]*N1\s+7000/);
+  assert.equal(await button(page, 'Keep the published values').count(), 0);
+});
+
 test('a job’s held table waits in the work queue, and suspends provisionally', async () => {
   const office = newOffice();
   office.job(births(8, () => ({ status: 'valid' })));
@@ -225,6 +237,8 @@ test('the history of a duplicate names the record that was kept', async () => {
 
 const passport = (document_number, more) => ({
   document_number,
+  mrz: zone(document_number, 'TRAN<<MINH', '340210').join(''),
+  mrz_format: 'td3',
   document_code: 'P',
   issuing_state: 'VNM',
   family_name: 'Tran',
@@ -276,12 +290,7 @@ test('a clerk lifts the suspension of a returning row, and says in how many days
 
 test('an entry that its source restores is published by a clerk', async () => {
   const office = newOffice();
-  for (const status of ['valid', 'revoked']) office.job(births(1, () => ({ status })));
-  try {
-    office.job(births(1, () => ({ status: 'valid' })));
-  } catch (error) {
-    assert.equal(error.status, 2);
-  }
+  for (const status of ['valid', 'revoked', 'valid']) office.job(births(1, () => ({ status })));
   const page = await office.open();
   await press(page, 'Review: Amina Rahman');
   await page.getByText('Its source has cancelled this entry, and now lists it as valid again.').waitFor();

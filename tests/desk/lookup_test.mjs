@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { test } from 'node:test';
 import { checkAccess, longTest, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
+import { zone } from './zone.mjs';
 
 const network = startNetwork();
 const permit = (agency, budgets, ...more) =>
@@ -168,13 +169,6 @@ longTest('somebody whose birthday nobody knows is found where that is permitted'
   await page.getByRole('button', { name: 'Ask again' }).click();
   await answerOf(page, 'Thailand', 'Found, but not valid').waitFor();
 });
-
-/** The two lines of a Vietnamese passport. */
-function zone(number, name = 'TRAN<<LE<MINH<ANH', expiry = '700210') {
-  const checked = (field) => field + ([...field].reduce((sum, c, i) => sum + (parseInt(c, 36) || 0) * [7, 3, 1][i % 3], 0) % 10);
-  const [front, born, rest] = [checked(number + '<'), checked('921002'), checked(expiry) + checked('<'.repeat(14))];
-  return [`P<VNM${name}`.padEnd(44, '<'), `${front}VNM${born}F${rest}${checked(front + born + rest).at(-1)}`];
-}
 
 test('a reader types passports, with Enter after each line', async () => {
   permit('VNM-XNC', ['all:travel_document:all:visa:100']);

@@ -5,7 +5,7 @@ import { Action } from '../parts/actions';
 import { Edited, type Edits, type Mending, MendingContext, SaveCorrections, withEdit } from '../parts/cells';
 import { countOpen, Meanings } from '../parts/meanings';
 import { finishAt, type Outcome, takePageRequest } from '../parts/page_request';
-import { Corrections, DecideRows, Examples, freshIn, haveLostZeros, Kept, mayBeOlder, Problems, Statuses, statusesIn, type Sum, totals, Twice } from '../parts/findings';
+import { Corrections, DecideRows, Examples, forecastsHold, freshIn, haveLostZeros, Kept, mayBeOlder, Problems, Statuses, statusesIn, type Sum, totals, Twice } from '../parts/findings';
 import { Folded } from '../parts/folded';
 import { Tick } from '../parts/form';
 import { Print } from '../parts/print';
@@ -107,6 +107,7 @@ function Review({ table, busy, onSay, onEdit, onPublish, onFile, onCancel }: Rev
             <strong>{open > 0 ? counted('question.open', open) : totals(checked)}</strong>
           </p>
         )}
+        {checked?.warnings.some(forecastsHold) && <p class="notice">{t('why.past_limit')}</p>}
       </section>
       {isRenumbered && <Renumber table={table} waits={waits} onDone={() => onSay((said) => said)} />}
       {checked && statuses > 0 && open === 0 && <Statuses checked={checked} />}

@@ -52,6 +52,8 @@ export interface Sum {
 
 export const freshIn = (checked: Checked) => checked.rows - checked.unchanged - checked.ended - checked.corrected;
 
+export const forecastsHold = ({ reason }: Sum) => reason === 'past_limit';
+
 export const statusesIn = ({ statuses }: Pick<Checked, 'statuses'>) => statuses.revoked + statuses.suspended + statuses.reinstated;
 
 /** "312 rows: 306 can be published, 6 need a look." */
@@ -190,6 +192,7 @@ export function DecideRows({ held, decide = '', onDecide }: { held: Held; decide
 
 /** What is wrong in the table, and what to do about it. */
 export function Problems({ checked, decision }: { checked: Checked; decision: ComponentChildren }) {
+  const warnings = checked.warnings.filter((sum) => !forecastsHold(sum));
   return (
     <>
       {checked.refused > 0 && (
@@ -199,10 +202,10 @@ export function Problems({ checked, decision }: { checked: Checked; decision: Co
           <Sums sums={checked.sums} rows={checked.refusals} most={MOST_BAD_ROWS} type={checked.record_type} keptRefused={checked.kept_refused} />
         </section>
       )}
-      {checked.warnings.length > 0 && (
+      {warnings.length > 0 && (
         <section>
           <h2>{t('register.warnings')}</h2>
-          <Sums sums={checked.warnings} rows={checked.odd} most={MOST_ODD_ROWS} type={checked.record_type} />
+          <Sums sums={warnings} rows={checked.odd} most={MOST_ODD_ROWS} type={checked.record_type} />
         </section>
       )}
       {decision}

@@ -3,6 +3,7 @@ import type { ShownCase, WaitingChanges as Waiting } from '../operations';
 import { asRegistered, labelOf, numberOf, whose } from '../parts/catalogue';
 import { Changes } from '../parts/comparison';
 import { Folded } from '../parts/folded';
+import { sourceName } from '../parts/why';
 import { number, t, time, word } from '../words';
 
 type Example = NonNullable<ShownCase['examples']>[number];
@@ -58,6 +59,7 @@ export function WaitingChanges({ changes, examples }: { changes: Waiting; exampl
   const others = examples.filter((one) => !first.includes(one));
   return (
     <>
+      <p class="hint breakable">{t('case.origin', { origin: `\u2068${sourceName(changes.source)}\u2069` })}</p>
       {changes.tables.map((table, at) => (
         <p key={at} class="breakable">
           {tableName(table)}
