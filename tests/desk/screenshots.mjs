@@ -184,7 +184,7 @@ test('the page of a supervisor', async () => {
   for (const code of ['1001', '5001']) {
     const rows = Array.from({ length: code === '1001' ? 34 : 12 }, (_, i) => `${code}-${i},2024-05-20,Thongdee,F,${1980 + i}-0${code[0]}-04`);
     const table = written('office.csv', ['registration_number,registration_date,family_name,sex,birth_date', ...rows].join('\n'));
-    office(THA, 'publish', table, '--propose', file(`${code}.toml`), '--type=birth');
+    office(THA, 'publish', table, '--propose', file(`${code}.toml`), '--type=birth', '--source=District register');
     office(THA, 'publish', table, '--mapping', file(`${code}.toml`), '--office', code, '--yes');
   }
   office(THA, 'clerk', 'add', 'sam', '--role', 'supervisor', '--new-passphrase-file', written('passphrase', 'only for training'));
