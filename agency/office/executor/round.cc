@@ -153,11 +153,14 @@ absl::Status Executor::Round::StoreStatuses(StatusDecisions& statuses) {
   std::vector<RecordId> traced = to_revoke, forged;
   for (const CauseChange& change : to_suspend) {
     traced.push_back(change.id);
+    // A held table raises no suspicion.
+    if (std::ranges::any_of(change.causes, &Cause::is_provisional) && change.causes.size() == 1) continue;
     // A survivor inherits this cause under another ground.
     if (is_fraud || HasCause(change.causes, Cause::kFraud)) forged.push_back(change.id);
   }
   Fallback(vault_).NoteTraces(traced).IgnoreError();
-  RETURN_IF_ERROR(OpenCasesForFraud(vault_, is_fraud ? traced : forged));
+  RETURN_IF_ERROR(OpenCasesForFraud(vault_, forged));
+  if (is_fraud) RETURN_IF_ERROR(OpenCasesForFraud(vault_, to_revoke));
   RETURN_IF_ERROR(NoteFraud(vault_, Act::kSuspend, forged));
   if (is_fraud) RETURN_IF_ERROR(NoteFraud(vault_, Act::kRevoke, to_revoke));
   std::vector<RecordId> cleared;
