@@ -1,7 +1,7 @@
 symbolon_room(office
               COLD answers certificate connectors format0 national notices pictures undo waiting wallet
                    passphrase_forms.cc passphrase_lock.cc
-                   changes/change_records.cc vault/upgrade/guessed_sources.cc vault/upgrade/former_run_memory.cc model/waiting_changes.cc
+                   changes/change_records.cc vault/sources/guessed_sources.cc vault/cases/former_run_memory.cc model/waiting_changes.cc
                    publish/propose.cc publish/proposed_source.cc publish/remembered.cc
                    registering/record_reporter.cc
                    vault/maintenance/merge.cc vault/maintenance/migration.cc vault/maintenance/rekeying.cc

@@ -2,7 +2,7 @@
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
-#include "office/vault/upgrade/former_run_memory.h"
+#include "office/vault/cases/former_run_memory.h"
 
 namespace symbolon::office {
 namespace {

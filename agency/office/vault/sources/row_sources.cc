@@ -9,9 +9,9 @@
 #include "office/model/by_hand.h"
 #include "office/rules/undo.h"
 #include "office/vault/base/vault_storage.h"
+#include "office/vault/sources/guessed_sources.h"
 #include "office/vault/sources/publications.h"
 #include "office/vault/sources/row_memory.h"
-#include "office/vault/upgrade/guessed_sources.h"
 
 namespace symbolon::office {
 namespace {

@@ -1,4 +1,4 @@
-#include "office/vault/upgrade/former_run_memory.h"
+#include "office/vault/cases/former_run_memory.h"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "office/vault/upgrade/guessed_sources.h"
+#include "office/vault/sources/guessed_sources.h"
 
 #include <algorithm>
 #include <vector>
