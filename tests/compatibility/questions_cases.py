@@ -45,6 +45,7 @@ def sources(ask, office):
                                  ('Unnamed', 'register', 'suspended'), ('Unnamed', 'counter', 'valid')):
         run_table(ask, office, f'{source}-lifts')
         assert show(ask, office, name)['status'] == status
+    assert show(ask, office, 'Joined')['status'] == 'suspended'
     for reference, status in (('12/2026', 'suspended'), ('13/2026', 'valid')):
         assert ask(f'records reinstate {number("Referenced")} --reference {reference} --yes {office.options}')['status'] == status
     found = ask(f'records reinstate {number("Banned")} --ground lost --yes {office.options}', only=['status'])
@@ -63,10 +64,6 @@ def accept_cases(ask, office, listed):
     assert show(ask, office, 'Conflict')['attributes']['birth_place'] == 'Harbour'
     accept(case_about('Duplicate', listed), f'--survivor {show(ask, office, "Duplicate")["attestation_number"]} ')
     assert show(ask, office, 'Duplicate', second=True)['status'] == 'revoked'
-    assert show(ask, office, 'Joined')['status'] == 'suspended'
-    accept(next(case for case in listed['cases'] if case['reason'] == 'other_source'))
-    run_table(ask, office, 'counter-joins')
-    assert show(ask, office, 'Joined')['status'] == 'valid'
 
 
 def dismissed_cases(ask, office):

@@ -13,6 +13,7 @@ import struct
 import subprocess
 import time
 
+from tour_lists import number
 from wallet import Wallet
 from workplace import DUMP, NATIONAL, SHARED_PROFILE, TOKEN, Workplace, fetch, read, write
 
@@ -159,7 +160,7 @@ class Stored(Workplace):
                 yield f'{kept["ask"]}: exit {result.code}, not {kept["exit"]}: {result.out[:500]}{result.err[:500]}'
             else:
                 command = kept['ask'].split()[2 if kept['ask'].startswith('wallet ') else 0]
-                for path, what in missing(kept['said'], as_released(kept, result.objects), ''):
+                for path, what in missing(*with_overruled_rows_asked_anew(kept, as_released(kept, result.objects)), ''):
                     if not any(command == of and path.endswith(field) for of, field in RETIRED):
                         yield f'{kept["ask"]}: output{path} {what}'
 
@@ -188,6 +189,19 @@ def with_upgrade_steps(kept):
         return kept | {'exit': 4, 'said': [said | amber]}
     hides_its_end = said.get('record_type') in ('identity_document', 'travel_document', 'protection_status')
     return kept | {'ask': kept['ask'] + ' --accept-expired'} if hides_its_end else kept
+
+
+def with_overruled_rows_asked_anew(kept, objects):
+    """Release 0.7.0 could not tell an overruled row from a second loss. So the list's next run asks anew, also where a clerk has
+    answered. Returns the expected and the present output, each with its cases in the order of their records."""
+    def in_order(cases):
+        return [{'cases': sorted(cases, key=lambda case: case['record']['number'])}]
+
+    cases = kept['said'][0].get('cases', []) if kept['ask'].startswith('records cases ') else []
+    if not any((case.get('record') or {}).get('number') == number('Asked') and 'not_applied' not in case for case in cases):
+        return kept['said'], objects
+    anew = [{field: value for field, value in case.items() if field not in ('id', 'time')} for case in cases]
+    return in_order([*anew, {'record': {'number': number('Answered')}}]), in_order(objects[0]['cases'])
 
 
 def as_released(kept, objects):

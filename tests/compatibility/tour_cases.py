@@ -89,7 +89,7 @@ def write_files():
 
 
 def sources(t, office):
-    """Leaves three records with two causes each, a table's cause with a ground, and a case about the two unnamed sources."""
+    """Leaves three records with two causes each, a table's cause with a ground, and one that another source has not lifted."""
     for table in ('register-first', *(f'{source}-suspends' for source in SOURCES), 'counter-joins'):
         t.must(f'{publish(table)} {office.options}', 'sources')
     t.accepted('mapping', 'cases/police.toml')

@@ -148,7 +148,7 @@ def registers(t, office):
     (cause,) = t.must(f'records show {number("Renamed")} {office.options}', 'mappings')['sources']
     write(newest_mapping(office, 'renamed'), mapping_of(
         'renamed', f'version = 4\nsource = "Hospital"\nformer_source = "{cause["reference"]}"\nchange_limit = 20'))
-    t.must(propose(office, 'whole', newest_mapping(office, 'nightly')), 'nightly proposal')
+    t.must(propose(office, 'whole', newest_mapping(office, 'nightly')) + ' --answer source=new', 'nightly proposal')
     for source in SOURCES:
         t.must(publish(office, f'{source}-whole', newest_mapping(office, source)), 'mappings')
     t.accepted('mapping', 'sources/first.toml', newest_mapping(office, 'renamed'))
