@@ -173,7 +173,8 @@ test('the same number of somebody else is no correction', async () => {
 
 longTest('a page that is loaded anew shows the publication again', async () => {
   const page = await start();
-  const many = Array.from({ length: 8_000 }, (_, i) => `M${i}/24;03.02.2024;Flores;Ana;Mujer;14.01.2024;Ibarra`);
+  const nameOf = (i) => 'A' + String(i).replace(/\d/g, (digit) => 'bdlmnprstv'[digit] + 'a');
+  const many = Array.from({ length: 8_000 }, (_, i) => `M${i}/24;03.02.2024;Flores;${nameOf(i)};Mujer;14.01.2024;Ibarra`);
   await choose(page, table(many, 'many.csv'));
   const isStart = (response) => response.url().endsWith('/api/call') && response.request().postData().includes('many.csv');
   await Promise.all([page.waitForResponse(isStart), button(page, 'Publish 8,000 records').click()]);
