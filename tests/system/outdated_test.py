@@ -154,7 +154,7 @@ class Outdated(Office):
             self.rows('v', '--again', *asker)
             self.must('clerk', 'approve', self.must('clerk', 'requests')['requests'][-1]['request'], '--yes', *approver)
         self.assertEqual(self.rows('v', '--again', *ana).json['attested'], 1)
-        self.rows('r')
+        self.assertEqual(self.rows('rr').json['statuses']['revoked'], 1)  # The earlier table would be held.
         self.assertEqual(self.rows('v', '--again', *ben).json['error']['reason'], 'approval_needed')
 
     def test_doctor_reports_a_status_list_that_lacks_a_change(self):
