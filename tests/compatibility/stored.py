@@ -205,7 +205,7 @@ def with_overruled_rows_asked_anew(kept, objects):
 
 
 def as_released(kept, objects):
-    """Leaves out what is new: a route of the right to verify, a case's answer, and the agency's own deaths that match no record."""
+    """Leaves out what is new: a route of the right to verify, a case's answer, and own deaths that match no record."""
     if kept['ask'].startswith('post /v1/list-cases '):
         for case in objects[0].get('cases', []):
             case['answers'] = [one for one in case['answers'] if one['word'] != 'keep-published']

@@ -53,7 +53,8 @@ class WithoutServers(Stored):
 
 def stored_mappings():
     """A folder `mappings` has only copies."""
-    return {str(file) for file in pathlib.Path().rglob('*.toml') if file.parent.name != 'mappings' and 'record_type' in read(file)}
+    files = pathlib.Path().rglob('*.toml')
+    return {str(file) for file in files if file.parent.name != 'mappings' and 'record_type' in read(file)}
 
 
 class StoredSources(unittest.TestCase):
@@ -85,7 +86,8 @@ class StoredSources(unittest.TestCase):
             with self.subTest(lifts=source):
                 self.assertEqual(self.dry_run(f'sources/{source}-lifts.csv', mapping, DELTA),
                                  set() if source == 'edited' else {('reinstate', source.title())})
-        self.assertEqual(self.dry_run('sources/edited-lifts-later.csv', 'sources/edited-later.toml', DELTA), {('reinstate', 'Later')})
+        self.assertEqual(self.dry_run('sources/edited-lifts-later.csv', 'sources/edited-later.toml', DELTA),
+                         {('reinstate', 'Later')})
 
     def check_a_list_in_two_files(self):
         """A clerk has reinstated the passport of `Found`, and only one of the files has its row."""

@@ -9,7 +9,7 @@ from changing_registers import (REVOKED, SUSPENDED, VALID, Cards, Deaths, Marria
                                 PoliceList, Register)
 
 THA = 'THA-DOPA'
-PLAN = ONE_NODE.replace('["birth"]', '["birth", "death", "marriage", "identity_document", "travel_document", "protection_status"]')
+PLAN = ONE_NODE.replace('"birth"', '"birth", "death", "marriage", "identity_document", "travel_document", "protection_status"')
 TOWN, VILLAGE = 3_000, 300  # entries of a register
 WEEK, MONTH = 7, 30
 MEANINGS = {VALID: 'valid', SUSPENDED: 'suspended', REVOKED: 'revoked'}
