@@ -145,7 +145,7 @@ class Office(Trial):
             if found and found['attestation_number'] not in known:
                 known.append(found['attestation_number'])
         if known:
-            self.must(f'status get {" ".join(map(str, known))} --linearizable {POST}')
+            self.must(f'status {" ".join(map(str, known))} --linearizable {POST}')
 
     def verify_zones(self, step):
         zones = self.copy.papers.setdefault(step.register, [])
