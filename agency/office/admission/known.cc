@@ -50,7 +50,7 @@ absl::Status AddCandidates(Vault& vault, uint64_t key, bool is_close, std::vecto
   return absl::OkStatus();
 }
 
-// An older mapping only seems to be an edit of its source's earlier ones, so what those have stated is not certain.
+// Releases before 0.7.0 kept no listings, so what the source has stated then is not certain.
 absl::Status AddListings(Vault& vault, const Source& source, RecordId id, TableChanges& tables) {
   const Listings& listings = *source.listings;
   ASSIGN_OR_RETURN(const std::vector<RecordId> versions, vault.records().AllVersions(id));

@@ -12,11 +12,10 @@
 #include "office/publish/doubtful_values.h"
 #include "office/rules/guarantees.h"
 #include "office/rules/hold.h"
-#include "office/vault/base/vault_storage.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/offices/offices.h"
 #include "office/vault/sources/survivors.h"
-#include "office/vault/tasks/refusal_store.h"
+#include "office/vault/tasks/refusals_of.h"
 
 namespace symbolon::office {
 
@@ -62,17 +61,19 @@ absl::Status TableNotes::AddRestored(const ImportedRow& row, const Comparison& f
   if (row.status == RowStatus::kRevoked) {
     ASSIGN_OR_RETURN(const std::vector<Case> earlier, CasesWithNumberOf(row, found));
     for (const Case& one : earlier) {
-      if (HasObjection(one.objections, Objection::kRestored) && source().HasName(one.source))
+      if (one.state == Case::kOpen && HasObjection(one.objections, Objection::kRestored) &&
+          source().HasName(one.source))
         settled_.push_back(one.id);
     }
   }
-  const bool is_own = !found.revoked_by.empty() &&
-                      std::ranges::all_of(found.revoked_by, [&](SourceId id) { return source().HasId(id); });
-  if (row.status != RowStatus::kValid || policy.again || !is_own || found.is_erased || HasOtherNames(found) ||
-      counted_cases_ >= kMostCasesOfTable)
+  if (row.status != RowStatus::kValid || policy.again || found.ending != Ending::kByTable ||
+      found.is_erased || HasOtherNames(found) || counted_cases_ >= kMostCasesOfTable)
     return absl::OkStatus();
   ASSIGN_OR_RETURN(const std::vector<Case> earlier, CasesWithNumberOf(row, found));
   if (std::ranges::count(earlier, Case::kDismissed, &Case::state) > 0) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const RecordFacts facts, Admitter(vault_).Gather(*row.record, row.key, found));
+  const auto is_own = [&](SourceId id) { return source().HasId(id); };
+  if (facts.revoked_by.empty() || !std::ranges::all_of(facts.revoked_by, is_own)) return absl::OkStatus();
   Case& one =
       held_.emplace_back(CaseOfRow({.number = row.key, .record = *row.record, .written = row.written}, found,
                                    {{}, {{Objection::kRestored}}}, {.again = true}, vault_.log().author()));
@@ -85,7 +86,7 @@ absl::Status TableNotes::AddRestored(const ImportedRow& row, const Comparison& f
 absl::Status TableNotes::AddSettledRefusals(const ImportedRow& row) {
   if (!refusals_) {
     refusals_.emplace();
-    RefusalStore store(vault_.storage().database(), vault_.key());
+    RefusalStore store = RefusalsOf(vault_);
     ASSIGN_OR_RETURN(const std::vector<uint64_t> ids,
                      store.Of(vault_.log().actor(), {.most = kMostCasesOfTable}));
     for (const uint64_t id : ids) {
@@ -186,7 +187,7 @@ absl::Status TableNotes::Store(const std::string& table, uint64_t publication) {
   for (const LastRowPlan& plan : last_rows_) RETURN_IF_ERROR(Executor::ApplyLocal(vault_, plan));
   for (const uint64_t id : settled_) RETURN_IF_ERROR(Cases(vault_).Remove(id));
   for (const auto& [number, refusal] : settled_refusals_)
-    RETURN_IF_ERROR(RefusalStore(vault_.storage().database(), vault_.key()).RemoveNumberOf(refusal, number));
+    RETURN_IF_ERROR(RefusalsOf(vault_).RemoveNumberOf(refusal, number));
   for (Case& one : duplicates_) RETURN_IF_ERROR(OfferReturn(std::move(one)));
   CaseChanges of_returned;
   for (const auto& [duplicate, values] : suspended_duplicates_)

@@ -2,9 +2,15 @@
 
 #include "base/encoding.h"
 #include "base/status_macros.h"
+#include "office/vault/base/vault_storage.h"
 #include "office/vault/database/vault_format.h"
+#include "office/vault/tasks/refusals_of.h"
 
 namespace symbolon::office {
+
+RefusalStore RefusalsOf(VaultBase& vault) {
+  return {vault.storage().database(), vault.key()};
+}
 
 // The head is sealed with the id, so it can only be stored afterwards.
 absl::StatusOr<uint64_t> RefusalStore::Begin(OfficeId office, uint64_t now_ms) {
