@@ -10,11 +10,13 @@
 #include "office/admission/expired.h"
 #include "office/admission/known.h"
 #include "office/admission/survivor_cases.h"
+#include "office/publish/kept_values.h"
 #include "office/publish/survey.h"
 #include "office/publish/table_intent.h"
 #include "office/rules/admit.h"
 #include "office/vault/approvals/approval_use.h"
 #include "office/vault/cases/cases.h"
+#include "office/vault/cases/run_memories.h"
 #include "office/vault/records/filings.h"
 #include "office/vault/records/recovery_notes.h"
 #include "office/vault/sources/lifted_grounds.h"
@@ -97,6 +99,37 @@ absl::Status NoteLostSurvivors(Vault& vault, const IdRanges& revoked, UndoPrevie
     if (stands && access != Access::kHidden) preview.without_survivor.push_back(AttestationText(duplicate));
   }
   return absl::OkStatus();
+}
+
+// Each has the mark of a record's number, and that of one of its changed values.
+using MarksOfChanges = std::set<std::pair<uint64_t, uint64_t>>;
+
+void AddMarksOfChanges(const identity::Record& before, const HeldRecord& after, MarksOfChanges& all) {
+  const uint64_t number = MarkOfNumber(after.number, after.record);
+  for (const identity::Slot& slot : before.type->slots) {
+    if (before.values[slot.number] != after.record.values[slot.number])
+      all.emplace(number, MarkOfChangedValue(number, slot, before, after.record));
+  }
+}
+
+// A held correction has no point once the undo has made all of it.
+absl::Status DropHeldCorrections(Vault& vault, const Publication& undone, const MarksOfChanges& made) {
+  if (made.empty()) return absl::OkStatus();
+  const auto drop = [&](RunMemory& memory) {
+    std::erase_if(memory.held, [&](const RowChange& row) {
+      return row.kind == RowChange::kCorrection && !row.attributes.empty() &&
+             std::ranges::all_of(row.attributes, [&](const auto& one) {
+               return made.contains({row.number, one.mark});
+             });
+    });
+    return absl::OkStatus();
+  };
+  return ForEachRunMemory(
+      vault, [&](const identity::RecordType& type, OfficeId office, const RunMemory& memory) {
+        if (type.name != undone.type->name || office != undone.office || memory.held.empty())
+          return absl::OkStatus();
+        return RunMemories(vault, type, office).Change(memory.source, drop).status();
+      });
 }
 
 }  // namespace
@@ -198,6 +231,7 @@ absl::StatusOr<UndoPreview> Undoing::Preview() {
 absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& step) {
   ChangePlan plan{.keep_until_ms = kKeptForEver};  // Each new version inherits a later date from its record.
   StatusDecisions last;
+  MarksOfChanges changed;
   Admitter admitter(vault_, Admitter::kFewRecords, publication_.number);
   for (const RecordId id : ids) {
     ASSIGN_OR_RETURN(std::optional<Case> one, Judge(id, admitter));
@@ -221,9 +255,12 @@ absl::Status Undoing::UndoSome(std::span<const RecordId> ids, const ApplyStep& s
     if (decision.table_cause == false)
       AdmitLifting(stored, {Cause::OfTable(publication_.source_name)}, last, afterwards);
     plan.keep_until_ms = std::min(plan.keep_until_ms, decision.next ? stored.keep_until_ms : kKeptForEver);
-    if (decision.next) plan.to_attest.push_back(*std::move(decision.next));
+    if (!decision.next) continue;
+    AddMarksOfChanges(stored.held->record, *decision.next, changed);
+    plan.to_attest.push_back(*std::move(decision.next));
   }
   RETURN_IF_ERROR(step(std::move(plan)).status());
+  RETURN_IF_ERROR(DropHeldCorrections(vault_, publication_, changed));
   for (CauseChange& lifted : last.to_reinstate) {
     ASSIGN_OR_RETURN(lifted.id, vault_.records().NewestVersionOf(lifted.id));
   }
