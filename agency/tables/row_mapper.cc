@@ -194,15 +194,6 @@ class RowMapper::Row {
     if (std::ranges::find(warnings_, warning) == warnings_.end()) warnings_.push_back(std::move(warning));
   }
 
-  // Jobs with older mappings have always published such a row, also as a correction.
-  void WarnOfUnknownRelative(const std::string& column) {
-    const auto is_given = [&](const Refusal& one) {
-      return one.column == column && one.reason == identity::RejectCode::kLooksLikeNone;
-    };
-    if (std::ranges::any_of(warnings_, is_given)) return;
-    warnings_.push_back({.column = column, .reason = identity::RejectCode::kLooksLikeNone});
-  }
-
   // An export may divide "Père inconnu" like a name. The word for "unknown" is then a placeholder, and the other one stays.
   void CheckDividedRemark(const NameSlots& person) {
     if (person.family == nullptr || person.given == nullptr ||
@@ -216,7 +207,7 @@ class RowMapper::Row {
     const identity::Canonical<Bytes> rest = identity::CanonicalText(Cell(emptied->columns.front()));
     if (rest.ok() && !rest->empty() && !SaysUnknownRelative(*rest) &&
         SaysUnknownRelative(Bytes(ValueOf(*kept->slot)) + " " + *rest))
-      WarnOfUnknownRelative(kept->columns.front());
+      Warn(kept->columns.front(), identity::RejectCode::kLooksLikeNone);
   }
 
   // Without a zone, its own refusal says enough.
@@ -369,10 +360,9 @@ class RowMapper::Row {
       Warn(column, identity::RejectCode::kTitleInName);
     if (HasDamagedLetters(text)) {
       Warn(column, identity::RejectCode::kDamagedLetters);
-    } else if (IsProgramsNone(text) || mapper_.like_none_.contains(absl::AsciiStrToUpper(text))) {
+    } else if (IsProgramsNone(text) || mapper_.like_none_.contains(absl::AsciiStrToUpper(text)) ||
+               (is_name && SaysUnknownRelative(text))) {
       Warn(column, identity::RejectCode::kLooksLikeNone);
-    } else if (is_name && SaysUnknownRelative(text)) {
-      WarnOfUnknownRelative(column);
     } else if (is_name && HasSignOfNoName(text)) {
       Warn(column, identity::RejectCode::kSignInName);
     }
