@@ -1,5 +1,6 @@
 // What a border learns by look-ups: whatever the office knows as revoked is red, and good papers are not.
 
+#include "identity/travel_documents.h"
 #include "tests/app/small_office.h"
 #include "tests/identity/made_zone.h"
 
@@ -244,12 +245,10 @@ TEST_F(AtTheBorder, AZoneIsReadInTheCenturyThatTheOfficeMeant) {
   EXPECT_EQ(Outcomes(issued), "valid valid expired expired");
 }
 
-TEST_F(AtTheBorder, ACardWhoseZoneHasNoEndGetsTheOfficesDate) {
-  const Paper card = Document("I", "L6", "").With({{"expiry_date", "2070-02-14"}});
+TEST_F(AtTheBorder, AZoneWithoutAnEndGetsTheDateThatAnEarlierReleaseHasPublished) {
+  const Paper card = Document("I", "L6", "");
   Issue({card});
-  const VerifyPaper::Reply verdict = Scan(card);
-  EXPECT_EQ(verdict.exit_code(), kOk);
-  EXPECT_TRUE(Says(verdict, {{"passport/zone/expiry_date", "2070-02-14"}}));
+  EXPECT_EQ(identity::ExpiryOfZone(Value(card, "mrz"), 2027, "2070-02-14"), "2070-02-14");
 }
 
 TEST_F(AtTheBorder, BothZonesOfAVisaThatIsCorrectedAndCancelledAtOnceAreRed) {

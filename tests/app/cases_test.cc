@@ -117,7 +117,7 @@ TEST_F(Life, ANumberThatEndsInTheYearIsNobodyElses) {
   EXPECT_EQ(Do(PublishTable{table}).attested, 2U);
 }
 
-TEST(CaseAnswers, WaitForAnApprovalAndAreStoredInTheReleasedWords) {
+TEST(CaseAnswers, WaitForAnApprovalAndAreShownInTheClerksWords) {
   SharedVault& vault = SharedVault::Common();
   const Entry entry = vault.Publish({});
   vault.Do(SuspendRecord{{{.attestation = {entry.attestation}}, true}});
@@ -127,7 +127,7 @@ TEST(CaseAnswers, WaitForAnApprovalAndAreStoredInTheReleasedWords) {
   vault.Do(SetApprovalRule{"publish", 0});
   EXPECT_EQ(ReasonOf(AtDesk("asker", DecideCase{id, "publish"}).status()), "approval_needed");
   const uint64_t request = AtDesk("clerk-N", ListRequests{}).value().requests.back().request;
-  EXPECT_NE(ReplyJson(AtDesk("clerk-N", ShowRequest{request}).value()).dump().find(R"("answer":"accept")"),
+  EXPECT_NE(ReplyJson(AtDesk("clerk-N", ShowRequest{request}).value()).dump().find(R"("answer":"publish")"),
             std::string::npos);
   EXPECT_TRUE(AtDesk("clerk-N", ApproveRequest{request, true}).ok());
   EXPECT_TRUE(AtDesk("asker", FinishRequest{request}).ok());

@@ -54,7 +54,7 @@ TEST_F(Corrections, LosingADivorceWaitsForAClerk) {
   expect_held(Do(CheckTable{Rows({married}, "", correct)}));
   expect_held(Publish({married}, "", correct));
   EXPECT_EQ(Publish({married}, "", {.decide = "valid", .correct = true}).attested, 1U);
-  Publish({divorced}, "", correct);
+  Repeat(Rows({divorced}, "", correct));
   Do(RevokeRecords{The(married)});
   EXPECT_EQ(RefusedLines(Publish({married}, "", {.correct = true, .again = true})), "2:needs_decision");
 }

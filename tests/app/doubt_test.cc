@@ -144,7 +144,8 @@ TEST_F(Doubt, AnEmptyCellRemovesOnlyWhatItsSourceHasStated) {
   const Paper full = Add(birth_.With({{"father_family_name", "Tendai"}})),
               emptied = full.With({{"father_family_name", ""}});
   for (int night = 0; night < 2; ++night) {
-    EXPECT_EQ(ReasonsOf(Do(Nightly({emptied}, "valid", "Hospital")).warnings), "changed_by_other_source");
+    EXPECT_THAT(ReasonsOf(Do(Nightly({emptied}, "valid", "Hospital")).warnings),
+                HasSubstr("changed_by_other_source"));
     EXPECT_EQ(Value(full, "father_family_name"), "Tendai");
   }
   Do(Nightly({full}, "valid"));

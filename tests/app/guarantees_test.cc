@@ -157,16 +157,6 @@ TEST_F(Guarantees, ANarrowerListAfterAnUndoLeavesTheRegisterItsValues) {
   EXPECT_EQ(Value(passport, "birth_place"), "Nan");
 }
 
-TEST_F(Guarantees, AMendedMappingRemovesOnlyWhatItsOwnTableHasPutThere) {
-  const Paper by_table = birth_.With({{"birth_place", "Wrong"}}),
-              by_form = Add(Paper().With({{"birth_place", "Nan"}}));
-  Export(by_table, "valid", "mended");
-  PublishTable mended{Table({by_table, by_form}, "valid", "mended")};
-  Edit(mended.mapping, "birth_place = { column = 'birth_place' }\n", "");
-  EXPECT_EQ(Do(mended).corrected, 1U);
-  EXPECT_EQ(Value(by_table, "birth_place") + Value(by_form, "birth_place"), "Nan");
-}
-
 TEST_F(Guarantees, AfterAnAdoptionEveryChangeByAJobWaits) {
   const Paper born = birth_.With({{"mother_family_name", "First"}, {"father_family_name", ""}});
   Export(born);

@@ -145,11 +145,12 @@ class Life : public testing::Test {
   // Mappings differ by the heading of their status column.
   TableRequest Table(const std::vector<Paper>& papers, const std::string& status = "valid",
                      const std::string& heading = "status", const std::string& source = "") {
-    std::string rows = heading,
-                mapping = fmt::format(
-                    "version = 1\nrecord_type = '{}'\nkeep_years = 100\nsource = '{}'\n[status.{}]\nvalid = "
-                    "'valid'\nsuspended = 'suspended'\nrevoked = 'revoked'\n[fields]\n",
-                    papers[0].type, source, heading);
+    std::string
+        rows = heading,
+        mapping = fmt::format(
+            "version = 1\nrecord_type = '{}'\nkeep_years = 100\nsource = '{}'\n{}[status.{}]\nvalid = "
+            "'valid'\nsuspended = 'suspended'\nrevoked = 'revoked'\n[fields]\n",
+            papers[0].type, source, has_default_limit_ ? "" : "change_limit = 1000\n", heading);
     for (const auto& [name, value] : papers[0].values) {
       rows += "," + name;
       mapping += fmt::format("{0} = {{ column = '{0}' }}\n", name);
@@ -168,6 +169,13 @@ class Life : public testing::Test {
   }
   PublishTable::Reply Export(const Paper& paper, const auto&... how) {
     return Do(PublishTable{Table({paper}, how...)});
+  }
+  // Publishes a table that equals an earlier one and takes back later changes, so a clerk must confirm it.
+  PublishTable::Reply Repeat(const TableRequest& table) {
+    const uint64_t question = Do(PublishTable{table}).past_limit_case;
+    EXPECT_TRUE(Do(ShowCase{question}).changes->is_earlier_table);
+    Do(DecideCase{question, "apply"});
+    return Do(PublishTable{table});
   }
 
   ShownCase OnlyCase(const std::string& reason) {
@@ -202,6 +210,7 @@ class Life : public testing::Test {
 
   SharedVault* vault_ = &Shared();
   std::string office_ = kNorth;
+  bool has_default_limit_ = false;  // Cases that share a vault would share their sources' allowances.
   const Paper birth_;
 };
 

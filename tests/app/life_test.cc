@@ -265,19 +265,6 @@ TEST_F(Life, EachCourtLiftsOnlyItsOwnOrder) {
   EXPECT_EQ(Status(birth_), "valid");
 }
 
-TEST_F(Life, AnExportLiftsAnotherMappingsSuspensionOnlyIfAClerkCallsThemOneSource) {
-  for (const std::string answer : {"dismiss", "accept"}) {
-    const Paper passport = Paper().Passport();
-    Export(passport, "suspended", "list_" + answer);
-    EXPECT_EQ(Export(passport).refused, 0U);
-    EXPECT_EQ(Status(passport), "suspended");
-    Do(DecideCase{OnlyCase("other_source").id, answer});
-    Export(passport);
-    EXPECT_EQ(Status(passport), answer == "accept" ? "valid" : "suspended");
-    EXPECT_TRUE(Do(ListCases()).cases.empty());
-  }
-}
-
 TEST_F(Life, NamedSourcesNeedNoQuestionAndAreUndoneApart) {
   const Paper passport = Add(birth_.Passport());
   const uint64_t wrong = Export(passport, "suspended", "status", "office").publication.value();

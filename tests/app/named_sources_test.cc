@@ -1,4 +1,4 @@
-// A mapping of version 4 is the source that it names.
+// A mapping is the source that it names.
 
 #include <gmock/gmock.h>
 
@@ -12,7 +12,7 @@ using testing::HasSubstr;
 
 class NamedSource : public Life {
  protected:
-  // Returns a table whose mapping has version 4, and `more` lines at its top.
+  // Returns a table whose mapping has a name, and `more` lines at its top.
   TableRequest Named(const std::vector<Paper>& papers, const std::string& status,
                      const std::string& more = "") {
     const TableRequest table = Table(papers, status, heading_, town_);
@@ -23,13 +23,12 @@ class NamedSource : public Life {
                           const std::string& more = "") {
     return Do(PublishTable{Named({paper}, status, more)});
   }
-  // Returns the lines that turn the unnamed mapping of this paper's table into version 4.
-  office::Version4Lines LinesFor(const Paper& paper) {
-    const std::string text = files::ReadWholeFile(Table({paper}, "valid", heading_).mapping, 1 << 20).value();
-    return office::LinesForVersion4(*vault_->Open(), office::ParseMapping(text, "").value(), town_).value();
+  // Returns the name of the source of this paper's table, if its mapping states none.
+  std::string UnnamedSourceOf(const Paper& paper) {
+    return office::ParseMapping(Contents(Table({paper}, "valid", heading_).mapping), "").value().source;
   }
   std::string TakingOver(const Paper& paper) {
-    return fmt::format("former_source = '{}'", LinesFor(paper).former_sources.at(0));
+    return fmt::format("former_source = '{}'", UnnamedSourceOf(paper));
   }
   // The library's functions act for the whole vault, so the tables do too.
   void SetUp() override {
@@ -80,9 +79,6 @@ TEST_F(NamedSource, TakesOverAllOfAFormerSourceForGood) {
   ReissueRecord back{The(restored)};
   back.decide = "valid";
   Do(back, "court_order");
-  const office::Version4Lines lines = LinesFor(birth_);
-  EXPECT_EQ(lines.Text(), fmt::format("version = 4\nsource = \"{}\"\nformer_source = \"{}\"\n", town_,
-                                      lines.former_sources.at(0)));
 
   Run(Paper(), "valid", TakingOver(birth_));
   PublishTable again{Named({birth_, lost, cancelled}, "valid")};
@@ -96,7 +92,23 @@ TEST_F(NamedSource, TakesOverAllOfAFormerSourceForGood) {
   const office::OfficeLog::As as(vault->log(), {office::SystemUser()});
   const auto sources = office::SourcesOfOffice(*vault, *identity::FindRecordType("birth")).value();
   EXPECT_EQ(sources.at(0).name + " " + sources[0].last_table, town_ + " " + heading_ + ".csv");
-  EXPECT_EQ(std::ranges::count(sources, lines.former_sources[0], &office::OfficeSource::name), 0);
+  EXPECT_EQ(std::ranges::count(sources, UnnamedSourceOf(birth_), &office::OfficeSource::name), 0);
+}
+
+TEST_F(NamedSource, RepeatsNoOpenCaseOfItsFormerSource) {
+  const Paper forged = Add({});
+  Do(RevokeRecords{The(forged)}, "fraud");
+  Export(birth_, "valid", heading_);
+  Do(CorrectRecord{The(birth_), {"family_name=Clerks"}});
+  const std::vector<Paper> rows = {birth_.With({{"family_name", "Registers"}}), forged.Again()};
+  Do(PublishTable{Table(rows, "valid", heading_)});
+  const std::string reasons = ReasonsOf(Do(ListCases()).cases);
+  ASSERT_EQ(reasons, "conflict repeats_ended");
+  Do(PublishTable{Named(rows, "valid", TakingOver(birth_))});
+  const std::vector<ShownCase> cases = Do(ListCases()).cases;
+  EXPECT_EQ(ReasonsOf(cases), reasons);
+  for (const ShownCase& one : cases) Do(DecideCase{one.id, "accept"});
+  EXPECT_TRUE(Do(ListCases()).cases.empty());
 }
 
 TEST_F(NamedSource, LendsNothingToAnEditOfItsFormerMapping) {
@@ -111,7 +123,7 @@ TEST_F(NamedSource, LendsNothingToAnEditOfItsFormerMapping) {
 
 TEST_F(NamedSource, RefusesAFormerSourceThatIsUnknownOrHasAnotherName) {
   Export(birth_, "valid", heading_);
-  const std::string former = LinesFor(birth_).former_sources.at(0), taking_over = TakingOver(birth_);
+  const std::string former = UnnamedSourceOf(birth_), taking_over = TakingOver(birth_);
   const absl::Status unknown =
       Try(PublishTable{Named({birth_}, "valid", "former_source = ['unnamed mapping 0']")}).status();
   EXPECT_THAT(std::string(unknown.message()), HasSubstr(fmt::format("\"{}\" ({}.csv)", former, heading_)));

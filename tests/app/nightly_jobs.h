@@ -1,6 +1,7 @@
 #pragma once
-// The nightly jobs of docs/guides/nightly.md, with mappings of version 4: a register's export, and a police list.
+// The nightly jobs of docs/guides/nightly.md: a register's export, and a police list.
 
+#include "office/vault/cases/run_memories.h"
 #include "tests/app/small_office.h"
 
 namespace symbolon::app::walk {
@@ -55,6 +56,20 @@ class NightlyJobs : public SmallOffice {
   }
   PublishTable PoliceList(const Papers& papers, const std::string& statuses) {
     return Job("Police", papers, statuses, "only_statuses = true");
+  }
+
+  // Moves the source's runs into the past, as far as their allowance and their absent rows are concerned.
+  void HoursPass(const std::string& source, uint64_t hours, const std::string& type = "birth") {
+    const auto age = [ms = hours * office::kMsOfHour](office::RunMemory& memory) {
+      memory.last_table_ms -= ms;
+      memory.shared_until_ms -= ms;
+      for (office::RunMemory::Counted& one : memory.counted) one.until_ms -= ms;
+      for (auto& [number, time_ms] : memory.last_listed_ms) time_ms -= ms;
+      return absl::OkStatus();
+    };
+    const auto vault = vault_->Open();
+    office::RunMemories memories(*vault, *identity::FindRecordType(type), office::kWholeAgency);
+    ASSERT_TRUE(memories.Change(source, age).ok());
   }
 
   // Runs the job, and returns all that calls for a person's attention. That is nothing after an ordinary night.

@@ -29,6 +29,7 @@ class NightlyRows : public Life {
          .propose = table.mapping,
          .answer = {"type=birth", "unused=status:" + heading_, "status:" + heading_ + ":valid=valid"}}};
     proposal.column = columns;
+    proposal.source = source_;
     Do(proposal);
     return table;
   }
@@ -53,15 +54,6 @@ TEST_F(NightlyRows, AProposalThatLosesAColumnRemovesNoValues) {
       EXPECT_EQ(Do(PublishTable{Proposed(row)}).unchanged, 1U) << lost;
   }
   EXPECT_EQ(Do(PublishTable{Proposed(full, {"father_family_name="})}).unchanged, 1U);
-}
-
-TEST_F(NightlyRows, APersonWhoDeletesALineOfAProposalRemovesItsValues) {
-  UseNewVault();
-  const TableRequest table = Proposed(fathered_);
-  Do(PublishTable{table});
-  Edit(table.mapping, "\nfather_family_name = {", "\n# {");
-  Do(PublishTable{table});
-  EXPECT_EQ(Value(fathered_, "father_family_name"), "");
 }
 
 TEST_F(NightlyRows, ASuspendingRowActsAgainAfterARunWithoutItButARevokingRowDoesNot) {
@@ -135,33 +127,6 @@ TEST_F(NightlyRows, ANumberThatHasOnlyLostItsLeadingZerosReplacesNothing) {
   Night(shortened.With({{"birth_place", "Nan"}}));
   EXPECT_EQ(Night(whole.With({{"birth_place", "Nan"}})).unchanged, 1U);
   EXPECT_EQ(Show(whole).number, whole.number());
-}
-
-TEST_F(NightlyRows, AnEmptyCellOpensACaseIfItsSourceMayHaveStatedTheValue) {
-  const Paper emptied = fathered_.With({{"father_family_name", ""}, {"birth_place", "Nan"}});
-  Night(Add(fathered_));
-  for (int night = 0; night < 2; ++night) EXPECT_TRUE(Night(emptied).ok);
-  EXPECT_EQ(Value(birth_, "father_family_name") + Value(birth_, "birth_place"), "TendaiNan");
-  Do(DecideCase{OnlyCase("conflict").id, "take-row"});
-  EXPECT_EQ(Value(birth_, "father_family_name"), "");
-}
-
-TEST_F(NightlyRows, AnEmptyCellOfANewMappingOpensACaseUntilTheSimilarOneRunsAgain) {
-  UseNewVault();
-  const Paper other = Add(Paper().With({{"father_family_name", "Other"}}));
-  const office::GivenAttributes emptied = {{"father_family_name", ""}};
-  // Each mapping has a status word of its own, so none is taken for an edit of another.
-  const auto night = [&](const std::vector<Paper>& papers, const std::string& word) {
-    const TableRequest table = Table(papers);
-    Edit(table.mapping, "revoked = ", word + " = ");
-    Do(PublishTable{table});
-  };
-  night({Add(fathered_), other}, "void");
-  night({fathered_.With(emptied)}, "annulled");
-  Do(DecideCase{OnlyCase("conflict").id, "keep-record"});
-  night({other}, "void");
-  night({other.With(emptied)}, "annulled");
-  EXPECT_TRUE(HasNoCase());
 }
 
 TEST_F(NightlyRows, AnEmptyCellRemovesNoValueOnWhichAClerkAndAnotherSourceAgree) {

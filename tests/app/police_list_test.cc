@@ -132,9 +132,11 @@ TEST_F(PoliceLists, TheLimitCountsEachRecordOfShortRowsOnce) {
   for (const Paper& card : cards) reports.push_back(Reported(card));
   EXPECT_EQ(Complaints(PoliceList(reports, "rrrrrr")), "past_limit failed case:past_limit");
   EXPECT_EQ(Statuses(cards), "ssssss");
-  Do(PoliceList(reports, "ssssss"));
-  EXPECT_EQ(Complaints(PoliceList(Papers(6, reports[0]), "vvvvvv")), "");
-  EXPECT_EQ(Statuses(cards), "vsssss");
+  Do(DecideCase{OnlyCase("past_limit").id, "discard"});
+  for (const std::string statuses : {"ssssss", "vvvvvv"}) {
+    EXPECT_EQ(Complaints(PoliceList(Papers(6, reports[0]), statuses)), "");
+    EXPECT_EQ(Statuses(cards), statuses[0] + std::string("vvvvv"));
+  }
 }
 
 TEST_F(PoliceLists, AnOverruledRowWarnsUntilItsCaseIsAnsweredAndASecondReportActs) {
@@ -164,6 +166,27 @@ TEST_F(PoliceLists, ACaseOfAnEarlierReleaseNamesNoReasonThatItDoesNotKnow) {
             "A table calls this record revoked. Its row was not applied.");
 }
 
+TEST_F(PoliceLists, AnAnswerOfRelease070IsAskedAgainOnceBecauseItMayHideASecondLoss) {
+  Add(passport_);
+  Do(PoliceList({report_}, "s"));
+  Do(ReinstateRecord{The(passport_)});
+  Do(PoliceList({report_}, "s"));
+  {
+    const auto vault = vault_->Open();
+    office::Cases cases(*vault);
+    const office::OfficeLog::As as(vault->log(), {office::SystemUser()});
+    office::Case stored = cases.Get(OnlyCase("ended_in_other_register").id).value();
+    ASSERT_TRUE(cases.Remove(stored.id).ok());
+    stored.origin = "Police.csv, line 2";
+    stored.state = office::Case::kDismissed;
+    ASSERT_TRUE(cases.Open(stored).ok());
+  }
+  ASSERT_TRUE(Do(ListCases()).cases.empty());
+  EXPECT_EQ(Complaints(PoliceList({report_}, "s")), "ended_in_other_register case:ended_in_other_register");
+  Do(DecideCase{OnlyCase("ended_in_other_register").id, "keep-valid"});
+  EXPECT_EQ(Complaints(PoliceList({report_}, "s")), "");
+}
+
 TEST_F(PoliceLists, ABadRowSaysThatItsStatusWasNotAppliedOnlyIfThatIsSo) {
   const Paper bad = Add(holder_).With({{"sex", "?!"}});
   EXPECT_EQ(Complaints(Job("Register", {bad.With({{"given_name", "Twin"}})}, "r")),
@@ -176,9 +199,7 @@ TEST_F(PoliceLists, AnUnreadColumnThatSpeaksOfAStatusStillRaisesItsQuestion) {
   for (const auto& [heading, text] :
        {std::pair("Remarks", "cancelled by the court"), {"Deleted by", "jkamau"}})
     EXPECT_EQ(Complaints(Job("Register", {holder_.With({{heading, text}})})), "status_not_read");
-  const PublishTable older = Job("Register", {holder_.With({{"Last edited by", "jkamau"}})});
-  Edit(older.mapping, "version = 4", "version = 3");
-  EXPECT_EQ(Complaints(older), "");
+  EXPECT_EQ(Complaints(Job("Register", {holder_.With({{"Last edited by", "jkamau"}})})), "");
 }
 
 class ShiftedRows : public NightlyJobs {

@@ -1,4 +1,4 @@
-// Which version and which source a proposed mapping gets.
+// Which source a proposed mapping gets.
 
 #include <gmock/gmock.h>
 
@@ -56,19 +56,12 @@ class ProposedSource : public Life {
     }
     return all;
   }
-  std::string Advice() {
-    for (const auto& warning : Do(RunCheckup{.reads_whole_vault = true}).advice) {
-      if (warning.reason == "older_mapping") return warning.remedy;
-    }
-    return "";
-  }
 
   const Paper born_;
 };
 
 TEST_F(ProposedSource, TheFirstSourceGetsANameWithoutAQuestionAndKeepsIt) {
   const office::Mapping first = Publish(ByPerson(born_, "suspended"));
-  EXPECT_EQ(first.version, 4);
   EXPECT_EQ(Publish(ByPerson(born_, "valid")).source, first.source);
   EXPECT_EQ(Status(born_), "valid");
 }
@@ -111,35 +104,29 @@ TEST_F(ProposedSource, TheFirstSourcesOfTwoOfficesHaveTwoNames) {
   EXPECT_NE(Do(ByPerson(born_, "valid")).proposal.source, north);
 }
 
-TEST_F(ProposedSource, ARememberedOlderMappingKeepsItsVersionUntilAFurtherOneTakesItsSourceOver) {
-  EXPECT_EQ(Publish(ByJob(born_, "suspended")).version, 3);
-  EXPECT_EQ(Publish(ByPerson(born_, "suspended")).version, 3);
-  const std::string same = Choices(ByPerson(born_, "valid", "renamed")).at(0);
-  const office::Mapping named = Publish(ByPerson(born_, "valid", "renamed", Said(same)));
+TEST_F(ProposedSource, AProposalNamesTheUnnamedSourceThatItContinues) {
+  Export(born_, "suspended");
+  const office::Mapping named = Publish(ByJob(born_, "suspended"));
+  EXPECT_FALSE(office::IsUnnamed(named.source));
+  EXPECT_EQ(Publish(ByPerson(born_, "valid")).source, named.source);
   EXPECT_EQ(Status(born_), "valid");
-  EXPECT_THAT(Choices(ByPerson(born_, "valid", "third")),
+  EXPECT_THAT(Choices(ByJob(born_, "valid", "third")),
               ElementsAre("same:" + named.source, "new", "statuses"));
 }
 
-TEST_F(ProposedSource, AJobGetsVersion4OnlyByNameOrByContinuingSuchAMapping) {
+TEST_F(ProposedSource, AJobKeepsTheNameAndTheLimitOfItsMapping) {
   const ProposeMapping request = Named("Town", ByJob(born_, "valid"));
   Do(request);
   Edit(request.propose, "source =", "change_limit = 50\nsource =");
   Do(PublishTable{{.file = request.file, .mapping = request.propose, .yes = true}});
   for (const std::string name : {"", "Town"}) {
     const office::Mapping night = Publish(Named(name, ByJob(born_, "valid")));
-    EXPECT_EQ(std::tuple(night.version, night.source, night.change_limit), std::tuple(4, "Town", 50U));
-  }
-  // Other headings and other status words both make another source, as in the releases.
-  for (const std::string heading : {"other", "status"}) {
-    const auto reply = Do(ByJob(born_, "valid", heading, {"status:" + heading + ":void=revoked"}));
-    EXPECT_EQ(std::tuple(reply.mapping->version, reply.mapping->source), std::tuple(3, ""));
-    EXPECT_EQ(std::ranges::count(reply.proposal.questions, "source", &office::Question::id), 0);
+    EXPECT_EQ(std::tuple(night.source, night.change_limit), std::tuple("Town", 50U));
   }
 }
 
 TEST_F(ProposedSource, ANightlyJobTakesItsUnnamedSourceOverOnlyWithAnAnswer) {
-  Publish(ByJob(born_, "suspended"));
+  Export(born_, "suspended");
   const std::string same = Choices(Named("Town", ByJob(born_, "valid"))).at(0);
   Publish(Named("Police", ByJob(born_, "valid")));
   EXPECT_EQ(Status(born_), "suspended");
@@ -148,11 +135,19 @@ TEST_F(ProposedSource, ANightlyJobTakesItsUnnamedSourceOverOnlyWithAnAnswer) {
 }
 
 TEST_F(ProposedSource, AJobContinuesTheMappingThatHasTakenItsSourceOver) {
-  Publish(ByJob(born_, "suspended"));
+  Export(born_, "suspended");
   const std::string same = Choices(Named("Town", ByJob(born_, "suspended"))).at(0);
   Publish(Named("Town", ByJob(born_, "suspended", "status", Said(same))));
   EXPECT_EQ(Publish(ByJob(born_, "valid")).source, "Town");
   EXPECT_EQ(Status(born_), "valid");
+}
+
+TEST_F(ProposedSource, WithoutItsVaultAProposalNeedsTheName) {
+  Publish(ByJob(born_, "valid"));
+  vault_->UseProfile(vault_->profile());
+  std::filesystem::remove(std::filesystem::path(vault_->profile()).replace_filename("records.vault.key"));
+  EXPECT_FALSE(Try(ByJob(born_, "valid")).ok());
+  EXPECT_EQ(Do(Named("Town", ByJob(born_, "valid"))).proposal.source, "Town");
 }
 
 TEST_F(ProposedSource, ANameThatNoMappingMayStateGivesNoUsableMapping) {
@@ -160,14 +155,12 @@ TEST_F(ProposedSource, ANameThatNoMappingMayStateGivesNoUsableMapping) {
     EXPECT_FALSE(Do(Named(name, ByJob(born_, "valid"))).mapping.ok()) << name;
 }
 
-TEST_F(ProposedSource, OnlyAPersonIsOfferedASuspensionForALostDocument) {
+TEST_F(ProposedSource, ALostDocumentIsOnlySuspended) {
   const auto status_of = [&](const ProposeMapping& request, const std::string& word) {
     return Do(request).proposal.statuses.at(0).Find(word);
   };
-  for (const std::string word : {"Lost", "STOLEN", "Volé", "สูญหาย"}) {
-    EXPECT_EQ(status_of(ByPerson(born_, word), word), office::RowStatus::kSuspended) << word;
-    EXPECT_EQ(status_of(ByJob(born_, word), word), office::RowStatus::kRevoked) << word;
-  }
+  for (const std::string word : {"Lost", "STOLEN", "Volé", "สูญหาย"})
+    EXPECT_EQ(status_of(ByJob(born_, word), word), office::RowStatus::kSuspended) << word;
   EXPECT_EQ(status_of(ByPerson(born_, "Cancelled"), "Cancelled"), office::RowStatus::kRevoked);
 }
 
@@ -183,18 +176,42 @@ TEST_F(ProposedSource, APoliceListNeedsNoZone) {
   EXPECT_EQ(Status(passport), "valid");
 }
 
-TEST_F(ProposedSource, TheLinesThatDoctorRecommendsContinueTheSourceAndEndTheAdvice) {
-  Export(born_, "suspended");
-  const std::string advice = Advice();
-  ASSERT_THAT(advice, HasSubstr("status.csv, write:\n  version = 4\n"));
-  const TableRequest table = Table({born_});
-  Edit(table.mapping, "source = ''\n", "");
-  Edit(table.mapping, "version = 1", advice.substr(advice.find("version = 4")));
-  EXPECT_TRUE(Do(PublishTable{table}).ok);
-  EXPECT_EQ(Status(born_), "valid");
-  EXPECT_EQ(Advice(), "");
-  Export(born_, "suspended");
-  EXPECT_THAT(Advice(), HasSubstr("version = 4")) << "The older mapping still runs.";
+TEST_F(ProposedSource, ARegistersProposalNeverCarriesOnlyStatuses) {
+  Publish(ByJob(born_, "valid"));
+  const TableRequest list = Table({born_}, "suspended", "status", "Police");
+  Edit(list.mapping, "version = 1", "version = 1\nonly_statuses = true");
+  Do(PublishTable{list});
+  EXPECT_FALSE(Publish(ByJob(born_, "valid")).only_statuses);
+  EXPECT_EQ(Status(born_), "suspended");
+}
+
+TEST_F(ProposedSource, AReadingOfColumnsIsForgottenIfItsTableIsDiscardedOrUndone) {
+  const std::vector<Paper> papers(6);
+  const auto propose = [&](size_t rows, const std::vector<std::string>& columns = {}) {
+    ProposeMapping request = ByPerson(born_, "valid");
+    Table({papers.begin(), papers.begin() + static_cast<ptrdiff_t>(rows)});
+    std::filesystem::remove(std::string(request.propose));
+    request.column = columns;
+    return request;
+  };
+  const auto exchanged = [&](size_t rows) {
+    const ProposeMapping request = propose(rows, {"family_name=given_name", "given_name=family_name"});
+    Do(request);
+    return Do(PublishTable{{.file = request.file, .mapping = request.propose, .correct = true, .yes = true}});
+  };
+  const auto column_of_family_name = [&] {
+    const office::Mapping mapping = Do(propose(1)).mapping.value();
+    return mapping.Find(*identity::FindSlot(*mapping.type, "family_name"))->ReportedColumn();
+  };
+  Publish(propose(6));
+  Do(DecideCase{exchanged(6).past_limit_case, "discard"});
+  EXPECT_EQ(column_of_family_name(), "family_name");
+
+  const uint64_t wrong = exchanged(2).publication.value();
+  EXPECT_EQ(column_of_family_name(), "given_name");
+  const TableRequest earlier = Table(papers);
+  Do(UndoPublication{.publication = wrong, .earlier = earlier.file, .mapping = earlier.mapping, .yes = true});
+  EXPECT_EQ(column_of_family_name(), "family_name");
 }
 
 }  // namespace

@@ -27,19 +27,15 @@ TEST_F(ReleasedJobs, AnUnlistedMarkKeepsTheBirthdayAndItsCorrection) {
   EXPECT_EQ(BirthdayAfter(WithBasis("2023-01-02", "Hospital card")), "2023-01-02");
 }
 
-TEST_F(ReleasedJobs, ABirthdayThatIsFoundLaterIsACorrectionButStopsNoTable) {
+TEST_F(ReleasedJobs, ABirthdayThatIsFoundLaterIsACorrection) {
   EXPECT_EQ(BirthdayAfter(WithBasis("2023-01-01", "Estimated")), "2023-XX-XX");
-  TableRequest found = WithBasis("2023-09-27", "Hospital card");
-  found.correct = false;
-  EXPECT_EQ(BirthdayAfter(found), "2023-XX-XX");
-  found.correct = true;
-  EXPECT_EQ(BirthdayAfter(found), "2023-09-27");
+  EXPECT_EQ(BirthdayAfter(WithBasis("2023-09-27", "Hospital card")), "2023-09-27");
 }
 
 TEST_F(ReleasedJobs, AYearThatAClerkHasAcceptedStays) {
   Do(PublishTable{WithBasis("2023-01-01", "circa", 2)});
   Do(DecideCase{OnlyCase("not_foreseen").id, "accept"});
-  EXPECT_EQ(BirthdayAfter(WithBasis("2023-01-01", "circa")), "2023-XX-XX");
+  EXPECT_EQ(BirthdayAfter(WithBasis("2023-01-01", "circa", 2)), "2023-XX-XX");
 }
 
 TEST_F(ReleasedJobs, ACorrectedRowIsNeverCalledUnchanged) {

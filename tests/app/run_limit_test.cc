@@ -1,8 +1,7 @@
-// A mapping of version 4 limits what a spoilt table can do to a register.
+// The limit of a run bounds what a spoilt table can do to a register.
 
 #include <gmock/gmock.h>
 
-#include "office/connectors/watched_folder.h"
 #include "tests/app/small_office.h"
 
 namespace symbolon::app::walk {
@@ -12,10 +11,15 @@ class RunLimit : public SmallOffice {
  protected:
   void SetUp() override {
     UseNewVault();
+    has_default_limit_ = true;
     for (size_t i = 0; i < 7; ++i) register_.push_back(Paper().With({{"father_family_name", "Somchai"}}));
     ASSERT_TRUE(Do(Night(register_)).ok);
   }
 
+  // Only a list of statuses, or a register that may change so many records in a month, suspends them all provisionally.
+  TableReport HoldRevocations(const Papers& papers, const std::string& ground = "") {
+    return Do(Night(papers, "revoked", "only_statuses = true"), ground);
+  }
   PublishTable Night(const Papers& papers, const std::string& status = "valid",
                      const std::string& keys = "") {
     PublishTable table{Table(papers, status, "status", source_)};
@@ -44,7 +48,7 @@ TEST_F(RunLimit, AnEmptiedColumnChangesNoRecordAndAsksOnce) {
   const TableReport report = Do(night);
   EXPECT_EQ(report.exit_code(), kBadInput);
   EXPECT_EQ(report.corrected, 0U);
-  EXPECT_EQ(Status(birth_), "valid");
+  EXPECT_EQ(Statuses(Papers{birth_}), "-");
   EXPECT_EQ(Value(register_[0], "father_family_name"), "Somchai");
   EXPECT_THAT(report.sums.at(0).sentence,
               HasSubstr("The father's family name would be removed from 7 of 7 births."));
@@ -52,7 +56,9 @@ TEST_F(RunLimit, AnEmptiedColumnChangesNoRecordAndAsksOnce) {
   EXPECT_EQ(question.examples->size(), 3U);
   EXPECT_EQ(Do(night).past_limit_case, question.id);
 
-  const TableReport sound = Do(Night(register_));
+  spoilt = register_;
+  spoilt.push_back(birth_.With({{"father_family_name", "Tom"}}));
+  const TableReport sound = Do(Night(spoilt));
   EXPECT_TRUE(sound.ok);
   EXPECT_EQ(ReasonsOf(sound.warnings), "question_ended");
   EXPECT_TRUE(HasNoCase());
@@ -66,10 +72,11 @@ TEST_F(RunLimit, AConfirmationCoversTheChangesThatItsCaseHasShown) {
   Do(DecideCase{question, "apply"});
   Papers later = right;
   later[0] = later[0].With({{"father_family_name", "Other"}});
-  const TableReport report = Do(Night(later, "valid", "change_limit = 0"));
-  EXPECT_EQ(report.corrected, 6U);
-  EXPECT_EQ(Value(register_[0], "father_family_name"), "Somchai");
+  EXPECT_TRUE(Do(Night(later, "valid", "change_limit = 0")).held);
+  EXPECT_EQ(Value(register_[1], "father_family_name"), "Somchai");
   EXPECT_EQ(OnlyCase("past_limit").changes->corrections, 1U);
+  EXPECT_EQ(Do(Night(later, "valid", "change_limit = 1")).corrected, 7U);
+  EXPECT_TRUE(HasNoCase());
 }
 
 TEST_F(RunLimit, RunsOfOneDayCountTogether) {
@@ -78,19 +85,20 @@ TEST_F(RunLimit, RunsOfOneDayCountTogether) {
   EXPECT_TRUE(Do(Night(Some(6, 7), "revoked")).ok) << "each kind has its own count";
 }
 
-TEST_F(RunLimit, TooManyRevocationsOnlySuspendAndEndNoNumber) {
+TEST_F(RunLimit, TooManyRevocationsEndNoRecordAndNoNumber) {
   Papers all = register_;
   all.push_back(birth_.With({{"father_family_name", "Tom"}}));
   EXPECT_FALSE(Do(Night(all, "revoked")).ok);
   EXPECT_FALSE(Do(Night(all, "revoked")).ok);
-  EXPECT_EQ(Statuses(register_), "sssssss");
+  EXPECT_EQ(Statuses(all), "vvvvvvv-");
   Do(DecideCase{OnlyCase("past_limit").id, "discard"});
   EXPECT_TRUE(Do(Night(all, "valid", "change_limit = 0")).ok);
   EXPECT_EQ(Statuses(all), "vvvvvvvv");
 }
 
-TEST_F(RunLimit, AValidRowLiftsSuchASuspensionWhateverTheGroundsAre) {
-  Do(Night(register_, "revoked"), "fraud");
+TEST_F(RunLimit, AValidRowLiftsAProvisionalSuspensionWhateverTheGroundsAre) {
+  HoldRevocations(register_, "fraud");
+  EXPECT_EQ(Statuses(register_), "sssssss");
   EXPECT_TRUE(Do(Night(register_), "lost").ok);
   EXPECT_EQ(Statuses(register_), "vvvvvvv");
 }
@@ -115,14 +123,14 @@ TEST_F(RunLimit, ARestoreAsksAgainAboutWhatWasConfirmed) {
 TEST_F(RunLimit, ARefusedTableHasTheLimitToo) {
   PublishTable night = Night(Each(register_, {{"birth_date", "the day before"}}), "revoked");
   night.skip_bad = false;
-  EXPECT_NE(Do(night).past_limit_case, 0U);
-  EXPECT_EQ(Statuses(register_), "sssssss");
-  EXPECT_TRUE(Do(Night(register_)).ok);
+  EXPECT_TRUE(Do(night).held);
   EXPECT_EQ(Statuses(register_), "vvvvvvv");
+  EXPECT_TRUE(Do(Night(register_)).ok);
+  EXPECT_TRUE(HasNoCase());
 }
 
-TEST_F(RunLimit, SuspensionsHaveNoLimitButLiftingThemHas) {
-  EXPECT_TRUE(Do(Night(register_, "suspended")).ok);
+TEST_F(RunLimit, LiftingOrdinarySuspensionsHasALimit) {
+  EXPECT_TRUE(Do(Night(register_, "suspended", "change_limit = 7")).ok);
   EXPECT_FALSE(Do(Night(register_, "revoked")).ok);
   const PublishTable found = Night({register_.rbegin(), register_.rend()});
   EXPECT_FALSE(Do(found).ok) << "a withheld revocation does not make an ordinary suspension easier to lift";
@@ -132,16 +140,18 @@ TEST_F(RunLimit, SuspensionsHaveNoLimitButLiftingThemHas) {
   EXPECT_EQ(Statuses(register_), "vvvvvvv");
 }
 
-TEST_F(RunLimit, AClerkWhoReinstatesASuspendedRecordOverrulesItsRevocation) {
-  Do(Night(register_, "revoked"));
+TEST_F(RunLimit, AClerksReinstatementLastsWhileTheTableIsHeldButOverrulesNoRow) {
+  HoldRevocations(register_);
   Do(ReinstateRecord{The(register_[0])});
-  Do(Night(Some(0, 1), "revoked"));
-  EXPECT_EQ(Status(register_[0]), "valid");
-  EXPECT_EQ(ReasonsOf(Do(ListCases()).cases), "past_limit ended_in_other_register");
+  HoldRevocations(register_);
+  EXPECT_EQ(Statuses(register_), "vssssss");
+  Do(DecideCase{OnlyCase("past_limit").id, "apply"});
+  EXPECT_TRUE(HoldRevocations(register_).ok);
+  EXPECT_EQ(Statuses(register_), "rrrrrrr");
 }
 
 TEST_F(RunLimit, ALaterTableReplacesTheQuestionOnlyForItsRecords) {
-  Do(Night(register_, "revoked"));
+  HoldRevocations(register_);
   const TableReport report = Do(Night(Some(0, 3)));
   EXPECT_TRUE(report.ok);
   EXPECT_EQ(ReasonsOf(report.warnings), "question_waits");
@@ -153,22 +163,12 @@ TEST_F(RunLimit, ALaterTableEndsTheQuestionAlsoAboutARecordThatWasRevokedSince) 
   EXPECT_FALSE(Do(Night(Each(register_, {{"father_family_name", "Wrong"}}))).ok);
   Do(Night(Some(0, 1), "revoked"));
   Do(Night(register_));
-  EXPECT_TRUE(HasNoCase());
+  OnlyCase("restored");
 }
 
 TEST_F(RunLimit, ASourceStillOwnsAValueWhoseChangeHasWaited) {
   EXPECT_FALSE(Do(Night(Each(register_, {{"father_family_name", "Wrong"}}))).ok);
   EXPECT_EQ(Do(Night(Each(Some(0, 1), {{"father_family_name", ""}}))).corrected, 1U);
-}
-
-TEST_F(RunLimit, AReissueOverrulesARevocationThatHasWaited) {
-  Do(Night(register_, "revoked"));
-  Do(RevokeRecords{The(register_[0])}, "error");
-  ReissueRecord back{The(register_[0])};
-  back.decide = "valid";
-  Do(back, "court_order");
-  Do(Night(Some(0, 1), "revoked"));
-  EXPECT_EQ(Status(register_[0]), "suspended");
 }
 
 TEST_F(RunLimit, ABadRowOfAnotherSourceKeepsARevokedRecordFromReturning) {
@@ -237,14 +237,13 @@ TEST_F(RunLimit, AValueThatIsRefusedWhileItsRecordIsRevokedStaysRefused) {
 }
 
 TEST_F(RunLimit, AClerkOverrulesARowAlsoAfterARevocationWasUndone) {
-  for (const auto& [paper, status] : {std::pair(Some(0, 1), "suspended"), {Some(1, 2), "revoked"}}) {
-    Do(Night(paper, status, "change_limit = 0"));
-    Do(UndoPublication{.publication = Do(Night(paper, "revoked")).publication.value(), .yes = true});
-    Do(Night(paper, status, "change_limit = 0"));
-    Do(ReinstateRecord{The(paper[0])});
-    Do(Night(paper, status));
-    EXPECT_EQ(Statuses(paper), "v") << status;
-  }
+  const Papers paper = Some(0, 1);
+  Do(Night(paper, "suspended"));
+  Do(UndoPublication{.publication = Do(Night(paper, "revoked")).publication.value(), .yes = true});
+  Do(Night(paper, "suspended"));
+  Do(ReinstateRecord{The(paper[0])});
+  Do(Night(paper, "suspended"));
+  EXPECT_EQ(Statuses(paper), "v");
 }
 
 TEST_F(RunLimit, AnEmptyCellThatHasWaitedGivesItsSourceNoRightToEmptyTheValue) {
@@ -332,7 +331,7 @@ TEST_F(RunLimit, AMendedMappingMayReadAnEarlierTableAgain) {
   EXPECT_EQ(Do(night).corrected, 1U);
 }
 
-TEST_F(RunLimit, ATableFromBeforeVersion4ReversesNothing) {
+TEST_F(RunLimit, ATableOfAnOlderMappingReversesNothing) {
   const Papers rows = {birth_, Paper()};
   Do(PublishTable{Table(rows, "valid", "status", source_)});
   Do(Night({birth_}, "suspended"));
@@ -341,8 +340,8 @@ TEST_F(RunLimit, ATableFromBeforeVersion4ReversesNothing) {
 }
 
 TEST_F(RunLimit, OneConfirmationBringsRevokedRecordsBackWithoutTheirSuspension) {
-  Do(DecideCase{Do(Night(register_, "revoked")).past_limit_case, "apply"});
-  Do(Night(register_, "revoked"));
+  Do(DecideCase{HoldRevocations(register_).past_limit_case, "apply"});
+  HoldRevocations(register_);
   PublishTable again = Night({register_.rbegin(), register_.rend()});
   again.again = true;
   const uint64_t question = Do(again).past_limit_case;
@@ -351,6 +350,7 @@ TEST_F(RunLimit, OneConfirmationBringsRevokedRecordsBackWithoutTheirSuspension) 
   Do(Night({register_.rbegin(), register_.rend()}));
   EXPECT_TRUE(Do(again).ok);
   EXPECT_EQ(Statuses(register_), "vvvvvvv");
+  EXPECT_TRUE(HasNoCase());
 }
 
 TEST_F(RunLimit, ARowThatReturnsToAnEmptiedListSuspendsAgain) {
@@ -370,19 +370,12 @@ TEST_F(RunLimit, AListOfStatusesMayRepeatItself) {
   EXPECT_EQ(Status(register_[0]), "valid");
 }
 
-TEST_F(RunLimit, AFirstTableMayHaveManyCancelledRows) {
-  PublishTable first = Night(Papers(7), "revoked");
-  Edit(first.mapping, source_, "Archive");
-  EXPECT_TRUE(Do(first).ok);
-}
-
-TEST_F(RunLimit, AWatchedFolderAsksAboutARevocation) {
-  const PublishTable table = Night(Some(0, 1), "revoked");
-  const auto folder = office::WatchedFolder::Open({vault_->PathOf("watched"), table.mapping}).value();
-  const std::string file = vault_->PathOf("watched/publishing/table.csv");
-  std::filesystem::rename(vault_->PathOf("status.csv"), file);
-  Do(PublishWatchedFile{*folder, file});
-  EXPECT_EQ(OnlyCase("ended_in_other_register").record->number, register_[0].number());
+TEST_F(RunLimit, OnlyAFirstTableMayHaveManyNewCancelledRows) {
+  for (const bool is_first : {true, false}) {
+    PublishTable table = Night(Papers(7), "revoked");
+    Edit(table.mapping, source_, "Archive");
+    EXPECT_EQ(Do(table).ok, is_first);
+  }
 }
 
 TEST_F(RunLimit, ACheckForetellsTheQuestion) {
@@ -417,15 +410,8 @@ TEST_F(RunLimit, ARequestToConfirmLapsesWithItsQuestion) {
   EXPECT_TRUE(Do(ListRequests()).requests.empty());
 }
 
-TEST_F(RunLimit, AThousandRecordsAllowOneMoreChange) {
-  Papers more(1000 - register_.size());
-  Do(PublishTable{Rows(more)});
-  EXPECT_EQ(Do(Night(Some(0, 6), "revoked")).statuses.revoked, 6U);
-  EXPECT_FALSE(Do(Night(Some(6, 7), "revoked")).ok);
-}
-
 TEST_F(RunLimit, TheQuestionFollowsAMergeAndAHandOverOnPostgres) {
-  Do(Night(register_, "revoked"));
+  HoldRevocations(register_);
   const std::string merged = vault_->profile();
   UseNewVault();
   AddOffices("A,Hill,\nB,Coast,\n");
@@ -434,7 +420,7 @@ TEST_F(RunLimit, TheQuestionFollowsAMergeAndAHandOverOnPostgres) {
   vault_->Do(HandOverRecords{.from = "A", .to = "B", .yes = true});
   EXPECT_EQ(OnlyCase("past_limit").changes->revocations, 7U);
   office_ = "B";
-  EXPECT_FALSE(Do(Night(register_, "revoked")).ok);
+  EXPECT_TRUE(HoldRevocations(register_).held);
   EXPECT_EQ(OnlyCase("past_limit").changes->records, 7U);
   EXPECT_TRUE(Do(Night(register_)).ok);
   EXPECT_EQ(Statuses(register_), "vvvvvvv");

@@ -75,10 +75,10 @@ TEST_F(StatusColumns, RevocationsContinueAndADismissalCoversOnlyItsTexts) {
   };
   Propose(Written({"a", "r"}), {"unused=status:Tila", "status:Tila:a=valid", "status:Tila:r=revoked"});
   Do(PublishTable{Written({"a"})});
-  EXPECT_EQ(after_remark("kaksonen"), "r--- 1");
+  EXPECT_EQ(after_remark("cancelled"), "r--- 1");
   Do(ListTasks{{.dismiss = {Do(ListTasks()).columns.at(0).item}}});
-  EXPECT_EQ(after_remark("kaksonen"), "rv-- 0");
-  EXPECT_EQ(after_remark("poistettu"), "rv-- 1");
+  EXPECT_EQ(after_remark("cancelled"), "rv-- 0");
+  EXPECT_EQ(after_remark("void"), "rv-- 1");
 }
 
 }  // namespace

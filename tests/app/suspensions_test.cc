@@ -68,7 +68,7 @@ TEST_F(Suspensions, ATableAddsAndLiftsOnlyItsOwnCause) {
   const absl::Status unchanged = Try(SetStatuses{{AttestationOf(birth_)}, "suspended"}, "fraud").status();
   EXPECT_EQ(ReasonOf(unchanged), "rejected.no_change");
   EXPECT_THAT(unchanged.ToString(), HasSubstr("the vault has added this cause"));
-  EXPECT_THAT(ReasonsOf(Publish({birth_}).warnings), HasSubstr("other_cause"));
+  EXPECT_THAT(ReasonsOf(Repeat(Rows({birth_})).warnings), HasSubstr("other_cause"));
   EXPECT_EQ(CausesOf(birth_), "fraud");
 }
 

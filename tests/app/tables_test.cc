@@ -17,7 +17,8 @@ TableRequest TableOf(Step& step, const std::vector<Entry>& entries) {
     table += fmt::format("{},2024-08-20,{},{},2024-08-02,F,{}\n", one.number, one.family, one.given,
                          one.nationality);
   std::string mapping =
-      "version = 1\nrecord_type = 'birth'\nrecord_version = 1\nkeep_years = 100\n[csv]\nencoding = "
+      "version = 1\nrecord_type = 'birth'\nrecord_version = 1\nkeep_years = 100\nchange_limit = "
+      "1000\n[csv]\nencoding = "
       "'utf-8'\ndelimiter = ','\n[fields]\n";
   for (const auto& [name, value] : entries.at(0).Values())
     mapping += fmt::format("{0} = {{ column = '{0}'{1} }}\n", name,
@@ -40,6 +41,7 @@ WALK(ProposeMapping, kPublish, Reach::kNoVault) {
   if (!step.Call({{.file = TableOf(step, {entry}).file,
                    .propose = step.Out("proposed.toml"),
                    .type = "birth",
+                   .source = "Register",
                    .keep_years = 100}}))
     return;
   step.Expect({{"problem", nullptr}, {"examples/0/given_name", entry.given}});

@@ -190,11 +190,9 @@ TEST_F(TravelDocuments, AClerkCanAcceptAHeldCorrectionOfOptionalData) {
   EXPECT_NE(Value(passport_, "mrz").find("S30"), std::string::npos);
 }
 
-TEST_F(TravelDocuments, ACardWhoseZoneHasNoEndKeepsItsDateUnlessThatIsOver) {
-  EXPECT_TRUE(Export(CardWithoutEndInZone("2024-08-15")).applied);
-  OnlyCase("not_foreseen");
-  EXPECT_EQ(Export(CardWithoutEndInZone("2070-02-14")).warnings.at(0).reason, "mrz_contradicts_row");
-  EXPECT_EQ(Value(passport_, "expiry_date"), "2070-02-14");
+TEST_F(TravelDocuments, ACardWhoseZoneHasNoEndHasNoExpiryDate) {
+  for (const char* const expiry : {"2024-08-15", "2070-02-14"})
+    EXPECT_EQ(ReasonsOf(Export(CardWithoutEndInZone(expiry)).refusals), "mrz_contradicts_row");
 }
 
 TEST_F(TravelDocuments, OnlyTheRowThatContradictsAConstantWaits) {

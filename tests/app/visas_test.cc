@@ -191,11 +191,9 @@ TEST_F(Visas, ItsCategoryIsSealedInAsciiAndShown) {
   EXPECT_EQ(SealOf(visa_).find("\"cat\""), std::string::npos);
 }
 
-TEST_F(Visas, AFormAndACorrectionWarnOfWhatNoPassportHas) {
-  const auto added = Do(Form(visa_.With({{"passport_state", "HKG"}})));
-  EXPECT_TRUE(added.ok);
-  EXPECT_EQ(ReasonsOf(added.warnings), "not_in_passports");
-  EXPECT_EQ(ReasonsOf(Do(CorrectRecord{The(visa_), {"passport_number=64 № 2041778"}}).warnings.value()),
+TEST_F(Visas, AFormRefusesWhatNoPassportHasAndACorrectionWarnsOfIt) {
+  EXPECT_EQ(ReasonsOf(Do(Form(visa_.With({{"passport_state", "HKG"}}))).refusals), "not_in_passports");
+  EXPECT_EQ(ReasonsOf(Do(CorrectRecord{The(Add(visa_)), {"passport_number=64 № 2041778"}}).warnings.value()),
             "odd_passport_number");
 }
 

@@ -81,9 +81,10 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (size % 16 != 0) return 0;  // a proposal takes twenty times as long
   auto sample = office::ReadTableSample(office::FileOfBytes(input));
   if (!sample.ok()) return 0;
-  const auto proposal = office::ProposeMapping(
+  auto proposal = office::ProposeMapping(
       *std::move(sample), {.record_type = "", .country = "KEN", .find_provinces = {}, .current_year = 2026});
   if (!proposal.ok()) std::abort();
+  proposal->source = "Register";
   auto mapping = office::ParseMapping(office::MappingText(*proposal), "m.toml");
   if (!mapping.ok() && proposal->missing.empty()) std::abort();
   if (mapping.ok()) ReadAllRows(*mapping, input);

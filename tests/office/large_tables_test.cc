@@ -223,7 +223,7 @@ TEST_F(LargeTables, AmongThousandsOfUnchangedRowsEachOtherOneIsNoticed) {
   MakeLarge(*vault);
   AddBirths(*vault, 1500);
   ASSERT_TRUE(vault->writer(TestPermit::Make()).SetStanding({RecordId(1300)}, Standing::kToRevoke).ok());
-  RowComparer comparer(*vault);
+  RowComparer comparer(*vault, {});
   std::map<int, Known> others;
   int read_ahead = 0;
   for (int number = 1; number <= 1501; ++number) {

@@ -1,4 +1,4 @@
-// Nothing odd is attested in silence: a person is asked, and a job gets a warning and goes on as it did.
+// Nothing odd is attested in silence: a proposal asks about it, and a finished mapping warns of it.
 
 #include "tables/text/odd_names.h"
 
@@ -9,13 +9,10 @@
 #include <cstddef>
 #include <string>
 
-#include "files/atomic_file.h"
-#include "office/publish/propose.h"
 #include "real_export.h"
 #include "tables/importer.h"
 #include "tables/mapping.h"
 #include "tables/proposal/proposal.h"
-#include "tables/proposal/question.h"
 #include "tables/table/table_row.h"
 
 namespace symbolon::office {
@@ -26,21 +23,6 @@ using ::testing::IsEmpty;
 
 class OddTable : public RealExport {
  protected:
-  // Does the same as Propose(), but for a person.
-  Lines AskPerson(const std::string& table, const Answers& answers = {}) {
-    EXPECT_TRUE(files::WriteFileAtomically(file_, table).ok());
-    ProposalOptions options{.record_type = "", .country = "", .find_provinces = {}, .answers = answers};
-    options.is_for_person = options.finds_source = true;
-    const Proposal proposal = ProposeForFile(file_, options, remembered_).value();
-    Lines open;
-    for (const Question& question : proposal.questions) {
-      if (question.open && question.id != "type" && question.id != "unused")
-        open.push_back(question.id + "=" + question.answer);
-    }
-    Read(table, MappingText(proposal));
-    return open;
-  }
-
   static std::string WithFather(const std::string& family_name, const std::string& given_name = "") {
     return "Entry No.,Registered on,Surname,Given names,Sex,Date of birth,Father's surname,Father's first "
            "name\n"
@@ -109,60 +91,58 @@ TEST(OddNames, AnUnknownRelativeIsFoundInEachLanguage) {
     EXPECT_TRUE(SaysUnknownRelative(text)) << text;
 }
 
-TEST_F(OddTable, SignsGiveAJobAWarningAndAPersonAQuestion) {
+TEST_F(OddTable, SignsGiveAMappingAWarningAndAProposalAQuestion) {
   const std::string table = WithSurname("VALDRIN*ODILE MARIE/");
-  EXPECT_THAT(Propose(table), IsEmpty());
+  Read(table);
   EXPECT_THAT(Values("family_name"), ElementsAre("VALDRIN*ODILE MARIE/"));
   EXPECT_THAT(Warnings(), ElementsAre("2 Surname sign_in_name"));
 
-  EXPECT_THAT(AskPerson(table), ElementsAre("titles:signs=refuse"));
+  EXPECT_THAT(Propose(table), ElementsAre("titles:signs=refuse"));
   EXPECT_THAT(Refusals(), ElementsAre("2 Surname sign_in_name"));
-  EXPECT_THAT(AskPerson(table, {{"titles:signs", "keep"}}), IsEmpty());
+  EXPECT_THAT(Propose(table, {{"titles:signs", "keep"}}), IsEmpty());
   EXPECT_THAT(Warnings(), ElementsAre("2 Surname sign_in_name"));
   Remember();
-  EXPECT_THAT(AskPerson(table), IsEmpty());
+  EXPECT_THAT(Propose(table), IsEmpty());
 }
 
-TEST_F(OddTable, AnUnknownFatherGivesAJobAWarningAndAPersonAQuestion) {
+TEST_F(OddTable, AnUnknownFatherGivesAMappingAWarningAndAProposalAQuestion) {
   const std::string table = WithFather("Père inconnu");
-  EXPECT_THAT(Propose(table), IsEmpty());
-  EXPECT_THAT(Values("father_family_name"), ElementsAre("Orlan", "Père inconnu"));
-  EXPECT_THAT(Warnings(), ElementsAre("3 Father's surname looks_like_none"));
   Propose(WithFather("Père", "inconnu"));
   EXPECT_THAT(Warnings(), ElementsAre("3 Father's surname looks_like_none"));
 
   // The words first occur in a later export.
-  AskPerson(WithFather("Mesk", "Olav"));
+  Propose(WithFather("Mesk", "Olav"));
   Remember();
-  EXPECT_THAT(AskPerson(table), ElementsAre("none:Father's surname:Père inconnu=yes"));
+  Read(table, mapping_);
+  EXPECT_THAT(Values("father_family_name"), ElementsAre("Orlan", "Père inconnu"));
+  EXPECT_THAT(Warnings(), ElementsAre("3 Father's surname looks_like_none"));
+
+  EXPECT_THAT(Propose(table), ElementsAre("none:Father's surname:Père inconnu=yes"));
   EXPECT_THAT(Values("father_family_name"), ElementsAre("Orlan", ""));
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
-TEST_F(OddTable, OnlyVersion4HoldsARowBackForAnUnknownFather) {
-  const auto damaged_values = [](const std::string& version, const std::string& surname) {
+TEST_F(OddTable, AnUnknownFatherHoldsARowBackButASignDoesNot) {
+  const auto damaged_values = [](const std::string& surname) {
     const std::string table = WithSurname(surname);
-    const Mapping mapping =
-        ParseMapping(absl::StrReplaceAll(kEarlierMapping, {{"version = 1", version}}), "m.toml").value();
+    const Mapping mapping = ParseMapping(kEarlierMapping, "m.toml").value();
     ImportedRow row;
     EXPECT_TRUE(RecordReader::Create(mapping, {}, FileOfBytes(table)).value()->Next(row).value());
     return row.damage.size();
   };
-  EXPECT_EQ(damaged_values("version = 3", "Père inconnu"), 0);
-  EXPECT_EQ(damaged_values("version = 3", "P*"), 0);
-  EXPECT_EQ(damaged_values("version = 3", "NULL"), 1);
-  EXPECT_EQ(damaged_values("version = 4\nsource = 'Register'", "Père inconnu"), 1);
+  EXPECT_EQ(damaged_values("Père inconnu"), 1);
+  EXPECT_EQ(damaged_values("NULL"), 1);
+  EXPECT_EQ(damaged_values("P*"), 0);
 }
 
 TEST_F(OddTable, ASpareDateIsNoDateOfRegistrationInSilence) {
   for (const std::string heading : {"Licence expiry date", "Export date", "Certificate printed on"}) {
-    EXPECT_THAT(Propose(MarriagesWithDate(heading)), IsEmpty());
+    EXPECT_THAT(Propose(MarriagesWithDate(heading)), ElementsAre("attribute:registration_date=" + heading));
     EXPECT_THAT(Values("registration_date"), ElementsAre("2021-03-28", "2021-04-29"));
     EXPECT_THAT(Warnings(), ElementsAre("1 " + heading + " guessed_date"));
-    EXPECT_THAT(AskPerson(MarriagesWithDate(heading)), ElementsAre("attribute:registration_date=" + heading));
   }
   for (const char* const heading : {"Registered on", "Date"}) {
-    EXPECT_THAT(AskPerson(MarriagesWithDate(heading)), IsEmpty());
+    EXPECT_THAT(Propose(MarriagesWithDate(heading)), IsEmpty());
     EXPECT_THAT(Warnings(), IsEmpty());
   }
 }
@@ -171,7 +151,7 @@ TEST_F(OddTable, TheWarningOfASpareDateLastsUntilSomebodyAnswers) {
   const std::string table = MarriagesWithDate("Licence expiry date");
   Propose(table);
   Remember();
-  EXPECT_THAT(Propose(table), IsEmpty());
+  EXPECT_THAT(Propose(table), ElementsAre("attribute:registration_date=Licence expiry date"));
   EXPECT_THAT(Warnings(), ElementsAre("1 Licence expiry date guessed_date"));
   // Earlier releases wrote a shorter comment.
   const size_t start = mapping_.find(kGuessedColumn);
@@ -181,25 +161,28 @@ TEST_F(OddTable, TheWarningOfASpareDateLastsUntilSomebodyAnswers) {
   Read(table, before + after);
   EXPECT_THAT(Warnings(), IsEmpty());
 
-  EXPECT_THAT(AskPerson(table), ElementsAre("attribute:registration_date=Licence expiry date"));
-  EXPECT_THAT(AskPerson(table, {{"attribute:registration_date", "Licence expiry date"}}), IsEmpty());
+  EXPECT_THAT(Propose(table, {{"attribute:registration_date", "Licence expiry date"}}), IsEmpty());
   EXPECT_THAT(Warnings(), IsEmpty());
-  EXPECT_THAT(AskPerson(table, {{"attribute:registration_date", "same:marriage_date"}}), IsEmpty());
+  EXPECT_THAT(Propose(table, {{"attribute:registration_date", "same:marriage_date"}}), IsEmpty());
   EXPECT_THAT(Values("registration_date"), ElementsAre("2021-01-13", "2021-02-14"));
   EXPECT_THAT(Warnings(), IsEmpty());
 }
 
-TEST_F(OddTable, Version4KeepsALegalSurnameAndOlderOnesWarnOfTheCut) {
+TEST_F(OddTable, AProposalKeepsALegalSurnameUnlessItContinuesAMappingThatCutsIt) {
   const std::string table =
       WithSurname("Orlan (deceased)") + "83,23/03/2024,Valdrin dit Lacombe,Cai,M,15/02/2024\n";
   EXPECT_THAT(Propose(table), ElementsAre("titles=remove"));
-  EXPECT_THAT(Values("family_name"), ElementsAre("Orlan", "Valdrin"));
-  EXPECT_THAT(Warnings(), ElementsAre("3 Surname surname_cut"));
-  EXPECT_THAT(AskPerson(table), ElementsAre("titles=remove"));
   EXPECT_THAT(Values("family_name"), ElementsAre("Orlan", "Valdrin dit Lacombe"));
   EXPECT_THAT(Warnings(), IsEmpty());
-  EXPECT_THAT(AskPerson(WithSurname("Valdrin dite Lacombe")), IsEmpty());
+  EXPECT_THAT(Propose(WithSurname("Valdrin dite Lacombe")), IsEmpty());
   EXPECT_THAT(Warnings(), IsEmpty());
+
+  Read(table, absl::StrReplaceAll(kEarlierMapping, {{R"("Surname")", R"("Surname", remove_titles = true)"}}));
+  EXPECT_THAT(Values("family_name"), ElementsAre("Orlan", "Valdrin"));
+  EXPECT_THAT(Warnings(), ElementsAre("3 Surname surname_cut"));
+  Remember();
+  Propose(table);
+  EXPECT_THAT(Values("family_name"), ElementsAre("Orlan", "Valdrin"));
 }
 
 TEST_F(OddTable, ABirthdayOf1905ThatNoSpreadsheetHasWrittenGetsNoWarning) {

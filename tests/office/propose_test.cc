@@ -257,7 +257,7 @@ TEST(Propose, WhatWasSaidAboutAColumnIsKnownInOtherTables) {
   const std::string text = MappingText(ProposeForFile(file, options).value());
   EXPECT_TRUE(files::WriteFileAtomically(mapping, text).ok());
   StoredMappings remembered;
-  RememberingOf(file, mapping).value()(remembered);
+  RememberingOf(file, mapping, 0).value()(remembered);
 
   file = TemporaryTable(
       "Entry No.;Surname;First "

@@ -65,7 +65,7 @@ class RealExport : public ::testing::Test {
   // As after publishing the last table.
   void Remember() {
     ASSERT_TRUE(files::WriteFileAtomically(folder_ + "m.toml", mapping_).ok());
-    RememberingOf(file_, folder_ + "m.toml").value()(remembered_);
+    RememberingOf(file_, folder_ + "m.toml", 0).value()(remembered_);
   }
 
   Lines Values(const char* attribute) const {

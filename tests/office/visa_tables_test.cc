@@ -55,7 +55,7 @@ class VisaTables : public RealExport {
 
   // Leaves a mapping in `mapping_` as an earlier release would have it.
   void ReadAsReleased(const std::string& table) {
-    Read(table, absl::StrReplaceAll(mapping_, {{"version = 3", "version = 2"}}));
+    Read(table, absl::StrReplaceAll(mapping_, {{"version = 4", "version = 2"}}));
   }
 };
 
@@ -207,14 +207,13 @@ TEST_F(VisaTables, AUnitThatTheHeadingLeavesOpenIsAskedFor) {
   EXPECT_THAT(Values("stay_days"), ElementsAre("4"));
 }
 
-TEST_F(VisaTables, AMappingThatIgnoresTheHeadingsUnitIsRefusedOrWarnedOf) {
+TEST_F(VisaTables, AMappingThatIgnoresTheHeadingsUnitIsRefused) {
   const std::string table = VisaWithStay("Stay (hours)", "96"), unit = ", unit = \"hours\"";
   Propose(table, {{"attribute:stay_days", "Stay (hours)"}});
   Read(table, absl::StrReplaceAll(mapping_, {{unit, ""}}));
   EXPECT_THAT(Refusals(), ElementsAre("2 Stay (hours) bad_stay"));
   ReadAsReleased(table);
-  EXPECT_THAT(Refusals(), IsEmpty());
-  EXPECT_THAT(Warnings(), ElementsAre("2 Stay (hours) bad_stay"));
+  EXPECT_THAT(Refusals(), ElementsAre("2 Stay (hours) bad_stay"));
 }
 
 TEST_F(VisaTables, NamesOfCountriesAreReadOrAskedForAlsoAfterATableWithCodes) {
@@ -298,10 +297,8 @@ TEST_F(SpoiltCells, JsonIsNoName) {
         "Entry No.,Registered on,Surname,Given names,Sex,Date of "
         "birth\n41,19/03/2024,{},Tendai,F,17/02/2024\n",
         name);
-    Propose(table);
-    EXPECT_THAT(Refusals(), ElementsAre("2 Surname bad_character")) << name;
     Read(table);
-    EXPECT_THAT(Warnings(), Contains("2 Surname damaged_letters")) << name;
+    EXPECT_THAT(Refusals(), ElementsAre("2 Surname bad_character")) << name;
   }
 }
 

@@ -122,17 +122,15 @@ TEST_F(WholeTable, AnAnswerCoversOnlyWhatWasAsked) {
   EXPECT_THAT(Warnings(), ElementsAre("1 Tila status_not_read"));
 }
 
-TEST_F(WholeTable, OtherChangesOfAnExportAreNamed) {
+TEST_F(WholeTable, OnlyAChangeThatMayBeAStatusIsNamed) {
   const std::string first = Births({{"Vyöhyke", "Qa", "Qb", "Qa"}});
   Propose(first, {{"unused", "none"}});
-  Read(With(first, "Qb", "QB"), mapping_);
-  EXPECT_THAT(Warnings(), IsEmpty());
   Read(With(first, "Qb", "Qc"), mapping_);
-  EXPECT_THAT(Warnings(), ElementsAre("1 Vyöhyke new_codes"));
+  EXPECT_THAT(Warnings(), IsEmpty());
   Read(With(first, "Qb", "Qb (void)"), mapping_);
   EXPECT_THAT(Warnings(), ElementsAre("1 Vyöhyke status_not_read"));
   Read(Births({{"Muu", "", "", ""}}), mapping_);
-  EXPECT_THAT(Warnings(), ElementsAre("1 Muu new_column", "1 Vyöhyke vanished_column"));
+  EXPECT_THAT(Warnings(), IsEmpty());
   Read(Book(With(first, "Qb", "Qb,poistettu")).File(), mapping_);
   EXPECT_THAT(Warnings(), ElementsAre("1 column 8 status_not_read"));
   Propose(Births({{"Peruttu", "", "", ""}}));

@@ -322,9 +322,10 @@ TEST(Proposal, WhatIsMissingIsSaid) {
 // Whatever a table has in it, the proposal is a mapping file that can be read, and it means the same columns.
 TEST(Proposal, OddNamesAndCellsSurviveInTheMappingFile) {
   const std::string number = "N\" \\ ] # o.";
-  const Proposal proposal = ProposalFor(
+  Proposal proposal = ProposalFor(
       "\"N\"\" \\ ] # o.\";Date;Name;\"Sex\n= { }\"\n1;2023-05-17;Ana;\"he \"\"\\\"\n2;2023-05-17;Bo;F\n",
       "birth");
+  proposal.source = "Register";
   const absl::StatusOr<Mapping> mapping = ParseMapping(MappingText(proposal), "m.toml");
   ASSERT_TRUE(mapping.ok()) << mapping.status() << MappingText(proposal);
   EXPECT_THAT(mapping->Find(*identity::FindSlot(*mapping->type, "registration_number"))->columns,
@@ -390,6 +391,7 @@ sex = { column = "Code", values = { "a" = "F", "b" = "M" } }
 
   options.chosen_values = {{{"sex", "c"}, "X"}};
   proposal = ProposeMapping(ReadTableSample(FileOfBytes(table)).value(), options).value();
+  proposal.source = "Register";
   const Mapping after = ParseMapping(MappingText(proposal), "").value();
   EXPECT_EQ(after.Find(*identity::FindSlot(*after.type, "family_name"))->lang, "uk");
   const std::map<std::string, std::string> codes = {{"a", "F"}, {"b", "M"}, {"c", "X"}};

@@ -26,9 +26,9 @@ const Cells kTyped = {
 const identity::MadeZone kZone{
     .start = "P<TUR", .number = "U20417788", .nationality = "TUR", .name = "AYDIN<<DEFNE"};
 
-ImportedRow ReadVisaRow(Cells cells, int version = 2) {
+ImportedRow ReadVisaRow(Cells cells) {
   cells.insert(kTerms.begin(), kTerms.end());
-  std::string mapping = fmt::format("version = {}\nrecord_type = 'visa'\n[fields]\n", version);
+  std::string mapping = "version = 2\nrecord_type = 'visa'\n[fields]\n";
   std::vector<std::string> header, row;
   for (const auto& [name, text] : cells) {
     mapping += fmt::format("{0} = {{ column = '{0}' }}\n", name);
@@ -67,7 +67,7 @@ std::string PassportIn(const ImportedRow& row) {
   return fmt::to_string(fmt::join(all, " "));
 }
 
-TEST(VisaPassport, WhatNoPassportHasWarnsUnderAReleasedMappingAndIsRefusedUnderANewOne) {
+TEST(VisaPassport, WhatNoPassportHasIsRefused) {
   const std::vector<std::pair<Cells, std::string>> cases = {
       {{{"passport_state", "HKG"}}, "passport_state not_in_passports"},
       {{{"passport_state", "MO"}}, "passport_state not_in_passports"},
@@ -79,16 +79,12 @@ TEST(VisaPassport, WhatNoPassportHasWarnsUnderAReleasedMappingAndIsRefusedUnderA
       {{{"passport_number", "N° 204177"}}, "passport_number odd_passport_number"},
       {{{"passport_number", "No. 204177"}}, "passport_number odd_passport_number"},
       {{{"passport_number", "ФЛ204177"}}, "passport_number odd_passport_number"}};
-  for (const auto& [cells, problem] : cases) {
-    EXPECT_EQ(ProblemsOf(ReadVisaRow(Typed(cells))), problem);
-    EXPECT_EQ(ProblemsOf(ReadVisaRow(Typed(cells), 3)), "refused " + problem);
-  }
-  EXPECT_EQ(ReadVisaRow(Typed({{"passport_number", "64 № 2041778"}})).record->Get("passport_number"),
-            "64NO2041778");
+  for (const auto& [cells, problem] : cases)
+    EXPECT_EQ(ProblemsOf(ReadVisaRow(Typed(cells))), "refused " + problem);
 }
 
 TEST(VisaPassport, ANumberThatIsOnlyTooLongStopsNoTable) {
-  EXPECT_EQ(ProblemsOf(ReadVisaRow(Typed({{"passport_number", "20417788301"}}), 3)),
+  EXPECT_EQ(ProblemsOf(ReadVisaRow(Typed({{"passport_number", "20417788301"}}))),
             "passport_number odd_passport_number");
 }
 
@@ -106,7 +102,7 @@ TEST(VisaPassport, WhatAPassportMayWriteInAnotherWayOnlyWarns) {
       {{{"family_name", "Đặng"}, {"passport_state", "VNM"}}, ""},
       {{{"passport_state", "SWE"}, {"passport_number", "20417788"}}, ""},
       {{{"passport_state", "TWN"}, {"passport_number", "02 041-7788"}, {"nationality", "XXB"}}, ""}};
-  for (const auto& [cells, problem] : cases) EXPECT_EQ(ProblemsOf(ReadVisaRow(Typed(cells), 3)), problem);
+  for (const auto& [cells, problem] : cases) EXPECT_EQ(ProblemsOf(ReadVisaRow(Typed(cells))), problem);
 }
 
 TEST(VisaPassport, TheZoneAloneGivesTheHolderAndThePassport) {
@@ -129,8 +125,7 @@ TEST(VisaPassport, TheZonesSpellingCounts) {
                                                {"passport_number", number},
                                                {"family_name", "Öztürk"},
                                                {"given_name", "FNU"},
-                                               {"birth_date", "1880"}}),
-                                        3);
+                                               {"birth_date", "1880"}}));
     EXPECT_EQ(PassportIn(row), "CHN 042041778 OZTURK  1880-02-15 F CHN");
   }
 }
