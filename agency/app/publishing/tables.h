@@ -100,7 +100,7 @@ struct TableRequest {
   std::function<void(const TableReport&)> preview{};
 };
 
-// Writes the mapping file `propose`, which must not exist yet. It uses no vault.
+// Writes the mapping file `propose`, which must not exist yet.
 struct ProposeMapping : TableRequest {
   static constexpr Policy kPolicy{"publish propose", Right::kPublish, Audit::kNone};
   bool check = false;  // accepted, but ignored

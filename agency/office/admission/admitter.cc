@@ -57,8 +57,7 @@ bool WasHeldForFraud(const Case& one) {
 }
 
 // A clerk has said that the record must not return, so its revocation is no longer only its author's to take back.
-bool KeepsRecordRevoked(const Case& dismissed, Ending ending) {
-  if (ending == Ending::kByTable) return HasObjection(dismissed.objections, Objection::kRestored);
+bool KeepsRecordRevoked(const Case& dismissed) {
   return dismissed.may_return && std::ranges::any_of(dismissed.objections, [](const Objection& one) {
            return one.kind == Objection::kRevokedByOther && !one.IsRefusal();
          });
@@ -116,9 +115,8 @@ absl::StatusOr<RecordFacts> Admitter::Gather(const identity::Record& record, Byt
   }
   if (found.before || found.known != Known::kChanged)
     RETURN_IF_ERROR(AddHeldRows(record, number, found, facts));
-  if (found.known == Known::kEnded && std::ranges::any_of(facts.dismissed, [&](const Case& one) {
-        return KeepsRecordRevoked(one, found.ending);
-      }))
+  if (found.known == Known::kEnded && found.ending != Ending::kByTable &&
+      std::ranges::any_of(facts.dismissed, KeepsRecordRevoked))
     facts.revoked_by.insert(IdOfClerk());
   if (!facts.revoked_by.empty() || !facts.dismissed.empty()) facts.source = vault_.log().author().source;
   const std::optional<RecordId> like = found.newest ? found.newest : found.with_shorter_number;

@@ -19,6 +19,11 @@ std::string CountInWords(uint64_t count, std::string_view one, std::string_view 
   return fmt::format("{} {}", count, count == 1 ? one : many);
 }
 
+uint64_t RowsOf(const WaitingChanges& changes) {
+  return changes.corrections + changes.revocations + changes.reinstatements + changes.suspensions +
+         changes.misfits + changes.new_rows;
+}
+
 std::string WhyRowsWait(const WaitingChanges& changes) {
   std::vector<std::string> names;
   names.reserve(changes.tables.size());
@@ -26,6 +31,9 @@ std::string WhyRowsWait(const WaitingChanges& changes) {
   if (names.size() > 2) names = {fmt::format("{} tables up to {}", names.size(), names.back())};
   const std::string tables =
       fmt::format("{} from the source \"{}\"", fmt::join(names, " and "), changes.source);
+  if (changes.is_answered && RowsOf(changes) == 0)
+    return fmt::format("No row of {} is held any longer, but no valid row has lifted their suspensions.",
+                       tables);
   if (changes.is_answered)
     return fmt::format(
         "Rows of {} were let through, but later tables have lacked them. Publish that table again.", tables);
@@ -76,6 +84,8 @@ WaitingChanges WaitingChanges::Of(const RunMemory& memory, const identity::Recor
       ++(attribute.is_removed ? removed : changed).at(attribute.slot);
     tables.insert(one->table);
   }
+  // Provisional suspensions alone leave nothing to let through.
+  sum.is_answered |= RowsOf(sum) == 0;
   for (const uint32_t table : tables)
     sum.tables.push_back({memory.held_tables.at(table).name, TimeText(memory.held_tables.at(table).time_ms)});
   for (const identity::Slot& slot : type.slots) {

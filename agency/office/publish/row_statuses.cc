@@ -17,6 +17,7 @@
 #include "office/vault/cases/replaced_documents.h"
 #include "office/vault/records/causes.h"
 #include "office/vault/records/recovery_notes.h"
+#include "office/vault/sources/publications.h"
 
 namespace symbolon::office {
 namespace {
@@ -157,11 +158,13 @@ absl::StatusOr<bool> RowStatuses::WarnOfExpired(const ImportedRow& row, const Co
 absl::StatusOr<bool> RowStatuses::IsOverruled(const std::optional<Demand>& demand, const ImportedRow& row,
                                               const TableRow& cells, RecordId id) {
   if (!demand || demand->act == Act::kReinstate || demand->effect == StatusEffect::kOnlyNoted) return false;
-  // The row has only suspended the record so far, and no clerk has taken that back.
-  if (demand->meanwhile != RowChange::kNotSuspended &&
-      std::ranges::any_of(runs_.HeldFor(MarkOfNumber(row.key, *row.record)),
-                          [&](const RowChange& held) { return held.act() == demand->act; }))
-    return false;
+  // Release 0.8.0 noted a revoking row past the limit as applied, although it had only suspended the record.
+  if (demand->meanwhile == RowChange::kSuspendedBefore &&
+      std::ranges::count(runs_.HeldFor(MarkOfNumber(row.key, *row.record)), RowChange::kRevocation,
+                         &RowChange::kind) > 0) {
+    ASSIGN_OR_RETURN(const RecordHistory history, Publications(vault_).HistoryOf(id));
+    if (std::ranges::count(history, RecordEvent::kRevoked, &RecordEvent::kind) == 0) return false;
+  }
   ASSIGN_OR_RETURN(const ListedRows::Repetition repetition, listed_.RepetitionOf(row, cells, id));
   if (repetition == ListedRows::Repetition::kNewAct) return false;
   const UnappliedStatuses::Row repeated{row.line, NotApplied::kOverruled, listed_.MarkOfRow(row, cells)};

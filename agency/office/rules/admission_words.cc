@@ -42,8 +42,8 @@ std::vector<RecordProblem> WarningsOfFacts(const Comparison& found, const Record
   if (facts.resembles_ended) add(identity::RejectCode::kPersonWasRevoked);
   if (facts.replaces_valid_document)
     warnings.push_back({"replaces_document_number", "replaced_document_valid",
-                        "The document that this one replaces is still valid. `symbolon records waiting` "
-                        "lists both: revoke the old one."});
+                        "The document that this one replaces is still valid. Revoke or suspend it. "
+                        "It waits in the queue."});
   if (facts.has_number_of_passport)
     warnings.push_back(
         {"", "number_of_passport",

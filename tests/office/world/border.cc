@@ -50,6 +50,11 @@ std::optional<int> Border::Collect(Site& site, uint64_t attestation, const std::
   const Entry& entry = entries.at(MarkIn(paper.values).entry);
   std::vector<std::string> names;
   for (const auto& [name, value] : paper.values) names.push_back(name);
+  // Like a printed code, it also shows that the record has no end.
+  for (const char* const name : {"expiry_date", "dissolution_date", "dissolution_kind"}) {
+    if (!paper.values.contains(name) && identity::FindSlot(*credential.record.type, name) != nullptr)
+      names.emplace_back(name);
+  }
   paper.code = PresentationQrText(Must(Present(credential, names)));
   paper.number = paper.values.at(entry.Key());
   if (paper.number.starts_with("2024")) paper.number.insert(4, " ");
@@ -122,7 +127,8 @@ void Border::Recheck(const Entry& entry, Paper& paper) {
   if (entry.kind == Kind::kVisa) return RecheckVisa(entry, paper);
   const Verdict code = Verify(paper.code), document = paper.document.empty() ? code : Verify(paper.document);
   if (!paper.is_of_predecessor) {
-    Demand(code == document, "an SD-JWT has another verdict than its code; " + entry.Title());
+    Demand(code == document, fmt::format("an SD-JWT has another verdict than its code; {}, {}", entry.Title(),
+                                         last_reason_.name()));
     paper.verdict = code;
   } else if (paper.verdict == Verdict::kGreen) {
     Demand(code == Verdict::kAmber, "a good code of the predecessor is not amber; " + entry.Title());

@@ -153,7 +153,28 @@ class ProvingNode final : public SubmittingNode {
     return Power();
   }
 
+  // It answers as node/answering/recent_changes.cc does.
+  api::MissedChange FirstMissedBy(const api::ListScope& list) const {
+    const auto& entries = book_.entries();
+    const auto is_in_list = [&](const ledger::StatusChange& change) {
+      if (change.attestation_number < list.first || change.attestation_number >= list.end) return false;
+      const uint64_t index = Must(book_.attestations().BatchOf(change.attestation_number))->entry_index;
+      const ledger::EntryHeader entry = Must(ledger::DecodeEntryHeader(entries[index - 1].header));
+      return ledger::OfficeOfKey(Must(ledger::DecodeSignedBatch(entry.payload)).header.key_id) == list.office;
+    };
+    for (size_t i = list.entry; i < entries.size(); ++i) {
+      const ledger::EntryHeader header = Must(ledger::DecodeEntryHeader(entries[i].header));
+      if (header.kind != ledger::Kind::kStatus || entries[i].outcome.verdict != ledger::Verdict::kAccepted)
+        continue;
+      const auto sent = Must(ledger::DecodeSignedStatusTransaction(header.payload)).transaction;
+      if (sent.issuer == list.agency && std::ranges::any_of(sent.changes, is_in_list))
+        return {entries.size(), header.index, header.time_ms};
+    }
+    return {entries.size()};
+  }
+
   absl::StatusOr<Bytes> ReadSnapshot(api::SnapshotPart part) override {
+    if (part.kind == api::SnapshotPart::Kind::kMissedChange) return FirstMissedBy(*part.scope).Encode();
     if (part.kind != api::SnapshotPart::Kind::kStatusLists) return absl::UnimplementedError("no snapshots");
     const auto list = own_.lists.lower_bound(part.number);
     return list == own_.lists.end() ? "" : fmt::format("{} {}\n", list->first, list->second);

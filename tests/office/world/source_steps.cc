@@ -464,9 +464,11 @@ void ImportFormat0(World& world) {
 
 }  // namespace
 
+// The limit of a run is left to the histories of the guarantees.
 std::string WriteMapping(World& world, const Entry& example, bool with_year) {
   std::string text = fmt::format(
-      "version = 1\nrecord_type = '{}'\nrecord_version = 1\nkeep_years = {}\n[csv]\nencoding = "
+      "version = 1\nrecord_type = '{}'\nrecord_version = 1\nkeep_years = {}\nchange_limit = "
+      "1000\n[csv]\nencoding = "
       "'utf-8'\ndelimiter = ','\n"
       "[status.status]\nvalid = 'valid'\nfaulty = 'valid'\nleave_out = 'leave_out'\nsuspended = "
       "'suspended'\nrevoked = 'revoked'\n[fields]\n",

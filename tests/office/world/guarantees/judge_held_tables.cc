@@ -62,8 +62,7 @@ void Judge::SeeAfterAnswer(const View& now) {
 // A suspension stays only for a row that a person has let through, and that the question was not about.
 void Judge::SeeAfterDiscard(const std::string& source, const View& now) {
   for (int record = 0; record < std::ssize(decisions_); ++record) {
-    if (now.records[record].IsProvisionalBy(source) && limits_.MayHaveLetEndingThrough(source, record))
-      continue;
+    if (now.records[record].IsProvisionalBy(source) && limits_.MayAwaitTable(source, record)) continue;
     reached_.Note(Reached::kDiscardLifts, decisions_[record].suspensions.erase(source + kProvisional) > 0);
   }
   limits_.NoteDiscard(source);

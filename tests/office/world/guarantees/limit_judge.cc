@@ -93,7 +93,7 @@ bool LimitJudge::Run::IsMade(Item item) const {
                               (before.IsSuspendedBy(job_.source) && !now.IsSuspendedBy(job_.source)));
     case Change::kSuspension:
       return before.IsLive() && now.IsLive() && !before.IsSuspendedBy(job_.source) &&
-             now.IsSuspendedBy(job_.source);
+             !before.InheritsSuspensionOf(job_.source) && now.IsSuspendedBy(job_.source);
     case Change::kMisfit:
       return false;
     case Change::kNewRow:
@@ -116,7 +116,8 @@ bool LimitJudge::Run::MayBeWanted(Item item) const {
     case Change::kRevocation:
       return row.status == Status::kRevoked && before.status != Status::kRevoked;
     case Change::kLifting:
-      return may_return || (row.status == Status::kValid && before.IsSuspendedBy(job_.source));
+      return may_return || (row.status == Status::kValid &&
+                            (before.IsSuspendedBy(job_.source) || before.InheritsSuspensionOf(job_.source)));
     case Change::kSuspension:
       return row.status == Status::kSuspended && !is_new && !before.IsSuspendedBy(job_.source);
     case Change::kMisfit:
@@ -327,9 +328,13 @@ void LimitJudge::Run::EnterWaiting(Item item) {
     if (question->contains(item)) question->at(item).is_sure = false;
   }
   if (!job_.is_held || !is_wanted) return;
-  if (is_confirmed && held_.contains(item)) {
+  // A row is left out if its number has ended.
+  const auto ended = judge_.ended_numbers_.find(item.first);
+  const bool is_held = held_.contains(item) && (item.second != Change::kNewRow ||
+                                                ended == judge_.ended_numbers_.end() || !ended->second);
+  if (is_confirmed && is_held) {
     account_.confirmed.at(item).is_sure = true;
-  } else if (held_.contains(item) && !may_be_confirmed && job_.is_read) {
+  } else if (is_held && !may_be_confirmed && job_.is_read) {
     account_.asked[item] = {{row.values}, true};
   } else {
     account_.asked[item].rows.insert(row.values);
@@ -376,6 +381,7 @@ void LimitJudge::Run::Enter() {
   }
   if (job_.is_held && job_.other_rows > 0) account_.asked[{kOtherRow, Change::kMisfit}];
   if (!job_.is_applied) return;
+  account_.awaiting.clear();
   // What a person has let through is not forgotten if the next table lacks it.
   const bool is_overdue = HasSureRow(account_.confirmed) || HasSureRow(account_.released);
   Demand(!is_overdue || QuestionsOf(job_.source, now_) > 0,
@@ -390,14 +396,23 @@ bool LimitJudge::MayBeKept(const std::string& source, const std::string& name,
   return accounts_.contains(source) && accounts_.at(source).may_be_kept.contains({name, value});
 }
 
-bool LimitJudge::MayHaveLetEndingThrough(const std::string& source, int record) const {
+bool LimitJudge::MayAwaitTable(const std::string& source, int record) const {
   const Account& account = accounts_.at(source);
-  return HasEnding(account.confirmed, record) || HasEnding(account.released, record);
+  return account.awaiting.contains(record) || HasEnding(account.confirmed, record) ||
+         HasEnding(account.released, record);
 }
 
-void LimitJudge::NoteConfirmation(const std::string& source) {
+LimitJudge::Question LimitJudge::LetThrough(const std::string& source, const View& view) {
   Account& account = accounts_[source];
-  for (const auto& [item, waiting] : std::exchange(account.asked, {})) {
+  for (int record = 0; record < std::ssize(view.records); ++record) {
+    if (view.records[record].IsProvisionalBy(source)) account.awaiting.insert(record);
+  }
+  return std::exchange(account.asked, {});
+}
+
+void LimitJudge::NoteConfirmation(const std::string& source, const View& view) {
+  Account& account = accounts_[source];
+  for (const auto& [item, waiting] : LetThrough(source, view)) {
     Waiting& confirmed = account.confirmed[item];
     confirmed.is_sure = waiting.is_sure;
     if (confirmed.is_sure) confirmed.rows.clear();
@@ -407,7 +422,7 @@ void LimitJudge::NoteConfirmation(const std::string& source) {
 
 void LimitJudge::NoteKeeping(const std::string& source, const std::string& name, const View& view) {
   Account& account = accounts_[source];
-  for (auto [item, waiting] : std::exchange(account.asked, {})) {
+  for (auto [item, waiting] : LetThrough(source, view)) {
     for (const Values& row : waiting.rows) {
       if (item.second != Change::kCorrection || !row.contains(name)) continue;
       const std::string published = view.records[item.first].ValueOf(name);
@@ -478,8 +493,7 @@ void LimitJudge::CheckQuestions(const View& now) const {
     for (int record = 0; record < std::ssize(now.records); ++record) {
       const Seen& seen = now.records[record];
       has_reason |= seen.IsProvisionalBy(source);
-      Demand(open == 1 || !seen.IsLive() || !seen.IsProvisionalBy(source) ||
-                 MayHaveLetEndingThrough(source, record),
+      Demand(open == 1 || !seen.IsLive() || !seen.IsProvisionalBy(source) || MayAwaitTable(source, record),
              "limit: a provisional suspension has no question; " + seen.title);
     }
     Demand(open == 0 || has_reason, "limit: a question stays although nothing is held; " + source);

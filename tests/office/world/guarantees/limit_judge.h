@@ -33,12 +33,12 @@ class LimitJudge {
   const Question& QuestionOf(const std::string& source) { return accounts_[source].asked; }
   // Whether a clerk may have kept the published value against this one.
   bool MayBeKept(const std::string& source, const std::string& name, const std::string& value) const;
-  // Whether a person may have let a row through that suspends or revokes the record.
-  bool MayHaveLetEndingThrough(const std::string& source, int record) const;
+  // Whether a person may have let a table through that settles the record's provisional suspension when it comes again.
+  bool MayAwaitTable(const std::string& source, int record) const;
 
   void NoteHours(int hours) { hour_ += hours; }
   // These note the three answers. `view` has the records as they are published.
-  void NoteConfirmation(const std::string& source);
+  void NoteConfirmation(const std::string& source, const View& view);
   void NoteKeeping(const std::string& source, const std::string& name, const View& view);
   void NoteDiscard(const std::string& source);
   // The source's next table may list any record, although the judge is told of none.
@@ -60,6 +60,8 @@ class LimitJudge {
   // Runs are numbered from 1. A held table is none.
   struct Account {
     Question asked, confirmed, released;  // A released row is counted afresh.
+    std::set<int>
+        awaiting;  // These were suspended provisionally at such an answer, and no table has been applied since.
     std::map<Change, std::vector<Count>> counts;
     std::vector<Count> provisional;
     int runs = 0;
@@ -74,6 +76,8 @@ class LimitJudge {
   };
   class Run;
 
+  // Closes the source's question, and returns its rows.
+  Question LetThrough(const std::string& source, const View& view);
   void ForgetOvertaken(const Job* job, const View& before, const View& now);
   void CheckQuestions(const View& now) const;
 

@@ -155,7 +155,7 @@ std::string Town::NewName() {
 }
 
 std::string Town::TitleOf(const std::string& name) const {
-  const std::string source = SourceOfCause(name);
+  const std::string source = name.substr(0, name.find(" ("));
   return titles.contains(source) ? titles.at(source) + name.substr(source.size()) : name;
 }
 

@@ -42,6 +42,11 @@ struct Seen {
   std::string ValueOf(const std::string& name) const { return values.contains(name) ? values.at(name) : ""; }
   // A provisional suspension does not count here.
   bool IsSuspendedBy(const std::string& source) const { return causes.contains(CauseOfTable(source)); }
+  bool InheritsSuspensionOf(const std::string& source) const {
+    return std::ranges::any_of(causes, [&](const std::string& cause) {
+      return cause.starts_with(CauseOfTable(source) + " (for duplicate");
+    });
+  }
   bool IsProvisionalBy(const std::string& source) const { return IsSuspendedBy(source + kProvisional); }
 };
 
