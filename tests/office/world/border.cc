@@ -74,6 +74,7 @@ Verdict Border::Verify(const std::string& text, const std::string& passport) {
   request.text = text;
   request.purpose = kPurpose;
   request.zones = passport;
+  request.skip_passport = !passport.empty();  // The passport is an entry of its own, with its own verdict.
   // A status list is otherwise kept for some minutes.
   request.linearizable = text.starts_with("ey") || text.starts_with('{');
   request.prefers_speed = true;
