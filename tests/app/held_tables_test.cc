@@ -103,6 +103,16 @@ TEST_F(HeldTables, AMonthlyExportHasAMonthsAllowanceWhichAHeldTableDoesNotUseUp)
   EXPECT_TRUE(Do(Night(Changed(Part(7, 8), 1))).held);
 }
 
+TEST_F(HeldTables, AHeldRowDoesNotRenewARevocationThatAClerkHasOverruled) {
+  Do(Night(register_, "r"));
+  ReissueRecord overruling{The(register_[0])};
+  overruling.decide = "valid";
+  Do(overruling, "court_order");
+  EXPECT_TRUE(Do(Night(Changed(register_, 8), "r")).held);
+  Do(Night(register_, "r"));
+  EXPECT_NE(Status(register_[0]), "revoked");
+}
+
 TEST_F(HeldTables, ExchangedColumnsAttestNoNewRowAndTheSoundTableGoesThrough) {
   const Papers newborn = Births(2), sound = Joined(register_, newborn);
   const TableReport report = Do(Night(Exchanged(sound, "family_name", "given_name")));
@@ -187,6 +197,14 @@ TEST_F(HeldTables, ASpoiltStatusColumnTurnsNothingRedAndFailsDoctorUntilSomebody
     Answer("discard");
     EXPECT_FALSE(DoctorFindsHeldTable());
   }
+}
+
+TEST_F(HeldTables, ConfirmedRevocationsAreRedBeforeTheirTableComesAgain) {
+  Do(Night(register_, "rrrrrrs"));
+  Answer("apply");
+  EXPECT_EQ(Statuses(register_), "sssssssv");
+  EXPECT_EQ(Complaints(Night(register_, "rrrrrrs")), "");
+  EXPECT_EQ(Statuses(register_), "rrrrrrsv");
 }
 
 TEST_F(HeldTables, AFewEndingRowsSuspendProvisionallyAndNothingIsLifted) {

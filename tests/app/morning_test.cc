@@ -104,6 +104,27 @@ TEST_F(Morning, ARestoredEntryThatAClerkRefusesAndOneThatAClerkHasRevokedAskNoth
   EXPECT_EQ(Queue(), "");
 }
 
+TEST_F(Morning, ARefusedRestorationOutlastsALaterCancellation) {
+  Do(Job("Register", {holder_}));
+  Do(Job("Register", {holder_}, "r"));
+  Do(Job("Register", {holder_, Born("Lim, Ramon")}));
+  Do(DecideCase{OnlyCase("restored").id, "keep-refused"});
+  Do(Job("Register", {holder_, Born("Tan, Wei")}, "rv"));
+  PublishTable table = Job("Register", {holder_, Born("Ong, Mei")});
+  table.again = true;
+  Do(table);
+  EXPECT_EQ(Status(holder_), "revoked");
+}
+
+TEST_F(Morning, AHeldTableRaisesNoSuspicionOfFraud) {
+  Do(Job("Register", {holder_}));
+  Do(Job("Passports", {old_}));
+  const std::string settings = "keep_years = 100\nchange_limit = 0\nonly_statuses = true\n";
+  EXPECT_TRUE(Do(Job("Court", {holder_}, "s", settings), "fraud").held);
+  EXPECT_EQ(Status(holder_), "suspended");
+  EXPECT_EQ(Queue(), "past_limit");
+}
+
 TEST_F(Morning, AReplacedPassportStaysRedWhenThePoliceRecoverIt) {
   Do(Job("Passports", {old_}));
   Do(PoliceList({Reported(old_)}, "s"), "lost");

@@ -109,17 +109,28 @@ absl::StatusOr<ChangesOfCase> ChangesOf(Vault& vault, const Case& question) {
 }
 
 absl::Status ConfirmChanges(Registrar& registrar, Vault& vault, const Case& question) {
-  ASSIGN_OR_RETURN(const Intent intent, IntentOfConfirmation(vault, question));
+  ASSIGN_OR_RETURN(Intent intent, IntentOfConfirmation(vault, question));
   ASSIGN_OR_RETURN(const RunMemory memory, MemoryOfQuestion(vault, question));
   StatusChanges statuses;
+  std::set<RecordId> provisional;
   for (const RowChange* const row : memory.InQuestion()) {
-    ASSIGN_OR_RETURN(const RecordId id, row->needs_table ? kNoRecord : LiveRecordOf(vault, *row));
-    if (id != kNoRecord)
+    // The table may come again only in a month, and the papers must not stay green until then.
+    const bool is_green = row->EndsRecord() && row->meanwhile == RowChange::kNotSuspended;
+    ASSIGN_OR_RETURN(const RecordId id,
+                     row->needs_table && !is_green ? kNoRecord : LiveRecordOf(vault, *row));
+    if (id == kNoRecord) continue;
+    if (!row->needs_table) {
       statuses.changes.push_back({.id = id, .act = row->act().value(), .meanwhile = row->meanwhile});
+    } else if (provisional.insert(row->record).second) {
+      statuses.changes.push_back({.id = id, .act = Act::kSuspend, .is_provisional = true});
+    }
   }
+  if (!provisional.empty())
+    intent.counts[Act::kSuspend] = std::max<uint64_t>(intent.counts[Act::kSuspend], provisional.size());
   return AnswerWithStatuses(registrar, vault, question, intent, statuses, [&] {
-    return SettleRows(vault, question, Case::kAccepted, [](RunMemory&, RowChange& row) {
+    return SettleRows(vault, question, Case::kAccepted, [&](RunMemory&, RowChange& row) {
       row.state = RowChange::kConfirmed;
+      if (row.EndsRecord() && provisional.contains(row.record)) row.meanwhile = RowChange::kProvisionally;
       return row.needs_table;
     });
   });

@@ -45,8 +45,10 @@ std::string WhyRowsWait(const WaitingChanges& changes) {
         "Rows of {} are held. The table equals that of {}, and would take back changes of {} of {}. Either "
         "may be the right one.",
         tables, changes.earlier_time, changes.later_table.name, changes.later_table.time);
-  return fmt::format("Rows of {} are held, because the source would make more than {} of one kind.", tables,
-                     CountInWords(changes.limit, "change", "changes"));
+  return fmt::format(
+      "Rows of {} are held, because a table had more than {} of one kind, together with the source's other "
+      "runs of 20 hours.",
+      tables, CountInWords(changes.limit, "change", "changes"));
 }
 
 }  // namespace

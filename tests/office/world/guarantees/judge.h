@@ -92,9 +92,10 @@ class Judge {
   void NoteDismissal(uint64_t id, const std::string& ground);
 
   void SeeAfterClerk(const View& now);
-  // An answer that lets held rows through changes no record.
-  void SeeAfterAnswer(const View& now);
+  // Only these two answers change a record's status.
+  void SeeAfterConfirmation(const std::string& source, const View& now);
   void SeeAfterDiscard(const std::string& source, const View& now);
+  void SeeAfterAnswer(const View& now);
   // The job was the only act since `before`.
   void SeeAfterUndoing(const Job& job, const Memory& before, const View& now);
   void SeeAfterAccepting(uint64_t id, const View& now);

@@ -59,6 +59,20 @@ void Judge::SeeAfterAnswer(const View& now) {
   SeeAfterClerk(now);
 }
 
+void Judge::SeeAfterConfirmation(const std::string& source, const View& now) {
+  for (const auto& [item, waiting] : limits_.QuestionOf(source)) {
+    const auto [record, change] = item;
+    if (change != Change::kRevocation && change != Change::kSuspension) continue;
+    Decisions& decided = decisions_[record];
+    if (now.records[record].IsProvisionalBy(source)) decided.suspensions.emplace(source + kProvisional, "");
+    Demand(!waiting.is_sure || now.records[record].status != Status::kValid ||
+               decided.overruled_provisional.contains(source),
+           "limit: a confirmed row leaves its record green; " + now.records[record].title);
+  }
+  limits_.NoteConfirmation(source, now);
+  SeeAfterAnswer(now);
+}
+
 // A suspension stays only for a row that a person has let through, and that the question was not about.
 void Judge::SeeAfterDiscard(const std::string& source, const View& now) {
   for (int record = 0; record < std::ssize(decisions_); ++record) {

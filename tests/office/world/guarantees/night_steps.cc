@@ -180,7 +180,7 @@ void Answer(Town& town, Source& source) {
   Demand(is_done || has_changed, "limit: the question cannot be confirmed; " + source.title);
   Demand(!is_done || !has_changed, "limit: a confirmation covers what nobody has read; " + source.title);
   town.reached.Note(Reached::kChangedSinceRead, has_changed);
-  if (is_done) town.judge->limits().NoteConfirmation(source.title, town.judge->view());
+  if (is_done) return town.judge->SeeAfterConfirmation(source.title, town.Look());
   town.judge->SeeAfterAnswer(town.Look());
 }
 
