@@ -86,7 +86,7 @@ void PrintWarnings(const Console& console, const app::TableReport& s) {
   if (!s.twice.empty()) {
     console.Doubtful(fmt::format(
         "{} like somebody who was published before with another number. Was this person registered "
-        "twice? Both records are valid until you suspend or revoke one.",
+        "twice? Once published, both records are valid until you suspend or revoke one.",
         Rows(s.twice.size(), "record looks", "records look")));
     for (const std::string& text : s.twice_texts) console.Note("  " + text);
   }

@@ -103,7 +103,6 @@ absl::Status ApplyPlan(const PublishingOffice& office, const TableInput& table, 
 // If the table may be misread, a missing approval is not its main fault, and does not change the job's result.
 absl::Status ApplyEndings(const PublishingOffice& office, const TableInput& table, TablePlan& plan,
                           bool is_confirmed) {
-  plan.summary.twice.clear();  // No row is published.
   absl::Status applied;
   if (is_confirmed) applied = ChangeRecords(office, table, plan, IntentOfEndings(plan), nullptr);
   if (plan.OnlyDiffers() || ReasonOf(applied) != "approval_needed") RETURN_IF_ERROR(applied);
