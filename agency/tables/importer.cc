@@ -510,9 +510,6 @@ void RefuseFutureDates(const Mapping& mapping, const std::string& today, const i
     row.refusals.push_back({row.line, field != nullptr ? field->ReportedColumn() : std::string(slot->name),
                             identity::RejectCode::kInFuture});
   }
-  // A post with release 0.5.0 could not see that this document has expired.
-  if (identity::HasExpiryOutsideZone(record) && record.Get("expiry_date") < today)
-    row.reading.unforeseen.set(identity::FindSlot(*record.type, "expiry_date")->number);
 }
 
 std::string RecordReader::TextOf(const TableRow& cells, const FieldMapping* field) const {

@@ -85,7 +85,6 @@ struct RowAsItStands {
 };
 
 // Refuses the row for each date of what has happened that is later than `today` (YYYY-MM-DD).
-// It also makes the row wait for a clerk if its document has expired, but has no expiry date in its zone.
 void RefuseFutureDates(const Mapping& mapping, const std::string& today, const identity::Record& record,
                        ImportedRow& row);
 

@@ -116,10 +116,11 @@ TEST_F(Morning, ARefusedRestorationOutlastsALaterCancellation) {
   EXPECT_EQ(Status(holder_), "revoked");
 }
 
-TEST_F(Morning, AHeldTableRaisesNoSuspicionOfFraud) {
+TEST_F(Morning, AHeldTableRaisesNoSuspicionOfFraudAndRenewsNoClearedOne) {
   Do(Job("Register", {holder_}));
   Do(Job("Passports", {old_}));
   const std::string settings = "keep_years = 100\nchange_limit = 0\nonly_statuses = true\n";
+  for (const char* const status : {"s", "v"}) Do(Job("Tribunal", {holder_}, status), "fraud");
   EXPECT_TRUE(Do(Job("Court", {holder_}, "s", settings), "fraud").held);
   EXPECT_EQ(Status(holder_), "suspended");
   EXPECT_EQ(Queue(), "past_limit");

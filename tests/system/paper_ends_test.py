@@ -102,7 +102,11 @@ class PaperEnds(unittest.TestCase):
         held = self.credential(travel_document('P1', '450506', expiry_date='2045-05-06'))
         self.assertEqual(self.show(held, 'mrz'), ([], 'accepted'))
         self.assertEqual(self.show(held, 'sex'), (['expiry_date'], 'accepted'))
-        held = self.credential(travel_document('P2', '<<<<<<', expiry_date='2020-01-01'), '--decide', 'valid')
+        # Only a correction by hand, or an earlier release, gives a record a date that its zone lacks.
+        lifelong = publish(self.net, travel_document('P2', '<<<<<<', expiry_date='<<<<<<'))
+        corrected = self.net.must('records', 'correct', '--attestation', lifelong, '--set', 'expiry_date=2020-01-01', '--yes',
+                                  '--profile', self.net.profile(THA, 'registrar'))
+        held = pathlib.Path(self.net.credential(THA, '--attestation', corrected['attestation_number']))
         self.assertEqual(self.show(held, 'mrz'), (['expiry_date'], 'record_expired'))
         self.assertEqual(self.show(held, 'mrz', '--withhold-end'), ([], 'expiry_not_disclosed'))
 

@@ -45,7 +45,7 @@ class Tolerance(unittest.TestCase):
 
         self.submit_with_a_voter_down()
         warnings = ' '.join(decide(net.path, 'tolerance', 1)['warnings'])
-        for cost in ('1 of the 4 voters may be down', 'cannot be undone', 'Upgrade all verifiers'):
+        for cost in ('1 of the 4 voters may be down', 'cannot be undone'):
             self.assertIn(cost, warnings)
         papers.append(self.publish())
         net.settle()

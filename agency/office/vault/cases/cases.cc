@@ -111,6 +111,15 @@ absl::StatusOr<bool> IsInForce(VaultWithSearch& vault, RecordId id) {
   return version.standing == Standing::kValid && !is_suspended;
 }
 
+// A provisional suspension says nothing about a record, so it must not bring back the cases of a cleared one.
+absl::StatusOr<bool> IsAboveSuspicion(VaultWithSearch& vault, RecordId id) {
+  ASSIGN_OR_RETURN(const bool is_in_force, IsInForce(vault, id));
+  ASSIGN_OR_RETURN(const Version version, vault.records().Get(id));
+  if (is_in_force || version.standing != Standing::kValid) return is_in_force;
+  ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, id));
+  return !suspension.causes.empty() && std::ranges::all_of(suspension.causes, &Cause::is_provisional);
+}
+
 absl::StatusOr<bool> HasInheritedCause(VaultWithSearch& vault, const Case& one) {
   ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault, one.record));
   return std::ranges::any_of(
@@ -320,7 +329,7 @@ absl::StatusOr<bool> Cases::WaitsForActor(Case& one) {
   if ((one.reason == kCaseFraudulentBirth || one.reason == kCaseHolderDied ||
        one.reason == "repeats_ended") &&
       one.against != kNoRecord) {
-    ASSIGN_OR_RETURN(const bool is_cleared, IsInForce(vault_, one.against));
+    ASSIGN_OR_RETURN(const bool is_cleared, IsAboveSuspicion(vault_, one.against));
     ASSIGN_OR_RETURN(const std::optional<StoredNotice> death, NoticeStore(vault_).OfDeath(one.against));
     if (is_cleared && (!death || held->record.type->name == "death")) return false;
   }
