@@ -26,6 +26,7 @@ FORMS = '''suspend_actions = ["REVOKE_REGISTRATION"]
 reinstate_actions = ["REINSTATE_REVOKE_REGISTRATION"]
 restrict_actions = ["SEAL"]
 unrestrict_actions = ["UNSEAL"]
+ignore_actions = ["ISSUE_CERTIFIED_COPY"]
 [opencrvs.birth]
 event = "birth"
 place_kind = "child.placeOfBirth"
@@ -204,6 +205,7 @@ def office(t):
     crvs = OpenCrvs(folder.resolve(), None)
     t.callback(crvs.close)
     write(folder / 'opencrvs.secret', SECRET + '\n', 0o600)
+    write(folder / 'trigger.secret', 'the-secret-of-the-tour-for-its-triggers\n', 0o600)
     write(folder / 'opencrvs.pem', crvs.public_key.decode())
     events = json.loads(read(SAMPLES / 'opencrvs_birth_events.json'))[:2]
     places = re.findall(r'^[0-9a-f-]{36} = "BD-.*\n', read(SAMPLES / 'office.toml'), re.M)
@@ -216,6 +218,7 @@ events = "{crvs.url}/api/events"
 client_id = "{CLIENT}"
 client_secret_file = "opencrvs.secret"
 public_key = "opencrvs.pem"
+trigger_secret_file = "trigger.secret"
 keep_years = 100
 compare_hours = 0
 time_zone = "Asia/Dhaka"

@@ -229,6 +229,29 @@ TEST_F(OpenCrvsEventTest, TheLastAcceptedRevocationOrReinstatementCounts) {
   EXPECT_EQ(after({{"status", "Accepted"}, {"type", "ARCHIVE"}}).state, RegisteredState::kEnded);
 }
 
+TEST_F(OpenCrvsEventTest, ARevocationOfOpenCrvsItselfAndACustomOneEndSeparately) {
+  documents::Json event = samples_[0];
+  const auto after = [&](const char* type, const char* custom = "", const char* status = "Accepted") {
+    const std::string id = std::to_string(event["actions"].size());
+    event["actions"].push_back({{"id", id},
+                                {"createdAt", "2025-01-0" + id + "T00:00:00.000Z"},
+                                {"type", type},
+                                {"customActionType", custom},
+                                {"status", status}});
+    return Read(event);
+  };
+  const RegisteredEvent revoked = after("REVOKE_REGISTRATION");
+  EXPECT_EQ(revoked.state, RegisteredState::kRevoked);
+  EXPECT_EQ(revoked.updated, absl::FromCivil(absl::CivilDay(2025, 1, 3), absl::UTCTimeZone()));
+  EXPECT_EQ(after("CUSTOM", "REINSTATE_REVOKE_REGISTRATION").state, RegisteredState::kRevoked);
+  after("CUSTOM", "REVOKE_REGISTRATION");
+  EXPECT_EQ(after("REINSTATE_REGISTRATION").state, RegisteredState::kRevoked);
+  EXPECT_EQ(after("CUSTOM", "REINSTATE_REVOKE_REGISTRATION").state, RegisteredState::kRegistered);
+  const RegisteredEvent requested = after("REVOKE_REGISTRATION", "", "Requested");
+  EXPECT_EQ(requested.state, RegisteredState::kRegistered);
+  EXPECT_TRUE(requested.revocation_undecided);
+}
+
 TEST_F(OpenCrvsEventTest, TheSampleSettingsShowTheDefaults) {
   const CountrySettings defaults = SettingsWith("").value();
   EXPECT_TRUE(events_->settings().forms == defaults.forms);
@@ -284,6 +307,7 @@ TEST_F(OpenCrvsEventTest, WrongSettingsAreRefusedWithTheirCause) {
       {"birth.unknown_if = { uncle = 'x' }", "of whom a birth says nothing"},
       {"death.event = 'birth'", "of another type"},
       {"reinstate_actions = ['REVOKE_REGISTRATION']", "both suspend and reinstate"},
+      {"ignore_actions = ['SEAL']", "another list of actions"},
       {"[countries]\nFAR = 'FAR'", "ISO 3166-1"}};
   for (const auto& [lines, cause] : cases) {
     const auto settings = SettingsWith(lines);

@@ -1,10 +1,11 @@
 """OpenCRVS 2 as far as a country's configuration and its clients see it: tokens, scopes, triggers, events and the search.
 
-The rules are those of opencrvs-core v2.0.0 (packages/commons/src/events/state, packages/events/src/router/event), and for custom
-actions those of the reference country (opencrvs-farajaland, src/events/birth). Assignments, edits and rejected declarations are
-left out. Sealing, and the filter of a scope by flags, follow the guide "Sealed records" in OpenCRVS's documentation.
-Any configured action may add a flag on a condition (state/flags.ts). An action need not wait for the search index
-(`refresh` in packages/events/src/service/indexing/indexing.ts).
+The rules are those of opencrvs-core at the tags v2.0.0, v2.1.5 and v2.2.0-beta (packages/commons/src/events/state,
+packages/events/src/router/event), and for custom actions those of the reference country before 2.2 (src/events/birth), which
+a country may keep. Assignments, edits and rejected declarations are left out. So is the signature that 2.2 sends to the country's
+configuration, which does not pass it on. Sealing, and the filter of a scope by flags, follow the guide "Sealed records" in
+OpenCRVS's documentation. Any configured action may add a flag on a condition (state/flags.ts). An action need not wait for the
+search index (`refresh` in packages/events/src/service/indexing/indexing.ts).
 """
 import base64
 import copy
@@ -25,23 +26,27 @@ CLIENT, SECRET = 'symbolon', 'a secret + with & signs'
 # The documentation and the sources name the path in different ways.
 PATHS = ('/trigger/events/{}/actions/{}', '/triggers/events/{}/actions/{}', '/events/{}/actions/{}')
 SCOPES = ('type=record.read&event=birth,death', 'type=record.search&event=birth,death')
-REVOKE, REINSTATE = 'REVOKE_REGISTRATION', 'REINSTATE_REVOKE_REGISTRATION'
+REVOKE, REINSTATE = 'REVOKE_REGISTRATION', 'REINSTATE_REVOKE_REGISTRATION'  # custom actions
+CORE_REVOKE, CORE_REINSTATE = 'REVOKE_REGISTRATION', 'REINSTATE_REGISTRATION'  # types of action
+FIRST_VERSION_WITH = {'UNARCHIVE': (2, 1), CORE_REVOKE: (2, 2), CORE_REINSTATE: (2, 2)}
 # A country chooses the names of the actions that add and remove the flag `sealed`.
 ADDS_SEAL, REMOVES_SEAL = 'CLOSE_FILE', 'OPEN_FILE'
 FOUNDLING = {'child.foundling': True}  # With this in the declaration, REGISTER adds the flag.
 WITHOUT_SEALED = '&flags.noneOf=sealed'  # follows a scope
-STATUS_AFTER = {'CREATE': 'CREATED', 'NOTIFY': 'NOTIFIED', 'DECLARE': 'DECLARED', 'REGISTER': 'REGISTERED', 'ARCHIVE': 'ARCHIVED'}
+STATUS_AFTER = {'CREATE': 'CREATED', 'NOTIFY': 'NOTIFIED', 'DECLARE': 'DECLARED', 'REGISTER': 'REGISTERED',
+                CORE_REVOKE: 'REVOKED', CORE_REINSTATE: 'REGISTERED'}
 AVAILABLE = {
     None: {'CREATE'},
-    'CREATED': {'NOTIFY', 'DECLARE', 'CUSTOM'},
+    'CREATED': {'NOTIFY', 'DECLARE'},
     'NOTIFIED': {'MARK_AS_DUPLICATE', 'ARCHIVE', 'CUSTOM'},
     'DECLARED': {'REGISTER', 'MARK_AS_DUPLICATE', 'ARCHIVE', 'CUSTOM'},
-    'REGISTERED': {'PRINT_CERTIFICATE', 'REQUEST_CORRECTION', 'APPROVE_CORRECTION', 'REJECT_CORRECTION', 'CUSTOM'},
-    'ARCHIVED': {'CUSTOM'},
+    'REGISTERED': {'PRINT_CERTIFICATE', 'REQUEST_CORRECTION', 'APPROVE_CORRECTION', 'REJECT_CORRECTION', 'CUSTOM', CORE_REVOKE},
+    'REVOKED': {CORE_REINSTATE},
+    'ARCHIVED': {'CUSTOM', 'UNARCHIVE'},
 }
 # Only these move `updatedAt` (updateActions in state/utils.ts).
 UPDATING = {'CREATE', 'NOTIFY', 'EDIT', 'DECLARE', 'REGISTER', 'REJECT', 'ARCHIVE', 'PRINT_CERTIFICATE', 'REQUEST_CORRECTION',
-            'APPROVE_CORRECTION', 'REJECT_CORRECTION', 'CUSTOM'}
+            'APPROVE_CORRECTION', 'REJECT_CORRECTION', 'CUSTOM', 'UNARCHIVE', CORE_REVOKE, CORE_REINSTATE}
 # For all others OpenCRVS asks the country's configuration first.
 UNCONFIRMED = {'CREATE', 'MARK_AS_DUPLICATE'}
 
@@ -55,12 +60,17 @@ def accepted(event):
 
 
 def status_of(event):
-    return next((STATUS_AFTER[a['type']] for a in reversed(accepted(event)) if a['type'] in STATUS_AFTER), None)
+    actions = accepted(event)
+    if [a['type'] for a in actions if a['type'] in ('ARCHIVE', 'UNARCHIVE')][-1:] == ['ARCHIVE']:
+        return 'ARCHIVED'
+    return next(filter(None, (STATUS_AFTER.get(a['type'], a.get('statusInLaterVersion')) for a in reversed(actions))), None)
 
 
 def flags_of(event):
     flags = set()
     for action in accepted(event):
+        if action['type'] == CORE_REVOKE:  # Its status stands in for the flag.
+            continue
         name = action.get('customActionType', action['type'])
         if name == 'REGISTER' and any(FOUNDLING.items() <= one.get('declaration', {}).items() for one in event['actions']):
             flags.add('sealed')
@@ -107,9 +117,12 @@ def index_of(event):
     """What the search knows of an event. The real one has its declaration, too."""
     actions = accepted(event)
     registered = [{'acceptedAt': a['createdAt'], 'registrationNumber': a['registrationNumber']} for a in actions if a['type'] == 'REGISTER']
-    return {'id': event['id'], 'type': event['type'], 'status': status_of(event), 'flags': sorted(flags_of(event)),
-            'createdAt': actions[0]['createdAt'], 'updatedAt': [a for a in actions if a['type'] in UPDATING][-1]['createdAt'],
-            'legalStatuses': {'REGISTERED': registered[0]} if registered else {}}
+    status, legal = status_of(event), {'REGISTERED': registered[0]} if registered else {}
+    updated = [a for a in actions if a['type'] in UPDATING or 'statusInLaterVersion' in a][-1]['createdAt']
+    if status == 'REVOKED':
+        legal['REVOKED'] = {'acceptedAt': updated}
+    return {'id': event['id'], 'type': event['type'], 'status': status, 'flags': sorted(flags_of(event)),
+            'createdAt': actions[0]['createdAt'], 'updatedAt': updated, 'legalStatuses': legal}
 
 
 def matches(index, clause):
@@ -137,7 +150,8 @@ def base64url(data):
 
 def post(url, token, body, header: str = ''):
     """Returns the answer's status and text, or the `header` of a refusal instead of its text. The status is 0 without an answer."""
-    request = urllib.request.Request(url, json.dumps(body).encode(), {'Content-Type': 'application/json', 'Authorization': 'Bearer ' + token})
+    headers = {'Content-Type': 'application/json', **({} if token is None else {'Authorization': 'Bearer ' + token})}
+    request = urllib.request.Request(url, json.dumps(body).encode(), headers)
     try:
         with urllib.request.urlopen(request, timeout=20) as answer:
             return answer.status, answer.read().decode()
@@ -162,7 +176,8 @@ class OpenCrvs:
         self.fails_to_find_one = False  # A search for an id is answered with 503.
         self.indexed = None  # While the index lags, these are the events as the search knows them.
         self.most_results = 10_000  # offset and limit together
-        self.names_event = itertools.cycle([True, False])
+        self.version = 2, 1
+        self.trigger_secret = None  # Without it, the country's configuration passes on OpenCRVS's token, if there is one.
         self.paths = itertools.cycle(PATHS)
         self.key = folder / 'auth.key'
         self.key.write_bytes(key_of(country))
@@ -262,12 +277,14 @@ class OpenCrvs:
         """What the country's configuration passes on. It tries again until it has an answer. Without `office` it is lost."""
         if not self.office:
             return
-        # Versions after 2.0 pass on the user's own token.
-        names_event = next(self.names_event)
-        token = self.token(userType='user', **({'eventId': event['id'], 'actionId': event['actions'][-1]['id']} if names_event else {}))
+        token, body = self.trigger_secret, {'id': event['id']}
+        if not token and self.version == (2, 0):
+            token, body = self.token(userType='user', eventId=event['id'], actionId=event['actions'][-1]['id']), {}
+        elif not token and self.version == (2, 1):
+            token = self.token(userType='system')  # the service token
         for _ in range(1200):
-            status, text = post(self.office + next(self.paths).format(event['type'], action), token, {} if names_event else {'id': event['id']})
-            if status == 200:
+            status, text = post(self.office + next(self.paths).format(event['type'], action), token, body)
+            if status == 200 or (status == 401 and not token):
                 return
             time.sleep(0.1)
         raise AssertionError(f'no answer to a trigger: {status} {text}')
@@ -275,6 +292,8 @@ class OpenCrvs:
     def act(self, sample, action):
         """A registrar's action on an event: requested, passed on, and decided unless its status is Requested."""
         event = self.events.get(sample['id'], {**sample, 'actions': []})
+        if self.version < FIRST_VERSION_WITH.get(action['type'], (2, 0)):
+            raise Conflict(f'{action["type"]} in version {self.version}')
         check_allowed(event, action)
         if action['type'] in UNCONFIRMED:
             append(event, action)
@@ -295,6 +314,12 @@ class OpenCrvs:
 
     def custom(self, sample, name, status='Accepted'):
         self.act(sample, {'type': 'CUSTOM', 'customActionType': name, 'status': status})
+
+    def act_as_later_version(self, sample, kind, status=None):
+        """An accepted action of a type that no version has yet. It gives the event this status, if any."""
+        event = self.events[sample['id']]
+        append(event, {'type': kind, 'statusInLaterVersion': status})
+        self.trigger(event, kind)
 
     def correct(self, sample, declaration):
         request = str(uuid.uuid4())

@@ -10,14 +10,14 @@ import struct
 import subprocess
 import time
 import unittest
-import unittest.mock
 import uuid
 
 from leaks import assert_no_leaks, tapping
 from mirror_test import WALL_CLOCK
 from network import (BIN, ONE_NODE, SAMPLES, Clock, Network, contents, long_test, preloading, symbolon, wait_for_text, wait_until,
                      write_births)
-from opencrvs import ADDS_SEAL, CLIENT, FOUNDLING, REINSTATE, REMOVES_SEAL, REVOKE, SCOPES, SECRET, WITHOUT_SEALED, Conflict, OpenCrvs, post
+from opencrvs import (ADDS_SEAL, CLIENT, CORE_REINSTATE, CORE_REVOKE, FOUNDLING, REINSTATE, REMOVES_SEAL, REVOKE, SCOPES, SECRET,
+                      WITHOUT_SEALED, Conflict, OpenCrvs, post)
 from web_test import free_port, open_web_port
 
 ISSUER = 'THA-DOPA'
@@ -97,6 +97,10 @@ time_zone = "Asia/Dhaka"
         self.kill()
         self.config.write_text(self.settings + more_settings)
         self.start_registry()
+
+    def configure(self, lines):
+        """Gives [opencrvs] these further settings, in place of earlier ones."""
+        self.config.write_text(self.settings.replace('[opencrvs]\n', f'[opencrvs]\n{lines}\n'))
 
     def page(self):
         return subprocess.run(['curl', '-s', self.url + '/'], capture_output=True, check=False).stdout.decode()
@@ -504,10 +508,9 @@ class Registry(WithRegistry):
         self.crvs.scopes = SCOPES[0] + WITHOUT_SEALED, SCOPES[1]
         self.assertIn('sealed records', self.sync('--yes', code=1)['problems'][0]['problem'])
 
-    def test_an_action_lifts_only_its_counterpart_and_an_unknown_one_is_a_problem(self):
+    def test_an_action_lifts_only_its_counterpart(self):
         self.without_triggers()
-        pairs = f'[opencrvs]\nsuspend_actions = ["{REVOKE}", "HOLD"]\nreinstate_actions = ["RELEASE", "{REINSTATE}"]\n'
-        self.config.write_text(self.config.read_text().replace('[opencrvs]\n', pairs))
+        self.configure(f'suspend_actions = ["{REVOKE}", "HOLD"]\nreinstate_actions = ["RELEASE", "{REINSTATE}"]')
         event = self.crvs.register('P1', BIRTH)
         self.sync('--yes')
         for actions, status in (((REVOKE, 'HOLD', 'RELEASE'), 'suspended'), ((REINSTATE,), 'valid')):
@@ -515,11 +518,152 @@ class Registry(WithRegistry):
                 self.crvs.custom(event, action)
             self.sync('--yes')
             self.assertEqual(self.status('P1'), status)
-        actions = self.crvs.events[event['id']]['actions']
-        actions.append({**actions[-1], 'id': 'new', 'type': 'ANNUL'})
-        self.assertIn('ANNUL', self.sync('--yes', code=1)['problems'][0]['problem'])
-        with unittest.mock.patch.dict('opencrvs.STATUS_AFTER', ANNUL='ANNULLED'):
-            self.assertIn('ANNULLED', self.sync('--yes', code=1)['problems'][0]['problem'])
+
+    def share_trigger_secret(self, secret=uuid.uuid4().hex, mode=0o600):
+        self.kill()
+        file = self.net.folder / 'trigger.secret'
+        file.write_text(secret + '\n')
+        file.chmod(mode)
+        self.configure('trigger_secret_file = "trigger.secret"')
+        self.crvs.trigger_secret = secret
+        self.start_registry()
+
+    def test_the_tokens_of_2_0_and_2_1_still_count_beside_the_secret(self):
+        self.share_trigger_secret()
+        self.crvs.trigger_secret = None
+        for day, self.crvs.version in (1, (2, 0)), (2, (2, 1)):
+            event = self.birth(day)
+            self.published(f'S{day}')
+            self.crvs.custom(event, REVOKE)
+            self.settle()
+            self.assertEqual(self.status(f'S{day}'), 'suspended')
+
+    def test_2_2_revokes_and_reinstates_by_its_own_actions(self):
+        self.crvs.version = 2, 2
+        self.share_trigger_secret()
+        self.allow_look_ups()
+        event, by_custom_action = self.birth(1), self.birth(2)
+        self.settle()
+        certificate = self.net.present(ISSUER, 'S1', 'given_name')
+        self.crvs.act(event, {'type': CORE_REVOKE})
+        self.crvs.custom(by_custom_action, REVOKE)
+        self.settle()
+        self.assertEqual((self.reason(certificate), self.status('S2')), ('suspended', 'suspended'))
+        self.crvs.act(event, {'type': CORE_REINSTATE})
+        self.crvs.custom(by_custom_action, REINSTATE)
+        self.settle()
+        self.assertEqual((self.reason(certificate), self.status('S2')), ('accepted', 'valid'))
+        self.assertIn('all is well', self.page())
+
+        self.without_triggers()
+        for one in event, self.birth(3):
+            self.crvs.act(one, {'type': CORE_REVOKE})
+        unarchived = self.declare(4)
+        declared = list(self.crvs.events.values())[-1]
+        for kind in 'ARCHIVE', 'UNARCHIVE':
+            self.crvs.act(declared, {'type': kind})
+        unarchived()
+        self.assertEqual(self.sync('--yes'), {'registered': 4, 'published': 1, 'suspended': 1, 'revoked_unconfirmed': 1})
+        self.assertEqual((self.standing('S3'), self.found(4)), ([], [4]))
+        self.sync('--yes', '--attest-revoked')
+        self.assertEqual((self.status('S3'), self.cases()), ('suspended', []))
+
+    def test_a_trigger_of_2_2_needs_the_secret_and_its_refusal_says_so(self):
+        self.crvs.version = 2, 2
+        self.birth(1)
+        self.assertRegex(self.page(), 'some were refused.*2.2: set trigger_secret_file')
+        for secret, mode, advice in ('short', 0o600, 'openssl rand'), ('x' * 32, 0o644, 'chmod 600'):
+            self.share_trigger_secret(secret, mode)
+            self.assertNotEqual(self.process.wait(60), 0)
+            self.assertIn(advice, self.log.read_text())
+        self.share_trigger_secret()
+        self.birth(2)
+        secret = self.crvs.trigger_secret
+        for wrong in None, '', secret[:-1], secret + 'x':
+            status, text = post(self.url + '/trigger/events/birth/actions/REGISTER', wrong, {'id': 'x'})
+            self.assertEqual((status, 'lacks the secret' in text), (401, True), wrong)
+        self.assertEqual(post(self.url + '/credentials/paper', secret, {})[0], 401)
+
+    def questions(self):
+        """Returns the ids of the open cases, by their types of action."""
+        cases = self.must('records', 'cases')['cases']
+        self.assertEqual([one['reason'] for one in cases], ['unknown_action'] * len({one['evidence'] for one in cases}))
+        return {one['evidence']: str(one['id']) for one in cases}
+
+    def test_an_unknown_action_holds_its_events_until_one_answer_for_its_type(self):
+        annulled, corrected, revoked = self.birth(1), self.birth(2), self.birth(3)
+        self.settle()
+        self.crvs.act_as_later_version(annulled, 'ANNUL')
+        wait_for_text(self.page, 'does not know: ANNUL')
+        self.crvs.office = None
+        new = self.birth(4), self.birth(5), self.birth(6)
+        self.crvs.office = self.url
+        for event, kind in (new[0], 'ANNUL'), (new[1], 'ANNOTATE'), (corrected, 'ANNOTATE'), (revoked, 'ANNOTATE'):
+            self.crvs.act_as_later_version(event, kind)
+        self.crvs.correct(corrected, {'child.dob': '2023-08-06'})
+        self.crvs.custom(revoked, REVOKE)
+        self.crvs.act(new[2], {'type': 'PRINT_CERTIFICATE'})
+        self.published('S6')
+        wait_until(lambda: self.page().count('does not know') == 5, 'the held events')
+        self.assertEqual([self.status('S1'), self.status('S3')], ['valid', 'suspended'])
+        self.assertEqual([len(self.standing(number)) for number in ('S2', 'S4', 'S5')], [1, 0, 0])
+
+        questions = self.questions()
+        self.must('records', 'decide', questions.pop('ANNUL'), 'suspend-records')
+        self.must('records', 'decide', questions.pop('ANNOTATE'), 'ignore-action')
+        self.settle()
+        self.assertEqual([self.status(f'S{day}') for day in (1, 2, 3, 5)], ['suspended', 'valid', 'suspended', 'valid'])
+        self.assertEqual([len(self.standing(number)) for number in ('S2', 'S4')], [2, 0])
+
+        # The answers also cover later events.
+        self.without_triggers()
+        self.must('records', 'rekey', '--yes')
+        self.crvs.act_as_later_version(self.birth(7), 'ANNOTATE')
+        self.crvs.act_as_later_version(new[2], 'ANNUL')
+        self.assertEqual(self.sync('--yes'), {'registered': 7, 'published': 1, 'suspended': 1, 'revoked_unconfirmed': 1})
+        self.assertEqual((questions, self.questions()), ({}, {}))
+
+    def test_the_settings_decide_about_an_unknown_action_in_place_of_a_clerk(self):
+        self.without_triggers()
+        event = self.birth(1)
+        self.sync('--yes')
+        self.crvs.act_as_later_version(event, 'ANNUL')
+        self.assertIn('ANNUL', self.sync('--check', code=1)['problems'][0]['problem'])
+        self.assertEqual(self.questions(), {})
+        self.sync('--yes', code=1)
+        self.must('records', 'decide', self.questions()['ANNUL'], 'suspend-records')
+        self.assertEqual(self.sync('--yes')['suspended'], 1)
+        self.configure('ignore_actions = ["ANNUL"]')
+        self.assertEqual(self.sync('--yes')['reinstated'], 1)
+
+        self.configure('suspend_actions = ["ANNUL"]')
+        self.sync('--yes')
+        self.crvs.act_as_later_version(event, 'RESTORE')
+        self.sync('--yes', code=1)
+        self.assertEqual((self.status('S1'), list(self.questions())), ('suspended', ['RESTORE']))
+        self.configure('suspend_actions = ["ANNUL"]\nreinstate_actions = ["RESTORE"]')
+        self.sync('--yes')
+        self.assertEqual((self.status('S1'), self.questions()), ('valid', {}))
+
+    def test_an_unknown_status_suspends_until_the_search_shows_a_known_one(self):
+        event, revoked = self.birth(1), self.birth(2)
+        self.settle()
+        self.crvs.act_as_later_version(event, 'ANNUL', 'ANNULLED')
+        wait_for_text(self.page, 'its status ANNULLED')
+        self.assertEqual(self.status('S1'), 'suspended')
+
+        self.kill()
+        self.crvs.office = None
+        self.configure('ignore_actions = ["ANNUL", "RESTORE"]')
+        self.crvs.act_as_later_version(self.birth(3), 'ANNUL', 'ANNULLED')
+        self.crvs.act_as_later_version(revoked, 'ANNUL', 'REVOKED')
+        self.assertEqual(len(self.sync('--yes', '--attest-revoked', code=1)['problems']), 3)
+        self.assertEqual((self.status('S2'), self.standing('S3')), ('suspended', []))
+        self.must('records', 'rekey', '--yes')
+        self.crvs.act_as_later_version(event, 'RESTORE', 'REGISTERED')
+        for self.crvs.fails_to_find_one, status in (True, 'suspended'), (False, 'valid'):
+            self.sync('--yes', code=1)
+            self.assertEqual(self.status('S1'), status)
 
     def test_the_first_sync_after_an_upgrade_reads_earlier_seals(self):
         self.without_triggers()

@@ -84,6 +84,9 @@ class ConnectorDaemon {
     comparison_.emplace(*queue_, refused_, opencrvs.compare_hours);
     office::Front::Parts parts{for_front.queue, office::OpenCrvsClient(opencrvs), {}, nullptr};
     for (const office::EventForm& form : opencrvs.country.forms) parts.event_types.insert(form.event);
+    if (!opencrvs.trigger_secret_file.empty()) {
+      ASSIGN_OR_RETURN(parts.trigger_secret, office::TriggerSecret::Load(opencrvs.trigger_secret_file));
+    }
     ASSIGN_OR_RETURN(const ClientProfile profile, application_.connections().Profile());
     if (!profile.status_lists_url.empty()) {
       ASSIGN_OR_RETURN(signer_, office::LoadSigner(profile));

@@ -40,6 +40,7 @@ enum class CaseKind : uint8_t {
   kUnsealed,
   kSealedButFound,
   kUnknownNumber,
+  kUnknownAction,
   kValidRecord
 };
 
@@ -77,6 +78,10 @@ constexpr AnswerOfKind kCaseAnswers[] = {
     {CaseKind::kSealedButFound, "acknowledge", kDismiss,
      "Confirm that you know this. Published look-up tags cannot be removed."},
     {CaseKind::kUnknownNumber, "acknowledge", kDismiss, "Confirm that you have checked the number."},
+    {CaseKind::kUnknownAction, "ignore-action", kAccept,
+     "It leaves a registration valid. Publish events with it, now and in future."},
+    {CaseKind::kUnknownAction, "suspend-records", kDismiss,
+     "It ends a registration. Treat it as a revocation, now and in future."},
     {CaseKind::kValidRecord, "keep-valid", kDismiss, "Keep the record valid."},
 };
 
@@ -94,6 +99,7 @@ CaseKind KindOfCase(const office::Case& one) {
   if (one.reason == office::kCaseDuplicateEnded) return CaseKind::kSurvivor;
   if (one.reason == office::kCaseUnsealed) return CaseKind::kUnsealed;
   if (one.reason == office::kCaseSealedButFound) return CaseKind::kSealedButFound;
+  if (one.reason == office::kCaseUnknownAction) return CaseKind::kUnknownAction;
   return CaseKind::kValidRecord;
 }
 
@@ -209,11 +215,16 @@ absl::Status CheckNoRequestWaits(Context& context, uint64_t id) {
                     "request_waits");
 }
 
-absl::StatusOr<bool> LetsTableThrough(office::Vault& vault, uint64_t id, const std::string& same_as) {
+// Says what must still happen before an answer takes effect. It is empty if the answer acts at once.
+absl::StatusOr<std::string> NoteOnAnswer(office::Vault& vault, uint64_t id, const std::string& same_as) {
   ASSIGN_OR_RETURN(const office::Case one, office::FindCase(vault, id));
-  if (one.reason != office::kCasePastLimit || same_as == kDismiss) return false;
+  if (one.reason == office::kCaseUnknownAction)
+    return std::string(
+        "The connector now reads the held events again. If it does not run, run `symbolon office sync`.");
+  if (one.reason != office::kCasePastLimit || same_as == kDismiss) return std::string();
   ASSIGN_OR_RETURN(const office::ChangesOfCase changes, office::ChangesOf(vault, one));
-  return changes.waiting.needs_table;
+  return std::string(changes.waiting.needs_table ? "The table's rows take effect when it is published again."
+                                                 : "");
 }
 
 }  // namespace
@@ -279,9 +290,9 @@ absl::StatusOr<DecideCase::Reply> DecideCase::Run(Context& context) const {
   }
   office::ClerksAnswer given{accepts ? office::Case::kAccepted : office::Case::kDismissed, {}, days};
   if (same_as == kKeepPublished) given.kept_attribute = attribute;
-  ASSIGN_OR_RETURN(const bool needs_table, LetsTableThrough(context.vault(), id, same_as));
+  ASSIGN_OR_RETURN(const std::string note, NoteOnAnswer(context.vault(), id, same_as));
   ASSIGN_OR_RETURN(const auto attested, office::AnswerCase(context.registrar(), context.vault(), id, given));
-  if (needs_table) context.options().note("The table's rows take effect when it is published again.");
+  if (!note.empty()) context.options().note(note);
   return Reply{id, attested};
 }
 

@@ -95,6 +95,7 @@ absl::StatusOr<TaskRows> CaseRows(office::Vault& vault, size_t most) {
     row.record = one.record;
     if (one.reason == office::kCaseDuplicate) row.status = "duplicate";
     if (one.reason == office::kCaseEndedElsewhere) row.title = office::DescribeUnapplied(one).origin;
+    if (one.reason == office::kCaseUnknownAction) row.title = one.evidence;
     if (!one.row || one.record != office::kNoRecord) continue;
     NameTask(one.row->record.type->name, AttributesOf(one.row->record), row);
     if (one.reason != office::kCaseUnknownNumber) row.status = "held";

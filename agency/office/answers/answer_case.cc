@@ -12,6 +12,7 @@
 #include "office/executor/executor.h"
 #include "office/publish/table_intent.h"
 #include "office/vault/cases/cases.h"
+#include "office/vault/sources/event_queue.h"
 #include "office/vault/sources/row_sources.h"
 
 namespace symbolon::office {
@@ -148,6 +149,13 @@ absl::Status KeepRecordOfCase(Vault& vault, const Case& one) {
   return Executor::ApplyLocal(vault, plan);
 }
 
+// The connector carries the answer out when it reads the held events again.
+absl::Status AnswerUnknownAction(Vault& vault, const Case& one, Case::State answer) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<EventQueue> queue, EventQueue::Open(vault));
+  RETURN_IF_ERROR(Cases(vault).Close(one, answer));
+  return queue->RetryProblems();
+}
+
 // Returns nothing if the answer only closes its case, or is about a held row.
 std::optional<absl::Status> AnswerAboutSource(Registrar& registrar, Vault& vault, const Case& one,
                                               const ClerksAnswer& answer) {
@@ -155,6 +163,7 @@ std::optional<absl::Status> AnswerAboutSource(Registrar& registrar, Vault& vault
   if (one.reason == kCaseReplacedDocuments)
     return AnswerReplacedDocuments(registrar, vault, one, answer.state);
   if (one.reason == kCaseReturnedRow && accepts) return LiftReturnedRow(registrar, vault, one, answer.days);
+  if (one.reason == kCaseUnknownAction) return AnswerUnknownAction(vault, one, answer.state);
   if (one.reason != kCasePastLimit) return std::nullopt;
   if (answer.kept_attribute) return KeepPublishedValues(vault, one, *answer.kept_attribute);
   return accepts ? ConfirmChanges(registrar, vault, one) : DiscardChanges(registrar, vault, one);

@@ -11,7 +11,7 @@ inline bool CanAccept(const Case& one) {
   if (one.reason == kCaseUnknownNumber) return false;  // Its row is too short to be published.
   return one.row || one.reason == kCaseOtherSource || one.reason == kCaseDuplicate ||
          one.reason == kCasePastLimit || one.reason == kCaseReplacedDocuments ||
-         one.reason == kCaseReturnedRow;
+         one.reason == kCaseReturnedRow || one.reason == kCaseUnknownAction;
 }
 
 // Returns the values that accepting the case of a held row would publish.

@@ -1,12 +1,17 @@
 #include "office/connectors/access_token.h"
 
+#include <fmt/format.h>
 #include <openssl/pem.h>
 #include <openssl/rsa.h>
 
 #include <algorithm>
 
 #include "base/openssl.h"
+#include "base/secret.h"
+#include "base/status_macros.h"
 #include "client/documents/jwt.h"
+#include "files/atomic_file.h"
+#include "files/key_file.h"
 
 namespace symbolon::office {
 namespace {
@@ -16,6 +21,7 @@ constexpr char kAuthService[] = "opencrvs:auth-service";
 constexpr char kCountryConfiguration[] = "opencrvs:countryconfig-user";
 constexpr int kLeastRsaBits = 2048;
 constexpr int64_t kClockSkewS = 60;
+constexpr size_t kShortestSecret = 32, kLargestSecretFile = 4 << 10;
 
 absl::Status TokenRefused(const char* why) {
   return absl::UnauthenticatedError(std::string("access token: ") + why);
@@ -62,6 +68,31 @@ absl::StatusOr<documents::Json> AuthKey::Check(std::string_view authorization, i
   if (documents::FindInteger(claims, "exp").value_or(0) + kClockSkewS <= now_s)
     return TokenRefused("it has expired");
   return claims;
+}
+
+bool HasToken(std::string_view authorization) {
+  return authorization.starts_with(kBearer) && std::ranges::count(authorization, '.') == 2;
+}
+
+absl::StatusOr<TriggerSecret> TriggerSecret::Load(const std::string& file) {
+  RETURN_IF_ERROR(files::CheckPrivate(file));
+  ASSIGN_OR_RETURN(std::string text, files::ReadWholeFile(file, kLargestSecretFile));
+  const WipeOnExit wipe(text);
+  const std::string_view secret = std::string_view(text).substr(0, text.find_first_of("\r\n"));
+  // An HTTP header loses the spaces at its end, and has no agreed encoding beyond ASCII.
+  if (secret.size() < kShortestSecret ||
+      !std::ranges::all_of(secret, [](char c) { return c > ' ' && c <= '~'; })) {
+    return absl::InvalidArgumentError(
+        fmt::format("{}: the secret for triggers needs at least {} ASCII characters, and no spaces. Make one "
+                    "with `openssl rand -hex 32`",
+                    file, kShortestSecret));
+  }
+  return TriggerSecret(Sha256(secret));
+}
+
+// The time that it takes to compare hashes tells nothing about the secret.
+bool TriggerSecret::IsIn(std::string_view authorization) const {
+  return authorization.starts_with(kBearer) && Sha256(authorization.substr(kBearer.size())) == hash_;
 }
 
 }  // namespace symbolon::office

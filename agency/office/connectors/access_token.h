@@ -1,5 +1,6 @@
 #pragma once
-// The tokens with which OpenCRVS says that a request is from itself, or from one of its users.
+// The tokens with which OpenCRVS says that a request is from itself, or from one of its users, and the secret that
+// stands in for them in a trigger.
 
 #include <absl/status/statusor.h>
 #include <openssl/evp.h>
@@ -9,6 +10,7 @@
 #include <string_view>
 
 #include "base/bytes.h"
+#include "base/sha256.h"
 #include "client/documents/json.h"
 
 namespace symbolon::office {
@@ -28,6 +30,24 @@ class AuthKey {
   bool Verify(ByteView message, ByteView signature) const;
 
   std::shared_ptr<EVP_PKEY> key_;  // never null
+};
+
+// Tells whether the header's value has the form of a token of OpenCRVS.
+bool HasToken(std::string_view authorization);
+
+// The secret with which the country configuration forwards triggers, because OpenCRVS 2.2 gives it no token. Thread-safe.
+class TriggerSecret {
+ public:
+  // Reads the file's first line. Fails if others can read the file, or if the secret is short enough to be guessed.
+  static absl::StatusOr<TriggerSecret> Load(const std::string& file);
+
+  // `authorization` is the header's value: "Bearer ...".
+  bool IsIn(std::string_view authorization) const;
+
+ private:
+  explicit TriggerSecret(const Digest& hash) : hash_(hash) {}
+
+  Digest hash_;
 };
 
 }  // namespace symbolon::office

@@ -27,13 +27,17 @@ class EventReader {
   //
   // A custom action that the settings do not name is a sign of a seal. With such a sign, a failed search fails the call,
   // and a new event counts as sealed if its flag is withheld.
+  //
+  // An event with an unknown action is held (unknown_actions.h). One with an unknown status is held too, and counts as
+  // revoked until the search shows a known status.
   absl::StatusOr<RegisteredEvent> Read(const std::string& id);
 
   // Tells whether the client's scopes have withheld the flag of a registered event.
   bool has_missed_flag() const { return has_missed_flag_; }
 
  private:
-  absl::StatusOr<SealFlag> AskForFlag(const std::string& id, const std::string& type, absl::Time updated);
+  absl::StatusOr<SearchedEvent> Search(const std::string& id, const std::string& type, absl::Time updated);
+  absl::Status FollowStatus(const std::string& id, const SearchedEvent& searched, RegisteredEvent& event);
   // Tells whether the vault lacks the event's record, or has it with tags that wait.
   absl::StatusOr<bool> IsNew(const RegisteredEvent& event);
 

@@ -20,12 +20,6 @@ constexpr int64_t kAskForKeyEveryS = 60;
 constexpr int64_t kOneDayS = 24 * 60 * 60;
 constexpr size_t kProblemsShown = 50;
 
-// After these there may be something to publish, correct, suspend or reinstate. A trigger does not say which custom action it is
-// for. Who prints a certificate shows that the record should be published by now, in case this program was not there when it was
-// registered.
-constexpr std::string_view kActionsThatCount[] = {"REGISTER", "APPROVE_CORRECTION", "CUSTOM",
-                                                  "ARCHIVE",  "MARK_AS_DUPLICATE",  "PRINT_CERTIFICATE"};
-
 struct Trigger {
   std::string event_type;
   std::string action;
@@ -39,7 +33,7 @@ std::optional<Trigger> TriggerOf(std::string_view path) {
   return Trigger{parts[2], parts[4]};
 }
 
-// OpenCRVS 2.0 names it in the token. Later versions do so only in the body, which is the event.
+// A token of OpenCRVS 2.0 names it. Otherwise only the body does, which is the event.
 absl::StatusOr<std::string> EventOfTrigger(const documents::Json& claims, ByteView body) {
   constexpr size_t kLongestId = 100;
   if (const std::string* const event = documents::FindString(claims, "eventId")) return *event;
@@ -51,7 +45,7 @@ absl::StatusOr<std::string> EventOfTrigger(const documents::Json& claims, ByteVi
       std::ranges::all_of(*event, is_of_id))
     return *event;
   return absl::InvalidArgumentError(
-      "the token names no event, and neither does the body: forward {\"id\": payload.id} "
+      "the trigger names no event: forward {\"id\": payload.id} "
       "(docs/guides/opencrvs.md)");
 }
 
@@ -127,13 +121,25 @@ absl::StatusOr<documents::Json> Front::CheckToken(std::string_view authorization
   return key_->Check(authorization, now);
 }
 
+absl::StatusOr<documents::Json> Front::CheckTrigger(std::string_view authorization) {
+  if (parts_.trigger_secret && parts_.trigger_secret->IsIn(authorization)) return documents::Json::object();
+  if (HasToken(authorization)) return CheckToken(authorization);
+  return absl::UnauthenticatedError(parts_.trigger_secret
+                                        ? "the trigger lacks the secret of trigger_secret_file: let the "
+                                          "country configuration send it (docs/guides/opencrvs.md)"
+                                        : "the trigger has no token, and OpenCRVS sends none since 2.2: set "
+                                          "trigger_secret_file in office.toml, and let the "
+                                          "country configuration send that secret (docs/guides/opencrvs.md)");
+}
+
 absl::StatusOr<http::Response> Front::Answer(const http::Post& post) {
   const std::optional<Trigger> trigger = TriggerOf(post.path);
   const bool for_paper = post.path == kPaperPath && parts_.issue_paper;
   if (parts_.queue == nullptr || (!trigger && !for_paper))
     return absl::NotFoundError("nothing is configured for this path: see docs/guides/opencrvs.md");
-  ASSIGN_OR_RETURN(const documents::Json claims, CheckToken(post.authorization));
   if (for_paper) {
+    // A credential has names, so the secret for triggers is not enough.
+    RETURN_IF_ERROR(CheckToken(post.authorization).status());
     ASSIGN_OR_RETURN(const documents::Json request, documents::ReadJson(post.body, "the request"));
     const int64_t now = NowS();
     if (now >= wrong_since_s_ + kOneDayS) {
@@ -146,9 +152,9 @@ absl::StatusOr<http::Response> Front::Answer(const http::Post& post) {
     RETURN_IF_ERROR(credential.status());
     return http::Response{.body = *std::move(credential)};
   }
+  ASSIGN_OR_RETURN(const documents::Json claims, CheckTrigger(post.authorization));
   // The client's scope hides events of other types, so they would wait for ever.
-  if (parts_.event_types.contains(trigger->event_type) &&
-      std::ranges::find(kActionsThatCount, trigger->action) != std::end(kActionsThatCount)) {
+  if (parts_.event_types.contains(trigger->event_type) && MayChangeRecord(trigger->action)) {
     ASSIGN_OR_RETURN(const std::string event, EventOfTrigger(claims, post.body));
     RETURN_IF_ERROR(parts_.queue->Add(event, NowMs()));
   }

@@ -31,6 +31,7 @@ class Front {
     std::set<std::string> event_types;  // whose triggers count
     // Null if the office signs no paper credentials.
     std::function<absl::StatusOr<std::string>(const documents::Json& request, WrongRequests&)> issue_paper;
+    std::optional<TriggerSecret> trigger_secret{};
   };
   // The references must outlive it.
   Front(Parts parts, const Health& health, RefusedTriggers& refused)
@@ -45,6 +46,8 @@ class Front {
 
  private:
   absl::StatusOr<documents::Json> CheckToken(std::string_view authorization);
+  // Returns the claims of the trigger's token, or none if it has the secret instead.
+  absl::StatusOr<documents::Json> CheckTrigger(std::string_view authorization);
   absl::StatusOr<http::Response> Answer(const http::Post& post);
 
   Parts parts_;

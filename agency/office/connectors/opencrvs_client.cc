@@ -191,8 +191,8 @@ absl::StatusOr<documents::Json> OpenCrvsClient::Search(const std::string& query)
       fmt::format("{}/events/search gives no list of events", settings_.events));
 }
 
-absl::StatusOr<SealFlag> OpenCrvsClient::GetSealFlag(const std::string& id, const std::string& type,
-                                                     absl::Time updated) {
+absl::StatusOr<SearchedEvent> OpenCrvsClient::SearchForEvent(const std::string& id, const std::string& type,
+                                                             absl::Time updated) {
   const documents::Json clause = {{"id", id}, {"eventType", type}};
   const documents::Json query = {{"query", {{"type", "and"}, {"clauses", documents::Json::array({clause})}}},
                                  {"limit", 1},
@@ -201,13 +201,16 @@ absl::StatusOr<SealFlag> OpenCrvsClient::GetSealFlag(const std::string& id, cons
   for (const documents::Json& result : answer.at("results")) {
     const std::string* found = documents::FindString(result, "id");
     if (found == nullptr || *found != id) continue;
-    if (HasSealFlag(result)) return SealFlag::kSet;
     // All actions of an imported event may have the same time.
     const ListedEvent listed = ReadListed(result, id);
     const bool is_registered = listed.status == "REGISTERED" || !listed.registration_number.empty();
-    return is_registered && TimeIn(&result, "updatedAt") >= updated ? SealFlag::kNotSet : SealFlag::kOutdated;
+    const bool is_current = is_registered && TimeIn(&result, "updatedAt") >= updated;
+    const SealFlag without_flag = is_current ? SealFlag::kNotSet : SealFlag::kOutdated;
+    return SearchedEvent{.flag = listed.has_seal_flag ? SealFlag::kSet : without_flag,
+                         .status = is_registered ? listed.status : "",
+                         .is_current = is_current};
   }
-  return SealFlag::kWithheld;
+  return SearchedEvent();
 }
 
 absl::StatusOr<std::vector<ListedEvent>> OpenCrvsClient::NextPage(EventSearch& search) {

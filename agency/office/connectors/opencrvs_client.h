@@ -31,6 +31,14 @@ enum class SealFlag : uint8_t {
   kOutdated,  // The results show an earlier state of the event, which has no such flag.
 };
 
+// What a search tells about one event.
+struct SearchedEvent {
+  SealFlag flag = SealFlag::kWithheld;
+  std::string
+      status{};  // It is empty unless the results show the event as it was at its registration or later.
+  bool is_current = false;  // The results show the event's last change.
+};
+
 // A walk through the events of one type, in the order in which they were created.
 struct EventSearch {
   std::string event;
@@ -53,9 +61,10 @@ class OpenCrvsClient {
   // the client's scope hides the event.
   absl::StatusOr<documents::Json> GetEvent(const std::string& id);
 
-  // Searches for one event of this type, because only search results have flags. The event is a registered one,
+  // Searches for one event of this type, because only search results have flags and a status. The event is a registered one,
   // and was last changed at the time `updated`.
-  absl::StatusOr<SealFlag> GetSealFlag(const std::string& id, const std::string& type, absl::Time updated);
+  absl::StatusOr<SearchedEvent> SearchForEvent(const std::string& id, const std::string& type,
+                                               absl::Time updated);
 
   // Tells whether the latest token has a scope for searching that leaves out sealed events.
   bool search_excludes_sealed() const { return search_excludes_sealed_; }

@@ -16,6 +16,48 @@ std::string TextOf(const documents::Json& object, std::string_view name) {
   return text != nullptr ? *text : "";
 }
 
+// OpenCRVS has its own revocation since 2.2. A country's custom actions may have the same names.
+constexpr std::string_view kRevoke = "REVOKE_REGISTRATION", kReinstate = "REINSTATE_REGISTRATION";
+
+struct ActionType {
+  std::string_view name;
+  bool moves_updated_at;  // updateActions in packages/commons/src/events/state/utils.ts
+  // After it there may be something to publish, correct, suspend or reinstate. A trigger does not say which custom action it
+  // is for. A printed certificate shows that the record should be published by now, even if its trigger was lost.
+  bool may_change_record;
+};
+
+// The types of OpenCRVS 2.0 to 2.2. VALIDATE is in histories from earlier versions.
+constexpr ActionType kActionTypes[] = {{"CREATE", true, false},
+                                       {"DELETE", false, false},
+                                       {"NOTIFY", true, false},
+                                       {"DECLARE", true, false},
+                                       {"EDIT", true, false},
+                                       {"VALIDATE", false, false},
+                                       {"REJECT", true, false},
+                                       {"DUPLICATE_DETECTED", false, false},
+                                       {"MARK_AS_DUPLICATE", false, true},
+                                       {"MARK_AS_NOT_DUPLICATE", false, false},
+                                       {"ARCHIVE", true, true},
+                                       {"UNARCHIVE", true, true},
+                                       {"REGISTER", true, true},
+                                       {"PRINT_CERTIFICATE", true, true},
+                                       {"REQUEST_CORRECTION", true, false},
+                                       {"APPROVE_CORRECTION", true, true},
+                                       {"REJECT_CORRECTION", true, false},
+                                       {kRevoke, true, true},
+                                       {kReinstate, true, true},
+                                       {"CUSTOM", true, true},
+                                       {"READ", false, false},
+                                       {"ASSIGN", false, false},
+                                       {"UNASSIGN", false, false}};
+
+// Returns nullptr for a type that is unknown.
+const ActionType* FindActionType(std::string_view name) {
+  const ActionType* const found = std::ranges::find(kActionTypes, name, &ActionType::name);
+  return found != std::end(kActionTypes) ? found : nullptr;
+}
+
 // The actions of an event, in the order in which they were taken.
 class Actions {
  public:
@@ -55,9 +97,10 @@ class Actions {
     return undecided;
   }
 
-  // Empty if it is no custom action.
-  std::string CustomType(const documents::Json& action) const {
-    if (TextOf(action, "type") != "CUSTOM") return "";
+  // Returns the name of a custom action, or a type that is unknown. The settings cannot name any other action.
+  std::string NameInSettings(const documents::Json& action) const {
+    const std::string type = TextOf(action, "type");
+    if (type != "CUSTOM") return FindActionType(type) == nullptr ? type : "";
     const documents::Json* request =
         action.contains("customActionType") ? &action : Named(action, "originalActionId");
     return request != nullptr ? TextOf(*request, "customActionType") : "";
@@ -206,8 +249,8 @@ std::vector<std::string> CounterpartsOf(const std::string& reinstating, const Co
 }
 
 // `standing` has the suspending actions that nothing has taken back. Returns false for an action that the settings do not name.
-bool FollowCustomAction(const std::string& action, const CountrySettings& settings,
-                        std::set<std::string>& standing, RegisteredEvent& event) {
+bool FollowNamedAction(const std::string& action, const CountrySettings& settings,
+                       std::set<std::string>& standing, RegisteredEvent& event) {
   const bool seals = HasAction(settings.restrict_actions, action),
              unseals = HasAction(settings.unrestrict_actions, action);
   if (seals || (unseals && event.is_sealed)) event.is_sealed = seals;
@@ -216,48 +259,17 @@ bool FollowCustomAction(const std::string& action, const CountrySettings& settin
   } else if (HasAction(settings.reinstate_actions, action)) {
     for (const std::string& one : CounterpartsOf(action, settings)) standing.erase(one);
   } else {
-    return seals || unseals;
+    return seals || unseals || HasAction(settings.ignore_actions, action);
   }
   return true;
 }
 
-bool IsKnownActionType(const std::string& type) {
-  static const std::vector<std::string> known = {"CREATE",
-                                                 "NOTIFY",
-                                                 "DECLARE",
-                                                 "EDIT",
-                                                 "VALIDATE",
-                                                 "REGISTER",
-                                                 "REJECT",
-                                                 "DUPLICATE_DETECTED",
-                                                 "MARK_AS_DUPLICATE",
-                                                 "MARK_AS_NOT_DUPLICATE",
-                                                 "ARCHIVE",
-                                                 "APPROVE_CORRECTION",
-                                                 "READ",
-                                                 "ASSIGN",
-                                                 "UNASSIGN",
-                                                 "CUSTOM"};
-  return HasAction(known, type);
-}
-
 // Returns the event's `updatedAt` as OpenCRVS computes it for its index (getActionUpdateMetadata in packages/commons).
 absl::Time UpdatedAt(const Actions& actions) {
-  static const std::vector<std::string> updating = {"CREATE",
-                                                    "NOTIFY",
-                                                    "EDIT",
-                                                    "DECLARE",
-                                                    "REGISTER",
-                                                    "REJECT",
-                                                    "ARCHIVE",
-                                                    "PRINT_CERTIFICATE",
-                                                    "REQUEST_CORRECTION",
-                                                    "APPROVE_CORRECTION",
-                                                    "REJECT_CORRECTION",
-                                                    "CUSTOM"};
   std::string time;
   for (const documents::Json* action : actions.Accepted()) {
-    if (!HasAction(updating, TextOf(*action, "type"))) continue;
+    const ActionType* const type = FindActionType(TextOf(*action, "type"));
+    if (type == nullptr || !type->moves_updated_at) continue;
     const documents::Json* original = actions.Named(*action, "originalActionId");
     time = TextOf(original != nullptr && TextOf(*original, "status") == "Accepted" ? *original : *action,
                   "createdAt");
@@ -278,6 +290,11 @@ std::string DateIn(const absl::TimeZone& zone, const std::string& time) {
 
 }  // namespace
 
+bool MayChangeRecord(std::string_view action_type) {
+  const ActionType* const type = FindActionType(action_type);
+  return type == nullptr || type->may_change_record;
+}
+
 absl::StatusOr<std::unique_ptr<OpenCrvsEvents>> OpenCrvsEvents::Create(CountrySettings settings) {
   auto events = std::unique_ptr<OpenCrvsEvents>(new OpenCrvsEvents(std::move(settings)));
   for (const EventForm& form : events->settings_.forms) {
@@ -297,10 +314,11 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const documents::Json& even
   const auto form = std::ranges::find(settings_.forms, TextOf(event, "type"), &EventForm::event);
   if (form == settings_.forms.end()) return result;
   for (const documents::Json* request : actions.Undecided()) {
-    const std::string custom = actions.CustomType(*request);
+    const std::string kind = TextOf(*request, "type"), name = actions.NameInSettings(*request);
     result.undecided = true;
-    result.revocation_undecided |=
-        HasAction(settings_.suspend_actions, custom) || HasAction(settings_.reinstate_actions, custom);
+    result.revocation_undecided |= kind == kRevoke || kind == kReinstate || FindActionType(kind) == nullptr ||
+                                   HasAction(settings_.suspend_actions, name) ||
+                                   HasAction(settings_.reinstate_actions, name);
   }
 
   const JsonRecords& records = *types_.at(form->event);
@@ -308,8 +326,8 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const documents::Json& even
   std::vector<EventCells> states;  // since the registration
   std::string number;
   std::string date;
-  std::set<std::string> revocations;
-  bool ended = false;
+  std::set<std::string> revocations;  // by the actions that the settings name
+  bool is_revoked = false, is_archived = false, is_duplicate = false;
   for (const documents::Json* action : actions.Accepted()) {
     const std::string kind = TextOf(*action, "type");
     // A correction that was only asked for changes nothing.
@@ -323,19 +341,22 @@ absl::StatusOr<RegisteredEvent> OpenCrvsEvents::Read(const documents::Json& even
       number = TextOf(*action, "registrationNumber");
       date = DateIn(settings_.time_zone, TextOf(*action, "createdAt"));
     }
-    const std::string custom = actions.CustomType(*action);
-    const bool is_named = FollowCustomAction(custom, settings_, revocations, result);
+    const std::string name = actions.NameInSettings(*action);
+    const bool is_named = FollowNamedAction(name, settings_, revocations, result);
+    if (!is_named && FindActionType(kind) == nullptr) result.unknown_actions.insert(kind);
     if (number.empty()) continue;
-    if (!custom.empty() && !is_named) result.other_actions.insert(custom);
-    if (!IsKnownActionType(kind)) result.unknown_actions.insert(kind);
-    ended |= kind == "ARCHIVE" || kind == "MARK_AS_DUPLICATE";
+    if (!is_named && kind == "CUSTOM" && !name.empty()) result.other_actions.insert(name);
+    if (kind == kRevoke || kind == kReinstate) is_revoked = kind == kRevoke;
+    if (kind == "ARCHIVE" || kind == "UNARCHIVE") is_archived = kind == "ARCHIVE";
+    is_duplicate |= kind == "MARK_AS_DUPLICATE";
     EventCells cells = CellsOf(*form, records.mapping(), declaration, settings_);
     if (states.empty() || cells != states.back()) states.push_back(std::move(cells));
   }
   if (number.empty()) return result;
 
   using State = RegisteredEvent::State;
-  result.state = ended ? State::kEnded : !revocations.empty() ? State::kRevoked : State::kRegistered;
+  result.state = is_revoked || !revocations.empty() ? State::kRevoked : State::kRegistered;
+  if (is_archived || is_duplicate) result.state = State::kEnded;
   result.corrected = SlotsThatDiffer(records.mapping(), states);
   result.type = form->type;
   result.updated = UpdatedAt(actions);

@@ -8,6 +8,7 @@
 #include <memory>
 #include <set>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "client/documents/json.h"
@@ -25,11 +26,16 @@ struct CountrySettings {
   std::map<std::string, std::string>
       countries;  // a code of OpenCRVS's own → ISO 3166-1; empty: it is left out
   std::vector<EventForm> forms;
-  // OpenCRVS has no revocation of its own: a country makes custom actions. These are those of the reference country.
+  // These name custom actions, or types of action that this program does not know. Before 2.2, a country can revoke only by
+  // a custom action. The defaults are those of the reference country.
   std::vector<std::string> suspend_actions = {"REVOKE_REGISTRATION"};
   std::vector<std::string> reinstate_actions = {"REINSTATE_REVOKE_REGISTRATION"};
   std::vector<std::string> restrict_actions = {"SEAL"}, unrestrict_actions = {"UNSEAL"};
+  std::vector<std::string> ignore_actions;
 };
+
+// Tells whether an event must be read after an action of this type. That is so for every type that is unknown.
+bool MayChangeRecord(std::string_view action_type);
 
 // Thread-safe.
 class OpenCrvsEvents {

@@ -11,6 +11,7 @@
 #include "office/admission/admitter.h"
 #include "office/changes/change_records.h"
 #include "office/connectors/opencrvs_form.h"
+#include "office/connectors/unknown_actions.h"
 #include "office/executor/begin.h"
 #include "office/executor/executor.h"
 #include "office/publish/table_source.h"
@@ -137,6 +138,7 @@ absl::Status Reconciler::Begin(bool attest_revoked) {
   if (registrar_ == nullptr) return absl::OkStatus();
   RETURN_IF_ERROR(BeginPublishing(*registrar_, vault_).status());
   if (attest_revoked) RETURN_IF_ERROR(TagLimits(vault_).Confirm(mapping));
+  RETURN_IF_ERROR(WithdrawCasesOfNamedActions(vault_, events_.settings()));
   for (const EventForm& form : events_.settings().forms) {
     ASSIGN_OR_RETURN(const Mapping read, MappingOf(form, events_.settings().keep_years));
     RETURN_IF_ERROR(
@@ -186,17 +188,15 @@ absl::Status Reconciler::Take(const std::string& event, RegisteredEvent found, b
     return absl::OkStatus();  // it has no record type
   if (registrar_ != nullptr) RETURN_IF_ERROR(ProtectedPeople(vault_).Add({{found.row.AsRead()}}));
   ASSIGN_OR_RETURN(RegistrationState state, ReadState(found));
+  const bool is_held = !found.why_held.empty();
   const RegistrationDecision decision =
-      Decide(found, state, publish_new, registrar_ == nullptr ? NowMs() : registrar_->Now());
+      Decide(found, state, publish_new && !is_held, registrar_ == nullptr ? NowMs() : registrar_->Now());
   if (decision.problem != RegistrationDecision::kNone) problems_[event] = ProblemText(decision, *found.type);
   if (decision.problem == RegistrationDecision::kNumberOfAnother) return absl::OkStatus();
-  if (!found.unknown_actions.empty())
-    problems_[event] = fmt::format(
-        "it has an action that this version does not know: {}. If that has ended the registration, suspend "
-        "the record by hand",
-        fmt::join(found.unknown_actions, ", "));
+  if (is_held) problems_[event] = found.why_held;
   if (found.is_sealed && state.stored) RETURN_IF_ERROR(FollowSeal(*found.is_sealed, *state.stored));
-  RETURN_IF_ERROR(ReleaseTags(found, state.stored));
+  if (is_held && found.state == RegisteredEvent::State::kRegistered) return absl::OkStatus();
+  if (!is_held) RETURN_IF_ERROR(ReleaseTags(found, state.stored));
   if (const auto plan = PlanLastRow(state.found); plan && registrar_ != nullptr)
     RETURN_IF_ERROR(Executor::ApplyLocal(vault_, *plan));
   if (decision.notes_revocation && registrar_ != nullptr && !state.acts_for)

@@ -86,11 +86,6 @@ class RegisterSync {
         if (event.status != "REGISTERED" && event.registration_number.empty()) continue;
         ++summary_.registered;
         if (catch_up_ == SealsRead::kByActions && !event.has_seal_flag) continue;
-        if (event.status != "REGISTERED" && event.status != "ARCHIVED" && !catch_up_)
-          summary_.problems[event.id] = fmt::format(
-              "it has a status that this version does not know: {}. If that has ended the registration, "
-              "suspend the record by hand",
-              event.status);
         ASSIGN_OR_RETURN(const bool read, MustRead(*form.type, event));
         if (read) to_read.push_back(event.id);
       }
@@ -106,7 +101,8 @@ class RegisterSync {
     ASSIGN_OR_RETURN(const std::optional<RecordId> newest, vault_.search().Newest(type, *number));
     if (newest && newest->value() < listed_.size()) listed_[newest->value()] = true;
     ASSIGN_OR_RETURN(const std::optional<Version> version, FindRegistration(vault_, type, *number));
-    const bool may_differ = event.changed_after_registration || event.has_seal_flag;
+    const bool may_differ =
+        event.changed_after_registration || event.has_seal_flag || event.status != "REGISTERED";
     if (!version && !options_.publish_new) {
       ++summary_.left_out;
       // A table may have published it without its zeros, or it is filed under another number or office by now.

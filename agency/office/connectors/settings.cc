@@ -26,10 +26,19 @@ absl::Status ReadActions(const TomlTable& table, CountrySettings& settings) {
   for (const auto& [key, actions] : {std::pair("suspend_actions", &settings.suspend_actions),
                                      {"reinstate_actions", &settings.reinstate_actions},
                                      {"restrict_actions", &settings.restrict_actions},
-                                     {"unrestrict_actions", &settings.unrestrict_actions}}) {
+                                     {"unrestrict_actions", &settings.unrestrict_actions},
+                                     {"ignore_actions", &settings.ignore_actions}}) {
     if (!table.Has(key)) continue;
     ASSIGN_OR_RETURN(*actions, table.Strings(key));
     if (std::ranges::find(*actions, "") != actions->end()) return table.Error(key, "has an empty name");
+  }
+  for (const std::vector<std::string>* const actions :
+       {&settings.suspend_actions, &settings.reinstate_actions, &settings.restrict_actions,
+        &settings.unrestrict_actions}) {
+    const auto named = std::ranges::find_first_of(settings.ignore_actions, *actions);
+    if (named != settings.ignore_actions.end())
+      return table.Error("ignore_actions",
+                         "names " + *named + ", which another list of actions has too, perhaps by default");
   }
   const auto both = std::ranges::find_first_of(settings.suspend_actions, settings.reinstate_actions);
   if (both == settings.suspend_actions.end()) return absl::OkStatus();
@@ -89,16 +98,17 @@ class SettingsReader {
 
   absl::StatusOr<OpenCrvsSettings> ReadOpenCrvs(const TomlTable& file) const {
     ASSIGN_OR_RETURN(const TomlTable table, file.Table("opencrvs"));
-    RETURN_IF_ERROR(
-        table.OnlyThese({"auth", "events", "client_id", "client_secret_file", "public_key", "keep_years",
-                         "time_zone", "suspend_actions", "reinstate_actions", "restrict_actions",
-                         "unrestrict_actions", "compare_hours", "birth", "death"}));
+    RETURN_IF_ERROR(table.OnlyThese({"auth", "events", "client_id", "client_secret_file", "public_key",
+                                     "trigger_secret_file", "keep_years", "time_zone", "suspend_actions",
+                                     "reinstate_actions", "restrict_actions", "unrestrict_actions",
+                                     "ignore_actions", "compare_hours", "birth", "death"}));
     OpenCrvsSettings settings;
     ASSIGN_OR_RETURN(settings.auth, ReadUrl(table, "auth"));
     ASSIGN_OR_RETURN(settings.events, ReadUrl(table, "events"));
     ASSIGN_OR_RETURN(settings.client_id, table.String("client_id"));
     ASSIGN_OR_RETURN(settings.client_secret_file, File(table, "client_secret_file"));
     ASSIGN_OR_RETURN(settings.public_key_file, FileOr(table, "public_key"));
+    ASSIGN_OR_RETURN(settings.trigger_secret_file, FileOr(table, "trigger_secret_file"));
     ASSIGN_OR_RETURN(const int64_t years, table.Integer("keep_years", 1, 200));
     settings.country.keep_years = static_cast<uint64_t>(years);
     ASSIGN_OR_RETURN(settings.compare_hours, table.IntegerOr("compare_hours", 0, 720, 24));

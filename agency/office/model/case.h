@@ -24,6 +24,7 @@ namespace symbolon::office {
 // - past_limit: Rows of a source's tables are held, because a table was past its limit (office/model/run_memory.h).
 // - replaced_documents: A source has published renewals of documents that are still valid.
 // - returned_row: A suspending row has left its list and returned, and has suspended what a clerk had reinstated.
+// - unknown_action: OpenCRVS has a type of action, named in `evidence`, that may revoke. Accepting says that it does not.
 // The case of a held row instead has the name of its first objection (office/model/objection.h).
 inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[] = "birth_was_fraud",
                       kCaseEndedElsewhere[] = "ended_in_other_register",
@@ -31,7 +32,8 @@ inline constexpr char kCaseOtherSource[] = "other_source", kCaseFraudulentBirth[
                       kCaseHolderDied[] = "holder_died", kCaseRevived[] = "revived",
                       kCaseDuplicate[] = "duplicate", kCaseDuplicateEnded[] = "duplicate_ended",
                       kCaseVisaMayHaveEnded[] = "visa_may_have_ended", kCasePastLimit[] = "past_limit",
-                      kCaseReplacedDocuments[] = "replaced_documents", kCaseReturnedRow[] = "returned_row";
+                      kCaseReplacedDocuments[] = "replaced_documents", kCaseReturnedRow[] = "returned_row",
+                      kCaseUnknownAction[] = "unknown_action";
 
 // A list of statuses suspends or revokes a number that no record has, and its row is too short to be published. The case
 // holds that row, and cannot be accepted.

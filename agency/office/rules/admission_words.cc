@@ -121,6 +121,9 @@ std::string_view CaseSentence(std::string_view reason) {
            "it";
   if (reason == kCaseUnsealed)
     return "OpenCRVS has unsealed this record. It stays restricted until a clerk lifts that";
+  if (reason == kCaseUnknownAction)
+    return "OpenCRVS has a type of action that this version does not know, so events with it are held. Ask "
+           "the administrator of OpenCRVS whether it ends a registration";
   const auto* const name = std::ranges::find(Objection::kNames, reason);
   return name == Objection::kNames.end() ? reason : kObjectionSentences[name - Objection::kNames.begin()];
 }

@@ -36,8 +36,8 @@ struct RegisteredEvent {
   std::vector<const identity::Slot*> corrected;
   // An action was requested in OpenCRVS, and nobody has accepted or rejected it yet. So the event may soon change.
   bool undecided = false;
-  bool revocation_undecided = false;  // the pending action would suspend or reinstate the record
-  // Custom actions since the registration that neither suspend nor reinstate.
+  bool revocation_undecided = false;  // the pending action may suspend or reinstate the record
+  // Custom actions since the registration that the settings do not name.
   std::set<std::string> other_actions;
   // Unless the state is kNotRegistered, `type` and `row` hold the record, or say why there is none.
   const identity::RecordType* type = nullptr;
@@ -48,7 +48,9 @@ struct RegisteredEvent {
   std::string seal_doubt;
   // A search is up to date if it shows the event as updated at this time or later.
   absl::Time updated = absl::InfiniteFuture();
-  std::set<std::string> unknown_actions;  // unrecognised built-in action types since the registration
+  std::set<std::string> unknown_actions;  // types of action that neither this program nor the settings know
+  // Unless it is empty, the event can only suspend, revoke or restrict its record. It has no values of the record.
+  std::string why_held;
 };
 
 struct RegistrationState {

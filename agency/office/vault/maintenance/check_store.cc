@@ -20,6 +20,12 @@ std::string FlaggedSetting(Vault& vault, std::string_view event) {
   return fmt::format("sealed event {}", vault.key().NumberHash(fmt::format("sealed event:{}", event)));
 }
 
+// The first key's hash outlasts a re-keying.
+std::string UnknownStatusSetting(Vault& vault, std::string_view event) {
+  return fmt::format("unknown status {}",
+                     vault.key().first().NumberHash(fmt::format("unknown status:{}", event)));
+}
+
 }  // namespace
 
 CheckStore::CheckStore(Vault& vault) : vault_(vault), database_(vault.storage().database()) {}
@@ -61,6 +67,17 @@ absl::StatusOr<std::optional<uint64_t>> CheckStore::RestrictionsWhenFlagged(std:
 
 absl::Status CheckStore::NoteFlagged(std::string_view event, uint64_t restrictions) {
   return Settings(database_).Set(FlaggedSetting(vault_, event), restrictions);
+}
+
+absl::StatusOr<std::string> CheckStore::UnknownStatusOf(std::string_view event) {
+  ASSIGN_OR_RETURN(const std::optional<Bytes> status,
+                   Settings(database_).Get(UnknownStatusSetting(vault_, event)));
+  return status.value_or("");
+}
+
+absl::Status CheckStore::NoteUnknownStatus(std::string_view event, std::string_view status) {
+  const std::string name = UnknownStatusSetting(vault_, event);
+  return status.empty() ? Settings(database_).Remove(name) : Settings(database_).Set(name, status);
 }
 
 absl::StatusOr<std::vector<VersionOutline>> CheckStore::Versions(RecordId first, RecordId end) {

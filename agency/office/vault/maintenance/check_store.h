@@ -3,6 +3,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <string>
 #include <string_view>
 #include <vector>
 
@@ -43,6 +44,10 @@ class CheckStore {
   // `sealed`. There is no value for an event that was never seen with the flag.
   absl::StatusOr<std::optional<uint64_t>> RestrictionsWhenFlagged(std::string_view event);
   absl::Status NoteFlagged(std::string_view event, uint64_t restrictions);
+  // These read and write the status that OpenCRVS's search last showed for an event, if the connector does not know it.
+  // Otherwise it is empty.
+  absl::StatusOr<std::string> UnknownStatusOf(std::string_view event);
+  absl::Status NoteUnknownStatus(std::string_view event, std::string_view status);
   // These read and write the progress of the search for the vault's oldest identity card or visa. The value is the
   // first record id of the last batch that was scanned and contained neither.
   absl::StatusOr<RecordId> LastBatchWithoutCards();

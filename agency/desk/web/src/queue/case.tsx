@@ -27,6 +27,8 @@ const CONSEQUENCES: Record<string, Key> = {
   'keep-refused': 'case.keep_refused_what',
   'same-source': 'case.same_source_what',
   'suspend-replaced': 'case.suspend_replaced_what',
+  'suspend-records': 'case.suspend_records_what',
+  'ignore-action': 'case.ignore_action_what',
   apply: 'limit.apply_what',
   discard: 'limit.discard_what',
 };
@@ -79,9 +81,10 @@ function whyItWaits({ reason, evidence, row, against, status_in_table, not_appli
   return row && reason !== 'unknown_number' ? objectionsIn(evidence, !against) : sentenceOf(reason);
 }
 
-function titleOf({ row, record, changes, document_count: documents }: ShownCase): string {
+function titleOf({ reason, evidence, row, record, changes, document_count: documents }: ShownCase): string {
   const subject = row ?? record;
   if (subject) return whose(subject.attributes);
+  if (reason === 'unknown_action') return `${t('case.action_title')}: \u2068${evidence}\u2069`;
   if (documents !== undefined) return `${t('case.replaced_title')}: ${number(documents)}`;
   return t(changes ? (changes.needs_table ? 'limit.held' : 'limit.title') : 'case.title');
 }
