@@ -54,6 +54,14 @@ std::string ValueInWords(const identity::RecordType& type, std::string_view read
   return WordsOfDesk("value", fmt::format("{}.{}", reading, value), WordsOfDesk("value", value, value));
 }
 
+std::string ConstantInWords(const identity::RecordType& type, std::string_view attribute,
+                            const std::string& values) {
+  const size_t comma = values.find(',');
+  if (attribute != "party_1_sex" || comma == std::string::npos) return ValueInWords(type, attribute, values);
+  return fmt::format("{}, and the second spouse {}", ValueInWords(type, attribute, values.substr(0, comma)),
+                     ValueInWords(type, attribute, values.substr(comma + 1)));
+}
+
 std::string ChoiceInWords(const identity::RecordType& type, const office::ColumnChoice& choice) {
   if (choice.reading.empty()) return "Not published";
   if (choice.is_also_registration) return "Date of marriage and of registration";

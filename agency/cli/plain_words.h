@@ -15,6 +15,9 @@ std::string AttributeInWords(std::string_view attribute);
 // `reading` is as in office::ColumnChoice. Returns "Female" for "F", and "Indonesia" for "IDN".
 std::string ValueInWords(const identity::RecordType& type, std::string_view reading,
                          const std::string& value);
+// `values` follows "all:" in the answer about an attribute. It may have the sexes of both spouses.
+std::string ConstantInWords(const identity::RecordType& type, std::string_view attribute,
+                            const std::string& values);
 // Returns a text such as: Sex ("K" is Female, "M" is Male).
 std::string ChoiceInWords(const identity::RecordType& type, const office::ColumnChoice& choice);
 // Returns the words for one of the question's answers.

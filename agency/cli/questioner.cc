@@ -35,6 +35,8 @@ namespace {
 using QuestionKind = office::Question::Kind;
 using ColumnState = office::ReviewedColumn::State;
 
+constexpr std::string_view kInAllRows = "all:";
+
 std::string AnswerSentence(const identity::RecordType& type, const office::Question& question) {
   using enum office::Question::Kind;
   const std::string answer = AnswerInWords(type, question, question.answer);
@@ -44,6 +46,9 @@ std::string AnswerSentence(const identity::RecordType& type, const office::Quest
     case kType:
       return fmt::format("The records are of type {}.", absl::StrReplaceAll(question.answer, {{"_", " "}}));
     case kAttribute:
+      if (answer.starts_with(kInAllRows))
+        return fmt::format("{}, in all rows: {}", AttributeInWords(question.text),
+                           ConstantInWords(type, question.text, answer.substr(kInAllRows.size())));
       if (answer != "none") return fmt::format("{}: {}", AttributeInWords(question.text), answer);
       return question.text.ends_with("given_name")
                  ? "The names are whole names."
@@ -72,7 +77,7 @@ std::vector<office::Question> ChangeableAnswers(const office::Proposal& proposal
   for (const office::Question& question : proposal.questions) {
     const bool is_about_columns =
         question.kind == QuestionKind::kUnused ||
-        (question.kind == QuestionKind::kAttribute && !question.answer.starts_with("all:"));
+        (question.kind == QuestionKind::kAttribute && !question.answer.starts_with(kInAllRows));
     if (!question.open && question.kind != QuestionKind::kType && !is_about_columns) all.push_back(question);
   }
   return all;
@@ -153,14 +158,17 @@ bool Questioner::AskQuestion(const office::ReviewedProposal& table, const office
                              const std::string& typed) {
   if (question.kind == QuestionKind::kAttribute) return AskForMissing(table, question);
   const identity::RecordType& type = *table.proposal.type;
-  // A hasty Enter must not publish deaths as births, or a cancelled row as valid.
+  // A hasty Enter must not publish deaths as births, a day as the month, or a cancelled row as valid.
   const bool has_default = mode_ != Mode::kPropose && !question.answer.empty() &&
-                           question.kind != QuestionKind::kType && question.kind != QuestionKind::kStatus;
+                           question.kind != QuestionKind::kType && question.kind != QuestionKind::kDate &&
+                           question.kind != QuestionKind::kStatus;
   Menu menu{.question = SentenceForPerson(question),
             .enter_does = has_default ? "take the guess" : "decide later",
             .on_enter = has_default ? std::optional(question.answer) : std::nullopt};
-  // Without a source nothing can be published or saved, so all other answers would be lost.
-  if (mode_ == Mode::kPublish && question.kind == QuestionKind::kSource && !has_default) menu.enter_does = {};
+  // Without these nothing can be published or saved, so all other answers would be lost.
+  if (mode_ == Mode::kPublish && !has_default &&
+      (question.kind == QuestionKind::kSource || question.kind == QuestionKind::kDate))
+    menu.enter_does = {};
   for (const auto& [answer, reads] : question.choices) {
     const bool is_guess = answer == question.answer && question.kind != QuestionKind::kType;
     menu.items.push_back({answer, AnswerInWords(type, question, answer),
@@ -254,13 +262,12 @@ bool Questioner::AskWhetherRight(const office::ReviewedProposal& table, std::str
 }
 
 bool Questioner::AskForMissing(const office::ReviewedProposal& table, const office::Question& question) {
-  constexpr std::string_view kInAllRows = "all:";
   const identity::RecordType& type = *table.proposal.type;
   const identity::Slot& slot = *identity::FindSlot(type, question.text);
   const std::vector<office::ReviewedColumn>& columns = table.review.columns;
   Menu menu{
       .question = fmt::format("No column is read as \"{}\". Where is it?{}", AttributeInWords(slot.name),
-                              question.Offers("none")
+                              question.Offers("none") || !slot.enum_values.empty()
                                   ? ""
                                   : " Every record needs it, so a table without it must be exported again."),
       .enter_does = "decide later"};
@@ -274,7 +281,7 @@ bool Questioner::AskForMissing(const office::ReviewedProposal& table, const offi
       menu.items.push_back({answer, fmt::format("The same day as \"{}\"", reads)});
     if (answer.starts_with(kInAllRows))
       menu.items.push_back(
-          {answer, "In all rows: " + ValueInWords(type, slot.name, answer.substr(kInAllRows.size()))});
+          {answer, "In all rows: " + ConstantInWords(type, slot.name, answer.substr(kInAllRows.size()))});
   }
   if (slot.type == identity::ValueType::kCountry || slot.type == identity::ValueType::kCode ||
       slot.name == "stay_days") {

@@ -323,9 +323,10 @@ absl::Status ReadChip(const TomlTable& file, Mapping& mapping) {
   return absl::OkStatus();
 }
 
-// Proposals of 0.7.0 and earlier ended the line of any unsure field with the same comment, so the heading counts too.
+// Proposals of 0.8.0 and earlier did not require an answer about such a date. They marked any unsure field with the
+// shorter comment, so the heading counts too.
 void FindGuessedDate(const std::string& toml, Mapping& mapping) {
-  constexpr std::string_view kName = "registration_date";
+  constexpr std::string_view kName = "registration_date", kGuessedColumn = "# please check the column";
   const auto field =
       std::ranges::find(mapping.fields, kName, [](const FieldMapping& one) { return one.slot->name; });
   const size_t start = toml.find(fmt::format("\n{} = ", kName));

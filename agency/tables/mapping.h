@@ -36,8 +36,6 @@ identity::Canonical<Bytes> ValueOfSlot(const identity::Slot& slot, ByteView raw,
 inline constexpr std::string_view kOpenQuestion = "# please check: ";
 // The same, if nothing may be published before the answer.
 inline constexpr std::string_view kRequiredQuestion = "# please check: (required) ";
-// Begins the comment about a column that only its cells suggest. It is no question, so it stops no job.
-inline constexpr std::string_view kGuessedColumn = "# please check the column";
 
 // What a table says of a row. Of several columns, the last in this order counts.
 enum class RowStatus : uint8_t { kValid, kSuspended, kLeaveOut, kRevoked };

@@ -398,6 +398,8 @@ class RowMapper::Row {
     const CellContent content =
         is_value && !HoldsDate(*field.slot) ? CellContent::kText : ContentOf(*field.slot);
     if (const auto spoilt = WhySpoilt(*text, KindOf(column), content)) return refuse(*spoilt);
+    if (content == CellContent::kNumber && IsGroupedYear(*text, column))
+      return refuse(identity::RejectCode::kChangedNumber);
     if (!field.values && HoldsName(*field.slot) && IsStructuredData(*text))
       return refuse(identity::RejectCode::kBadCharacter);
     if (field.refuse_signs == true && HasSignOfNoName(*text))

@@ -2,6 +2,8 @@
 
 #include <algorithm>
 
+#include "tables/text/column_meaning.h"
+
 namespace symbolon::office {
 namespace {
 
@@ -61,6 +63,15 @@ std::optional<identity::RejectCode> WhySpoilt(ByteView text, CellKind kind, Cell
   if ((is_number && IsNumberShownAsDate(text)) || (kind == CellKind::kDate && content != CellContent::kDate))
     return identity::RejectCode::kUnexpectedDate;
   return std::nullopt;
+}
+
+bool IsGroupedYear(ByteView text, std::string_view heading) {
+  constexpr size_t kSize = 5;
+  if (text.size() != kSize || !HasOnly(text.substr(0, 1), "12") || !HasOnly(text.substr(1, 1), ",.' ") ||
+      !HasOnly(text.substr(2), "0123456789"))
+    return false;
+  // Registers also write the entry 2022 as 2.022.
+  return MeaningOf(heading).what.ends_with("year");
 }
 
 }  // namespace symbolon::office

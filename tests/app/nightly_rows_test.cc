@@ -56,6 +56,24 @@ TEST_F(NightlyRows, AProposalThatLosesAColumnRemovesNoValues) {
   EXPECT_EQ(Do(PublishTable{Proposed(full, {"father_family_name="})}).unchanged, 1U);
 }
 
+TEST_F(NightlyRows, AnExportThatHasLostAParentsNamesIsReported) {
+  UseNewVault();
+  std::vector<Paper> rows = {Paper().With({{"father_family_name", "Tendai"}}),
+                             Paper().With({{"father_family_name", "Farai"}})};
+  Do(PublishTable{Rows(rows)});
+  const auto columns_in_doubt = [&] {
+    std::string columns;
+    const CheckTable::Reply checked = Do(CheckTable{Rows(rows)});
+    for (const office::ReasonSum& sum : checked.warnings)
+      columns += sum.reason == "empty_column" ? sum.column : "";
+    return columns;
+  };
+  rows[0].values["father_family_name"] = "";
+  EXPECT_EQ(columns_in_doubt(), "");
+  rows[1].values["father_family_name"] = "";
+  EXPECT_EQ(columns_in_doubt(), "father_family_name");
+}
+
 TEST_F(NightlyRows, ASuspendingRowActsAgainAfterARunWithoutItButARevokingRowDoesNot) {
   const Paper cancelled = Add(Paper());
   Night(cancelled, "revoked");

@@ -629,10 +629,12 @@ test('a workbook of marriages is asked for its type alone, and then about each c
   await say(page, 'Nombres de la contrayente', 'Second spouse: given names');
   assert.equal(await page.getByRole('button', { name: /^Publish/ }).count(), 0, 'guesses wait for their confirmation');
   await button(page, 'The columns are right').click();
+  await page.getByLabel('First spouse: sex').selectOption('In all rows: First spouse: Male, Second spouse: Female');
   await button(page, 'Publish 4 records').click();
   await button(page, 'Choose another file').click();
   const { attributes: has } = JSON.parse(symbolon('--json', 'records', 'show', '07712302', '--profile', profile));
   assert.deepEqual([has.party_1_given_name, has.party_2_given_name, has.party_1_birth_date, has.party_2_birth_date], ['Andrés', 'Luisa Fernanda', '1988-01-15', '1985-11-30']);
+  assert.deepEqual([has.party_1_sex, has.party_2_sex], ['M', 'F']);
 });
 
 test('one choice settles a column and its words', async () => {

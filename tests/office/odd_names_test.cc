@@ -2,6 +2,7 @@
 
 #include "tables/text/odd_names.h"
 
+#include <absl/strings/str_cat.h>
 #include <absl/strings/str_replace.h>
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
@@ -136,30 +137,34 @@ TEST_F(OddTable, AnUnknownFatherHoldsARowBackButASignDoesNot) {
 }
 
 TEST_F(OddTable, ASpareDateIsNoDateOfRegistrationInSilence) {
-  for (const std::string heading : {"Licence expiry date", "Export date", "Certificate printed on"}) {
+  for (const std::string heading : {"Licence expiry date", "Export date", "Certificate printed on",
+                                    "Date certificate printed", "Registration expiry date"}) {
     EXPECT_THAT(Propose(MarriagesWithDate(heading)), ElementsAre("attribute:registration_date=" + heading));
     EXPECT_THAT(Values("registration_date"), ElementsAre("2021-03-28", "2021-04-29"));
-    EXPECT_THAT(Warnings(), ElementsAre("1 " + heading + " guessed_date"));
+    EXPECT_TRUE(IsHeldBack()) << heading;
   }
   for (const char* const heading : {"Registered on", "Date"}) {
     EXPECT_THAT(Propose(MarriagesWithDate(heading)), IsEmpty());
-    EXPECT_THAT(Warnings(), IsEmpty());
+    EXPECT_FALSE(IsHeldBack()) << heading;
   }
 }
 
 TEST_F(OddTable, TheWarningOfASpareDateLastsUntilSomebodyAnswers) {
   const std::string table = MarriagesWithDate("Licence expiry date");
   Propose(table);
-  Remember();
-  EXPECT_THAT(Propose(table), ElementsAre("attribute:registration_date=Licence expiry date"));
-  EXPECT_THAT(Warnings(), ElementsAre("1 Licence expiry date guessed_date"));
-  // Earlier releases wrote a shorter comment.
-  const size_t start = mapping_.find(kGuessedColumn);
+  const size_t start = mapping_.find(kRequiredQuestion);
   const std::string before = mapping_.substr(0, start), after = mapping_.substr(mapping_.find('\n', start));
-  Read(table, before + "# please check" + after);
-  EXPECT_THAT(Warnings(), ElementsAre("1 Licence expiry date guessed_date"));
   Read(table, before + after);
   EXPECT_THAT(Warnings(), IsEmpty());
+  // Earlier releases wrote these comments, and published without an answer.
+  for (const char* const comment :
+       {"# please check", "# please check the column: only its cells suggest it"}) {
+    Read(table, absl::StrCat(before, comment, after));
+    EXPECT_THAT(Warnings(), ElementsAre("1 Licence expiry date guessed_date"));
+    Remember();
+    EXPECT_THAT(Propose(table), ElementsAre("attribute:registration_date=Licence expiry date"));
+    EXPECT_TRUE(IsHeldBack());
+  }
 
   EXPECT_THAT(Propose(table, {{"attribute:registration_date", "Licence expiry date"}}), IsEmpty());
   EXPECT_THAT(Warnings(), IsEmpty());

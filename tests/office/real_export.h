@@ -81,6 +81,8 @@ class RealExport : public ::testing::Test {
     }
     return lines;
   }
+  // Whether a required question keeps the last mapping from publishing.
+  bool IsHeldBack() const { return !ParseMapping(mapping_, "m.toml")->CheckAnswered("m.toml").ok(); }
   Lines Refusals() const { return Listed(survey_.refusals); }
   Lines Warnings() const { return Listed(survey_.odd); }
 

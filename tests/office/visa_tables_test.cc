@@ -269,7 +269,7 @@ TEST_F(VisaTables, APassportsNumberAndDatesProveNoCard) {
   EXPECT_EQ(type("passportNumber,visaType", "B7710001,T"), "visa?!");
   EXPECT_EQ(type("Passport No,No. of Entries", "B7710001,2"), "visa?!");
   EXPECT_EQ(type("Passport No", "B7710001"), "identity_document?!");
-  EXPECT_EQ(type("Document number", "C7710001"), "identity_document?");
+  EXPECT_EQ(type("Document number", "C7710001"), "identity_document?!");
   EXPECT_EQ(type("Document number,Personal number", "C7710001,8304151"), "identity_document");
   const std::set travel_documents = {identity::FindRecordType("visa")->type};
   EXPECT_EQ(type("Passport No,Visa type", "B7710001,T", travel_documents), "visa?!");

@@ -49,7 +49,6 @@ class WholeTable : public RealExport {
     book.AddSheet("Births", rows, "visible", merged);
     return book;
   }
-  bool IsHeldBack() const { return !ParseMapping(mapping_, "m.toml")->CheckAnswered("m.toml").ok(); }
 };
 
 TEST_F(WholeTable, TheTypeIsAQuestionUnlessTheTableProvesIt) {

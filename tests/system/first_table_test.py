@@ -12,6 +12,7 @@ from network import BIN, ONE_NODE, Network
 
 ISSUER = 'THA-DOPA'
 TABLES = pathlib.Path(__file__).with_name('first_tables')
+GROOMS_FIRST = {'"First spouse: sex"': 'In all rows: Male, and the second spouse Female'}
 PROMPT = re.compile(r'(Type a number|Press Enter|Type yes)[^\n]*:\s*\n$')
 
 
@@ -107,7 +108,7 @@ class FirstTable(unittest.TestCase):
             '"Fecha de celebración"': 'Date of marriage',
             '"Apellidos del contrayente"': 'First spouse: family name', '"Nombres del contrayente"': 'First spouse: given names',
             '"Apellidos de la contrayente"': 'Second spouse: family name',
-            '"Nombres de la contrayente"': 'Second spouse: given names'}, changes=('4 place of marriage',))
+            '"Nombres de la contrayente"': 'Second spouse: given names', **GROOMS_FIRST}, changes=('4 place of marriage',))
         self.assertNotIn('party_', seen)
         self.assert_record('07712302', party_1_family_name='Zapata Muñoz', party_1_birth_date='1988-01-15',
                            party_2_given_name='Luisa Fernanda', party_2_birth_date='1985-11-30', marriage_date='2024-03-09',
@@ -118,8 +119,8 @@ class FirstTable(unittest.TestCase):
             'Which type': 'Marriage', 'How are the dates': 'DD.MM.YYYY', '"Kelt"': 'Date of marriage and of registration',
             '"Helység"': 'Place of marriage', '"Férj neve"': 'First spouse: family name',
             '"Feleség neve"': 'Second spouse: family name',
-            '"Szertartás"': 'Kind of marriage ("polgári" is Civil, "egyházi" is Religious)'})
-        self.assert_record('H-13/2024', party_1_family_name='Varga Ödön', party_1_birth_date='1979-06-05',
+            '"Szertartás"': 'Kind of marriage ("polgári" is Civil, "egyházi" is Religious)', **GROOMS_FIRST})
+        self.assert_record('H-13/2024', party_1_family_name='Varga Ödön', party_1_birth_date='1979-06-05', party_2_sex='F',
                            party_2_birth_date='1988-03-02', marriage_date='2024-06-01', registration_date='2024-06-01',
                            marriage_kind='religious')
 

@@ -49,6 +49,13 @@ class Proposing(unittest.TestCase):
             checked = symbolon('publish', table, '--mapping', self.mapping, '--check').json
             self.assertEqual((checked['unchecked_guesses'], checked['examples'][0]['birth_date']), (guesses, born))
 
+    def test_an_unknown_attribute_is_an_error(self):
+        for choice in 'Distrito=zzz', '=zzz', 'Distrito=passport_number':
+            said = symbolon('publish', self.table, '--propose', self.mapping, '--type', 'birth', '--column', choice)
+            self.assertEqual(said.code, 2, choice)
+            self.assertRegex(said.json['error']['message'], f'no attribute "{choice.split("=")[1]}".* birth_place,')
+            self.assertFalse(self.mapping.exists())
+
     def test_no_file_is_overwritten(self):
         self.mapping.write_text('mine')
         self.assertEqual(symbolon('publish', self.table, '--propose', self.mapping).code, 2)

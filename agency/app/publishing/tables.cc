@@ -3,9 +3,12 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <algorithm>
 #include <filesystem>
 #include <optional>
+#include <string_view>
 #include <utility>
+#include <vector>
 
 #include "app/core/context.h"
 #include "app/publishing/issued_types.h"
@@ -54,6 +57,35 @@ absl::Status ReadChoices(const TableRequest& options, office::ProposalOptions& k
       return absl::InvalidArgumentError("write --value \"ATTRIBUTE:TEXT=VALUE\", such as \"sex:Varon=M\"");
     known.chosen_values[{choice.substr(0, colon), choice.substr(colon + 1, end - colon - 1)}] =
         choice.substr(end + 1);
+  }
+  return absl::OkStatus();
+}
+
+// A person may yet change the type, so for them any type's attribute passes. A column that is read shows that its choice
+// was understood, as "middle_name" is in a birth.
+absl::Status CheckChosenAttributes(const office::ProposalOptions& known, const office::Proposal& proposal,
+                                   bool may_change_type) {
+  const auto attributes_of = [](const identity::RecordType& type) {
+    std::vector<std::string_view> names;
+    for (const identity::Slot& slot : type.slots) {
+      if (slot.presence != identity::Presence::kDerived && slot.presence != identity::Presence::kReserved)
+        names.push_back(slot.name);
+    }
+    return names;
+  };
+  std::vector<std::pair<std::string, std::string>> choices(known.chosen.begin(), known.chosen.end());
+  for (const std::string& attribute : known.lacking) choices.emplace_back("", attribute);
+  for (const auto& choice : choices) {
+    const auto has_it = [&](const identity::RecordType* type) {
+      return std::ranges::count(attributes_of(*type), choice.second) > 0;
+    };
+    if (choice.second.empty() || proposal.FieldOf(choice.first) != nullptr || has_it(proposal.type) ||
+        (may_change_type && std::ranges::any_of(identity::AllIssuedTypes(), has_it)))
+      continue;
+    return absl::InvalidArgumentError(fmt::format(
+        "--column \"{0}={1}\": a record of type {2} has no attribute \"{1}\". Give another --type, "
+        "or one of: {3}",
+        choice.first, choice.second, proposal.type->name, fmt::join(attributes_of(*proposal.type), ", ")));
   }
   return absl::OkStatus();
 }
@@ -344,6 +376,7 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
     known.issued_types = IssuedTypesOf(context, /*asks_node=*/true);
     ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, said));
   }
+  RETURN_IF_ERROR(CheckChosenAttributes(known, table.proposal, by_columns));
   // The table is read again after each answer, because an answer can settle other questions or raise new ones.
   while (const std::optional<office::PersonsAnswers> more = ask ? ask(table) : std::nullopt) {
     ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, *more));

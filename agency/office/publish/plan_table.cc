@@ -5,6 +5,7 @@
 #include "base/status_macros.h"
 #include "office/publish/column_questions.h"
 #include "office/publish/judge_row.h"
+#include "office/publish/lost_columns.h"
 #include "office/publish/row_comparer.h"
 #include "office/publish/table_numbering.h"
 #include "office/publish/visa_rows.h"
@@ -25,6 +26,7 @@ class TablePlanner {
         comparer_(vault, table.memory.kept_values),
         visas_(vault, table.options, table.mapping),
         numbering_(vault, table.options, table.mapping),
+        lost_columns_(table.mapping),
         statuses_(vault, plan.listed, table.memory, plan.statuses),
         judge_(table.options, ended, plan.summary, vault, statuses_) {}
 
@@ -49,6 +51,7 @@ class TablePlanner {
     for (const auto& [place, line] : plan_.survey.unanswered) plan_.rows.is_planned[place] = false;
     plan_.rows.count -= plan_.survey.unanswered.size();
     numbering_.Finish(plan_.survey, plan_.summary);
+    lost_columns_.Report(plan_.survey);
     for (const RecordId id : statuses_.revoked_again()) plan_.run.AddRevoked(id);
     RETURN_IF_ERROR(plan_.run.EndSurvey(table_.mapping, plan_.survey));
     plan_.changes.ForgetReturns(plan_.run.LeftEnded());
@@ -91,6 +94,7 @@ class TablePlanner {
                      comparer_.Compare(*row.record, row.key, row.keys, row.stored, row.status));
     RETURN_IF_ERROR(visas_.Review(*row.record, row.key, row.status, found));
     RETURN_IF_ERROR(numbering_.Review(row, found));
+    lost_columns_.See(row, found);
     ASSIGN_OR_RETURN(const Admission decision, judge_.Judge(row, found));
     RETURN_IF_ERROR(plan_.run.Add(row, found, decision));
     RETURN_IF_ERROR(plan_.notes.Add(row, found, decision, PolicyOf(table_.options, row)));
@@ -162,6 +166,7 @@ class TablePlanner {
   RowComparer comparer_;
   VisaRows visas_;
   TableNumbering numbering_;
+  LostColumns lost_columns_;
   RowStatuses statuses_;
   RowJudge judge_;
 };

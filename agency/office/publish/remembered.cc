@@ -57,6 +57,14 @@ bool CanBeChosen(const FieldMapping& said, const Mapping& mapping, const TableSa
   });
 }
 
+// Whether somebody has joined further columns to those that the headings give for a name.
+bool IsPartOfName(const ProposedField& guess, const FieldMapping& said) {
+  return said.slot->type == identity::ValueType::kName && guess.columns.size() < said.columns.size() &&
+         std::ranges::all_of(guess.columns, [&](const std::string& column) {
+           return std::ranges::count(said.columns, column) > 0;
+         });
+}
+
 void AddTexts(const FieldMapping& said, bool is_answered, const TableSample& table,
               ProposalOptions& options) {
   if (!said.values || said.columns.size() != 1) return;
@@ -153,8 +161,8 @@ void AddWhatWasSaid(const StoredMappings& stored, const Proposal& guess, Proposa
         continue;
       }
       const auto is_chosen = [&](const auto& one) { return one.second == said.slot->name; };
-      const bool is_known = (now != nullptr && now->sure) || std::ranges::any_of(options.chosen, is_chosen) ||
-                            options.Lacks(*said.slot) ||
+      const bool is_known = (now != nullptr && now->sure && !IsPartOfName(*now, said)) ||
+                            std::ranges::any_of(options.chosen, is_chosen) || options.Lacks(*said.slot) ||
                             options.answers.contains("attribute:" + std::string(said.slot->name));
       // In this table, the heading of another table's last day may be that of the passport's expiry.
       const bool is_last_day = IsEvisa(*guess.type) && said.slot->name == "expiry_date";

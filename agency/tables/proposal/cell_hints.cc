@@ -90,7 +90,9 @@ bool HintAtDates(const std::vector<const ColumnFacts*>& columns, const Proposal&
   } else if (dates.size() != wanted.size() || proposal.type->name == "marriage") {
     return false;
   }
-  for (size_t i = 0; i < dates.size(); ++i) hints[dates[i]->column->name] = wanted[i];
+  for (size_t i = 0; i < dates.size(); ++i) {
+    if (!NamesOtherEvent(dates[i]->meaning, wanted[i])) hints[dates[i]->column->name] = wanted[i];
+  }
   return true;
 }
 

@@ -72,7 +72,8 @@ bool FitsCells(const identity::Slot& slot, const ColumnFacts& facts) {
   using enum identity::ValueType;
   constexpr size_t kMostSexes = 4, kShortestHash = 40, kLongestCount = 3;
   const SampleColumn& column = *facts.column;
-  if (HoldsDate(slot)) return HasDates(facts) || facts.date.may_be_numbers;
+  if (HoldsDate(slot))
+    return HasDates(facts) || facts.date.may_be_numbers || (slot.type == kBirthDate && HoldsYears(column));
   if (HasDates(facts) && !facts.date.may_be_numbers && !facts.date.format.empty()) return false;
   const bool is_zone = MostTexts(column, [](const std::string& text) { return text.contains("<<"); });
   if (is_zone || slot.type == kMrz) return is_zone && slot.type == kMrz;
@@ -80,7 +81,8 @@ bool FitsCells(const identity::Slot& slot, const ColumnFacts& facts) {
       column, [](const std::string& text) { return std::ranges::any_of(text, absl::ascii_isdigit); });
   const bool has_codes = HasFewTexts(column, kMostWordsOfCodes);
   const bool has_names = HoldsWords(column) && (column.values.size() > 2 || column.filled < 4);
-  if (HoldsCountry(slot)) return HoldsWords(column) && (has_codes || NamesCountries(column));
+  const bool all_differ = column.filled > 1 && column.values.size() == column.filled;
+  if (HoldsCountry(slot)) return HoldsWords(column) && ((has_codes && !all_differ) || NamesCountries(column));
   switch (slot.type) {
     case kName:
     case kLatinName:
@@ -109,12 +111,23 @@ bool MayHaveParts(const identity::Slot& slot, const identity::RecordType& type) 
          slot.type == identity::ValueType::kMrz || slot.number == type.key_slot;
 }
 
+// Whether the column may have a further part of the name of whom the record is about, by its heading or its place.
+bool MayContinueName(const ProposedField& name, const ColumnFacts& facts, const Proposal& proposal) {
+  const identity::Slot* const slot = name.slot;
+  const bool is_own = slot->presence == identity::Presence::kRequiredOneName ||
+                      (slot->number > 0 && slot[-1].presence == identity::Presence::kRequiredOneName);
+  const bool follows = facts.column != proposal.table.columns.data() &&
+                       std::ranges::count(name.columns, facts.column[-1].name) > 0;
+  return is_own && slot->name.starts_with(facts.meaning.whose) &&
+         (facts.meaning.what.ends_with("name") || (follows && !facts.meaning.sure));
+}
+
 // Another column has the attribute, or it is the Latin form of a name that seldom needs one.
 bool IsUnlikely(const identity::Slot& slot, const ColumnFacts& facts, const Proposal& proposal) {
   const ProposedField* const field = proposal.FieldFor(slot);
   if (field != nullptr && !field->columns.empty() &&
       std::ranges::count(field->columns, facts.column->name) == 0)
-    return field->sure;
+    return field->sure && !MayContinueName(*field, facts, proposal);
   constexpr std::string_view kLatin = "_latin";
   if (!slot.name.ends_with(kLatin)) return false;
   const identity::Slot* const own =

@@ -22,6 +22,7 @@
 #include "tables/proposal/evident_answers.h"
 #include "tables/proposal/proposal.h"
 #include "tables/proposal/question.h"
+#include "tables/proposal/spouses.h"
 #include "tables/proposal/status_shape.h"
 #include "tables/proposal/table_sample.h"
 #include "tables/table/column_names.h"
@@ -127,10 +128,19 @@ class ColumnReviewer {
       return ColumnState::kSettled;
     if (const ProposedField* const field = proposal_.FieldOf(name)) return StateOfField(*field, facts);
     if (uses_.contains("status:" + name) || uses_.contains("event:" + name)) return ColumnState::kUnknown;
-    const bool is_understood = (facts.meaning.sure && facts.column->usable && !HasDates(facts)) ||
-                               std::ranges::any_of(proposal_.fields, &ProposedField::is_remembered);
-    return facts.column->filled == 0 || (is_understood && proposal_.missing.empty()) ? ColumnState::kSettled
-                                                                                     : ColumnState::kUnknown;
+    const bool is_marriage = proposal_.type->name == "marriage";
+    // The heading is known, but it does not say which name, or whose.
+    const bool is_unplaced = is_marriage ? DescribesEitherParty(facts.meaning)
+                                         : facts.meaning.whose.empty() && facts.meaning.what == "name";
+    const bool is_understood =
+        (facts.meaning.sure && facts.column->usable && !HasDates(facts) && !is_unplaced) ||
+        std::ranges::any_of(proposal_.fields, &ProposedField::is_remembered);
+    // Most registers of marriages have no column for the sexes.
+    const bool lacks_column = std::ranges::any_of(proposal_.missing, [&](const identity::Slot* slot) {
+      return !is_marriage || slot->type != identity::ValueType::kSex;
+    });
+    return facts.column->filled == 0 || (is_understood && !lacks_column) ? ColumnState::kSettled
+                                                                         : ColumnState::kUnknown;
   }
 
   ColumnState StateOfField(const ProposedField& field, const ColumnFacts& facts) const {

@@ -116,6 +116,26 @@ bool HoldsWords(const SampleColumn& column) {
   return std::ranges::count_if(column.values, is_word) * 2 > std::ssize(column.values);
 }
 
+bool HoldsYears(const SampleColumn& column) {
+  const auto is_year = [](const auto& value) {
+    const std::string& text = value.first;
+    return text.size() == 4 && std::ranges::all_of(text, absl::ascii_isdigit) && text > "1300" &&
+           text < "2700";
+  };
+  return std::ranges::count_if(column.values, is_year) * 2 > std::ssize(column.values);
+}
+
+bool NamesOtherEvent(const ColumnMeaning& heading, std::string_view attribute) {
+  if (!heading.sure && heading.parts < 2) return false;
+  const auto is_other = [&](std::string_view event) {
+    return heading.what.contains(event) && !attribute.contains(event);
+  };
+  const bool is_other_in_life = is_other("birth") || is_other("death") || is_other("marriage");
+  // A record is often registered on the day on which its certificate is issued.
+  if (attribute == "registration_date") return is_other_in_life && !heading.what.contains("registration");
+  return is_other_in_life || is_other("registration") || is_other("issue") || is_other("expiry");
+}
+
 bool HoldsPassportZones(const SampleColumn& column) {
   // A second line may begin with P too, but has digits.
   const auto is_zone = [](const auto& value) {

@@ -3,6 +3,7 @@
 
 #include <functional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "identity/catalogue/catalogue.h"
@@ -33,6 +34,10 @@ struct ColumnFacts {
 
 // Whether most of its texts are words without a digit, as names are.
 bool HoldsWords(const SampleColumn& column);
+// Whether most of its texts are years, in some calendar.
+bool HoldsYears(const SampleColumn& column);
+// Whether the heading names another event than that of the date `attribute`, as "Date of marriage" does for birth_date.
+bool NamesOtherEvent(const ColumnMeaning& heading, std::string_view attribute);
 // Tells whether most of the column's texts begin like the machine-readable zone of a passport.
 bool HoldsPassportZones(const SampleColumn& column);
 

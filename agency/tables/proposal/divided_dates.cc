@@ -1,3 +1,5 @@
+// Dates that a table has in parts.
+
 #include <absl/strings/str_cat.h>
 
 #include <algorithm>
@@ -27,13 +29,15 @@ absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const Prop
       const ProposedField* const other = slot == nullptr ? nullptr : proposal.FieldFor(*slot);
       return slot == nullptr || (other != nullptr && !other->format.empty());
     };
-    if (is_taken(guess.slot)) guess = {identity::FindSlot(*proposal.type, "birth_date"), false};
+    const bool is_bare = is_taken(guess.slot);
+    if (is_bare) guess = {identity::FindSlot(*proposal.type, "birth_date"), false};
     if (is_taken(guess.slot)) continue;
     ProposedField field{.slot = guess.slot,
                         .columns = {year->column->name, month.column->name, day->column->name},
                         .join = "/",
                         .format = "YYYY/MM/DD",
-                        .sure = guess.sure};
+                        .sure = guess.sure,
+                        .is_guessed_by_cells = is_bare};
     // The names of the columns tell the order, but not the calendar.
     TableSample joined = proposal.table;
     const auto position = [&](const ColumnFacts& facts) { return &facts - columns.data(); };
@@ -47,6 +51,7 @@ absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const Prop
     if (!dates.sure) {
       ASSIGN_OR_RETURN(Question question,
                        DateQuestion(joined.columns[position(*day)], dates, options.answers));
+      question.is_required = true;
       const std::optional<DateReading> reading = DateReading::Named(question.answer);
       proposal.Ask(std::move(question), field);
       if (reading) field.calendar = reading->calendar;
@@ -56,6 +61,45 @@ absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const Prop
     if (!field.columns.empty()) proposal.Add(std::move(field));
   }
   return absl::OkStatus();
+}
+
+void AddYearsOfBirth(const std::vector<ColumnFacts>& columns, const ProposalOptions& options,
+                     Proposal& proposal) {
+  // These are compared with a passport or a published record, which has the whole date.
+  if (options.only_statuses || IsEvisa(*proposal.type) || proposal.type->name == "travel_document") return;
+  for (const ColumnFacts& facts : columns) {
+    const std::string& whose = facts.meaning.whose;
+    const identity::Slot* const slot = identity::FindSlot(*proposal.type, whose + "birth_date");
+    if (slot == nullptr || facts.meaning.what != "birth_year" || !facts.meaning.sure ||
+        !facts.column->usable || !HoldsYears(*facts.column))
+      continue;
+    const auto is_month = [&](const ColumnFacts& other) {
+      return other.meaning.whose == whose && other.meaning.what == "birth_month";
+    };
+    if (proposal.FieldFor(*slot) == nullptr && !options.Lacks(*slot) &&
+        std::ranges::none_of(columns, is_month))
+      proposal.Add({.slot = slot, .columns = {facts.column->name}, .sure = false, .is_only_year = true});
+  }
+}
+
+void SetCalendarOfYears(Proposal& proposal) {
+  using identity::Calendar;
+  const auto dates = std::ranges::find_if(proposal.fields, [](const ProposedField& field) {
+    return field.calendar != Calendar::kGregorian && field.calendar != Calendar::kBuddhist;
+  });
+  const auto is_buddhist = [](const auto& value) { return value.first > "2300"; };
+  for (ProposedField& field : proposal.fields) {
+    const SampleColumn* const column = proposal.OnlyColumnOf(field);
+    if (!HoldsDate(*field.slot) || !field.format.empty() || field.is_remembered || column == nullptr ||
+        !HoldsYears(*column))
+      continue;
+    field.format = "YYYY-MM-DD";
+    if (std::ranges::count_if(column->values, is_buddhist) * 2 > std::ssize(column->values)) {
+      field.calendar = Calendar::kBuddhist;
+    } else if (dates != proposal.fields.end()) {
+      field.calendar = dates->calendar;
+    }
+  }
 }
 
 }  // namespace symbolon::office

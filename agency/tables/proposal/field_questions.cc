@@ -110,6 +110,7 @@ absl::StatusOr<bool> AskAboutDates(const ColumnFacts& facts, const ProposalOptio
   if (field.format == "MRZ" || (guess.sure && !options.answers.contains("date:" + facts.column->name)))
     return true;
   ASSIGN_OR_RETURN(Question question, DateQuestion(*facts.column, guess, options.answers));
+  question.is_required = true;
   const std::optional<DateReading> reading = DateReading::Named(question.answer);
   proposal.Ask(std::move(question), field);
   if (!reading) return false;

@@ -83,9 +83,6 @@ std::string CommentFor(const Proposal& proposal, const ProposedField& field) {
   std::vector<const Question*> questions;
   for (const size_t at : field.questions) questions.push_back(&proposal.questions[at]);
   const std::string comment = CommentFor(questions);
-  // It comes first, because a remembered mapping loses its questions, and all that follows them in their lines.
-  if (field.is_guessed_by_cells)
-    return fmt::format("   {}: only its cells suggest it{}", kGuessedColumn, comment);
   return comment.empty() && !field.sure ? "   # please check" : comment;
 }
 

@@ -226,7 +226,23 @@ class NamesOfPerson {
       given_.insert(given_.end(), whole_.begin(), whole_.end());
     } else if (family_.empty()) {
       family_ = whole_;
+    } else {
+      JoinWholeToChosenPart();
     }
+  }
+
+  // "Nom" is the family name beside "Prénom". It stays so when a person says that "Post-nom" is a family name too.
+  void JoinWholeToChosenPart() {
+    const auto is_chosen = [](const NameColumns& part) {
+      return std::ranges::all_of(part, &ColumnFacts::is_chosen);
+    };
+    const ColumnFacts* const first = whole_.front();
+    const auto repeats = [&](const ColumnFacts* part) { return AreTwoSpellings(*first, *part, table_); };
+    if (is_chosen(family_) == is_chosen(given_) || std::ranges::any_of(family_, repeats) ||
+        std::ranges::any_of(given_, repeats))
+      return;
+    NameColumns& part = is_chosen(family_) ? family_ : given_;
+    part.insert(std::ranges::lower_bound(part, first), first);
   }
 
   void Put(const std::string& name, NameColumns columns, bool sure) {

@@ -4,6 +4,7 @@
 
 #include "base/status_macros.h"
 #include "tables/proposal/proposal_steps.h"
+#include "tables/proposal/spouses.h"
 #include "tables/proposal/status_shape.h"
 #include "tables/zone_check.h"
 
@@ -94,6 +95,25 @@ std::optional<ProposedField> FieldOfSameDay(const identity::Slot& slot, const Pr
   return *field;
 }
 
+void SetConstant(const identity::Slot& slot, const std::string& value, Proposal& proposal) {
+  std::erase_if(proposal.fields, [&](const ProposedField& field) { return field.slot == &slot; });
+  proposal.Add({.slot = &slot, .constant = value});
+}
+
+// Many registers have all grooms on one side, so one answer may give both sexes.
+void OfferSexesOfCouples(const identity::Slot& first, const std::string& said, Question& question,
+                         Proposal& proposal) {
+  const identity::Slot& second = *identity::FindSlot(*proposal.type, "party_2_sex");
+  const ProposedField* const other = proposal.FieldFor(second);
+  const bool has_column = other != nullptr && !other->columns.empty();
+  for (const std::string_view sexes : kSexesOfCouples) {
+    if (!has_column || said == sexes) question.choices.push_back({std::string(sexes)});
+    if (said != sexes) continue;
+    SetConstant(first, said.substr(kInAllRows.size(), 1), proposal);
+    if (!has_column) SetConstant(second, said.substr(said.size() - 1), proposal);
+  }
+}
+
 absl::Status AskForAttribute(const identity::Slot& slot, const std::vector<ColumnFacts>& columns,
                              const ProposalOptions& options, Proposal& proposal) {
   const std::string name(slot.name);
@@ -103,9 +123,9 @@ absl::Status AskForAttribute(const identity::Slot& slot, const std::vector<Colum
                                slot.type == identity::ValueType::kCode || slot.name == "stay_days";
   const std::string constant =
       can_be_constant && said.starts_with(kInAllRows) ? said.substr(kInAllRows.size()) : "";
+  if (slot.name == "party_1_sex") OfferSexesOfCouples(slot, said, question, proposal);
   if (!constant.empty() && ValueOfSlot(slot, constant).ok()) {
-    std::erase_if(proposal.fields, [&](const ProposedField& field) { return field.slot == &slot; });
-    proposal.Add({.slot = &slot, .constant = constant});
+    SetConstant(slot, constant, proposal);
     if (std::ranges::count(slot.enum_values, constant) == 0) question.choices.push_back({said});
   }
   if (std::optional<ProposedField> same = FieldOfSameDay(slot, proposal)) {
@@ -120,7 +140,9 @@ absl::Status AskForAttribute(const identity::Slot& slot, const std::vector<Colum
   const bool is_missing = proposal.FieldFor(slot) == nullptr && !IsInPassportZone(slot, proposal) &&
                           (is_needed || IsExpected(slot, columns, options, proposal));
   const auto field = std::ranges::find(proposal.fields, &slot, &ProposedField::slot);
-  const bool is_guess = field != proposal.fields.end() && field->column_is_guess;
+  const bool doubts_registration =
+      field != proposal.fields.end() && field->is_guessed_by_cells && slot.name == "registration_date";
+  const bool is_guess = doubts_registration || (field != proposal.fields.end() && field->column_is_guess);
   if (!is_missing && !is_guess && said.empty()) return absl::OkStatus();
   if (is_guess) question.answer = field->columns.front();
   for (const ColumnFacts& facts : columns) {
@@ -134,6 +156,7 @@ absl::Status AskForAttribute(const identity::Slot& slot, const std::vector<Colum
   if (!is_needed) question.choices.push_back({"none"});
   RETURN_IF_ERROR(question.Take(options.answers));
   question.open = is_missing || is_guess;
+  question.is_required = doubts_registration || (is_missing && is_needed);
   if (is_missing) proposal.missing.push_back(&slot);
   is_guess ? proposal.Ask(std::move(question), *field) : proposal.questions.push_back(std::move(question));
   return absl::OkStatus();

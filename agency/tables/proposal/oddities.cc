@@ -1,4 +1,4 @@
-// Questions about what a job publishes with a warning. A job is not asked, because it must go on as it did.
+// Questions about names that a mapping publishes with a warning, unless it settles them.
 
 #include <absl/status/status.h>
 
@@ -90,8 +90,6 @@ absl::Status AskAboutSigns(const ProposalOptions& options, Proposal& proposal) {
 
 absl::Status AskAboutOddities(const ProposalOptions& options, Proposal& proposal) {
   for (ProposedField& field : proposal.fields) {
-    // AskForWhatIsNeeded() raises that question.
-    field.column_is_guess |= field.is_guessed_by_cells;
     for (const std::string& column : field.columns)
       RETURN_IF_ERROR(AskAboutUnknownRelatives(column, options, field, proposal));
   }

@@ -118,7 +118,9 @@ absl::StatusOr<PeopleTable> PeopleTable::Open(const TableFile& file, const ident
     const bool is_needed =
         name == "expiry_date" || std::ranges::count(needed, WithoutLatin(name), WithoutLatin) > 0;
     const auto is_chosen = [&](const std::string& column) { return options.chosen.contains(column); };
-    if (is_needed && !people.Has(name) && !std::ranges::all_of(field.columns, is_chosen))
+    // A year alone finds nobody whose record has the whole date.
+    if (is_needed && !field.is_only_year && !people.Has(name) &&
+        !std::ranges::all_of(field.columns, is_chosen))
       people.Use(field, proposal, /*is_guessed=*/true);
   }
   // Without the given names, for example, everybody would be "nobody".

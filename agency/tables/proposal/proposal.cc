@@ -1,5 +1,7 @@
 #include "tables/proposal/proposal.h"
 
+#include <absl/strings/ascii.h>
+
 #include <algorithm>
 #include <map>
 #include <set>
@@ -13,6 +15,7 @@
 #include "tables/proposal/foreign_months.h"
 #include "tables/proposal/proposal_steps.h"
 #include "tables/proposal/sex_guess.h"
+#include "tables/proposal/spouses.h"
 
 namespace symbolon::office {
 namespace {
@@ -34,6 +37,21 @@ bool AreInOrder(const ColumnFacts& earlier, const ColumnFacts& later, const std:
     reversed += day.ok() && end.ok() && *day > *end;
   }
   return reversed * 10 < table.rows.size();  // A few are mistakes.
+}
+
+// "Replaced passport" may also head a tick or a date.
+bool HoldsDocumentNumbers(const ColumnFacts& facts) {
+  constexpr size_t kShortestNumber = 4;
+  const auto& values = facts.column->values;
+  const auto is_number = [](const auto& value) {
+    return value.first.size() >= kShortestNumber && std::ranges::any_of(value.first, absl::ascii_isdigit);
+  };
+  const auto is_other = [&](const auto& value) { return !is_number(value) && !IsNone(value.first); };
+  const auto is_date = [](const auto& value) {
+    return value.first.find_first_of("/-. ") != std::string::npos;
+  };
+  return std::ranges::count_if(values, is_other) <= std::ranges::count_if(values, is_number) &&
+         (facts.date.format.empty() || std::ranges::none_of(values, is_date));
 }
 
 // A field that a column can give, and which part of its cells is understood.
@@ -59,6 +77,8 @@ class Proposer {
         continue;
       // The Romanian "Nume" begins like "numero", and has family names.
       if (guess.slot->type == identity::ValueType::kNumber && !facts.is_chosen && HoldsWords(*facts.column))
+        continue;
+      if (guess.slot->name == "replaces_document_number" && !facts.is_chosen && !HoldsDocumentNumbers(facts))
         continue;
       Candidate candidate = CandidateFrom(facts, guess);
       // A person can still translate a few texts, or find out what is wrong with the dates.
@@ -102,7 +122,7 @@ class Proposer {
       if (found != nullptr) return;
       found = &facts;
     }
-    if (missing == nullptr || found == nullptr) return;
+    if (missing == nullptr || found == nullptr || NamesOtherEvent(found->meaning, missing->name)) return;
     // Nothing is registered before it has happened.
     if (missing->name == "birth_date" && !IsNeverLater(*found, "registration_date", columns_, result_))
       return;
@@ -116,7 +136,7 @@ class Proposer {
     if (said != options_.answers.end() && said->second.starts_with("same:")) return;
     ProposedField field = CandidateFrom(*found, {missing, false}).field;
     field.is_guessed_by_cells =
-        missing->name == "registration_date" && !SuggestsRegistration(found->column->name);
+        missing->name != "registration_date" || !SuggestsRegistration(found->column->name);
     result_.Add(std::move(field));
   }
 
@@ -137,6 +157,8 @@ class Proposer {
       field.calendar = facts.date.calendar;
       field.sure &= !field.format.empty();
       candidate.understood = field.format.empty() ? 0 : 1;
+      // "Date certificate printed" has the words of a date of registration, and one more.
+      field.is_guessed_by_cells = guess.slot->name == "registration_date" && !facts.meaning.sure;
     } else if (HasTranslation(*guess.slot) && facts.column->values.size() > kMostCodes) {
       candidate.understood = 0;
       field.sure = false;
@@ -299,6 +321,8 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   result.only_statuses = options.only_statuses;
   const bool is_visa = IsEvisa(*result.type);
   if (is_visa) ChooseNamedLastDay(columns);
+  const bool is_marriage = result.type->name == "marriage";
+  if (is_marriage) ReadSpousesAsParties(columns);
 
   Proposer proposer(columns, options, result);
   AddNames(columns, result);
@@ -308,10 +332,12 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   if (options.before == nullptr) RETURN_IF_ERROR(AddDividedDates(columns, options, result));
   // The further date of a police list is that of the report.
   if (!options.only_statuses || options.before != nullptr) proposer.AddDateByCells();
+  AddYearsOfBirth(columns, options, result);
   AddPassportFields(result);
   TranslateAsChosen(options, result);  // a province that was chosen tells its country, too
   AddWhatGoesWithoutSaying(proposer.Country(), result);
   MakeKeyUnique(columns, result);
+  if (is_marriage) AddSexesOfSpouses(columns, result);
   result.placeholders = PlaceholdersOf(result);
   KeepWhatWasSaid(options, result);
   for (ProposedField& field : result.fields) {
@@ -322,7 +348,7 @@ absl::StatusOr<Proposal> ProposeMapping(TableSample table, const ProposalOptions
   TranslateAsChosen(options, result);
   if (is_visa) RETURN_IF_ERROR(AskAboutUnitOfStay(columns, options, result));
   RETURN_IF_ERROR(AskAboutFields(columns, options, result));
-  if (is_visa) RequireOrderOfVisaDates(result);
+  SetCalendarOfYears(result);
   RETURN_IF_ERROR(MarkEstimatedDates(columns, as_read, options, result));
   RETURN_IF_ERROR(AskAboutTitles(options, result));
   RETURN_IF_ERROR(AskAboutOddities(options, result));

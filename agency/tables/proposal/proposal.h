@@ -37,8 +37,9 @@ struct ProposedField {
   std::optional<bool> remove_titles{};
   bool remove_dit = false;
   std::optional<TimeUnit> unit{};
-  bool column_is_guess = false;      // A person is asked to confirm the column.
-  bool is_guessed_by_cells = false;  // It is the date of registration, although its heading does not say so.
+  bool column_is_guess = false;      // A question asks to confirm the column.
+  bool is_only_year = false;         // It is a date of birth, but its heading names the year.
+  bool is_guessed_by_cells = false;  // Its heading does not say that the column has this date.
   std::optional<bool> refuse_signs{};
 };
 

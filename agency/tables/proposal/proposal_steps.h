@@ -31,7 +31,8 @@ absl::Status AskAboutRecords(const std::vector<ColumnFacts>& columns,
                              const std::vector<SampleColumn>& as_read, const ProposalOptions& options,
                              Proposal& proposal);
 
-// Whether most rows of a proposal of births were registered within two years of the birth.
+// Whether most rows of a proposal of births were registered within two years of the birth. It is false if only
+// their cells suggest one of these dates, because other events are registered as promptly.
 bool AreRegisteredAsInfants(const Proposal& proposal);
 
 // People's names. Registries have one column for the whole name, or several for its parts, and often the same again in Latin
@@ -39,8 +40,7 @@ bool AreRegisteredAsInfants(const Proposal& proposal);
 void AddNames(const std::vector<ColumnFacts>& columns, Proposal& proposal);
 // Asks whether to remove the titles and remarks that a column of names has.
 absl::Status AskAboutTitles(const ProposalOptions& options, Proposal& proposal);
-// Asks a person about what only gives a job a warning: signs that no name has, texts such as "Father unknown", and a date
-// of registration that only its cells suggest. A job's answers to these questions count too.
+// Asks about signs that no name has, and texts such as "Father unknown".
 absl::Status AskAboutOddities(const ProposalOptions& options, Proposal& proposal);
 // Whether two columns are alternatives: the same names in two spellings, or a name and a former one.
 bool AreTwoSpellings(const ColumnFacts& one, const ColumnFacts& other, const TableSample& table);
@@ -51,7 +51,7 @@ void AddPassportFields(Proposal& proposal);
 // Takes the code from each text that is only similar to the name of a country, so that it is asked for.
 void DropSimilarStates(ProposedField& field);
 
-// These five steps are for eVisas. Before the fields are added, a column counts as chosen if its heading alone names the
+// These four steps are for eVisas. Before the fields are added, a column counts as chosen if its heading alone names the
 // visa's last day.
 void ChooseNamedLastDay(std::vector<ColumnFacts>& columns);
 // Removes the dates that may be the passport's, and the codes of states that are only guessed, so that they are asked for.
@@ -60,8 +60,6 @@ void DropGuessedVisaTerms(const std::vector<ColumnFacts>& columns, const Proposa
 // Takes the unit of the stay from its heading, or asks for it.
 absl::Status AskAboutUnitOfStay(const std::vector<ColumnFacts>& columns, const ProposalOptions& options,
                                 Proposal& proposal);
-// Makes an open question about the form of a visa's first or last day a required one, unless a mapping is remembered.
-void RequireOrderOfVisaDates(Proposal& proposal);
 // A column of nationalities that was chosen for the passport's state still gives the nationality.
 void KeepNationality(const ProposalOptions& options, Proposal& proposal);
 
@@ -80,6 +78,11 @@ absl::Status MarkEstimatedDates(const std::vector<ColumnFacts>& columns,
 // A date whose day, month and year have a column each.
 absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const ProposalOptions& options,
                              Proposal& proposal);
+// A column such as "Year of birth" gives the date of birth of a person who has no other.
+void AddYearsOfBirth(const std::vector<ColumnFacts>& columns, const ProposalOptions& options,
+                     Proposal& proposal);
+// After AskAboutFields(): years alone hardly show their calendar, so they get that of the table's dates.
+void SetCalendarOfYears(Proposal& proposal);
 
 // Before all other steps: empties the cells whose text is guessed or said to mean "none", although it could be a value. Returns a
 // question for each such text, also of columns that will not be used.

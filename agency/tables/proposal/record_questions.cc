@@ -11,6 +11,7 @@
 #include "identity/canonical/text.h"
 #include "tables/proposal/column_changes.h"
 #include "tables/proposal/proposal_steps.h"
+#include "tables/proposal/spouses.h"
 #include "tables/proposal/status_shape.h"
 
 namespace symbolon::office {
@@ -91,31 +92,25 @@ bool ProvesType(const std::vector<ColumnFacts>& columns, const Proposal& proposa
 bool ContradictsType(const std::vector<ColumnFacts>& columns, const Proposal& proposal) {
   if (proposal.forbidden_type != nullptr) return true;
   if (IsEvisa(*proposal.type)) return ColumnOf("passport_number", columns, proposal) == nullptr;
-  return proposal.type->name == "identity_document" && !HasCardNumbers(columns);
-}
-
-// Every document has a number and a date of issue.
-bool LacksProofOfCard(const std::vector<ColumnFacts>& columns, const Proposal& proposal) {
-  return proposal.type->name == "identity_document" &&
-         ColumnOf("personal_number", columns, proposal) == nullptr &&
-         ColumnOf("document_kind", columns, proposal) == nullptr;
+  if (proposal.type->name != "identity_document") return false;
+  // Every document has a number and a date of issue.
+  return !HasCardNumbers(columns) || (ColumnOf("personal_number", columns, proposal) == nullptr &&
+                                      ColumnOf("document_kind", columns, proposal) == nullptr);
 }
 
 absl::Status AskAboutType(const std::vector<ColumnFacts>& columns, const ProposalOptions& options,
                           Proposal& proposal) {
   const bool is_guess = options.record_type.empty() && options.before == nullptr;
-  const bool is_required = options.answers.contains("type") ||
-                           (is_guess && ContradictsType(columns, proposal)) ||
+  const bool is_in_doubt = (is_guess && ContradictsType(columns, proposal)) ||
                            (!options.HasAccountedFor() && !ProvesType(columns, proposal));
-  // Released jobs publish cards without an answer, so that question alone stops nothing.
-  if (!is_required && !(is_guess && LacksProofOfCard(columns, proposal))) return absl::OkStatus();
+  if (!is_in_doubt && !options.answers.contains("type")) return absl::OkStatus();
   Question question{
       .kind = Question::Kind::kType,
       .id = "type",
       .text = proposal.forbidden_type != nullptr ? std::string(proposal.forbidden_type->name) : "",
       .answer = std::string(proposal.type->name),
       .open = options.record_type.empty(),
-      .is_required = is_required};
+      .is_required = true};
   for (const identity::RecordType* const type : identity::AllIssuedTypes()) {
     if (type == identity::FindRecordType(type->name) && (options.MayIssue(*type) || type == proposal.type))
       question.choices.push_back({std::string(type->name)});
@@ -187,8 +182,12 @@ bool HasSignOfDeaths(const std::vector<ColumnFacts>& columns, const Answers& ans
 
 void GuessType(const std::vector<ColumnFacts>& columns, const ProposalOptions& options, Proposal& proposal) {
   proposal.type = &BestType(columns, [](const identity::RecordType&) { return true; });
-  if (proposal.type->name == "birth" && HasSignOfDeaths(columns, options.answers, proposal.table))
+  if (proposal.type->name == "birth" && HasSignOfDeaths(columns, options.answers, proposal.table)) {
     proposal.type = identity::FindRecordType("death");
+  } else if ((proposal.type->name == "birth" || proposal.type->name == "death") &&
+             HasSignOfMarriages(columns, proposal.table.rows.size())) {
+    proposal.type = identity::FindRecordType("marriage");
+  }
   const auto is_allowed = [&](const identity::RecordType& type) { return options.MayIssue(type); };
   if (!is_allowed(*proposal.type))
     proposal.forbidden_type = std::exchange(proposal.type, &BestType(columns, is_allowed));
@@ -211,7 +210,8 @@ bool AreRegisteredAsInfants(const Proposal& proposal) {
   std::vector<std::vector<int>> years;
   for (const char* const attribute : {"birth_date", "registration_date"}) {
     const ProposedField* const field = proposal.FieldFor(*identity::FindSlot(*proposal.type, attribute));
-    if (field == nullptr || field->format.empty() || field->format == "MRZ") return false;
+    if (field == nullptr || field->format.empty() || field->format == "MRZ" || field->is_guessed_by_cells)
+      return false;
     years.emplace_back();
     for (const std::vector<std::string>& row : proposal.table.rows) {
       std::vector<std::string> parts;
@@ -286,12 +286,11 @@ absl::Status AskAboutRecords(const std::vector<ColumnFacts>& columns,
   }
   const size_t asked = proposal.questions.size();
   RETURN_IF_ERROR(AskAboutType(as_named, options, proposal));
-  Question question{
-      .kind = Question::Kind::kUnused,
-      .id = "unused",
-      .choices = {{"none"}},
-      .answer = "none",
-      .is_required = proposal.questions.size() > asked && proposal.questions.back().is_required};
+  Question question{.kind = Question::Kind::kUnused,
+                    .id = "unused",
+                    .choices = {{"none"}},
+                    .answer = "none",
+                    .is_required = proposal.questions.size() > asked};
   const auto is_named_status = [&](const SampleColumn& column) {
     return std::ranges::count(AnswersTo("unused", options.answers),
                               std::string(kStatusAnswer) + column.name) > 0;
@@ -311,8 +310,9 @@ absl::Status AskAboutRecords(const std::vector<ColumnFacts>& columns,
     if (is_event) question.choices.push_back({std::string(kEventAnswer) + column.name, SomeTextsOf(column)});
     if (is_status || is_event) names.push_back(column.name);
     question.is_required |= is_status;
+    // "Employment status" has a word too many.
     if (is_status && question.answer == "none" &&
-        (NamesStatus(columns[i].meaning) || HasWordForInvalid(column)))
+        ((NamesStatus(columns[i].meaning) && columns[i].meaning.sure) || HasWordForInvalid(column)))
       question.answer = std::string(kStatusAnswer) + column.name;
   }
   question.column = absl::StrJoin(names, ", ");

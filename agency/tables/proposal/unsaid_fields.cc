@@ -59,10 +59,7 @@ std::optional<ProposedField> CountryOfProvinces(const ProposedField& provinces, 
 std::string UsualConstant(const identity::Slot& slot, const std::string& country) {
   // A visa's holder is from abroad.
   if (slot.type == identity::ValueType::kCountry && slot.name != "passport_state") return country;
-  if (slot.name == "document_kind") return "national_id";
-  if (slot.name == "party_1_sex") return "M";
-  if (slot.name == "party_2_sex") return "F";
-  return "";
+  return slot.name == "document_kind" ? "national_id" : "";
 }
 
 // By the length of nearly all hashes, or else by the name of a column, such as "dg1_sha256".

@@ -251,15 +251,6 @@ absl::Status AskAboutUnitOfStay(const std::vector<ColumnFacts>& columns, const P
   return absl::OkStatus();
 }
 
-void RequireOrderOfVisaDates(Proposal& proposal) {
-  for (const char* const attribute : {"valid_from", "expiry_date"}) {
-    const ProposedField* const field = FieldNamed(attribute, proposal);
-    if (field == nullptr || field->is_remembered) continue;
-    for (const size_t asked : field->questions)
-      proposal.questions[asked].is_required |= proposal.questions[asked].kind == Question::Kind::kDate;
-  }
-}
-
 void KeepNationality(const ProposalOptions& options, Proposal& proposal) {
   const identity::Slot& slot = *identity::FindSlot(*proposal.type, "nationality");
   const ProposedField* const state = proposal.FieldFor(*identity::FindSlot(*proposal.type, "passport_state"));

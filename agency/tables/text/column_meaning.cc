@@ -143,9 +143,9 @@ ColumnMeaning MeaningOf(std::string_view column_name) {
 
 bool SuggestsRegistration(std::string_view column_name) {
   const ColumnMeaning meaning = MeaningOf(column_name);
-  // One known word among others proves nothing: "Certificate printed on".
-  return (meaning.sure || meaning.parts > 1) &&
-         (meaning.what == "date" || meaning.what.find("registration") != std::string::npos);
+  // A further word changes the meaning: "Date certificate printed", "Registration expiry date".
+  return meaning.sure && (meaning.what == "date" || meaning.what.ends_with("registration") ||
+                          meaning.what.ends_with("registration_date"));
 }
 
 // Without merged cells, the last heading seems to reach over all further columns.

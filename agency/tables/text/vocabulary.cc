@@ -14,16 +14,18 @@
 namespace symbolon::office {
 
 const std::string_view kColumnTable = R"(
-# Whose it is.
+# Whose it is. A word for a party of a marriage also tells the sex, unless it ends with a number.
 mother: mother, mère, madre, mamá, mãe, et de, y de, e de, أم, والدة, มารดา, แม่, মাতা, মাতার, মা, মায়ের, mẹ, ina, mama, ibu,
   mutter, мать, матери, anne adı, माता, 母亲
 father: father, père, padre, papá, pai, fils de, fille de, hijo de, hija de, hijo a de, filho de, filha de, filho a de, fils fille de, filho filha de,
   hijo hija de, أب, والد, บิดา, พ่อ, পিতা, পিতার, বাবা, বাবার, cha, bố, ama, baba, ayah, bapak,
   vater, vaters, отец, отца, पिता, 父亲
-party_1: husband, groom, bridegroom, spouse 1, party 1, époux, mari, conjoint 1, esposo, marido, novio,
+party_1: husband, groom, bridegroom, spouse 1, party 1, partner 1, époux, mari, conjoint 1, époux 1,
+  esposo, marido, novio,
   contrayente 1, cónyuge 1, noivo, cônjuge 1, زوج, สามี, বর, বরের, স্বামী, স্বামীর, chồng, lalaking ikakasal, mume,
   bwana harusi, suami, ehe mann, ehe manns, ehe mannes, sposo, marito, мужа, жениха, 男方
-party_2: wife, bride, spouse 2, party 2, épouse, conjoint 2, esposa, novia, contrayente 2, cónyuge 2, noiva,
+party_2: wife, bride, spouse 2, party 2, partner 2, épouse, conjoint 2, époux 2,
+  esposa, novia, contrayente 2, cónyuge 2, noiva,
   cônjuge 2, زوجة, ภรรยา, ภริยา, কনে, কনের, স্ত্রী, স্ত্রীর, vợ, babaeng ikakasal, mke, bibi harusi, istri,
   ehe frau, sposa, moglie, жены, невесты, 女方
 spouse: spouse, conjoint, cónyuge, cônjuge, คู่สมรส, asawa, mwenzi, pasangan
@@ -56,6 +58,13 @@ personal_number: personal number, id number, id no, id card, identity card, nati
   জাতীয় পরিচয়পত্র, এনআইডি, số định danh cá nhân, cccd, cmnd, personal na numero, kitambulisho, nik,
   codice fiscale, kimlik no, t c kimlik no, 身份证号, 身份证号码, 公民身份号码
 document_number: pcn, passport, passeport, pasaporte, passaporte, hộ chiếu, pasipoti, paspor
+replaces_document_number: replaces, replaces document, replaces passport, replaces card, replaced document,
+  replaced passport, replaced card, previous document, previous passport, previous card, previous id card, old document,
+  old passport, old card, old id card, former document, former passport, prev passport, prior passport,
+  remplace le document, remplace le passeport, ancien passeport, ancien document, ancienne carte, passeport précédent,
+  document précédent, précédent passeport, sustituye a, pasaporte anterior, documento anterior, substitui,
+  passaporte anterior, الجواز السابق, جواز السفر السابق, หนังสือเดินทางเล่มเดิม, পূর্ববর্তী পাসপোর্ট, hộ chiếu cũ,
+  dating pasaporte, pasipoti ya zamani, paspor lama
 issuing_country: issuing country, country of issue, pays de délivrance, país de expedición, país emisor,
   بلد الإصدار, ประเทศที่ออกเอกสาร, প্রদানকারী দেশ, nước cấp, bansang nagbigay
 issuing_authority: issuing authority, authority, autorité de délivrance, autorité, autoridad expedidora, autoridad,

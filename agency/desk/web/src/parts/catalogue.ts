@@ -39,11 +39,11 @@ export const OTHER_SCRIPT = /(?!\p{sc=Latin})\p{L}/u;
 
 export const labelOf = (attribute: string) => word('attribute', attribute);
 
-/** The label of a family name's attribute that holds a whole name. Every language ends "Mother:" with a colon. */
-export function labelOfWholeName(attribute: string): string {
-  const person = /^.*:\s*/.exec(labelOf(attribute))?.[0] ?? '';
-  return person + labelOf(attribute.endsWith('_latin') ? 'name_latin' : 'name');
-}
+/** The start of an attribute's label that says whose it is. Every language ends "Mother:" with a colon. */
+export const labelOfPerson = (attribute: string) => /^.*:\s*/.exec(labelOf(attribute))?.[0] ?? '';
+
+/** The label of a family name's attribute that holds a whole name. */
+export const labelOfWholeName = (attribute: string) => labelOfPerson(attribute) + labelOf(attribute.endsWith('_latin') ? 'name_latin' : 'name');
 
 /** One of the values that the slot can have. "single" says one thing of a birth, and another of a person. */
 export function labelOfValue({ name }: Slot, value: string): string {

@@ -1,7 +1,7 @@
 // Shows each column of a table once, with its samples and its reading, and lets a person change it.
 import { useRef } from 'preact/hooks';
 import { t, word } from '../words';
-import { labelOf, shown, slotsOf } from './catalogue';
+import { labelOf, labelOfPerson, shown, slotsOf } from './catalogue';
 import type { Choice } from './choices';
 import { ColumnWords, nameOfValue, valuesOf } from './column_words';
 import { type ColumnChoice, hasOpenColumn, type OnSay, type Proposal, type ReviewedColumn, withAnswer, withChoice, withConfirmation } from './proposal';
@@ -60,6 +60,13 @@ function ColumnField({ column, proposal, onSay }: Props & { column: ReviewedColu
 
 const IN_ALL_ROWS = 'all:';
 
+/** The answer "all:M,F" gives the sexes of both spouses. */
+function coupleChoice(answer: string): Choice {
+  const sexes = answer.slice(IN_ALL_ROWS.length).split(',');
+  const value = sexes.map((sex, i) => labelOfPerson(`party_${i + 1}_sex`) + word('value', sex)).join(t('register.comma'));
+  return [answer, t('register.in_all_rows', { value })];
+}
+
 /** The attributes that no column holds. The table may lack some, and others may be the same in all rows. */
 function Lacking({ proposal, onSay }: Props) {
   const slots = slotsOf(proposal.record_type);
@@ -68,7 +75,8 @@ function Lacking({ proposal, onSay }: Props) {
   const fields = questions.flatMap(({ id, text, choices, answer }) => {
     const slot = slots.find(({ name }) => name === text)!;
     const constants = valuesOf(slot, proposal).map(([code, value]): Choice => [IN_ALL_ROWS + code, t('register.in_all_rows', { value })]);
-    const others: Choice[] = choices.some((one) => one.answer === 'none') ? [['none', t('register.lacking')]] : constants;
+    const couples = choices.filter((one) => /^all:[MF],[MF]$/.test(one.answer)).map((one) => coupleChoice(one.answer));
+    const others: Choice[] = choices.some((one) => one.answer === 'none') ? [['none', t('register.lacking')]] : [...couples, ...constants];
     const onChoose = (to: string) => onSay((said) => withAnswer(said, id, to));
     return others.length === 0
       ? []

@@ -1,0 +1,51 @@
+#include "office/publish/lost_columns.h"
+
+#include <algorithm>
+#include <string>
+#include <vector>
+
+#include "identity/canonical/reject.h"
+#include "identity/catalogue/catalogue.h"
+#include "office/model/table_outcome.h"
+#include "office/publish/survey.h"
+#include "office/rules/match.h"
+#include "tables/importer.h"
+#include "tables/mapping.h"
+
+namespace symbolon::office {
+
+LostColumns::LostColumns(const Mapping& mapping) {
+  for (const FieldMapping& field : mapping.fields) {
+    const identity::ValueType type = field.slot->type;
+    if ((type == identity::ValueType::kName || type == identity::ValueType::kLatinName) &&
+        !field.columns.empty() && !mapping.only_statuses)
+      empty_.push_back({&field});
+  }
+}
+
+void LostColumns::See(const SurveyedRow& row, const Comparison& found) {
+  std::erase_if(empty_, [&](const EmptyField& one) { return RecordReader::IsFilled(row, *one.field); });
+  if (found.known != Known::kChanged || !found.before) return;
+  for (EmptyField& one : empty_) {
+    const auto& published = found.before->record.values[one.field->slot->number];
+    // A given name that remains alone becomes the family name, so the row may have a value.
+    if (published && published != row.record->values[one.field->slot->number] && one.losses++ == 0)
+      one.first_line = row.line;
+  }
+}
+
+void LostColumns::Report(Survey& survey) const {
+  const std::string reason(identity::ReasonName(identity::RejectCode::kEmptyColumn));
+  const std::string sentence(identity::ReasonSentence(identity::RejectCode::kEmptyColumn));
+  for (const EmptyField& one : empty_) {
+    const std::string column = one.field->ReportedColumn();
+    const auto is_same = [&](const ReasonSum& sum) { return sum.column == column && sum.reason == reason; };
+    // A register may well take back one father.
+    if (one.losses < 2 || std::ranges::any_of(survey.warnings, is_same)) continue;
+    survey.warnings.push_back(
+        {column, reason, sentence, one.losses, std::to_string(one.first_line) + ", ..."});
+    survey.odd.push_back({one.first_line, column, reason, sentence});
+  }
+}
+
+}  // namespace symbolon::office
