@@ -56,6 +56,10 @@ void PrintQuestions(const Console& console, const office::Proposal& proposal,
     if (std::ranges::count(proposal.questions, id, &office::Question::id) == 0)
       console.Doubtful(fmt::format("This table has no question \"{}\", so its answer is not used", id));
   }
+  const auto encoding = std::ranges::find(proposal.questions, "encoding", &office::Question::id);
+  if (encoding != proposal.questions.end() && !encoding->open && !encoding->text.empty() &&
+      IsPersonThere(console))
+    console.Note(fmt::format("Read as {}, the file has \"{}\".", encoding->answer, encoding->text));
   if (std::ranges::none_of(proposal.questions, &office::Question::open)) return;
   console.Doubtful(
       "These questions are still open, so the mapping contains guesses. Check them there, or delete the file "

@@ -23,11 +23,13 @@
 #include "tables/mapping.h"
 #include "tables/proposal/column_choices.h"
 #include "tables/proposal/column_review.h"
+#include "tables/proposal/encoding_question.h"
 #include "tables/proposal/evident_answers.h"
 #include "tables/proposal/proposal.h"
 #include "tables/proposal/question.h"
 #include "tables/proposal/table_sample.h"
 #include "tables/text/stay_length.h"
+#include "tables/text/text_decoder.h"
 
 namespace symbolon::cli {
 namespace {
@@ -43,6 +45,9 @@ std::string AnswerSentence(const identity::RecordType& type, const office::Quest
   switch (question.kind) {
     case kUnused:
       return "No unused column says whether a record is valid.";
+    case kEncoding:
+      return fmt::format("The file is {}.{}", question.answer,
+                         question.text.empty() ? "" : fmt::format(" It has \"{}\".", question.text));
     case kType:
       return fmt::format("The records are of type {}.", absl::StrReplaceAll(question.answer, {{"_", " "}}));
     case kAttribute:
@@ -110,6 +115,15 @@ void OfferTypedValue(const identity::Slot& slot, const office::ReviewedProposal&
   };
 }
 
+// An encoding in which the cells have bad bytes is hardly the right one.
+void OfferEncodings(Menu& menu) {
+  for (Menu::Item& item : menu.items) item.is_shown = !item.remark.contains(office::kReplacementCharacter);
+  menu.takes_also = "the name of an encoding";
+  menu.read_other = [](const std::string& typed) {
+    return office::TextDecoder::Knows(typed) ? std::optional(typed) : std::nullopt;
+  };
+}
+
 std::string SentenceForPerson(const office::Question& question) {
   if (question.kind == QuestionKind::kValue)
     return fmt::format("What does \"{}\" in \"{}\" mean?", question.text, question.column);
@@ -126,6 +140,8 @@ std::optional<office::PersonsAnswers> Questioner::Ask(const office::ReviewedProp
 
 bool Questioner::AskNext(const office::ReviewedProposal& table) {
   using enum office::Question::Kind;
+  if (office::UnansweredEncoding(table.proposal.questions) != nullptr)
+    return AskFirstOpen(table, {kEncoding});
   if (mode_ == Mode::kOnlySource) return AskFirstOpen(table, {kSource});
   // The source tells which attributes are needed.
   if (AskFirstOpen(table, {kSheet, kEncoding}) || AskFirstOpen(table, {kType}) ||
@@ -178,9 +194,11 @@ bool Questioner::AskQuestion(const office::ReviewedProposal& table, const office
                                          ? identity::FindSlot(type, office::AttributeOfWord(question))
                                          : nullptr;
   if (slot != nullptr && slot->enum_values.empty()) OfferTypedValue(*slot, table, "", menu);
+  if (question.kind == QuestionKind::kEncoding) OfferEncodings(menu);
   const std::optional<std::string> answer = menu.Ask(console_, typed);
   if (!answer) return false;
-  if (question.kind == QuestionKind::kSheet) said_ = {};
+  // The columns have other names then.
+  if (question.kind == QuestionKind::kSheet || question.kind == QuestionKind::kEncoding) said_ = {};
   // Each type has its own sources and attributes.
   if (question.kind == QuestionKind::kType && *answer != type.name)
     std::erase_if(said_.answers, [](const auto& one) {

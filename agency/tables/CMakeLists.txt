@@ -1,5 +1,5 @@
 symbolon_room(tables COLD proposal
-              DEPENDS symbolon_identity absl::strings absl::time PkgConfig::zip PkgConfig::expat PkgConfig::uchardet)
+              DEPENDS symbolon_identity absl::strings absl::time PkgConfig::zip PkgConfig::expat)
 
 set(OUT ${CMAKE_CURRENT_BINARY_DIR}/iso_3166_names.inc)
 include(${PROJECT_SOURCE_DIR}/scripts/cmake/CountryNames.cmake)

@@ -34,7 +34,7 @@ ONLY_IN = {
     'grpc': {'api', 'serve/internal'}, 'google/': {'api', 'serve/internal'}, 'rocksdb': {'storage'}, 'unicode/': {'base', 'identity', 'tables'},
     'qrencode': {'office'}, 'sqlite3': {'office/vault'}, 'libpq': {'office/vault'},
     'librsvg': {'office'}, 'cairo': {'office'}, 'pango': {'office'}, 'intel-ipsec-mb': {'base'},
-    'zip.h': {'tables'}, 'expat.h': {'tables'}, 'uchardet': {'tables'}, 'curl/': {'http'},
+    'zip.h': {'tables'}, 'expat.h': {'tables'}, 'curl/': {'http'},
     'CLI/': {'cli'}, 'boost/': {'api', 'http', 'office'}, 'prometheus/': {'node', 'serve', 'app/admin'}, 'spdlog': {'node'},
     'openssl/x509': {'api', 'client/documents', 'files'},
 }

@@ -20,17 +20,21 @@ const ROWS = [
   '0002/24;05.02.2024;Ibáñez;Óscar;Varón;30.01.2024;Ibarra',
   '0003/24;07.02.2024;Peña;Lucía;Mujer;31.01.2024;Otavalo',
 ];
-/** As a spreadsheet of Windows saves it. */
-const table = (rows, name = 'nacimientos.csv') => ({
+const table = (rows, name = 'nacimientos.csv', encoding = 'utf8') => ({
   name,
   mimeType: 'text/csv',
-  buffer: Buffer.from([HEADER, ...rows, ''].join('\r\n'), 'latin1'),
+  buffer: Buffer.from([HEADER, ...rows, ''].join('\r\n'), encoding),
 });
 const sourceQuestion = (page) => page.getByLabel('Where does this table come from?');
 /** All these tables come from one register. The page asks that only if an earlier test has published other headings. */
 async function choose(page, file) {
   await page.setInputFiles('input[type=file]', file);
   if (await sourceQuestion(page).isVisible()) await sourceQuestion(page).selectOption({ index: 1 });
+}
+async function chooseEncoding(page, encoding, cells) {
+  const question = page.getByLabel('Which spelling is right?');
+  assert.match(await question.locator(`option[value="${encoding}"]`).textContent(), cells);
+  await question.selectOption(encoding);
 }
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { name, exact: true });
@@ -59,7 +63,8 @@ async function find(page, words) {
 test('an unknown export becomes printed certificates', async () => {
   const page = await start();
   await checkAccess(page);
-  await choose(page, table([...ROWS, '0004/24;08.02.2024;Peña;Luis;Varón;31.02.2024;Otavalo']));
+  await choose(page, table([...ROWS, '0004/24;08.02.2024;Peña;Luis;Varón;31.02.2024;Otavalo'], 'nacimientos.csv', 'latin1'));
+  await chooseEncoding(page, 'windows-1252', /[ñáéíó]/);
   await heading(page, '1 row cannot be published').waitFor();
   await heading(page, 'Examples: this is how records will be published').waitFor();
   await page.getByText('4 rows: 3 can be published, 1 needs review.').waitFor();
@@ -106,8 +111,8 @@ test('nothing is published before each question is answered', async () => {
   await choose(page, { name: 'questions.csv', mimeType: 'text/csv', buffer: Buffer.from(text, 'latin1') });
   await heading(page, 'Questions about this table').waitFor();
   await checkAccess(page);
+  await chooseEncoding(page, 'windows-1250', /^Dvořák/);
   const answers = [
-    ['Which spelling is right?', 'Dvořák (windows-1250)'],
     ['“03/04/2024” means', '4 March 2024 (month first)'],
     ['“M” means', 'Male'],
     ['“V” means', 'Female'],
@@ -116,7 +121,7 @@ test('nothing is published before each question is answered', async () => {
   ];
   for (const [i, [question, label]] of answers.entries()) {
     // The answer about one column of dates settles the other.
-    await page.getByText(new RegExp(`^Answer ${answers.length - i + Number(i < 2)} question`)).waitFor();
+    await page.getByText(new RegExp(`^Answer ${answers.length - i + Number(i < 1)} question`)).waitFor();
     assert.ok(await button(page, 'Publish the 1 good row').isDisabled());
     await page.getByLabel(question).selectOption({ label });
   }

@@ -5,6 +5,7 @@
 
 #include "tables/importer.h"
 #include "tables/proposal/column_changes.h"
+#include "tables/proposal/encoding_question.h"
 #include "tables/proposal/people_table.h"
 #include "tables/proposal/proposal.h"
 #include "tables/proposal/staff_tables.h"
@@ -80,6 +81,9 @@ extern "C" int LLVMFuzzerTestOneInput(const uint8_t* data, size_t size) {
   if (size % 16 == 1) ReadWithoutMapping(input);
   if (size % 16 != 0) return 0;  // a proposal takes twenty times as long
   auto sample = office::ReadTableSample(office::FileOfBytes(input));
+  if (const office::Question* asked = sample.ok() ? office::UnansweredEncoding(sample->questions) : nullptr)
+    sample =
+        office::ReadTableSample(office::FileOfBytes(input), {{"encoding", asked->choices.front().answer}});
   if (!sample.ok()) return 0;
   auto proposal = office::ProposeMapping(
       *std::move(sample), {.record_type = "", .country = "KEN", .find_provinces = {}, .current_year = 2026});

@@ -56,30 +56,52 @@ TEST_F(RealExport, ASpanishTableShowsWhatVAndMMean) {
   EXPECT_THAT(Propose(header + woman), ElementsAre("sex:M=M"));  // mujer, or masculino
 }
 
-TEST_F(RealExport, AGuessedEncodingIsAskedAboutWithANameAsItIsRead) {
-  EXPECT_THAT(Propose(Encoded(BirthsWith(kSurnameColumn, {"Dvořák", "Černý"}), "windows-1250")),
-              ElementsAre("encoding=windows-1250"));
-  EXPECT_THAT(Values("family_name_latin"), ElementsAre("DVORAK", "CERNY"));
-  EXPECT_THAT(mapping_, ::testing::ContainsRegex("encoding = .*please check.*Dvořák"));
-  const std::pair<const char*, Lines> others[] = {
-      {"windows-1256", {"الخطيب", "سلمى", "نصار"}}, {"windows-1251", {"Бондаренко", "Олена"}},
-      {"windows-874", {"ศรีสุข", "วงศ์ใหญ่"}},          {"windows-1254", {"Yılmaz", "Şahin", "Doğan"}},
-      {"windows-1253", {"Παπαδόπουλος", "Ελένη"}},  {"windows-1257", {"Bērziņš", "Kalniņa"}},
-      {"macintosh", {"Muñoz", "Pérez", "García"}},  {"ibm850", {"Muñoz", "Pérez", "García"}},
-      {"windows-1252", {"Sørensen", "Müller"}}};
-  for (const auto& [encoding, names] : others) {
-    Propose(Encoded(BirthsWith(kSurnameColumn, names), encoding));
-    EXPECT_EQ(Values("family_name"), names) << encoding;
+TEST_F(RealExport, ACodePageIsAskedForOnce) {
+  const auto births = [](const Lines& names) { return BirthsWith(kSurnameColumn, names); };
+  const std::string table = Encoded(births({"Mădălina", "Dvořák"}), "windows-1250");
+  ASSERT_TRUE(files::WriteFileAtomically(file_, table).ok());
+  EXPECT_THAT(ProposeForFile(file_, {.record_type = "", .country = "", .find_provinces = {}})->questions,
+              ElementsAre(::testing::Field(&Question::id, "encoding")));
+  Propose(table, {{"encoding", "windows-1250"}, {"type", "birth"}});
+  Remember();
+  // None of these shows the code page, and none makes the office forget it.
+  for (const std::string& other : {births({"Moyo"}), "\uFEFF" + births({"Černý"}), table}) {
+    EXPECT_THAT(Propose(other), IsEmpty());
+    Remember();
+  }
+  EXPECT_THAT(Values("family_name"), ElementsAre("Mădălina", "Dvořák"));
+  Propose(births({"Černý"}));
+  EXPECT_THAT(Values("family_name"), ElementsAre("Černý"));
+}
+
+TEST_F(RealExport, AFileInAnotherEncodingThanTheMappingsIsRefusedWithTheCause) {
+  const std::string table = BirthsWith(kSurnameColumn, {"Köhler"});
+  std::string late = kBirthHeader;
+  for (int i = 1; i < 9000; ++i) late += fmt::format("{},17/06/2025,Moyo,Eva,F,19/05/2025\n", i);
+  late += "9000,17/06/2025,Köhler,Eva,F,19/05/2025\n";
+  const std::tuple<std::string, const char*, const char*> files[] = {
+      {table, "windows-1252", "is UTF-8, and not windows-1252"},
+      {late, "windows-1252", "is UTF-8, and not windows-1252"},
+      {BirthsWith(kSurnameColumn, {"Бондаренко", "Mu\xF1oz"}), "windows-1251",
+       "is UTF-8, and not windows-1251"},
+      {table, "utf-16le", "cannot be utf-16le"},
+      {Encoded(table, "utf-16be"), "utf-8", "UTF-16 without a byte order mark"},
+      {Encoded(table, "windows-1252"), "utf-8", "This line is not utf-8"}};
+  for (const auto& [file, encoding, cause] : files) {
+    Read(file, absl::StrReplaceAll(kEarlierMapping, {{"utf-8", encoding}}));
+    EXPECT_TRUE(survey_.unreadable) << cause;
+    EXPECT_EQ(survey_.sums.at(0).reason, "bad_encoding");
+    EXPECT_THAT(survey_.sums.at(0).sentence, HasSubstr(cause));
   }
 }
 
 TEST_F(RealExport, AnAnswerIsRememberedButAGuessIsNot) {
   const std::string table =
       Encoded(BirthsWith(kSexColumn, {"V", "M"}) + "3,2025-06-17,Dvořák,Jan,M,2015-05-19\n", "windows-1250");
-  const Lines open = Propose(table);
-  ASSERT_THAT(open, ElementsAre("encoding=windows-1250", "sex:M=M", "sex:V=F"));
+  ASSERT_THAT(Propose(table, {{"encoding", "windows-1250"}}), ElementsAre("sex:M=M", "sex:V=F"));
   Remember();
-  EXPECT_EQ(Propose(table), open);
+  // An older release may have guessed the encoding of a mapping with open questions.
+  EXPECT_THAT(Propose(table), ElementsAre("encoding=windows-1250", "sex:M=M", "sex:V=F"));
   EXPECT_THAT(remembered_.at(0).text, Not(HasSubstr("Dvo")));
 
   Propose(table, {{"encoding", "windows-1250"}, {"sex:V", "M"}, {"sex:M", "F"}, {"type", "birth"}});
@@ -242,10 +264,17 @@ TEST_F(RealExport, AnEarlierMappingFitsAnotherSeparatorLetterCaseEncodingAndFile
                 book.Texts({"ENTRY NO.", "registered on", "Surname", "Given_names", "Sex", "Date of birth"}) +
                     Xlsx::Row({book.Number("7", "0000"), book.Number("45825", "14"), book.Shared("Köhler"),
                                book.Shared("Renée"), book.Shared("F"), book.Number("45756", "14")}));
-  for (const std::string& other :
-       {"sep=;\n" + with(";"), with(";"), with("|"), Encoded("\uFEFF" + with("\t"), "utf-16le"),
-        Encoded(table, "utf-16be"), book.File()}) {
-    for (const char* const encoding : {"utf-8", "windows-1252", "utf-16le"}) {
+  const std::vector<const char*> any = {"utf-8", "windows-1252", "utf-16le"};
+  const std::pair<std::string, std::vector<const char*>> others[] = {
+      {"sep=;\n" + with(";"), {"utf-8"}},
+      {with(";"), {"utf-8"}},
+      {Encoded(with("|"), "windows-1252"), {"windows-1252"}},
+      {Encoded(table, "utf-16be"), {"utf-16be"}},
+      {"\uFEFF" + table, any},
+      {Encoded("\uFEFF" + with("\t"), "utf-16le"), any},
+      {book.File(), any}};
+  for (const auto& [other, encodings] : others) {
+    for (const char* const encoding : encodings) {
       Read(other, absl::StrReplaceAll(kEarlierMapping, {{"utf-8", encoding}}));
       ASSERT_THAT(Values("registration_number"), ElementsAre("0007")) << encoding << other;
       EXPECT_THAT(Values("family_name"), ElementsAre("Köhler"));

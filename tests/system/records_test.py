@@ -185,10 +185,11 @@ class Records(unittest.TestCase):
 
     def test_a_proposal_asks_a_person_and_no_script(self):
         propose = ('publish', SAMPLES / 'exports/births_per.csv', '--profile', self.registrar, '--propose')
-        code, seen = at_terminal(NEW_SOURCE + '99\nnot published\n\x04', *propose, self.net.folder / 'asked.toml')
+        code, seen = at_terminal('windows-1252\n' + NEW_SOURCE + '99\nnot published\n\x04', *propose, self.net.folder / 'asked.toml')
         self.assertEqual((code, seen.count('not one of the answers')), (0, 1), seen)
+        self.assertRegex(seen, r'1\. windows-1252 .*[áéíóúñ]')
         source = re.search(r'version = 4\n.*\nsource = "(.*)"', (self.net.folder / 'asked.toml').read_text())[1]
-        symbolon(*propose, self.net.folder / 'answered.toml', '--answer', 'unused=none', '--source', source)
+        symbolon(*propose, self.net.folder / 'answered.toml', '--answer', 'unused=none', '--answer', 'encoding=windows-1252', '--source', source)
         self.assertEqual(*((self.net.folder / name).read_text() for name in ('asked.toml', 'answered.toml')))
         self.assertNotIn('press Enter', at_terminal('', *propose, self.net.folder / 'script.toml', '--yes')[1])
 

@@ -3,19 +3,23 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <filesystem>
 #include <map>
 
 #include "app/core/context.h"
+#include "base/error_reason.h"
 #include "base/secret.h"
 #include "base/status_macros.h"
 #include "client/files.h"
 #include "identity/catalogue/catalogue.h"
 #include "office/national/lists.h"
 #include "office/national/token_reach.h"
+#include "office/publish/file_source.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/approvals/lapse_forecast.h"
 #include "office/vault/staff/sharing.h"
 #include "office/vault/staff/staff.h"
+#include "tables/proposal/encoding_question.h"
 
 namespace symbolon::app {
 namespace {
@@ -26,6 +30,22 @@ OfficeSettings SettingsOfOffices(const office::OfficePolicy& policy) {
     if ((policy.local_types & office::TypeBit(*type)) != 0) settings.local_numbers.emplace_back(type->name);
   }
   return settings;
+}
+
+// If a table was refused for its encoding, a person sees how each one would read its cells.
+template <class Result>
+absl::StatusOr<Result> WithEncodingsShown(Context& context, const std::string& file,
+                                          absl::StatusOr<Result> read) {
+  std::error_code error;
+  if (ReasonOf(read.status()) != "bad_encoding" || !context.options().confirm ||
+      !std::filesystem::is_regular_file(file, error))
+    return read;
+  ASSIGN_OR_RETURN(const auto source, office::FileSource::Open(file));
+  ASSIGN_OR_RETURN(const office::TableEncoding encoding, office::EncodingOfTable(source->AsTable(), {}));
+  if (!encoding.question) return read;
+  for (const auto& [name, reads] : encoding.question->choices)
+    context.options().note(fmt::format("  --answer 'encoding={}'   {}", name, reads));
+  return read;
 }
 
 }  // namespace
@@ -43,7 +63,8 @@ absl::StatusOr<AddClerk::Reply> AddClerk::Run(Context& context) const {
 
 absl::StatusOr<ImportClerks::Reply> ImportClerks::Run(Context& context) const {
   RETURN_IF_ERROR(context.OpenVault({.create = true, .any_network = true}));
-  ASSIGN_OR_RETURN(const auto done, office::ImportStaff(context.vault(), file, said, out));
+  ASSIGN_OR_RETURN(const auto done,
+                   WithEncodingsShown(context, file, office::ImportStaff(context.vault(), file, said, out)));
   return Reply{done.added,      done.added == 0 ? std::nullopt : std::optional(out),
                done.left_out,   done.leavers,
                {done.account},  done.moved,
@@ -173,8 +194,10 @@ absl::StatusOr<ListOffices::Reply> ListOffices::Run(Context& context) const {
 
 absl::StatusOr<SetOffices::Reply> SetOffices::Run(Context& context) const {
   TableAccountView table;
-  ASSIGN_OR_RETURN(const auto rows, file.empty() ? std::vector<office::OfficeRow>()
-                                                 : office::ReadOfficeTable(file, said, table));
+  ASSIGN_OR_RETURN(const auto rows,
+                   file.empty()
+                       ? std::vector<office::OfficeRow>()
+                       : WithEncodingsShown(context, file, office::ReadOfficeTable(file, said, table)));
   RETURN_IF_ERROR(context.OpenVault({.create = true, .any_network = true}));
   office::Offices offices(context.vault());
   ASSIGN_OR_RETURN(office::OfficePolicy policy, offices.Policy());

@@ -26,6 +26,7 @@
 #include "office/vault/records/retention.h"
 #include "office/vault/sources/mapping_store.h"
 #include "office/waiting/waiting.h"
+#include "tables/proposal/encoding_question.h"
 
 namespace symbolon::app {
 namespace {
@@ -381,6 +382,10 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
   while (const std::optional<office::PersonsAnswers> more = ask ? ask(table) : std::nullopt) {
     ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, *more));
   }
+  // Only a page puts the question after this call.
+  if (const office::Question* const encoding = office::UnansweredEncoding(table.proposal.questions);
+      encoding != nullptr && (ask || !by_columns))
+    return Annotate(office::EncodingNeeded(*encoding), file);
   const std::string text = office::MappingText(table.proposal);
   RETURN_IF_ERROR(files::WriteFileAtomically(propose, text));
   Reply reply{std::move(table.proposal), known.answers, office::ParseMapping(text, propose)};
@@ -393,7 +398,7 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
 void to_json(Json& json, const ProposeMapping::Reply& reply) {
   json = office::ToJson(reply.proposal);
   json["problem"] = reply.mapping.ok() ? Json() : Json(std::string(reply.mapping.status().message()));
-  if (!reply.review.columns.empty()) json["review"] = office::ToJson(reply.review);
+  if (!reply.review.columns.empty() || reply.review.asks_type) json["review"] = office::ToJson(reply.review);
   json["examples"] = Json::array();
   for (const auto& [number, record] : reply.examples) json["examples"].push_back(AttributesOf(record));
 }

@@ -8,6 +8,7 @@
 #include <zlib.h>
 
 #include <ctime>
+#include <filesystem>
 
 #include "base/status_macros.h"
 #include "client/documents/chip/chip_slots.h"
@@ -23,6 +24,7 @@
 #include "office/rules/admission_words.h"
 #include "tables/proposal/column_changes.h"
 #include "tables/record_rules.h"
+#include "tables/table/encoding_check.h"
 #include "tables/table/spreadsheet_text.h"
 #include "tables/text/damaged_letters.h"
 
@@ -190,6 +192,31 @@ void NameWhatIsThere(const Table& table, Survey& survey) {
   }
 }
 
+// A wrong encoding shows as a bad byte, or as a header that lacks the mapping's columns.
+absl::Status ExplainEncoding(const std::string& file, const std::string& encoding, Survey& survey) {
+  using identity::ReasonName, identity::RejectCode;
+  for (ReasonSum& sum : survey.sums) {
+    const bool is_bad_byte = sum.reason == ReasonName(RejectCode::kBadEncoding);
+    if (!is_bad_byte && sum.reason != ReasonName(RejectCode::kNoHeader) &&
+        sum.reason != ReasonName(RejectCode::kMissingColumn))
+      continue;
+    if (std::error_code error; !std::filesystem::is_regular_file(file, error)) break;
+    ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
+    ASSIGN_OR_RETURN(const std::optional<std::string> cause, FindContradiction(source->AsTable(), encoding));
+    if (cause) {
+      sum.sentence = fmt::format(
+          "{}. Correct `encoding` under [csv] in the mapping, or save the file as \"CSV UTF-8\".", *cause);
+    } else if (is_bad_byte) {
+      sum.sentence = fmt::format(
+          "This line is not {}. Save the file as \"CSV UTF-8\", or name its encoding under [csv] in the "
+          "mapping, such as "
+          "encoding = \"{}\". If only this line is damaged, type it again.",
+          encoding, encoding == "windows-1252" ? "windows-1250" : "windows-1252");
+    }
+  }
+  return absl::OkStatus();
+}
+
 // A column that is misread spoils rows that have no fault of their own.
 void NoteDoubts(const RecordReader& records, Survey& survey) {
   for (const Refusal& doubt : records.Doubts()) {
@@ -341,6 +368,7 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
   NoteUnknownStatuses(mapping, survey);
   NoteDoubts(*records, survey);
   NameWhatIsThere(records->table(), survey);
+  if (!records->table().is_workbook()) RETURN_IF_ERROR(ExplainEncoding(file, mapping.table.encoding, survey));
   survey.digest = source->Finish();
   survey.trail = source->TakeTrail();
   return survey;

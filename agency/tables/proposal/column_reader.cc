@@ -9,12 +9,14 @@
 
 #include "base/status_macros.h"
 #include "identity/canonical/text.h"
+#include "tables/proposal/encoding_question.h"
 #include "tables/table_warnings.h"
 #include "tables/text/damaged_letters.h"
 
 namespace symbolon::office {
 
 absl::Status DemandAnswers(const std::vector<Question>& questions) {
+  if (const Question* const encoding = UnansweredEncoding(questions)) return EncodingNeeded(*encoding);
   std::string options;
   for (const Question& question : questions) {
     std::vector<std::string> choices;
@@ -29,6 +31,7 @@ absl::StatusOr<ColumnReader> ColumnReader::Open(const TableFile& file, const Ans
                                                 const HeaderScore& score) {
   ColumnReader reader;
   ASSIGN_OR_RETURN(reader.sample_, ReadTableSample(file, answers, score));
+  if (UnansweredEncoding(reader.sample_.questions) != nullptr) return reader;
   ASSIGN_OR_RETURN(reader.table_, Table::Open(file, reader.sample_.settings, score));
   for (const std::string& sheet : reader.table_->filled_sheets()) {
     if (sheet != reader.table_->sheet() && !answers.contains("sheet"))
@@ -96,6 +99,7 @@ void ColumnReader::CountUnused(size_t column, const std::string& text) {
 }
 
 absl::StatusOr<bool> ColumnReader::Next(CheckedRow& row) {
+  if (table_ == nullptr) return DemandAnswers(sample_.questions);
   ASSIGN_OR_RETURN(const bool more, table_->Next(row));
   if (!more) {
     for (const MergedCells& range : table_->merged()) {

@@ -1,5 +1,5 @@
 #pragma once
-// Reads tables that have no mapping file: people to look up, clerks and offices. It detects the encoding, the sheet and
+// Reads tables that have no mapping file: people to look up, clerks and offices. It detects the sheet and
 // the header, checks cells for damage as an import does, and reports unused columns.
 
 #include <map>
@@ -28,7 +28,7 @@ absl::Status DemandAnswers(const std::vector<Question>& questions);
 class ColumnReader {
  public:
   // `file` must outlive the result, and is read twice. Fails with InvalidArgument if the file is not a table, exceeds a
-  // limit, or has no header.
+  // limit, or has no header. While the sample's encoding is unanswered, the table has no columns, and no row can be read.
   static absl::StatusOr<ColumnReader> Open(const TableFile& file, const Answers& answers,
                                            const HeaderScore& score);
 

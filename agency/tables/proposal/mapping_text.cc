@@ -165,7 +165,8 @@ std::string MappingText(const Proposal& proposal) {
       "keep_years = {}   # a guess: for how many years does your law allow you to keep these records?\n\n"
       "{}[placeholders]   # texts that mean \"none\"\nvalues = {}\n\n[fields]\n",
       kMappingVersion, TomlString(proposal.type->name), CommentFor(proposal, Question::Kind::kType), top,
-      proposal.keep_years, (proposal.table.is_workbook ? "" : csv) + KnownColumnsTable(proposal),
+      proposal.keep_years,
+      (proposal.table.is_workbook && table.encoding == "utf-8" ? "" : csv) + KnownColumnsTable(proposal),
       TomlList(proposal.placeholders));
   for (const Question& question : proposal.questions) {
     if (question.kind == Question::Kind::kHeading && question.open)

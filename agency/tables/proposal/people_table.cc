@@ -9,6 +9,7 @@
 #include "base/status_macros.h"
 #include "identity/canonical/sex.h"
 #include "tables/proposal/date_guess.h"
+#include "tables/proposal/encoding_question.h"
 #include "tables/text/time_of_day.h"
 
 namespace symbolon::office {
@@ -81,6 +82,8 @@ absl::StatusOr<PeopleTable> PeopleTable::Open(const TableFile& file, const ident
   ASSIGN_OR_RETURN(people.reader_,
                    ColumnReader::Open(file, answers, std::bind_front(PeopleHeaderScore, std::cref(type))));
   const TableSample& sample = people.reader_.sample();
+  std::ranges::copy_if(sample.questions, std::back_inserter(people.questions_), &Question::open);
+  if (UnansweredEncoding(sample.questions) != nullptr) return people;
   ProposalOptions options{.record_type = std::string(type.name),
                           .country = "",
                           .find_provinces = find_provinces,
@@ -93,7 +96,6 @@ absl::StatusOr<PeopleTable> PeopleTable::Open(const TableFile& file, const ident
     has_others |= slot == nullptr && !column.written.empty();
   }
   ASSIGN_OR_RETURN(const Proposal proposal, ProposeMapping(sample, options));
-  std::ranges::copy_if(sample.questions, std::back_inserter(people.questions_), &Question::open);
   std::ranges::copy_if(proposal.questions, std::back_inserter(people.questions_),
                        [&](const Question& question) {
                          return has_others && question.open && question.kind == Question::Kind::kHeading;

@@ -69,6 +69,7 @@ std::string Question::Sentence(bool with_values) const {
     case Kind::kSheet:
       return "Which sheet has the records?";
     case Kind::kEncoding:
+      if (answer.empty()) return "The file is not UTF-8. Which encoding spells its texts rightly?";
       return "Which encoding does the file have?" +
              (reads.empty() ? "" : fmt::format(" With {} it has \"{}\".", answer, reads));
     case Kind::kDate:

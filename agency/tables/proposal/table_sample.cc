@@ -7,9 +7,11 @@
 
 #include <algorithm>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "identity/canonical/text.h"
-#include "tables/proposal/encoding_guess.h"
+#include "tables/proposal/encoding_question.h"
+#include "tables/table/encoding_check.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/column_meaning.h"
 #include "tables/text/sum_row.h"
@@ -132,6 +134,14 @@ absl::Status WhyNoSample(const TableRow& row) {
                   identity::ReasonSentence(row.problem.value_or(identity::RejectCode::kNoHeader))));
 }
 
+absl::Status CheckEncodingOfSample(const TableFile& file, const TableEncoding& encoding) {
+  if (!encoding.question) return absl::OkStatus();
+  ASSIGN_OR_RETURN(const std::optional<std::string> cause, FindContradiction(file, encoding.name));
+  if (!cause) return absl::OkStatus();
+  return WithReason(absl::InvalidArgumentError(*cause + ". Correct the answer \"encoding\", or leave it out"),
+                    identity::ReasonName(identity::RejectCode::kBadEncoding));
+}
+
 // A sheet with notes or a list of codes is no rival of the register.
 absl::Status AskForSheet(const Table& table, const Answers& answers, TableSample& sample) {
   size_t best = 0;
@@ -222,14 +232,15 @@ size_t RegisterHeaderScore(const std::vector<std::string>& names) {
 absl::StatusOr<TableSample> ReadTableSample(const TableFile& file, const Answers& answers,
                                             const HeaderScore& score) {
   TableSample sample;
-  ASSIGN_OR_RETURN(EncodingGuess encoding, GuessEncoding(file, answers));
-  sample.settings.encoding = encoding.encoding;
-  sample.encodings = std::move(encoding.as_good);
-  if (encoding.question) sample.questions.push_back(*std::move(encoding.question));
+  ASSIGN_OR_RETURN(const TableEncoding encoding, EncodingOfTable(file, answers));
+  sample.settings.encoding = encoding.name;
+  if (encoding.question) sample.questions.push_back(*encoding.question);
+  if (UnansweredEncoding(sample.questions) != nullptr) return sample;
+  RETURN_IF_ERROR(CheckEncodingOfSample(file, encoding));
   const auto sheet = answers.find("sheet");
   ASSIGN_OR_RETURN(
       const std::unique_ptr<Table> table,
-      Table::Open(file, {encoding.encoding, {}, sheet == answers.end() ? "" : sheet->second}, score));
+      Table::Open(file, {encoding.name, {}, sheet == answers.end() ? "" : sheet->second}, score));
   RETURN_IF_ERROR(AskForSheet(*table, answers, sample));
   if (table->header().problem) return WhyNoSample(table->header());
   sample.is_workbook = table->is_workbook();

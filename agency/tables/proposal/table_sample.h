@@ -31,7 +31,6 @@ struct TableSample {
   std::vector<SampleColumn> columns;
   std::vector<std::vector<std::string>> rows;  // cells as CanonicalText() gives them
   std::vector<Question> questions;             // about the sheet and the encoding
-  std::vector<std::string> encodings;          // if that is a question: those that are as good as the guess
 
   // Sets `values` and `filled` from the rows.
   void CountValues();
@@ -46,7 +45,8 @@ size_t RegisterHeaderScore(const std::vector<std::string>& names);
 
 // Reads the whole file, because registers are sorted by year or place. It keeps rows from everywhere, and each text of the
 // columns that have few, in at most 64 MiB. Sums and remarks are left out. Returns InvalidArgument if the file is no table,
-// is past a limit, or has no line with names for the columns.
+// is past a limit, or has no line with names for the columns, or if it contradicts the answer "encoding". While that answer
+// is needed (UnansweredEncoding), the sample has nothing but its question.
 absl::StatusOr<TableSample> ReadTableSample(const TableFile& file, const Answers& answers = {},
                                             const HeaderScore& score = RegisterHeaderScore);
 

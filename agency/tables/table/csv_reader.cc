@@ -47,7 +47,14 @@ absl::Status CsvReader::Refill() {
     if (size > raw_.size())
       return absl::InternalError("the source of the CSV file returned more bytes than were asked for");
     at_end_ = size == 0;
-    if (!decoder_.Decode(ByteView(raw_.data(), size), at_end_, text_)) {
+    const ByteView bytes(raw_.data(), size);
+    const bool is_valid = decoder_.Decode(bytes, at_end_, text_);
+    if (decoder_.reads_code_page()) utf8_.See(bytes, at_end_);
+    if (utf8_.is_utf8()) {
+      Wipe(text_);
+      text_.clear();
+    }
+    if (!is_valid || utf8_.is_utf8()) {
       bad_encoding_ = true;
       at_end_ = true;
     }

@@ -9,6 +9,7 @@
 #include <functional>
 #include <string>
 
+#include "tables/table/encoding_check.h"
 #include "tables/table/table_row.h"
 #include "tables/text/text_decoder.h"
 
@@ -26,8 +27,8 @@ class CsvReader : public RowSource {
   CsvReader& operator=(const CsvReader&) = delete;
 
   // A row's problem is kBadQuoting, kBadCharacter (a NUL), or one that ends the file at once: kFieldTooLong,
-  // kRowTooLong, kTooManyColumns, or kBadEncoding with the line of the bad byte. A last value that neither a
-  // line end nor a quote ends has the doubt kCutLine.
+  // kRowTooLong, kTooManyColumns, or kBadEncoding with the line of the bad byte. UTF-8 under a code page is
+  // kBadEncoding too. A last value that neither a line end nor a quote ends has the doubt kCutLine.
   absl::StatusOr<bool> Next(TableRow& row) override;
 
  private:
@@ -44,6 +45,7 @@ class CsvReader : public RowSource {
 
   ChunkSource source_;
   TextDecoder decoder_;
+  Utf8Watch utf8_;
   char delimiter_;
   std::string raw_;      // one chunk of the file
   std::string text_;     // its UTF-8

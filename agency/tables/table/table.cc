@@ -11,7 +11,7 @@
 #include "identity/canonical/text.h"
 #include "tables/table/csv_reader.h"
 #include "tables/table/describing_row.h"
-#include "tables/table/evident_encoding.h"
+#include "tables/table/encoding_check.h"
 #include "tables/table/spreadsheet_text.h"
 #include "tables/table/workbook.h"
 
@@ -204,7 +204,12 @@ absl::StatusOr<std::unique_ptr<Table>> Table::Open(const TableFile& file, const 
 
 absl::Status Table::OpenText(const TableFile& file, std::string start, const TableSettings& settings,
                              const HeaderScore& score) {
-  const std::string encoding = EvidentEncoding(start, settings.encoding);
+  const std::string& encoding = settings.encoding;
+  // The digest of a published file covers all reads, so only the start is read twice. CsvReader watches the rest.
+  TableFile only_start = FileOfBytes(start);
+  only_start.size += start.size() == kStartBytes ? 1 : 0;
+  ASSIGN_OR_RETURN(const std::optional<std::string> contradiction, FindContradiction(only_start, encoding));
+  if (contradiction) return Rejected(identity::RejectCode::kBadEncoding);
   std::vector<char> delimiters(std::begin(kDelimiters), std::end(kDelimiters));
   std::stable_partition(delimiters.begin(), delimiters.end(),
                         [&](char c) { return c == settings.delimiter; });

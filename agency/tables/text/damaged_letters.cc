@@ -8,6 +8,8 @@
 
 #include <algorithm>
 #include <map>
+#include <string>
+#include <vector>
 
 #include "identity/canonical/plain.h"
 #include "identity/canonical/text.h"
@@ -109,6 +111,24 @@ bool LooksLikeMisreadTurkish(const std::u32string& word) {
          (y != std::u32string::npos && y > 0 && (word[y - 1] == U'Y' || word[y - 1] == U'y'));
 }
 
+// Whether the language (ISO 639) has every letter of the word that is not ASCII, as far as CLDR knows.
+bool FitsAlphabet(const std::u32string& word, const std::string& language) {
+  thread_local std::map<std::string, icu::UnicodeSet> alphabets;
+  const auto [found, is_new] = alphabets.try_emplace(language);
+  icu::UnicodeSet& alphabet = found->second;
+  if (is_new) {
+    UErrorCode status = U_ZERO_ERROR;
+    const icu::LocalULocaleDataPointer data(ulocdata_open(language.c_str(), &status));
+    ulocdata_getExemplarSet(data.getAlias(), alphabet.toUSet(), USET_ADD_CASE_MAPPINGS, ULOCDATA_ES_STANDARD,
+                            &status);
+    alphabet.freeze();
+  }
+  return std::ranges::all_of(word, [&](char32_t c) {
+    return c < 0x80 || IsUsualSign(c) || u_isdigit(static_cast<UChar32>(c)) != 0 ||
+           alphabet.contains(static_cast<UChar32>(c)) != 0;
+  });
+}
+
 // One bit for each language that has the letter.
 uint32_t WesternLanguagesWith(char32_t c) {
   static_assert(std::size(kLanguagesWithWesternLetters) <= 32);
@@ -149,9 +169,8 @@ bool HasEntity(ByteView text) {
   return false;
 }
 
-}  // namespace
-
-std::vector<std::u32string> WordsOf(ByteView text) {
+// Splits a UTF-8 text at white space and ASCII punctuation, and returns the words in NFC.
+std::vector<std::u32string> WordsOfCell(ByteView text) {
   const identity::Canonical<std::u32string> points = identity::DecodeUtf8(text);
   if (!points.ok()) return {};
   const std::u32string composed = identity::Nfc(*points);
@@ -173,9 +192,7 @@ bool IsDamagedWord(const std::u32string& word) {
          LooksLikeMisreadTurkish(word) || HasLettersOfNoLanguage(word);
 }
 
-size_t CountDamagedWords(ByteView text) {
-  return static_cast<size_t>(std::ranges::count_if(WordsOf(text), IsDamagedWord));
-}
+}  // namespace
 
 bool IsStructuredData(ByteView text) {
   return std::ranges::any_of(text, [](char c) { return c == '{' || c == '}'; }) ||
@@ -185,24 +202,8 @@ bool IsStructuredData(ByteView text) {
 bool HasDamagedLetters(ByteView text) {
   if (text.find('?') != ByteView::npos || HasSignForLetter(text) || HasEntity(text) || IsStructuredData(text))
     return true;
-  return !std::ranges::all_of(text, absl::ascii_isascii) && CountDamagedWords(text) > 0;
-}
-
-bool FitsAlphabet(const std::u32string& word, const std::string& language) {
-  thread_local std::map<std::string, icu::UnicodeSet> alphabets;
-  const auto [found, is_new] = alphabets.try_emplace(language);
-  icu::UnicodeSet& alphabet = found->second;
-  if (is_new) {
-    UErrorCode status = U_ZERO_ERROR;
-    const icu::LocalULocaleDataPointer data(ulocdata_open(language.c_str(), &status));
-    ulocdata_getExemplarSet(data.getAlias(), alphabet.toUSet(), USET_ADD_CASE_MAPPINGS, ULOCDATA_ES_STANDARD,
-                            &status);
-    alphabet.freeze();
-  }
-  return std::ranges::all_of(word, [&](char32_t c) {
-    return c < 0x80 || IsUsualSign(c) || u_isdigit(static_cast<UChar32>(c)) != 0 ||
-           alphabet.contains(static_cast<UChar32>(c)) != 0;
-  });
+  return !std::ranges::all_of(text, absl::ascii_isascii) &&
+         std::ranges::any_of(WordsOfCell(text), IsDamagedWord);
 }
 
 }  // namespace symbolon::office

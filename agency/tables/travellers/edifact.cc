@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <map>
 #include <set>
 #include <utility>
 
@@ -44,7 +45,33 @@ bool IsSegmentTag(const std::string& text) {
   return text.size() == kTagBytes && std::ranges::all_of(text, absl::ascii_isupper);
 }
 
+// These are the codes of data element 0001 in ISO 9735.
+std::string_view EncodingOfSyntax(std::string_view identifier) {
+  static const std::map<std::string_view, std::string_view> encodings = {
+      {"UNOC", "iso-8859-1"}, {"UNOD", "iso-8859-2"}, {"UNOE", "iso-8859-5"}, {"UNOF", "iso-8859-7"},
+      {"UNOG", "iso-8859-3"}, {"UNOH", "iso-8859-4"}, {"UNOI", "iso-8859-6"}, {"UNOJ", "iso-8859-8"},
+      {"UNOK", "iso-8859-9"}, {"UNOL", "iso-8859-15"}};
+  const auto found = encodings.find(identifier);
+  return found == encodings.end() ? "utf-8" : found->second;
+}
+
 }  // namespace
+
+std::vector<EncodedPart> SplitByEncoding(std::string_view bytes) {
+  constexpr size_t kIdentifierBytes = 4;
+  std::vector<EncodedPart> parts = {{bytes, "utf-8"}};
+  size_t begin = 0;
+  for (size_t at = FindInterchange(bytes, 0); at != std::string_view::npos;
+       at = FindInterchange(bytes, at + 1)) {
+    if (bytes.substr(at, kTagBytes) != "UNB") continue;
+    const std::string_view encoding = EncodingOfSyntax(bytes.substr(at + kTagBytes + 1, kIdentifierBytes));
+    if (encoding == parts.back().encoding) continue;
+    parts.back().bytes = bytes.substr(begin, at - begin);
+    parts.push_back({bytes.substr(at), std::string(encoding)});
+    begin = at;
+  }
+  return parts;
+}
 
 std::string_view Segment::Value(size_t element, size_t component) const {
   if (element >= elements.size() || component >= elements[element].size()) return {};

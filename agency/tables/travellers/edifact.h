@@ -26,6 +26,15 @@ struct Segment {
 // Whether an interchange, or a message without an envelope, begins in the first kilobytes.
 bool IsEdifact(std::string_view text);
 
+struct EncodedPart {
+  std::string_view bytes;
+  std::string encoding;
+};
+
+// Divides a file wherever the syntax identifier in UNB names another encoding, such as ISO 8859-1 for UNOC. It is UTF-8
+// for the levels that have only ASCII, and without an identifier.
+std::vector<EncodedPart> SplitByEncoding(std::string_view bytes);
+
 // Reads one text, which may have several interchanges. The text must outlive the reader.
 class EdifactReader {
  public:

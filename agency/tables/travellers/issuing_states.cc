@@ -10,6 +10,7 @@
 #include "identity/canonical/country.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/country_names.h"
+#include "tables/text/text_decoder.h"
 #include "tables/text/vocabulary.h"
 
 namespace symbolon::office {
@@ -25,6 +26,8 @@ struct StateReading {
 };
 
 StateReading ReadStateName(const std::string& text) {
+  // Nigeria without its last letters would be Niger.
+  if (text.contains(kReplacementCharacter)) return {};
   // "IND." is a code, but "Ind." may be short for Indonesia.
   const bool has_stop = text.ends_with('.') && std::ranges::none_of(text, absl::ascii_islower);
   if (const auto code = identity::CanonicalCountry(has_stop ? text.substr(0, text.size() - 1) : text);

@@ -8,7 +8,6 @@
 #include <utility>
 
 #include "base/status_macros.h"
-#include "tables/proposal/encoding_guess.h"
 #include "tables/table/describing_row.h"
 #include "tables/table/table.h"
 
@@ -31,8 +30,7 @@ absl::Status RefusedTable(const TableRow& row, identity::RejectCode code, bool h
   }
   if (code == RejectCode::kBadWorkbook)
     return ListRefused(kListCutOff, "the workbook is cut off or damaged. Ask the carrier to send it again");
-  return ListRefused(code == RejectCode::kBadEncoding ? kListDamaged : kListTooLarge,
-                     fmt::format("line {}: {}", row.line, identity::ReasonSentence(code)));
+  return ListRefused(kListTooLarge, fmt::format("line {}: {}", row.line, identity::ReasonSentence(code)));
 }
 
 absl::Status CheckListRow(const TableRow& row) {
@@ -142,16 +140,14 @@ class SheetTables {
   size_t cells_ = 0;
 };
 
-absl::StatusOr<std::unique_ptr<Table>> OpenForm(ByteView bytes, const std::string& encoding,
-                                                const std::string& sheet) {
+absl::StatusOr<std::unique_ptr<Table>> OpenForm(ByteView bytes, const std::string& sheet) {
   ASSIGN_OR_RETURN(
       std::unique_ptr<Table> table,
-      Table::Open(FileOfBytes(bytes), {encoding, {}, sheet, /*is_form=*/true}, TravellerHeaderScore()));
+      Table::Open(FileOfBytes(bytes), {"utf-8", {}, sheet, /*is_form=*/true}, TravellerHeaderScore()));
   if (const auto problem = table->header().problem) return RefusedTable(table->header(), *problem, false);
   return table;
 }
 
-// In UTF-16, a zero follows the line end.
 bool EndsLastLine(ByteView text) {
   const size_t end = text.find_last_not_of(std::string_view("\0\x1A", 2));
   return end != ByteView::npos && (text[end] == '\n' || text[end] == '\r');
@@ -178,15 +174,8 @@ std::string ListedCell(const TableRow& row, std::optional<size_t> column) {
   return column && *column < row.fields.size() ? row.fields[*column] : "";
 }
 
-absl::Status FindListTables(const ListFile& file, const ListOptions& options, std::vector<ListTable>& tables,
-                            TravellerList& list) {
-  ASSIGN_OR_RETURN(EncodingGuess encoding, GuessEncoding(FileOfBytes(file.bytes), options.answers));
-  ASSIGN_OR_RETURN(const std::unique_ptr<Table> table, OpenForm(file.bytes, encoding.encoding, ""));
-  if (encoding.question && std::ranges::count(list.questions, "encoding", &Question::id) == 0) {
-    // Numbers and codes are the same in all code pages.
-    encoding.question->open = false;
-    list.questions.push_back(*std::move(encoding.question));
-  }
+absl::Status FindListTables(const ListFile& file, std::vector<ListTable>& tables, TravellerList& list) {
+  ASSIGN_OR_RETURN(const std::unique_ptr<Table> table, OpenForm(file.bytes, ""));
   if (table->sheets().size() < 2) {
     list.sources.push_back(file.name);
     RETURN_IF_ERROR(SheetTables(*table, tables, list).Read());
@@ -198,15 +187,14 @@ absl::Status FindListTables(const ListFile& file, const ListOptions& options, st
                        fmt::format("the workbook has more than {} lists: divide it", kMaxListSheets));
   for (const Table::SheetFit& sheet : table->sheets()) {
     list.sources.push_back(fmt::format("{}, {}", file.name, ListedText(sheet.name)));
-    ASSIGN_OR_RETURN(const std::unique_ptr<Table> one, OpenForm(file.bytes, encoding.encoding, sheet.name));
+    ASSIGN_OR_RETURN(const std::unique_ptr<Table> one, OpenForm(file.bytes, sheet.name));
     RETURN_IF_ERROR(Annotate(SheetTables(*one, tables, list).Read(), "sheet " + ListedText(sheet.name)));
   }
   return absl::OkStatus();
 }
 
 bool IsTravellerTable(ByteView bytes) {
-  // Every byte is a letter of this code page, and UTF-8 and UTF-16 are still recognised.
-  const absl::StatusOr<std::unique_ptr<Table>> table = OpenForm(bytes, "windows-1252", "");
+  const absl::StatusOr<std::unique_ptr<Table>> table = OpenForm(bytes, "");
   return table.ok() && std::ranges::any_of((*table)->header().fields, [](const std::string& name) {
            const Heading heading = HeadingOf(name);
            return heading == Heading::kPassportNumber || heading == Heading::kDocumentNumber ||

@@ -35,11 +35,10 @@ struct ListTable {
 std::string ListedCell(const TableRow& row, std::optional<size_t> column);
 
 // Appends the file's tables to `tables`, and their file and sheet names to `list.sources`. Errors have one of the
-// reasons in traveller.h, such as kListTooLarge.
-absl::Status FindListTables(const ListFile& file, const ListOptions& options, std::vector<ListTable>& tables,
-                            TravellerList& list);
+// reasons in traveller.h, such as kListTooLarge. The file is a workbook, or UTF-8.
+absl::Status FindListTables(const ListFile& file, std::vector<ListTable>& tables, TravellerList& list);
 
-// Whether the table's header names a passport's or document's number, and a name or a state.
+// Whether the table's header names a passport's or document's number, and a name or a state. The bytes are a workbook, or UTF-8.
 bool IsTravellerTable(ByteView bytes);
 
 }  // namespace symbolon::office

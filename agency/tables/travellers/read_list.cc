@@ -5,16 +5,19 @@
 #include <algorithm>
 #include <charconv>
 #include <set>
+#include <span>
 #include <tuple>
 
+#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "tables/spoilt_cell.h"
-#include "tables/table/evident_encoding.h"
 #include "tables/table/table.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/text_decoder.h"
 #include "tables/travellers/edifact.h"
 #include "tables/travellers/issuing_states.h"
+#include "tables/travellers/list_tables.h"
+#include "tables/travellers/list_text.h"
 #include "tables/travellers/paxlst.h"
 #include "tables/travellers/traveller_table.h"
 
@@ -23,19 +26,43 @@ namespace {
 
 constexpr size_t kListStartBytes = 8192;
 
-// EDIFACT is ASCII or Latin-1 (UNOC), unless it is valid UTF-8 (UNOW), or an editor has saved it as UTF-16.
-std::string EdifactText(ByteView bytes) {
-  std::string text;
-  for (const std::string& encoding : {EvidentEncoding(bytes, "utf-8"), std::string("iso-8859-1")}) {
-    absl::StatusOr<TextDecoder> decoder = TextDecoder::Create(encoding);
-    text.clear();
-    if (decoder.ok() && decoder->Decode(bytes, /*last=*/false, text)) break;
+// Such a heading may stand above passports or their expiry dates. A shorter one, such as "N°", only counts the rows.
+bool HasUnreadHeading(const ListTable& table) {
+  constexpr size_t kLongestCounterHeading = 2 + kReplacementCharacter.size();
+  for (size_t i = 0; i < table.names.size(); ++i) {
+    const Heading heading = table.headings[i];
+    const bool is_unclear =
+        heading == Heading::kNone || heading == Heading::kPerhapsNumber || heading == Heading::kPerhapsState;
+    if (is_unclear && table.names[i].size() > kLongestCounterHeading &&
+        table.names[i].contains(kReplacementCharacter))
+      return true;
   }
-  return text;
+  return false;
 }
 
-bool IsEdifactFile(ByteView bytes) {
-  return !IsBinaryFile(bytes) && IsEdifact(EdifactText(bytes.substr(0, kListStartBytes)));
+absl::Status ReadListFile(const ListFile& file, const Answers& answers, PaxlstReader& paxlst,
+                          std::vector<ListTable>& tables, TravellerList& list) {
+  if (IsBinaryFile(file.bytes)) return FindListTables(file, tables, list);
+  ASSIGN_OR_RETURN(const std::string text, DecodeListFile(file, answers, list));
+  if (IsEdifact(text)) {
+    list.sources.push_back(file.name);
+    return paxlst.Read(text);
+  }
+  const size_t earlier = tables.size();
+  absl::Status found = FindListTables({file.name, text}, tables, list);
+  // Only headings that cannot be read make the list wait for its encoding.
+  const bool lacks_headings = found.ok()
+                                  ? std::ranges::any_of(std::span(tables).subspan(earlier), HasUnreadHeading)
+                                  : ReasonOf(found) == kNoTravellerList;
+  const auto encoding = std::ranges::find(list.questions, Question::Kind::kEncoding, &Question::kind);
+  // A wrong answer would otherwise look like a wrong file.
+  if (!found.ok() && lacks_headings && answers.contains("encoding"))
+    return ListRefused(kNoTravellerList, fmt::format("{}. It was read as {}: check the answer \"encoding\"",
+                                                     std::string(found.message()), answers.at("encoding")));
+  if (!lacks_headings || encoding == list.questions.end() || answers.contains("encoding")) return found;
+  if (!found.ok()) list.sources.push_back(file.name);
+  encoding->open = true;
+  return absl::OkStatus();
 }
 
 void RemarkOnDates(TravellerList& list) {
@@ -113,14 +140,9 @@ absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& fil
   std::from_chars(options.today.data(), options.today.data() + options.today.size(), year);
   PaxlstReader paxlst(list, year);
   std::vector<ListTable> tables;
-  for (const ListFile& file : files) {
-    if (IsEdifactFile(file.bytes)) {
-      list.sources.push_back(file.name);
-      RETURN_IF_ERROR(Annotate(paxlst.Read(EdifactText(file.bytes)), file.name));
-    } else {
-      RETURN_IF_ERROR(Annotate(FindListTables(file, options, tables, list), file.name));
-    }
-  }
+  for (const ListFile& file : files)
+    RETURN_IF_ERROR(Annotate(ReadListFile(file, options.answers, paxlst, tables, list), file.name));
+  if (list.HasOpenQuestions()) return list;
   RETURN_IF_ERROR(paxlst.Finish(options.accept_incomplete));
   RETURN_IF_ERROR(ReadTravellerTables(tables, options, list));
   if (!tables.empty()) std::ranges::stable_sort(list.travellers, {}, &Traveller::source);
@@ -135,8 +157,9 @@ absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& fil
 }
 
 bool IsTravellerList(ByteView bytes) {
-  return IsEdifactFile(bytes) ||
-         IsTravellerTable(IsBinaryFile(bytes) ? bytes : bytes.substr(0, kListStartBytes));
+  if (IsBinaryFile(bytes)) return IsTravellerTable(bytes);
+  const std::string text = RoughText(bytes.substr(0, kListStartBytes));
+  return IsEdifact(text) || IsTravellerTable(text);
 }
 
 }  // namespace symbolon::office

@@ -14,7 +14,7 @@ struct Reason {
 
 constexpr std::array kReasons = std::to_array<Reason>({
     {RejectCode::kBadEncoding, "bad_encoding",
-     "The letters of this file are coded in another way. Save it again as \"CSV UTF-8\"."},
+     "The file has bytes that are not valid in its encoding. Save it again as \"CSV UTF-8\"."},
     {RejectCode::kBadCharacter, "bad_character",
      "There is a character that is not allowed, perhaps copied from another program. Type the text again."},
     {RejectCode::kTooLong, "too_long", "The text is too long. Is this the right column?"},

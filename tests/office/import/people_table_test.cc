@@ -91,7 +91,9 @@ TEST(PeopleTable, KeepsAPlaceholderThatMayBeAName) {
 TEST(PeopleTable, WhatItLeavesOpenIsAsked) {
   const std::string table =
       identity::Encoded("family_name,birth_date,sex\nDvořák,03/04/2015,M\nMoyo,2015,H\n", "windows-1250");
-  EXPECT_THAT(PeopleIn(table), ElementsAre("encoding", "date:birth_date", "sex:H", "sex:M"));
+  EXPECT_THAT(PeopleIn(table), ElementsAre("encoding"));
+  EXPECT_THAT(PeopleIn(table, {{"encoding", "windows-1250"}}),
+              ElementsAre("date:birth_date", "sex:H", "sex:M"));
   EXPECT_THAT(
       PeopleIn(
           table,

@@ -11,6 +11,7 @@
 #include "identity/canonical/sex.h"
 #include "tables/importer.h"
 #include "tables/proposal/column_changes.h"
+#include "tables/proposal/encoding_question.h"
 #include "tables/proposal/people_table.h"
 #include "tables/proposal/proposal.h"
 #include "tables/proposal/staff_tables.h"
@@ -146,8 +147,9 @@ class RandomRegister {
     }
     const char* const encoding =
         std::array{"utf-8", "utf-16le", "utf-16be", region_.encoding, region_.encoding}[Below(5)];
-    return identity::Encoded((encoding != region_.encoding && Below(2) == 0 ? "\uFEFF" : "") + text,
-                             encoding);
+    const bool has_mark = encoding != region_.encoding && Below(2) == 0;
+    answers["encoding"] = encoding;
+    return identity::Encoded((has_mark ? "\uFEFF" : "") + text, encoding);
   }
 
   std::string AsWorkbook() {
@@ -256,12 +258,22 @@ TEST(TableProperty, PassportNumbersOfTravellersComeBack) {
   for (uint64_t seed = 1; seed <= kSeedsOfOtherReaders; ++seed) {
     SCOPED_TRACE(seed);
     const RandomRegister written(seed, {{0, "Passport No."}, {6, "Remarks"}});
-    const auto list = ReadTravellerList({{"crew", written.file}}, {.answers = {{"column:state", "KEN"}}});
+    Answers answers = {{"column:state", "KEN"}};
+    // In a code page, the passports are read without its name.
+    if (written.answers.at("encoding").starts_with("utf-16"))
+      answers["encoding"] = written.answers.at("encoding");
+    const auto list = ReadTravellerList({{"crew", written.file}}, {.answers = answers});
     ASSERT_TRUE(list.ok()) << list.status();
     Strings numbers;
     for (const Traveller& one : list->travellers) numbers.push_back(one.documents.at(0).number + "|");
     EXPECT_EQ(numbers, PartsOfRecords(written, {0}));
   }
+}
+
+absl::StatusOr<TableSample> SampleWithEncoding(const std::string& file, const Answers& known) {
+  absl::StatusOr<TableSample> sample = ReadTableSample(FileOfBytes(file));
+  if (!sample.ok() || UnansweredEncoding(sample->questions) == nullptr) return sample;
+  return ReadTableSample(FileOfBytes(file), {{"encoding", known.at("encoding")}});
 }
 
 // The clerk answers only what is asked. So a wrong guess that is silent gives other records.
@@ -271,7 +283,7 @@ TEST(TableProperty, RecordsComeBackHoweverTheyAreWritten) {
     ProposalOptions options{.record_type = "", .country = "", .find_provinces = {}, .current_year = 2026};
     std::string text;
     for (bool asks = true; std::exchange(asks, false);) {
-      auto sample = ReadTableSample(FileOfBytes(written.file), options.answers);
+      auto sample = SampleWithEncoding(written.file, written.answers);
       ASSERT_TRUE(sample.ok()) << "seed " << seed << ": " << sample.status();
       Proposal proposal = ProposeMapping(*std::move(sample), options).value();
       proposal.source = "Register";
@@ -300,8 +312,7 @@ TEST(TableProperty, RecordsComeBackHoweverTheyAreWritten) {
 // Answers what is asked, but nothing about statuses unless `options` does.
 Proposal ProposeForExport(const std::string& file, const Answers& answers, ProposalOptions options) {
   while (true) {
-    Proposal proposal =
-        ProposeMapping(ReadTableSample(FileOfBytes(file), options.answers).value(), options).value();
+    Proposal proposal = ProposeMapping(SampleWithEncoding(file, answers).value(), options).value();
     proposal.source = "Register";
     const size_t answered = options.answers.size();
     for (const Question& question : proposal.questions) {

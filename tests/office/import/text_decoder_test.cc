@@ -72,6 +72,21 @@ TEST(TextDecoder, AByteOrderMarkCountsMoreThanTheDeclaration) {
   }
 }
 
+TEST(TextDecoder, ABadByteCanCostOnlyItself) {
+  for (const char* encoding : {"utf-8", "windows-874"}) {
+    std::string text;
+    EXPECT_FALSE(TextDecoder::Create(encoding, TextDecoder::BadByte::kIsReplaced)
+                     ->Decode("\xdb,x,y\xdb,z\xdb", true, text));
+    EXPECT_EQ(text, "\uFFFD,x,y\uFFFD,z\uFFFD") << encoding;
+  }
+}
+
+TEST(TextDecoder, ALongTextKeepsEveryCharacter) {
+  std::string text;
+  for (int i = 0; i < 3000; ++i) text += "😀ก";
+  EXPECT_EQ(Decode("utf-8", text), text);
+}
+
 TEST(TextDecoder, OddNamesAreNotKnown) {
   for (const char* bad :
        {"", "nothing", "../../etc/passwd", "utf-7", "iso-2022-jp", "scsu", "hz", "bocu-1"}) {

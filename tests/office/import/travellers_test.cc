@@ -123,9 +123,32 @@ TEST(Paxlst, SeparatorsLineEndsAndSurroundingsDoNotMatter) {
     EXPECT_THAT(Aboard(variant), ElementsAre("TRAN MAI LINH: VNM X9007001")) << variant;
     EXPECT_TRUE(IsTravellerList(variant)) << variant;
   }
-  EXPECT_THAT(Aboard(Paxlst("NAD+FL+++PE\xD1"
-                            "A'")),
-              ElementsAre("PEÑA: "));
+}
+
+std::string PaxlstOfSyntax(const char* identifier, const std::string& people) {
+  return absl::StrReplaceAll(Paxlst(people), {{"UNOA", identifier}});
+}
+
+TEST(Paxlst, TheHeaderOfEachInterchangeNamesItsEncoding) {
+  const std::string person = "NAD+FL+++\xD1\xD2'";
+  EXPECT_THAT(Aboard(PaxlstOfSyntax("UNOC", person) + PaxlstOfSyntax("UNOD", person) +
+                     PaxlstOfSyntax("UNOE", person) + PaxlstOfSyntax("UNOW", "NAD+FL+++ใจดี'")),
+              ElementsAre("ÑÒ: ", "ŃŇ: ", "бв: ", "ใจดี: "));
+  EXPECT_THAT(Aboard(Paxlst(person), {{"encoding", "windows-1251"}}), ElementsAre("СТ: "));
+}
+
+TEST(Paxlst, ABadByteCostsOnlyItsField) {
+  const std::string text = Paxlst(
+      "NAD+FL+++MU\xD1OZ'DOC+P+X1'LOC+91+ESP'NAD+FL+++ZOË'DOC+P+X\xD1Y2'LOC+91+ESP'"
+      "NAD+FL+++LI'DOC+P+X3'LOC+91+ESP'");
+  EXPECT_THAT(Aboard(text), ElementsAre("MU\uFFFDOZ: ESP X1", "ZOË: ESP -", "LI: ESP X3"));
+  EXPECT_THAT(ListOf({text})->remarks.at(0).sentence, HasSubstr("bytes that are not utf-8"));
+}
+
+TEST(Paxlst, Utf8UnderACodePageGivesNoWrongLetters) {
+  const std::string text = PaxlstOfSyntax("UNOC", "NAD+FL+++PEÑA'DOC+P+X1'LOC+91+ESP'");
+  EXPECT_THAT(Aboard(text), ElementsAre("PE\uFFFD\uFFFDA: ESP X1"));
+  EXPECT_THAT(ListOf({text})->remarks.at(0).sentence, HasSubstr("is UTF-8, and not iso-8859-1"));
 }
 
 TEST(Paxlst, AListThatIsCutAnywhereIsRefused) {
@@ -403,6 +426,24 @@ TEST(TravellerTable, ACutTableIsRefused) {
   EXPECT_EQ(RefusalOf({text + "2,\"B,X2,VNM\n3,C,X3,VNM\n"}), kListDamaged);
   EXPECT_THAT(Aboard(text + "2,B,X2,VNM"), ElementsAre("A: VNM X1", "B: VNM X2"));
   EXPECT_THAT(Aboard(text + "Page 2,,,\n" + text), ElementsAre("A: VNM X1", "A: VNM X1"));
+}
+
+TEST(TravellerTable, ABadByteCostsOnlyItsCell) {
+  const std::string text =
+      "N\xB0,Surname,Passport number,Issuing state\n1,Mu\xF1oz,X1,ESP\n2,Obi,X2,Niger\xED\xE1\n3,Li,X3,CHN\n";
+  EXPECT_THAT(Aboard(text), ElementsAre("Mu\uFFFDoz: ESP X1", "Obi: - X2", "Li: CHN X3"));
+  EXPECT_EQ(Aboard(text, {{"encoding", "windows-1252"}}).at(0), "Muñoz: ESP X1");
+}
+
+TEST(TravellerTable, HeadingsThatCannotBeReadWaitForTheEncoding) {
+  const std::string spanish = "Apellidos,N\xFAmero de pasaporte,Pa\xEDs emisor\nRoa,X1,ESP\n";
+  std::string wide;
+  for (const char c : std::string("Surname,Passport number,Issuing state\nRoa,X1,ESP\n")) wide += {c, '\0'};
+  for (const auto& [text, encoding] : {std::pair(spanish, "windows-1252"), {wide, "utf-16le"}}) {
+    EXPECT_TRUE(IsTravellerList(text)) << encoding;
+    EXPECT_THAT(Aboard(text), ElementsAre(::testing::StartsWith(std::string("encoding? ") + encoding)));
+    EXPECT_THAT(Aboard(text, {{"encoding", encoding}}), ElementsAre("Roa: ESP X1"));
+  }
 }
 
 TEST(TravellerTable, OtherFilesAreNoLists) {

@@ -72,9 +72,9 @@ export const withoutAnswers = (said: Said, goes: (id: string) => boolean): Said 
 
 /** An empty `to` takes the answer back. */
 export function withAnswer(said: Said, id: string, to: string): Said {
-  // Each type of records has its own sources and attributes, and each sheet its own columns.
+  // Each type of records has its own sources and attributes, and each sheet or encoding its own columns.
   if (id === 'type') return { ...withoutAnswers(said, (one) => one === 'source' || one.startsWith('attribute:')), type: to };
-  if (id === 'sheet') return { ...NOTHING_SAID, 'keep-years': said['keep-years'], answer: to ? { sheet: to } : {} };
+  if (id === 'sheet' || id === 'encoding') return { ...NOTHING_SAID, 'keep-years': said['keep-years'], answer: to ? { [id]: to } : {} };
   return to ? { ...said, answer: { ...said.answer, [id]: to } } : withoutAnswers(said, (one) => one === id);
 }
 
