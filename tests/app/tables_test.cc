@@ -241,9 +241,13 @@ struct OneBirthRegister {
     server = http::Server::Start({.listen_address = "127.0.0.1:0", .on_post = on_post, .threads = 1}, on_get)
                  .value();
     const std::string url = "http://" + server->address();
-    settings = {url,      url,
-                "office", vault.Write("opencrvs.secret", "secret"),
-                "",       sample_settings.opencrvs.value().country};
+    settings = {url,
+                url,
+                "office",
+                vault.Write("opencrvs.secret", "secret"),
+                "",
+                "",
+                sample_settings.opencrvs.value().country};
   }
   std::unique_ptr<http::Server> server;
   office::OpenCrvsSettings settings;
