@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { test } from 'node:test';
 import { fileURLToPath } from 'node:url';
-import { checkAccess, open, startDesk, startNetwork, symbolon } from './desk.mjs';
+import { checkAccess, open, samples, startDesk, startNetwork, symbolon } from './desk.mjs';
 import { checkLayout } from './layout.mjs';
 
 const network = startNetwork('THA-DOPA');
@@ -34,6 +34,7 @@ const env = { ...process.env, PYTHONPATH: fileURLToPath(new URL('../system', imp
 const sync = () => JSON.parse(execFileSync('python3', ['-B', '-c', SYNC, network.folder, profile], { env, encoding: 'utf8' }));
 
 test('the work queue asks about an unknown action, and the answer lets its event through', async () => {
+  symbolon('publish', `${samples}births_tha.csv`, '--mapping', `${samples}births_tha.mapping.toml`, '--profile', profile);
   assert.equal(sync().published, 0);
   const page = await open((await startDesk(profile)).address);
   await page.getByRole('link', { name: 'Work queue' }).click();

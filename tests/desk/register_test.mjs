@@ -27,14 +27,19 @@ const table = (rows, name = 'nacimientos.csv', encoding = 'utf8') => ({
 });
 const sourceQuestion = (page) => page.getByLabel('Where does this table come from?');
 /** All these tables come from one register. The page asks that only if an earlier test has published other headings. */
-async function choose(page, file) {
-  await page.setInputFiles('input[type=file]', file);
+async function answerSource(page) {
   if (await sourceQuestion(page).isVisible()) await sourceQuestion(page).selectOption({ index: 1 });
 }
+async function choose(page, file) {
+  await page.setInputFiles('input[type=file]', file);
+  await answerSource(page);
+}
+/** Another encoding may give other headings, so the page then asks its questions anew. */
 async function chooseEncoding(page, encoding, cells) {
   const question = page.getByLabel('Which spelling is right?');
   assert.match(await question.locator(`option[value="${encoding}"]`).textContent(), cells);
   await question.selectOption(encoding);
+  await answerSource(page);
 }
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { name, exact: true });

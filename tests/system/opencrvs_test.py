@@ -606,14 +606,16 @@ class Registry(WithRegistry):
         self.published('S6')
         wait_until(lambda: self.page().count('does not know') == 5, 'the held events')
         self.assertEqual([self.status('S1'), self.status('S3')], ['valid', 'suspended'])
-        self.assertEqual([len(self.standing(number)) for number in ('S2', 'S4', 'S5')], [1, 0, 0])
+        self.assertEqual(self.must('records', 'show', 'S2')['attributes']['birth_date'], '2023-02-02')
+        self.assertEqual(self.standing('S4') + self.standing('S5'), [])
 
         questions = self.questions()
         self.must('records', 'decide', questions.pop('ANNUL'), 'suspend-records')
         self.must('records', 'decide', questions.pop('ANNOTATE'), 'ignore-action')
         self.settle()
         self.assertEqual([self.status(f'S{day}') for day in (1, 2, 3, 5)], ['suspended', 'valid', 'suspended', 'valid'])
-        self.assertEqual([len(self.standing(number)) for number in ('S2', 'S4')], [2, 0])
+        self.assertEqual(self.must('records', 'show', 'S2')['attributes']['birth_date'], '2023-08-06')
+        self.assertEqual(self.standing('S4'), [])
 
         # The answers also cover later events.
         self.without_triggers()
