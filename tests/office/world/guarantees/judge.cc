@@ -335,8 +335,12 @@ void Judge::NoteStatus(const Job& job, int record, const View& now) {
   if (row.is_refused && !before.IsLive() && row.values.contains("family_name") &&
       row.values.at("family_name") != seen.ValueOf("family_name") && decided.ending_rows.contains(job.source))
     return;
-  const bool is_repeated =
-      job.is_table && std::exchange(decided.ending_rows[job.source], row.cells) == row.cells;
+  const std::string last = job.is_table ? std::exchange(decided.ending_rows[job.source], row.cells) : "";
+  // A cell whose published value a clerk has kept makes no other row.
+  const bool may_be_same =
+      last.starts_with(NameOf(*row.status)) &&
+      (limits_.MayHaveKeptValue(job.source, last) || limits_.MayHaveKeptValue(job.source, row.cells));
+  const bool is_repeated = job.is_table && (last == row.cells || (may_be_same && !has_acted));
   const bool holds =
       row.status == Status::kRevoked ? !decided.revokers.empty() : decided.suspensions.contains(job.source);
   const bool was_overruled = is_repeated && !holds && before.IsLive();
@@ -431,6 +435,9 @@ void Judge::SeeAfterUndoing(const Job& job, const Memory& before, const View& no
       if (now.records[record].ValueOf(name) == value) decided.stated[job.source].insert(name);
     }
     if (row.status == Status::kSuspended) decided.absences.erase(job.source);
+    // A row whose suspension is undone is a new act when it comes again, also if it had only returned to its list.
+    if (view_.records[record].IsSuspendedBy(job.source) && !now.records[record].IsSuspendedBy(job.source))
+      decided.ending_rows.erase(job.source);
     std::erase_if(decided.ending_rows,
                   [&](const auto& one) { return one.first == job.source && one.second != row.cells; });
   }

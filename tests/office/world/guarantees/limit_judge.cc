@@ -396,6 +396,13 @@ bool LimitJudge::MayBeKept(const std::string& source, const std::string& name,
   return accounts_.contains(source) && accounts_.at(source).may_be_kept.contains({name, value});
 }
 
+bool LimitJudge::MayHaveKeptValue(const std::string& source, const std::string& cells) const {
+  return accounts_.contains(source) &&
+         std::ranges::any_of(accounts_.at(source).may_be_kept, [&](const auto& one) {
+           return cells.contains(fmt::format(R"("{}": "{}")", one.first, one.second));
+         });
+}
+
 bool LimitJudge::MayAwaitTable(const std::string& source, int record) const {
   const Account& account = accounts_.at(source);
   return account.awaiting.contains(record) || HasEnding(account.confirmed, record) ||

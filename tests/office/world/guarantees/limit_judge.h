@@ -33,6 +33,8 @@ class LimitJudge {
   const Question& QuestionOf(const std::string& source) { return accounts_[source].asked; }
   // Whether a clerk may have kept the published value against this one.
   bool MayBeKept(const std::string& source, const std::string& name, const std::string& value) const;
+  // Whether these cells of a row have such a value.
+  bool MayHaveKeptValue(const std::string& source, const std::string& cells) const;
   // Whether a person may have let a table through that settles the record's provisional suspension when it comes again.
   bool MayAwaitTable(const std::string& source, int record) const;
 
