@@ -8,7 +8,7 @@
 
 namespace symbolon::office {
 
-Digest MeaningOf(const Mapping& mapping) {
+Digest HashOfMeaning(const Mapping& mapping) {
   std::string text(mapping.type->name);
   for (const FieldMapping& field : mapping.fields)
     text +=
@@ -25,7 +25,7 @@ Digest MeaningOf(const Mapping& mapping) {
 std::string NameOfUnnamedSource(Mapping mapping) {
   std::erase_if(mapping.fields,
                 [&](const FieldMapping& field) { return field.slot->number == mapping.type->key_slot; });
-  return std::string(kUnnamedSource) + ToHex(MeaningOf(mapping)).substr(0, 8);
+  return std::string(kUnnamedSource) + ToHex(HashOfMeaning(mapping)).substr(0, 8);
 }
 
 std::bitset<identity::kSlotCount> SlotsOf(const Mapping& mapping) {

@@ -11,7 +11,7 @@ namespace symbolon::office {
 
 // Hashes the parts of a mapping that say which rows are revoked, and where their attributes come from. Comments and the
 // retention do not count.
-Digest MeaningOf(const Mapping& mapping);
+Digest HashOfMeaning(const Mapping& mapping);
 
 // Returns the name of the source of a mapping that states none: kUnnamedSource with a hash of what it reads.
 std::string NameOfUnnamedSource(Mapping mapping);

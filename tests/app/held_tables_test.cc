@@ -75,7 +75,7 @@ TEST(Allowance, GrowsWithTheRecordsAndTheDaysSinceTheLastTableUpToAMonth) {
   EXPECT_EQ(after(0, 999), 5U);
   EXPECT_EQ(after(24, 1000), 6U);
   EXPECT_EQ(after(7 * 24 - 1, 10'000), 75U);
-  EXPECT_EQ(after(400 * 24, 10'000), 315U);
+  EXPECT_EQ(after(400UL * 24, 10'000), 315U);
   EXPECT_EQ(office::RunMemory().AllowanceDays(1000 * office::kMsOfHour), 1U);
 }
 
@@ -95,7 +95,7 @@ TEST_F(HeldTables, EachKindAllowsFiveChangesAndADayLaterFiveMore) {
 
 TEST_F(HeldTables, AMonthlyExportHasAMonthsAllowanceWhichAHeldTableDoesNotUseUp) {
   Do(Job("Archive", Births(100 - register_.size())));
-  HoursPass("Register", 29 * 24);
+  HoursPass("Register", 29UL * 24);
   EXPECT_TRUE(Do(Night(Changed(register_, 8))).held);
   EXPECT_EQ(Waiting().limit, 7U);
   EXPECT_EQ(Do(Night(Changed(Part(0, 4), 4))).corrected, 4U);

@@ -183,7 +183,7 @@ TEST_F(Morning, AListInSeveralFilesOverridesAClerkOnlyUntilSheStatesItsSpan) {
     EXPECT_EQ(Status(old_), "valid");
   }
 
-  HoursPass("Police", 3 * 24, old_.type);
+  HoursPass("Police", 3UL * 24, old_.type);
   send(other);
   EXPECT_EQ(send(old_), "case:returned_row") << "No table of that span has had the row.";
   Do(DecideCase{OnlyCase("returned_row").id, "keep-suspended"});

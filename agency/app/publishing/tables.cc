@@ -107,7 +107,7 @@ absl::Status ProposeRetention(Context& context, office::Proposal& proposal) {
 // A proposal needs no vault. The folder of older releases may hold any office's answers, so beside a vault it serves only a command
 // that acts for the whole agency.
 absl::StatusOr<office::Proposal> ProposeForOffice(Context& context, const std::string& file,
-                                                  office::ProposalOptions known) {
+                                                  const office::ProposalOptions& known) {
   office::StoredMappings in_folder = office::MappingFilesBeside(context.profile_file());
   if (!context.OpenProfile().ok() || !HasVault(context.profile()))
     return office::ProposeForFile(file, known, in_folder);

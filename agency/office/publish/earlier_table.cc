@@ -9,7 +9,7 @@ namespace symbolon::office {
 namespace {
 
 // Earlier releases have left only the short checksum of each publication. Among those of many years, one would fit by chance.
-constexpr uint64_t kShortChecksumLastsMs = 366 * 24 * kMsOfHour;
+constexpr uint64_t kShortChecksumLastsMs = kMsOfHour * 24 * 366;
 
 // `similar` are the publications with the table's short checksum.
 std::optional<RunMemory::Table> FindEarlierRun(const Source& source, const TableInput& table,

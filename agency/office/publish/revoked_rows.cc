@@ -43,7 +43,8 @@ absl::Status RevokedRows::Begin(const Mapping& mapping) {
   if (mapping.statuses.empty()) return absl::OkStatus();
   is_confirmed_ = options_.attest_revoked;
   if (vault_ == nullptr) return absl::OkStatus();
-  ASSIGN_OR_RETURN(is_confirmed_, is_confirmed_ ? true : TagLimits(*vault_).IsConfirmed(MeaningOf(mapping)));
+  ASSIGN_OR_RETURN(is_confirmed_,
+                   is_confirmed_ ? true : TagLimits(*vault_).IsConfirmed(HashOfMeaning(mapping)));
   ASSIGN_OR_RETURN(erased_numbers_, RecoveryNotes(*vault_).ErasedNumbers());
   return absl::OkStatus();
 }
@@ -92,7 +93,7 @@ void RevokedRows::Report(PublishSummary& summary) const {
 absl::Status RevokedRows::Publish(const Mapping& mapping, const Survey& survey,
                                   const std::function<absl::Status(std::vector<HeldRecord>)>& attest) {
   if (!is_confirmed_) return absl::OkStatus();
-  RETURN_IF_ERROR(TagLimits(*vault_).Confirm(MeaningOf(mapping)));
+  RETURN_IF_ERROR(TagLimits(*vault_).Confirm(HashOfMeaning(mapping)));
   if (std::exchange(count_, 0) == 0) return absl::OkStatus();
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(options_.file));
   source->Follow(survey.trail);

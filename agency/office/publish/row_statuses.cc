@@ -52,7 +52,7 @@ absl::StatusOr<Causes> RowStatuses::OwnCauses(const ImportedRow& row, RecordId i
   }
   if (!by_table_->contains(id)) return Causes();
   ASSIGN_OR_RETURN(const Suspension suspension, SuspensionOf(vault_, id));
-  const Causes of_source = LiftableCauses(suspension.causes, {vault_.log().author().source});
+  Causes of_source = LiftableCauses(suspension.causes, {vault_.log().author().source});
   if (row.status != RowStatus::kValid) return of_source;
   Causes own = LiftableByTable(vault_.log().author(), suspension.causes);
   if (own != of_source) queue_.with_graver_ground.insert(row.line);

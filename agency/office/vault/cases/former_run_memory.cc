@@ -21,8 +21,8 @@ std::optional<RowChange> ReadFormerChange(Reader& in) {
   RowChange change{.number = in.U64("number"), .kind = ReadFormerKind(in), .values = in.U64("values")};
   for (const bool is_removed : {false, true}) {
     const SlotSet slots = in.U32("attributes");
-    for (uint8_t slot = 0; slot < slots.size(); ++slot) {
-      if (slots[slot]) change.attributes.push_back({slot, is_removed});
+    for (size_t slot = 0; slot < slots.size(); ++slot) {
+      if (slots[slot]) change.attributes.push_back({static_cast<uint8_t>(slot), is_removed});
     }
   }
   const uint8_t state = in.U8("state");
