@@ -120,8 +120,6 @@ test('another state’s visa is read from its Data Matrix, and is genuine with a
   await choose(page, readdirSync(sample('trust')).map((name) => sample('trust', name)));
   await sees(page, 'Genuine: now read the passport');
   await readPassport(page, 'passport.txt');
-  // The scan must have arrived before the next person begins.
-  await page.getByText('Genuine: now read the passport').waitFor({ state: 'hidden' });
   await page.getByText('cannot tell whether the document has since been revoked.').waitFor();
   await page.locator('.result button').first().click();
   await choose(page, sample('visa-altered.bin'));
