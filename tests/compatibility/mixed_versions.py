@@ -37,7 +37,7 @@ class MixedVersions(unittest.TestCase):
             shutil.copy(clients / 'symbolon', folder)
             shutil.copy(nodes / 'symbolond', folder)
             with Stored(pathlib.Path(folder), RELEASE) as stored:
-                self.assertEqual(list(stored.differences()), [])
+                self.assertEqual(list(stored.differences(upgraded=clients == NEW)), [])
 
     def test_old_clients_against_new_nodes(self):
         self.assert_the_release_s_answers(clients=OLD, nodes=NEW)

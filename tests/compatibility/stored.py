@@ -151,10 +151,10 @@ class Stored(Workplace):
             self.settle(words[2])
         return result
 
-    def differences(self):
-        """Between the release's answers and those of these programs."""
+    def differences(self, upgraded=True):
+        """Between the release's answers and those of these programs. Only `upgraded` ones need the changelog's steps."""
         answers = map(json.loads, read(self.release / 'answers.jsonl').splitlines())
-        for kept in map(with_upgrade_steps, with_searches_joined(answers)):
+        for kept in map(with_upgrade_steps if upgraded else dict, with_searches_joined(answers)):
             result = self.ask(kept['ask'])
             if result.code != kept['exit']:
                 yield f'{kept["ask"]}: exit {result.code}, not {kept["exit"]}: {result.out[:500]}{result.err[:500]}'
