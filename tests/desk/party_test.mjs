@@ -1,5 +1,5 @@
 // Several papers of a traveller or a family at the desk: no order of reading turns a red check green.
-// With SYMBOLON_PICTURES=DIR it saves screenshots of the question and of a red family.
+// With SYMBOLON_PICTURES=DIR it saves screenshots of the question, of red checks and of a visa with another person's passport.
 import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -29,9 +29,10 @@ function issue(profile, type, number, values) {
   symbolon('records', 'certificate', number, '--out', file(`${number}.png`), '--profile', profile);
   return file(`${number}.png`);
 }
-const terms = { valid_from: '2026-01-15', expiry_date: '2040-01-14', entries: 'multiple', stay_days: '90' };
+const terms = { valid_from: '2026-01-15', expiry_date: '2040-01-14', entries: 'multiple', stay_days: '90', category: 'DL' };
 const visaFor = (zone, number) => issue(office, 'visa', number, { visa_number: number, passport_mrz: zone.trim(), ...terms });
 const [linhsVisa, anhsVisa, anhsRevokedVisa, ansVisa] = [visaFor(linh, 'EV1'), visaFor(anh, 'EV2'), visaFor(anh, 'EV3'), visaFor(an, 'EV4')];
+writeFileSync(file('anh.txt'), anh);
 const birth = { registration_number: 'B1', registration_date: '1992-10-20', sex: 'F', family_name: 'Tran', given_name: 'Le Minh Anh', birth_date: '1992-10-02' };
 const certificate = issue(network.profile('THA-DOPA', 'registrar'), 'birth', 'B1', birth);
 for (const number of ['EV3', 'X9021003']) symbolon('records', 'revoke', number, '--yes', '--profile', office); // An has lost his passport.
@@ -39,6 +40,12 @@ const desk = await startDesk(network.profile('VNM-XNC', 'verifier'));
 
 const press = (page, name) => page.getByRole('button', { name, exact: true }).click();
 const choose = (page, ...files) => page.setInputFiles('.ask input[type=file]', files);
+
+/** Chooses a file with the button under a result. */
+async function add(page, path) {
+  const [chooser] = await Promise.all([page.waitForEvent('filechooser'), page.locator('.result ~ .readers').getByText('Choose a picture or PDF').click()]);
+  await chooser.setFiles(path);
+}
 
 async function scan(page, text) {
   for (const line of text.trim().split('\n')) {
@@ -66,7 +73,7 @@ async function assertShows(page, colour, banner) {
 
 async function assertNothingIsGreen(page) {
   assert.equal(await page.locator('.check .verified').count(), 0);
-  assert.doesNotMatch(await page.locator('.check').innerText(), /\bValid\b|(is|are) valid/);
+  assert.doesNotMatch(await page.locator('.check').innerText(), /\bValid\b|(is|are) valid|checks passed/);
 }
 
 async function look(page, view) {
@@ -83,13 +90,13 @@ test('a revoked visa among several papers stays red with each passport, and is n
   await choose(page, certificate, linhsVisa, anhsRevokedVisa);
   for (const [passport, valid] of [[anh, 1], [linh, 2]]) {
     await scan(page, passport);
-    await assertShows(page, 'red', new RegExp(`^${valid} of 3 are valid\\s+eVisa · LE MINH ANH TRAN\\s+Not valid .* revoked`));
+    await assertShows(page, 'red', new RegExp(`^${valid} of 3 checks passed\\s+eVisa EV3 · LE MINH ANH TRAN\\s+Not valid .* revoked`));
   }
   await look(page, 'red-family');
   // The details of a valid paper give way to the verdict on all as soon as anything is read.
   await page.getByRole('button', { name: 'Details: B1.png' }).click();
   await scan(page, linh);
-  await assertShows(page, 'red', '2 of 3 are valid');
+  await assertShows(page, 'red', '2 of 3 checks passed');
 });
 
 test('a repeated or misread passport does not turn a red visa green', async () => {
@@ -111,7 +118,7 @@ test('another person’s passport asks, however often it is read, and the right 
     await assertNothingIsGreen(page);
   }
   await press(page, 'Same party');
-  await assertShows(page, 'green', '2 of 2 are valid');
+  await assertShows(page, 'green', '2 of 2 checks passed');
 });
 
 test('while the desk asks, the passport of a revoked visa does not go to the next person', async () => {
@@ -133,11 +140,69 @@ test('each passport goes to its own visa, in any order', async () => {
   for (const passports of [[linh, anh], [anh, linh]]) {
     await choose(page, linhsVisa, anhsVisa);
     await scan(page, passports[0]);
-    await assertShows(page, 'amber', /^1 of 2 are valid[^]*now read the passport/);
+    await assertShows(page, 'amber', /^1 of 2 checks passed[^]*now read the passport/);
     await scan(page, passports[1]);
-    await assertShows(page, 'green', '2 of 2 are valid');
+    await assertShows(page, 'green', '2 of 2 checks passed');
     await press(page, 'Next person');
   }
+});
+
+test('the camera and the choice of a file stand under a verdict, a question and a list', async () => {
+  const page = await open(desk.address);
+  const triesCamera = async () => {
+    await press(page, 'Use the camera');
+    await page.getByRole('alert').getByText('No camera was found').waitFor();
+  };
+  await choose(page, anhsVisa);
+  await triesCamera();
+  await add(page, file('anh.txt'));
+  await assertShows(page, 'green', /^Valid\s+eVisa[^]*Only for entry to: Vietnam\s+Visa category: DL/);
+  await add(page, linhsVisa);
+  await assertShows(page, 'amber', WAITING);
+  await add(page, anhsVisa);
+  await triesCamera();
+  await add(page, file('anh.txt'));
+  await press(page, 'Same party');
+  await triesCamera();
+  await assertShows(page, 'amber', '1 of 2 checks passed');
+  await add(page, certificate);
+  await assertShows(page, 'amber', QUESTION);
+});
+
+test('a visa with another person’s passport names both numbers', async () => {
+  const page = await open(desk.address);
+  await choose(page, anhsVisa);
+  await scan(page, linh);
+  await press(page, 'Same party');
+  await assertShows(page, 'amber', /^1 of 2 checks passed\s+eVisa EV2[^]*The visa is for passport VNM\sX9014002\.\s+Passport VNM\sX9007001 was read\.$/);
+  await look(page, 'other-passport');
+  await scan(page, anh);
+  assert.doesNotMatch(await page.locator('.result').innerText(), /is for passport|was read/);
+
+  // The row still has the visa's passport when the banner is about a lost one.
+  await press(page, 'Next person');
+  await choose(page, anhsVisa);
+  await scan(page, an);
+  await press(page, 'Same party');
+  await assertShows(page, 'red', /^0 of 2 checks passed\s+Passport X9021003/);
+  assert.match(await page.locator('.answers').innerText(), /eVisa EV2\s+The visa is for passport VNM\sX9014002/);
+});
+
+test('a revoked visa is named without its terms, and is told from its replacement', async () => {
+  const page = await open(desk.address);
+  await choose(page, anhsRevokedVisa, file('anh.txt'));
+  await assertShows(page, 'red', /^Not valid\s+eVisa EV3[^]*Do not accept the visa\./);
+  assert.doesNotMatch(await page.locator('.verdict').innerText(), /Only for entry|category|this paper/);
+  assert.match(await page.locator('.attributes').innerText(), /Visa category\s+DL/);
+  await look(page, 'revoked-visa');
+  await add(page, anhsVisa);
+  await assertShows(page, 'red', /^1 of 2 checks passed\s+eVisa EV3/);
+  assert.match(await page.locator('.answers').innerText(), /Not valid[^]*eVisa EV3\s+Passport X9014002[^]*Valid[^]*eVisa EV2\s+Passport X9014002/);
+  await look(page, 'replaced-visa');
+  await press(page, 'Next person');
+  await choose(page, anhsVisa);
+  await scan(page, anh);
+  await assertShows(page, 'green', /^Valid\s+eVisa/);
 });
 
 test('a lost passport is red beside its visa, whichever comes first', async () => {
@@ -145,6 +210,7 @@ test('a lost passport is red beside its visa, whichever comes first', async () =
   await choose(page, ansVisa);
   await scan(page, an);
   await assertShows(page, 'red', /^The passport is revoked[^]*The visa is valid/);
+  assert.doesNotMatch(await page.locator('.verdict').innerText(), /Only for entry|category/);
   await press(page, 'Next person');
   await scan(page, an);
   await drop(page, ansVisa);

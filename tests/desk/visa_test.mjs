@@ -66,7 +66,7 @@ test('an eVisa is valid with its passport alone, until it is revoked', async () 
   await readPassport(officer, 'passport.txt');
   await sees(officer, 'Same party, or next person?');
   await press(officer, 'Same party');
-  await sees(officer, '0 of 2 are valid');
+  await sees(officer, '0 of 2 checks passed');
   await press(officer, 'Next person');
   await choose(officer, sheet);
   await readPassport(officer, 'passport-other.txt');
@@ -142,7 +142,7 @@ test('another state’s visa is read from its Data Matrix, and is genuine with a
   // Among several papers, a passport goes to the visa that waits for it.
   await page.getByRole('button', { name: 'Next person' }).click();
   await choose(page, [sample('visa-altered.bin'), sample('visa.bin')]);
-  await sees(page, '0 of 2 are valid');
+  await sees(page, '0 of 2 checks passed');
   await readPassport(page, 'passport.txt');
   assert.deepEqual(await page.locator('.answers strong').allInnerTexts(), ['Not valid', 'Genuine, but perhaps no longer valid']);
 });

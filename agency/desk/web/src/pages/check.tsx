@@ -1,5 +1,5 @@
 import { Fragment } from 'preact';
-import { useLayoutEffect, useState } from 'preact/hooks';
+import { useLayoutEffect, useRef, useState } from 'preact/hooks';
 import { next, ofPaperAlone, UNREADABLE, why } from '../parts/answer';
 import { Attributes } from '../parts/attributes';
 import { comparedAttributes } from '../parts/beside_passport';
@@ -109,7 +109,7 @@ function PartyVerdict(props: PartyProps) {
     </Papers>
   ) : (
     <>
-      <OneOfPapers papers={checks} at={at} onBack={() => setAt(undefined)} />
+      <OneOfPapers papers={checks} at={at} onBack={() => setAt(undefined)} isParty />
       <Result checked={checks[at]} {...props} />
     </>
   );
@@ -124,32 +124,53 @@ function Misread({ of: { result } }: { of: Checked }) {
   );
 }
 
-function Start({ onRead }: { onRead: (papers: DeskPaper[] | Promise<DeskPaper[]>) => void }) {
+interface ReadProps {
+  onRead: (papers: DeskPaper[] | Promise<DeskPaper[]>) => void;
+}
+
+const chipIn = async (files: File[]) => [{ from: '', chip: await chosenChip(files) }];
+
+/** The camera and the choice of files. They also stand under each result, because a tablet cannot drop a file. */
+function Readers({ onRead, isUnderResult }: ReadProps & { isUnderResult?: boolean }) {
   const [camera, setCamera] = useState(false);
-  const chipIn = async (files: File[]) => [{ from: '', chip: await chosenChip(files) }];
+  const box = useRef<HTMLDivElement>(null);
+  // Under a long result, the camera's picture would open below the window.
+  useLayoutEffect(() => {
+    if (camera && isUnderResult) box.current!.scrollIntoView();
+  }, [camera, isUnderResult]);
   const choose = (papersIn: typeof papersInFiles) => (event: { currentTarget: HTMLInputElement }) => {
     const files = takeFiles(event.currentTarget);
     if (files.length > 0) onRead(papersIn(files));
   };
   return (
+    <div class="readers" ref={box}>
+      {camera && <Camera onCode={(code) => onRead(papersOf([code]))} />}
+      <div class="choices">
+        <button type="button" class={camera || isUnderResult ? 'quiet' : ''} onClick={() => setCamera(!camera)}>
+          {t(camera ? 'close' : 'check.camera')}
+        </button>
+        <label class={isUnderResult ? 'button quiet' : 'button'}>
+          {t('check.file')}
+          <input type="file" multiple accept="image/*,.pdf,.txt,.json,.bin,.hex" onChange={choose(papersInFiles)} />
+        </label>
+        {!isUnderResult && (
+          <label class="button">
+            {t('chip.alone')}
+            <input type="file" multiple onChange={choose(chipIn)} />
+          </label>
+        )}
+      </div>
+    </div>
+  );
+}
+
+function Start({ onRead }: ReadProps) {
+  return (
     <section class="ask">
       <h1>{t('check.title')}</h1>
       <p>{t('check.how')}</p>
       <p>{t('passport.how')}</p>
-      {camera && <Camera onCode={(code) => onRead(papersOf([code]))} />}
-      <div class="choices">
-        <button type="button" class={camera ? 'quiet' : ''} onClick={() => setCamera(!camera)}>
-          {t(camera ? 'close' : 'check.camera')}
-        </button>
-        <label class="button">
-          {t('check.file')}
-          <input type="file" multiple accept="image/*,.pdf,.txt,.json,.bin,.hex" onChange={choose(papersInFiles)} />
-        </label>
-        <label class="button">
-          {t('chip.alone')}
-          <input type="file" multiple onChange={choose(chipIn)} />
-        </label>
-      </div>
+      <Readers onRead={onRead} />
     </section>
   );
 }
@@ -184,8 +205,7 @@ export function Check() {
   // The verdict on the papers before must not pass for that on a paper which has none.
   const isOutdated = !isHeld && (awaitsLine || (Boolean(error) && party && answerOf(party) === 'verified'));
   const shown = isOutdated ? undefined : isHeld ? party : (misread ?? party);
-  const card = () => {
-    if (busy) return <Start onRead={onRead} />;
+  const result = () => {
     if (isStuck) {
       return (
         <PartyQuestion heading={t('answer.not_checked')} says={t('party.stuck')} party={party} newcomers={newcomers}>
@@ -210,8 +230,9 @@ export function Check() {
         </PartyQuestion>
       );
     }
-    return shown ? <PartyVerdict party={shown} take={take} onNext={onNext} /> : <Start onRead={onRead} />;
+    return shown && <PartyVerdict party={shown} take={take} onNext={onNext} />;
   };
+  const card = !busy && result();
 
   return (
     <div class="check" aria-busy={busy}>
@@ -221,7 +242,10 @@ export function Check() {
           {t('party.new')}
         </p>
       )}
-      <Fragment key={inputs}>{card()}</Fragment>
+      <Fragment key={inputs}>
+        {card || <Start onRead={onRead} />}
+        {card && <Readers onRead={onRead} isUnderResult />}
+      </Fragment>
       {busy && <p role="status">{t('check.busy')}</p>}
       {!busy && error && <Trouble error={error} />}
       <Scanned onCode={(code) => onRead(papersOf([code]))} onLine={() => noteInput(true)} awaitsLine={awaitsLine} busy={busy} />

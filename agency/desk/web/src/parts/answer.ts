@@ -121,7 +121,10 @@ export function next(result: Json): string {
   if (result.successor && result.successor.status !== 'valid') return t(`next.successor_${result.successor.status}` as Key);
   const died = result.answer === 'verified' && result.record_type === 'death';
   const key = `next.${died ? 'death' : result.answer === 'verified' && result.holder_signed ? 'wallet' : reasonOf(result)}`;
-  return hasWords(key) ? t(key) : word('next', result.answer);
+  if (hasWords(key)) return t(key);
+  // A visa comes with a passport, so "this paper" could mean either.
+  const isRedVisa = result.answer === 'not_verified' && ['visa', 'evisa'].includes(result.seal?.kind);
+  return isRedVisa ? t('pair.next.refuse_visa') : word('next', result.answer);
 }
 
 /** "Death certificate"; nothing if that is not known. */
@@ -130,3 +133,6 @@ export function documentOf({ record_type: type, attributes, seal }: Json): strin
   if (type === 'travel_document' && String(attributes?.document_code).startsWith('V')) return t('passport.kind.visa');
   return type ? word(hasWords(`document.${type}`) ? 'document' : 'type', type) : '';
 }
+
+/** "eVisa EV1001". Only its number tells a visa from the one that replaces it. */
+export const numberedDocumentOf = (result: Json): string => [documentOf(result), result.seal?.document?.document_number].filter(Boolean).join(' ');

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Json } from '../desk';
 import { number, t, word } from '../words';
-import { blamesPassport, documentOf, headline, paperSentence, why } from './answer';
+import { blamesPassport, documentOf, headline, numberedDocumentOf, paperSentence, why } from './answer';
 import { whose } from './catalogue';
 import type { Paper } from './codes';
 import { Heading } from './heading';
@@ -10,22 +10,44 @@ import { joinVerdicts } from './join';
 
 export const holderOf = ({ result }: Paper) => whose(result.passport?.zone ?? result.attributes ?? result.seal?.document ?? {});
 
-const summaryOf = ({ valid, all }: { valid: number; all: number }) => t('list.summary', { valid: number(valid), all: number(all) });
+/** A party counts checks, because a paper and its passport share one. */
+const summaryOf = ({ valid, all }: { valid: number; all: number }, isParty?: boolean) =>
+  t(isParty ? 'party.summary' : 'list.summary', { valid: number(valid), all: number(all) });
 
 const passportBeside = ({ seal, holder }: Json) => (seal ?? holder)?.passport;
 const zoneName = (zone?: Json): string => (zone ? `${word('passport.kind', zone.kind)} ${zone.document_number}` : '');
-const paperName = (result: Json) => zoneName(result.passport?.zone) || documentOf(result);
+const paperName = (result: Json) => zoneName(result.passport?.zone) || numberedDocumentOf(result);
+
+/** Names the passport that a visa is for, if the program has paired none with it. */
+const missingPassport = ({ seal }: Json) =>
+  seal?.terms && !seal.passport ? t('party.visa_is_for', { number: `${seal.terms.passport_state}\u00a0${seal.terms.passport_number}` }) : '';
+
+/** Names the passport that a visa still needs, and those that the program has paired with no paper. */
+function PassportNumbers({ visa, papers }: { visa: Paper; papers: Paper[] }) {
+  const missing = missingPassport(visa.result);
+  if (!missing || visa.result.answer === 'not_verified') return null;
+  const zones = papers.map(({ result }) => result.passport?.zone).filter((zone) => zone && zone.kind !== 'visa');
+  const read = new Set(zones.map((zone) => t('party.passport_read', { number: `${zone.issuing_state}\u00a0${zone.document_number}` })));
+  return <>{[missing, ...read].map((sentence) => <p key={sentence}>{sentence}</p>)}</>;
+}
+
+function DocumentsOfRow({ result }: { result: Json }) {
+  const lines = [paperName(result), zoneName(passportBeside(result)), missingPassport(result)].filter(Boolean);
+  return <>{lines.map((line) => <div key={line} class="hint"><bdi>{line}</bdi></div>)}</>;
+}
 
 /** Names the document that the verdict is about, and says what is wrong with it. */
 export function AtFault({ paper, label }: { paper: Paper; label?: string }) {
   const { result, from } = paper;
   const passport = blamesPassport(result) && passportBeside(result);
-  const names = passport ? [zoneName(passport), whose(passport)] : [paperName(result) || from, holderOf(paper)];
+  const [document, holder] = passport ? [zoneName(passport), whose(passport)] : [paperName(result) || from, holderOf(paper)];
   return (
     <>
       <p class="document breakable">
         {label && `${label}: `}
-        <bdi>{names.filter(Boolean).join(' · ')}</bdi>
+        <bdi>{document}</bdi>
+        {document && holder && <span class="dot"> · </span>}
+        <bdi>{holder}</bdi>
       </p>
       <p>
         {headline(result)}
@@ -68,7 +90,7 @@ export function PaperTable({ papers, caption, onOpen, namesDocuments, withholdsG
             </td>
             <td dir="auto">
               {holderOf(paper)}
-              {namesDocuments && <div class="hint">{[paperName(paper.result), zoneName(passportBeside(paper.result))].filter(Boolean).join(' + ')}</div>}
+              {namesDocuments && <DocumentsOfRow result={paper.result} />}
             </td>
             <td dir="auto" class="hint breakable">
               {paper.from}
@@ -102,11 +124,19 @@ interface Props {
 export function Papers({ papers, onOpen, isParty, children }: Props) {
   const joined = joinVerdicts(papers);
   const isGreen = joined.answer === 'verified';
+  const [worst] = joined.worstFirst;
   return (
     <section class={`result papers ${joined.answer}`}>
       <div class="verdict">
-        <Heading of={joined.answer}>{summaryOf(joined)}</Heading>
-        {isParty && !isGreen ? <AtFault paper={joined.worstFirst[0]} /> : <p>{t(isGreen ? 'list.compare' : 'list.attention')}</p>}
+        <Heading of={joined.answer}>{summaryOf(joined, isParty)}</Heading>
+        {isParty && !isGreen ? (
+          <>
+            <AtFault paper={worst} />
+            <PassportNumbers visa={worst} papers={papers} />
+          </>
+        ) : (
+          <p>{t(isParty ? 'party.compare' : isGreen ? 'list.compare' : 'list.attention')}</p>
+        )}
       </div>
       <div>
         <div class="choices">{children}</div>
@@ -117,13 +147,13 @@ export function Papers({ papers, onOpen, isParty, children }: Props) {
 }
 
 /** Stands above the verdict of one paper, so that nobody takes it for that of all. */
-export function OneOfPapers({ papers, at, onBack }: { papers: Paper[]; at: number; onBack: () => void }) {
+export function OneOfPapers({ papers, at, onBack, isParty }: { papers: Paper[]; at: number; onBack: () => void; isParty?: boolean }) {
   const joined = joinVerdicts(papers);
   return (
     <div class={joined.answer === 'not_verified' ? 'trouble link' : 'trouble later link'}>
       <p>
         <bdi class="breakable">{papers[at].from}</bdi>
-        <span class="hint">{summaryOf(joined)}</span>
+        <span class="hint">{summaryOf(joined, isParty)}</span>
       </p>
       <button type="button" onClick={onBack}>
         {t('list.back')}

@@ -16,7 +16,7 @@ function stayInWords({ kind, years, months, days }: Json): string {
   return parts.map(([unit, count]) => lengthOf(count, unit)).join(' ');
 }
 
-function Terms({ of: { terms, passport, document } }: { of: Json }) {
+function Terms({ of: { terms, passport, document }, withCategory }: { of: Json; withCategory: boolean }) {
   return (
     <>
       {passport ? (
@@ -24,6 +24,7 @@ function Terms({ of: { terms, passport, document } }: { of: Json }) {
       ) : (
         <Line label={labelOf('passport_number')}>{`${terms.passport_state} ${terms.passport_number}`}</Line>
       )}
+      {withCategory && terms.category && <Line label={labelOf('category')}>{terms.category}</Line>}
       <Line label={labelOf('valid_from')}>{terms.valid_from ? day(terms.valid_from) : t('seal.no_first_day')}</Line>
       {passport && <Line label={labelOf('expiry_date')}>{expiryOf(document)}</Line>}
       <Line label={labelOf('entries')}>
@@ -42,7 +43,7 @@ function SealFindings({ result }: { result: Json }) {
       <div class="attributes">
         {seal.passport && <p class="whose">{t('seal.says')}</p>}
         <dl>
-          {seal.terms && <Terms of={seal} />}
+          {seal.terms && <Terms of={seal} withCategory={result.answer === 'not_verified'} />}
           {seal.signer && <Line label={t('seal.printed_zone')}>{t(seal.printed_zone_compared ? 'yes' : 'no')}</Line>}
         </dl>
       </div>
@@ -89,12 +90,14 @@ export function SealResult({ result, onAgain, onNext, children }: Props) {
   const { seal, answer } = result;
   const state: string = seal.document?.issuing_state ?? seal.header?.state ?? '';
   const country = useCountryOf(state) || state;
+  // A red banner leaves out what the visa would have allowed.
+  const isRed = answer === 'not_verified';
   return (
     <section class={`result ${answer}`} aria-live="assertive">
       <Verdict result={result} of={result} ofPassport={<PassportSentences result={result} />}>
         {!result.issuer && country && <p>{`${labelOf('issuing_state')}: ${country}`}</p>}
-        {seal.kind === 'evisa' && <p class="document">{t('seal.only_for', { state: country })}</p>}
-        {seal.terms?.category && (
+        {!isRed && seal.kind === 'evisa' && <p class="document">{t('seal.only_for', { state: country })}</p>}
+        {!isRed && seal.terms?.category && (
           <p class="document">
             {labelOf('category')}: <bdi>{seal.terms.category}</bdi>
           </p>

@@ -2,7 +2,7 @@
 import type { ComponentChildren } from 'preact';
 import type { Json } from '../desk';
 import { duration, t, time } from '../words';
-import { blamesPassport, documentOf, headline, next, ofPaperAlone, paperSentence, statusInWords, why } from './answer';
+import { blamesPassport, documentOf, headline, next, numberedDocumentOf, ofPaperAlone, paperSentence, statusInWords, why } from './answer';
 import { useCountryOf } from './attributes';
 import { Heading } from './heading';
 
@@ -30,7 +30,7 @@ interface Props {
 export function Verdict({ result, of, ofPassport, children }: Props) {
   const isOfPassport = blamesPassport(result);
   const paper = ofPaperAlone(result);
-  const title = isOfPassport ? paperSentence(result) : documentOf(result);
+  const title = isOfPassport ? paperSentence(result) : result.answer === 'not_verified' ? numberedDocumentOf(result) : documentOf(result);
   return (
     <div class="verdict">
       <Heading of={of}>{headline(result)}</Heading>
