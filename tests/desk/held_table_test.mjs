@@ -1,4 +1,4 @@
-// Tables that would change much: their question and its answers, and what the page says about each run.
+// Tables that would change much or have doubtful values: their questions and answers, and what the page says about each run.
 import assert from 'node:assert/strict';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -181,6 +181,44 @@ test('a job’s held table waits in the work queue, and suspends provisionally',
   await press(page, 'The changes are right', 'Confirm');
   await page.getByText('Publish their table again').waitFor();
   assert.equal(night().corrected, 7);
+});
+
+/** One row has lost a letter, and two have a placeholder for a date. */
+const withDoubts = () => births(5, (at) => [{ birth_place: 'Dh?ka' }, { birth_date: '1900-01-01' }, { birth_date: '1900-01-01' }][at]);
+
+test('each doubt of a table is one question, and only its answer lets its rows through', async () => {
+  const { office, page } = await withPublished(births(8).slice(7));
+  await choose(page, withDoubts());
+  await page.getByText('5 rows: 2 can be published, waiting for an answer: 3.').waitFor();
+  const [dates, letters] = [/^birth_date/, /^birth_place/].map((name) => page.getByRole('group', { name }));
+  assert.match(await dates.innerText(), /Rows with this doubt: 2\s+Line 3, N2, Farida Hossain: 1900-01-01 \(rows with this text: 2\)/);
+  assert.doesNotMatch(await shown(page), /cannot be published/);
+  assert.equal(await page.getByRole('radio', { checked: true }).count(), 0);
+  await wellMade(page);
+  await letters.getByLabel('The rows are right').check();
+  await choose(page, withDoubts());
+  assert.equal(await page.getByRole('radio', { checked: true }).count(), 0, 'another file has no answers');
+  await letters.getByLabel('The rows are right').check();
+  await dates.getByLabel('Leave the rows out').check();
+  await press(page, 'Publish 3 records');
+  await heading(page, '3 records are attested').waitFor();
+  assert.equal(office.record('N1').attributes.birth_place, 'Dh?ka');
+  assert.throws(() => office.record('N2'));
+  assert.deepEqual(office.run('records', 'cases').cases, []);
+});
+
+test('a doubt that is left open waits in the work queue, and its answer publishes the rows without a second upload', async () => {
+  const { office, page } = await withPublished(births(8).slice(7));
+  await choose(page, births(2, (at) => at === 0 && { birth_place: 'Dh?ka' }));
+  await press(page, 'Publish the 1 good row');
+  assert.doesNotMatch(await shown(page), /left out/);
+  await page.getByRole('link', { name: 'Answer in the work queue' }).click();
+  await page.getByRole('row', { name: /Doubtful values/ }).getByRole('button').click();
+  assert.match(await shown(page), /Doubtful values: .birth_place[^]*Some letters seem to be lost[^]*Line 2, Rahman, Amina.*N1: Dh\?ka/);
+  await wellMade(page);
+  await press(page, 'There is no value', 'Confirm');
+  await page.getByText('1 record was published before.').waitFor();
+  assert.equal(office.record('N1').attributes.birth_place, undefined);
 });
 
 test('a file of the same name is read again, a wrong retention period is named at its field, and Cancel ends the review', async () => {

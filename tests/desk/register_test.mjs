@@ -41,6 +41,10 @@ async function chooseEncoding(page, encoding, cells) {
   await question.selectOption(encoding);
   await answerSource(page);
 }
+/** Once a test has given the register a column with a status, a table without it is in doubt too. */
+async function confirmDoubts(page) {
+  for (const answer of await page.getByLabel('The rows are right').all()) await answer.check();
+}
 const button = (page, name) => page.getByRole('button', { name, exact: true });
 const heading = (page, name) => page.getByRole('heading', { name, exact: true });
 /** The page as it is without the result of the last publication. */
@@ -209,6 +213,7 @@ test('formulas and scripts in a table are text', async () => {
     page,
     table([`0021/24;03.02.2024;Vega;Rosa;Mujer;14.01.2024;${script}`, `0022/24;03.02.2024;=cmd|'/C calc'!A0;Rosa;Mujer;14.01.2024;Ibarra`], `${script}.csv`),
   );
+  await confirmDoubts(page);
   await button(page, 'Publish 2 records').click();
   await heading(page, '2 records are attested').waitFor();
   await find(page, '0022/24');
@@ -285,6 +290,37 @@ test('a record is found, corrected, suspended and revoked', async () => {
     ({ stdout }) => JSON.parse(stdout).successor.attestation_number === survivor,
   );
   assert.equal(JSON.parse(symbolon('--json', 'records', 'show', '0002/24', '--profile', profile)).status, 'revoked');
+});
+
+test('a form takes a doubtful value only with a tick, which lapses when the value changes', async () => {
+  const page = await open(desk.address);
+  const [place, tick] = [page.getByLabel('Place of birth', { exact: true }), page.getByLabel('This is right as it stands')];
+  await page.getByRole('button', { name: 'New record' }).click();
+  for (const [label, text] of Object.entries({ 'Family name': 'NULL', 'Given names': 'Iris', 'Number in the register': '0701/24' })) await page.getByLabel(new RegExp(`^${label}( \\(|$)`)).fill(text);
+  await page.getByLabel('Sex').selectOption('Female');
+  for (const [part, text] of Object.entries({ Day: '7', Month: '1', Year: '2024' })) await page.getByRole('group', { name: 'Date of birth' }).getByLabel(part).fill(text);
+  await button(page, 'Continue').click();
+  assert.match(await page.getByRole('alert').innerText(), /Family name: This text may mean “none”/);
+  await wellMade(page);
+  await tick.check();
+  await place.fill('Ibarra');
+  await button(page, 'Continue').click();
+  await page.getByLabel('Legal retention period').fill('100');
+  await download(page, () => button(page, 'Register and print the certificate').click());
+
+  await find(page, '0701/24');
+  await button(page, 'Correct').click();
+  await place.fill('Otav?lo');
+  await button(page, 'Continue').click();
+  await tick.check();
+  await place.fill('Iba?ra');
+  await button(page, 'Continue').click();
+  assert.equal(await tick.isChecked(), false);
+  await tick.check();
+  for (const name of ['Continue', 'Correct this record']) await button(page, name).click();
+  await page.getByText('Correct your own register, too.').waitFor();
+  const { attributes } = JSON.parse(symbolon('--json', 'records', 'show', '0701/24', '--profile', profile));
+  assert.deepEqual([attributes.family_name, attributes.birth_place], ['NULL', 'Iba?ra']);
 });
 
 test('a clerk says what the statuses mean, and confirms what a later table does', async () => {
@@ -384,6 +420,7 @@ longTest('two desks work at once', async () => {
   await Promise.all(
     pages.map(async (page, desk_number) => {
       await choose(page, table([31, 32].map((n) => `${n}-${desk_number}/24;03.02.2024;Lara;Ana;Mujer;14.01.2024;Ibarra`)));
+      await confirmDoubts(page);
       await button(page, 'Publish 2 records').click();
       await heading(page, '2 records are attested').waitFor();
     }),
@@ -517,6 +554,7 @@ test('a wrong cell of a workbook is corrected on the page', async () => {
   await page.getByText('Ada Salas: 30.02.2024').waitFor();
   await wellMade(page);
   await correct('13.02.2024');
+  await confirmDoubts(page);
   await button(page, 'Publish 3 records').click();
   await heading(page, '3 records are attested').waitFor();
   const born = (number) => JSON.parse(symbolon('--json', 'records', 'show', number, '--profile', profile)).attributes.birth_date;
@@ -617,6 +655,7 @@ test('a clerk names the columns of both names, and two columns with a status', a
   await say(page, 'Tolto', 'Status of the record');
   for (const [text, status] of Object.entries({ V: 'valid', A: 'leave_out', 0: 'valid', 1: 'leave_out' }))
     await page.getByLabel(`“${text}” means`).selectOption(status);
+  await confirmDoubts(page);
   await button(page, 'Publish 1 record').click();
   await button(page, 'Choose another file').click();
   const { attributes } = JSON.parse(symbolon('--json', 'records', 'show', '0970/24', '--profile', profile));
@@ -669,6 +708,7 @@ test('one choice settles a column and its words', async () => {
 test('a clerk says once that a further table is a list of statuses', async () => {
   const page = await start();
   await choose(page, table(['0981/24;03.02.2024;Mora;Noa;Mujer;14.01.2024;Ibarra']));
+  await confirmDoubts(page);
   await button(page, 'Publish 1 record').click();
   await heading(page, '1 record is attested').waitFor();
   const report = (word) => page.setInputFiles('input[type=file]', {

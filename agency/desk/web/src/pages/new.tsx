@@ -78,7 +78,7 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
   const chooseType = (next: string) => {
     const country = `${next}_country`;
     setTypedYears(undefined);
-    fill({ [`${type}_country`]: '', [`${type}_subdivision`]: '', [country]: values[country] || defaultsFor(next, about)[country] }, { type: next, keep_years: null });
+    fill({ [`${type}_country`]: '', [`${type}_subdivision`]: '', [country]: values[country] || defaultsFor(next, about)[country] }, { type: next, keep_years: null, accept_doubts: [] });
   };
   const add = (more: RequestOf<'records add'>) => callWithVault('records add', { ...draft.request, attributes: JSON.stringify(attributesOf(type, values)), ...more }, draft.why);
   // Unless the clerk has chosen otherwise, a person whose other record is hidden stays hidden.
@@ -133,6 +133,8 @@ function NewRecord({ about, begun: { types, form, first, refused }, onEnd }: { a
       type={type}
       values={values}
       onType={fill}
+      accepted={draft.request.accept_doubts}
+      onAccept={(names) => draft.change({ accept_doubts: names })}
       isDecided={decide === 'valid'}
       onDecide={(isDecided) => draft.change({ decide: isDecided ? 'valid' : '' })}
       checksAtOnce={refused !== undefined}

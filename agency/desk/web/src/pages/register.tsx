@@ -1,11 +1,13 @@
 import { useEffect, useRef, useState } from 'preact/hooks';
 import type { RequestOf } from '../call';
 import { type About, DeskError, finish, type Job, type Json, read, saveAs, send } from '../desk';
+import type { DoubtQuestion } from '../operations';
 import { Action } from '../parts/actions';
 import { Edited, type Edits, type Mending, MendingContext, SaveCorrections, withEdit } from '../parts/cells';
+import { type DoubtAnswers, DoubtQuestions, keyOfDoubt } from '../parts/doubts';
 import { countOpen, Meanings } from '../parts/meanings';
 import { finishAt, type Outcome, takePageRequest } from '../parts/page_request';
-import { Corrections, DecideRows, Examples, forecastsHold, freshIn, haveLostZeros, Kept, mayBeOlder, Problems, Statuses, statusesIn, type Sum, totals, Twice } from '../parts/findings';
+import { badIn, Corrections, DecideRows, Examples, forecastsHold, freshIn, haveLostZeros, Kept, mayBeOlder, Problems, Statuses, statusesIn, type Sum, totals, Twice } from '../parts/findings';
 import { Folded } from '../parts/folded';
 import { Tick } from '../parts/form';
 import { Print } from '../parts/print';
@@ -15,7 +17,7 @@ import { Renumber } from '../parts/renumber';
 import { NOTHING_SAID, type Said } from '../parts/proposal';
 import { Heading } from '../parts/heading';
 import { lastTableJob, type SentTable } from '../parts/sent_table';
-import { keptRows, look, type Source, type Table } from '../parts/table_check';
+import { checkRows, keptRows, look, type Source, type Table } from '../parts/table_check';
 import { Trouble } from '../parts/trouble';
 import { contentOf, discardDraft, loadDrafts, saveDraft } from '../parts/drafts';
 import { callWithVault, jobWithVault } from '../parts/vault';
@@ -71,11 +73,13 @@ interface ReviewProps {
   busy: boolean;
   onSay: (say: (said: Said) => Said) => void;
   onEdit: Mending['onEdit'];
+  answers?: DoubtAnswers;
+  onAnswer: (doubt: DoubtQuestion, answer: string) => void;
   onPublish: (options: RequestOf<'publish'>) => void;
   onFile: OnFile;
   onCancel: () => void;
 }
-function Review({ table, busy, onSay, onEdit, onPublish, onFile, onCancel }: ReviewProps) {
+function Review({ table, busy, onSay, onEdit, answers, onAnswer, onPublish, onFile, onCancel }: ReviewProps) {
   const { proposal } = table;
   const isRenumbered = table.checked?.sums.some(({ reason }) => reason === 'new_numbering');
   const checked = isRenumbered ? undefined : table.checked;
@@ -83,7 +87,7 @@ function Review({ table, busy, onSay, onEdit, onPublish, onFile, onCancel }: Rev
   const attestsRevoked = confirmedFor === table;
   const publish = (options: RequestOf<'publish'>) => onPublish({ ...options, attest_revoked: attestsRevoked });
   const hasDecisions = attestsRevoked || !!checked?.revoked_attested || !!table.decide;
-  const open = proposal ? countOpen(proposal) : 0;
+  const open = proposal ? countOpen(proposal) : Number(!!table.encoding_question);
   const mending = table.cells && { cells: table.cells, edits: table.edits, onEdit };
   const isAsking = proposal?.questions.length || proposal?.columns.some(({ attribute, values }) => attribute && Object.values(values).includes(null));
   const waits = busy || open > 0;
@@ -95,6 +99,8 @@ function Review({ table, busy, onSay, onEdit, onPublish, onFile, onCancel }: Rev
   const andStatuses = statuses > 0 && t('register.comma') + t(revoked > 0 ? 'register.and_revoke' : 'register.and_statuses', { count: number(revoked || statuses) });
   const decision = table.held && <DecideRows held={table.held} decide={table.decide} onDecide={(decide) => onSay((said) => ({ ...said, decide }))} />;
   const leftOut = { skip_bad: true };
+  const changesNothing = fresh + statuses === 0 && !canCorrect && !hasDecisions;
+  const hasDoubts = !!checked && table.doubts.length > 0;
   return (
     <MendingContext.Provider value={mending}>
       <section>
@@ -113,8 +119,9 @@ function Review({ table, busy, onSay, onEdit, onPublish, onFile, onCancel }: Rev
       {checked && statuses > 0 && open === 0 && <Statuses checked={checked} />}
       {/* What a text means is asked before its rows are called wrong. */}
       {checked && !isAsking && <Problems checked={checked} decision={decision} />}
-      {proposal && <Meanings proposal={proposal} onSay={onSay} />}
+      <Meanings table={table} onSay={onSay} />
       {checked && !!isAsking && <Problems checked={checked} decision={decision} />}
+      {checked && open === 0 && <DoubtQuestions raised={table.doubts} open={checked.doubts} answers={answers} onAnswer={onAnswer} />}
       {mending && table.mended && <Edited mending={mending} files={table.mended} name={table.name} />}
       {checked && checked.kept.length > 0 && <Kept checked={checked} />}
       {checked && checked.twice.length > 0 && <Twice checked={checked} />}
@@ -122,7 +129,8 @@ function Review({ table, busy, onSay, onEdit, onPublish, onFile, onCancel }: Rev
       {checked && checked.examples.length > 0 && <Examples checked={checked} />}
       <section>
         {open > 0 && <p>{t('question.first')}</p>}
-        {open === 0 && fresh + statuses === 0 && !canCorrect && !hasDecisions && !isRenumbered && !(decision && checked?.refused) && <p>{t(checked ? 'register.nothing' : 'register.not_yet')}</p>}
+        {open === 0 && changesNothing && !isRenumbered && !checked?.in_doubt && !(decision && checked?.refused) && <p>{t(checked ? 'register.nothing' : 'register.not_yet')}</p>}
+        {open === 0 && !!checked?.in_doubt && <p>{t('doubt.waiting', { count: number(checked.in_doubt) })}</p>}
         {!!checked?.revoked_unconfirmed && (
           <Tick label={t('register.attest_revoked', { count: number(checked.revoked_unconfirmed) })} checked={attestsRevoked} onTick={(ticked) => setConfirmedFor(ticked ? table : undefined)} />
         )}
@@ -160,6 +168,7 @@ function Review({ table, busy, onSay, onEdit, onPublish, onFile, onCancel }: Rev
               {revoked > 0 && andStatuses}
             </button>
           )}
+          {changesNothing && hasDoubts && <Action label={t('doubt.save')} disabled={waits} onClick={() => publish(leftOut)} />}
           <FileButton label={t('register.other')} quiet={!(canCorrect && mayBeOlder(checked) && fresh === 0)} onFile={onFile} />
           <Action label={t('wallet.cancel')} disabled={busy} onClick={onCancel} />
         </div>
@@ -187,6 +196,7 @@ async function leftOut(result: Json): Promise<Blob> {
   const inCell = (words: string) => words.replace(/"/g, '""');
   for (const { reason, sentence } of result.sums as Sum[]) text = text.replaceAll(inCell(sentence), inCell(whyOf(reason, 1, sentence)));
   text = text.replace('What is wrong', t('register.what_is_wrong')).replace(/See line (\d+)\./g, (_, line) => t('register.see_line', { line }));
+  text = text.replaceAll('The row waits for an answer in `symbolon records cases`.', inCell(t('doubt.row_waits')));
   return new Blob(['\ufeff', text], { type: 'text/csv' });
 }
 
@@ -237,6 +247,11 @@ function Published({ result, onFile }: { result: Json; onFile: OnFile }) {
           {t('limit.still_waits')} <a href="#start/case">{t('limit.open')}</a>
         </p>
       )}
+      {result.in_doubt > 0 && (
+        <p class="notice">
+          {t('doubt.waiting', { count: number(result.in_doubt) })} <a href="#start/case">{t('doubt.open')}</a>
+        </p>
+      )}
       {result.corrected > 0 && <p>{counted('register.corrected', result.corrected)}</p>}
       {result.still_suspended > 0 && <p>{t('register.still_suspended', { count: number(result.still_suspended) })}</p>}
       {result.attested > 0 && statusesIn(result) > 0 && <p>{t('register.statuses_done', { count: number(statusesIn(result)) })}</p>}
@@ -247,9 +262,9 @@ function Published({ result, onFile }: { result: Json; onFile: OnFile }) {
         <Print label={counted('register.print', result.attested)} attestations={certificates} name={`${t('register.certificates_name')}-${result.batches[0].first_attestation}`} />
       )}
       {result.mended && <SaveCorrections files={result.mended} name={result.name} />}
-      {result.refused > 0 && (
+      {badIn(result) > 0 && (
         <>
-          <h2>{counted('register.refused', result.refused)}</h2>
+          <h2>{counted('register.refused', badIn(result))}</h2>
           <p>{t('register.refused_next')}</p>
         </>
       )}
@@ -344,13 +359,13 @@ export function Register(_: { about: About }) {
       keep({ table: await look(await sourceOf(), said.current, edits.current) });
     });
   const open = (file: File | undefined) => file && begin(async () => ({ name: file.name, file: await send(file, 'csv') }));
-  const lookAgain = () =>
+  const lookAgain = (onlyAtRows = false) =>
     void attempt(async () => {
       const mine = latest.current;
       const { name, file, kept } = table!;
       if (!undoing) saveDraft(TABLE_DRAFT, { source: { name, file, kept }, said: said.current, edits: edits.current } satisfies TableDraft);
       setUnfinished(undefined);
-      const next = await look(table!, said.current, edits.current);
+      const next = await (onlyAtRows ? checkRows(table!, said.current) : look(table!, said.current, edits.current));
       if (mine === latest.current) keep({ table: next });
     });
   const say = (change: (said: Said) => Said) => {
@@ -358,6 +373,10 @@ export function Register(_: { about: About }) {
     said.current = change(said.current);
     if (said.current.answer.sheet !== sheet) edits.current = {}; // they were for the lines of the other sheet
     lookAgain();
+  };
+  const answer = (doubt: DoubtQuestion, given: string) => {
+    said.current = { ...said.current, doubts: { ...said.current.doubts, [keyOfDoubt(doubt)]: given } };
+    lookAgain(!busy && !error); // Otherwise `table` may lack the last change.
   };
   const edit = (line: string, column: number, text: string) => {
     edits.current = withEdit(edits.current, table!.cells!, line, column, text);
@@ -371,8 +390,8 @@ export function Register(_: { about: About }) {
       if (about.item && !last.result.held) await callWithVault('records waiting', { dismiss: [about.item], without_records: true });
     });
   const publish = (options: RequestOf<'publish'>) => {
-    const { name, file, mapping, mended, kept, decide } = table!;
-    const request = { file: mended?.out ?? file, mapping, name, yes: true, decide: decide || '', ...options };
+    const { name, file, mapping, mended, kept, decide, answers } = table!;
+    const request = { file: mended?.out ?? file, mapping, name, yes: true, decide: decide || '', doubts: answers, ...options };
     return sendTable({ page: 'register', name, request, mended, item: kept?.item });
   };
   const cancel = () =>
@@ -397,14 +416,14 @@ export function Register(_: { about: About }) {
         <>
           <Undo key={earlier?.mapping} of={undoing} earlier={earlier} chooseEarlier={<FileButton label={t('undo.choose_table')} onFile={open} />} onDone={() => setUndone(true)} onBack={() => undo(undefined)} />
           {table && !earlier && <p class="notice">{t('question.first')}</p>}
-          {table?.proposal && !isUndone && <Meanings proposal={table.proposal} onSay={say} />}
+          {table && !isUndone && <Meanings table={table} onSay={say} />}
         </>
       ) : result?.held ? (
         <HeldTable id={result.past_limit_case} onPublish={() => sendTable(result.sent)} onClosed={(outcome) => (leave(), finishAt('register', outcome))} onFile={open} />
       ) : result ? (
         <Published result={result} onFile={open} />
       ) : table ? (
-        <Review table={table} busy={busy} onSay={say} onEdit={edit} onPublish={publish} onFile={open} onCancel={cancel} />
+        <Review table={table} busy={busy} onSay={say} onEdit={edit} answers={said.current.doubts} onAnswer={answer} onPublish={publish} onFile={open} onCancel={cancel} />
       ) : (
         ready && <Choose onFile={open} />
       )}

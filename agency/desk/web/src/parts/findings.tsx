@@ -1,5 +1,6 @@
 import type { ComponentChildren } from 'preact';
 import { useMemo, useState } from 'preact/hooks';
+import type { DoubtQuestion } from '../operations';
 import { counted, day, number, t, whyOf, word } from '../words';
 import { Attributes } from './attributes';
 import { labelOf, numberOf, slotsOf, typedIn, whose } from './catalogue';
@@ -18,6 +19,8 @@ export interface Checked {
   corrected: number;
   refused: number;
   kept_refused: number;
+  in_doubt: number;
+  doubts: DoubtQuestion[];
   left_out: number;
   revoked_attested: number;
   revoked_unconfirmed: number;
@@ -52,6 +55,12 @@ export interface Sum {
 
 export const freshIn = (checked: Checked) => checked.rows - checked.unchanged - checked.ended - checked.corrected;
 
+/** The program counts the rows that only wait for the answer to a doubt as refused too. */
+export const badIn = ({ refused, in_doubt }: Pick<Checked, 'refused' | 'in_doubt'>) => refused - in_doubt;
+
+type Finding = Pick<Sum, 'column' | 'reason'>;
+export const isSameFinding = (one: Finding, other: Finding) => one.column === other.column && one.reason === other.reason;
+
 export const forecastsHold = ({ reason }: Sum) => reason === 'past_limit';
 
 export const statusesIn = ({ statuses }: Pick<Checked, 'statuses'>) => statuses.revoked + statuses.suspended + statuses.reinstated;
@@ -63,9 +72,10 @@ export function totals(checked: Checked): string {
     changed: checked.corrected,
     unchanged: checked.unchanged,
     ended: checked.ended,
-    bad: checked.refused,
+    bad: badIn(checked),
   });
   const said = parts.filter(([, count]) => count > 0).map(([what, count]) => counted(`register.total_${what}`, count));
+  if (checked.in_doubt > 0) said.push(t('doubt.total', { count: number(checked.in_doubt) }));
   if (checked.left_out > 0) said.push(t('register.left_out', { count: number(checked.left_out) }));
   return counted('register.total', checked.rows + checked.refused + checked.left_out, { parts: said.join(t('register.comma')) });
 }
@@ -97,11 +107,11 @@ export function Examples({ checked }: { checked: Checked }) {
 }
 
 /** "Line 43, 0041/2023, Françoise KOUASSI: 31.02.2024" */
-function Rows({ rows }: { rows: Row[] }) {
+export function Rows({ rows }: { rows: (Omit<Row, 'reason' | 'earlier_line'> & { earlier_line?: number; rows?: number })[] }) {
   return (
     <ul class="rows">
-      {rows.map(({ line, column, whose: who, value, earlier_line: earlier }) => (
-        <li key={line}>
+      {rows.map(({ line, column, whose: who, value, earlier_line: earlier = 0, rows: alike = 0 }) => (
+        <li key={`${line} ${who}`}>
           {t('register.line', { line })}
           {who && (
             <>
@@ -118,6 +128,7 @@ function Rows({ rows }: { rows: Row[] }) {
               </>
             )
           )}
+          {alike > 1 && ` ${t('doubt.alike', { count: number(alike) })}`}
           <CellFields line={line} column={column} />
         </li>
       ))}
@@ -142,7 +153,7 @@ function Sums({ sums, rows, most, type, keptRefused = 0 }: { sums: Sum[]; rows: 
     <>
       {joined(sums).map((sum) => {
         const refused = sum.reason === 'needs_decision' ? keptRefused : 0;
-        const mine = rows.filter(({ column, reason }) => column === sum.column && reason === sum.reason);
+        const mine = rows.filter((row) => isSameFinding(row, sum));
         const first = mine.length > most + 1 ? mine.slice(0, most) : mine;
         return (
           <div class="finding" key={sum.column + sum.reason}>
@@ -193,13 +204,15 @@ export function DecideRows({ held, decide = '', onDecide }: { held: Held; decide
 /** What is wrong in the table, and what to do about it. */
 export function Problems({ checked, decision }: { checked: Checked; decision: ComponentChildren }) {
   const warnings = checked.warnings.filter((sum) => !forecastsHold(sum));
+  const inDoubt = (sum: Sum) => checked.doubts.find((doubt) => isSameFinding(doubt, sum))?.rows ?? 0;
+  const sums = checked.sums.filter((sum) => inDoubt(sum) === 0 || sum.rows > inDoubt(sum));
   return (
     <>
-      {checked.refused > 0 && (
+      {badIn(checked) > 0 && (
         <section class="trouble">
-          <h2>{counted('register.bad', checked.refused)}</h2>
-          {checked.sums.some(({ reason }) => reason !== 'needs_decision') && <p>{t('register.bad_next')}</p>}
-          <Sums sums={checked.sums} rows={checked.refusals} most={MOST_BAD_ROWS} type={checked.record_type} keptRefused={checked.kept_refused} />
+          <h2>{counted('register.bad', badIn(checked))}</h2>
+          {sums.some(({ reason }) => reason !== 'needs_decision') && <p>{t('register.bad_next')}</p>}
+          <Sums sums={sums} rows={checked.refusals} most={MOST_BAD_ROWS} type={checked.record_type} keptRefused={checked.kept_refused} />
         </section>
       )}
       {warnings.length > 0 && (

@@ -52,17 +52,20 @@ export interface EntryProps {
   label: string;
   hint?: string;
   error?: string;
+  /** These stand below the error. */
+  doubts?: ComponentChildren;
   value: string;
   onValue: (value: string) => void;
 }
 
 const described = ({ id, error }: EntryProps) => ({ 'aria-describedby': `${id}-said`, 'aria-invalid': !!error });
 
-function Remarks({ id, hint, error }: EntryProps) {
+function Remarks({ id, hint, error, doubts }: EntryProps) {
   return (
     <div id={`${id}-said`}>
       {hint && <p class="hint">{hint}</p>}
       {error && <p class="mistake">{error}</p>}
+      {doubts}
     </div>
   );
 }

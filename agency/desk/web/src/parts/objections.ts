@@ -1,5 +1,7 @@
 // Says in the page's language why a record waits for a clerk.
 import { t, word } from '../words';
+import { labelOf } from './catalogue';
+import { whyOfField } from './form';
 import { causeNames } from './why';
 
 const SAID_AS: Record<string, string> = {
@@ -17,6 +19,8 @@ export const sentenceOf = (reason: string) => word(OF_TABLES.includes(reason) ? 
 /** Translates a text such as "repeats_ended (attestation 12: fraud); repeats_row". A page that shows the record needs no number. */
 export function objectionsIn(text: string, withNumbers = true): string {
   const translate = (objection: string) => {
+    const [, attribute, doubt] = /^doubtful_value \((\w+): (\w+)\)/.exec(objection) ?? [];
+    if (doubt) return `${labelOf(attribute)}: ${whyOfField(doubt)}`;
     const [, number, grounds] = /\(attestation (\d+)(?:: ([\w, ]+))?\)/.exec(objection) ?? [];
     const evidence = [withNumbers && number && `${t('attestation')}: ${number}`, grounds && `${t('log.ground')}: ${causeNames(grounds.split(', '))}`].filter(Boolean);
     return sentenceOf(objection.split(' ')[0]) + (evidence.length > 0 ? ` (${evidence.join(' · ')})` : '');

@@ -10,6 +10,8 @@ export interface Outcome {
   toPrint?: number | null;
   /** The table that this case has held can now be published. */
   releasedCase?: number;
+  /** The rows that this doubt has held can now be published, with the table of this name. */
+  releasedDoubt?: { table: string; column: string; reason: string };
 }
 
 interface PageRequests {

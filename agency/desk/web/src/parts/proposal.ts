@@ -1,4 +1,5 @@
 // What the program proposes for a table, and what a person has said about it.
+import type { DoubtAnswers } from './doubts';
 
 export interface Question {
   id: string;
@@ -53,6 +54,7 @@ export interface Said {
   type?: string;
   'keep-years'?: string;
   decide?: string; // the status of the rows that wait for a decision
+  doubts?: DoubtAnswers;
   reading: string[]; // the answers of columns' choices, the oldest first
   answer: Record<string, string>;
   // These are the command's options. A draft of release 0.7.0 has them in place of `reading`.

@@ -1,7 +1,9 @@
 // A table that was sent to be published. Its file stays at the desk, so a held table needs no second upload.
 import type { RequestOf } from '../call';
 import { follow, jobs } from '../desk';
+import type { TableReport } from '../operations';
 import type { MendedFiles } from './cells';
+import { isSameFinding } from './findings';
 import { finishAt, type Outcome, sendTo } from './page_request';
 
 /** Its job carries this as `about`. */
@@ -16,16 +18,20 @@ export interface SentTable {
 
 export const lastTableJob = async () => (await jobs()).filter((one) => one.about?.page === 'register').pop();
 
-async function tableHeldBy(id: number): Promise<SentTable | undefined> {
-  const job = await lastTableJob();
+async function tableReleasedBy({ releasedCase, releasedDoubt: doubt }: Outcome): Promise<SentTable | undefined> {
+  const job = releasedCase || doubt ? await lastTableJob() : undefined;
   if (!job?.done) return undefined;
   const { objects } = await follow(job, undefined, true);
-  return objects?.at(-1)?.past_limit_case === id ? job.about : undefined;
+  const [sent, report]: [SentTable, Partial<TableReport> | undefined] = [job.about, objects?.at(-1)];
+  if (!doubt) return report?.past_limit_case === releasedCase ? sent : undefined;
+  if (sent.name !== doubt.table || !report?.doubts?.some((one) => isSameFinding(one, doubt))) return undefined;
+  // The first run has dismissed the item, and its decision was about other rows.
+  return { ...sent, item: undefined, request: { ...sent.request, decide: '' } };
 }
 
 /** Leaves a finished task. If that has released the caller's last table, the table is published now. */
 export async function finishTask(address: string, outcome?: Outcome): Promise<void> {
-  const table = outcome?.releasedCase && (await tableHeldBy(outcome.releasedCase).catch(() => undefined));
+  const table = outcome && (await tableReleasedBy(outcome).catch(() => undefined));
   if (table) sendTo('register', { again: table });
   else finishAt(address, outcome);
 }

@@ -1,7 +1,10 @@
 // What the program makes of a table, with all that a person has said about it and corrected in it.
+import type { RequestOf } from '../call';
 import { newFile, run, send } from '../desk';
+import type { DoubtQuestion } from '../operations';
 import type { Cells, Edits, MendedFiles } from './cells';
-import { type Checked, type Held, heldIn } from './findings';
+import { statedAnswers } from './doubts';
+import { type Checked, type Held, heldIn, isSameFinding } from './findings';
 import { hasOpenColumn, type Proposal, type Question, type Said, withoutAnswers } from './proposal';
 import { whyNoPeriod } from './retention';
 import { callWithVault } from './vault';
@@ -16,10 +19,15 @@ export interface Source {
 export interface Table extends Source {
   mapping: string;
   proposal?: Proposal;
+  /** There is no proposal until this question is answered. */
+  encoding_question?: Question;
   checked?: Checked;
   /** The rows that wait for a decision, and what the clerk has decided. */
   held?: Held;
   decide?: string;
+  /** The doubts that it has raised, and the answers with which it was checked. */
+  doubts: DoubtQuestion[];
+  answers?: RequestOf<'publish'>['doubts'];
   edits: Edits;
   /** Of the lines with a finding or a correction. */
   cells?: Cells;
@@ -33,15 +41,18 @@ export async function keptRows(refused: number, name: string): Promise<Source> {
   return { name, file, kept: { item: `refused-${refused}`, mapping } };
 }
 
-async function propose(file: string, mapping: string, { column = {}, value = {}, reading, answer, type, 'keep-years': years }: Said): Promise<Proposal> {
+type Proposed = Pick<Table, 'proposal' | 'encoding_question'>;
+
+async function propose(file: string, mapping: string, { column = {}, value = {}, reading, answer, type, 'keep-years': years }: Said): Promise<Proposed> {
   const pairs = (all: Record<string, string>) => Object.entries(all).flatMap(([what, is]) => is.split('\n').map((one) => `${what}=${one}`));
   const said = { reading, column: pairs(column), value: pairs(value), answer: pairs(type ? { ...answer, type } : answer) };
   const isWrong = years !== undefined && !!whyNoPeriod(years);
   const request = { file, propose: mapping, for_person: true, by_columns: true, keep_years: years && !isWrong ? Number(years) : null, ...said };
-  const proposal = (await callWithVault('publish propose', request)) as Proposal;
+  const proposal = (await callWithVault('publish propose', request)) as Proposal | { encoding_question: Question };
+  if ('encoding_question' in proposal) return { encoding_question: proposal.encoding_question };
   // The columns stand in for the question "unused", and they also show a type that nobody had to name.
   const isAsked = ({ id, open }: Question) => id !== 'unused' && (id !== 'type' || open || !!type);
-  return { ...proposal, questions: proposal.questions.filter(isAsked), readings: reading.length, wrong_years: isWrong ? years : undefined };
+  return { proposal: { ...proposal, questions: proposal.questions.filter(isAsked), readings: reading.length, wrong_years: isWrong ? years : undefined } };
 }
 
 async function mend({ file, mapping }: Table, edits: Edits, files?: MendedFiles): Promise<Cells> {
@@ -53,7 +64,7 @@ async function mend({ file, mapping }: Table, edits: Edits, files?: MendedFiles)
 async function stillAsked(proposal: Proposal, copy: string, said: Said): Promise<Proposal> {
   const meant = proposal.columns.flatMap(({ name, attribute }) => (name && attribute ? [[name, attribute]] : []));
   const { answer } = withoutAnswers(said, (id) => id === 'sheet'); // the copy has no sheets
-  const now = await propose(copy, newFile('toml'), { ...said, type: proposal.record_type, column: { ...Object.fromEntries(meant), ...said.column }, answer });
+  const { proposal: now = proposal } = await propose(copy, newFile('toml'), { ...said, type: proposal.record_type, column: { ...Object.fromEntries(meant), ...said.column }, answer });
   const has = (column: string, text: string) => Object.keys(now.columns.find(({ name }) => name === column)?.values ?? { [text]: null }).includes(text);
   const stays = ({ id, kind }: Question) => (kind !== 'sex' && kind !== 'none') || now.questions.some((one) => one.id === id);
   return {
@@ -66,22 +77,36 @@ async function stillAsked(proposal: Proposal, copy: string, said: Said): Promise
 /** Finds out what the columns mean, and then whether all rows are good. */
 export async function look({ name, file, kept }: Source, said: Said, edits: Edits): Promise<Table> {
   const mapping = kept?.mapping ?? newFile('toml');
-  const table: Table = { name, file, kept, mapping, edits };
-  if (!kept) table.proposal = await propose(file, mapping, said);
+  const table: Table = { name, file, kept, mapping, edits, doubts: [] };
+  if (!kept) Object.assign(table, await propose(file, mapping, said));
+  if (table.encoding_question) return table;
   if (table.proposal && (table.proposal.missing.length > 0 || table.proposal.review.asks_type || hasOpenColumn(table.proposal))) return table;
   if (Object.keys(edits).length > 0) {
     table.mended = { out: newFile('csv'), changes: newFile('csv') };
     table.cells = await mend(table, edits, table.mended);
     if (table.proposal) table.proposal = await stillAsked(table.proposal, table.mended.out, said);
   }
-  const check = async (decide = '') => (await callWithVault('publish check', { file: table.mended?.out ?? file, mapping, correct: true, decide })) as Checked;
+  return checkRows(table, said);
+}
+
+/** Finds out whether all rows are good. This is enough after an answer to a doubt, which changes no column's meaning. */
+export async function checkRows(before: Table, said: Said): Promise<Table> {
+  const table = { ...before };
+  // An answer is sent only once its doubt has been raised, and it may raise further doubts.
+  const check = async (decide = ''): Promise<Checked> => {
+    table.answers = statedAnswers(table.doubts, said.doubts);
+    const checked = (await callWithVault('publish check', { file: table.mended?.out ?? table.file, mapping: table.mapping, correct: true, decide, doubts: table.answers })) as Checked;
+    const further = checked.doubts.filter((one) => !table.doubts.some((known) => isSameFinding(one, known)));
+    table.doubts = [...table.doubts, ...further];
+    return statedAnswers(further, said.doubts).length > 0 ? check(decide) : checked;
+  };
   let checked = await check();
   table.held = heldIn(checked);
   table.decide = table.held && said.decide;
   if (table.decide) checked = await check(table.decide);
-  const lines = [...checked.refusals, ...checked.odd].map(({ line }) => String(line));
-  if (lines.length > 0) {
-    const wanted = Object.fromEntries([...lines, ...Object.keys(edits)].map((line) => [line, {}]));
+  const lines = [...checked.refusals, ...checked.odd, ...table.doubts.flatMap(({ examples = [] }) => examples)].map(({ line }) => String(line));
+  if (lines.some((line) => !table.cells?.rows[line])) {
+    const wanted = Object.fromEntries([...lines, ...Object.keys(table.edits)].map((line) => [line, {}]));
     table.cells = await mend(table, wanted).catch(() => table.cells); // a file that cannot be read has no cells, and the check says why
   }
   return { ...table, checked };

@@ -17,7 +17,7 @@ export function KeepPublished({ of: { changes, examples = [] }, disabled, onKeep
   const names = changed.filter((name) => !changed.some((other) => name === `${other}_latin`));
   const [name, setName] = useState(names[0]);
   const all = examples.flatMap(({ act, record: { attributes: before }, row }) =>
-    act === 'correct' && row && before[name] !== row.attributes[name] ? [{ label: whose(before), before, after: row.attributes }] : [],
+    ['correct', 'misfit'].includes(act) && row && before[name] !== row.attributes[name] ? [{ label: whose(before), before, after: row.attributes }] : [],
   );
   const distinct = all.filter((one) => one === all.find(({ before, after }) => before[name] === one.before[name] && after[name] === one.after[name]));
   return (

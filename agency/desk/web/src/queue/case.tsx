@@ -8,6 +8,7 @@ import { useLoad } from '../parts/attempt';
 import { Attributes } from '../parts/attributes';
 import { numberOf, typedIn, whose } from '../parts/catalogue';
 import { Comparison, type Side, sideOf } from '../parts/comparison';
+import { RowsInDoubt, whyInDoubt } from '../parts/doubts';
 import { Heading } from '../parts/heading';
 import { objectionsIn, sentenceOf } from '../parts/objections';
 import { goTo, type Outcome } from '../parts/page_request';
@@ -31,13 +32,17 @@ const CONSEQUENCES: Record<string, Key> = {
   'ignore-action': 'case.ignore_action_what',
   apply: 'limit.apply_what',
   discard: 'limit.discard_what',
+  real: 'doubt.real_what',
+  none: 'doubt.none_what',
+  'leave-out': 'doubt.leave_out_what',
 };
 
 /** Whether the case is about what a source sends, and not about one row or one record's values. */
 export const isAboutSource = ({ reason }: ShownCase) => ['past_limit', 'replaced_documents', 'returned_row'].includes(reason);
 
 /** Says what this answer has achieved. */
-export function outcomeOfAnswer({ id, changes }: ShownCase, answer: string): Outcome {
+export function outcomeOfAnswer({ id, changes, doubt, origin }: ShownCase, answer: string): Outcome {
+  if (doubt && answer !== 'leave-out') return { said: t('doubt.answered'), releasedDoubt: { table: origin, column: doubt.column, reason: doubt.reason } };
   if (answer === 'discard') return { said: t('limit.discarded') };
   if (!changes?.needs_table) return { said: t('case.closed') };
   return { said: t(answer === 'keep-published' ? 'limit.kept' : 'limit.confirmed'), releasedCase: id };
@@ -61,6 +66,7 @@ function Documents({ of: { documents = [], document_count: count = 0 } }: { of: 
 /** Compares the case's row, or else its record, with each of the other records. */
 export function Evidence({ of: one }: { of: ShownCase }) {
   if (one.changes) return <WaitingChanges changes={one.changes} examples={one.examples ?? []} />;
+  if (one.doubt) return <RowsInDoubt of={one.doubt} />;
   if (one.documents) return <Documents of={one} />;
   const { row, record, against } = one;
   const held: Side[] = row ? [{ title: t('differences.after'), type: row.record_type, attributes: { ...row.attributes, [numberOf(row.record_type)]: row.number } }] : [];
@@ -76,14 +82,16 @@ export function Evidence({ of: one }: { of: ShownCase }) {
   );
 }
 
-function whyItWaits({ reason, evidence, row, against, status_in_table, not_applied }: ShownCase) {
+function whyItWaits({ reason, evidence, row, against, status_in_table, not_applied, doubt }: ShownCase) {
+  if (doubt) return whyInDoubt(doubt);
   if (status_in_table && not_applied) return `${word('case.table_says', status_in_table)} ${word('case.not_applied', not_applied)}`;
   return row && reason !== 'unknown_number' ? objectionsIn(evidence, !against) : sentenceOf(reason);
 }
 
-function titleOf({ reason, evidence, row, record, changes, document_count: documents }: ShownCase): string {
+function titleOf({ reason, evidence, row, record, changes, doubt, document_count: documents }: ShownCase): string {
   const subject = row ?? record;
   if (subject) return whose(subject.attributes);
+  if (doubt) return t('doubt.title') + (doubt.column && `: \u2068${doubt.column}\u2069`);
   if (reason === 'unknown_action') return `${t('case.action_title')}: \u2068${evidence}\u2069`;
   if (documents !== undefined) return `${t('case.replaced_title')}: ${number(documents)}`;
   return t(changes ? (changes.needs_table ? 'limit.held' : 'limit.title') : 'case.title');
@@ -123,7 +131,7 @@ export function CaseTask({ id, forOffice, ifClosed, onDone }: CaseProps) {
   };
   return (
     <section aria-busy={busy}>
-      <p class="caption">{t(`queue.status.${reason === 'duplicate' ? reason : (row && one.can_accept) || one.changes ? 'held' : 'to_review'}`)}</p>
+      <p class="caption">{t(`queue.status.${reason === 'duplicate' ? reason : (row && one.can_accept) || one.changes || one.doubt ? 'held' : 'to_review'}`)}</p>
       <Heading dir="auto">{titleOf(one)}</Heading>
       {!one.changes && (
         <p class="hint breakable">

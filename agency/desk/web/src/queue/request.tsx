@@ -40,7 +40,7 @@ export const actName = (act: string) => (STAFF_CHANGES[act] ? t(STAFF_CHANGES[ac
 
 const OVERRIDES = 'overrides: ';
 // The request itself shows these fields of its call. Any other is listed, so that a new option cannot be overlooked.
-const SHOWN_OPTIONS = ['words', 'attestation', 'id', 'notice', 'yes', 'type', 'attributes', 'set', 'answer', 'survivor', 'keep_years', 'restricted', 'adoption', 'unlinked', 'decide', 'cause', 'reference'];
+const SHOWN_OPTIONS = ['words', 'attestation', 'id', 'notice', 'yes', 'type', 'attributes', 'set', 'answer', 'survivor', 'keep_years', 'restricted', 'adoption', 'unlinked', 'decide', 'accept_doubts', 'cause', 'reference'];
 
 /** A row of a table, as the request has it: "PENA<CRUZ, ANA, 2024-01-12; birth_place: Quito → Ibarra". */
 const readable = (line: string) =>

@@ -28,7 +28,7 @@ const STATUSES: Record<string, [Colour, next: Key]> = {
   print: ['blue', 'print'],
 };
 
-const CASES_OF_SOURCES: Record<string, Key> = { past_limit: 'limit.title', replaced_documents: 'case.replaced_title', unknown_action: 'case.action_title' };
+const CASES_OF_SOURCES: Record<string, Key> = { past_limit: 'limit.title', doubt: 'doubt.title', replaced_documents: 'case.replaced_title', unknown_action: 'case.action_title' };
 
 /** Only its draft says who a new record is about. */
 export function named(row: TaskRow): TaskRow {

@@ -79,7 +79,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
   const first = callIn(kept?.text);
   if (addressParts()[3] === 'adoption') first.request.adoption ??= true;
   const draft = useDraft('records correct', kept?.form ?? `correct ${attestation}`, first, () => ({ attestation }));
-  const { decide } = draft.request;
+  const { decide, accept_doubts } = draft.request;
   const needsApproval = useNeedsApproval(about.user && 'correct');
   const before = asTyped(record);
   const typed = valuesIn(draft.request.set);
@@ -88,7 +88,7 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
   const set = Object.keys(typed).filter((name) => now[name] !== was[name]).map((name) => `${name}=${now[name] ?? ''}`);
   const check = async () => {
     if (set.length === 0) throw new DeskError(t('records.same'));
-    return callWithVault('records check-correction', { attestation: [attestation], set, to_correct: true }).catch(ifReplaced(onReplaced));
+    return callWithVault('records check-correction', { attestation: [attestation], set, accept_doubts, to_correct: true }).catch(ifReplaced(onReplaced));
   };
   const send = (isHeld: boolean) => callWithVault('records correct', { ...draft.request, attestation: [attestation], set, decide: isHeld ? decide : '', yes: true }, draft.why);
   const whoseIs = (
@@ -120,6 +120,8 @@ export function Correction({ about, record, kept, onReplaced }: Props) {
       type={type}
       values={values}
       onType={(part) => draft.change({ set: settingsOf({ ...typed, ...part }).filter((one) => !settingsOf(before).includes(one)), decide: '' })}
+      accepted={accept_doubts}
+      onAccept={(names) => draft.change({ accept_doubts: names })}
       isDecided={decide === 'valid'}
       onDecide={(isDecided) => draft.change({ decide: isDecided ? 'valid' : '' })}
       check={check}

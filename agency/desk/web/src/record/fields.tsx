@@ -5,7 +5,7 @@ import { provincesOf } from '../desk';
 import type { RecordView } from '../operations';
 import { asRegistered, labelOf, labelOfValue, numberOf, OTHER_SCRIPT, type Slot, slotsOf } from '../parts/catalogue';
 import { type Choice, countriesFor, twoLetters } from '../parts/choices';
-import { ChoiceEntry, DateEntry, type EntryProps, type Mistake, TextEntry } from '../parts/form';
+import { ChoiceEntry, DateEntry, type EntryProps, type Mistake, TextEntry, Tick } from '../parts/form';
 import { language, readableName, t } from '../words';
 import { attributesIn, type Values } from './draft';
 
@@ -56,19 +56,32 @@ function Province({ country, ...props }: EntryProps & { country: string }) {
   return <ChoiceEntry {...props} hint={country ? undefined : t('new.country_first')} choices={[NONE, ...names]} />;
 }
 
+/** A doubt about the value of a field. */
+export interface FieldDoubt extends Mistake {
+  isAccepted: boolean;
+  onTick: (isAccepted: boolean) => void;
+}
+
 interface Props {
   type: string;
   draft: Values;
   mistakes: Mistake[];
+  doubts: FieldDoubt[];
   onType: (change: Values) => void;
 }
 
-function SlotEntry({ slot, type, draft, mistakes, onType }: Props & { slot: Slot }) {
+function SlotEntry({ slot, type, draft, mistakes, doubts, onType }: Props & { slot: Slot }) {
   const { name } = slot;
   const isInZone = !!draft.passport_mrz?.trim() && type === 'visa' && IN_PASSPORT_ZONE.test(name);
   const label = slot.presence === 'required' && !isInZone ? t('new.required', { label: labelOf(name) }) : labelOf(name);
   const error = mistakes.filter(({ id }) => id === name).map(({ sentence }) => sentence).join(' ');
-  const props: EntryProps = { id: name, label, error, value: draft[name] ?? '', onValue: (value) => onType({ [name]: value }) };
+  const ticks = doubts.filter(({ id }) => id === name).map(({ sentence, isAccepted, onTick }) => (
+    <div key={sentence} class="notice brief" role="group" aria-label={sentence}>
+      <p>{sentence}</p>
+      <Tick label={t('doubt.tick')} checked={isAccepted} onTick={onTick} />
+    </div>
+  ));
+  const props: EntryProps = { id: name, label, error, doubts: ticks, value: draft[name] ?? '', onValue: (value) => onType({ [name]: value }) };
   const country = name.replace(/subdivision$/, 'country');
   if (slot.values) return <ChoiceEntry {...props} choices={[NONE, ...slot.values.map((one): Choice => [one, labelOfValue(slot, one)])]} />;
   if (slot.type === 'country')
@@ -82,7 +95,7 @@ function SlotEntry({ slot, type, draft, mistakes, onType }: Props & { slot: Slot
 }
 
 export function RecordFields(props: Props) {
-  const { type, draft, mistakes } = props;
+  const { type, draft, mistakes, doubts } = props;
   const slots = fieldsOf(type);
   // The Latin form of a name is asked for where it cannot follow by itself.
   const isUsual = ({ name, presence }: Slot) =>
@@ -93,7 +106,7 @@ export function RecordFields(props: Props) {
   // A passport's zone comes first, because it saves typing the person.
   const zone = slots.find(({ name }) => name === 'passport_mrz');
   const others = slots.filter((slot) => !isUsual(slot));
-  const hasOthers = others.some(({ name }) => draft[name] || mistakes.some(({ id }) => id === name));
+  const hasOthers = others.some(({ name }) => draft[name] || [...mistakes, ...doubts].some(({ id }) => id === name));
   return (
     <>
       {zone && show(zone)}

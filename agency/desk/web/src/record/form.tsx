@@ -17,13 +17,16 @@ import { t } from '../words';
 import type { Values } from './draft';
 import { fieldsOf, RecordFields } from './fields';
 import { useReviewStep } from './review_step';
+import { doubtNamed, nameOfDoubt, outlasting } from './ticks';
+
+type Problem = Mistake & { isDoubt?: boolean };
 
 /** Returns them in the order of the form. What is wrong with the whole record is about its number. */
-function mistakesOf(type: string, problems: RecordProblem[]): Mistake[] {
+function mistakesOf(type: string, problems: Pick<RecordProblem, 'attribute' | 'reason' | 'is_doubt'>[]): Problem[] {
   const names = fieldsOf(type).map(({ name }) => name);
-  const all = problems.map(({ attribute, reason }) => {
+  const all = problems.map(({ attribute, reason, is_doubt: isDoubt }) => {
     const id = names.includes(attribute) ? attribute : numberOf(type);
-    return { id, label: labelOf(attribute || id), sentence: whyOfField(reason) };
+    return { id, label: labelOf(attribute || id), sentence: whyOfField(reason), isDoubt };
   });
   return all.sort((a, b) => names.indexOf(a.id) - names.indexOf(b.id));
 }
@@ -43,7 +46,8 @@ interface DoubtsProps {
 }
 /** Shows what speaks against a record. Its author and its approver see the same. */
 export function Doubts({ type, check: { objections, against, warnings, grounds }, attributes, stated = [] }: DoubtsProps) {
-  const others = mistakesOf(type, warnings.filter(({ reason }) => !objections || reason !== 'person_was_revoked'));
+  const isStated = ({ attribute, reason }: RecordProblem) => (reason === 'person_was_revoked' ? !!objections : stated.some((line) => line.includes(`(${attribute}: ${reason})`)));
+  const others = mistakesOf(type, warnings.filter((one) => !isStated(one)));
   return (
     <>
       {(objections ? !stated.includes(objections) : against) && (
@@ -75,6 +79,9 @@ interface Props<Check> {
   type: string;
   values: Values;
   onType: (part: Values) => void;
+  /** The names of the doubts that the clerk has ticked. */
+  accepted?: string[];
+  onAccept: (names: string[]) => void;
   /** The clerk has confirmed the record against the objections. */
   isDecided: boolean;
   onDecide: (isDecided: boolean) => void;
@@ -90,13 +97,16 @@ interface Props<Check> {
   onDiscarded: () => void;
 }
 export function RecordForm<Check extends FormCheck>(props: Props<Check>) {
-  const { titles, type, values, isDecided, draft } = props;
+  const { titles, type, values, accepted = [], isDecided, draft } = props;
   const [checked, setChecked] = useState<{ check: Check; attributes: Values }>();
-  const [mistakes, setMistakes] = useState<Mistake[]>([]);
+  const [mistakes, setMistakes] = useState<Problem[]>([]);
+  const [raised, setRaised] = useState<string[]>([]); // These doubts keep their box when its tick is taken back.
+  useEffect(() => setRaised(accepted), [type]);
   const { busy, error, setError, attempt } = useAttempt();
   const show = (check: Check) => {
     const refusals = check.refusals.filter(({ reason }) => !check.objections || reason !== 'needs_decision');
     setMistakes(mistakesOf(type, refusals));
+    setRaised([...new Set([...accepted, ...refusals.filter((one) => one.is_doubt).map(nameOfDoubt)])]);
     const number = values[numberOf(type)]?.trim().replace(/\s+/g, ' '); // The certificate has it as it was typed.
     setChecked(refusals.length > 0 ? undefined : { check, attributes: { ...check.attributes, [numberOf(type)]: number } });
   };
@@ -105,6 +115,16 @@ export function RecordForm<Check extends FormCheck>(props: Props<Check>) {
     setMistakes([]);
     setError(undefined);
   };
+  const onType = (part: Values) => {
+    setRaised(outlasting(raised, values, part));
+    if (accepted.length > 0) props.onAccept(outlasting(accepted, values, part));
+    props.onType(part);
+  };
+  const doubts = raised.map((name) => ({
+    ...mistakesOf(type, [doubtNamed(name)])[0],
+    isAccepted: accepted.includes(name),
+    onTick: (isAccepted: boolean) => props.onAccept(isAccepted ? [...accepted, name] : accepted.filter((other) => other !== name)),
+  }));
   const leaveReview = useReviewStep(!!checked && !busy, edit);
   const leaveFor = (step: () => void | Promise<void>) => () => attempt(() => leaveReview().then(step));
   const proceed = async () => {
@@ -130,7 +150,7 @@ export function RecordForm<Check extends FormCheck>(props: Props<Check>) {
         ) : (
           <>
             {props.lead}
-            <RecordFields type={type} draft={values} mistakes={mistakes} onType={props.onType} />
+            <RecordFields type={type} draft={values} mistakes={mistakes.filter(({ isDoubt }) => !isDoubt)} doubts={doubts} onType={onType} />
           </>
         )}
         <div class="choices ends">
