@@ -106,6 +106,7 @@ absl::StatusOr<app::ProposeMapping::Reply> ProposeInDialogue(const Console& cons
     request.for_person = true;
     request.by_columns = true;
     request.ask = std::bind_front(&Questioner::Ask, &questioner);
+    request.ask_encoding = std::bind_front(&Questioner::AskEncoding, &questioner);
   }
   return session.Call(request);
 }
@@ -151,7 +152,7 @@ std::string PreviewLabel(const office::WordedRow& row, const identity::Record& r
 
 void PrintProposal(const Console& console, const app::TableRequest& options,
                    const app::ProposeMapping::Reply& reply) {
-  const auto& [proposal, answers, mapping, records, review] = reply;
+  const auto& [proposal, answers, mapping, records, review, encoding_question] = reply;
   const std::string written =
       fmt::format("{} is written, for records of type {}", options.propose.c_str(), proposal.type->name);
   if (mapping.ok()) {
@@ -269,6 +270,7 @@ absl::Status MappingDialogue::Propose() {
   // Whoever brings their own answers is asked for no others, but may not know that there is another source.
   Questioner about_source(console_, Questioner::Mode::kOnlySource);
   proposing.ask = std::bind_front(&Questioner::Ask, &about_source);
+  proposing.ask_encoding = std::bind_front(&Questioner::AskEncoding, &about_source);
   ASSIGN_OR_RETURN(const auto reply, ProposeInDialogue(console_, session_, proposing, questioner_));
   if (std::error_code ignored; request_.source.empty() && AsksForSource(reply.proposal)) {
     std::filesystem::remove(file, ignored);  // The next run would take the table for a new source.

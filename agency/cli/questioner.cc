@@ -23,7 +23,6 @@
 #include "tables/mapping.h"
 #include "tables/proposal/column_choices.h"
 #include "tables/proposal/column_review.h"
-#include "tables/proposal/encoding_question.h"
 #include "tables/proposal/evident_answers.h"
 #include "tables/proposal/proposal.h"
 #include "tables/proposal/question.h"
@@ -138,10 +137,19 @@ std::optional<office::PersonsAnswers> Questioner::Ask(const office::ReviewedProp
   return std::cin && AskNext(table) ? std::optional(said_) : std::nullopt;
 }
 
+std::optional<office::PersonsAnswers> Questioner::AskEncoding(const office::Question& question) {
+  Menu menu{.question = SentenceForPerson(question), .enter_does = "stop"};
+  for (const auto& [answer, reads] : question.choices) menu.items.push_back({answer, answer, reads});
+  OfferEncodings(menu);
+  const std::optional<std::string> answer = std::cin ? menu.Ask(console_) : std::nullopt;
+  if (!answer) return std::nullopt;
+  said_ = {};
+  said_.answers[question.id] = *answer;
+  return said_;
+}
+
 bool Questioner::AskNext(const office::ReviewedProposal& table) {
   using enum office::Question::Kind;
-  if (office::UnansweredEncoding(table.proposal.questions) != nullptr)
-    return AskFirstOpen(table, {kEncoding});
   if (mode_ == Mode::kOnlySource) return AskFirstOpen(table, {kSource});
   // The source tells which attributes are needed.
   if (AskFirstOpen(table, {kSheet, kEncoding}) || AskFirstOpen(table, {kType}) ||

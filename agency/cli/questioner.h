@@ -28,6 +28,8 @@ class Questioner {
 
   // This is the callback `ask` of app::ProposeMapping. It returns all answers as soon as there is a new one.
   std::optional<office::PersonsAnswers> Ask(const office::ReviewedProposal& table);
+  // This is its callback `ask_encoding`.
+  std::optional<office::PersonsAnswers> AskEncoding(const office::Question& question);
   const office::PersonsAnswers& said() const { return said_; }
 
   // Makes the next Ask begin with a change. `typed` is empty, or a number of the overview, which a choice may follow.

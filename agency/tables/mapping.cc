@@ -336,7 +336,8 @@ void FindGuessedDate(const std::string& toml, Mapping& mapping) {
   const bool is_marked = line.find(kGuessedColumn) != std::string::npos || line.ends_with("# please check");
   // A person has said that the column serves for two dates.
   const bool is_shared = std::ranges::count(mapping.fields, field->columns, &FieldMapping::columns) > 1;
-  field->is_guessed_by_cells = is_marked && !is_shared && !SuggestsRegistration(field->columns.front());
+  field->is_guessed_by_cells =
+      is_marked && !is_shared && !NamesRegistration(MeaningOf(field->columns.front()));
 }
 
 // A missing field is one error here, and not one in every row.

@@ -60,6 +60,15 @@ class ProposedSource : public Life {
   const Paper born_;
 };
 
+TEST_F(ProposedSource, APageGetsOnlyTheQuestionAboutACodePage) {
+  ProposeMapping request = ByPerson(born_, "v\xE1lido");
+  request.by_columns = true;
+  const auto reply = Encode(Do(request));
+  EXPECT_EQ(reply.at("encoding_question").at("choices").at(0).at("reads"), "válido");
+  EXPECT_FALSE(reply.contains("record_type"));
+  EXPECT_FALSE(std::filesystem::exists(std::string(request.propose)));
+}
+
 TEST_F(ProposedSource, TheFirstSourceGetsANameWithoutAQuestionAndKeepsIt) {
   const office::Mapping first = Publish(ByPerson(born_, "suspended"));
   EXPECT_EQ(Publish(ByPerson(born_, "valid")).source, first.source);

@@ -175,6 +175,18 @@ TEST_F(BareGuess, NothingIsPublishedWhileTheOrderOfDayAndMonthIsOpen) {
   EXPECT_FALSE(IsHeldBack());
 }
 
+TEST_F(BareGuess, ABareDayMonthAndYearNeedAnAnswerToBeTheDateOfRegistration) {
+  const std::string table =
+      "Entry No.,Day,Month,Year,Surname,Sex,Date of birth\n401,14,3,2024,Torvane,F,20/02/2024\n"
+      "402,15,3,2024,Marlick,M,25/02/2024\n";
+  EXPECT_THAT(Required(Proposed(table)), Contains("attribute:registration_date"));
+  for (int night = 1; night <= 2; ++night) {
+    EXPECT_THAT(Propose(table, {{"attribute:registration_date", "Year"}, {"type", "birth"}}), IsEmpty());
+    EXPECT_THAT(Values("registration_date"), ElementsAre("2024-03-14", "2024-03-15"));
+    Remember();
+  }
+}
+
 TEST_F(BareGuess, ASecondColumnOfANameIsJoinedToTheFirst) {
   EXPECT_THAT(FirstChoices(kCongoleseBirths, "Post-nom"),
               ::testing::IsSupersetOf({"family_name", "given_name"}));
@@ -226,6 +238,13 @@ TEST_F(BareGuess, AYearWithGroupedDigitsMakesNoNumber) {
   EXPECT_THAT(Refusals(), ElementsAre("3 Year changed_number", "4 Year changed_number"));
 }
 
+TEST_F(BareGuess, AProgramsInfinityMakesNoNumber) {
+  Read(
+      "Entry No.,Registered on,Surname,Given names,Sex,Date of "
+      "birth\ninf,14/03/2022,Roth,Eva,F,13/03/2022\n");
+  EXPECT_THAT(Warnings(), ElementsAre("2 Entry No. looks_like_none"));
+}
+
 TEST_F(BareGuess, TheReplacedDocumentIsFoundByItsHeading) {
   const auto attribute = [&](const std::string& heading, const std::string& cell) {
     const Proposal proposal = Proposed(heading + ",Passport No,Surname,Date of issue\n" + cell +
@@ -241,7 +260,8 @@ TEST_F(BareGuess, TheReplacedDocumentIsFoundByItsHeading) {
     EXPECT_EQ(attribute(heading, "B7710001"), "replaces_document_number") << heading;
   EXPECT_EQ(attribute("Replaced by", "B7710001"), "");
   EXPECT_EQ(attribute("Replaced passport", "Y"), "");
-  EXPECT_NE(attribute("Old passport", "2014-05-20"), "replaces_document_number");
+  EXPECT_EQ(attribute("Old passport", "2014-05-20"), "");
+  EXPECT_EQ(attribute("Previous passport expiry", "2024-05-28"), "");
 }
 
 }  // namespace

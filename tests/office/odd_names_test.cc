@@ -138,15 +138,13 @@ TEST_F(OddTable, AnUnknownFatherHoldsARowBackButASignDoesNot) {
 
 TEST_F(OddTable, ASpareDateIsNoDateOfRegistrationInSilence) {
   for (const std::string heading : {"Licence expiry date", "Export date", "Certificate printed on",
-                                    "Date certificate printed", "Registration expiry date"}) {
+                                    "Date certificate printed", "Registration expiry date", "Date"}) {
     EXPECT_THAT(Propose(MarriagesWithDate(heading)), ElementsAre("attribute:registration_date=" + heading));
     EXPECT_THAT(Values("registration_date"), ElementsAre("2021-03-28", "2021-04-29"));
     EXPECT_TRUE(IsHeldBack()) << heading;
   }
-  for (const char* const heading : {"Registered on", "Date"}) {
-    EXPECT_THAT(Propose(MarriagesWithDate(heading)), IsEmpty());
-    EXPECT_FALSE(IsHeldBack()) << heading;
-  }
+  EXPECT_THAT(Propose(MarriagesWithDate("Registered on")), IsEmpty());
+  EXPECT_FALSE(IsHeldBack());
 }
 
 TEST_F(OddTable, TheWarningOfASpareDateLastsUntilSomebodyAnswers) {

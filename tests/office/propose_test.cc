@@ -26,9 +26,8 @@ using ::testing::Pair;
 
 const std::string kSampleFolder = SYMBOLON_SOURCE_DIR "/samples/";
 
-Proposal Propose(const std::string& file, const Answers& answers = {}) {
-  return ProposeForFile(file, {.record_type = "", .country = "", .find_provinces = {}, .answers = answers})
-      .value();
+Proposal Propose(const std::string& file) {
+  return ProposeForFile(file, {.record_type = "", .country = "", .find_provinces = {}}).value();
 }
 
 // The records of all rows. Every row must be good.
@@ -88,15 +87,14 @@ std::string Show(const identity::Record& record) {
   return out;
 }
 
-std::string FirstRecordOf(const std::string& file, const Answers& answers = {}) {
-  const std::vector<identity::Record> records = RecordsOf(file, MappingText(Propose(file, answers)));
+std::string FirstRecordOf(const std::string& file) {
+  const std::vector<identity::Record> records = RecordsOf(file, MappingText(Propose(file)));
   return records.empty() ? "" : Show(records.front());
 }
 
-// Windows-1252 with semicolons and a title, two surnames, numbers that begin again each year, H and M for men and women.
+// It has semicolons and a title, two surnames, numbers that begin again each year, H and M for men and women.
 TEST(Propose, ATableFromPeru) {
-  EXPECT_EQ(FirstRecordOf(kSampleFolder + "exports/births_per.csv", {{"encoding", "windows-1252"}}),
-            R"(family_name Rojas Quispe
+  EXPECT_EQ(FirstRecordOf(kSampleFolder + "exports/births_per.csv"), R"(family_name Rojas Quispe
 given_name Belén
 birth_date 2022-09-03
 sex F

@@ -6,6 +6,7 @@
 #include <gmock/gmock.h>
 #include <gtest/gtest.h>
 
+#include "base/error_reason.h"
 #include "files/atomic_file.h"
 #include "identity/canonical/mrz.h"
 #include "tests/identity/encoded.h"
@@ -60,8 +61,7 @@ TEST_F(RealExport, ACodePageIsAskedForOnce) {
   const auto births = [](const Lines& names) { return BirthsWith(kSurnameColumn, names); };
   const std::string table = Encoded(births({"Mădălina", "Dvořák"}), "windows-1250");
   ASSERT_TRUE(files::WriteFileAtomically(file_, table).ok());
-  EXPECT_THAT(ProposeForFile(file_, {.record_type = "", .country = "", .find_provinces = {}})->questions,
-              ElementsAre(::testing::Field(&Question::id, "encoding")));
+  EXPECT_EQ(ReasonOf(ProposeForFile(file_, {}).status()), "bad_encoding");
   Propose(table, {{"encoding", "windows-1250"}, {"type", "birth"}});
   Remember();
   // None of these shows the code page, and none makes the office forget it.
@@ -72,6 +72,28 @@ TEST_F(RealExport, ACodePageIsAskedForOnce) {
   EXPECT_THAT(Values("family_name"), ElementsAre("Mădălina", "Dvořák"));
   Propose(births({"Černý"}));
   EXPECT_THAT(Values("family_name"), ElementsAre("Černý"));
+}
+
+TEST_F(RealExport, OnlyItsSourceOrItsHeadingsGiveAFileARememberedEncoding) {
+  const auto births = [](const std::string& heading, const char* name, const char* encoding) {
+    return Encoded(absl::StrReplaceAll(BirthsWith(kSurnameColumn, {name}), {{"Surname", heading}}), encoding);
+  };
+  const auto encoding_of = [&](const std::string& table, const std::string& source = "") {
+    EXPECT_TRUE(files::WriteFileAtomically(file_, table).ok());
+    const absl::StatusOr<Proposal> proposal = ProposeForFile(
+        file_, {.record_type = "", .country = "", .find_provinces = {}, .source = source}, remembered_);
+    return proposal.ok() ? proposal->table.settings.encoding : ReasonOf(proposal.status());
+  };
+  Propose(births("Surname", "Černý", "windows-1250"), {{"encoding", "windows-1250"}, {"type", "birth"}});
+  Remember();
+  Propose(births("Фамилия", "Орлова", "koi8-r"), {{"encoding", "koi8-r"}, {"type", "birth"}});
+  Remember();
+  EXPECT_EQ(encoding_of(births("Surname", "Dvořák", "windows-1250")), "windows-1250");
+  EXPECT_EQ(encoding_of(births("Фамилия", "Белова", "koi8-r")), "koi8-r");
+  EXPECT_EQ(encoding_of(births("Фамилия", "Белова", "windows-1251")), "bad_encoding");
+  EXPECT_EQ(encoding_of(births("Surname,Remarks", "Muñoz,", "windows-1252")), "bad_encoding");
+  EXPECT_EQ(encoding_of(births("Last name", "Белова", "koi8-r"), ParseMapping(mapping_, "m.toml")->source),
+            "koi8-r");
 }
 
 TEST_F(RealExport, AFileInAnotherEncodingThanTheMappingsIsRefusedWithTheCause) {
@@ -86,6 +108,8 @@ TEST_F(RealExport, AFileInAnotherEncodingThanTheMappingsIsRefusedWithTheCause) {
        "is UTF-8, and not windows-1251"},
       {table, "utf-16le", "cannot be utf-16le"},
       {Encoded(table, "utf-16be"), "utf-8", "UTF-16 without a byte order mark"},
+      {"\uFEFF" + Encoded(table, "windows-1252"), "windows-1252", "that the file's byte order mark names"},
+      {"A\xF1o," + table, "utf-8", "This line is not utf-8"},
       {Encoded(table, "windows-1252"), "utf-8", "This line is not utf-8"}};
   for (const auto& [file, encoding, cause] : files) {
     Read(file, absl::StrReplaceAll(kEarlierMapping, {{"utf-8", encoding}}));

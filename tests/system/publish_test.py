@@ -29,10 +29,9 @@ class Proposing(unittest.TestCase):
         self.addCleanup(shutil.rmtree, self.folder)
         self.table = SAMPLES / 'exports' / 'births_per.csv'
         self.mapping = self.folder / 'births.mapping.toml'
-        self.encoding = ('--answer', 'encoding=windows-1252')
 
     def test_the_proposal_is_written_and_can_be_checked(self):
-        proposal = symbolon('publish', self.table, '--propose', self.mapping, *self.encoding)
+        proposal = symbolon('publish', self.table, '--propose', self.mapping)
         self.assertEqual(proposal.code, 0, proposal.out)
         self.assertEqual(proposal.json['mapping'], self.mapping.read_text())
         sex = next(c for c in proposal.json['columns'] if c['name'] == 'Sexo')
@@ -42,7 +41,9 @@ class Proposing(unittest.TestCase):
         self.assertEqual((checked.code, checked.json['rows']), (0, 14), checked.out)
 
     def test_a_script_has_to_name_a_code_page(self):
-        refused = symbolon('publish', self.table, '--propose', self.mapping)
+        table = self.folder / 'births.csv'
+        table.write_bytes(self.table.read_bytes().decode().encode('cp1252'))
+        refused = symbolon('publish', table, '--propose', self.mapping)
         self.assertEqual((refused.code, refused.json['error']['reason']), (2, 'bad_encoding'))
         self.assertIn("--answer 'encoding=", refused.json['error']['message'])
         self.assertFalse(self.mapping.exists())
@@ -65,11 +66,11 @@ class Proposing(unittest.TestCase):
 
     def test_no_file_is_overwritten(self):
         self.mapping.write_text('mine')
-        self.assertEqual(symbolon('publish', self.table, '--propose', self.mapping, *self.encoding).code, 2)
+        self.assertEqual(symbolon('publish', self.table, '--propose', self.mapping).code, 2)
         self.assertEqual(self.mapping.read_text(), 'mine')
 
     def test_what_a_person_reads_has_no_cells_of_the_table(self):
-        p = subprocess.run([BIN / 'symbolon', 'publish', self.table, '--propose', self.mapping, *self.encoding], capture_output=True, check=True)
+        p = subprocess.run([BIN / 'symbolon', 'publish', self.table, '--propose', self.mapping], capture_output=True, check=True)
         shown = (p.stdout + p.stderr).decode()
         self.assertIn('Departamento', shown)
         for cell in ('Quispe', 'Belén', 'Peruana', '99004915'):

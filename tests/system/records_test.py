@@ -184,7 +184,9 @@ class Records(unittest.TestCase):
         self.assertEqual(self.counts(), (0, 19, 1))
 
     def test_a_proposal_asks_a_person_and_no_script(self):
-        propose = ('publish', SAMPLES / 'exports/births_per.csv', '--profile', self.registrar, '--propose')
+        table = self.net.folder / 'births_per.csv'
+        table.write_bytes((SAMPLES / 'exports/births_per.csv').read_bytes().decode().encode('cp1252'))
+        propose = ('publish', table, '--profile', self.registrar, '--propose')
         code, seen = at_terminal('windows-1252\n' + NEW_SOURCE + '99\nnot published\n\x04', *propose, self.net.folder / 'asked.toml')
         self.assertEqual((code, seen.count('not one of the answers')), (0, 1), seen)
         self.assertRegex(seen, r'1\. windows-1252 .*[áéíóúñ]')

@@ -3,8 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <filesystem>
 #include <map>
+#include <optional>
 
 #include "app/core/context.h"
 #include "base/error_reason.h"
@@ -14,12 +14,11 @@
 #include "identity/catalogue/catalogue.h"
 #include "office/national/lists.h"
 #include "office/national/token_reach.h"
-#include "office/publish/file_source.h"
+#include "office/publish/propose.h"
 #include "office/vault/approvals/approvals.h"
 #include "office/vault/approvals/lapse_forecast.h"
 #include "office/vault/staff/sharing.h"
 #include "office/vault/staff/staff.h"
-#include "tables/proposal/encoding_question.h"
 
 namespace symbolon::app {
 namespace {
@@ -36,14 +35,10 @@ OfficeSettings SettingsOfOffices(const office::OfficePolicy& policy) {
 template <class Result>
 absl::StatusOr<Result> WithEncodingsShown(Context& context, const std::string& file,
                                           absl::StatusOr<Result> read) {
-  std::error_code error;
-  if (ReasonOf(read.status()) != "bad_encoding" || !context.options().confirm ||
-      !std::filesystem::is_regular_file(file, error))
-    return read;
-  ASSIGN_OR_RETURN(const auto source, office::FileSource::Open(file));
-  ASSIGN_OR_RETURN(const office::TableEncoding encoding, office::EncodingOfTable(source->AsTable(), {}));
-  if (!encoding.question) return read;
-  for (const auto& [name, reads] : encoding.question->choices)
+  if (ReasonOf(read.status()) != "bad_encoding" || !context.options().confirm) return read;
+  ASSIGN_OR_RETURN(const std::optional<office::Question> question, office::EncodingQuestionOf(file));
+  if (!question) return read;
+  for (const auto& [name, reads] : question->choices)
     context.options().note(fmt::format("  --answer 'encoding={}'   {}", name, reads));
   return read;
 }

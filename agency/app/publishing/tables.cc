@@ -26,7 +26,6 @@
 #include "office/vault/records/retention.h"
 #include "office/vault/sources/mapping_store.h"
 #include "office/waiting/waiting.h"
-#include "tables/proposal/encoding_question.h"
 
 namespace symbolon::app {
 namespace {
@@ -371,21 +370,28 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
   RETURN_IF_ERROR(ReadChoices(*this, known));
   known.is_for_person = for_person;
   known.issued_types = IssuedTypesOf(context, /*asks_node=*/false);
-  ASSIGN_OR_RETURN(office::ReviewedProposal table, ProposeWithAnswers(context, *this, known, said));
+  office::PersonsAnswers so_far = said;
+  absl::StatusOr<office::ReviewedProposal> first = ProposeWithAnswers(context, *this, known, so_far);
+  const bool names_encoding = known.answers.contains("encoding") || said.answers.contains("encoding");
+  if (ReasonOf(first.status()) == "bad_encoding" && !names_encoding && (ask_encoding || by_columns)) {
+    ASSIGN_OR_RETURN(std::optional<office::Question> question, office::EncodingQuestionOf(file));
+    if (question && !ask_encoding) return Reply{{}, {}, first.status(), {}, {}, std::move(question)};
+    if (const auto answered = question ? ask_encoding(*question) : std::nullopt) {
+      so_far = *answered;
+      first = ProposeWithAnswers(context, *this, known, so_far);
+    }
+  }
+  ASSIGN_OR_RETURN(office::ReviewedProposal table, std::move(first));
   // The members may have allowed the type since this computer last asked.
   if (table.proposal.forbidden_type != nullptr) {
     known.issued_types = IssuedTypesOf(context, /*asks_node=*/true);
-    ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, said));
+    ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, so_far));
   }
   RETURN_IF_ERROR(CheckChosenAttributes(known, table.proposal, by_columns));
   // The table is read again after each answer, because an answer can settle other questions or raise new ones.
   while (const std::optional<office::PersonsAnswers> more = ask ? ask(table) : std::nullopt) {
     ASSIGN_OR_RETURN(table, ProposeWithAnswers(context, *this, known, *more));
   }
-  // Only a page puts the question after this call.
-  if (const office::Question* const encoding = office::UnansweredEncoding(table.proposal.questions);
-      encoding != nullptr && (ask || !by_columns))
-    return Annotate(office::EncodingNeeded(*encoding), file);
   const std::string text = office::MappingText(table.proposal);
   RETURN_IF_ERROR(files::WriteFileAtomically(propose, text));
   Reply reply{std::move(table.proposal), known.answers, office::ParseMapping(text, propose)};
@@ -396,6 +402,10 @@ absl::StatusOr<ProposeMapping::Reply> ProposeMapping::Run(Context& context) cons
 }
 
 void to_json(Json& json, const ProposeMapping::Reply& reply) {
+  if (reply.encoding_question) {
+    json = {{"ok", true}, {"encoding_question", office::ToJson(*reply.encoding_question)}};
+    return;
+  }
   json = office::ToJson(reply.proposal);
   json["problem"] = reply.mapping.ok() ? Json() : Json(std::string(reply.mapping.status().message()));
   if (!reply.review.columns.empty() || reply.review.asks_type) json["review"] = office::ToJson(reply.review);

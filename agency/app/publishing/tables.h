@@ -112,6 +112,8 @@ struct ProposeMapping : TableRequest {
   SYMBOLON_MORE_FIELDS(TableRequest, check, for_person, by_columns, reading);
   // If set, it is called with each proposal, until it returns nothing. What it returns replaces `said`.
   std::function<std::optional<office::PersonsAnswers>(const office::ReviewedProposal&)> ask{};
+  // This one is called first if the file cannot be read without the question's answer.
+  std::function<std::optional<office::PersonsAnswers>(const office::Question&)> ask_encoding{};
   office::PersonsAnswers said{};  // in an earlier dialogue about the table
   struct Reply {
     office::Proposal proposal;
@@ -119,6 +121,8 @@ struct ProposeMapping : TableRequest {
     absl::StatusOr<office::Mapping> mapping;  // the parsed mapping, or the reason why it is not usable yet
     std::vector<office::NumberedRecord> examples{};
     office::ColumnReview review{};  // empty without `by_columns`
+    // A page gets this question, and nothing else, while the file cannot be read without its answer.
+    std::optional<office::Question> encoding_question{};
   };
   absl::StatusOr<Reply> Run(Context& context) const;
 };

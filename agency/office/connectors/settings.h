@@ -15,8 +15,8 @@ struct OpenCrvsSettings {
   std::string events;  // its events service: /events/{id}
   std::string client_id;
   std::string client_secret_file;
-  std::string public_key_file;      // of the auth service; empty: it is asked
-  std::string trigger_secret_file;  // empty: only OpenCRVS's tokens are accepted
+  std::string public_key_file;      // Without it, the auth service is asked for its key.
+  std::string trigger_secret_file;  // Without it, only OpenCRVS's tokens are accepted.
   CountrySettings country;
   uint64_t compare_hours = 24;  // 0: never
 };

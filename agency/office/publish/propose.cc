@@ -4,20 +4,22 @@
 
 #include <algorithm>
 #include <ctime>
-#include <set>
+#include <filesystem>
+#include <optional>
+#include <system_error>
+#include <utility>
 
 #include "base/status_macros.h"
 #include "office/certificate/provinces.h"
 #include "office/publish/column_questions.h"
 #include "office/publish/file_source.h"
+#include "office/publish/known_encoding.h"
 #include "office/publish/proposed_source.h"
 #include "office/publish/remembered.h"
 #include "office/publish/survey.h"
 #include "office/vault/cases/cases.h"
 #include "office/vault/sources/row_sources.h"
 #include "tables/proposal/encoding_question.h"
-#include "tables/table/encoding_check.h"
-#include "tables/text/text_decoder.h"
 
 namespace symbolon::office {
 namespace {
@@ -71,58 +73,16 @@ absl::StatusOr<bool> CoversAllCodes(Vault* vault, Mapping& before, const TableSa
   return IsFirstSinceUpgrade(*vault, before, NameOfAnsweredMapping(columns));
 }
 
-// A file that is not UTF-8 has the encoding of the remembered mapping for its columns, or else for its stated source.
-// The columns' names depend on the encoding, so they are looked up in each that the office has used.
-absl::StatusOr<TableSample> ReadInKnownEncoding(const TableFile& file, const ProposalOptions& options,
-                                                const StoredMappings& remembered) {
-  ASSIGN_OR_RETURN(TableSample unread, ReadTableSample(file, options.answers));
-  if (UnansweredEncoding(unread.questions) == nullptr) return unread;
-  const std::vector<Remembered> all = AllRemembered(remembered);
-  const auto of_source = std::ranges::find_if(all, [&](const Remembered& one) {
-    return !options.source.empty() && one.mapping.source == options.source;
-  });
-  std::set<std::string> encodings;
-  for (const Remembered& one : all) encodings.insert(one.mapping.table.encoding);
-  for (const std::string& encoding : encodings) {
-    if (!IsCodePage(encoding) && !IsWideEncoding(encoding)) continue;
-    absl::StatusOr<TableSample> table = ReadTableSample(file, {{"encoding", encoding}});
-    if (!table.ok()) continue;
-    ASSIGN_OR_RETURN(std::optional<Remembered> before, RememberedMapping(remembered, *table));
-    if (!before && of_source != all.end()) before = *of_source;
-    if (!before || before->mapping.table.encoding != encoding) continue;
-    table->questions.front().open = !before->is_answered;
-    return table;
-  }
-  return unread;
-}
-
-// A workbook, or a file with a byte order mark or only ASCII, must not make the office forget its code page.
-absl::Status KeepCodePage(const TableFile& file, const Mapping& before, TableSample& table) {
-  const std::string& encoding = before.table.encoding;
-  if (!IsCodePage(encoding) ||
-      std::ranges::count(table.questions, Question::Kind::kEncoding, &Question::kind) > 0)
-    return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::optional<std::string> contradiction, FindContradiction(file, encoding));
-  if (table.is_workbook || !contradiction) table.settings.encoding = encoding;
-  return absl::OkStatus();
-}
-
 }  // namespace
 
 absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions options,
                                         const StoredMappings& remembered, Vault* vault) {
   ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
-  ASSIGN_OR_RETURN(TableSample table, ReadInKnownEncoding(source->AsTable(), options, remembered));
-  if (UnansweredEncoding(table.questions) != nullptr) {
-    Proposal unread;
-    unread.type = identity::FindRecordType("birth");
-    unread.questions = table.questions;
-    return unread;
-  }
+  ASSIGN_OR_RETURN(TableSample table, ReadSampleOfOffice(source->AsTable(), options, remembered));
   options.find_provinces = ProvinceCodes;
   options.current_year = fmt::gmtime(std::time(nullptr)).tm_year + 1900;
   ASSIGN_OR_RETURN(std::optional<Remembered> before, RememberedMapping(remembered, table));
-  if (before) RETURN_IF_ERROR(KeepCodePage(source->AsTable(), before->mapping, table));
+  if (before) KeepCodePage(before->mapping, table);
   if (const auto said = options.answers.find("type");
       said != options.answers.end() && options.record_type.empty())
     options.record_type = said->second;
@@ -137,6 +97,14 @@ absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions
   }
   options.only_statuses = options.before != nullptr && options.before->only_statuses;
   return ProposeWithSource(table, options, AllRemembered(remembered), vault);
+}
+
+absl::StatusOr<std::optional<Question>> EncodingQuestionOf(const std::string& file) {
+  // A pipe can be read only once.
+  if (std::error_code error; !std::filesystem::is_regular_file(file, error)) return std::nullopt;
+  ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
+  ASSIGN_OR_RETURN(TableEncoding encoding, EncodingOfTable(source->AsTable(), {}));
+  return std::move(encoding.question);
 }
 
 absl::StatusOr<std::vector<NumberedRecord>> FirstRecords(const std::string& file, const Mapping& mapping) {

@@ -3,6 +3,7 @@
 
 #include <absl/status/statusor.h>
 
+#include <optional>
 #include <string>
 
 #include "client/json.h"
@@ -14,8 +15,12 @@
 namespace symbolon::office {
 
 // What the office has published before (remembered.h) counts more than a guess. `vault` has its later answers.
+// Fails with the reason "bad_encoding" if nothing names the encoding of a file that is not UTF-8.
 absl::StatusOr<Proposal> ProposeForFile(const std::string& file, ProposalOptions options,
                                         const StoredMappings& remembered = {}, class Vault* vault = nullptr);
+
+// Returns the question that a person gets after that refusal, if an answer can help.
+absl::StatusOr<std::optional<Question>> EncodingQuestionOf(const std::string& file);
 
 inline constexpr size_t kRecordsShown = 3;
 // Returns the first kRecordsShown records of the table. It reads at most a thousand rows.

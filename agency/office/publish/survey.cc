@@ -104,7 +104,12 @@ void NoteBadRow(const RecordReader& records, const SurveyedRow& row, const std::
   };
   for (const Refusal& r : row.refusals) {
     if (row.has_only_status && r.reason == identity::RejectCode::kDuplicateKey) continue;
-    add(AsRefused(r));
+    Refused refused = AsRefused(r);
+    const TableRow& read = row.cells.problem ? row.cells : records.table().header();
+    if (read.encoding_fault)
+      refused.why = ExplainEncodingFault(*read.encoding_fault, records.table().encoding(),
+                                         "`encoding` under [csv] in the mapping");
+    add(std::move(refused));
     survey.unreadable |= identity::IsOfWholeFile(r.reason);
   }
   if (HidesRows(row))
@@ -190,31 +195,6 @@ void NameWhatIsThere(const Table& table, Survey& survey) {
     if (sum.reason == identity::ReasonName(identity::RejectCode::kSeveralSheets))
       sum.sentence += fmt::format(" Add --sheet with one of: {}.", fmt::join(sheets, "; "));
   }
-}
-
-// A wrong encoding shows as a bad byte, or as a header that lacks the mapping's columns.
-absl::Status ExplainEncoding(const std::string& file, const std::string& encoding, Survey& survey) {
-  using identity::ReasonName, identity::RejectCode;
-  for (ReasonSum& sum : survey.sums) {
-    const bool is_bad_byte = sum.reason == ReasonName(RejectCode::kBadEncoding);
-    if (!is_bad_byte && sum.reason != ReasonName(RejectCode::kNoHeader) &&
-        sum.reason != ReasonName(RejectCode::kMissingColumn))
-      continue;
-    if (std::error_code error; !std::filesystem::is_regular_file(file, error)) break;
-    ASSIGN_OR_RETURN(const std::unique_ptr<FileSource> source, FileSource::Open(file));
-    ASSIGN_OR_RETURN(const std::optional<std::string> cause, FindContradiction(source->AsTable(), encoding));
-    if (cause) {
-      sum.sentence = fmt::format(
-          "{}. Correct `encoding` under [csv] in the mapping, or save the file as \"CSV UTF-8\".", *cause);
-    } else if (is_bad_byte) {
-      sum.sentence = fmt::format(
-          "This line is not {}. Save the file as \"CSV UTF-8\", or name its encoding under [csv] in the "
-          "mapping, such as "
-          "encoding = \"{}\". If only this line is damaged, type it again.",
-          encoding, encoding == "windows-1252" ? "windows-1250" : "windows-1252");
-    }
-  }
-  return absl::OkStatus();
 }
 
 // A column that is misread spoils rows that have no fault of their own.
@@ -368,7 +348,6 @@ absl::StatusOr<Survey> SurveyFile(const std::string& file, const Mapping& mappin
   NoteUnknownStatuses(mapping, survey);
   NoteDoubts(*records, survey);
   NameWhatIsThere(records->table(), survey);
-  if (!records->table().is_workbook()) RETURN_IF_ERROR(ExplainEncoding(file, mapping.table.encoding, survey));
   survey.digest = source->Finish();
   survey.trail = source->TakeTrail();
   return survey;

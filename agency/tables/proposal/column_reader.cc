@@ -112,6 +112,7 @@ absl::StatusOr<bool> ColumnReader::Next(CheckedRow& row) {
   if (row.problem == identity::RejectCode::kWrongColumnCount && row.fields.size() < sample_.columns.size())
     row.doubt = std::exchange(row.problem, std::nullopt);
   row.fault = row.problem ? identity::ReasonSentence(*row.problem) : "";
+  if (row.encoding_fault) return EncodingRefused(row, table_->encoding());
   if (row.problem && identity::IsOfWholeFile(*row.problem))
     return absl::InvalidArgumentError(fmt::format("line {}: {}", row.line, row.fault));
   if (row.doubt) WarnOf(row.line, "the row", *row.doubt);

@@ -19,7 +19,6 @@
 #include "tables/proposal/column_choices.h"
 #include "tables/proposal/column_slots.h"
 #include "tables/proposal/date_guess.h"
-#include "tables/proposal/encoding_question.h"
 #include "tables/proposal/evident_answers.h"
 #include "tables/proposal/proposal.h"
 #include "tables/proposal/question.h"
@@ -196,10 +195,6 @@ absl::StatusOr<ReviewedProposal> ProposeToPerson(
   ReviewedProposal result;
   auto& [proposal, review] = result;
   ASSIGN_OR_RETURN(proposal, propose(options));
-  if (UnansweredEncoding(proposal.questions) != nullptr) {
-    review.asks_type = true;
-    return result;
-  }
   while (AddEvidentAnswers(proposal, options, review)) {
     ASSIGN_OR_RETURN(proposal, propose(options));
   }

@@ -126,6 +126,8 @@ bool HoldsYears(const SampleColumn& column) {
 }
 
 bool NamesOtherEvent(const ColumnMeaning& heading, std::string_view attribute) {
+  // Any date under "Old passport" is one of that document.
+  if (heading.what.contains("replace")) return true;
   if (!heading.sure && heading.parts < 2) return false;
   const auto is_other = [&](std::string_view event) {
     return heading.what.contains(event) && !attribute.contains(event);

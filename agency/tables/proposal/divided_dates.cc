@@ -16,8 +16,12 @@ absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const Prop
     const std::string event = month.meaning.what.substr(0, month.meaning.what.rfind("month"));
     const auto part = [&](const std::string& what) {
       return std::ranges::find_if(columns, [&](const ColumnFacts& other) {
-        return other.column->usable && other.meaning.whose == month.meaning.whose &&
-               other.meaning.what == event + what && other.date.format.empty();
+        // The question about the date of registration takes the year's column for all three.
+        const ColumnMeaning meaning = other.is_chosen && NamesRegistration(other.meaning)
+                                          ? MeaningOf(other.column->written)
+                                          : other.meaning;
+        return other.column->usable && meaning.whose == month.meaning.whose && meaning.what == event + what &&
+               other.date.format.empty();
       });
     };
     const auto day = part("date"), year = part("year");
@@ -32,12 +36,15 @@ absl::Status AddDividedDates(const std::vector<ColumnFacts>& columns, const Prop
     const bool is_bare = is_taken(guess.slot);
     if (is_bare) guess = {identity::FindSlot(*proposal.type, "birth_date"), false};
     if (is_taken(guess.slot)) continue;
+    const bool is_confirmed = NamesRegistration(year->meaning);
+    const bool doubts_registration =
+        guess.slot->name == "registration_date" && !NamesRegistration(day->meaning) && !is_confirmed;
     ProposedField field{.slot = guess.slot,
                         .columns = {year->column->name, month.column->name, day->column->name},
                         .join = "/",
                         .format = "YYYY/MM/DD",
-                        .sure = guess.sure,
-                        .is_guessed_by_cells = is_bare};
+                        .sure = guess.sure || is_confirmed,
+                        .is_guessed_by_cells = is_bare || doubts_registration};
     // The names of the columns tell the order, but not the calendar.
     TableSample joined = proposal.table;
     const auto position = [&](const ColumnFacts& facts) { return &facts - columns.data(); };

@@ -4,6 +4,7 @@
 #include <absl/status/statusor.h>
 #include <absl/strings/ascii.h>
 #include <absl/strings/str_join.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <array>
@@ -133,6 +134,7 @@ absl::StatusOr<TableEncoding> EncodingOfTable(const TableFile& file, const Answe
   }
   ASSIGN_OR_RETURN(const EncodingSigns signs, ScanForEncoding(file));
   if (IsBinaryFile(signs.start) || HasByteOrderMark(signs.start)) return encoding;
+  encoding.is_utf8_beyond_ascii = signs.utf8.is_utf8();
   Question question{.kind = Question::Kind::kEncoding, .id = "encoding"};
   std::string shown;
   if (HasManyZeroBytes(signs.start)) {
@@ -173,6 +175,13 @@ absl::Status EncodingNeeded(const Question& question) {
                                     "--answer 'encoding=NAME', such as "
                                     "windows-1252 (Western), windows-1251 (Cyrillic) or windows-874 (Thai)";
   return WithReason(absl::InvalidArgumentError(message),
+                    identity::ReasonName(identity::RejectCode::kBadEncoding));
+}
+
+absl::Status EncodingRefused(const TableRow& row, const std::string& encoding) {
+  const std::string why = ExplainEncodingFault(row.encoding_fault.value_or(EncodingFault::kBadByte), encoding,
+                                               "the answer \"encoding\"");
+  return WithReason(absl::InvalidArgumentError(fmt::format("line {}: {}", row.line, why)),
                     identity::ReasonName(identity::RejectCode::kBadEncoding));
 }
 

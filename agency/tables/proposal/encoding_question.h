@@ -16,6 +16,7 @@ namespace symbolon::office {
 
 struct TableEncoding {
   std::string name = "utf-8";
+  bool is_utf8_beyond_ascii = false;   // No code page fits the file, which has no byte order mark.
   std::optional<Question> question{};  // While it is open, the table cannot be read.
 };
 
@@ -27,5 +28,8 @@ const Question* UnansweredEncoding(const std::vector<Question>& questions);
 
 // Returns the refusal for a caller who has left that question open. Its reason is "bad_encoding".
 absl::Status EncodingNeeded(const Question& question);
+
+// Returns the refusal of a table whose `row` has an encoding fault. It has the same reason.
+absl::Status EncodingRefused(const TableRow& row, const std::string& encoding);
 
 }  // namespace symbolon::office

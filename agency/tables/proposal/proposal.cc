@@ -135,8 +135,7 @@ class Proposer {
     const auto said = options_.answers.find("attribute:" + std::string(missing->name));
     if (said != options_.answers.end() && said->second.starts_with("same:")) return;
     ProposedField field = CandidateFrom(*found, {missing, false}).field;
-    field.is_guessed_by_cells =
-        missing->name != "registration_date" || !SuggestsRegistration(found->column->name);
+    field.is_guessed_by_cells = missing->name != "registration_date" || !NamesRegistration(found->meaning);
     result_.Add(std::move(field));
   }
 
@@ -157,8 +156,8 @@ class Proposer {
       field.calendar = facts.date.calendar;
       field.sure &= !field.format.empty();
       candidate.understood = field.format.empty() ? 0 : 1;
-      // "Date certificate printed" has the words of a date of registration, and one more.
-      field.is_guessed_by_cells = guess.slot->name == "registration_date" && !facts.meaning.sure;
+      field.is_guessed_by_cells =
+          guess.slot->name == "registration_date" && !NamesRegistration(facts.meaning);
     } else if (HasTranslation(*guess.slot) && facts.column->values.size() > kMostCodes) {
       candidate.understood = 0;
       field.sure = false;

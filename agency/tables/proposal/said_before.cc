@@ -47,6 +47,13 @@ bool IsChosen(const ProposedField& field, const ProposalOptions& options) {
                      [&](const auto& choice) { return choice.second == field.slot->name; });
 }
 
+// A job repeats the answer that has confirmed the three columns of a date by the first one.
+bool ConfirmsDividedDate(const ProposedField& field, const ProposalOptions& options) {
+  if (!HoldsDate(*field.slot) || field.columns.size() < 2) return false;
+  const auto said = options.chosen.find(field.columns.front());
+  return said != options.chosen.end() && said->second == field.slot->name;
+}
+
 // Translates a column of countries that no heading has led to. A column of provinces may give their countries, too.
 Translations CountriesIn(const ProposedField& field, const Mapping& before, const Proposal& proposal) {
   const SampleColumn* const column = proposal.OnlyColumnOf(field);
@@ -93,7 +100,7 @@ void KeepWhatWasSaid(const ProposalOptions& options, Proposal& proposal) {
         !options.before_is_answered && std::ranges::any_of(guessed, [&](const ProposedField& guess) {
           return guess.slot == field.slot && (guess.join_is_guess || guess.columns != field.columns);
         });
-    if (IsChosen(field, options)) continue;
+    if (IsChosen(field, options) && !ConfirmsDividedDate(field, options)) continue;
     // Texts that were in no table before.
     const auto same = std::find_if(guessed.begin(), guessed.end(), [&](const ProposedField& guess) {
       return guess.slot == field.slot && guess.columns == field.columns;

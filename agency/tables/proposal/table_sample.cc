@@ -7,11 +7,9 @@
 
 #include <algorithm>
 
-#include "base/error_reason.h"
 #include "base/status_macros.h"
 #include "identity/canonical/text.h"
 #include "tables/proposal/encoding_question.h"
-#include "tables/table/encoding_check.h"
 #include "tables/text/cell_guess.h"
 #include "tables/text/column_meaning.h"
 #include "tables/text/sum_row.h"
@@ -123,7 +121,8 @@ class Sampler {
   size_t rare_bytes_ = 0;
 };
 
-absl::Status WhyNoSample(const TableRow& row) {
+absl::Status WhyNoSample(const Table& table, const TableRow& row) {
+  if (row.encoding_fault) return EncodingRefused(row, table.encoding());
   if (row.problem == identity::RejectCode::kNoHeader) {
     return absl::InvalidArgumentError(
         "none of the first ten lines has names for the columns: write a name above each column, such as "
@@ -132,14 +131,6 @@ absl::Status WhyNoSample(const TableRow& row) {
   return absl::InvalidArgumentError(
       fmt::format("line {}: {}", row.line,
                   identity::ReasonSentence(row.problem.value_or(identity::RejectCode::kNoHeader))));
-}
-
-absl::Status CheckEncodingOfSample(const TableFile& file, const TableEncoding& encoding) {
-  if (!encoding.question) return absl::OkStatus();
-  ASSIGN_OR_RETURN(const std::optional<std::string> cause, FindContradiction(file, encoding.name));
-  if (!cause) return absl::OkStatus();
-  return WithReason(absl::InvalidArgumentError(*cause + ". Correct the answer \"encoding\", or leave it out"),
-                    identity::ReasonName(identity::RejectCode::kBadEncoding));
 }
 
 // A sheet with notes or a list of codes is no rival of the register.
@@ -236,13 +227,13 @@ absl::StatusOr<TableSample> ReadTableSample(const TableFile& file, const Answers
   sample.settings.encoding = encoding.name;
   if (encoding.question) sample.questions.push_back(*encoding.question);
   if (UnansweredEncoding(sample.questions) != nullptr) return sample;
-  RETURN_IF_ERROR(CheckEncodingOfSample(file, encoding));
+  sample.is_utf8_beyond_ascii = encoding.is_utf8_beyond_ascii;
   const auto sheet = answers.find("sheet");
   ASSIGN_OR_RETURN(
       const std::unique_ptr<Table> table,
       Table::Open(file, {encoding.name, {}, sheet == answers.end() ? "" : sheet->second}, score));
   RETURN_IF_ERROR(AskForSheet(*table, answers, sample));
-  if (table->header().problem) return WhyNoSample(table->header());
+  if (table->header().problem) return WhyNoSample(*table, table->header());
   sample.is_workbook = table->is_workbook();
   sample.settings.delimiter = table->delimiter();
   sample.title = table->title();
@@ -251,10 +242,13 @@ absl::StatusOr<TableSample> ReadTableSample(const TableFile& file, const Answers
   for (TableRow row;;) {
     ASSIGN_OR_RETURN(const bool more, table->Next(row));
     if (!more) break;
+    // The rows above a bad byte may revoke records, so they get their mapping.
+    const bool is_bad_byte = row.encoding_fault == EncodingFault::kBadByte ||
+                             row.encoding_fault == EncodingFault::kBadByteUnderMark;
     if (!row.problem) {
       sampler.See(row.fields);
-    } else if (identity::IsOfWholeFile(*row.problem) && row.problem != identity::RejectCode::kBadEncoding) {
-      return WhyNoSample(row);
+    } else if (identity::IsOfWholeFile(*row.problem) && !is_bad_byte) {
+      return WhyNoSample(*table, row);
     }
   }
   ASSIGN_OR_RETURN(std::vector<ColumnGroup> groups, table->Groups());

@@ -26,7 +26,8 @@ struct SampleColumn {
 struct TableSample {
   TableSettings settings;  // for a mapping file; they name a sheet only if several have records
   bool is_workbook = false;
-  std::string title;  // what stands above the header
+  bool is_utf8_beyond_ascii = false;  // This is as in TableEncoding.
+  std::string title;                  // what stands above the header
   uint64_t header_line = 1;
   std::vector<SampleColumn> columns;
   std::vector<std::vector<std::string>> rows;  // cells as CanonicalText() gives them

@@ -3,6 +3,8 @@
 #include <sodium.h>
 
 #include <algorithm>
+#include <optional>
+#include <utility>
 
 #include "base/status_macros.h"
 
@@ -53,11 +55,11 @@ absl::Status CsvReader::Refill() {
     if (utf8_.is_utf8()) {
       Wipe(text_);
       text_.clear();
+      encoding_fault_ = EncodingFault::kIsUtf8;
+    } else if (!is_valid) {
+      encoding_fault_ = decoder_.has_mark() ? EncodingFault::kBadByteUnderMark : EncodingFault::kBadByte;
     }
-    if (!is_valid || utf8_.is_utf8()) {
-      bad_encoding_ = true;
-      at_end_ = true;
-    }
+    at_end_ |= encoding_fault_.has_value();
   }
   return absl::OkStatus();
 }
@@ -93,6 +95,7 @@ void CsvReader::Begin(TableRow& row) {
   row.kinds.clear();
   row.problem.reset();
   row.problem_field = 0;
+  row.encoding_fault.reset();
   row.doubt.reset();
   for (std::string& field : row.fields) Wipe(field);
   row.fields.clear();
@@ -164,8 +167,8 @@ void CsvReader::Problem(TableRow& row, identity::RejectCode code) {
 }
 
 bool CsvReader::Finish(TableRow& row) {
-  if (bad_encoding_) {
-    bad_encoding_ = false;
+  if (encoding_fault_) {
+    row.encoding_fault = std::exchange(encoding_fault_, std::nullopt);
     row.problem = identity::RejectCode::kBadEncoding;
     row.line = line_ + (after_cr_ ? 1 : 0);
     row.problem_field = row.fields.size();

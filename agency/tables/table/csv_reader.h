@@ -7,6 +7,7 @@
 
 #include <cstdint>
 #include <functional>
+#include <optional>
 #include <string>
 
 #include "tables/table/encoding_check.h"
@@ -51,7 +52,7 @@ class CsvReader : public RowSource {
   std::string text_;     // its UTF-8
   size_t position_ = 0;  // in text_
   bool at_end_ = false;
-  bool bad_encoding_ = false;
+  std::optional<EncodingFault> encoding_fault_;
   bool past_limit_ = false;
 
   State state_ = State::kRowStart;

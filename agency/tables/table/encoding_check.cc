@@ -1,6 +1,5 @@
 #include "tables/table/encoding_check.h"
 
-#include <absl/status/statusor.h>
 #include <fmt/format.h>
 #include <sodium.h>
 
@@ -9,9 +8,10 @@
 #include <cstdint>
 #include <optional>
 #include <string>
+#include <string_view>
+#include <utility>
 
 #include "base/bytes.h"
-#include "base/status_macros.h"
 #include "tables/table/table_row.h"
 #include "tables/text/text_decoder.h"
 
@@ -59,27 +59,38 @@ bool HasManyZeroBytes(ByteView start) {
   return zeros > 1 && zeros * kMostBytesForAZero > counted.size();
 }
 
-absl::StatusOr<std::optional<std::string>> FindContradiction(const TableFile& file,
-                                                             const std::string& encoding) {
-  std::string buffer(kWatchedBytes, '\0');
-  ASSIGN_OR_RETURN(size_t count, file.read(0, buffer.data(), buffer.size()));
-  const ByteView start(buffer.data(), count);
+std::optional<EncodingFault> FindContradiction(ByteView start, bool is_whole, const std::string& encoding) {
   if (start.empty() || HasByteOrderMark(start)) return std::nullopt;
-  if (IsWideEncoding(encoding)) {
-    if (start.contains('\0')) return std::nullopt;
-    return fmt::format("The file has no zero bytes, so it cannot be {}", encoding);
-  }
-  if (HasManyZeroBytes(start))
-    return "The file has zero bytes, so it is probably UTF-16 without a byte order mark";
+  if (IsWideEncoding(encoding))
+    return start.contains('\0') ? std::nullopt : std::optional(EncodingFault::kIsNotWide);
+  if (HasManyZeroBytes(start)) return EncodingFault::kIsWide;
   if (!IsCodePage(encoding)) return std::nullopt;
   Utf8Watch watch;
-  for (uint64_t at = count;; at += count) {
-    watch.See(ByteView(buffer.data(), count), /*last=*/count == 0 && at >= file.size);
-    if (watch.is_settled() || count == 0) break;
-    ASSIGN_OR_RETURN(count, file.read(at, buffer.data(), buffer.size()));
+  watch.See(start, is_whole);
+  return watch.is_utf8() ? std::optional(EncodingFault::kIsUtf8) : std::nullopt;
+}
+
+std::string ExplainEncodingFault(EncodingFault fault, const std::string& encoding, std::string_view setting) {
+  const std::string remedy = fmt::format("Correct {}, or save the file as \"CSV UTF-8\".", setting);
+  switch (fault) {
+    case EncodingFault::kBadByte:
+      return fmt::format(
+          "This line is not {}. Save the file as \"CSV UTF-8\", or let {} name its encoding, such as {}. If "
+          "only "
+          "this line is damaged, type it again.",
+          encoding, setting, encoding == "windows-1252" ? "windows-1250" : "windows-1252");
+    case EncodingFault::kBadByteUnderMark:
+      return "This line is not in the encoding that the file's byte order mark names. Type the line again, "
+             "or "
+             "export the table again.";
+    case EncodingFault::kIsUtf8:
+      return fmt::format("The file is UTF-8, and not {}. {}", encoding, remedy);
+    case EncodingFault::kIsWide:
+      return "The file has zero bytes, so it is probably UTF-16 without a byte order mark. " + remedy;
+    case EncodingFault::kIsNotWide:
+      return fmt::format("The file has no zero bytes, so it cannot be {}. {}", encoding, remedy);
   }
-  if (!watch.is_utf8()) return std::nullopt;
-  return fmt::format("The file is UTF-8, and not {}", encoding);
+  std::unreachable();
 }
 
 }  // namespace symbolon::office

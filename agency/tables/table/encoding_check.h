@@ -2,11 +2,10 @@
 // Finds the files that contradict their named encoding, although it has a letter for each of their bytes. Such a file is
 // refused, and never read in another encoding.
 
-#include <absl/status/statusor.h>
-
 #include <cstddef>
 #include <optional>
 #include <string>
+#include <string_view>
 
 #include "base/bytes.h"
 #include "tables/table/table_row.h"
@@ -38,9 +37,10 @@ bool IsUtf8BeyondAscii(ByteView file);
 // Whether the file begins with as many zero bytes as UTF-16 has. A stray one is only a fault of its row.
 bool HasManyZeroBytes(ByteView start);
 
-// Reads the file as far as needed. If it contradicts the encoding, returns the cause as a sentence without its full stop.
-// If `file.read` ends before `file.size`, only what that start proves counts.
-absl::StatusOr<std::optional<std::string>> FindContradiction(const TableFile& file,
-                                                             const std::string& encoding);
+// Returns what the start of a file proves against the encoding. `is_whole` says that the file ends there.
+std::optional<EncodingFault> FindContradiction(ByteView start, bool is_whole, const std::string& encoding);
+
+// Returns the cause and the way out, as sentences. `setting` is the place that names the encoding, such as "the answer".
+std::string ExplainEncodingFault(EncodingFault fault, const std::string& encoding, std::string_view setting);
 
 }  // namespace symbolon::office

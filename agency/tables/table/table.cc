@@ -160,6 +160,7 @@ struct Table::Top {
     const TableRow& cause = last && identity::IsOfWholeFile(*last) ? rows.back() : rows.front();
     why.line = cause.line;
     why.problem = cause.problem.value_or(identity::RejectCode::kNoHeader);
+    why.encoding_fault = cause.encoding_fault;
     return why;
   }
 };
@@ -204,25 +205,23 @@ absl::StatusOr<std::unique_ptr<Table>> Table::Open(const TableFile& file, const 
 
 absl::Status Table::OpenText(const TableFile& file, std::string start, const TableSettings& settings,
                              const HeaderScore& score) {
-  const std::string& encoding = settings.encoding;
-  // The digest of a published file covers all reads, so only the start is read twice. CsvReader watches the rest.
-  TableFile only_start = FileOfBytes(start);
-  only_start.size += start.size() == kStartBytes ? 1 : 0;
-  ASSIGN_OR_RETURN(const std::optional<std::string> contradiction, FindContradiction(only_start, encoding));
-  if (contradiction) return Rejected(identity::RejectCode::kBadEncoding);
+  encoding_ = settings.encoding;
+  // A wrong encoding would hide the header. CsvReader watches the rest of the file.
+  header_.encoding_fault = FindContradiction(start, /*is_whole=*/start.size() < kStartBytes, encoding_);
+  if (header_.encoding_fault) return Rejected(identity::RejectCode::kBadEncoding);
   std::vector<char> delimiters(std::begin(kDelimiters), std::end(kDelimiters));
   std::stable_partition(delimiters.begin(), delimiters.end(),
                         [&](char c) { return c == settings.delimiter; });
   std::optional<Top> best;
   for (const char delimiter : delimiters) {
-    ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(encoding));
+    ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(encoding_));
     CsvReader trial(StartAndRest(start, FileOfBytes("")), std::move(decoder), delimiter);
     ASSIGN_OR_RETURN(Top top, Top::Read(trial, score, settings.is_form));
     if (best && top.Rank() <= best->Rank()) continue;
     best = std::move(top);
     delimiter_ = delimiter;
   }
-  ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(encoding));
+  ASSIGN_OR_RETURN(TextDecoder decoder, TextDecoder::Create(encoding_));
   return Begin(
       std::make_unique<CsvReader>(StartAndRest(std::move(start), file), std::move(decoder), delimiter_),
       score, settings.is_form);

@@ -91,6 +91,8 @@ class Table {
   const std::string& title() const { return title_; }
   bool is_workbook() const { return workbook_ != nullptr; }
   char delimiter() const { return delimiter_; }
+  // The encoding that was named for a text file.
+  const std::string& encoding() const { return encoding_; }
   // The sheet that is read: TableSettings::sheet if it exists, or else the first sheet with the highest header score.
   const std::string& sheet() const { return sheet_; }
   // All visible sheets that have a header and a row below it.
@@ -118,6 +120,7 @@ class Table {
   bool has_distant_headings_ = false;    // whether an empty row separates these headings from the header
   LastValues last_values_;
   char delimiter_ = ',';
+  std::string encoding_;
   std::string sheet_;
   std::vector<SheetFit> sheets_;
   std::vector<std::string> filled_sheets_;

@@ -39,6 +39,15 @@ enum class CellKind : uint8_t {
   kNoResult,  // a formula whose result was not saved
 };
 
+// Why a text file cannot be read in its encoding.
+enum class EncodingFault : uint8_t {
+  kBadByte,           // A byte is not valid in the named encoding.
+  kBadByteUnderMark,  // A byte is not valid in the encoding of the file's byte order mark.
+  kIsUtf8,            // A code page is named, but the file is UTF-8 with letters beyond ASCII.
+  kIsWide,            // The file has the zero bytes of UTF-16, but no byte order mark.
+  kIsNotWide,         // UTF-16 or UTF-32 is named, but the file has no zero byte.
+};
+
 struct TableRow {
   uint64_t line = 0;                // physical line where the row starts, or its number in the sheet; from 1
   std::vector<std::string> fields;  // UTF-8
@@ -48,6 +57,8 @@ struct TableRow {
   // After a problem of the whole file (IsOfWholeFile), no row follows.
   std::optional<identity::RejectCode> problem;
   size_t problem_field = 0;
+  // It is set if the problem is kBadEncoding in a text file.
+  std::optional<EncodingFault> encoding_fault{};
   // A warning that the row may be unwanted or incomplete: kHiddenRow, kStruckRow or kCutLine.
   std::optional<identity::RejectCode> doubt;
   // In a workbook with colours, each field has a number for its fill and font colour together. 0 is black on white.

@@ -67,8 +67,9 @@ bool IsPerhapsNone(std::string_view text) {
 }
 
 bool IsProgramsNone(std::string_view text) {
-  constexpr std::string_view kSpellings[] = {"\\N", "NULL", "null", "(null)", "<null>", "NA",       "<NA>",
-                                             "NaN", "nan",  "NaT",  "None",   "nil",    "undefined"};
+  constexpr std::string_view kSpellings[] = {"\\N",  "NULL", "null",      "(null)", "<null>",
+                                             "NA",   "<NA>", "NaN",       "nan",    "NaT",
+                                             "None", "nil",  "undefined", "inf",    "-inf"};
   return std::ranges::find(kSpellings, text) != std::end(kSpellings);
 }
 

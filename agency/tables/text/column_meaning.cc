@@ -141,11 +141,10 @@ ColumnMeaning MeaningOf(std::string_view column_name) {
   return meaning;
 }
 
-bool SuggestsRegistration(std::string_view column_name) {
-  const ColumnMeaning meaning = MeaningOf(column_name);
+bool NamesRegistration(const ColumnMeaning& meaning) {
   // A further word changes the meaning: "Date certificate printed", "Registration expiry date".
-  return meaning.sure && (meaning.what == "date" || meaning.what.ends_with("registration") ||
-                          meaning.what.ends_with("registration_date"));
+  return meaning.sure &&
+         (meaning.what.ends_with("registration") || meaning.what.ends_with("registration_date"));
 }
 
 // Without merged cells, the last heading seems to reach over all further columns.

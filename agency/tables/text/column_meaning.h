@@ -18,8 +18,8 @@ struct ColumnMeaning {
 
 ColumnMeaning MeaningOf(std::string_view column_name);
 
-// Whether the name of a column of dates suggests the date of registration, as "Registered on" and a bare "Date" do.
-bool SuggestsRegistration(std::string_view column_name);
+// Whether the heading of a column of dates names the date of registration, as "Registered on" does, but no bare "Date".
+bool NamesRegistration(const ColumnMeaning& meaning);
 
 struct ColumnGroup {
   std::string heading{};    // empty: the column is in no group

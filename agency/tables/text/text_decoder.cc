@@ -76,6 +76,7 @@ class TextDecoder::Impl {
       : converter_(std::move(converter)), replaces_(bad_byte == BadByte::kIsReplaced) {}
 
   bool reads_code_page() const { return FamilyOf(converter_) == EncodingFamily::kCodePage; }
+  bool has_mark() const { return has_mark_; }
 
   bool Decode(ByteView bytes, bool last, std::string& out) {
     if (started_) return Convert(bytes, last, out);
@@ -86,6 +87,7 @@ class TextDecoder::Impl {
     int32_t mark = 0;
     if (Converter marked = ConverterOfMark(start_, mark); marked.isValid()) {
       converter_ = std::move(marked);
+      has_mark_ = true;
       start_.erase(0, static_cast<size_t>(mark));
     }
     const bool is_valid = Convert(start_, false, out);
@@ -99,6 +101,10 @@ class TextDecoder::Impl {
     UChar units[4 * kSliceBytes];
     const char* source = bytes.data();
     const char* const end = source + bytes.size();
+    // The control characters of ISO 8859 are letters in Windows's code pages, and would vanish from a name that is shown.
+    const auto is_unassigned = [&](UChar c) {
+      return IsForPrivateUse(c) || (replaces_ && c >= 0x80 && c <= 0x9F);
+    };
     bool is_valid = true;
     for (bool more = true; more && (is_valid || replaces_);) {
       const char* const limit = source + std::min(end - source, kSliceBytes);
@@ -108,8 +114,8 @@ class TextDecoder::Impl {
                      last && limit == end, &status);
       const bool has_stopped = U_FAILURE(status);
       if (has_stopped && replaces_) *filled++ = u'\uFFFD';
-      UChar* const unassigned = reads_code_page() ? std::find_if(units, filled, IsForPrivateUse) : filled;
-      if (replaces_) std::replace_if(unassigned, filled, IsForPrivateUse, u'\uFFFD');
+      UChar* const unassigned = reads_code_page() ? std::find_if(units, filled, is_unassigned) : filled;
+      if (replaces_) std::replace_if(unassigned, filled, is_unassigned, u'\uFFFD');
       const auto count = static_cast<int32_t>((replaces_ ? filled : unassigned) - units);
       icu::UnicodeString(/*isTerminated=*/false, units, count).toUTF8String(out);
       sodium_memzero(units, sizeof(UChar) * static_cast<size_t>(filled - units));
@@ -123,6 +129,7 @@ class TextDecoder::Impl {
   const bool replaces_;
   std::string start_;  // until it is long enough for a byte order mark
   bool started_ = false;
+  bool has_mark_ = false;
 };
 
 bool HasByteOrderMark(ByteView start) {
@@ -136,6 +143,18 @@ bool IsCodePage(const std::string& encoding) {
 
 bool IsWideEncoding(const std::string& encoding) {
   return FamilyOf(OpenConverter(encoding)) == EncodingFamily::kWide;
+}
+
+std::string BytesInEncoding(const std::string& text, const std::string& encoding) {
+  constexpr size_t kMostBytesOfLetter = 4;
+  const Converter converter = OpenConverter(encoding);
+  std::string bytes(kMostBytesOfLetter * (text.size() + 1), '\0');
+  UErrorCode status = U_ZERO_ERROR;
+  const int32_t size =
+      ucnv_fromAlgorithmic(converter.getAlias(), UCNV_UTF8, bytes.data(), static_cast<int32_t>(bytes.size()),
+                           text.data(), static_cast<int32_t>(text.size()), &status);
+  bytes.resize(U_SUCCESS(status) ? static_cast<size_t>(size) : 0);
+  return bytes;
 }
 
 bool TextDecoder::Knows(const std::string& encoding) {
@@ -162,6 +181,10 @@ bool TextDecoder::Decode(ByteView bytes, bool last, std::string& out) {
 
 bool TextDecoder::reads_code_page() const {
   return impl_->reads_code_page();
+}
+
+bool TextDecoder::has_mark() const {
+  return impl_->has_mark();
 }
 
 }  // namespace symbolon::office

@@ -19,6 +19,8 @@ bool HasByteOrderMark(ByteView start);
 bool IsCodePage(const std::string& encoding);
 // Whether the name is that of UTF-16 or UTF-32.
 bool IsWideEncoding(const std::string& encoding);
+// Returns the bytes of UTF-8 text in another encoding, with a substitute for each letter that it lacks.
+std::string BytesInEncoding(const std::string& text, const std::string& encoding);
 
 // Decodes one text. If it begins with a byte order mark, it has the encoding of the mark, whatever is named: somebody has
 // saved the file again. Move-only, not thread-safe.
@@ -45,6 +47,8 @@ class TextDecoder {
 
   // Whether the text is read in a code page. A byte order mark ends that, once it is decoded.
   bool reads_code_page() const;
+  // Whether the decoded text began with a byte order mark.
+  bool has_mark() const;
 
  private:
   class Impl;

@@ -45,7 +45,8 @@ bool IsSegmentTag(const std::string& text) {
   return text.size() == kTagBytes && std::ranges::all_of(text, absl::ascii_isupper);
 }
 
-// These are the codes of data element 0001 in ISO 9735.
+// These are the codes of data element 0001 in ISO 9735. UNOA and UNOB have only ASCII, and UNOW and UNOY are Unicode.
+// The escape sequences of UNOX, which is ISO 2022, are not interpreted.
 std::string_view EncodingOfSyntax(std::string_view identifier) {
   static const std::map<std::string_view, std::string_view> encodings = {
       {"UNOC", "iso-8859-1"}, {"UNOD", "iso-8859-2"}, {"UNOE", "iso-8859-5"}, {"UNOF", "iso-8859-7"},

@@ -10,6 +10,7 @@
 #include "base/status_macros.h"
 #include "tables/table/describing_row.h"
 #include "tables/table/table.h"
+#include "tables/text/text_decoder.h"
 
 namespace symbolon::office {
 namespace {
@@ -57,10 +58,9 @@ bool HasTablesSideBySide(const ListTable& table) {
 }
 
 // A heading may begin with the number of its box, but has no passport number or date.
-bool HasNumberOrDate(const TableRow& row) {
-  return std::ranges::any_of(row.fields, [](const std::string& cell) {
-    return std::ranges::count_if(cell, absl::ascii_isdigit) > 5;
-  });
+bool HasNumberOrDate(const std::vector<std::string>& cells) {
+  return std::ranges::any_of(
+      cells, [](const std::string& cell) { return std::ranges::count_if(cell, absl::ascii_isdigit) > 5; });
 }
 
 class SheetTables {
@@ -94,14 +94,14 @@ class SheetTables {
     std::ranges::transform(row.fields, std::back_inserter(cells), ListedText);
     row.fields = std::move(cells);
     std::vector<TableRow>& rows = tables_.back().rows;
-    if (HasNumberOrDate(row) || score_(row.fields) == 0) {
+    if (HasNumberOrDate(row.fields) || score_(row.fields) == 0) {
       rows.push_back(std::move(row));
       return absl::OkStatus();
     }
     // Hints come again below a header that each page repeats.
     if (IsRowOfHints(row.fields)) return absl::OkStatus();
     std::vector<TableRow> header = {std::move(row)};
-    if (!rows.empty() && !HasNumberOrDate(rows.back())) header.insert(header.begin(), rows.back());
+    if (!rows.empty() && !HasNumberOrDate(rows.back().fields)) header.insert(header.begin(), rows.back());
     RETURN_IF_ERROR(sheet_.BeginNextTable(std::move(header), score_));
     return BeginTable();
   }
@@ -200,6 +200,30 @@ bool IsTravellerTable(ByteView bytes) {
            return heading == Heading::kPassportNumber || heading == Heading::kDocumentNumber ||
                   heading == Heading::kKindAndNumber;
          });
+}
+
+// A shorter one, such as "N°", only counts the rows.
+bool IsUnreadHeading(const std::string& name) {
+  constexpr size_t kLongestCounterHeading = 2 + kReplacementCharacter.size();
+  return name.size() > kLongestCounterHeading && name.contains(kReplacementCharacter);
+}
+
+bool MayBeTravellerTable(ByteView text) {
+  // A seal or a chip's file has delimiters and bad bytes too.
+  const auto is_control = [](char c) {
+    return absl::ascii_iscntrl(c) && !absl::ascii_isspace(c) && c != '\x1A';
+  };
+  if (std::ranges::any_of(text, is_control)) return false;
+  const auto width = [](const std::vector<std::string>& names) {
+    return HasNumberOrDate(names) ? 0 : names.size() - static_cast<size_t>(std::ranges::count(names, ""));
+  };
+  const absl::StatusOr<std::unique_ptr<Table>> table = Table::Open(FileOfBytes(text), {}, width);
+  if (!table.ok()) return false;
+  const std::vector<std::string>& names = (*table)->header().fields;
+  const auto may_count = [](const std::string& name) {
+    return IsUnreadHeading(name) || HeadingOf(name) != Heading::kNone;
+  };
+  return std::ranges::any_of(names, IsUnreadHeading) && std::ranges::count_if(names, may_count) > 1;
 }
 
 }  // namespace symbolon::office

@@ -41,4 +41,10 @@ absl::Status FindListTables(const ListFile& file, std::vector<ListTable>& tables
 // Whether the table's header names a passport's or document's number, and a name or a state. The bytes are a workbook, or UTF-8.
 bool IsTravellerTable(ByteView bytes);
 
+// Whether so many letters of a heading are lost that it may stand above passports or their expiry dates.
+bool IsUnreadHeading(const std::string& name);
+
+// Whether the UTF-8 text is a table whose headings may be those of a list, once their lost letters are known.
+bool MayBeTravellerTable(ByteView text);
+
 }  // namespace symbolon::office

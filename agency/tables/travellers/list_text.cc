@@ -1,9 +1,11 @@
 #include "tables/travellers/list_text.h"
 
 #include <absl/status/statusor.h>
+#include <absl/strings/str_replace.h>
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cstddef>
 #include <string>
 #include <utility>
 #include <vector>
@@ -41,6 +43,14 @@ std::string AppendPartOfList(const EncodedPart& part, std::string& text) {
                      part.encoding);
 }
 
+// A zero byte would make its whole row unreadable. Those at the end only fill a block.
+void ReplaceZeroBytes(std::string& text) {
+  const size_t end = text.find_last_not_of('\0') + 1;
+  text =
+      absl::StrReplaceAll(text.substr(0, end), {{std::string(1, '\0'), std::string(kReplacementCharacter)}}) +
+      text.substr(end);
+}
+
 }  // namespace
 
 absl::StatusOr<std::string> DecodeListFile(const ListFile& file, const Answers& answers,
@@ -68,6 +78,7 @@ absl::StatusOr<std::string> DecodeListFile(const ListFile& file, const Answers& 
     encoding.question->is_required = false;
     list.questions.push_back(*std::move(encoding.question));
   }
+  if (!IsEdifact(text) && !HasManyZeroBytes(text)) ReplaceZeroBytes(text);
   return text;
 }
 
@@ -75,8 +86,7 @@ std::string RoughText(ByteView start) {
   std::string bytes(start);
   if (!HasByteOrderMark(bytes) && HasManyZeroBytes(bytes)) std::erase(bytes, '\0');
   std::string text;
-  // This code page has a letter for each byte.
-  AppendReplacing(bytes, IsUtf8BeyondAscii(bytes) ? "utf-8" : "windows-1252", text);
+  AppendReplacing(bytes, "utf-8", text);
   return text;
 }
 

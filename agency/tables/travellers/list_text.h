@@ -18,7 +18,7 @@ namespace symbolon::office {
 // gets the optional question "encoding" if another answer may help. Fails with InvalidArgument for an unknown encoding.
 absl::StatusOr<std::string> DecodeListFile(const ListFile& file, const Answers& answers, TravellerList& list);
 
-// Returns a text that is good enough to tell a list from other files, whatever its encoding.
+// Returns the ASCII of a file in any encoding, which tells a list from other files. Other letters may be U+FFFD.
 std::string RoughText(ByteView start);
 
 }  // namespace symbolon::office

@@ -13,7 +13,6 @@
 #include "tables/spoilt_cell.h"
 #include "tables/table/table.h"
 #include "tables/text/cell_guess.h"
-#include "tables/text/text_decoder.h"
 #include "tables/travellers/edifact.h"
 #include "tables/travellers/issuing_states.h"
 #include "tables/travellers/list_tables.h"
@@ -26,16 +25,12 @@ namespace {
 
 constexpr size_t kListStartBytes = 8192;
 
-// Such a heading may stand above passports or their expiry dates. A shorter one, such as "N°", only counts the rows.
 bool HasUnreadHeading(const ListTable& table) {
-  constexpr size_t kLongestCounterHeading = 2 + kReplacementCharacter.size();
   for (size_t i = 0; i < table.names.size(); ++i) {
     const Heading heading = table.headings[i];
     const bool is_unclear =
         heading == Heading::kNone || heading == Heading::kPerhapsNumber || heading == Heading::kPerhapsState;
-    if (is_unclear && table.names[i].size() > kLongestCounterHeading &&
-        table.names[i].contains(kReplacementCharacter))
-      return true;
+    if (is_unclear && IsUnreadHeading(table.names[i])) return true;
   }
   return false;
 }
@@ -60,6 +55,12 @@ absl::Status ReadListFile(const ListFile& file, const Answers& answers, PaxlstRe
     return ListRefused(kNoTravellerList, fmt::format("{}. It was read as {}: check the answer \"encoding\"",
                                                      std::string(found.message()), answers.at("encoding")));
   if (!lacks_headings || encoding == list.questions.end() || answers.contains("encoding")) return found;
+  if (!found.ok() && !IsTravellerList(file.bytes))
+    return ListRefused(
+        kNoTravellerList,
+        fmt::format("{}. If it is such a list in another encoding than UTF-8, name that, as in "
+                    "the answer encoding={}",
+                    std::string(found.message()), encoding->choices.front().answer));
   if (!found.ok()) list.sources.push_back(file.name);
   encoding->open = true;
   return absl::OkStatus();
@@ -159,7 +160,7 @@ absl::StatusOr<TravellerList> ReadTravellerList(const std::vector<ListFile>& fil
 bool IsTravellerList(ByteView bytes) {
   if (IsBinaryFile(bytes)) return IsTravellerTable(bytes);
   const std::string text = RoughText(bytes.substr(0, kListStartBytes));
-  return IsEdifact(text) || IsTravellerTable(text);
+  return IsEdifact(text) || IsTravellerTable(text) || MayBeTravellerTable(text);
 }
 
 }  // namespace symbolon::office

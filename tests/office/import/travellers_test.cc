@@ -8,6 +8,7 @@
 #include "base/error_reason.h"
 #include "files/atomic_file.h"
 #include "tables/travellers/read_list.h"
+#include "tests/identity/encoded.h"
 #include "tests/office/import/xlsx.h"
 
 namespace symbolon::office {
@@ -135,6 +136,27 @@ TEST(Paxlst, TheHeaderOfEachInterchangeNamesItsEncoding) {
                      PaxlstOfSyntax("UNOE", person) + PaxlstOfSyntax("UNOW", "NAD+FL+++ใจดี'")),
               ElementsAre("ÑÒ: ", "ŃŇ: ", "бв: ", "ใจดี: "));
   EXPECT_THAT(Aboard(Paxlst(person), {{"encoding", "windows-1251"}}), ElementsAre("СТ: "));
+}
+
+TEST(Paxlst, EachLevelOfIso9735HasItsLetters) {
+  for (const auto& [identifier, encoding, name] : {std::tuple("UNOF", "iso-8859-7", "ΝΙΚΟΣ"),
+                                                   {"UNOG", "iso-8859-3", "ĦABIB"},
+                                                   {"UNOH", "iso-8859-4", "ĶĒNIŅA"},
+                                                   {"UNOI", "iso-8859-6", "سلمى"},
+                                                   {"UNOJ", "iso-8859-8", "כהן"},
+                                                   {"UNOK", "iso-8859-9", "DOĞAN"},
+                                                   {"UNOL", "iso-8859-15", "ŠIMEK"},
+                                                   {"UNOY", "utf-8", "山田"}}) {
+    const std::string text = PaxlstOfSyntax(identifier, fmt::format("NAD+FL+++{}'", name));
+    EXPECT_THAT(Aboard(identity::Encoded(text, encoding)), ElementsAre(fmt::format("{}: ", name)))
+        << identifier;
+  }
+}
+
+TEST(Paxlst, ALetterOfWindowsDoesNotVanishUnderIso8859) {
+  const std::string text = identity::Encoded(PaxlstOfSyntax("UNOC", "NAD+FL+++ŠIMEK'"), "windows-1252");
+  EXPECT_THAT(Aboard(text), ElementsAre("\uFFFDIMEK: "));
+  EXPECT_THAT(ListOf({text})->remarks.at(0).sentence, HasSubstr("bytes that are not iso-8859-1"));
 }
 
 TEST(Paxlst, ABadByteCostsOnlyItsField) {
@@ -433,21 +455,28 @@ TEST(TravellerTable, ABadByteCostsOnlyItsCell) {
       "N\xB0,Surname,Passport number,Issuing state\n1,Mu\xF1oz,X1,ESP\n2,Obi,X2,Niger\xED\xE1\n3,Li,X3,CHN\n";
   EXPECT_THAT(Aboard(text), ElementsAre("Mu\uFFFDoz: ESP X1", "Obi: - X2", "Li: CHN X3"));
   EXPECT_EQ(Aboard(text, {{"encoding", "windows-1252"}}).at(0), "Muñoz: ESP X1");
+  EXPECT_THAT(Aboard(std::string("Surname,Passport number,Issuing state\nRoa") + '\0' + ",X1,ESP\n"),
+              ElementsAre("Roa\uFFFD: ESP X1"));
 }
 
 TEST(TravellerTable, HeadingsThatCannotBeReadWaitForTheEncoding) {
   const std::string spanish = "Apellidos,N\xFAmero de pasaporte,Pa\xEDs emisor\nRoa,X1,ESP\n";
   std::string wide;
   for (const char c : std::string("Surname,Passport number,Issuing state\nRoa,X1,ESP\n")) wide += {c, '\0'};
-  for (const auto& [text, encoding] : {std::pair(spanish, "windows-1252"), {wide, "utf-16le"}}) {
+  const std::string russian =
+      identity::Encoded("Фамилия,Номер паспорта,Страна выдачи\nRoa,X1,ESP\n", "windows-1251");
+  for (const auto& [text, encoding] :
+       {std::pair(spanish, "windows-1252"), {russian, "windows-1251"}, {wide, "utf-16le"}}) {
     EXPECT_TRUE(IsTravellerList(text)) << encoding;
-    EXPECT_THAT(Aboard(text), ElementsAre(::testing::StartsWith(std::string("encoding? ") + encoding)));
+    EXPECT_THAT(Aboard(text), ElementsAre(::testing::ContainsRegex(std::string("^encoding. .*") + encoding)));
     EXPECT_THAT(Aboard(text, {{"encoding", encoding}}), ElementsAre("Roa: ESP X1"));
   }
 }
 
 TEST(TravellerTable, OtherFilesAreNoLists) {
   for (const char* text : {"SYMBOLON:-QEC$D*3E\n", "Surname,Date of birth\nUNA,2020-01-02\n", "%PDF-1.7",
+                           "Surname,Given name\nMu\xF1oz,Jos\xE9\n",
+                           "\xDC\x03\xD9\xC5,\xD9\xCA\xC8;\xA7:\x99\n\xFF@\x87,\xB1\xE4",
                            "\xEF\xBB\xBF\x30\x82\x01", "P<VNMNGUYEN<<THI<MAI<LINH<<<<<<<<<<<<<<<<<<<\n"}) {
     EXPECT_FALSE(IsTravellerList(text)) << text;
     EXPECT_EQ(RefusalOf({text}), kNoTravellerList) << text;

@@ -95,9 +95,10 @@ function Lacking({ proposal, onSay }: Props) {
 }
 
 /** Whether the columns need a look. They then stay unfolded, so that the next click meets what it is meant for. */
-export function useUnfolded(proposal: Proposal): boolean {
-  const table = proposal.columns.map(({ name }) => name).join('\n');
+export function useUnfolded(proposal?: Proposal): boolean {
   const unfolded = useRef<string>(undefined);
+  if (!proposal) return false;
+  const table = proposal.columns.map(({ name }) => name).join('\n');
   if (hasOpenColumn(proposal) || proposal.missing.length > 0) unfolded.current = table;
   return unfolded.current === table;
 }

@@ -4,6 +4,7 @@ import { countOpenWords } from './column_words';
 import { Columns, useUnfolded } from './columns';
 import { hasOpenColumn, type OnSay, type Proposal, type Question } from './proposal';
 import { QuestionField } from './questions';
+import type { Table } from './table_check';
 
 // The columns ask these themselves.
 const isOfColumns = ({ kind }: Question) => kind === 'attribute' || kind === 'value';
@@ -13,11 +14,12 @@ export function countOpen(proposal: Proposal): number {
   return proposal.questions.filter((one) => one.open && !isOfColumns(one)).length + countOpenWords(proposal) + Number(hasOpenColumn(proposal)) + Number(proposal.wrong_years !== undefined);
 }
 
-export function Meanings({ proposal, onSay }: { proposal: Proposal; onSay: OnSay }) {
-  const { review, questions } = proposal;
+export function Meanings({ table: { proposal, encoding_question: encoding }, onSay }: { table: Table; onSay: OnSay }) {
+  const questions = proposal?.questions ?? (encoding ? [encoding] : []);
   const isUnfolded = useUnfolded(proposal);
+  const showsColumns = proposal && !proposal.review.asks_type;
   const isAbove = (one: Question) =>
-    review.asks_type ? ['sheet', 'encoding', 'type'].includes(one.kind) : !isOfColumns(one) && !(isUnfolded && review.columns.some(({ name }) => name === one.column));
+    showsColumns ? !isOfColumns(one) && !(isUnfolded && proposal.review.columns.some(({ name }) => name === one.column)) : ['sheet', 'encoding', 'type'].includes(one.kind);
   return (
     <>
       {questions.some(isAbove) && (
@@ -27,7 +29,7 @@ export function Meanings({ proposal, onSay }: { proposal: Proposal; onSay: OnSay
           {questions.map((one, i) => isAbove(one) && <QuestionField key={one.id} id={`question-${i}`} question={one} namesColumn onSay={onSay} />)}
         </section>
       )}
-      {!review.asks_type && <Columns proposal={proposal} isUnfolded={isUnfolded} onSay={onSay} />}
+      {showsColumns && <Columns proposal={proposal} isUnfolded={isUnfolded} onSay={onSay} />}
     </>
   );
 }

@@ -117,8 +117,7 @@ export async function isTravellerList(file: File): Promise<boolean> {
   if (!(await mayBeList(file))) return false;
   const start = /\.xlsx$/i.test(file.name) ? file : new File([file.slice(0, START_BYTES)], file.name);
   return readList({ files: [start], answers: {} }).then(
-    // Any file that is not UTF-8 gets that question, also a visa's seal.
-    ({ questions }) => !questions.some(({ kind, open }) => kind === 'encoding' && open),
+    () => true,
     (error: DeskError) => !NO_LIST.includes(error.reason) && (error.reason.startsWith('list_') || isAway(error)),
   );
 }
