@@ -10,6 +10,7 @@
 #include <filesystem>
 #include <functional>
 #include <iterator>
+#include <map>
 #include <optional>
 #include <string_view>
 #include <system_error>
@@ -98,17 +99,32 @@ void PrintDoubts(const Console& console, const office::Proposal& proposal, bool 
     console.Line(fmt::format("  not used: {}", column->name));
 }
 
+// In the reply, a column whose reading the person has not chosen is still marked as a guess.
 absl::StatusOr<app::ProposeMapping::Reply> ProposeInDialogue(const Console& console, Session& session,
                                                              app::ProposeMapping request,
                                                              Questioner& questioner) {
+  using State = office::ReviewedColumn::State;
+  std::map<std::string, std::string> guessed;  // the readings, by column
   // A command that brings its own answers may be part of a script.
   if (MayAskAboutMapping(console, request) && request.answer.empty()) {
     request.for_person = true;
     request.by_columns = true;
-    request.ask = std::bind_front(&Questioner::Ask, &questioner);
+    request.ask = [&](const office::ReviewedProposal& table) {
+      for (const office::ReviewedColumn& column : table.review.columns) {
+        if (column.state == State::kGuessed) guessed[column.name] = column.reading.reading;
+        if (column.state == State::kUnknown) guessed.erase(column.name);
+      }
+      return questioner.Ask(table);
+    };
     request.ask_encoding = std::bind_front(&Questioner::AskEncoding, &questioner);
   }
-  return session.Call(request);
+  ASSIGN_OR_RETURN(auto reply, session.Call(request));
+  for (office::ReviewedColumn& column : reply.review.columns) {
+    if (const auto guess = guessed.find(column.name);
+        guess != guessed.end() && guess->second == column.reading.reading)
+      column.state = State::kGuessed;
+  }
+  return reply;
 }
 
 void PrintGuesses(const Console& console, const std::vector<std::string>& guesses) {

@@ -163,7 +163,16 @@ bool Questioner::AskNext(const office::ReviewedProposal& table) {
   if (const auto unknown = std::ranges::find(columns, ColumnState::kUnknown, &office::ReviewedColumn::state);
       unknown != columns.end())
     return AskColumn(table, *unknown);
-  if (table.review.HasOpenColumn()) return AskWhetherRight(table, "");
+  if (table.review.HasOpenColumn()) {
+    // A guess that is open again contradicts another, so only the person can settle it.
+    const auto is_said = [&](const std::string& one) { return std::ranges::count(said_.columns, one) > 0; };
+    if (mode_ == Mode::kPropose || std::ranges::all_of(table.review.confirmation, is_said))
+      return AskWhetherRight(table, "");
+    // The last question before publishing shows these guesses, and its answer confirms them.
+    said_.columns.insert(said_.columns.end(), table.review.confirmation.begin(),
+                         table.review.confirmation.end());
+    return true;
+  }
   return AskFirstOpen(table, {kAttribute}) ||
          AskFirstOpen(table, {kDate, kSex, kNone, kJoin, kStatus, kZone, kValue, kEstimated, kTitles, kUnit});
 }

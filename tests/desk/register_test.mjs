@@ -527,8 +527,8 @@ longTest('a new desk shows what the command line has left, and leads to it', asy
   assert.deepEqual(inManila('waiting').refused, []);
 });
 
-/** A number in a row is a cell with a date. */
-function workbook(rows) {
+/** A number in a row is a cell with a date. `hidden` is the index of a row. */
+function workbook(rows, hidden) {
   const cell = (value) => (typeof value === 'number' ? `<c s="1"><v>${value}</v></c>` : `<c t="inlineStr"><is><t>${value}</t></is></c>`);
   const [main, relations] = ['spreadsheetml/2006/main', 'officeDocument/2006/relationships'].map((name) => `http://schemas.openxmlformats.org/${name}`);
   const links = (all) => `<Relationships>${Object.entries(all).map(([id, to]) => `<Relationship Id="${id}" Type="${relations}/${id}" Target="${to}"/>`).join('')}</Relationships>`;
@@ -537,7 +537,7 @@ function workbook(rows) {
     'xl/_rels/workbook.xml.rels': links({ worksheet: 'sheet.xml', styles: 'styles.xml' }),
     'xl/workbook.xml': `<workbook xmlns="${main}" xmlns:r="${relations}"><sheets><sheet name="Actas" r:id="worksheet"/></sheets></workbook>`,
     'xl/styles.xml': `<styleSheet xmlns="${main}"><cellXfs><xf numFmtId="0"/><xf numFmtId="14"/></cellXfs></styleSheet>`,
-    'xl/sheet.xml': `<worksheet xmlns="${main}"><sheetData>${rows.map((row, i) => `<row r="${i + 3}">${row.map(cell).join('')}</row>`).join('')}</sheetData></worksheet>`,
+    'xl/sheet.xml': `<worksheet xmlns="${main}"><sheetData>${rows.map((row, i) => `<row r="${i + 3}"${i === hidden ? ' hidden="1"' : ''}>${row.map(cell).join('')}</row>`).join('')}</sheetData></worksheet>`,
   };
   const file = join(network.folder, 'actas.xlsx');
   const zip = 'import json, sys, zipfile\nwith zipfile.ZipFile(sys.argv[1], "w") as z:\n for part in json.load(sys.stdin).items(): z.writestr(*part)';
@@ -561,6 +561,18 @@ test('a wrong cell of a workbook is corrected on the page', async () => {
   assert.deepEqual([born('X1/24'), born('X2/24')], ['2024-02-02', '2024-02-13']);
   const list = await download(page, () => button(page, 'Save the list of corrections').click());
   assert.match(list.toString(), /"Line","Column","Old","New"\r\n"5",Fecha de nacimiento,31\.02\.2024,13\.02\.2024\r\n$/);
+});
+
+test('no row of a workbook loses its mark by a correction', async () => {
+  const page = await start();
+  const row = (number, name, born) => [number, '23.02.2024', 'Pardo', name, 'Mujer', born, 'Ibarra'];
+  await choose(page, workbook([HEADER.split(';'), row('Y1/24', 'Luz', '13.01.2024'), row('Y2/24', 'Paz', '31.02.2024'), row('Y3/24', 'Sol', '14.01.2024')], 3));
+  await page.getByText('Correct wrong cells in the spreadsheet').waitFor();
+  assert.equal(await page.locator('.cells').count(), 0);
+  await page.getByRole('button', { name: /^Publish/ }).click();
+  await heading(page, '1 record is attested').waitFor();
+  assert.equal(await button(page, 'Save omitted rows').count(), 0);
+  await button(page, 'Choose another file').click();
 });
 
 longTest('a column that may have become a status waits on the start page until the clerk answers', async () => {
@@ -697,7 +709,8 @@ test('one choice settles a column and its words', async () => {
   await say(page, 'Stan aktu', 'Status of the record (“aktualny” = The record is valid, “projekt” = Leave the row out)');
   await page.getByLabel('“polskie” means').selectOption('Poland');
   await wellMade(page);
-  await button(page, 'The columns are right').click();
+  await say(page, 'Lp.', 'Not published');
+  await say(page, 'Miejscowość', 'Place of death'); // No unknown column is left, so the guesses need no confirmation.
   await page.getByText('This row is a total, not a record.').waitFor();
   await button(page, 'Publish the 4 good rows').click();
   await button(page, 'Choose another file').click();

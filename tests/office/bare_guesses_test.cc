@@ -217,7 +217,8 @@ TEST_F(BareGuess, AYearOfBirthIsADateOfBirth) {
     EXPECT_THAT(Values("birth_date"), ElementsAre("1961-XX-XX", "1974-XX-XX", "1988-XX-XX"));
   }
   said_.answers["type"] = "birth";
-  EXPECT_EQ(FirstChoices(People("Syntymävuosi", years), "Syntymävuosi").front(), "birth_date");
+  EXPECT_EQ(FirstChoices(People("Syntymävuosi", years), "Syntymävuosi").at(1),
+            "birth_date");  // after "not published"
 }
 
 TEST_F(BareGuess, AnotherStatusIsNotGuessedToBeTheRecords) {

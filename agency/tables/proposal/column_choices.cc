@@ -268,8 +268,11 @@ void AddChoicesOfSlot(const identity::Slot& slot, const ColumnFacts& facts, bool
   ColumnChoice plain = PlainChoice(facts.column->name, slot.name, proposal);
   plain.fits = FitsCells(slot, facts) && !IsUnlikely(slot, facts, proposal) &&
                (!has_known_words || !HoldsCodes(slot) || KnowsAllWords(slot, facts));
+  // A text in a few rows is more likely a remark than a word for triplets.
+  const bool offers_words =
+      plain.fits && (HoldsCountry(slot) || facts.column->filled * 2 > proposal.table.rows.size());
   for (const WordValues& words :
-       plain.fits ? WaysOfWords(slot, *facts.column, options) : std::vector<WordValues>())
+       offers_words ? WaysOfWords(slot, *facts.column, options) : std::vector<WordValues>())
     AddWords(words, std::bind_front(IdOfWord, std::cref(slot)), all.emplace_back(plain));
   // The choices with words have both ways of two sexes.
   if (slot.type == identity::ValueType::kSex && !all.empty() && all.back().reading == slot.name)
@@ -321,7 +324,12 @@ std::vector<ColumnChoice> ChoicesFor(const ColumnFacts& facts, const Proposal& p
         all.emplace_back(status));
   all.push_back(std::move(status));
   all.push_back(PlainChoice(name, "", proposal));
-  std::ranges::stable_partition(all, &ColumnChoice::fits);
+  const bool says_status = NamesCancellation(name) || HasWordForInvalid(*facts.column);
+  std::ranges::stable_sort(all, {}, [&](const ColumnChoice& choice) {
+    if (!choice.fits) return 3;
+    if (says_status && choice.reading == kStatusReading) return 0;
+    return choice.reading.empty() ? 1 : 2;
+  });
   return all;
 }
 

@@ -26,6 +26,7 @@
 #include "tables/proposal/status_shape.h"
 #include "tables/proposal/table_sample.h"
 #include "tables/table/column_names.h"
+#include "tables/text/cell_guess.h"
 #include "tables/text/column_meaning.h"
 
 namespace symbolon::office {
@@ -70,6 +71,35 @@ bool AddEvidentAnswers(const Proposal& proposal, ProposalOptions& options, Colum
   return review.without_provinces.size() + review.evident.size() > before;
 }
 
+// The answer to the doubt decides, so the guess that has raised it must not be shown as a second answer.
+void DropQuestionsLeftToDoubts(Proposal& proposal, ColumnReview& review) {
+  for (const Question& question : review.evident) {
+    const auto found = std::ranges::find(proposal.questions, question.id, &Question::id);
+    if (!question.is_left_to_doubt || found == proposal.questions.end()) continue;
+    const auto dropped = static_cast<size_t>(found - proposal.questions.begin());
+    proposal.questions.erase(found);
+    for (ProposedField& field : proposal.fields) {
+      std::erase(field.questions, dropped);
+      for (size_t& at : field.questions) at -= at > dropped ? 1 : 0;
+    }
+  }
+  std::erase_if(review.evident, [](const Question& question) { return question.is_left_to_doubt; });
+}
+
+// Under "Cancelled", a yes revokes. A longer heading may mean anything: "Not cancelled", "Cancellation requested".
+const ColumnChoice* CancellationByYes(const ReviewedColumn& column) {
+  if (!NamesCancellation(column.name) || KnownStatus(column.name) != RowStatus::kRevoked) return nullptr;
+  const auto is_plain = [](const auto& word) {
+    const auto& [text, status] = word;
+    return IsYes(text) ? status == "revoked" : status == "valid" && (text.empty() || SaysCell(text, "no"));
+  };
+  const auto found = std::ranges::find_if(column.choices, [&](const ColumnChoice& choice) {
+    return choice.reading == kStatusReading && !choice.words.empty() &&
+           std::ranges::all_of(choice.words, is_plain);
+  });
+  return found == column.choices.end() ? nullptr : &*found;
+}
+
 class ColumnReviewer {
  public:
   ColumnReviewer(const Proposal& proposal, const ProposalOptions& options)
@@ -105,6 +135,10 @@ class ColumnReviewer {
       // If only "not published" fits, there is nothing to ask.
       if (is_left_out && std::ranges::count_if(column.choices, &ColumnChoice::fits) == 1)
         column.state = ColumnState::kGuessed;
+      if (const ColumnChoice* const status = is_left_out ? CancellationByYes(column) : nullptr) {
+        column.state = ColumnState::kGuessed;
+        column.reading = *status;
+      }
       if (column.state != ColumnState::kSettled) review.confirmation.push_back(column.reading.answer);
       if (!is_in_doubt) column.state = ColumnState::kSettled;
       review.columns.push_back(std::move(column));
@@ -198,6 +232,7 @@ absl::StatusOr<ReviewedProposal> ProposeToPerson(
   while (AddEvidentAnswers(proposal, options, review)) {
     ASSIGN_OR_RETURN(proposal, propose(options));
   }
+  DropQuestionsLeftToDoubts(proposal, review);
   review.asks_type = std::ranges::any_of(proposal.questions, [](const Question& question) {
     return question.open && question.kind == Question::Kind::kType;
   });

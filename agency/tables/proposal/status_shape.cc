@@ -71,7 +71,7 @@ bool DescribesOtherPerson(const ColumnFacts& facts) {
 // "deleted_at" and "Fecha de anulación" say so however many rows they fill.
 bool NamesCancellation(const std::string& heading) {
   constexpr std::string_view kStems[] = {" DELET", " CANCEL", " REVOK", " REVOC",
-                                         " VOID",  " ANNUL",  " ANULA"};
+                                         " VOID",  " ANNUL",  " ANULA", " ANULOW"};
   const std::string words = " " + Folded(heading);
   return std::ranges::any_of(kStems, [&](std::string_view stem) { return words.contains(stem); });
 }

@@ -211,8 +211,8 @@ THA: thai
 TZA: mtanzania
 UGA: mganda
 USA: american, américain, américaine, estadounidense
-yes: y, yes, 1, true, oui, sí, sim, نعم, ใช่, হ্যাঁ, có, oo, ndiyo, ya
-no: n, no, 0, false, non, não, لا, ไม่, ไม่ใช่, না, không, hindi, hapana, tidak
+yes: y, yes, 1, true, oui, sí, sim, نعم, ใช่, হ্যাঁ, có, oo, ndiyo, ya, tak
+no: n, no, 0, false, non, não, لا, ไม่, ไม่ใช่, না, không, hindi, hapana, tidak, nie
 exact_date: exact, actual, known, verified, documented, exacte, exacta, exata
 # An expiry date may say this instead.
 no_end: lifelong, life long, lifetime, life time, life, for life, permanent, perpetual, indefinite, unlimited, never,
@@ -227,7 +227,8 @@ is_suspended: suspended, blocked, on hold, suspendu, bloqué, suspendido, suspen
   موقوف, ระงับ, স্থগিত, tạm đình chỉ, suspendido, imesimamishwa, ditangguhkan
 is_revoked: revoked, cancelled, canceled, void, annulled, invalid, stolen, lost, withdrawn, révoqué, annulé, volé, perdu,
   revocado, anulado, anulada, cancelado, cancelada, robado, extraviado, revogado, roubado, ملغى, مسروق, مفقود, ยกเลิก,
-  เพิกถอน, สูญหาย, বাতিল, đã hủy, bị mất, kanselado, imefutwa, imeibiwa, dibatalkan, dicabut, hilang
+  เพิกถอน, สูญหาย, বাতিল, đã hủy, bị mất, kanselado, imefutwa, imeibiwa, dibatalkan, dicabut, hilang,
+  anulowany
 # A person is offered a suspension for these. A job's guess goes by the rows above.
 is_lost: lost, stolen, lost or stolen, lost stolen, reported lost, reported stolen, perdu, perdue, volé, volée, égaré, perdido,
   perdida, extraviado, extraviada, robado, robada, roubado, roubada, furtado, مفقود, مسروق, ضائع, สูญหาย, ถูกขโมย, হারানো,

@@ -69,7 +69,35 @@ TEST_F(ColumnsOfPerson, OnlyChoicesThatFitTheCellsComeFirst) {
   for (const ColumnChoice& choice : Column("Syntynyt").choices) {
     if (choice.fits) fitting.push_back(choice.reading);
   }
-  EXPECT_THAT(fitting, ::testing::ElementsAre("birth_date", "registration_date", ""));
+  EXPECT_THAT(fitting, ::testing::ElementsAre("", "birth_date", "registration_date"));
+}
+
+TEST_F(ColumnsOfPerson, OnlyTheHeadingCancelledItselfMakesAYesRevoke) {
+  const auto with = [&](const std::string& heading, const std::string& no, const std::string& yes) {
+    table_ = "Number,Surname,Given names,Sex,Date of birth,Date of registration," + heading + "\n";
+    for (const std::string row : {"1", "2", "3", "4"})
+      table_ += row + "/24,Mora,Noa,F,2024-01-14,2024-02-13," + (row == "1" ? no : yes) + "\n";
+    return Column(heading);
+  };
+  using Words = decltype(ColumnChoice::words);
+  EXPECT_EQ(with("Cancelled", "N", "Y").reading.words, (Words{{"N", "valid"}, {"Y", "revoked"}}));
+  EXPECT_EQ(with("Annulé", "0", "1").reading.words, (Words{{"0", "valid"}, {"1", "revoked"}}));
+  EXPECT_EQ(with("Cancelled", "N", "maybe").state, ReviewedColumn::State::kUnknown);
+  const ReviewedColumn other = with("Cancellation requested", "N", "Y");
+  EXPECT_EQ(other.state, ReviewedColumn::State::kUnknown);
+  EXPECT_EQ(other.choices.front().reading, kStatusReading);
+}
+
+TEST_F(ColumnsOfPerson, WhatADoubtAsksIsNeitherAskedNorShownBefore) {
+  table_ =
+      "Number,Surname,Given names,Sex,Date of birth,Date of registration\n"
+      "7/24,Null,Noa,F,2024-01-14,2024-02-13\n8/24,Soto,Ida,F,1900-01-01,2024-02-14\n"
+      "9/24,Sikora (anulowany),Eva,F,2024-01-16,2024-02-15\n";
+  const ReviewedProposal table = Review();
+  for (const Question& question : table.proposal.questions) EXPECT_EQ(question.id, "type");
+  EXPECT_TRUE(table.review.evident.empty());
+  said_.answers["none:Date of birth:1900-01-01"] = "yes";
+  EXPECT_THAT(Review().proposal.FieldOf("Date of birth")->placeholders, ::testing::ElementsAre("1900-01-01"));
 }
 
 TEST_F(ColumnsOfPerson, OneAnswerNamesTheAgencysCitizensAndTheForeigners) {

@@ -3,7 +3,7 @@ import type { RequestOf } from '../call';
 import { type About, DeskError, finish, type Job, type Json, read, saveAs, send } from '../desk';
 import type { DoubtQuestion } from '../operations';
 import { Action } from '../parts/actions';
-import { Edited, type Edits, type Mending, MendingContext, SaveCorrections, withEdit } from '../parts/cells';
+import { Edited, type Edits, type Mending, MendingContext, namesWorkbook, SaveCorrections, withEdit } from '../parts/cells';
 import { type DoubtAnswers, DoubtQuestions, keyOfDoubt } from '../parts/doubts';
 import { countOpen, Meanings } from '../parts/meanings';
 import { finishAt, type Outcome, takePageRequest } from '../parts/page_request';
@@ -114,6 +114,7 @@ function Review({ table, busy, onSay, onEdit, answers, onAnswer, onPublish, onFi
           </p>
         )}
         {checked?.warnings.some(forecastsHold) && <p class="notice">{t('why.past_limit')}</p>}
+        {checked && table.isFormatted && <p>{t('trouble.formatted_workbook')}</p>}
       </section>
       {isRenumbered && <Renumber table={table} waits={waits} onDone={() => onSay((said) => said)} />}
       {checked && statuses > 0 && open === 0 && <Statuses checked={checked} />}
@@ -265,11 +266,11 @@ function Published({ result, onFile }: { result: Json; onFile: OnFile }) {
       {badIn(result) > 0 && (
         <>
           <h2>{counted('register.refused', badIn(result))}</h2>
-          <p>{t('register.refused_next')}</p>
+          <p>{t(namesWorkbook(result.name) ? 'trouble.formatted_workbook' : 'register.refused_next')}</p>
         </>
       )}
       <div class="choices">
-        {result.refused_file && (
+        {result.refused_file && !namesWorkbook(result.name) && (
           <button type="button" onClick={save}>
             {t('register.refused_save')}
           </button>

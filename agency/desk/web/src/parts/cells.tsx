@@ -33,6 +33,9 @@ export function withEdit(edits: Edits, cells: Cells, line: string, column: numbe
   return Object.fromEntries(Object.entries({ ...edits, [line]: row }).filter(([, texts]) => Object.keys(texts).length > 0));
 }
 
+/** Refused rows are kept as text. Those of a workbook have lost their marks, so a struck row would come back as valid. */
+export const namesWorkbook = (name: string) => /\.xls[xm]$/i.test(name);
+
 const keyOf = (name: string) => name.toLowerCase().replace(/_/g, ' ');
 
 /** Fields for the cells that a finding names: "Born", or "Book+Number". The line's other cells are folded away. */

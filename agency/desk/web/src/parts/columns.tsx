@@ -47,7 +47,7 @@ function ColumnField({ column, proposal, onSay }: Props & { column: ReviewedColu
       <label for={id} dir="auto">
         <strong>{column.name}</strong>
         <span class="hint">{column.samples.join(' · ')}</span>
-        {column.state === 'guessed' && <span class="guess">{t('register.guess')}</span>}
+        {(column.state === 'guessed' || column.is_guess) && <span class="guess">{t('register.guess')}</span>}
       </label>
       <select id={id} value={column.state === 'unknown' ? '' : column.reading} onChange={(e) => choose(e.currentTarget.value)}>
         {column.state === 'unknown' && <option value="">{t('register.choose')}</option>}
@@ -99,7 +99,7 @@ export function useUnfolded(proposal?: Proposal): boolean {
   const unfolded = useRef<string>(undefined);
   if (!proposal) return false;
   const table = proposal.columns.map(({ name }) => name).join('\n');
-  if (hasOpenColumn(proposal) || proposal.missing.length > 0) unfolded.current = table;
+  if (hasOpenColumn(proposal) || proposal.missing.length > 0 || proposal.review.columns.some((one) => one.is_guess)) unfolded.current = table;
   return unfolded.current === table;
 }
 

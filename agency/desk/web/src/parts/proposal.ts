@@ -32,6 +32,7 @@ export interface ReviewedColumn {
   name: string;
   samples: string[];
   state: 'settled' | 'guessed' | 'unknown';
+  is_guess?: boolean; // The page has settled it for the person.
   reading: string; // the answer of one of its choices
   choices: ColumnChoice[];
 }

@@ -1,11 +1,11 @@
 // What the program makes of a table, with all that a person has said about it and corrected in it.
 import type { RequestOf } from '../call';
-import { newFile, run, send } from '../desk';
+import { type DeskError, newFile, run, send } from '../desk';
 import type { DoubtQuestion } from '../operations';
 import type { Cells, Edits, MendedFiles } from './cells';
 import { statedAnswers } from './doubts';
 import { type Checked, type Held, heldIn, isSameFinding } from './findings';
-import { hasOpenColumn, type Proposal, type Question, type Said, withoutAnswers } from './proposal';
+import { hasOpenColumn, type Proposal, type Question, type Said, withConfirmation, withoutAnswers } from './proposal';
 import { whyNoPeriod } from './retention';
 import { callWithVault } from './vault';
 
@@ -32,6 +32,8 @@ export interface Table extends Source {
   /** Of the lines with a finding or a correction. */
   cells?: Cells;
   mended?: MendedFiles;
+  /** It is a workbook whose marks a corrected copy would lose, so it has no `cells`. */
+  isFormatted?: boolean;
 }
 
 /** The rows that the start page lists under this number. */
@@ -55,6 +57,22 @@ async function propose(file: string, mapping: string, { column = {}, value = {},
   return { proposal: { ...proposal, questions: proposal.questions.filter(isAsked), readings: reading.length, wrong_years: isWrong ? years : undefined } };
 }
 
+/** Once a person has chosen every unknown column, the guesses beside them need no button of their own: publishing confirms them. */
+async function proposeWithGuesses(file: string, said: Said): Promise<Proposed & Pick<Table, 'mapping'>> {
+  let mapping = newFile('toml');
+  const first = await propose(file, mapping, said);
+  const review = first.proposal?.review;
+  const having = (wanted: string) => review?.columns.filter(({ state }) => state === wanted).map(({ name }) => name) ?? [];
+  const guessed = having('guessed');
+  if (!review || review.asks_type || said.reading.length === 0 || guessed.length === 0 || having('unknown').length > 0) return { ...first, mapping };
+  mapping = newFile('toml');
+  const { proposal } = await propose(file, mapping, withConfirmation(said, first.proposal!));
+  for (const column of proposal!.review.columns) column.is_guess = guessed.includes(column.name);
+  // A later choice keeps the guesses as they are shown.
+  proposal!.review.confirmation.unshift(...review.confirmation);
+  return { proposal: { ...proposal!, readings: said.reading.length }, mapping };
+}
+
 async function mend({ file, mapping }: Table, edits: Edits, files?: MendedFiles): Promise<Cells> {
   const cells = await send(JSON.stringify(edits), 'json');
   return (await run({ command: 'records mend', words: [file], options: { mapping, cells, ...files } })).objects[0];
@@ -76,9 +94,7 @@ async function stillAsked(proposal: Proposal, copy: string, said: Said): Promise
 
 /** Finds out what the columns mean, and then whether all rows are good. */
 export async function look({ name, file, kept }: Source, said: Said, edits: Edits): Promise<Table> {
-  const mapping = kept?.mapping ?? newFile('toml');
-  const table: Table = { name, file, kept, mapping, edits, doubts: [] };
-  if (!kept) Object.assign(table, await propose(file, mapping, said));
+  const table: Table = { name, file, kept, edits, doubts: [], ...(kept ? { mapping: kept.mapping } : await proposeWithGuesses(file, said)) };
   if (table.encoding_question) return table;
   if (table.proposal && (table.proposal.missing.length > 0 || table.proposal.review.asks_type || hasOpenColumn(table.proposal))) return table;
   if (Object.keys(edits).length > 0) {
@@ -105,9 +121,13 @@ export async function checkRows(before: Table, said: Said): Promise<Table> {
   table.decide = table.held && said.decide;
   if (table.decide) checked = await check(table.decide);
   const lines = [...checked.refusals, ...checked.odd, ...table.doubts.flatMap(({ examples = [] }) => examples)].map(({ line }) => String(line));
-  if (lines.some((line) => !table.cells?.rows[line])) {
+  if (!table.isFormatted && lines.some((line) => !table.cells?.rows[line])) {
     const wanted = Object.fromEntries([...lines, ...Object.keys(table.edits)].map((line) => [line, {}]));
-    table.cells = await mend(table, wanted).catch(() => table.cells); // a file that cannot be read has no cells, and the check says why
+    try {
+      table.cells = await mend(table, wanted);
+    } catch (e) {
+      table.isFormatted = (e as DeskError).reason === 'formatted_workbook'; // Of any other fault, the check says why.
+    }
   }
   return { ...table, checked };
 }

@@ -2,6 +2,7 @@
 import type { TaskRow } from '../operations';
 import { Action, Dismiss } from '../parts/actions';
 import { useAttempt } from '../parts/attempt';
+import { namesWorkbook } from '../parts/cells';
 import { storeDraft } from '../parts/drafts';
 import { whyOfField } from '../parts/form';
 import { Heading } from '../parts/heading';
@@ -67,6 +68,7 @@ export function ReturnedTask({ row, onDone }: Props) {
 export function RefusedTask({ row, onDone }: Props) {
   const { busy, error, attempt } = useAttempt();
   const { id: refused, item, kind, name, reason, by, rows, restricted, not_kept: notKept } = row.refused!;
+  const isOfWorkbook = kind === 'rows' && namesWorkbook(name);
   return (
     <section aria-busy={busy} class="breakable">
       <Heading dir="auto">{subjectOf(row)}</Heading>
@@ -81,10 +83,11 @@ export function RefusedTask({ row, onDone }: Props) {
       </p>
       {restricted && <p>{t('records.restricted')}</p>}
       {notKept > 0 && <p>{t('start.not_kept', { count: number(notKept) })}</p>}
+      {isOfWorkbook && <p>{t('trouble.formatted_workbook')}</p>}
       <p>{t('start.refused_kept')}</p>
       <div class="choices">
-        {kind === 'rows' && <Action label={t('start.correct')} look="primary" onClick={() => sendTo('register', { refused, name })} />}
-        {kind === 'file' && <Action label={t('register.other')} look="primary" onClick={() => goTo('register')} />}
+        {kind === 'rows' && !isOfWorkbook && <Action label={t('start.correct')} look="primary" onClick={() => sendTo('register', { refused, name })} />}
+        {(kind === 'file' || isOfWorkbook) && <Action label={t('register.other')} look="primary" onClick={() => goTo('register')} />}
         {kind === 'record' && <Action label={t('start.open')} look="primary" onClick={() => sendTo('new', { refused, type: name })} />}
         <Dismiss label={t('start.dismiss')} onYes={() => attempt(() => dismiss(item).then(onDone))} />
       </div>
